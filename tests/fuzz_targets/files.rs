@@ -35,6 +35,12 @@ pub fn fuzz_serials(bytes: &[u8]) {
     }
 }
 
+/// Reads a request for a passport; the serial number that it names can be stored.
+pub fn fuzz_passport(bytes: &[u8]) {
+    let serial = fuzzing::parse_passport_request(bytes).unwrap_or_default();
+    assert!(serial.chars().count() <= 64 && !serial.contains(char::is_control));
+}
+
 /// Reads a temperature logger's file.
 pub fn fuzz_temperatures(bytes: &[u8]) {
     for series in fuzzing::parse_temperatures(bytes).unwrap_or_default() {

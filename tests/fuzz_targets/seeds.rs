@@ -47,6 +47,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "serials" => serial_seeds(),
         "epcis" => super::epcis::document_seeds(),
         "epcis-query" => super::epcis::query_seeds(),
+        "passport" => passport_seeds(),
         "dcsa" => dcsa_seeds(),
         "picture" => picture_seeds(),
         "sheet" => import_file_seeds(),
@@ -439,4 +440,13 @@ fn workbook_seeds() -> Vec<Vec<u8>> {
     [SHEET_ROWS_XML, far, many]
         .map(|rows| rows.as_bytes().to_vec())
         .to_vec()
+}
+
+fn passport_seeds() -> Vec<Vec<u8>> {
+    let seeds = [
+        "/01/09521000000018/10/L7/21/SN5\nzone=Europe%2FBerlin",
+        "/p/l/3f9a1c-2026_2F11/\ns=%E6%89%B97\ncode=7K2M-9QXD&zone=Asia%2FShanghai&new=1",
+        r#"<script id="passport-data">{"evidence":"{}","serial":"SN5","proofs":[]}</script>"#,
+    ];
+    seeds.map(|seed| seed.as_bytes().to_vec()).into()
 }

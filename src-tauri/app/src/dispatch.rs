@@ -27,12 +27,13 @@ use crate::features::recall;
 use crate::features::receiving;
 use crate::features::sales;
 use crate::features::sealed;
+use crate::features::sightings;
 use crate::features::temperature;
 use crate::features::tracking;
 use crate::features::waybills;
 use crate::features::{
     detail, direct_exchange, home, import, ledger_pages, mailbox, messages, migrate, record_effects, review, search,
-    trusted_networks, verify,
+    trusted_networks,
 };
 use crate::features::{labels, serials, shipped_serials};
 use crate::features::{notes, production};
@@ -251,13 +252,13 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             file,
             anchor,
             not_before,
-        } => to_json(verify::verify(
+        } => to_json(sightings::verdict::of_file(
             &app.trust_store(),
             &file,
             anchor.as_deref(),
             not_before,
         )?),
-        Call::VerifyCode { code } => to_json(verify::verify_code(&*workspace()?, &code)?),
+        Call::VerifyCode { code } => to_json(sightings::verdict::of_code(&*workspace()?, &code)?),
         Call::PinNetwork { anchor } => to_json(trusted_networks::pin(&app.trust_store(), &anchor)?),
         Call::UnpinNetwork { network } => to_json(trusted_networks::unpin(&app.trust_store(), &network)?),
         Call::Pinned {} => to_json(trusted_networks::list(&app.trust_store())?),
@@ -590,6 +591,16 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         )?),
         Call::Feeds {} => to_json(feeds::page(&*workspace()?)?),
         Call::FeedsCheck {} => to_json(feeds::check(&*workspace()?)?),
+        Call::Sightings { subject } => to_json(sightings::warnings::page(&*workspace()?, &subject)?),
+        Call::SightingRecord { code, act, country } => to_json(sightings::label::record(
+            &*workspace()?,
+            &code,
+            act,
+            country.as_deref(),
+        )?),
+        Call::SerialsMark { subject, serials, mark } => {
+            to_json(sightings::warnings::mark(&*workspace()?, &subject, &serials, mark)?)
+        }
         Call::FeedFolder { folder } => update_feeds(app, |open| feeds::folder::choose(open, folder.as_deref())),
         Call::FeedSave { setting, token } => {
             update_feeds(app, |open| feeds::endpoints::save(open, &setting, token.as_deref()))

@@ -122,3 +122,16 @@ pub fn match_epcis_query(query: &str, file: &[u8]) -> Option<bool> {
     let (_, event) = crate::reference::epcis::read(file).events.into_iter().next()?;
     crate::features::epcis_api::matches_query(query, &event, ledger::Time::from_millis(1_800_000_000_000).ok()?)
 }
+
+/// Reads a request to the passport server, as path, query and form on three lines, and also as a passport file. Returns
+/// the serial number that the request names.
+#[must_use]
+pub fn parse_passport_request(bytes: &[u8]) -> Option<String> {
+    let _file = crate::features::sightings::verdict::PassportFile::parse(bytes);
+    let text = String::from_utf8_lossy(bytes);
+    let mut lines = text.splitn(3, '\n');
+    let [path, query, body] = std::array::from_fn(|_| lines.next().unwrap_or_default());
+    crate::features::sightings::ParsedRequest::parse(path, query, body)?
+        .label
+        .serial
+}

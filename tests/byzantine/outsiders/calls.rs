@@ -19,6 +19,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     serials-issue serials-withdraw shipment-serials-save labels \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
     recall-review recall-progress recall-end recall-allow \
+    sighting-record serials-mark \
     status-resolve \
     count-scan count-change count-sign \
     temperature-save \
@@ -126,6 +127,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "search", "text": subject, "limit": 100 }),
         json!({ "call": "verify-code", "code": subject }),
         json!({ "call": "notes", "subject": subject }),
+        json!({ "call": "sightings", "subject": subject }),
         json!({ "call": "edit-rows", "subjects": [subject], "change": { "archived": true } }),
     ];
     let packing = json!({ "subject": subject, "number": "S", "legs": [], "containers": [], "rows": [] });

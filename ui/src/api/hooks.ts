@@ -34,6 +34,7 @@ const LEDGER_CALLS = [
   "supplier-claims",
   "tickets",
   "status-log",
+  "sightings",
   "parties",
   "order-products",
   "customer-terms",
@@ -148,6 +149,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "status-problems",
           "recall-cases",
           "recall-case",
+          "sightings",
         ]
       : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });

@@ -132,6 +132,9 @@ export interface Replies {
   recover: G.Review;
   backup: G.GeneratedFile;
   feeds: G.FeedsPage;
+  sightings: G.SightingsPage;
+  "sighting-record": G.Done;
+  "serials-mark": G.Done;
   "feeds-check": G.FeedsPage;
   "feed-folder": G.FeedsPage;
   "feed-save": G.FeedsPage;

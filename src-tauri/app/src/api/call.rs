@@ -1239,6 +1239,29 @@ pub enum Call {
     Feeds {},
     /// Read the folder and poll every endpoint now. → [`FeedsPage`]
     FeedsCheck {},
+    /// The sightings of a lot's labels, its alarms and its warnings. → [`SightingsPage`]
+    Sightings {
+        /// A lot or product.
+        subject: String,
+    },
+    /// Record the scan of a label of ours, or report that of another member's to it. → [`Done`]
+    SightingRecord {
+        /// The scanned label.
+        code: String,
+        /// What was done with the unit. Destroying one of ours publishes a warning.
+        act: SightingAct,
+        /// Where it is, ISO 3166-1 alpha-2.
+        country: Option<String>,
+    },
+    /// Publish or withdraw warnings about serials of one of our lots, or dismiss their alarms. → [`Done`]
+    SerialsMark {
+        /// The lot.
+        subject: String,
+        /// Its serials.
+        serials: Vec<String>,
+        /// The decision.
+        mark: SerialMark,
+    },
     /// Choose the watched folder. → [`FeedsPage`]
     FeedFolder {
         /// An absolute path; null to stop.

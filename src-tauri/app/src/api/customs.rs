@@ -158,6 +158,10 @@ pub struct CaseFile {
     pub certificates: Vec<CaseCertificate>,
     /// Where the goods come from, back to the raw material.
     pub origins: Vec<CaseOrigin>,
+    /// The makers' warnings about serials of the packed lots, if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub serial_warnings: Option<Vec<super::LotWarnings>>,
     /// Legal bases currently available for a decision.
     pub bases: Vec<Basis>,
     /// Table rows of the mentioned subjects.

@@ -154,7 +154,7 @@ pub struct Rows {
 pub struct SearchResults {
     /// Best first.
     pub rows: Vec<Row>,
-    /// How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `record`, `words`.
+    /// How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`, `words`.
     pub read_as: String,
     /// The one subject an exact code or RecordId names, if any.
     pub exact: Option<String>,
@@ -166,6 +166,10 @@ pub struct SearchResults {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub recalls: Option<Vec<systems::supply_chain::view::RecallView>>,
+    /// The answer, if the text is the label of a lot or unit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub label: Option<super::LabelAnswer>,
     /// The SSCC on the label.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

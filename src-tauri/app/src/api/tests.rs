@@ -77,6 +77,7 @@ fn render_bindings() -> String {
     visit!(ConformityReport, ConformityRules, SupplierClaims, ServiceTicketLine);
     visit!(FeedsPage);
     visit!(EpcPage);
+    visit!(SightingsPage);
     visit!(TransportOptions);
     visit!(SerialsPage, SerialCheck, ShippedSerialsLine, LabelFile, LabelDrawing);
     // Types of private fields.

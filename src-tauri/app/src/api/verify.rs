@@ -28,6 +28,10 @@ pub struct Verdict {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub attested: Option<AttestedSummary>,
+    /// The answer, if the code is the label of a lot or unit, or the file its passport.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub label: Option<super::LabelAnswer>,
 }
 
 /// What the validators attest in evidence for an audience, apart from recalls.

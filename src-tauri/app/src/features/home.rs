@@ -50,6 +50,7 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
     }
     super::tracking::problems::add_home_entry(workspace, &mut home)?;
     messages::add_home_entries(workspace, &mut home)?;
+    super::sightings::warnings::add_home_entries(workspace, &mut home)?;
     mailbox::add_home_entry(workspace, &mut home)?;
     super::feeds::add_home_entry(workspace, &mut home)?;
     super::recall::page::add_home_entries(workspace, &mut home)?;

@@ -37,6 +37,7 @@ pub(crate) mod search;
 pub(crate) mod serials;
 mod series;
 pub(crate) mod shipped_serials;
+pub mod sightings;
 pub(crate) mod sign;
 pub(crate) mod temperature;
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The global search field.
 
+use super::sightings;
 use crate::api::SearchResults;
 use crate::core::convert::{check_limit, parse_subject};
 use crate::core::workspace::Workspace;
@@ -84,11 +85,14 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     }
     add_container(workspace, &query, (&mut rows, &mut exact), &mut resolved.known)?;
     rows.truncate(limit as usize);
+    let recalls = codes::collect_recalls(workspace, &resolved.known)?;
+    let label = (resolved.label).map(|label| sightings::label::answer(workspace, &label, !recalls.is_empty()));
     Ok(SearchResults {
         rows,
         read_as: query.read_as.to_owned(),
         exact,
-        recalls: Some(codes::collect_recalls(workspace, &resolved.known)?).filter(|recalls| !recalls.is_empty()),
+        recalls: Some(recalls).filter(|recalls| !recalls.is_empty()),
+        label: label.transpose()?,
         unknown: resolved.unknown,
         sscc: query.label.as_ref().and_then(Label::sscc).map(str::to_owned),
     })

@@ -1,6 +1,6 @@
 //! The running application: its data folder and its ledger's lifecycle state.
 
-use super::{promotion, startup};
+use super::{passport_link, promotion, startup};
 use crate::business::alliance::connect::NodeOptions;
 use crate::core::background::BackgroundTask;
 use crate::core::listeners::{Listener, Listeners};
@@ -39,14 +39,16 @@ pub struct App {
     pub(crate) listeners: Listeners,
     /// Node options for an alliance ledger.
     pub(crate) node_options: NodeOptions,
-    /// The thread that may reopen the ledger; `None` in the handle that this thread holds.
-    promotion: Option<BackgroundTask>,
+    /// The threads that outlast a reopening of the ledger; none in the handles that they hold.
+    tasks: Vec<BackgroundTask>,
 }
 
 impl Drop for App {
     fn drop(&mut self) {
-        let Some(promotion) = self.promotion.take() else { return };
-        promotion.stop();
+        if self.tasks.is_empty() {
+            return;
+        }
+        self.tasks.drain(..).for_each(BackgroundTask::stop);
         // Close the ledger before the folder's lock is released, even if others still hold a reference.
         if let Stage::Ready(workspace) = &*self.stage.read() {
             workspace.close();
@@ -100,15 +102,17 @@ impl App {
         })
         .or_else(on_error)?;
         let (folder, stage) = (Arc::new(folder), Arc::new(RwLock::new(stage)));
-        let handle = |promotion| Self {
+        let handle = |tasks| Self {
             folder: Arc::clone(&folder),
             local_store: Arc::clone(&local_store),
             stage: Arc::clone(&stage),
             listeners: listeners.clone(),
             node_options,
-            promotion,
+            tasks,
         };
-        Ok(handle(Some(promotion::start(handle(None))?)))
+        let mut app = handle(vec![promotion::start(handle(Vec::new()))?]);
+        app.tasks.push(passport_link::start(handle(Vec::new()))?);
+        Ok(app)
     }
 
     /// Calls `listener` with an object after every change: `{"event":"touched","height":…,"subjects":[…]}`,

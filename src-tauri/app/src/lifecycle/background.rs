@@ -10,7 +10,7 @@ use crate::core::device;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{recall, sealed, sign};
+use crate::features::{recall, sealed, sightings, sign};
 use ledger::{DoubleVote, Subject};
 use std::sync::Weak;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
@@ -81,6 +81,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
         if let Some(network) = workspace.network() {
             if network.exchange_version() != last_exchange {
                 last_exchange = network.exchange_version();
+                warn_on_error("take in sightings", sightings::members::take_in(&workspace));
                 workspace.listeners.emit_session_changed();
             }
             let delay = report_delay_ticks(&workspace).unwrap_or_default();

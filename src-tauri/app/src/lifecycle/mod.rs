@@ -4,6 +4,7 @@ pub(crate) mod app;
 pub(crate) mod background;
 mod disclosed_goods;
 pub(crate) mod offline_evidence;
+mod passport_link;
 mod promotion;
 pub(crate) mod recover;
 pub(crate) mod repair;

@@ -1,20 +1,25 @@
 //! Recognises scanned or typed codes, and resolves them to the subjects they identify, most specific first.
 
+use super::label_address::LabelData;
 use super::recalls;
+use super::serials::{self, Made};
 use crate::api::UnknownGoods;
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{ErrorCode, Result};
 use crate::pdf;
 use crate::reference::gs1::{self, Label, escape};
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::State;
 use systems::shared::codes::{ContainerNumber, Gtin, S10, Sscc};
+use systems::shared::context::type_of;
 use systems::supply_chain::view::RecallView;
 use systems::view::Row;
 
 /// Maximum search results examined for one number.
 const MAX_CANDIDATES: u32 = 100;
+/// More than any serial number has, so that a forged one can be named too.
+const MAX_SERIAL_CHARS: usize = 64;
 
 /// The ledger subjects that match a scanned code.
 #[derive(Default)]
@@ -23,6 +28,88 @@ pub(crate) struct ResolvedCode {
     pub(crate) known: Vec<Subject>,
     /// The lot or item on the label, if its product is known but it is not on the ledger.
     pub(crate) unknown: Option<UnknownGoods>,
+    /// Set if the code is the label of a lot or unit.
+    pub(crate) label: Option<ScannedLabel>,
+}
+
+/// The lot or unit on a label.
+pub(crate) struct ScannedLabel {
+    /// The lot, or the product if the label has only a serial number and no lot has that.
+    pub(crate) goods: Option<Subject>,
+    pub(crate) serial: Option<String>,
+    /// Whether it was made; `None` if only its maker can tell.
+    pub(crate) is_made: Option<bool>,
+}
+
+/// Whether a text can be stored and published as a serial number.
+pub(crate) fn is_serial(text: &str) -> bool {
+    text.chars().count() <= MAX_SERIAL_CHARS
+        && !text.contains(char::is_control)
+        && ledger::canonical::to_bytes(&text).is_ok()
+}
+
+/// Whether a lot has a serial number; `None` if that cannot be decided here.
+pub(crate) fn is_made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Option<bool>> {
+    let made = find_serial(workspace, lot, serial)?;
+    Ok((made != Made::Undecided).then(|| made.is_made()))
+}
+
+fn find_serial(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> {
+    match serials::made(workspace, lot, serial) {
+        Err(error) if error.code == ErrorCode::Locked => Ok(Made::Undecided),
+        made => made,
+    }
+}
+
+/// Completes what the public codes of a label have given with its lot, series or address of our own form.
+fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut ResolvedCode) -> Result<()> {
+    let first = |kind: &str| resolved.known.iter().find(|one| type_of(one) == kind).cloned();
+    let (item, lot, product) = (first("item"), first("lot"), first("product"));
+    let serial = data.serial.clone().filter(|serial| is_serial(serial));
+    if let Some(item) = item {
+        let goods = serials::unit_of(workspace, &item)?.map(|(lot, _)| lot);
+        // A genuine serial number under another lot's number would escape that lot's recall.
+        let is_made = Some(resolved.unknown.is_none() && (lot.is_none() || lot == goods));
+        resolved.label = Some(ScannedLabel { goods, serial, is_made });
+        return Ok(());
+    }
+    let is_void = |goods: &Subject| matches!(workspace.state(goods).as_deref(), Some(State::Lot(lot)) if lot.void);
+    let goods = match lot {
+        None => data.find(workspace)?.filter(|goods| !is_void(goods)),
+        lot => lot,
+    };
+    if let Some(goods) = goods.as_ref().filter(|goods| !resolved.known.contains(goods)) {
+        let at = resolved.known.len() - usize::from(product.is_some());
+        resolved.known.insert(at, goods.clone());
+    }
+    if data.lot.is_none() && data.serial.is_none() {
+        return Ok(());
+    }
+    let mut is_made = Some(goods.is_some());
+    if let Some(lot) = &goods {
+        resolved.unknown = None;
+        if let Some(number) = &data.serial {
+            let made = find_serial(workspace, lot, number)?;
+            is_made = (made != Made::Undecided).then(|| made.is_made());
+            let product = serials::product_of(workspace, lot)?;
+            resolved.unknown = (!made.is_made()).then(|| UnknownGoods {
+                r#type: "item".to_owned(),
+                number: number.clone(),
+                product: Row::from_subject(product.as_ref().unwrap_or(lot)).number,
+            });
+            if let Made::AsItem(item) = made {
+                resolved.known.insert(0, item);
+            }
+        }
+    }
+    let product = product.filter(|_| goods.is_none() && data.lot.is_none());
+    // Another firm's product has lots that we do not see.
+    let is_foreign = product
+        .as_ref()
+        .is_some_and(|one| one.owner() != Some(workspace.party()));
+    let (goods, is_made) = (goods.or(product), is_made.filter(|_| !is_foreign));
+    resolved.label = Some(ScannedLabel { goods, serial, is_made });
+    Ok(())
 }
 
 impl ResolvedCode {
@@ -134,6 +221,8 @@ pub(crate) struct ParsedQuery {
     pub(crate) read_as: &'static str,
     /// The GS1 data in it.
     pub(crate) label: Option<Label>,
+    /// The goods on it, in GS1's form or ours. A package's label has none.
+    goods: Option<LabelData>,
     /// The subject it may identify, if it is not a label.
     subject: Option<Subject>,
     /// The text to search for in tables.
@@ -151,12 +240,14 @@ pub(crate) fn parse_query(scanned: &str) -> ParsedQuery {
     let plain = |read_as, prefix: &str, text: &str| ParsedQuery {
         read_as,
         label: None,
+        goods: None,
         subject: format!("{prefix}{text}").parse().ok(),
         text: text.to_owned(),
     };
     let labelled = |read_as, label: Label| ParsedQuery {
         read_as: if label.sscc().is_some() { "sscc" } else { read_as },
         text: label.search_term().to_owned(),
+        goods: LabelData::parse(scanned).filter(|_| label.sscc().is_none()),
         label: Some(label),
         subject: None,
     };
@@ -166,6 +257,13 @@ pub(crate) fn parse_query(scanned: &str) -> ParsedQuery {
     }
     if let Some(label) = Label::parse(scanned) {
         return labelled("digital-link", label);
+    }
+    if let Some(goods) = LabelData::parse(scanned) {
+        return ParsedQuery {
+            goods: Some(goods),
+            subject: None,
+            ..plain("label", "", text)
+        };
     }
     let compact: String = text.chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
     let compact = compact.to_ascii_uppercase();
@@ -191,10 +289,11 @@ pub(crate) fn resolve(workspace: &Workspace, text: &str) -> Result<ResolvedCode>
 
 impl ParsedQuery {
     pub(crate) fn resolve(&self, workspace: &Workspace) -> Result<ResolvedCode> {
-        if let Some(label) = &self.label {
-            return resolve_label(workspace, label);
+        let resolved = self.label.as_ref().map(|label| resolve_label(workspace, label));
+        let mut resolved = resolved.transpose()?.unwrap_or_default();
+        if let Some(goods) = &self.goods {
+            resolve_unit(workspace, goods, &mut resolved)?;
         }
-        let mut resolved = ResolvedCode::default();
         if let Some(subject) = &self.subject
             && let Some(state) = workspace.try_state(subject)?
         {
@@ -212,7 +311,7 @@ impl ParsedQuery {
     /// Whether the only row found is an exact match. Goods that merely share a number with a label's lot or serial are
     /// not.
     pub(crate) fn is_exact_match(&self, row: &Row) -> bool {
-        let has_gtin = self.label.as_ref().is_some_and(|label| label.gtin().is_some());
-        self.read_as != "words" && (!has_gtin || row.r#type == "event")
+        let names_goods = self.goods.is_some() || self.label.as_ref().is_some_and(|label| label.gtin().is_some());
+        self.read_as != "words" && (!names_goods || row.r#type == "event")
     }
 }

@@ -12,7 +12,7 @@ use crate::business::effects::effect_message;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::query::{names, timeline, trace, views};
+use crate::query::{names, serial_warnings, timeline, trace, views};
 use crate::records::compose::PrivateValues;
 use ledger::{Subject, Time};
 use serde_json::json;
@@ -110,6 +110,7 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase>
             landed: landed_cost(&documents, &options, today),
             certificates: Vec::new(),
             origins: Vec::new(),
+            serial_warnings: None,
             bases: Vec::new(),
             names: names::mentioned_rows(workspace, &[json!(documents)])?,
             papers: documents,
@@ -271,6 +272,7 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
     let bases = Packs::bundled().bases.iter();
     let bases = bases.filter(|basis| basis.rule.is_in_force(today) && basis.regimes.contains(&view.declaration.regime));
     let origins = lot_origins(workspace, cargo)?;
+    let warnings = serial_warnings::of_goods(workspace, cargo.goods.iter().flat_map(|line| &line.lots))?;
     Ok(CaseFile {
         valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
         landed: landed_cost(&documents, &LandedCostOptions::default(), day.unwrap_or(today)),
@@ -278,6 +280,7 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
         bases: bases.cloned().collect(),
         certificates,
         origins,
+        serial_warnings: Some(warnings).filter(|warnings| !warnings.is_empty()),
         papers: documents,
     })
 }

@@ -111,6 +111,11 @@ pub(super) fn entry(workspace: &Workspace, goods: &Subject) -> Result<Option<Ent
     Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
 }
 
+/// Whether this computer has published the passport of goods.
+pub(crate) fn is_published(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    Ok(entry(workspace, goods)?.is_some())
+}
+
 /// Our entries. The sample's firms share one store.
 pub(super) fn all(workspace: &Workspace) -> Result<Vec<(Subject, Entry)>> {
     let stored = workspace.local_store.list(ENTRIES)?.into_iter();

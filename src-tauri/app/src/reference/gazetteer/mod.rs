@@ -4,6 +4,7 @@ pub(crate) mod calls;
 pub(crate) mod days;
 mod search;
 mod table;
+pub(crate) mod territory;
 
 use super::spelling::spelling_key;
 use chrono_tz::Tz;

@@ -206,6 +206,21 @@ fn officer_sees_why_case_waits_and_its_sources() {
 }
 
 #[test]
+fn officer_sees_warnings_about_serials() {
+    let border = BorderFixture::open();
+    border.act_as(&border.exporter);
+    let (lot, serials) = (format!("lot:{}:DC-1101", border.exporter), json!(["DC1101-0014"]));
+    let mark = json!({ "call": "serials-mark", "subject": lot, "serials": serials, "mark": "copied" });
+    call_ok(&border.app, mark);
+    border.act_as(&border.authority);
+    let warnings = json!([{ "lot": lot, "copied": serials, "destroyed": [], "never_made": [] }]);
+    assert_eq!(
+        border.customs_case(&border.import_filing())["file"]["serial_warnings"],
+        warnings
+    );
+}
+
+#[test]
 fn officer_finds_undervalued_goods() {
     let border = BorderFixture::open();
     border.act_as(&border.importer);
