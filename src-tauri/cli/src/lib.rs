@@ -23,6 +23,7 @@ mod monitoring;
 mod network;
 mod output;
 mod passport;
+mod passport_server;
 mod print;
 mod print_transport;
 mod recall;

@@ -1,7 +1,7 @@
-//! `sealroad passport`: writes product passports as one file or as a static site.
+//! `sealroad passport`: writes product passports as one file or as a static site, or serves them.
 
 use super::client::Client;
-use super::{CliContext, absolute_path, print_output};
+use super::{CliContext, absolute_path, passport_server, print_output};
 use app::Result;
 use app::api::PassportSite;
 use app::core::convert::decode_base64;
@@ -41,11 +41,14 @@ pub(super) enum PassportCommand {
         #[arg(long)]
         json: bool,
     },
+    /// Serve the current passports of labelled and published goods, for an HTTPS proxy; prints one JSON line {url}.
+    Serve(passport_server::ServeArgs),
 }
 
 /// Runs a subcommand.
 pub(super) fn run(context: &CliContext, command: &PassportCommand) -> Result<u8> {
     match command {
+        PassportCommand::Serve(args) => passport_server::run(context, args),
         PassportCommand::File { subject, serial, out } => {
             let call = json!({ "call": "passport-file", "subject": subject, "serial": serial });
             let file = Client::open_unlocked(context)?.call(call)?;

@@ -151,7 +151,7 @@ async fn bind_loopback(port: u16) -> Result<(tokio::net::TcpListener, SocketAddr
     bound.map_err(|error| port_error(port, &error))
 }
 
-fn port_error(port: u16, error: &std::io::Error) -> UserError {
+pub(super) fn port_error(port: u16, error: &std::io::Error) -> UserError {
     ErrorCode::NoPort.with("port", port).with("what", error)
 }
 
@@ -182,7 +182,7 @@ async fn accept_connections(listener: tokio::net::TcpListener, router: Router) {
 
 /// Resolves on SIGTERM. The handler is installed before the address is printed.
 #[cfg(unix)]
-fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
+pub(super) fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
     let mut signal = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())?;
     Ok(async move {
         signal.recv().await;
@@ -190,7 +190,7 @@ fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
 }
 
 #[cfg(not(unix))]
-fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
+pub(super) fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
     Ok(std::future::pending())
 }
 

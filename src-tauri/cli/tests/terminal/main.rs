@@ -10,6 +10,7 @@ mod erasure;
 mod feeds;
 mod labels;
 mod maintenance;
+mod passport_server;
 mod print;
 mod tables;
 mod trace;
