@@ -5,6 +5,7 @@ import { Facts, Link, PlainList, Section, Soft, Subline, TableHead } from "../..
 import { joinParts, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
+import { SerialWarnings } from "../../shared/SerialWarnings";
 import { formatTariffCode, TariffCode } from "../../shared/Tariff";
 import { translateCitation, useCellName, useFormatHours } from "./names";
 
@@ -173,6 +174,22 @@ export function OriginSteps(props: { file: CaseFile }) {
           </li>
         ))}
       </ol>
+    </Section>
+  );
+}
+
+/** The serials that the makers of the packed lots warn of, for the officer to look for. */
+export function CaseSerialWarnings({ file }: { file: CaseFile }) {
+  const { t } = useLocale();
+  if (!file.serial_warnings) return null;
+  return (
+    <Section title={t("sightings.warnings")} id="case-serial-warnings">
+      {file.serial_warnings.map((warnings) => (
+        <div key={warnings.lot}>
+          <SubjectLink id={warnings.lot} names={file.names} />
+          <SerialWarnings warnings={warnings} />
+        </div>
+      ))}
     </Section>
   );
 }

@@ -14,7 +14,7 @@ import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { TimelineSection } from "../../shared/Timeline";
-import { AmendmentList, CaseStatus, Certificates, DeclaredLines, OriginSteps } from "./Case";
+import { AmendmentList, CaseSerialWarnings, CaseStatus, Certificates, DeclaredLines, OriginSteps } from "./Case";
 import { DecisionButtons } from "./Decide";
 import { DocumentComparison } from "./DocumentComparison";
 import { CustomsFiles } from "./Files";
@@ -39,6 +39,7 @@ function RiskSections({ customsCase }: { customsCase: CustomsCase }) {
         <RiskFindings customsCase={customsCase} />
         <AgreedAspects customsCase={customsCase} />
       </Section>
+      {file && <CaseSerialWarnings file={file} />}
       {file && (
         <Section title={t("customs.compared")} id="customs-papers">
           <DocumentComparison file={file} findings={findings} />

@@ -8,15 +8,17 @@ import { useTranslation } from "react-i18next";
 import { SecondaryButton, SubmitForm } from "../../components/Blocks";
 import { GROUP_SEPARATOR, isSeparator } from "../../components/scannerInput";
 
-export type ScanOutcome = "ok" | "double" | "unknown" | "recalled";
+export type ScanOutcome = "ok" | "double" | "unknown" | "recalled" | "copied" | "destroyed";
 
 export const OUTCOME_ICONS = {
   ok: IconCircleCheck,
   double: IconAlertTriangle,
   unknown: IconCircleX,
   recalled: IconAlertTriangle,
+  copied: IconAlertTriangle,
+  destroyed: IconCircleX,
 };
-const OUTCOME_TONES = { ok: "confirmed", double: "late", unknown: "refused", recalled: "refused" };
+const OUTCOME_TONES: Partial<Record<ScanOutcome, string>> = { ok: "confirmed", double: "late" };
 
 export function ScanField({
   field,
@@ -57,7 +59,11 @@ export function ScanField({
 export function ScanPanel({ outcome, title, children }: { outcome: ScanOutcome; title: string; children: ReactNode }) {
   const OutcomeIcon = OUTCOME_ICONS[outcome];
   return (
-    <div className={`sr-scan-last sr-tone-${OUTCOME_TONES[outcome]}`} role="status" data-testid={`scan-${outcome}`}>
+    <div
+      className={`sr-scan-last sr-tone-${OUTCOME_TONES[outcome] ?? "refused"}`}
+      role="status"
+      data-testid={`scan-${outcome}`}
+    >
       <OutcomeIcon size={56} stroke={1.6} aria-hidden="true" />
       <div>
         <strong>{title}</strong>

@@ -30,6 +30,7 @@ import { GoodsEvents } from "./Events";
 import { LabelsButton } from "./labels/Dialog";
 import { SeriesSection } from "./labels/Series";
 import { PassportSection } from "./Passport";
+import { SerialAlarms, SightingsSection } from "./Sightings";
 import { TraceView } from "./Trace";
 
 function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
@@ -165,6 +166,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <DetailTop>
         <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
+        {view.type !== "item" && <SerialAlarms subject={row.subject} />}
         {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
         {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
         <GoodsFacts detail={detail} />
@@ -172,6 +174,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       <SeriesSection subject={row.subject} owner={view.owner} />
       {view.type === "product" && <UsualPackingSection view={view} />}
       <PassportSection subject={row.subject} owner={view.owner} />
+      {view.type !== "item" && <SightingsSection subject={row.subject} />}
       <Inspections inspections={view.inspections} names={names} />
       {view.type !== "product" && <TraceView subject={row.subject} full={full} />}
       {view.type !== "product" && <GoodsEvents subject={row.subject} />}

@@ -8,6 +8,7 @@ import { RecallBanners, RecallUnknown } from "../../shared/Recalls";
 import { SubjectLink } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
+import { SightingsSection } from "./Sightings";
 import { TraceView } from "./Trace";
 
 export function DisclosedDetail({ detail, full }: DetailProps) {
@@ -44,6 +45,7 @@ export function DisclosedDetail({ detail, full }: DetailProps) {
           ]}
         />
       </DetailTop>
+      <SightingsSection subject={row.subject} />
       <TraceView subject={row.subject} full={full} />
     </DetailPage>
   );

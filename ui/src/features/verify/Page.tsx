@@ -26,6 +26,7 @@ import { base64Of, FileDrop } from "../../components/FileDrop";
 import { GROUP_SEPARATOR, isSeparator } from "../../components/scannerInput";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { nameOf, useLocale } from "../../shared/format";
+import { LabelBanner } from "../../shared/LabelAnswer";
 import { RecallBanners } from "../../shared/Recalls";
 import { subjectUrl } from "../../shared/route";
 import { Timeline } from "../../shared/Timeline";
@@ -198,9 +199,12 @@ function SubjectSummary({ about }: { about: string }) {
 
 function VerificationResult({ verdict }: { verdict: Verdict }) {
   const { t } = useLocale();
-  const { report } = verdict;
+  const { report, label } = verdict;
+  const isOutdated = useLaterRecall(verdict) && label?.state === "genuine";
+  const caveat = report.verdict === "accepted" ? undefined : t("sightings.untrusted");
   return (
     <>
+      {label && !isOutdated && <LabelBanner label={label} caveat={caveat} />}
       <RecallBanners own={verdict.recalls} inherited={[]} names={{}} />
       <VerdictBanner verdict={verdict} />
       {verdict.journey && <ShipmentSummary journey={verdict.journey} />}
@@ -298,12 +302,12 @@ function NonEvidenceFile({ known, file }: { known: KnownFileKind; file: File }) 
 
 /** Shows a verification error. An unknown item's lot or product may still be recalled, so recalls are shown too. */
 function VerificationError({ error, code }: { error: unknown; code: string }) {
-  const recalled = Number(asUserError(error).values.recalls) > 0;
-  const found = useCall({ call: "search", text: code, limit: 1 }, { enabled: recalled });
+  const isOfCode = /^unknown-(code|lot|serial)$/.test(asUserError(error).code);
+  const found = useCall({ call: "search", text: code, limit: 1 }, { enabled: isOfCode }).data;
   return (
     <>
-      <RecallBanners own={found.data?.recalls ?? []} inherited={[]} names={{}} />
-      <ErrorBanner error={error} />
+      {found?.label ? <LabelBanner label={found.label} /> : <ErrorBanner error={error} />}
+      <RecallBanners own={found?.recalls ?? []} inherited={[]} names={{}} />
     </>
   );
 }
@@ -339,7 +343,7 @@ export function VerifyPage(props: { code: string | null }) {
         id="verify-drop"
         title={t("check.drop")}
         button={t("check.choose")}
-        accept=".json,.sealroad,.pdf,application/json"
+        accept=".json,.sealroad,.pdf,.html,application/json"
         onFile={verifyFile}
       >
         <SubmitForm onSubmit={verifyCode} className="sr-line sr-nowrap sr-code">
