@@ -44,6 +44,24 @@ describe("a scanned label", () => {
     expect(screen.getByTestId("scan-count")).toHaveTextContent("0 scanned");
   });
 
+  it("is recorded only if it is ours, and then answered with the alarm that it raised", async () => {
+    const label = { also: [], serial: "S1", is_undecided: false, alarms: [], sold: null };
+    let state = "genuine";
+    const transport = renderApp(READY_SESSION, "#/scan", {
+      search: ({ text }) => ({ ...RECALLED_RESULTS, recalls: [], label: { ...label, state, is_own: text === "ours" } }),
+      "sighting-record": () => {
+        state = "copied";
+        return {};
+      },
+    });
+    const field = await screen.findByTestId("scan-field");
+    await userEvent.type(field, "theirs{Enter}");
+    expect(await screen.findByTestId("scan-ok")).toHaveTextContent("Genuine");
+    await userEvent.type(field, "ours{Enter}");
+    expect(await screen.findByTestId("scan-copied")).toHaveTextContent("on more than one label");
+    expect(requestsOf(transport, "sighting-record").map(({ code }) => code)).toEqual(["ours"]);
+  });
+
   it("is reported as unknown in the palette", async () => {
     renderApp(READY_SESSION, "#/", { search: () => UNKNOWN_SERIAL_RESULTS });
     await screen.findByTestId("app");
