@@ -41,7 +41,7 @@ fn xml_becomes_the_json_of_version_2() {
         "{}",
         found[0].text
     );
-    assert_eq!(found[0].ilmd("lotNumber").as_deref(), Some("007"));
+    assert!(found[0].summary.extensions.contains(r#"lotNumber":"007""#));
     assert!(found[1].text.contains(r#""quantity":12.50,"#));
     assert!(
         found[2]

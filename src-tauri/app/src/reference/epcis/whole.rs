@@ -30,18 +30,6 @@ impl WholeEvent {
     pub(crate) fn json(&self) -> Json {
         Json::parse(self.text.as_bytes()).unwrap_or(Json::Null)
     }
-
-    /// A simple value of its `ilmd` by local name, such as `lotNumber`. Systems disagree about the namespace.
-    pub(crate) fn ilmd(&self, local: &str) -> Option<String> {
-        let extensions = Json::parse(self.summary.extensions.as_bytes()).ok()?;
-        let is_named = |name: &str| {
-            let space = name.strip_suffix(local);
-            space.is_some_and(|space| space.ends_with([':', '/', '#']) || space == "urn:epcglobal:cbv:mda")
-        };
-        let mut members = extensions.get("ilmd")?.members().iter();
-        let (_, value) = members.find(|(name, _)| is_named(name))?;
-        Some(value.text()?.trim().to_owned())
-    }
 }
 
 /// The event with its document's `@context` before its own.
