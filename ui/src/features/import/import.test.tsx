@@ -115,6 +115,27 @@ describe("an import", () => {
     });
   });
 
+  it("creates goods from stored events, and asks for a missing lot number", async () => {
+    const blank = { number: "", product: "Lamp", quantity: null, origin: null, code: null };
+    const line = { ...blank, kind: "lot", state: "skipped", option: "lot.1", reason: "No lot number." } as const;
+    const counts = { products: 1, lots: 0, serials: 0, changed: 0, matched: 0, skipped: 1, containers: 0 };
+    const goods = { ...counts, lines: [line] };
+    const report = { rows: 2, accepted: 0, refused: [], doubtful: [], already_imported: null, goods };
+    const { user, transport } = await uploadFile("#/import", {
+      ...PREVIEW,
+      as: "epcis",
+      columns: [],
+      fields: [],
+      report,
+    });
+    expect(screen.getByTestId("import-start")).toBeEnabled();
+    expect(screen.getByText("No lot number.")).toBeVisible();
+    await user.type(screen.getByTestId("option-lot.1"), "L7{Enter}");
+    await user.click(screen.getByTestId("import-create-goods"));
+    const options = { defaults: { "lot.1": "L7" }, events_only: true };
+    await waitFor(() => expect(requestsOf(transport, "import-preview").at(-1)).toMatchObject({ options }));
+  });
+
   it("labels EPCIS rows as events", async () => {
     const report = { rows: 2, accepted: 2, refused: [], doubtful: [], already_imported: null };
     await uploadFile("#/import", { ...PREVIEW, as: "epcis", columns: [], fields: [], report });
