@@ -9,8 +9,8 @@ use crate::features::lists::file::{self, Cell, Sheet};
 use crate::features::papers::{file_name, letterhead, zip_files};
 use crate::features::passport;
 use crate::i18n::{Language, translate};
-use crate::pdf::Picture;
 use crate::pdf::recall::RecallPapers;
+use crate::pdf::{Letterhead, Picture};
 use crate::query::billing::days::today;
 use crate::query::impact::impact;
 use crate::query::{consignment, recall_cases};
@@ -128,7 +128,13 @@ fn letter(
     language: Option<Language>,
 ) -> Result<(String, Vec<u8>)> {
     let language = language.map_or_else(|| parse_language(&customer.language), Ok)?;
-    let to = consignment::letterhead(workspace, &holdings::holder_ref(&customer.id)?, None)?;
+    let to = match holdings::holder_ref(&customer.id) {
+        Some(who) => consignment::letterhead(workspace, &who, None)?,
+        None => Letterhead {
+            name: customer.name.clone(),
+            ..Letterhead::default()
+        },
+    };
     let name: String = in_language(&customer.name, language).chars().take(NAME_CHARS).collect();
     let name = file_name("recall", &format!("{}-{name}", papers.page.summary.number), "pdf");
     Ok((name, papers.letter(customer, &to, language)?))

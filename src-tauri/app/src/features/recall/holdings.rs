@@ -23,14 +23,19 @@ pub(super) fn by_unit<'a>(quantities: impl IntoIterator<Item = &'a Quantity>) ->
     sums.filter(|sum| sum.millionths().is_some_and(|sum| sum > 0)).collect()
 }
 
-/// The party or partner that a holder's id names.
-pub(super) fn holder_ref(id: &str) -> Result<PartyRef> {
-    parse_party(id).map_or_else(|| parse_subject(id).map(PartyRef::Partner), Ok)
+/// The party or partner that a holder's id names; none for a destination that only EPCIS events know.
+pub(super) fn holder_ref(id: &str) -> Option<PartyRef> {
+    parse_party(id).or_else(|| {
+        parse_subject(id)
+            .ok()
+            .filter(|_| id.starts_with("partner:"))
+            .map(PartyRef::Partner)
+    })
 }
 
 /// The language of a customer's documents, or else the one of its country.
 fn language_of(workspace: &Workspace, id: &str, country: &str) -> Result<String> {
-    let terms = match sales::customer_terms(workspace, &holder_ref(id)?) {
+    let terms = match holder_ref(id).map_or(Ok(None), |who| sales::customer_terms(workspace, &who)) {
         // A warehouse's device does not read them.
         Err(error) if error.code == ErrorCode::DetailsNotHere => None,
         terms => terms?,
@@ -72,9 +77,12 @@ fn amounts(lines: &[ImpactLine]) -> Vec<RecallAmount> {
 
 fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding> {
     let country = holder.country.unwrap_or_default();
+    // A notice counts only for a shipment of the ledger, so a delivery in EPCIS events needs a letter.
+    let mut shipments = holder.lines.iter().filter_map(|line| line.shipment.as_ref());
+    let is_on_ledger = shipments.all(|one| one.subject.starts_with("shipment:"));
     Ok(RecallHolding {
         language: language_of(workspace, &holder.id, &country)?,
-        has_app: mail::party_of(workspace, &holder.id).is_some(),
+        has_app: is_on_ledger && mail::party_of(workspace, &holder.id).is_some(),
         amounts: amounts(&holder.lines),
         id: holder.id,
         name: holder.name,

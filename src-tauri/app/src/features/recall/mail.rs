@@ -192,7 +192,13 @@ fn notice_lines(
     }
     let (partial, mut found) = (page.holdings.partial_lots(), BTreeSet::new());
     for line in customers.iter().flat_map(|customer| &customer.lines) {
-        let Some(shipment) = &line.shipment else { continue };
+        let Some(shipment) = line
+            .shipment
+            .as_ref()
+            .filter(|one| one.subject.starts_with("shipment:"))
+        else {
+            continue;
+        };
         let (lot, shipment) = (&line.goods.lot, parse_subject(&shipment.subject)?);
         if partial.contains(lot) {
             let held = line

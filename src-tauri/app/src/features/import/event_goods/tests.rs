@@ -4,6 +4,7 @@ use crate::App;
 use crate::core::convert::{decode_base64, encode_base64};
 use crate::features::import::tests::run::import;
 use crate::testing::network::{Machine, TestNetwork};
+use crate::testing::pdf::read_pages;
 use crate::testing::{TestFolder, app_with_firm, call_error_code};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -268,13 +269,19 @@ fn events_become_goods_contents_and_holders() {
     let before = height();
     assert_eq!((changes(&take(&firm, &events)), height()), ([0; 4], before));
 
-    let recall = json!({ "about": reached["about"], "hazard": "serious", "reason": { "en": "Dye" }, "instruction": { "en": "Return it" } });
-    firm.sign("supply-chain.recalled.1", recall, json!({}));
+    let terms = firm.call(json!({ "call": "recall-templates" }))[0]["terms"].take();
+    let scope = json!({ "subjects": reached["about"] });
+    let recall = firm.call(json!({ "call": "recall-review", "scope": scope, "terms": terms }));
+    firm.call(json!({ "call": "sign", "review": recall["review"]["review"], "draft": null }));
+    let letter = firm.call(json!({ "call": "recall-paper", "id": recall["id"], "paper": "letters", "customer": SHOP }));
+    let letter = read_pages(&decode_base64(text(&letter["content"]), "content").unwrap());
+    let letter = letter.concat().concat().join(" ");
+    assert!(letter.contains(SHOP) && !letter.contains("Weber"), "{letter}");
     for (scan, id) in [("(00)395210000000000026", CARTON), ("CSQU 305438-3", CONTAINER)] {
         let found = firm.call(json!({ "call": "search", "text": scan, "limit": 2 }));
         assert_eq!(
             json!([found["exact"], found["rows"][0]["type"], found["recalls"][0]["hazard"]]),
-            json!([id, "epc", "serious"])
+            json!([id, "epc", terms["hazard"]])
         );
     }
 }
