@@ -120,7 +120,7 @@ fn journey_shows_only_the_towns_of_chosen_shipments() {
         json!({ "number": "B", "profile": profile }),
     );
     let (from, shipment) = (place("Ningbo", "CNNBO"), firm.subject("shipment", "Secret-1"));
-    let legs = json!([{ "from": from, "to": place("Secret warehouse", "DEHAM"), "mode": "sea" }]);
+    let legs = json!([{ "from": from, "to": place("Secret warehouse", "DEHAM"), "mode": "vessel" }]);
     let planned = json!({ "number": "Secret-1", "consignor": { "party": firm.party },
         "consignee": { "partner": firm.subject("partner", "B") }, "legs": legs });
     sign(&firm, "logistics.shipment-planned", planned);
@@ -133,7 +133,7 @@ fn journey_shows_only_the_towns_of_chosen_shipments() {
     let choose =
         |shipments: Value| firm.call(json!({ "call": "passport-journey", "lot": lots[0], "shipments": shipments }));
     choose(json!([shipment]));
-    let departed = json!({ "shipment": shipment, "place": from, "at": now(), "mode": "sea" });
+    let departed = json!({ "shipment": shipment, "place": from, "at": now(), "mode": "vessel" });
     sign(&firm, "logistics.departed", departed);
     let data = file_data(&firm, &lots[0]);
     assert!(data.contains("汉堡") && data.contains("departed"), "{data}");
