@@ -405,6 +405,7 @@ fn the_term_of_a_ticket_runs_from_the_delivery_and_is_never_guessed() {
         json!({ "shipment": shipment, "place": place("Hamburg", "DEHAM"), "at": at(&firm, -3), "mode": "vessel" });
     sign(&firm, "logistics.arrived", there.clone());
     there.as_object_mut().unwrap().remove("mode");
+    there["packages"] = json!(1);
     sign(&firm, "logistics.delivered", there);
     assert_eq!(only()["covered"], true);
 
