@@ -22,6 +22,9 @@ import { BackupNotice, FirstSteps, RecentWork, UsualTasks } from "./Work";
 const ENTRY_LINKS: Record<string, string> = {
   unsent: routeUrl(["ledger"]),
   "status-problems": routeUrl(["status"]),
+  "conformity-lost": routeUrl(["goods", "conformity"]),
+  "conformity-ending": routeUrl(["goods", "conformity"]),
+  "tickets-open": routeUrl(["goods", "service"]),
   "mailbox-full": routeUrl(["network"]),
   "feeds-failed": routeUrl(["feeds"]),
   "more-overdue": routeUrl(["orders", "invoices"], { chip: "late" }),

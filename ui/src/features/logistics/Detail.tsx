@@ -5,6 +5,7 @@ import { useCall } from "../../api/hooks";
 import { Banner, DetailPage, DetailTop, Facts, PageHead, Paragraph, Section, StateRow } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { ShipmentInvoices } from "../../shared/billing/Tables";
+import { ConformityWarning } from "../../shared/Conformity";
 import { ConversationSection } from "../../shared/Conversation";
 import { ProofLink } from "../../shared/controls";
 import { idOf, joinParts, useLocale } from "../../shared/format";
@@ -218,6 +219,9 @@ export function ShipmentDetail({ detail }: DetailProps) {
         {row.recall_unknown && <RecallUnknown />}
         {delivered && <DeliverySummary move={delivered} due={view.due} />}
         <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
+        {view.stage !== "delivered" && view.packages.length > 0 && (
+          <ConformityWarning query={{ subjects: [view.subject] }} />
+        )}
         <ShipmentOutlookLines view={view} />
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
       </DetailTop>

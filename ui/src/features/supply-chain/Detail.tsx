@@ -25,6 +25,7 @@ import type { DetailProps } from "../../shared/SubjectLoader";
 import { TariffCode } from "../../shared/Tariff";
 import { TimelineSection } from "../../shared/Timeline";
 import { UsualPackingSection } from "../../shared/UsualPacking";
+import { ConformitySections } from "./conformity/Sections";
 import { DisclosedDetail } from "./DisclosedDetail";
 import { GoodsEvents } from "./Events";
 import { LabelsButton } from "./labels/Dialog";
@@ -175,6 +176,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       {view.type === "product" && <UsualPackingSection view={view} />}
       <PassportSection subject={row.subject} owner={view.owner} />
       {view.type !== "item" && <SightingsSection subject={row.subject} />}
+      <ConformitySections detail={detail} />
       <Inspections inspections={view.inspections} names={names} />
       {view.type !== "product" && <TraceView subject={row.subject} full={full} />}
       {view.type !== "product" && <GoodsEvents subject={row.subject} />}

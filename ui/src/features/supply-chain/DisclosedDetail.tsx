@@ -8,6 +8,7 @@ import { RecallBanners, RecallUnknown } from "../../shared/Recalls";
 import { SubjectLink } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
+import { ConformitySections } from "./conformity/Sections";
 import { SightingsSection } from "./Sightings";
 import { TraceView } from "./Trace";
 
@@ -46,6 +47,7 @@ export function DisclosedDetail({ detail, full }: DetailProps) {
         />
       </DetailTop>
       <SightingsSection subject={row.subject} />
+      <ConformitySections detail={detail} />
       <TraceView subject={row.subject} full={full} />
     </DetailPage>
   );

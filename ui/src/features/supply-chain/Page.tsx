@@ -1,4 +1,4 @@
-// The goods page, with tabs for products, lots, serialised items and recalls.
+// The goods page, with tabs for products, lots, serialised items, recalls, conformity and service.
 
 import { useTranslation } from "react-i18next";
 import type { Table } from "../../api/generated";
@@ -9,6 +9,8 @@ import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
+import { ConformityOverview } from "./conformity/Overview";
+import { Tickets } from "./conformity/Tickets";
 import { GoodsDetail } from "./Detail";
 import { RecallList } from "./recall/List";
 
@@ -28,7 +30,12 @@ const CREATE_KINDS: Record<(typeof TABS)[number], string> = {
 
 function GoodsTabs({ tab }: { tab: string }) {
   return (
-    <PageTabs tabs={[...TABS, "recalls"]} tab={tab} labelPrefix="tables" open={(next) => navigate(["goods", next])} />
+    <PageTabs
+      tabs={[...TABS, "recalls", "conformity", "service"]}
+      tab={tab}
+      labelPrefix="tables"
+      open={(next) => navigate(["goods", next])}
+    />
   );
 }
 
@@ -47,9 +54,21 @@ function RecallsPage() {
   );
 }
 
+function SectionsPage({ tab }: { tab: "conformity" | "service" }) {
+  const { t } = useTranslation();
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("goods.title")} />
+      <GoodsTabs tab={tab} />
+      <div className="sr-conformity-page">{tab === "conformity" ? <ConformityOverview /> : <Tickets />}</div>
+    </PageFrame>
+  );
+}
+
 export function GoodsPage(props: { tab: string }) {
   const { t } = useTranslation();
   if (props.tab === "recalls") return <RecallsPage />;
+  if (props.tab === "conformity" || props.tab === "service") return <SectionsPage tab={props.tab} />;
   const tab = TABS.find((name) => name === props.tab) ?? "lots";
   return (
     <PageFrame layout="list">

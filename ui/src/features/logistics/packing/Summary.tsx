@@ -1,7 +1,9 @@
 // Sums up the records of a packing for their review: the transport, the cartons, the lots and who reads what.
 
-import type { PackingDraft, PackingInput, PackingReview } from "../../../api/generated";
+import type { ConformityQuery, PackingDraft, PackingInput, PackingReview } from "../../../api/generated";
 import { Banner, Facts, Hint, Warning } from "../../../components/Blocks";
+import { ConformityWarning } from "../../../shared/Conformity";
+import { currentTime } from "../../../shared/clock";
 import { shortId, useLocale } from "../../../shared/format";
 import { OrderBalance } from "./CartonGrid";
 import { PackingListView } from "./PackingTable";
@@ -37,6 +39,16 @@ function Lots({ reviewed }: Pick<SummaryProps, "reviewed">) {
   );
 }
 
+/** The packed products at their destination, on the day of arrival if that is ahead. */
+function conformityQuery({ rows, legs, eta }: PackingInput): ConformityQuery {
+  const to = legs.at(-1)?.to;
+  return {
+    subjects: [...new Set(rows.map((row) => row.product))],
+    market: to?.country ?? to?.locode?.slice(0, 2),
+    day: eta && new Date(eta) > currentTime() ? eta.slice(0, 10) : undefined,
+  };
+}
+
 export function PackingSummary({ draft, input, reviewed }: SummaryProps) {
   const { t, f } = useLocale();
   const { list, review } = reviewed;
@@ -57,6 +69,7 @@ export function PackingSummary({ draft, input, reviewed }: SummaryProps) {
           [t("fields.eta"), f.zoned(input.eta)],
         ]}
       />
+      <ConformityWarning query={conformityQuery(input)} />
       <Lots reviewed={reviewed} />
       <OrderBalance goods={draft.goods} list={list} />
       <PackingListView list={list} />

@@ -1,0 +1,136 @@
+// Warranty claims and service tickets: the list of all, those of one lot or item, and their dialog.
+
+import { useState } from "react";
+import type { Detail, ServiceTicket, ServiceTicketLine, TicketStatus } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { EmptyState, Link, QuietButton, SecondaryButton, Section, Subline } from "../../../components/Blocks";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { currentTime } from "../../../shared/clock";
+import type { Field } from "../../../shared/form/spec";
+import { joinParts, useLocale } from "../../../shared/format";
+import { subjectUrl } from "../../../shared/route";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { type Entry, EntryDialog, labelled, type Reader } from "./EntryDialog";
+import "./conformity.css";
+
+/** The legal guarantee for consumers in the EU. */
+const USUAL_MONTHS = 24;
+const STATUSES: TicketStatus[] = ["open", "repaired", "replaced", "refunded", "rejected"];
+const GOODS: Field = { path: "goods", type: "subject", from: ["lots", "items"] };
+const FIELDS: Field[] = [
+  { path: "serial", type: "text", optional: true },
+  { path: "problem", type: "long", keepsLines: true },
+  { path: "customer", type: "text", optional: true },
+  { path: "reported", type: "day" },
+  { path: "warranty_months", type: "count", optional: true },
+  { path: "delivered", type: "day", optional: true },
+];
+const OUTCOME: Field[] = [
+  { path: "status", label: "tickets.state", type: "select", options: STATUSES, optionPrefix: "tickets.status" },
+  { path: "resolution", type: "long", keepsLines: true, optional: true },
+];
+
+interface TicketDialogProps {
+  goods: string | null;
+  edited: ServiceTicket | null;
+  months: number;
+  close(): void;
+}
+
+function TicketDialog({ goods, edited, months, close }: TicketDialogProps) {
+  const { t } = useLocale();
+  const unit = edited?.goods ?? goods;
+  const asked = FIELDS.filter(({ path }) => path !== "serial" || !unit?.startsWith("item:"));
+  const entry = (read: Reader): Entry => ({
+    call: "ticket-save",
+    ticket: {
+      id: edited?.id ?? "",
+      revision: edited?.revision ?? 0,
+      goods: unit ?? read.text("goods") ?? "",
+      serial: read.text("serial"),
+      warranty_months: read.count("warranty_months"),
+      reported: read.day("reported") ?? "",
+      delivered: read.day("delivered"),
+      customer: read.text("customer"),
+      problem: (read.text("problem") ?? "").split("\n"),
+      status: (read.text("status") ?? "open") as TicketStatus,
+      resolution: (read.text("resolution") ?? "").split("\n"),
+    },
+  });
+  const now = currentTime();
+  const today = new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+  const texts = edited && { problem: edited.problem.join("\n"), resolution: edited.resolution.join("\n") };
+  const warranty_months = String((edited ? edited.warranty_months : months) ?? "");
+  return (
+    <EntryDialog
+      title={t(edited ? "tickets.ticket" : "tickets.add")}
+      hint={t("tickets.sealed")}
+      fields={labelled("tickets", [...(unit ? [] : [GOODS]), ...asked, ...(edited ? OUTCOME : [])])}
+      initial={{ reported: today, ...edited, ...texts, warranty_months }}
+      {...{ entry, close }}
+    />
+  );
+}
+
+function TicketRow({ line, all, edit }: { line: ServiceTicketLine; all: ServiceTicketLine[]; edit(): void }) {
+  const { t, f } = useLocale();
+  const { ticket, covered, term_ends } = line;
+  const term = covered === null ? "undecided" : covered ? "covered" : "lapsed";
+  const count = all.filter(
+    (other) => other.ticket.goods === ticket.goods && other.ticket.serial === ticket.serial,
+  ).length;
+  return (
+    <li data-testid="ticket">
+      <div>
+        <strong>{t(`tickets.status.${ticket.status}`)}</strong> ·{" "}
+        <Link href={subjectUrl(ticket.goods)}>{joinParts(f.local(line.name), line.number, ticket.serial)}</Link> ·{" "}
+        {ticket.problem.join(" ")}
+        <Subline>
+          {joinParts(
+            f.date(ticket.reported),
+            ticket.customer,
+            t(`tickets.${ticket.warranty_months === null ? "no-claim" : term}`),
+            term_ends && t("tickets.ends", { day: f.date(term_ends) }),
+            ticket.serial && count > 1 && t("tickets.repeated", { count }),
+            ticket.resolution.join(" "),
+          )}
+        </Subline>
+      </div>
+      <WhenUnlocked>
+        <QuietButton size="compact-xs" onClick={edit} data-testid="ticket-edit">
+          {t("conformity.edit")}
+        </QuietButton>
+      </WhenUnlocked>
+    </li>
+  );
+}
+
+/** The tickets of the goods on a page, or without a page all of them. A product or lot without any shows nothing. */
+export function Tickets({ detail }: { detail?: Detail }) {
+  const { t } = useLocale();
+  const query = useCall({ call: "tickets", subject: detail?.row.subject ?? null });
+  const [dialog, setDialog] = useState<{ edited: ServiceTicket | null } | null>(null);
+  const all = query.data;
+  if (!all) return detail ? null : <QueryStatus query={query} />;
+  if (detail && detail.row.type !== "item" && all.length === 0) return null;
+  const goods = detail && detail.row.type !== "product" ? detail.row.subject : null;
+  const months = all.find(({ ticket }) => ticket.warranty_months)?.ticket.warranty_months ?? USUAL_MONTHS;
+  const add = (
+    <WhenUnlocked>
+      <SecondaryButton onClick={() => setDialog({ edited: null })} data-testid="ticket-add">
+        {t("tickets.add")}
+      </SecondaryButton>
+    </WhenUnlocked>
+  );
+  return (
+    <Section title={t("tickets.title")} id="tickets" actions={add}>
+      {!detail && all.length === 0 && <EmptyState>{t("tickets.empty")}</EmptyState>}
+      <ul className="sr-plain sr-entries">
+        {all.map((line) => (
+          <TicketRow key={line.ticket.id} {...{ line, all }} edit={() => setDialog({ edited: line.ticket })} />
+        ))}
+      </ul>
+      {dialog && <TicketDialog {...{ goods, months }} edited={dialog.edited} close={() => setDialog(null)} />}
+    </Section>
+  );
+}
