@@ -227,7 +227,7 @@ async fn check_first_screen(phone: &Chromium, bytes: u64) -> TestResult {
     ] {
         phone.find(&format!("#language-{language}")).await?.click().await?;
         assert_eq!(phone.text("#verdict").await?, genuine);
-        assert!(phone.text("#fact-place").await?.starts_with(place));
+        assert!(phone.text("#fact-place").await?.contains(place));
         let fits = "return document.querySelector('.summary').getBoundingClientRect().bottom <= innerHeight
             && document.documentElement.scrollWidth <= 375";
         assert_eq!(phone.run_script(fits).await?, true, "{language}");

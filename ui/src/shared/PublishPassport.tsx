@@ -19,7 +19,7 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
   const { data: site, error, variables: sent } = publish;
   const run = () =>
     publish.mutate(
-      { call: "passport-publish", subject, outdated: true, base_url: baseUrl, out: folder },
+      { call: "passport-publish", subject, outdated: true, base_url: baseUrl.trim() || undefined, out: folder },
       { onSuccess: ({ archive }) => archive && saveFile(archive.name, archive.content) },
     );
   const errorAt = (field: string) => error?.field === field && errorMessage(t, error);

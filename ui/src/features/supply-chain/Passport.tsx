@@ -4,7 +4,7 @@ import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import type { PassportShipment } from "../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../api/hooks";
-import { ButtonRow, Facts, Hint, SecondaryButton, Section, Warning } from "../../components/Blocks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { Dialog } from "../../shared/controls";
@@ -58,12 +58,9 @@ export function PassportSection({ subject, owner }: { subject: string; owner: st
       <div className="sr-stack">
         {published?.outdated && <Warning role="status">{t(`passport.outdated.${published.outdated}`)}</Warning>}
         {published ? (
-          <Facts
-            items={[
-              [t("passport.address"), published.url],
-              [t("passport.written"), f.stamp(published.time)],
-            ]}
-          />
+          <Paragraph>
+            {published.url} <Soft>· {f.pair(t("passport.written"), f.stamp(published.time))}</Soft>
+          </Paragraph>
         ) : (
           <Hint>{t("passport.why")}</Hint>
         )}

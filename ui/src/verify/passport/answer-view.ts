@@ -12,6 +12,8 @@ import { joined, type Words } from "./words";
 
 /** Materials that are named on the first screen. */
 const FIRST_MATERIALS = 3;
+/** A name that is set smaller: with a long word, as is usual in German, or long in all. */
+const LONG_NAME = /[a-zäöüß]{13}|.{40}/i;
 
 export const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
 
@@ -25,11 +27,11 @@ function trustText(words: Words, { domain, network }: Trust): string {
 export function verdictView(words: Words, answer: Answer, trust: Trust, server?: ServerReport | null): HTMLElement {
   const { verdict, goods, why } = answer;
   const look = verdict === "genuine" && !isConfirmed(trust) ? "unconfirmed" : verdict;
-  const title = words.text(why === "altered" || why === "unreachable" ? `verdict.${why}` : `verdict.${look}`);
+  const title = (verdict === "unknown" && words.text(`verdict.${why}`)) || words.text(`verdict.${look}`);
   const time = goods?.evidence.head.time;
   const ground = time && [
     element("li", { id: "trust" }, trustText(words, trust)),
-    element("li", { id: "as-of" }, words.text("as-of", { day: words.day(time), age: words.age(time) })),
+    element("li", { id: "as-of" }, words.text(server ? "as-of-served" : "as-of", { day: words.day(time), age: words.age(time) })),
   ];
   const alarms = (server?.alarms ?? []).map((code) => words.text(`alarm.${code}`) || words.text("alarm.other"));
   const result = server?.code_result && words.text(`code.${server.code_result}`, { day: words.day(server.first_day) });
@@ -75,7 +77,7 @@ function summaryFacts(view: View): readonly (readonly [string, string | null])[]
   const { words, goods } = view;
   const [locode, at] = [textAt(goods.lot, "locode"), asMoment(valueAt(goods.lot, "at"))];
   const [origin, country] = [textAt(goods.lot, "origin"), locode?.slice(0, 2) ?? null];
-  const place = locode && [placeName(view, locode), words.country(country)].filter(Boolean).join(words.text("comma"));
+  const place = locode && words.text("town-in-country", { town: placeName(view, locode), country: words.country(country) ?? "" });
   const names = [...new Set(listAt(goods.lot, "materials").map((one) => materialName(view, one)))];
   const first = names.slice(0, FIRST_MATERIALS).join(words.text("list-comma"));
   const description = words.local(asLocalText(valueAt(goods.product, "description")));
@@ -83,10 +85,10 @@ function summaryFacts(view: View): readonly (readonly [string, string | null])[]
     ["maker", words.local(goods.firmName(goods.owner)) ?? textAt(goods.content, "maker", "name") ?? words.text("unnamed")],
     ["place", place ?? words.country(origin)],
     ["origin", place && origin !== country ? words.country(origin) : null],
-    ["day", at && words.day(at.time, at.offset)],
     names.length > 0
       ? ["materials", names.length > FIRST_MATERIALS ? `${first} …` : first]
       : ["description", description],
+    ["day", at && words.day(at.time, at.offset)],
   ];
 }
 
@@ -100,11 +102,12 @@ export function summaryView(view: View, { verdict, serial }: Answer): HTMLElemen
   const facts = summaryFacts(view).flatMap(([name, value]) =>
     value ? element("div", {}, element("dt", {}, words.text(`fact.${name}`)), element("dd", { id: `fact-${name}` }, value)) : [],
   );
+  const name = words.local(goods.name) ?? "";
   const title = element(
     "div",
     {},
     paragraph(verdict === "unknown" && words.text("claims-to-be"), "soft"),
-    element("h2", { id: "name" }, words.local(goods.name)),
+    element("h2", { id: "name", class: LONG_NAME.test(name) ? "long" : "" }, name),
     element("ul", { class: "numbers" }, ...numbers),
   );
   return element("section", { class: "card summary" }, element("div", { class: "identity" }, pictureView(view), title), element("dl", {}, ...facts));

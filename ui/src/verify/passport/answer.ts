@@ -47,6 +47,7 @@ export async function answerLabel(data: PageData, address: URL, fetchFile: Fetch
   ] as const;
   const [first, ...others] = findings.filter(([, , applies]) => applies);
   if (first) return { verdict: first[0], why: first[1], goods, serial, also: others.map(([, why]) => why) };
+  if (data.server?.code_result === "wrong") return unknown("wrong-code", goods);
   // `never_made` is not consulted: this serial number is proved, so it was made after that warning.
   const scope = serial !== null || goods.item !== null ? "unit" : goods.lot !== null ? "lot" : "product";
   return { verdict: "genuine", why: scope, goods, serial, also: [] };

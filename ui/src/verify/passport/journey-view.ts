@@ -80,6 +80,20 @@ function mapView(view: View, made: readonly Stop[], routes: readonly (readonly S
   return svg("svg", frame, svg("path", { class: "land", d: land }), ...legs, ...dots, ...labels);
 }
 
+/** One entry for each stay in a place. */
+function stopsView(view: View, stops: readonly Stop[]): HTMLElement {
+  const list = element("ol", { class: "stops" });
+  let events = element("div");
+  for (const [i, { locode, text, isPlanned }] of stops.entries()) {
+    if (locode !== stops[i - 1]?.locode) {
+      events = element("div");
+      list.append(element("li", { class: isPlanned ? "planned" : "" }, element("strong", {}, placeName(view, locode)), events));
+    }
+    events.append(element("small", {}, text));
+  }
+  return list;
+}
+
 export function journeyView(view: View): HTMLElement | null {
   const { words, goods } = view;
   const stop = (locode: string | null, what: string | null, day: string): Stop[] =>
@@ -90,13 +104,11 @@ export function journeyView(view: View): HTMLElement | null {
     asList(route).flatMap((one) => stop(textAt(one, "locode"), textAt(one, "what"), words.day(textAt(one, "day")))),
   );
   const lists = [[...made, ...(routes[0] ?? [])], ...routes.slice(1)].filter((stops) => stops.length > 0);
-  const line = ({ locode, text, isPlanned }: Stop) =>
-    element("li", { class: isPlanned ? "planned" : "" }, element("strong", {}, placeName(view, locode)), element("small", {}, text));
   return card(
     words,
     "journey",
     mapView(view, made, routes),
-    ...lists.map((stops) => element("ol", { class: "stops" }, ...stops.map(line))),
+    ...lists.map((stops) => stopsView(view, stops)),
     paragraph(routes.length > 0 && words.text("journey.stated"), "soft"),
   );
 }

@@ -20,7 +20,8 @@ const DOMAIN_WAIT = 700;
 /** A trust file is a few kilobytes. */
 const MAX_ANCHOR_BYTES = 1_048_576;
 
-const data = readPageData(document.getElementById("passport-data")?.textContent ?? "{}");
+const dataText = document.getElementById("passport-data")?.textContent ?? "{}";
+const data = readPageData(dataText);
 const address = new URL(location.href);
 const root = document.body.appendChild(element("div", { id: "passport" }));
 let words = new Words(preferredLanguage(navigator.languages));
@@ -72,7 +73,7 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
   return [
     ...goods.recalls.map((recall) => recallView(view, recall)),
     summaryView(view, answer),
-    verdict === "unknown" ? null : codeView(words, data.server),
+    verdict === "unknown" && answer.why !== "wrong-code" ? null : codeView(words, data.server),
     ...details.map((section) => section(view)),
     contactsView(view),
     checksView(view, trust, pin),
@@ -93,6 +94,14 @@ function render(answer: Answer): void {
   );
 }
 
+/** A browser may show a static page from its cache for weeks, and so hide a recall. */
+async function reloadIfRenewed(): Promise<void> {
+  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  if (data.server || !address.protocol.startsWith("http") || navigation?.type === "reload") return;
+  const reply = await fetch(address, { cache: "no-cache" });
+  if (reply.ok && !(await reply.text()).includes(dataText)) location.reload();
+}
+
 async function start(): Promise<void> {
   // A host's error page is this page without evidence. The lot's own page may know the serial number.
   const [, lot, serial] = /^(.*\/01\/\d{14}\/10\/[^/]+)\/21\/([^/]+)/.exec(address.pathname) ?? [];
@@ -107,6 +116,7 @@ async function start(): Promise<void> {
   domain = await Promise.race([confirming, new Promise<null>((done) => setTimeout(done, DOMAIN_WAIT, null))]);
   render(answer);
   performance.mark("answered");
+  reloadIfRenewed().catch(() => undefined);
   if (domain === (await confirming)) return;
   domain = await confirming;
   render(answer);
