@@ -90,7 +90,7 @@ pub struct ImpactLot {
     pub returned: Quantity,
     /// Its series of serial numbers, unless only single items are affected.
     pub series: Vec<SerialSeries>,
-    /// How many serial numbers are affected: those in the holders' lines, and all of the series of a lot of ours.
+    /// How many serial numbers are affected: those of its items, and all of the series of a lot of ours.
     pub units: u64,
 }
 
@@ -172,7 +172,7 @@ pub struct ImpactLine {
     pub used: Quantity,
     /// What remains with the holder, or is on its way there. It may be zero.
     pub quantity: Quantity,
-    /// The serial numbers of the items among it, sorted. Which serials of a series it holds is not on the ledger.
+    /// The serial numbers of the items among it, and of a series all that we have entered for the shipment; sorted.
     pub serials: Vec<String>,
 }
 

@@ -8,13 +8,13 @@ use crate::api::{
     GapCode, HolderRole, ImpactGap, ImpactGoods, ImpactHolder, ImpactLine, ImpactLot, ImpactShipment, ImpactStage,
     ImpactTotal, RecallImpact,
 };
-use crate::core::convert::any_language;
-use crate::error::Result;
+use crate::core::convert::{any_language, parse_subject};
+use crate::error::{ErrorCode, Result};
 use crate::i18n::{Language, translate};
 use crate::query::events::event::amount_in;
 use crate::query::events::links::{EventDelivery, EventLinks};
 use crate::query::serials::{self, local_part};
-use crate::query::{making, names};
+use crate::query::{making, names, shipped_serials};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use systems::State;
@@ -291,6 +291,36 @@ impl<'a> Report<'a> {
         }))
     }
 
+    /// Adds the serial numbers of series that we have entered for our shipments.
+    fn add_entered_serials(&mut self, lots: &[ImpactLot]) -> Result<()> {
+        let with_series = lots.iter().filter(|lot| !lot.series.is_empty());
+        let with_series: BTreeSet<&str> = with_series.map(|lot| lot.goods.lot.as_str()).collect();
+        let mut entered: BTreeMap<Subject, BTreeMap<Subject, Vec<String>>> = BTreeMap::new();
+        for line in self.lines.values_mut().flat_map(|(lines, _)| lines) {
+            let is_wanted = line.quantity.value > 0 && with_series.contains(line.goods.lot.as_str());
+            let Some(shipment) = line.shipment.as_ref().filter(|_| is_wanted) else {
+                continue;
+            };
+            let (shipment, lot) = (parse_subject(&shipment.subject)?, parse_subject(&line.goods.lot)?);
+            if !entered.contains_key(&shipment) {
+                let found = match shipped_serials::shipped(self.snapshot.workspace, &shipment) {
+                    Err(error) if error.code == ErrorCode::DetailsNotHere => {
+                        self.gaps.insert((GapCode::Incomplete, shipment.clone()));
+                        BTreeMap::new()
+                    }
+                    found => found?,
+                };
+                entered.insert(shipment.clone(), found);
+            }
+            if let Some(serials) = entered.get_mut(&shipment).and_then(|by_lot| by_lot.remove(&lot)) {
+                line.serials.extend(serials);
+                line.serials.sort();
+                line.serials.dedup();
+            }
+        }
+        Ok(())
+    }
+
     fn holders(&mut self) -> Result<Vec<ImpactHolder>> {
         let (workspace, mut holders) = (self.snapshot.workspace, Vec::new());
         for (who, (mut lines, is_customer)) in std::mem::take(&mut self.lines) {
@@ -356,6 +386,7 @@ pub(super) fn build(
         lots.extend(report.add_lot(subject, lot)?);
     }
     lots.sort_by_cached_key(|lot| (lot.tier, lot.goods.number.clone()));
+    report.add_entered_serials(&lots)?;
     let holders = report.holders()?;
     let gaps = report.gaps.iter().map(|(code, subject)| ImpactGap {
         code: *code,

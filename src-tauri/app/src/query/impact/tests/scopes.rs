@@ -85,7 +85,11 @@ fn holders_are_customers_or_suppliers_and_doubts_are_named() {
     firm.correct(&firm.own("lot", "TYPO"), &record, None);
     firm.sign();
 
+    let entered =
+        json!({ "call": "shipment-serials-save", "shipment": firm.own("shipment", "OUT"), "text": "SN0003..SN0004" });
+    firm.machine.call(entered);
     let impact = firm.impact(json!({ "subjects": [wire] }));
+    assert_eq!(impact.holders[1].lines[0].serials, ["1", "SN0003", "SN0004"]);
     let holders = impact
         .holders
         .iter()
