@@ -5,6 +5,7 @@ import type { ConformityQuery, GoodsRequirement, MarketConformity } from "../api
 import { useCall } from "../api/hooks";
 import { Banner, Link, PlainList } from "../components/Blocks";
 import { Chip } from "../components/Chip";
+import { currentTime } from "./clock";
 import { useLocale } from "./format";
 import { subjectUrl } from "./route";
 
@@ -12,12 +13,16 @@ const MAX_WARNINGS = 6;
 
 export const needsAttention = ({ state }: GoodsRequirement) => state !== "valid" && state !== "exempt";
 export const isExpiring = (market: MarketConformity) =>
-  market.status !== "not-conforming" && market.requirements.some(needsAttention);
+  market.requirements.some(({ state }) => state === "expiring" || state === "upcoming");
 
 export function useConformityText() {
   const { t, f } = useLocale();
-  const state = ({ state, day }: GoodsRequirement) =>
-    t(state === "valid" && day ? "conformity.until" : `conformity.state.${state}`, { day: f.date(day) });
+  const state = ({ state, day }: GoodsRequirement) => {
+    // What has expired on arrival may still be valid today.
+    const isAhead = state === "expired" && day !== null && new Date(day) > currentTime();
+    const key = state === "valid" && day ? "until" : `state.${isAhead ? "expiring" : state}`;
+    return t(`conformity.${key}`, { day: f.date(day) });
+  };
   return {
     state,
     market: (name: string) => t(`conformity.market.${name}`, { defaultValue: name }),

@@ -79,6 +79,7 @@ function useEntryText(): (entry: HomeEntry) => string {
       ...values,
       // Plural selection needs the count as a number, not as text.
       ...(values.count && { count: Number(values.count) }),
+      ...(code === "conformity-ending" && { day: f.date(values.day) }),
       name,
       what,
       action: kind ? t([`turn.${kind}`, `actions.${kind}`], kind) : "",

@@ -86,7 +86,7 @@ function RequirementRow({ goods, one, open }: RowProps & { one: GoodsRequirement
     <li data-testid={`requirement-${one.rule}`}>
       <div>
         {f.local(one.name)}
-        <small className={needsAttention(one) ? "sr-block sr-warn" : "sr-block sr-soft"}>
+        <small className={needsAttention(one) ? "sr-block sr-attention" : "sr-block sr-soft"}>
           {joinParts(text.state(one), one.reason)}
         </small>
         <ErrorBanner error={restore.error} />

@@ -127,8 +127,9 @@ function Entries({ subject, claims, edit }: EntriesProps) {
         <li key={n} data-testid="claim-gap">
           <div>
             <Heading {...{ kind, goods, subject }} />
-            <small className="sr-block sr-warn">
+            <small className="sr-block sr-attention">
               {t(unsent ? "supplier-claims.unsent" : "supplier-claims.missing")}
+              {goods.is_input && !goods.hs && ` · ${t("supplier-claims.no-hs")}`}
             </small>
           </div>
           {button(goods, kind, "conformity.add-short")}
