@@ -218,6 +218,9 @@ export function FlowGraph({
   onOpen(id: string): void;
 }) {
   const { positions, lanes, boxHeight, width, height } = layOut(nodes, edges);
+  // Long arrows cross the labels of short ones, so they lie beneath.
+  const longestFirst = edges.map((edge, n) => ({ edge, through: lanes[n] ?? [] }));
+  longestFirst.sort((a, b) => b.through.length - a.through.length);
   const places = nodes.map((node) => positions.get(node.id) ?? { x: 0, y: 0 });
   const first = Math.max(
     0,
@@ -234,11 +237,11 @@ export function FlowGraph({
         aria-label={label}
         data-testid="trace-flow"
       >
-        {edges.map((edge, n) => {
+        {longestFirst.map(({ edge, through }, n) => {
           const [from, to] = [positions.get(edge.from), positions.get(edge.to)].map(
             (box) => box && { x: box.x, y: box.y + boxHeight / 2 },
           );
-          return from && to && <EdgeArrow key={n} edge={edge} from={from} lanes={lanes[n] ?? []} to={to} />;
+          return from && to && <EdgeArrow key={n} edge={edge} from={from} lanes={through} to={to} />;
         })}
         {nodes.map((node, n) => {
           const at = places[n] as NodePosition;

@@ -7,7 +7,10 @@ import { traceColumns } from "./traceColumns";
 import { traceLines } from "./traceLines";
 
 const pieces = (value: number, scale = 0) => ({ value, scale, unit: "H87" as const });
-const traceNode = (subject: string, step: number) => ({ row: { ...lotRow(0), subject }, step });
+const traceNode = (subject: string, step: number) => ({
+  row: { ...lotRow(0), subject, type: subject === "S" ? "shipment" : "lot" },
+  step,
+});
 const traceEdge = (from: string, to: string, value: number, scale = 0) => ({
   from,
   to,
@@ -33,6 +36,12 @@ describe("traceLines", () => {
     ]);
     expect([lines[0]?.totals, lines[1]?.edge.quantity, lines[1]?.totals]).toEqual([[], pieces(1000), [pieces(12000)]]);
     expect(traceLines(trace, -1)).toEqual([]);
+  });
+
+  it("gives a lot no total of its inputs", () => {
+    const nodes = [traceNode("cord", 0), traceNode("base", 1), traceNode("lamp", 1)];
+    const edges = [traceEdge("cord", "base", 8), traceEdge("cord", "lamp", 8), traceEdge("base", "lamp", 8)];
+    expect(traceLines({ nodes, edges, cut: false }, 1).map((line) => line.totals)).toEqual([[], [], []]);
   });
 
   it("adds decimals exactly", () => {

@@ -41,5 +41,8 @@ export function traceLines(trace: Trace, direction: -1 | 1): TraceLine[] {
   if (root) expand(root.row.subject, 0);
   const edgesTo = new Map<string, TraceEdge[]>();
   for (const { row, edge } of lines) edgesTo.set(row.subject, [...(edgesTo.get(row.subject) ?? []), edge]);
-  return lines.map((line) => ({ ...line, totals: totalsOf(edgesTo.get(line.row.subject) ?? []) }));
+  // The sum of a lot's inputs would read as its own quantity.
+  const summed = ({ row }: { row: TraceNode["row"] }) =>
+    direction > 0 && row.type !== "shipment" ? [] : (edgesTo.get(row.subject) ?? []);
+  return lines.map((line) => ({ ...line, totals: totalsOf(summed(line)) }));
 }
