@@ -99,6 +99,13 @@ impl Mill<'_> {
         Ok(())
     }
 
+    /// Defines a product for one lot, with its number. Signing an item checks all lots of its product.
+    fn define(&mut self, lot: &str) -> String {
+        let product = json!({ "number": lot, "name": { "en": lot }, "unit": "H87" });
+        self.add("supply-chain.product-defined", product);
+        self.own("product", lot)
+    }
+
     /// Notes that a firm has more or less of a lot, if that is affected.
     fn hold(&mut self, holder: &str, lot: &str, count: i64) {
         if self.planted.lots.contains_key(lot) {
@@ -118,8 +125,9 @@ impl Mill<'_> {
     fn process(&mut self, mut inputs: Vec<String>, output: &str, count: usize) {
         inputs.dedup();
         inputs.iter().for_each(|lot| self.hold(FIRM, lot, -(INPUT as i64)));
+        let product = self.define(output);
         let input = |lot: &String| json!({ "lot": self.own("lot", lot), "quantity": pieces(INPUT) });
-        let outputs = json!([{ "number": output, "product": self.own("product", "P"), "quantity": pieces(count) }]);
+        let outputs = json!([{ "number": output, "product": product, "quantity": pieces(count) }]);
         let body = json!({ "inputs": Vec::from_iter(inputs.iter().map(input)), "outputs": outputs });
         self.add_event("supply-chain.processed", "CNCGC", body);
     }
@@ -127,8 +135,8 @@ impl Mill<'_> {
     /// Makes all lots; each affected one of the last tier has `size` units.
     fn make_lots(&mut self, tiers: u32, size: usize) {
         for number in (0..WIDTH).map(|index| sound(0, index)).chain([DYE.to_owned()]) {
-            let body = json!({ "number": number, "product": self.own("product", "P"), "quantity": pieces(MATERIAL),
-                "origin": "CN" });
+            let product = self.define(&number);
+            let body = json!({ "number": number, "product": product, "quantity": pieces(MATERIAL), "origin": "CN" });
             self.add_event("supply-chain.lot-made", "CNCGC", body);
         }
         self.plant(DYE, 0, MATERIAL);
@@ -146,7 +154,7 @@ impl Mill<'_> {
     }
 
     fn serialise(&mut self, number: &str, count: usize) {
-        let (lot, product) = (self.own("lot", number), self.own("product", "P"));
+        let (lot, product) = (self.own("lot", number), self.own("product", number));
         if self.form == Form::Series {
             let range = json!({ "prefix": format!("{number}-"), "first": 0, "digits": 7 });
             let body = json!({ "lot": lot, "series": { "count": count, "range": range } });
@@ -160,7 +168,7 @@ impl Mill<'_> {
 
     fn contents(&self, lot: &str, units: std::ops::Range<usize>) -> Vec<Value> {
         let content = |subject: String, count| json!({ "subject": subject, "quantity": pieces(count) });
-        let item = |index| content(self.own("item", &format!("P.{}", serial(lot, index))), 1);
+        let item = |index| content(self.own("item", &format!("{lot}.{}", serial(lot, index))), 1);
         match self.form {
             Form::Items => units.map(item).collect(),
             Form::Series => Vec::from_iter((!units.is_empty()).then(|| content(self.own("lot", lot), units.len()))),
@@ -250,8 +258,6 @@ pub fn fill(app: &App, form: Form, tiers: u32, units: usize) -> Result<(String, 
         shipments: 0,
         planted: Outcome::default(),
     };
-    let product = json!({ "number": "P", "name": { "en": "Duvet cover" }, "unit": "H87" });
-    mill.add("supply-chain.product-defined", product);
     for number in (0..CUSTOMERS).map(|index| format!("C-{index}")) {
         mill.add(
             "parties.partner-named",
