@@ -340,9 +340,14 @@ fn addresses_are_safe_paths_and_lead_back_to_their_lot() {
 fn serials_of_a_shipment_are_entered_and_never_guessed() {
     let firm = Factory::new();
     firm.call(issue("L-7", range("S-001", 100)));
+    let customer = json!({ "number": "W", "profile": crate::testing::test_profile() });
+    sign(
+        &firm.app,
+        json!({ "kind": "parties.partner-named.1", "body": customer }),
+    );
     let us = json!({ "party": firm.app.workspace().unwrap().party() });
     let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Duisburg", "DEDUI"), "mode": "rail" });
-    let plan = json!({ "number": "S1", "consignor": us, "consignee": us, "legs": [leg] });
+    let plan = json!({ "number": "S1", "consignor": us, "consignee": { "partner": firm.subject("partner", "W") }, "legs": [leg] });
     sign(
         &firm.app,
         json!({ "kind": "logistics.shipment-planned.1", "body": plan }),
