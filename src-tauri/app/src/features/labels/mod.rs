@@ -24,6 +24,8 @@ use systems::{RuleSet, State};
 
 /// Labels in one PDF or ZPL file.
 const MAX_LABELS: u32 = 5_000;
+/// Large labels at a high resolution reach this with fewer.
+const MAX_ZPL_BYTES: usize = 96 << 20;
 /// The most characters of a GS1-128 symbol (General Specifications, 5.4).
 const MAX_GS1_128_LENGTH: usize = 48;
 
@@ -252,6 +254,21 @@ fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&Code
     }
 }
 
+fn zpl_file(stock: &Stock, labels: impl Iterator<Item = Result<LabelDrawing>>) -> Result<Vec<u8>> {
+    let (mut file, count) = (Vec::new(), labels.size_hint().0);
+    for label in labels {
+        let format = drawing::write_zpl(stock, &label?)?;
+        // Labels are alike in size, so the first decides.
+        if file.is_empty() && format.len() * count > MAX_ZPL_BYTES {
+            return Err(ErrorCode::LabelsCount
+                .at("count")
+                .with("most", MAX_ZPL_BYTES / format.len()));
+        }
+        file.extend(format.into_bytes());
+    }
+    Ok(file)
+}
+
 /// One file of labels.
 pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<LabelFile> {
     let (template, format) = (Template::new(workspace, request)?, request.format.unwrap_or_default());
@@ -299,10 +316,7 @@ pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<Lab
             let about = (title.as_str(), template.language, workspace.clock.now());
             ("pdf", drawing::write_pdf(&template.stock, labels, start - 1, about)?)
         }
-        LabelFormat::Zpl => {
-            let formats = labels.map(|label| drawing::write_zpl(&template.stock, &label?));
-            ("zpl", formats.collect::<Result<String>>()?.into_bytes())
-        }
+        LabelFormat::Zpl => ("zpl", zpl_file(&template.stock, labels)?),
         LabelFormat::Csv => ("csv", template.table(&units, secret)?.into_bytes()),
     };
     remember(workspace, &template, secret.filter(|_| is_new))?;
