@@ -81,7 +81,7 @@ impl Factory {
         product["unit"] = json!("H87");
         self.sign("product-defined", product);
         let quantity = json!({ "value": 2000, "scale": 0, "unit": "H87" });
-        let output = json!({ "number": number, "product": subject, "quantity": quantity });
+        let mut output = json!({ "number": number, "product": subject, "quantity": quantity });
         match input {
             Some(lot) => {
                 let inputs = json!([{ "lot": lot, "quantity": quantity }]);
@@ -90,7 +90,10 @@ impl Factory {
                     here_and_now(json!({ "inputs": inputs, "outputs": [output] })),
                 );
             }
-            None => self.sign("lot-made", here_and_now(output)),
+            None => {
+                output["origin"] = json!("CN");
+                self.sign("lot-made", here_and_now(output));
+            }
         }
         self.subject("lot", number)
     }

@@ -20,7 +20,7 @@ fn make_lots(firm: &Machine, numbers: &[&str]) -> Vec<String> {
     sign(firm, "supply-chain.product-defined", defined);
     let make = |number: &&str| {
         let made = json!({ "number": number, "product": firm.subject("product", "P"), "quantity": pieces(50),
-            "place": place("Ningbo", "CNNBO"), "at": now() });
+            "place": place("Ningbo", "CNNBO"), "at": now(), "origin": "CN" });
         sign(firm, "supply-chain.lot-made", made);
         firm.subject("lot", number)
     };
