@@ -166,7 +166,7 @@ async fn printed_label_opens_its_passport_on_a_phone() -> TestResult {
     let product = factory.subject("product", "L");
     factory.sign(
         "serial-made",
-        here_and_now(json!({ "serial": "ITEM1", "product": product, "lot": lot })),
+        here_and_now(json!({ "serial": "ITEM1", "gtin": GTIN, "product": product, "lot": lot })),
     );
     let content = json!({ "about": { "en": [HOSTILE] }, "maker": { "online": "javascript:alert(1)" } });
     factory.call(json!({ "call": "passport-save", "product": product, "content": content, "picture": PICTURE }));
