@@ -228,7 +228,7 @@ pub(crate) fn preview(workspace: &Workspace, request: &LabelRequest, sample: Opt
             .and_then(|mut found| found.pop()),
     };
     let has_code = request.hidden_code == Some(true) && serial.is_some();
-    template.draw(serial.as_deref(), has_code.then(|| "XXXX-XXXX".to_owned()))
+    template.draw(serial.as_deref(), has_code.then(|| "0000-0000".to_owned()))
 }
 
 /// Signs what must outlast the labels: the base URL, that the goods are labelled, and a new secret.

@@ -16,6 +16,8 @@ const TEXT_SIZES: [u8; 9] = [28, 24, 20, 18, 16, 14, 12, 11, 10];
 const MIN_FULL_SIZE: u8 = 11;
 const LEADING: f32 = 1.3;
 const FRAME_WIDTH: f32 = 0.25;
+/// The width of the frame, which holds the widest hidden code.
+const CODE_EMS: f32 = 7.9;
 
 /// What one label shows.
 pub(crate) struct ProductLabel<'a> {
@@ -118,7 +120,7 @@ fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<
         // The frame has a line of its own, below its caption.
         let reserved = hidden.map_or(0.0, |_| step * 2.4);
         let spare = height - reserved - lines.len() as f32 * step;
-        if spare < 0.0 || hidden.is_some_and(|(caption, _)| !text.fits(caption) || width < 7.0 * em) {
+        if spare < 0.0 || hidden.is_some_and(|(caption, _)| !text.fits(caption) || width < CODE_EMS * em) {
             continue;
         }
         let mut write = |at, bold, text: String| {
@@ -134,7 +136,7 @@ fn place_text(drawing: &mut LabelDrawing, fonts: &FontSet, label: &ProductLabel<
             write([left, first + row as f32 * step], bold, line);
         }
         if let Some((caption, code)) = hidden {
-            let ([x, y], [wide, high]) = ([left, top + height - 1.3 * step], [7.0 * em, 1.3 * step]);
+            let ([x, y], [wide, high]) = ([left, top + height - 1.3 * step], [CODE_EMS * em, 1.3 * step]);
             write([x, y - 0.35 * em], false, (*caption).to_owned());
             let inset = (wide - fonts.unshaped_width(code, em)) / 2.0;
             write([x + inset, y + high / 2.0 + 0.36 * em], true, code.clone());
