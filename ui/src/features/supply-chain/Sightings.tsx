@@ -22,7 +22,7 @@ import { hasWarnings, SerialWarnings } from "../../shared/SerialWarnings";
 import { useSession } from "../../shared/session";
 
 /** Alarms shown one by one; the others can be dismissed together. */
-const MAX_SUSPECTS = 5;
+const MAX_SUSPECTS = 3;
 const MARKS: SerialMark[] = ["destroyed", "copied", "withdrawn"];
 
 const useSightings = (subject: string) => useCall({ call: "sightings", subject }).data;

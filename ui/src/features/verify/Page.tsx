@@ -130,6 +130,8 @@ function VerdictBanner(props: { verdict: Verdict }) {
   const known = report.verdict === "accepted" || report.verdict === "consistent";
   const failed = report.first_failed?.replaceAll(" ", "-");
   const recalledLater = useLaterRecall(props.verdict);
+  const { label } = props.verdict;
+  const isAlarming = recalls.length > 0 || recalledLater || (label !== undefined && label.state !== "genuine");
   const parts = [
     recalledLater && t("check.recalled-later"),
     report.verdict === "refused" && failed
@@ -145,7 +147,7 @@ function VerdictBanner(props: { verdict: Verdict }) {
   ];
   return (
     <div
-      className={`sr-verdict sr-tone-${recalls.length || recalledLater ? "refused" : (VERDICT_TONES[report.verdict] ?? "late")}`}
+      className={`sr-verdict sr-tone-${isAlarming ? "refused" : (VERDICT_TONES[report.verdict] ?? "late")}`}
       data-testid="verify-verdict"
       data-verdict={report.verdict}
       role="status"

@@ -34,7 +34,9 @@ export function verdictView(words: Words, answer: Answer, trust: Trust, server?:
     element("li", { id: "as-of" }, words.text(server ? "as-of-served" : "as-of", { day: words.day(time), age: words.age(time) })),
   ];
   const alarms = (server?.alarms ?? []).map((code) => words.text(`alarm.${code}`) || words.text("alarm.other"));
-  const result = server?.code_result && words.text(`code.${server.code_result}`, { day: words.day(server.first_day) });
+  // "All is well" would contradict a copy.
+  const isMoot = server?.is_copied && server.code_result === "again";
+  const result = !isMoot && server?.code_result && words.text(`code.${server.code_result}`, { day: words.day(server.first_day) });
   const reported = [result, ...alarms].filter(Boolean).map((text) => paragraph(text));
   return element(
     "section",
