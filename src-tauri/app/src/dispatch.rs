@@ -228,7 +228,12 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             let (attached, private) = (attached.unwrap_or_default(), private.unwrap_or_default());
             to_json(review::review(&*workspace()?, &payloads, attached, &private)?)
         }
-        Call::Sign { review, draft } => to_json(review::sign(&*workspace()?, &review, draft.as_deref())?),
+        Call::Sign { review, draft } => {
+            let workspace = workspace()?;
+            let signed = review::sign(&workspace, &review, draft.as_deref())?;
+            recall::mail::on_signed(&workspace, &signed);
+            to_json(signed)
+        }
         Call::Record { id } => to_json(ledger_pages::record_detail(&*workspace()?, &id)?),
         Call::Consequences { record } => to_json(record_effects::for_record(&*workspace()?, &record)?),
         Call::Blocks { below, limit } => to_json(ledger_pages::blocks_page(&*workspace()?, below, limit)?),

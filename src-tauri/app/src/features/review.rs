@@ -239,10 +239,6 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
     warn_on_error("share profiles", super::sealed::on_signed(workspace, &records));
     // Wait for the views, so that the next query sees the signed records.
     workspace.node.wait_for_views();
-    warn_on_error(
-        "send recall notices",
-        super::recall::mail::on_signed(workspace, &records),
-    );
     if let Some(draft) = draft {
         attach::discard_draft(workspace, draft)?;
     }

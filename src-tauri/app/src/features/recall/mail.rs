@@ -1,15 +1,19 @@
 //! Sends and reads the sealed mail of recalls: notices to direct customers, and their answers, which hold only totals.
 
 use super::{holdings, page};
-use crate::api::{RecallAnswer, RecallHolding, RecallHoldings, RecallPage, RecallStatus, RecallTerms, RecallTotals};
+use crate::api::{
+    RecallAnswer, RecallHolding, RecallHoldings, RecallPage, RecallStatus, RecallTerms, RecallTotals, SignResult,
+};
 use crate::business::supply_chain::blocking::resolved;
 use crate::core::convert::{parse_subject, saturating_u32};
+use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::recall_cases::{self as cases, Case};
 use crate::query::serials;
 use crate::records::details::other_parties;
-use ledger::{Hash, Party, Record, Subject, Time};
+use crate::records::private::find_record;
+use ledger::{Hash, Party, Subject, Time};
 use node::Network;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -288,13 +292,18 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
 struct NextRound(Mutex<Option<Instant>>);
 
 /// Sends the notices and answers that records just signed here call for.
-pub(crate) fn on_signed(workspace: &Workspace, records: &[Record]) -> Result<()> {
-    let Some(network) = workspace.network().filter(|_| records.iter().any(cases::is_stored_by)) else {
-        return Ok(());
-    };
-    let next = workspace.extension::<NextRound>();
-    let _exclusive = next.0.lock();
-    send_changes(workspace, network)
+pub(crate) fn on_signed(workspace: &Workspace, signed: &SignResult) {
+    let Some(network) = workspace.network() else { return };
+    let last = signed
+        .records
+        .last()
+        .and_then(|(id, _)| find_record(workspace, &id.parse().ok()?));
+    if last.as_ref().is_some_and(cases::is_stored_by) {
+        let next = workspace.extension::<NextRound>();
+        let _exclusive = next.0.lock();
+        // The background thread tries again.
+        warn_on_error("send recall notices", send_changes(workspace, network));
+    }
 }
 
 /// Passes on new totals and shipments, taking at most a twentieth of the time.

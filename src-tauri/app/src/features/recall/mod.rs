@@ -191,7 +191,9 @@ pub(crate) fn save_progress(
             ..progress.clone()
         },
     };
-    sign_changes(workspace, vec![cases::change(workspace, &details)?])
+    let signed = sign_changes(workspace, vec![cases::change(workspace, &details)?])?;
+    mail::on_signed(workspace, &signed);
+    Ok(signed)
 }
 
 /// The open recalls that goods name themselves.
