@@ -1167,7 +1167,87 @@ whole?: boolean, } | { "call": "recall-impact",
 /**
  * The faulty goods.
  */
-scope: RecallScope, } | { "call": "parties", } | { "call": "erase-preview", 
+scope: RecallScope, } | { "call": "recall-templates", } | { "call": "recall-preview", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, } | { "call": "recall-list", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, } | { "call": "recall-review", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, 
+/**
+ * What holders are told.
+ */
+terms: RecallTerms, 
+/**
+ * The id of the supplier's notice that it acknowledges and passes on.
+ */
+notice?: string, } | { "call": "recall-cases", } | { "call": "recall-case", 
+/**
+ * Its id or number.
+ */
+id: string, } | { "call": "recall-paper", 
+/**
+ * Its id or number.
+ */
+id: string, 
+/**
+ * Which.
+ */
+paper: RecallPaper, 
+/**
+ * For letters: only the one to this holder.
+ */
+customer?: string, 
+/**
+ * `en`, `zh` or `de`; without it, each customer's for letters and otherwise English.
+ */
+language?: string, } | { "call": "recall-progress", 
+/**
+ * The recall's id or number.
+ */
+id: string, 
+/**
+ * A customer's id, or our own.
+ */
+holder: string, 
+/**
+ * Its progress.
+ */
+progress: RecallProgress, } | { "call": "recall-end", 
+/**
+ * Its id or number.
+ */
+id: string, 
+/**
+ * The cause and the measures taken, or why it was unfounded; 1–1,000 code points.
+ */
+note: string, 
+/**
+ * True releases the goods; otherwise they stay recalled.
+ */
+withdrawn: boolean, } | { "call": "recall-allow", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * False blocks it again.
+ */
+allowed: boolean, } | { "call": "epc", 
+/**
+ * The subject of a lot or item, or an EPC URI or GS1 Digital Link.
+ */
+id: string, } | { "call": "parties", } | { "call": "erase-preview", 
 /**
  * Our own party, or one of our partners.
  */
@@ -1353,7 +1433,71 @@ language?: string, } | { "call": "transport-paper" } & TransportPaperRequest | {
 /**
  * The shipment.
  */
-shipment: string, } | { "call": "report-customers", } | { "call": "status-report" } & StatusReportRequest | { "call": "sscc-settings", } | { "call": "sscc-save", 
+shipment: string, } | { "call": "report-customers", } | { "call": "status-report" } & StatusReportRequest | { "call": "serials", 
+/**
+ * The subject, or our lot or article number.
+ */
+subject: string, 
+/**
+ * Also propose the first number of a new range.
+ */
+draft?: boolean, } | { "call": "serials-issue", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * The numbers.
+ */
+source: SerialSource, 
+/**
+ * Only check them.
+ */
+dry_run?: boolean, } | { "call": "serials-withdraw", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * The record that made it.
+ */
+series: string, 
+/**
+ * Why.
+ */
+reason: string, } | { "call": "serial-check", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * The serial number.
+ */
+serial: string, } | { "call": "shipment-serials", 
+/**
+ * The shipment.
+ */
+shipment: string, } | { "call": "shipment-serials-save", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * On each line a scanned label, a serial number or `FIRST..LAST`; the last two may follow `LOT: `.
+ */
+text: string, } | { "call": "labels", 
+/**
+ * Which, and how.
+ */
+request: LabelRequest, } | { "call": "label-preview", 
+/**
+ * Which, and how.
+ */
+request: LabelRequest, 
+/**
+ * A serial number to show instead of the first.
+ */
+sample?: string, } | { "call": "sscc-settings", } | { "call": "sscc-save", 
 /**
  * The new settings.
  */
@@ -2026,7 +2170,35 @@ resolution: StatusResolution, } | { "call": "status-log",
 /**
  * The shipment.
  */
-shipment: string, } | { "call": "feeds", } | { "call": "feeds-check", } | { "call": "feed-folder", 
+shipment: string, } | { "call": "feeds", } | { "call": "feeds-check", } | { "call": "sightings", 
+/**
+ * A lot or product.
+ */
+subject: string, } | { "call": "sighting-record", 
+/**
+ * The scanned label.
+ */
+code: string, 
+/**
+ * What was done with the unit. Destroying one of ours publishes a warning.
+ */
+act: SightingAct, 
+/**
+ * Where it is, ISO 3166-1 alpha-2.
+ */
+country: string | null, } | { "call": "serials-mark", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * Its serials.
+ */
+serials: Array<string>, 
+/**
+ * The decision.
+ */
+mark: SerialMark, } | { "call": "feed-folder", 
 /**
  * An absolute path; null to stop.
  */
@@ -2123,6 +2295,10 @@ certificates: Array<CaseCertificate>,
  * Where the goods come from, back to the raw material.
  */
 origins: Array<CaseOrigin>, 
+/**
+ * The makers' warnings about serials of the packed lots, if there are any.
+ */
+serial_warnings?: Array<LotWarnings>, 
 /**
  * Legal bases currently available for a decision.
  */
@@ -4941,6 +5117,96 @@ lines: Array<Line>,
  */
 delivery: Delivery, };
 
+export type EpcContent = { 
+/**
+ * 0 for what is directly inside.
+ */
+depth: number, 
+/**
+ * The identifier of a container, a lot or a product.
+ */
+id: string, 
+/**
+ * The lot, or else the product, if the ledger has it.
+ */
+goods: Row | null, 
+/**
+ * How much, if the events say.
+ */
+quantity: Quantity | null, 
+/**
+ * The first 20 serial numbers.
+ */
+serials: Array<string>, };
+
+export type EpcEvent = { 
+/**
+ * Its subject.
+ */
+subject: string, 
+/**
+ * Its EPCIS type.
+ */
+event_type: string, 
+/**
+ * When.
+ */
+at: EventTime, 
+/**
+ * The business step; empty if it has none.
+ */
+step: string, 
+/**
+ * How much of the goods it involves.
+ */
+quantity: Quantity | null, 
+/**
+ * The business location, or else the read point.
+ */
+place: string | null, 
+/**
+ * The new owner, or else the possessor or place.
+ */
+destination: string | null, 
+/**
+ * Its parent.
+ */
+container: string | null, 
+/**
+ * An error declaration withdrew it.
+ */
+retracted: boolean, };
+
+export type EpcPage = { 
+/**
+ * The subject, or the identifier in canonical form.
+ */
+id: string, 
+/**
+ * The containers that it is in now, innermost first.
+ */
+inside: Array<string>, 
+/**
+ * What is in it now, depth first.
+ */
+contents: Array<EpcContent>, 
+/**
+ * There are more than 2,000 lines or 16 levels.
+ */
+contents_cut: boolean, 
+/**
+ * The newest 200 events that name it, or a container while it was inside.
+ */
+events: Array<EpcEvent>, 
+/**
+ * The number of such events.
+ */
+total: number, 
+/**
+ * The firms behind the places and destinations of `events`.
+ */
+names: { [key in string]: Row }, };
+
 export type ErasureLine = { 
 /**
  * The hash of its request.
@@ -5048,6 +5314,80 @@ event: string,
  * `true`: the event is captured already, and this is its error declaration (EPCIS 2.0, section 7.4.1.2). From rule set 2 on.
  */
 retracts?: boolean, };
+
+export type EventGoodsLine = { 
+/**
+ * `product`, `lot` or `serials`.
+ */
+kind: string, 
+/**
+ * The outcome.
+ */
+state: EventGoodsState, 
+/**
+ * The article or lot number, or else the identifier.
+ */
+number: string, 
+/**
+ * The product's name.
+ */
+product: string, 
+/**
+ * Of a lot its quantity, of serial numbers their count.
+ */
+quantity: Quantity | null, 
+/**
+ * The country of origin of a new lot.
+ */
+origin: string | null, 
+/**
+ * The key in the option `defaults` that supplies what the events leave out: `origin.GTIN` or `lot.GTIN`.
+ */
+option: string | null, 
+/**
+ * The message code of a remark.
+ */
+code: string | null, 
+/**
+ * The remark, in the requested language.
+ */
+reason: string | null, };
+
+export type EventGoodsReport = { 
+/**
+ * New products.
+ */
+products: number, 
+/**
+ * New lots.
+ */
+lots: number, 
+/**
+ * New serial numbers.
+ */
+serials: number, 
+/**
+ * Lots that are corrected or voided.
+ */
+changed: number, 
+/**
+ * Products and lots that exist and stay as they are.
+ */
+matched: number, 
+/**
+ * Lines for which nothing can be created.
+ */
+skipped: number, 
+/**
+ * Containers whose contents the events state.
+ */
+containers: number, 
+/**
+ * The first 500 lines in each state.
+ */
+lines: Array<EventGoodsLine>, };
+
+export type EventGoodsState = "skipped" | "new" | "changed" | "voided" | "matched";
 
 export type EventGoodsView = { 
 /**
@@ -6011,7 +6351,7 @@ root: string,
  */
 faults: Array<Fault>, };
 
-export type GapCode = "incomplete" | "shortage" | "voided-output" | "unknown-sender";
+export type GapCode = "incomplete" | "shortage" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events";
 
 export type GeneratedFile = { 
 /**
@@ -6669,7 +7009,8 @@ name: LocalText, };
 
 export type ImpactHolder = { 
 /**
- * The did:key of a party, or the subject of a partner.
+ * The did:key of a party or the subject of a partner; else the GLN or URI of a destination in EPCIS events, or
+ * `unnamed`.
  */
 id: string, 
 /**
@@ -6727,7 +7068,7 @@ used: Quantity,
  */
 quantity: Quantity, 
 /**
- * The serial numbers of the items among it, sorted. Which serials of a series it holds is not on the ledger.
+ * The serial numbers of the items among it, and of a series all that we have entered for the shipment; sorted.
  */
 serials: Array<string>, };
 
@@ -6785,7 +7126,7 @@ returned: Quantity,
  */
 series: Array<SerialSeries>, 
 /**
- * How many serial numbers are affected: those in the holders' lines, and all of the series of a lot of ours.
+ * How many serial numbers are affected: those of its items, and all of the series of a lot of ours.
  */
 units: number, };
 
@@ -6923,6 +7264,10 @@ overwrite_all?: boolean,
  */
 corrections?: Array<CorrectedCell>, 
 /**
+ * Store the events of an EPCIS file, and create no products, lots or serial numbers from them.
+ */
+events_only?: boolean, 
+/**
  * Language of the report; none: that of the settings.
  */
 language?: string, };
@@ -7057,7 +7402,11 @@ notes?: Array<ImportNote>,
 /**
  * For status events: their outcomes, with the first 500 lines of each. Conflicts and unmatched ones are also refused.
  */
-status?: StatusReport, };
+status?: StatusReport, 
+/**
+ * For an EPCIS file: the products, lots and serial numbers that its events come to.
+ */
+goods?: EventGoodsReport, };
 
 export type ImportRow = { 
 /**
@@ -7650,7 +7999,148 @@ fingerprint: string,
  */
 named: boolean, };
 
+export type LabelAnswer = { 
+/**
+ * The answer.
+ */
+state: LabelState, 
+/**
+ * What else is true of it: a recalled unit may be destroyed or copied too.
+ */
+also: Array<LabelState>, 
+/**
+ * The serial on it.
+ */
+serial: string | null, 
+/**
+ * Whether the goods are ours; null if not even their product is known.
+ */
+is_own: boolean | null, 
+/**
+ * Whether it is unknown only because the maker's list of serials is not here.
+ */
+is_undecided: boolean, 
+/**
+ * The open alarms of a unit of ours.
+ */
+alarms: Array<SerialAlarm>, 
+/**
+ * When a unit of ours was first sold or claimed.
+ */
+sold: string | null, };
+
+export type LabelDrawing = { 
+/**
+ * Width and height.
+ */
+size: [number, number], 
+/**
+ * Black rectangles, each a corner and a size.
+ */
+bars: Array<[[number, number], [number, number]]>, 
+/**
+ * Its text.
+ */
+lines: Array<LabelDrawingLine>, 
+/**
+ * What the barcode holds, readably.
+ */
+content: string, };
+
+export type LabelDrawingLine = { 
+/**
+ * The start of its baseline.
+ */
+at: [number, number], 
+/**
+ * The font size in half points.
+ */
+half_points: number, 
+/**
+ * Whether it is emphasised.
+ */
+bold: boolean, 
+/**
+ * The text.
+ */
+text: string, };
+
+export type LabelFile = { 
+/**
+ * The file.
+ */
+file: GeneratedFile, 
+/**
+ * How many labels it has.
+ */
+count: number, 
+/**
+ * The serial number with which the next file begins, if any are left.
+ */
+next: string | null, };
+
+export type LabelFormat = "pdf" | "zpl" | "csv";
+
+export type LabelRequest = { 
+/**
+ * The subject, or our lot or article number.
+ */
+subject: string, 
+/**
+ * Where our passports are on the web; it is remembered. None: the remembered one.
+ */
+base_url?: string, 
+/**
+ * Only the series that this record made.
+ */
+series?: string, 
+/**
+ * Labels of the lot itself, though it has serial numbers.
+ */
+without_serials?: boolean, 
+/**
+ * The serial number to begin with.
+ */
+from?: string, 
+/**
+ * At most so many serial numbers; without any, the number of copies.
+ */
+count?: number, 
+/**
+ * The barcode.
+ */
+symbol?: LabelSymbol, 
+/**
+ * `a4-8`, `a4-21`, `a4-24`, `a4-40` or `a4-65` labels on a sheet, or a roll as `WIDTHxHEIGHT` in millimetres. None:
+ * `a4-24`, and for ZPL `60x40`.
+ */
+stock?: string, 
+/**
+ * The first free position on the first sheet, from 1.
+ */
+start?: number, 
+/**
+ * The file.
+ */
+format?: LabelFormat, 
+/**
+ * Of a thermal printer: 203, the default, 300 or 600.
+ */
+dpi?: number, 
+/**
+ * Print each unit's hidden code.
+ */
+hidden_code?: boolean, 
+/**
+ * `en`, the default, `zh` or `de`.
+ */
+language?: string, };
+
+export type LabelState = "genuine" | "copied" | "recalled" | "destroyed" | "unknown";
+
 export type LabelStock = "a4" | "thermal";
+
+export type LabelSymbol = "qr" | "datamatrix" | "gs1-128";
 
 export type LandPlot = { 
 /**
@@ -8227,6 +8717,24 @@ inspections: Array<InspectionView>,
  * Why the mass out was more than the mass in, when that was explained.
  */
 difference: string | null, };
+
+export type LotWarnings = { 
+/**
+ * The lot.
+ */
+lot: string, 
+/**
+ * Serials found on more than one label.
+ */
+copied: Array<string>, 
+/**
+ * Serials of destroyed units.
+ */
+destroyed: Array<string>, 
+/**
+ * Serials found on labels but never made.
+ */
+never_made: Array<string>, };
 
 export type MailboxLine = { 
 /**
@@ -11540,6 +12048,44 @@ net_grams: number | null,
  */
 goods: Array<string>, };
 
+export type RecallAmount = { 
+/**
+ * The product's subject, or the lot's if that is not disclosed to us.
+ */
+product: string, 
+/**
+ * Its article number.
+ */
+article: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * What the holder has or is about to get, and what it has sent back.
+ */
+affected: Quantity, 
+/**
+ * What we have entered, and at least what recorded shipments took back.
+ */
+recovered: Quantity, };
+
+export type RecallAnswer = "awaited" | "acknowledged" | "done";
+
+export type RecallClosing = { 
+/**
+ * When.
+ */
+at: string, 
+/**
+ * The cause and the measures taken, or why it was withdrawn.
+ */
+note: string, 
+/**
+ * Whether it was unfounded.
+ */
+withdrawn: boolean, };
+
 export type RecallEnded = { 
 /**
  * The recall.
@@ -11553,6 +12099,66 @@ about: Array<string>,
  * Why, 1–1,000 code points.
  */
 reason: string, };
+
+export type RecallHolding = { 
+/**
+ * A did:key, or the subject of a partner.
+ */
+id: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * ISO 3166-1 alpha-2; empty if unknown.
+ */
+country: string, 
+/**
+ * The language of its letter.
+ */
+language: string, 
+/**
+ * Whether notices reach it in the application.
+ */
+has_app: boolean, 
+/**
+ * By product.
+ */
+amounts: Array<RecallAmount>, 
+/**
+ * By lot and shipment. Their serial numbers are only in files.
+ */
+lines: Array<ImpactLine>, 
+/**
+ * What we have entered or it has reported, whichever is further.
+ */
+answer: RecallAnswer, 
+/**
+ * Our remark.
+ */
+note: string, 
+/**
+ * What it has reported.
+ */
+reported: RecallTotals | null, };
+
+export type RecallHoldings = { 
+/**
+ * The affected lots, by tier.
+ */
+lots: Array<ImpactLot>, 
+/**
+ * Where the records leave doubt.
+ */
+gaps: Array<ImpactGap>, 
+/**
+ * What is with us.
+ */
+own: RecallHolding, 
+/**
+ * Our direct customers, by name.
+ */
+customers: Array<RecallHolding>, };
 
 export type RecallImpact = { 
 /**
@@ -11575,6 +12181,56 @@ gaps: Array<ImpactGap>,
  * It takes records into account that are not confirmed yet.
  */
 unconfirmed: boolean, };
+
+export type RecallPage = { 
+/**
+ * Its heading.
+ */
+summary: RecallSummary, 
+/**
+ * The goods from which it starts.
+ */
+scope: RecallScope, 
+/**
+ * Who has how much now, and how far each has come.
+ */
+holdings: RecallHoldings, 
+/**
+ * How it ended, if it has.
+ */
+closing: RecallClosing | null, };
+
+export type RecallPaper = "letters" | "notice" | "report";
+
+export type RecallProgress = { 
+/**
+ * Its answer.
+ */
+answer: RecallAnswer, 
+/**
+ * What was returned, destroyed or set aside so far, by product.
+ */
+recovered: Array<[string, Quantity]>, 
+/**
+ * A remark of at most 1,000 code points.
+ */
+note: string, };
+
+export type RecallRemedy = "repair" | "replacement" | "refund";
+
+export type RecallReview = { 
+/**
+ * The id that it will have.
+ */
+id: string, 
+/**
+ * Its records.
+ */
+review: Review, 
+/**
+ * Who has how much.
+ */
+holdings: RecallHoldings, };
 
 export type RecallScope = { 
 /**
@@ -11601,6 +12257,110 @@ to?: string,
  * True if the window is that of our receipt of the goods; otherwise it is that of their making.
  */
 received?: boolean, };
+
+export type RecallStatus = "received" | "open" | "closed" | "withdrawn";
+
+export type RecallSummary = { 
+/**
+ * Its id.
+ */
+id: string, 
+/**
+ * Its number; of a notice, the supplier's.
+ */
+number: string, 
+/**
+ * Its stage.
+ */
+status: RecallStatus, 
+/**
+ * When it was started.
+ */
+since: string, 
+/**
+ * What it tells holders.
+ */
+terms: RecallTerms, 
+/**
+ * The supplier, if it came from one.
+ */
+supplier: RecallSupplier | null, 
+/**
+ * How many direct customers it had when it was started.
+ */
+customers: number, 
+/**
+ * How many of them have acknowledged.
+ */
+acknowledged: number, };
+
+export type RecallSupplier = { 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * The stage of its own recall.
+ */
+status: RecallStatus, };
+
+export type RecallTemplate = { 
+/**
+ * Its code; its name is the message `recall.risk.CODE`.
+ */
+risk: string, 
+/**
+ * The terms, in all three languages.
+ */
+terms: RecallTerms, };
+
+export type RecallTerms = { 
+/**
+ * Severity.
+ */
+hazard: Hazard, 
+/**
+ * The defect and its risk, 1–1,000 code points in each language. It becomes public.
+ */
+reason: LocalText, 
+/**
+ * What holders are to do, likewise.
+ */
+instruction: LocalText, 
+/**
+ * The remedies on offer.
+ */
+remedies: Array<RecallRemedy>, 
+/**
+ * A free telephone number or a web address for questions, at most 300 code points.
+ */
+contact: string, };
+
+export type RecallTotals = { 
+/**
+ * It has closed its own recall.
+ */
+closed: boolean, 
+/**
+ * Its stock of the goods and of what it made from them.
+ */
+in_stock: Array<Quantity>, 
+/**
+ * What it has sent on of these.
+ */
+sent_on: Array<Quantity>, 
+/**
+ * The firms beyond it, in all tiers.
+ */
+firms: number, 
+/**
+ * How many of them have acknowledged.
+ */
+acknowledged: number, 
+/**
+ * What it and those firms have recovered.
+ */
+recovered: Array<Quantity>, };
 
 export type RecallView = { 
 /**
@@ -12637,7 +13397,7 @@ export type SearchResults = {
  */
 rows: Array<Row>, 
 /**
- * How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `record`, `words`.
+ * How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`, `words`.
  */
 read_as: string, 
 /**
@@ -12653,9 +13413,37 @@ unknown?: UnknownGoods,
  */
 recalls?: Array<RecallView>, 
 /**
+ * The answer, if the text is the label of a lot or unit.
+ */
+label?: LabelAnswer, 
+/**
  * The SSCC on the label.
  */
 sscc?: string, };
+
+export type SerialAlarm = "second-claim" | "sale-after-destruction" | "impossible-travel" | "never-made";
+
+export type SerialCheck = { 
+/**
+ * None if only the lot's owner can tell.
+ */
+made: boolean | null, 
+/**
+ * The record of its series.
+ */
+series: string | null, 
+/**
+ * Its subject, if it is an item.
+ */
+item: string | null, 
+/**
+ * For each list that this computer holds, the leaves that prove it present or absent (protocol section 35).
+ */
+proofs: Record<string, Array<{ id: string; index: number; path: Array<string> }>>, 
+/**
+ * The shipments for which we have entered it.
+ */
+shipments: Array<string>, };
 
 export type SerialMade = { 
 /**
@@ -12682,6 +13470,8 @@ place: Place,
  * When.
  */
 at: EventTime, };
+
+export type SerialMark = "copied" | "destroyed" | "dismissed" | "withdrawn";
 
 export type SerialRange = { 
 /**
@@ -12710,6 +13500,16 @@ range?: SerialRange,
  * The root of the history tree over the [`serial_id`]s of a list, in ascending order.
  */
 root?: string, };
+
+export type SerialSource = { "range": { 
+/**
+ * The first, such as `SN000001`. None: the one after the product's newest range.
+ */
+first?: string, 
+/**
+ * How many.
+ */
+count: number, } } | { "random": number } | { "text": string } | { "file": string };
 
 export type SerialView = { 
 /**
@@ -12770,6 +13570,70 @@ count: number,
  * The root.
  */
 root: string, };
+
+export type SerialsPage = { 
+/**
+ * The goods.
+ */
+subject: string, 
+/**
+ * The product's GTIN.
+ */
+gtin: string | null, 
+/**
+ * Whether the address on its labels is a GS1 Digital Link.
+ */
+is_digital_link: boolean, 
+/**
+ * Our base URL, once we have given one.
+ */
+base_url: string | null, 
+/**
+ * A lot's series, oldest first.
+ */
+series: Array<SeriesLine>, 
+/**
+ * All serial numbers of a lot, those of items included.
+ */
+serials: number, 
+/**
+ * Its units without a serial number, if it is counted in pieces, pairs or sets.
+ */
+free: number | null, 
+/**
+ * Whether its labels have had hidden codes.
+ */
+hidden_codes: boolean, 
+/**
+ * Whether the ledger's rules allow series.
+ */
+can_issue: boolean, 
+/**
+ * The proposed first number of a new range; only for a draft.
+ */
+next: string | null, };
+
+export type SeriesLine = { 
+/**
+ * The record that made it; none after a dry run.
+ */
+record: string | null, 
+/**
+ * How many serial numbers it has.
+ */
+count: number, 
+/**
+ * Its first serial number, if it is a range or has just been issued.
+ */
+first: string | null, 
+/**
+ * Its last one, if it is a range.
+ */
+last: string | null, 
+/**
+ * Whether we can withdraw it.
+ */
+can_withdraw: boolean, };
 
 export type SeriesMade = { 
 /**
@@ -13273,7 +14137,67 @@ shipment: string,
  */
 quantities: Array<Quantity>, };
 
+export type ShippedSerialsLine = { 
+/**
+ * The lot.
+ */
+lot: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Its packed units, if it is counted in pieces, pairs or sets.
+ */
+packed: number | null, 
+/**
+ * How many serial numbers are entered.
+ */
+count: number, 
+/**
+ * Each a serial number, or `FIRST..LAST`.
+ */
+runs: Array<string>, };
+
 export type Side = "buyer" | "seller";
+
+export type SightingAct = "scan" | "sale" | "destruction" | "claim";
+
+export type SightingLine = { 
+/**
+ * What was done.
+ */
+act: SightingAct, 
+/**
+ * When we learnt of it.
+ */
+at: string, 
+/**
+ * Where, if known.
+ */
+country: string | null, 
+/**
+ * Whether it is from the served page.
+ */
+by_phone: boolean, };
+
+export type SightingsPage = { 
+/**
+ * Whether it is ours and has serials.
+ */
+can_mark: boolean, 
+/**
+ * The number of sightings by country, most first; an unknown country is empty.
+ */
+countries: Array<[string, number]>, 
+/**
+ * The serials that await a decision, the strongest alarm first.
+ */
+suspects: Array<SuspectSerial>, 
+/**
+ * What is published.
+ */
+warnings: LotWarnings, };
 
 export type SignResult = { 
 /**
@@ -13688,6 +14612,24 @@ parts: Array<PackagingPart>,
  */
 within_limits: boolean, };
 
+export type SuspectSerial = { 
+/**
+ * The serial.
+ */
+serial: string, 
+/**
+ * Its alarms.
+ */
+alarms: Array<SerialAlarm>, 
+/**
+ * Whether the served page already answers it as copied.
+ */
+is_proved: boolean, 
+/**
+ * Its newest sightings, newest first.
+ */
+sightings: Array<SightingLine>, };
+
 export type Table = "products" | "lots" | "items" | "shipments" | "parties" | "listings" | "certificates" | "orders" | "invoices" | "contracts" | "filings" | "inquiries" | "guarantees" | "finance";
 
 export type TariffLine = { 
@@ -13902,7 +14844,7 @@ from: string,
  */
 to: string, 
 /**
- * The quantity over all records; null if the input is shared.
+ * The quantity over all records; null if the input is shared, or if only EPCIS events give the edge.
  */
 quantity: Quantity | null, 
 /**
@@ -14354,7 +15296,11 @@ recalls: Array<RecallView>,
 /**
  * What evidence for an audience shows in place of the records that it withholds.
  */
-attested?: AttestedSummary, };
+attested?: AttestedSummary, 
+/**
+ * The answer, if the code is the label of a lot or unit, or the file its passport.
+ */
+label?: LabelAnswer, };
 
 export type VerifyCheck = { name: string, passed: boolean, reason: string | null, };
 
