@@ -18,6 +18,7 @@ pub(crate) mod labels;
 pub(crate) mod making;
 pub mod names;
 pub(crate) mod numbering;
+mod origins;
 pub(crate) mod packing;
 pub(crate) mod pending;
 pub(crate) mod recall_cases;

@@ -1,6 +1,7 @@
 //! Finds the active recalls of goods and of their inputs.
 
-use super::{disclosed, trace, views};
+use super::origins::nearest_origins;
+use super::{disclosed, views};
 use crate::api::View;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -65,7 +66,7 @@ pub(crate) fn identity(recall: &RecallView) -> String {
 
 /// The recalls of a subject's origins at any depth, each with the recalled subject.
 pub(crate) fn inherited_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<(String, RecallView)>> {
-    let mut origins = trace::nearest_origins(workspace, subject, usize::MAX)?;
+    let mut origins = nearest_origins(workspace, subject, usize::MAX)?;
     origins.extend(workspace.node.disclosed_goods(subject)?.map(|goods| goods.subject));
     let mut found = with_subjects(workspace, &origins)?;
     found.retain(|(source, _)| source != subject.as_str());
@@ -80,7 +81,7 @@ pub(crate) fn affecting_goods(
 ) -> Result<Vec<(String, RecallView)>> {
     let mut subjects = BTreeSet::from_iter(goods.iter().cloned());
     for one in goods {
-        subjects.extend(trace::nearest_origins(workspace, one, usize::MAX)?);
+        subjects.extend(nearest_origins(workspace, one, usize::MAX)?);
     }
     subjects.remove(product);
     let mut found = with_subjects(workspace, &Vec::from_iter(subjects))?;

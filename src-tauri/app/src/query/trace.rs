@@ -1,6 +1,7 @@
 //! Builds the upstream and downstream trace graph of goods from states and records.
 
 use super::events::links::EventLinks;
+use super::origins::nearest_origins;
 use super::timeline::{self, DecodedRecord};
 use super::{disclosed, making, names, rows};
 use crate::api::{SharedInput, Trace, TraceEdge, TraceFirm, TraceNode};
@@ -12,7 +13,6 @@ use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::shared::context::type_of;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
-use systems::shared::reservation::expand;
 use systems::shared::state_parts::StoredPlace;
 use systems::{KindId, Payload, State};
 
@@ -23,30 +23,6 @@ const MAX_NODES: usize = 1_000;
 /// itself.
 pub(crate) fn origins(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>> {
     nearest_origins(workspace, subject, 2 * MAX_NODES)
-}
-
-/// Returns at most `limit` origins of a subject, nearest first.
-pub(crate) fn nearest_origins(workspace: &Workspace, subject: &Subject, limit: usize) -> Result<Vec<Subject>> {
-    let goods = |subject: &Subject| {
-        ["lot:", "item:", "product:"]
-            .iter()
-            .any(|kind| subject.as_str().starts_with(kind))
-    };
-    let mut seen = BTreeSet::from([subject.clone()]);
-    let mut queue = VecDeque::from([subject.clone()]);
-    let mut found = Vec::new();
-    while let Some(next) = queue.pop_front() {
-        let Some(state) = workspace.try_state(&next)? else {
-            continue;
-        };
-        for link in expand(&state, |subject| workspace.try_state(subject))?.links {
-            if goods(&link) && found.len() < limit && seen.insert(link.clone()) {
-                found.push(link.clone());
-                queue.push_back(link);
-            }
-        }
-    }
-    Ok(found)
 }
 
 /// Goods that one record moved from one subject to another.

@@ -9,7 +9,7 @@ use crate::api::{
 use crate::core::convert::saturating_u32;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::query::trace;
+use crate::query::origins::nearest_origins;
 use crate::records::details::{self, Details};
 use crate::records::publications::{self, Publication};
 use ledger::{Hash, Party, Subject};
@@ -269,7 +269,7 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
         digests.extend(digest.map(|(_, digest)| digest));
     }
     if goods.disclosed.is_none() {
-        let origins = trace::nearest_origins(workspace, &goods.subject, usize::MAX)?;
+        let origins = nearest_origins(workspace, &goods.subject, usize::MAX)?;
         for about in std::iter::once(&goods.subject).chain(&origins) {
             let mut named = own.clone();
             if goods.with_product().any(|one| one == about) {
