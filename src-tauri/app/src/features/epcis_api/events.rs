@@ -240,7 +240,12 @@ fn query_document(events: Vec<Json>, now: &str) -> Json {
 
 /// The identifier that the event came with, or else its hash.
 pub(super) fn event_id(stored: &StoredEvent) -> &str {
-    stored.event.summary.event_id.as_deref().unwrap_or(&stored.event.hash)
+    stored
+        .event
+        .summary
+        .event_id
+        .as_deref()
+        .unwrap_or(&stored.event.published_hash)
 }
 
 /// The event with what a repository adds to it.

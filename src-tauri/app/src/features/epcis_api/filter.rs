@@ -104,7 +104,7 @@ impl Field {
             Self::Summarised("recordTime") => vec![recorded.to_string().into()],
             Self::Summarised("eventID") => {
                 let own = summary.event_id.iter().map(|id| canonical(id, &Context::default()));
-                own.map(Cow::from).chain([Cow::from(&event.hash)]).collect()
+                own.map(Cow::from).chain([Cow::from(&event.published_hash)]).collect()
             }
             Self::Summarised(name) => summarised(name, summary).into_iter().map(Cow::from).collect(),
             Self::Typed(list, kind) => typed(list, kind, summary).into_iter().map(Cow::from).collect(),

@@ -13,7 +13,7 @@ pub(crate) fn events(bytes: &[u8]) -> Vec<WholeEvent> {
 }
 
 pub(crate) fn hashes(bytes: &[u8]) -> Vec<String> {
-    events(bytes).into_iter().map(|event| event.hash).collect()
+    events(bytes).into_iter().map(|event| event.published_hash).collect()
 }
 
 fn as_xml(bytes: &[u8], schema: Schema, is_query: bool) -> String {
@@ -77,6 +77,18 @@ fn written_xml_has_the_same_events() {
     assert_survives_xml(hostile.as_bytes());
     let unwritable = events(hostile.replace("mes:name", "a b").as_bytes())[0].json();
     assert_eq!(write_xml(&[unwritable], Schema::V2, false, ""), Err("a b".to_owned()));
+}
+
+#[test]
+fn rounding_of_the_published_hash_merges_no_events() {
+    let with_value = |digits: &str| {
+        let file = XML.replace("uom=\"CEL\"", &format!("stringValue=\"{digits}\""));
+        events(file.as_bytes()).remove(2)
+    };
+    let (one, other) = (with_value("123456789012345678901"), with_value("123456789012345678902"));
+    assert_eq!(one.published_hash, other.published_hash);
+    assert_ne!(one.hash, other.hash);
+    assert!(one.text.contains("123456789012345678901"));
 }
 
 #[test]

@@ -11,6 +11,8 @@ pub(crate) struct WholeEvent {
     pub(crate) text: String,
     /// Its event hash, `ni:///sha-256;…?ver=CBV2.0`.
     pub(crate) hash: String,
+    /// The hash by which other systems know it: the same, but for two kinds of sensor report.
+    pub(crate) published_hash: String,
     /// Its normalised fields.
     pub(crate) summary: EventSummary,
 }
@@ -19,9 +21,11 @@ impl WholeEvent {
     /// `None` unless the JSON is one valid event.
     pub(crate) fn new(json: Json) -> Option<Self> {
         let (event, context) = (Event::new(json, None).ok()?, Context::default());
+        let hash = event_hash(&event, &context);
         Some(Self {
             text: to_text(event.json()),
-            hash: published_hash(&event).unwrap_or_else(|| event_hash(&event, &context)),
+            published_hash: published_hash(&event).unwrap_or_else(|| hash.clone()),
+            hash,
             summary: summarise(&event, &context),
         })
     }
@@ -45,17 +49,16 @@ pub(super) fn with_context(event: &Json, of_document: Option<&Json>) -> Json {
     Json::Object([("@context".to_owned(), context)].into_iter().chain(others).collect())
 }
 
-/// The hash of an event with `bizRules` in a sensor report; `None` for any other.
-///
-/// CBV 2.0 gives that member no place. The published vectors hash it with the extensions, whereas the frozen rule that
-/// names an event's subject leaves it in its report.
+/// The hash of an event whose sensor reports the published vectors treat otherwise than the frozen rule; `None` for any
+/// other. They hash `bizRules` with the extensions, and round a `stringValue` that is a long number. Two events can so
+/// get the same, which is why it never decides whether an event is stored.
 fn published_hash(event: &Event) -> Option<String> {
     let context = Context::default().extended_by(event.json());
     event.json().get("sensorElementList")?;
     let mut json = event.json().clone();
     let elements = list_mut(&mut json, "sensorElementList").iter_mut();
-    let moved = sorted_under("sensorElementList", elements.map(|one| take_rules(one, &context)));
-    if moved.is_empty() {
+    let moved = sorted_under("sensorElementList", elements.map(|one| adapt_reports(one, &context)));
+    if json == *event.json() {
         return None;
     }
     let encode = |json: Json| Some(prehash(&Event::new(json, None).ok()?, &context));
@@ -68,10 +71,18 @@ fn published_hash(event: &Event) -> Option<String> {
     Some(format!("ni:///sha-256;{}?ver=CBV2.0", hex::encode(digest.0)))
 }
 
-/// Removes `bizRules` from the reports of a sensor element, and returns their canonical text.
-fn take_rules(element: &mut Json, context: &Context) -> String {
+/// Rounds the long numbers in the reports of a sensor element, removes their `bizRules`, and returns the canonical text
+/// of those.
+fn adapt_reports(element: &mut Json, context: &Context) -> String {
     let rules = list_mut(element, "sensorReport").iter_mut().filter_map(|report| {
         let Json::Object(members) = report else { return None };
+        if let Some((_, Json::String(text))) = members.iter_mut().find(|(name, _)| name == "stringValue")
+            && (16..=64).contains(&text.len())
+            && text.bytes().all(|byte| byte.is_ascii_digit())
+            && let Ok(rounded) = text.parse::<f64>()
+        {
+            *text = format!("{rounded:.0}");
+        }
         let (_, value) = members.remove(members.iter().position(|(name, _)| name == "bizRules")?);
         Some(format!("sensorReportbizRules={}", canonical_id(value.text()?, context)))
     });
