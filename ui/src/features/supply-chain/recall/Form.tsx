@@ -5,7 +5,7 @@ import { useMemo, useState } from "react";
 import type { RecallReview, RecallScope, RecallTemplate, RecallTerms, UserError } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { call } from "../../../api/host";
-import { Hint, PageFrame, PageHead, Section, UnfoldButton, Warning } from "../../../components/Blocks";
+import { Hint, PageHead, Section, UnfoldButton, Warning } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
@@ -168,7 +168,7 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
     return <RecallReviewScreen prepared={prepared} draft={draft.id.current} onBack={() => setPrepared(null)} />;
   const shown = form.shown(problems);
   return (
-    <PageFrame layout="wide" ref={formRef} data-testid={`form-${RECALL_KIND}`}>
+    <div className="sr-form" ref={formRef} data-testid={`form-${RECALL_KIND}`}>
       <PageHead title={t(`actions.${RECALL_KIND}`)} subtitle={t("recall.lead")} />
       <ErrorBanner error={shown.find((one) => !PATHS.includes(one.field?.split(".")[0] ?? "")) ?? draft.failed} />
       <div className="sr-recall-form">
@@ -183,7 +183,7 @@ function RecallForm(props: FormPageProps & { templates: RecallTemplate[] }) {
         onReview={submit}
         onDiscarded={() => replaceRoute(["goods", "recalls"])}
       />
-    </PageFrame>
+    </div>
   );
 }
 

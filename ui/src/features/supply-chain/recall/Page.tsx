@@ -81,9 +81,11 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions 
         <RecallStatusChip status={summary.status} />
       </StateRow>
       <ButtonRow>{buttons}</ButtonRow>
-      {status}
-      {supplier?.status === "withdrawn" && <Banner tone="late" title={t("recall.supplier-withdrew", { name })} />}
-      {closing && <Paragraph>{f.pair(f.day(closing.at), closing.note)}</Paragraph>}
+      <div className="sr-recall-status">
+        {status}
+        {supplier?.status === "withdrawn" && <Banner tone="late" title={t("recall.supplier-withdrew", { name })} />}
+        {closing && <Paragraph>{f.pair(f.day(closing.at), closing.note)}</Paragraph>}
+      </div>
       <Section title={t("recall.holders")}>
         <Holders holdings={holdings} actions={actions} />
       </Section>
