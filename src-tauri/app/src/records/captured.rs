@@ -49,7 +49,8 @@ struct Sealed {
 /// The body and the private fields of an event's record, or the message code of why it can have none.
 pub(crate) fn change(event: &WholeEvent) -> Result<(EventCaptured, PrivateValues), &'static str> {
     let record = |text: &str| record_from_text(text).ok_or("import.event-not-kept");
-    if event.text.len() <= MAX_PLAIN_BYTES {
+    // A record cannot hold every character, and replacing one would change the hash.
+    if event.text.len() <= MAX_PLAIN_BYTES && ledger::canonical::to_bytes(&event.text).is_ok() {
         return Ok((record(&event.text)?, PrivateValues::new()));
     }
     let mut deflated = Vec::new();

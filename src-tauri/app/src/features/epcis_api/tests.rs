@@ -198,6 +198,20 @@ fn refusals_are_problem_details_and_store_nothing() {
     );
 }
 
+#[test]
+fn event_with_decomposed_characters_keeps_its_hash() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let file = XML.replace("一号线", "Gro\u{308}ße").replace("台灯", "Bu\u{308}ro");
+    post(&app, &file);
+    assert_eq!(
+        hashes(get(&app, "/epcis/events").body.as_bytes()),
+        hashes(file.as_bytes())
+    );
+    let header = epcis::read(file.as_bytes()).header.unwrap();
+    assert!(epcis::to_text(&header).contains("B\u{fc}ro"));
+}
+
 /// An observation of 10,000 serials that look random, as those of medicines are.
 fn large_event() -> Value {
     let serial = |number: u32| ledger::Hash::of(&number.to_be_bytes()).to_string()[..20].to_owned();

@@ -17,6 +17,7 @@ pub(crate) use xml_write::{Schema, write as write_xml};
 
 use std::collections::BTreeSet;
 use systems::supply_chain::formats::epcis::{EpcisError, Expected, Json, LenientParse, parse_lenient};
+use unicode_normalization::UnicodeNormalization as _;
 
 /// The JSON-LD context of the standard.
 pub(crate) const STANDARD_CONTEXT: &str = "https://ref.gs1.org/standards/epcis/2.0.0/epcis-context.jsonld";
@@ -122,7 +123,11 @@ fn parse(bytes: &[u8], deviations: &mut Vec<Finding>) -> Result<LenientParse, Ve
 fn collect_events(parsed: &LenientParse, into: &mut Document) {
     let document = &parsed.document;
     into.errors = parsed.errors.iter().map(Finding::from_error).collect();
-    into.header = document.member("epcisHeader").cloned();
+    into.header = document.member("epcisHeader").and_then(|header| {
+        // Its names become those of products, and a record takes only composed characters.
+        let composed: String = to_text(header).nfc().collect();
+        Json::parse(composed.as_bytes()).ok()
+    });
     let mut bytes = 0;
     for (index, event) in parsed.indices.iter().zip(document.events()) {
         let number = event_number(*index);
