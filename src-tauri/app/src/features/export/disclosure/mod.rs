@@ -19,6 +19,8 @@ use systems::view::Row;
 
 /// Maximum subjects listed per type; the rest are only counted.
 const MAX_LISTED: usize = 50;
+/// Identifiers of one class that are looked up in the ledger; the rest are counted by their own numbers.
+const MAX_RESOLVED: usize = 200;
 
 /// The subjects found under one number; two firms may use the same number.
 #[derive(Default)]
@@ -135,7 +137,15 @@ impl DisclosureScan {
 
     /// The summary; none if nothing was found.
     pub(crate) fn finish(mut self, workspace: &Workspace) -> Result<Option<Disclosure>> {
+        let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         for link in std::mem::take(&mut self.links) {
+            let (class, _) = link.rsplit_once(['/', '.']).unwrap_or_default();
+            let count = counts.entry(class.to_owned()).or_default();
+            *count += 1;
+            if *count > MAX_RESOLVED {
+                self.add_unknown_label(&link);
+                continue;
+            }
             let resolved = codes::resolve(workspace, &link)?;
             match resolved.exact_subject() {
                 Some(_) => resolved.known.iter().for_each(|subject| self.add_subject(subject)),
