@@ -1,0 +1,68 @@
+// Tests the form of a recall under both rule sets, and passing on a supplier's notice.
+
+import { screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import type { RecallHolding, RecallHoldings, RecallPage, RecallTerms } from "../../../api/generated";
+import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+
+const LOT = lotRow(0).subject;
+const FORM_URL = `#/form/supply-chain.recalled?about=${encodeURIComponent(LOT)}`;
+const terms: RecallTerms = {
+  hazard: "serious",
+  reason: { en: "It burns", de: "Es brennt" },
+  instruction: { en: "Return it" },
+  remedies: ["replacement", "refund"],
+  contact: "0800 1",
+};
+const pieces = (value: number) => ({ value, scale: 0, unit: "H87" }) as const;
+const holding = (id: string, name: string): RecallHolding => ({
+  ...{ id, name: { en: name }, country: "DE", language: "de", has_app: false, lines: [], note: "", reported: null },
+  amounts: [{ product: "p", article: "TL", name: { en: "Lamp" }, affected: pieces(320), recovered: pieces(0) }],
+  answer: "awaited",
+});
+const figures = ["quantity", "stock", "used", "packed", "in_transit", "delivered", "returned"];
+const lot = { goods: { lot: LOT, number: "K-77" }, ...Object.fromEntries(figures.map((name) => [name, pieces(1)])) };
+const holdings = {
+  lots: [lot],
+  gaps: [],
+  own: holding(ME, "We"),
+  customers: [holding("c", "Hansa")],
+} as unknown as RecallHoldings;
+const replies = {
+  "recall-templates": () => [{ risk: "fire", terms }],
+  "recall-preview": () => holdings,
+  "recall-review": () => ({ id: "1", holdings, review: { review: "r", records: [], fingerprint: "", problems: [] } }),
+};
+
+it("shows who has how much, and reviews the standard wording once a risk is chosen", async () => {
+  const transport = renderApp(READY_SESSION, FORM_URL, replies);
+  expect(await screen.findByTestId("recall-holder")).toHaveTextContent(/Hansa.*German.*320 pcs/);
+  expect(await axeViolations()).toEqual([]);
+  await userEvent.click(screen.getByTestId("review"));
+  expect(requestsOf(transport, "recall-review")).toEqual([]);
+  await userEvent.click(screen.getByTestId("field-risk"));
+  await userEvent.click(await screen.findByRole("option", { name: "Fire or overheating", hidden: true }));
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT] }, terms }]);
+});
+
+it("falls back to the record's form under rule set 1", async () => {
+  const refuse = () => Promise.reject({ code: "recall.rule-set", field: null, values: {}, retry: false });
+  renderApp(READY_SESSION, FORM_URL, { "recall-templates": refuse });
+  expect(await screen.findByTestId("field-hazard")).toBeVisible();
+  expect(screen.queryByTestId("recall-impact")).toBeNull();
+});
+
+it("passes a notice on with our contact instead of the supplier's", async () => {
+  const heading = { id: "n", number: "RC-1", since: "2026-11-03T08:00:00.000Z", customers: 0, acknowledged: 0 };
+  const supplier = { name: { en: "Cixi" }, status: "open" } as const;
+  const summary = { ...heading, status: "received", supplier, terms: { ...terms, contact: "cixi.example" } } as const;
+  const page: RecallPage = { summary, scope: { subjects: [LOT] }, holdings, closing: null };
+  const transport = renderApp(READY_SESSION, "#/recall/n", { ...replies, "recall-case": () => page });
+  await userEvent.click(await screen.findByTestId("recall-pass-on"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-review")).toMatchObject([{ notice: "n", terms }]);
+});
