@@ -89,7 +89,7 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions 
       <Section title={t("recall.holders")}>
         <Holders holdings={holdings} actions={actions} />
       </Section>
-      <Section title={t("paper.recall.why")}>
+      <Section title={t("recall.why")}>
         <TermsFacts terms={summary.terms} />
       </Section>
       <AffectedLots lots={holdings.lots} />

@@ -30,7 +30,7 @@ export function TermsFacts({ terms, everyLanguage }: { terms: RecallTerms; every
           [t("fields.reason"), texts(terms.reason)],
           [t("fields.instruction"), texts(terms.instruction)],
           [t("recall.remedies"), f.list(terms.remedies.map((one) => t(`recall.remedy.${one}`)))],
-          [t("paper.recall.contact"), terms.contact],
+          [t("recall.contact-given"), terms.contact],
         ]}
       />
     </div>
