@@ -56,6 +56,7 @@ fn xml_becomes_the_json_of_version_2() {
 #[test]
 fn written_xml_has_the_same_events() {
     assert_survives_xml(XML.as_bytes());
+    assert_survives_xml(XML.replace("AggregationEvent", "AssociationEvent").as_bytes());
     let (old, new) = (
         as_xml(XML.as_bytes(), Schema::V1, false),
         as_xml(XML.as_bytes(), Schema::V2, false),

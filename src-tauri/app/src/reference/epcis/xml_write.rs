@@ -56,7 +56,7 @@ fn layout(kind: &str, schema: Schema) -> String {
             "quantityList",
         ),
         "AggregationEvent" => (children, "childQuantityList"),
-        "AssociationEvent" => (children.replace("action", "childQuantityList action"), ""),
+        "AssociationEvent" => (children.replace("childEPCs!", "childEPCs! childQuantityList"), ""),
         _ => (
             format!(
                 "inputEPCList inputQuantityList outputEPCList outputQuantityList transformationID {place} \

@@ -123,11 +123,6 @@ fn invalid_documents_are_refused_with_json_pointer() {
     for path in &invalid {
         let seen = preview(&app, &file_name(path), &std::fs::read(path).unwrap(), Some("epcis"));
         let report = &seen["report"];
-        if path.ends_with("ObjectEvent_with_quantity_as_text.json") {
-            assert_eq!(report["doubtful"][0]["code"], "import.epcis.quoted", "{report}");
-            assert_eq!((&report["accepted"], &report["refused"]), (&json!(1), &json!([])));
-            continue;
-        }
         let faults = report["refused"].as_array().unwrap();
         let placed = |fault: &Value| {
             fault["code"].as_str().unwrap().starts_with("import.epcis")
@@ -142,7 +137,7 @@ fn invalid_documents_are_refused_with_json_pointer() {
         count += 1;
     }
     println!("invalid refused {count} of {}", invalid.len());
-    assert_eq!(count, 16);
+    assert_eq!(count, 17);
 }
 
 /// An EPCIS document with one event that has an extension field with a decimal value.
