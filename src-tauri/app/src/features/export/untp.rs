@@ -5,8 +5,8 @@ use crate::api::{CertificateTerms, ExportReply};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use crate::features::passport::did;
 use crate::i18n::Language;
+use crate::query::did_web::{did_web, jose_key_id};
 use crate::query::disclosed::recall_view;
 use crate::query::label_address::{self, Address, LabelData};
 use crate::query::{disclosures, serials};
@@ -51,8 +51,8 @@ pub(super) fn export(workspace: &Workspace, named: Option<&str>, is_enveloped: b
     let (key, entries) = credential::issuer(workspace, Some(&evidence))?;
     // UNTP asks for an envelope and `did:web`. The embedded proof needs no web site.
     let site = label_address::base_url(workspace)?.filter(|base| is_enveloped && base.starts_with("https://"));
-    let (issuer, key_id) = match site.as_deref().map(did::did_web) {
-        Some(did) => (did.clone(), did::jose_key_id(&did, &key)),
+    let (issuer, key_id) = match site.as_deref().map(did_web) {
+        Some(did) => (did.clone(), jose_key_id(&did, &key)),
         None => (key.to_string(), credential::key_id(&key)),
     };
     let name = facts.firm_name(&PartyRef::Party(workspace.party()));

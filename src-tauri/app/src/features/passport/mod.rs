@@ -2,7 +2,6 @@
 //! (protocol section 37).
 
 pub(crate) mod content;
-pub(crate) mod did;
 pub(crate) mod journey;
 pub(crate) mod page;
 pub(crate) mod published;
@@ -11,7 +10,6 @@ mod site_files;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use did::did_document;
 pub(crate) use page::{PageData, render};
 
 use crate::api::{GeneratedFile, PassportStatus};

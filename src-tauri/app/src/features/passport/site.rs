@@ -3,13 +3,14 @@
 use super::page::public_evidence;
 use super::published::{self, Entry};
 use super::site_files::SiteFiles;
-use super::{PageData, did_document, our_goods, page_goods, render, settle};
+use super::{PageData, our_goods, page_goods, render, settle};
 use crate::api::{PassportSite, PassportSiteRequest};
 use crate::core::convert::saturating_u32;
 use crate::core::files::resolve_destination;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::review::sign_changes;
+use crate::query::did_web::did_document;
 use crate::query::label_address::{self, Address, is_plain_segment};
 use crate::query::serial_list::SerialList;
 use crate::query::serials;

@@ -9,6 +9,7 @@ use crate::error::Result;
 use crate::features::passport::page::ServerReport;
 use crate::features::passport::{self, PageData};
 use crate::query::codes;
+use crate::query::did_web::did_document;
 use crate::query::label_address::{self, LabelData};
 use crate::query::serials::{self, Made};
 use crate::reference::gazetteer::territory::country_of_zone;
@@ -113,7 +114,7 @@ pub(crate) fn answer(workspace: &Workspace, request: &PassportRequest) -> Result
     }
     let path = request.path.as_str();
     if path.ends_with("/did.json") {
-        let document = label_address::base_url(workspace)?.map(|base| passport::did_document(workspace, &base));
+        let document = label_address::base_url(workspace)?.map(|base| did_document(workspace, &base));
         return Ok(document
             .transpose()?
             .map_or(PassportReply::NotFound, PassportReply::Json));

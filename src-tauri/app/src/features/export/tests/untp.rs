@@ -2,7 +2,7 @@
 
 use super::credentials::{exported_bytes, verify_externally};
 use crate::App;
-use crate::features::passport::did::did_document;
+use crate::query::did_web::did_document;
 use crate::query::label_address::base_url_change;
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, sign};
