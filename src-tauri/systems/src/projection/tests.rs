@@ -384,18 +384,6 @@ fn newest_publication_is_shown_and_travels_without_its_author() {
     publish(&mut world, "S", "lot:@S:BALE", "carbon", Value::Null, false).unwrap();
     assert_eq!(shown(&world), json!([["care", 2, null]]));
     assert!(world.statement(LOT, "public").changed > before.changed);
-
-    let refused = [
-        publish(&mut world, "B", LOT, "care", json!(1), false),
-        publish(&mut world, "M", LOT, "care", json!("x".repeat(16_383)), false),
-        publish(&mut world, "M", LOT, "care", json!([[[[[[[1]]]]]]]), false),
-    ];
-    let rules = [
-        "shared.not-yours",
-        "supply-chain.published-size",
-        "supply-chain.published-form",
-    ];
-    assert_eq!(refused, rules.map(Err));
 }
 
 #[test]

@@ -459,6 +459,20 @@ fn recall_scenario() -> Scenario {
     scenario("the maker recalls its goods", steps)
 }
 
+fn publication_scenario() -> Scenario {
+    let publish = |who, value: Value, rule| {
+        let body = json!({"about": "product:@M:COVER", "topic": "care", "value": value, "travels": false});
+        Step("", who, "supply-chain.published", body, rule)
+    };
+    let steps = vec![
+        publish("M", json!("x".repeat(16_382)), ""),
+        publish("M", json!("x".repeat(16_383)), "supply-chain.published-size"),
+        publish("M", json!([[[[[[[1]]]]]]]), "supply-chain.published-form"),
+        publish("B", json!(1), "shared.not-yours"),
+    ];
+    scenario("the owner publishes details", steps)
+}
+
 pub(crate) fn scenarios() -> Vec<Scenario> {
     vec![
         malformed_records(),
@@ -469,6 +483,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         correction_scenario(),
         inspection_scenario(),
         recall_scenario(),
+        publication_scenario(),
     ]
 }
 
