@@ -154,7 +154,7 @@ pub fn python(arguments: &str) -> Cmd {
 /// `build.rs` writes.
 fn build_ui() -> Result {
     let modified = |path: &Path| -> Option<SystemTime> { path.metadata().ok()?.modified().ok() };
-    let pages = ["index", "verify", "passport"].map(|page| modified(&paths::repo(&format!("ui/dist/{page}.html"))));
+    let pages = ["index", "verify", "passport"].map(|page| modified(&paths::repo(format!("ui/dist/{page}.html"))));
     let oldest = pages.into_iter().min().flatten();
     let is_output = |name: &str| name == "node_modules" || name.starts_with("dist");
     let sources = ["ui", "locales"].map(|dir| paths::walk(&paths::repo(dir), is_output));

@@ -249,6 +249,10 @@ fn decoders_read_every_symbol_and_the_scan_finds_its_unit() {
         firm.resolve(&product[0]),
         (Some(firm.subject("product", "台灯/2")), None)
     );
+    assert_impossible_labels_are_refused(&firm);
+}
+
+fn assert_impossible_labels_are_refused(firm: &Factory) {
     for (request, code) in [
         (json!({ "subject": "批次7", "symbol": "gs1-128" }), "labels.not-latin"),
         (
