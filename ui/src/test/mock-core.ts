@@ -250,8 +250,6 @@ function cannedLedgerReply(request: Call): unknown {
       return REPAIR_RESULT;
     case "sscc-settings":
       return { prefix: "", extension: 0, next: 1 };
-    case "passport":
-      return null;
     case "letterhead":
       return { logo: "", stamp: "", signature: "", signatory: "", contact: [], contract_terms: [] };
     case "audiences":
@@ -267,6 +265,8 @@ function cannedLedgerReply(request: Call): unknown {
 
 function cannedKeysReply(request: Call): unknown {
   switch (request.call) {
+    case "passport":
+      return null;
     case "notes":
       return { notes: [], readers: [] };
     case "temperature":
