@@ -2,6 +2,7 @@
 
 use super::{GazetteerEntry, table};
 use parking_lot::Mutex;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
@@ -14,8 +15,19 @@ const EARTH_RADIUS_KM: f64 = 6_371.0;
 static COUNTRY_OF_ZONE: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
     let codes = ('A'..='Z').flat_map(|first| ('A'..='Z').map(move |second| format!("{first}{second}")));
     let rows = codes.filter_map(|code| table::row(&code)?.split_once('\t'));
-    rows.flat_map(|(country, zones)| zones.split(' ').map(move |zone| (zone, country)))
-        .collect()
+    // A country's list ends with zones of its neighbours, so a zone belongs to the largest that lists it earliest.
+    let mut claims = Vec::new();
+    for (country, zones) in rows {
+        let size = table::lines_starting_with(country).count();
+        let ranked = zones.split(' ').enumerate();
+        claims.extend(ranked.map(|(rank, zone)| (Reverse(rank), size, zone, country)));
+    }
+    claims.sort_unstable();
+    let mut countries = BTreeMap::new();
+    for (_, _, zone, country) in claims {
+        countries.insert(zone, country);
+    }
+    countries
 });
 
 /// The country of an IANA time zone.
