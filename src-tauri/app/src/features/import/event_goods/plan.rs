@@ -47,6 +47,8 @@ pub(super) struct Planner<'a> {
     country: String,
     /// By GTIN or article number.
     products: BTreeMap<String, Product>,
+    /// The name that events give a product with any of its lots.
+    names: BTreeMap<String, String>,
     /// The subject and unit of each new lot, by its identifier.
     pub(super) created: BTreeMap<String, (Subject, Unit)>,
     taken: BTreeSet<Subject>,
@@ -75,6 +77,7 @@ impl<'a> Planner<'a> {
             chosen_lots: BTreeSet::new(),
             country: own.ok_or(ErrorCode::SharedNotRegistered)?.profile.country,
             products: BTreeMap::new(),
+            names: BTreeMap::new(),
             created: BTreeMap::new(),
             taken: BTreeSet::new(),
             plan: GoodsPlan::new(language),
@@ -83,6 +86,9 @@ impl<'a> Planner<'a> {
 
     pub(super) fn plan(mut self, log: &EventLog, file: &BTreeSet<Subject>) -> Result<GoodsPlan> {
         let (named, mut new_lots) = (totals::named_by(log, file), Vec::new());
+        let lots = named.iter().filter_map(|one| one.goods.lot.as_deref());
+        let names = lots.filter_map(|lot| lot.product_key().cloned().zip(lot.product_name.clone()));
+        self.names = names.collect();
         for lot in totals::lots(log, &named) {
             match self.resolver.lot(lot.name) {
                 Some(subject) => self.update_lot(&lot, subject)?,
@@ -111,7 +117,11 @@ impl<'a> Planner<'a> {
     fn product_name(&self, name: &LotName) -> String {
         let stored = self.resolver.products(name).first();
         let stored = stored.map(|(_, row)| in_language(&row.name, self.plan.language));
-        let stated = (name.product_name.as_deref()).or(self.master.product_name(&name.id, name.gtin.as_ref()));
+        let stated = name
+            .product_key()
+            .and_then(|key| self.names.get(key))
+            .map(String::as_str);
+        let stated = stated.or(self.master.product_name(&name.id, name.gtin.as_ref()));
         let text = stored.or(stated).map(|text| text.chars().take(200).collect::<String>());
         let code = name.gtin.as_ref().map(|gtin| format!("GTIN {gtin}"));
         text.or(code).or(name.article.clone()).unwrap_or_default()

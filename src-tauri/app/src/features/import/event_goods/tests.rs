@@ -473,6 +473,17 @@ fn own_records_without_gtin_round_trip() {
 }
 
 #[test]
+fn product_takes_the_name_that_any_of_its_lots_states() {
+    let ilmd = json!({ "ilmd": { "cbvmda:descriptionShort": "Linen" } });
+    let events = [
+        made(1, amount(CLOTH, "A", 1)),
+        with(made(2, amount(CLOTH, "B", 1)), ilmd),
+    ];
+    let line = take(&firm(), &events)["lines"][0].take();
+    assert_eq!(json!([line["kind"], line["product"]]), json!(["product", "Linen"]));
+}
+
+#[test]
 fn event_with_ten_thousand_serials_is_one_series() {
     let firm = firm();
     let units = json!({ "epcList": lamps(1..=10_000), "ilmd": { "cbvmda:lotNumber": "BIG" } });
