@@ -374,6 +374,8 @@ export function RecordBody(props: {
     ...(props.without ?? []),
     "former_codes",
     ...(props.payload.kind.startsWith("parties.partner") ? ["id"] : []),
+    // A publication is named by its topic, and its content is shown on the page of its goods.
+    ...(kind === "supply-chain.published" ? ["topic", "travels", "value"] : []),
   ];
   const fullBody = bodyOf(props.payload);
   const rest = Object.entries(fullBody).filter(
