@@ -161,7 +161,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       </StateRow>
       <Actions
         detail={detail}
-        before={<LabelsButton subject={row.subject} owner={view.owner} />}
+        after={<LabelsButton subject={row.subject} owner={view.owner} />}
         later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined}
       />
       <DetailTop>
