@@ -22,7 +22,7 @@ fn sign(firm: &Machine, payload: &Value) {
 
 /// The code of a payload's first problem; null if it has none.
 fn problem(firm: &Machine, payload: &Value) -> Value {
-    firm.call(json!({ "call": "review", "payloads": [payload] }))["problems"][0]["code"].take()
+    firm.call(json!({ "call": "review", "payloads": [payload] }))["problems"][0]["code"].clone()
 }
 
 fn define(firm: &Machine, number: &str, name: &str) {
@@ -204,7 +204,7 @@ impl LampFactory {
 #[test]
 fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
     let factory = LampFactory::new();
-    let (firm, hansa) = (&factory.firm, &factory.hansa["partner"]);
+    let firm = &factory.firm;
     let id = start(firm, json!({ "supplier": factory.supplier["partner"] }));
     // A later lot of the supplier is not part of it.
     make(firm, "K-78", "CABLE", 9, Some(&factory.supplier));
@@ -233,12 +233,13 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
         "Stromschlag",
         "Erstattung",
     ];
-    assert_shows(&letters[0].1, &german, &["Lumen", "批次7", "170", "K-77", "Cixi"]);
-    let english = ["Product safety recall", "Lumen", "批次7", "170", "electric shock"];
+    // The text of a PDF is read in runs of one font, so `批次7` comes back as two words.
+    assert_shows(&letters[0].1, &german, &["Lumen", "批次", "170", "K-77", "Cixi"]);
+    let english = ["Product safety recall", "Lumen", "批次 7", "170", "electric shock"];
     assert_shows(&letters[1].1, &english, &["Hansa", "2026/11-A", "320", "SOUND"]);
     assert_shows(
         &paper("notice"),
-        &["2026/11-A", "批次7", "Stop using"],
+        &["2026/11-A", "批次 7", "Stop using"],
         &["Hansa", "Lumen", "320", "K-77"],
     );
     let list = file(
@@ -251,7 +252,11 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
         .unwrap();
     let strings = String::from_utf8(strings).unwrap();
     assert!(["Hansa", "S-LUMEN", "K-77"].iter().all(|text| strings.contains(text)) && !strings.contains("recall."));
+    enter_progress_and_close(&factory, &id);
+}
 
+fn enter_progress_and_close(factory: &LampFactory, id: &Value) {
+    let (firm, hansa) = (&factory.firm, &factory.hansa["partner"]);
     let progress = |holder: &Value, count: i64| {
         let recovered = json!([[firm.subject("product", "LAMP"), pieces(count)]]);
         let progress = json!({ "answer": "done", "recovered": recovered, "note": "By\nphone" });
@@ -265,7 +270,7 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
     );
     progress(hansa, 100).unwrap();
     progress(hansa, 287).unwrap();
-    let opened = firm.call(page(&id));
+    let opened = firm.call(page(id));
     assert_eq!(customers(&opened), json!([["Hansa", 320, 287], ["Lumen", 170, 0]]));
     assert_eq!(opened["summary"]["acknowledged"], 1);
 
@@ -274,7 +279,7 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
     sign_review(firm, &firm.call(end("Supplier changed")));
     // 800 lamps, of which 287 are back.
     assert_shows(
-        &paper("report"),
+        &file(firm, json!({ "call": "recall-paper", "id": id, "paper": "report" })),
         &["Closing report", "Supplier changed", "By phone", "800", "513"],
         &[],
     );
