@@ -154,9 +154,12 @@ fn assert_shows(pdf: &[u8], shown: &[&str], absent: &[&str]) {
     for expected in shown {
         assert!(text.contains(expected), "{expected} in {text}");
     }
-    for hidden in absent.iter().chain(&["recall.", "{"]) {
+    for hidden in absent.iter().chain(&["{"]) {
         assert!(!text.contains(hidden), "no {hidden} in {text}");
     }
+    // A sentence may end in "recall."; a message key goes on.
+    let mut rests = text.split("recall.").skip(1);
+    assert!(!rests.any(|rest| rest.starts_with(char::is_lowercase)), "{text}");
 }
 
 /// A factory that has made the lamps `2026/11-A` and `批次7` from a supplier's cable, and sold them to two customers.
