@@ -6,51 +6,51 @@ import { ownerOf } from "../page/evidence-index";
 import { asLocalText, asMoment, asText, valueAt } from "../page/values";
 import { listAt, ownNumber, textAt } from "./goods";
 import { card, materialName, paragraph, row, rows, tag, type View } from "./parts";
-import { joined } from "./words";
+import { joined } from "./translator";
 
 /** The owner's paragraphs in the reader's language, or else in any. */
-function paragraphs({ words, goods }: View, name: string): (HTMLElement | null)[] {
-  const language = [words.language, "en", "de", "zh"].find((one) => listAt(goods.content, name, one).length > 0) ?? "en";
+function paragraphs({ translator, goods }: View, name: string): (HTMLElement | null)[] {
+  const language = [translator.language, "en", "de", "zh"].find((one) => listAt(goods.content, name, one).length > 0) ?? "en";
   return listAt(goods.content, name, language).map((text) => element("p", { lang: language }, asText(text)));
 }
 
-export const warningsView = (view: View) => card(view.words, "warnings", ...paragraphs(view, "warnings"));
+export const warningsView = (view: View) => card(view.translator, "warnings", ...paragraphs(view, "warnings"));
 
 export function aboutView(view: View): HTMLElement | null {
-  const { words, goods } = view;
+  const { translator, goods } = view;
   const own = paragraphs(view, "about");
   // Without materials, the first screen has the description.
   const isLeft = own.length === 0 && listAt(goods.lot, "materials").length > 0;
-  return card(words, "about", ...own, paragraph(isLeft && words.local(asLocalText(valueAt(goods.product, "description")))));
+  return card(translator, "about", ...own, paragraph(isLeft && translator.local(asLocalText(valueAt(goods.product, "description")))));
 }
 
 export function materialsView(view: View): HTMLElement | null {
-  const { words, goods } = view;
+  const { translator, goods } = view;
   const distinct = new Map<string, HTMLElement>();
   for (const one of listAt(goods.lot, "materials")) {
-    const [name, hs, origin] = [materialName(view, one), textAt(one, "hs"), words.country(textAt(one, "origin"))];
+    const [name, hs, origin] = [materialName(view, one), textAt(one, "hs"), translator.country(textAt(one, "origin"))];
     distinct.set(joined(name, origin), row(name, hs && `HS ${hs}`, tag(origin)));
   }
   const isVoided = goods.notices.some((one) => textAt(one, "kind") === "voiding" && valueAt(one, "hidden") === true);
-  return card(words, "materials", rows([...distinct.values()]), paragraph(isVoided && words.text("material.voided"), "bad"));
+  return card(translator, "materials", rows([...distinct.values()]), paragraph(isVoided && translator.text("material.voided"), "bad"));
 }
 
-function certificateRow({ words }: View, terms: Json, source: string, isRevoked: boolean): HTMLElement {
+function certificateRow({ translator }: View, terms: Json, source: string, isRevoked: boolean): HTMLElement {
   const [from, until, today] = [textAt(terms, "valid_from"), textAt(terms, "valid_until"), new Date().toISOString()];
   // A day is compared as a day, a time as a time.
   const isExpired = until !== null && until < today.slice(0, until.length);
   const status = isRevoked ? "revoked" : isExpired ? "expired" : from !== null && from > today ? "not-yet" : "valid";
-  const detail = joined(source, until && words.text("certificate.until", { day: words.day(until) }));
-  return row(textAt(terms, "standard") ?? "", detail, tag(words.text(`certificate.${status}`), status === "valid" ? "good" : "bad"));
+  const detail = joined(source, until && translator.text("certificate.until", { day: translator.day(until) }));
+  return row(textAt(terms, "standard") ?? "", detail, tag(translator.text(`certificate.${status}`), status === "valid" ? "good" : "bad"));
 }
 
 export function certificatesView(view: View): HTMLElement | null {
-  const { words, goods } = view;
-  const firm = (party: string | null) => words.local(goods.firmName(party)) ?? words.text("unnamed");
+  const { translator, goods } = view;
+  const firm = (party: string | null) => translator.local(goods.firmName(party)) ?? translator.text("unnamed");
   const attested = goods.all.flatMap((one) => listAt(one, "certificates"));
   const revoked = attested.filter((one) => valueAt(one, "revoked") === true);
   const signed = attested.map((one) => {
-    const source = words.text("certificate.signed", { issuer: firm(ownerOf(textAt(one, "subject") ?? "")) });
+    const source = translator.text("certificate.signed", { issuer: firm(ownerOf(textAt(one, "subject") ?? "")) });
     return certificateRow(view, one, joined(ownNumber(one), source), revoked.includes(one));
   });
   const stated = (terms: Json, source: string) => {
@@ -58,46 +58,46 @@ export function certificatesView(view: View): HTMLElement | null {
     const isRevoked = revoked.some((one) => ownNumber(one) === number);
     return certificateRow(view, terms, joined(number, textAt(terms, "issuer"), source), isRevoked);
   };
-  const copies = goods.published("certificate").map((terms) => stated(terms, words.text("certificate.copy")));
+  const copies = goods.published("certificate").map((terms) => stated(terms, translator.text("certificate.copy")));
   const inspections = goods.all.flatMap((one) => listAt(one, "inspections")).map((one) => {
     const [author, outcome, at] = [textAt(one, "author"), textAt(one, "outcome"), asMoment(valueAt(one, "at"))];
-    const source = author && words.text("inspection.by", { firm: firm(author) });
+    const source = author && translator.text("inspection.by", { firm: firm(author) });
     if (outcome === "passed" && valueAt(one, "certificate") !== null) return stated(valueAt(one, "certificate"), source ?? "");
-    const result = tag(words.text(`inspection.${outcome}`), outcome === "passed" ? "good" : "bad");
-    return row(textAt(one, "certificate", "standard") ?? words.text("inspection"), joined(at && words.day(at.time, at.offset), source), result);
+    const result = tag(translator.text(`inspection.${outcome}`), outcome === "passed" ? "good" : "bad");
+    return row(textAt(one, "certificate", "standard") ?? translator.text("inspection"), joined(at && translator.day(at.time, at.offset), source), result);
   });
   const ofInputs = goods.notices.filter((one) => textAt(one, "kind") === "revocation" && valueAt(one, "hidden") === true);
-  const notes = ofInputs.map((one) => paragraph(words.text("certificate.of-material", { standard: textAt(one, "standard") ?? "" }), "bad"));
-  return card(words, "certificates", rows([...signed, ...copies, ...inspections]), ...notes);
+  const notes = ofInputs.map((one) => paragraph(translator.text("certificate.of-material", { standard: textAt(one, "standard") ?? "" }), "bad"));
+  return card(translator, "certificates", rows([...signed, ...copies, ...inspections]), ...notes);
 }
 
-function claimText({ words }: View, claim: Json): string {
+function claimText({ translator }: View, claim: Json): string {
   const kind = textAt(claim, "kind");
   if (kind === "plots") {
-    const plots = words.text("claim.plot-count", { count: String(valueAt(claim, "count")) });
+    const plots = translator.text("claim.plot-count", { count: String(valueAt(claim, "count")) });
     const isFree = valueAt(claim, "deforestation_free") === true;
-    return joined(words.country(textAt(claim, "country")), plots, isFree && words.text("claim.deforestation-free"));
+    return joined(translator.country(textAt(claim, "country")), plots, isFree && translator.text("claim.deforestation-free"));
   }
   if (kind === "emissions") {
-    const figure = (name: string) => textAt(claim, name) && words.text(`claim.${name}`, { value: words.decimal(textAt(claim, name)) });
-    return joined(figure("direct"), figure("indirect"), valueAt(claim, "default_values") === true && words.text("claim.default-values"));
+    const figure = (name: string) => textAt(claim, name) && translator.text(`claim.${name}`, { value: translator.decimal(textAt(claim, name)) });
+    return joined(figure("direct"), figure("indirect"), valueAt(claim, "default_values") === true && translator.text("claim.default-values"));
   }
   const parts = listAt(claim, "parts").map((part) => {
     const recycled = textAt(part, "recycled_percent");
-    const share = recycled === null ? "" : words.text("claim.recycled", { percent: words.decimal(recycled) });
-    return `${words.text(`packaging.${textAt(part, "material")}`)} ${words.decimal(textAt(part, "grams"))} g ${share}`.trim();
+    const share = recycled === null ? "" : translator.text("claim.recycled", { percent: translator.decimal(recycled) });
+    return `${translator.text(`packaging.${textAt(part, "material")}`)} ${translator.decimal(textAt(part, "grams"))} g ${share}`.trim();
   });
   return joined(...parts);
 }
 
 export function claimsView(view: View): HTMLElement | null {
-  const { words, goods } = view;
+  const { translator, goods } = view;
   const lines = goods.publications("claim").flatMap((one) => {
     const [claim, material] = [valueAt(one, "value"), valueAt(one, "material")];
-    const title = words.text(`claim.${textAt(claim, "kind")}`);
+    const title = translator.text(`claim.${textAt(claim, "kind")}`);
     return title === "" ? [] : row(joined(title, material !== null && materialName(view, material)), claimText(view, claim));
   });
-  return card(words, "claims", rows(lines), paragraph(lines.length > 0 && words.text("claim.stated"), "soft"));
+  return card(translator, "claims", rows(lines), paragraph(lines.length > 0 && translator.text("claim.stated"), "soft"));
 }
 
 /** Only a plain e-mail or web address becomes a link. */
@@ -112,12 +112,12 @@ export function link(text: string): HTMLElement {
   return href === null ? element("span", {}, text) : element("a", { href, rel: "noreferrer" }, text);
 }
 
-export function contactsView({ words, goods }: View): HTMLElement | null {
+export function contactsView({ translator, goods }: View): HTMLElement | null {
   const contacts = ["maker", "responsible"].map((role) => {
     const [name, address, online] = ["name", "address", "online"].map((member) => textAt(goods.content, role, member));
     if (!name && !address && !online) return null;
-    const lines = [element("small", {}, words.text(`contact.${role}`)), element("strong", {}, name ?? null)];
+    const lines = [element("small", {}, translator.text(`contact.${role}`)), element("strong", {}, name ?? null)];
     return element("address", {}, ...lines, paragraph(address), online ? link(online) : null);
   });
-  return card(words, "contacts", ...contacts);
+  return card(translator, "contacts", ...contacts);
 }

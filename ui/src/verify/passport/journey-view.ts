@@ -5,7 +5,7 @@ import { asList, asMoment, valueAt } from "../page/values";
 import { listAt, textAt } from "./goods";
 import landGrid from "./land.txt?raw";
 import { card, paragraph, placeName, svg, type View } from "./parts";
-import { joined } from "./words";
+import { joined } from "./translator";
 
 type Stop = { readonly locode: string; readonly text: string; readonly isPlanned: boolean };
 type Point = readonly [x: number, y: number];
@@ -95,20 +95,20 @@ function stopsView(view: View, stops: readonly Stop[]): HTMLElement {
 }
 
 export function journeyView(view: View): HTMLElement | null {
-  const { words, goods } = view;
+  const { translator, goods } = view;
   const stop = (locode: string | null, what: string | null, day: string): Stop[] =>
-    locode === null ? [] : [{ locode, text: joined(words.text(`stop.${what}`), day), isPlanned: what === "planned" }];
+    locode === null ? [] : [{ locode, text: joined(translator.text(`stop.${what}`), day), isPlanned: what === "planned" }];
   const at = asMoment(valueAt(goods.lot, "at"));
-  const made = stop(textAt(goods.lot, "locode"), "made", at === null ? "" : words.day(at.time, at.offset));
+  const made = stop(textAt(goods.lot, "locode"), "made", at === null ? "" : translator.day(at.time, at.offset));
   const routes = listAt(goods.published("passport-journey")[0], "routes").map((route) =>
-    asList(route).flatMap((one) => stop(textAt(one, "locode"), textAt(one, "what"), words.day(textAt(one, "day")))),
+    asList(route).flatMap((one) => stop(textAt(one, "locode"), textAt(one, "what"), translator.day(textAt(one, "day")))),
   );
   const lists = [[...made, ...(routes[0] ?? [])], ...routes.slice(1)].filter((stops) => stops.length > 0);
   return card(
-    words,
+    translator,
     "journey",
     mapView(view, made, routes),
     ...lists.map((stops) => stopsView(view, stops)),
-    paragraph(routes.length > 0 && words.text("journey.stated"), "soft"),
+    paragraph(routes.length > 0 && translator.text("journey.stated"), "soft"),
   );
 }

@@ -12,7 +12,7 @@ import { aboutView, certificatesView, claimsView, contactsView, materialsView, w
 import { journeyView } from "./journey-view";
 import { paragraph } from "./parts";
 import { confirmingDomain, type Trust } from "./trust";
-import { Words } from "./words";
+import { Translator } from "./translator";
 
 const LANGUAGE_NAMES = { en: "EN", zh: "中文", de: "DE" } as const;
 /** How long the first rendering waits for the DID document, in milliseconds. */
@@ -24,7 +24,7 @@ const dataText = document.getElementById("passport-data")?.textContent ?? "{}";
 const data = readPageData(dataText);
 const address = new URL(location.href);
 const root = document.body.appendChild(element("div", { id: "passport" }));
-let words = new Words(preferredLanguage(navigator.languages));
+let translator = new Translator(preferredLanguage(navigator.languages));
 let networks = loadNetworks();
 let domain: string | null = null;
 
@@ -40,25 +40,25 @@ const fetchFile: FetchFile = async (path) => {
 
 function languageSwitch(answer: Answer): HTMLElement {
   const buttons = Object.entries(LANGUAGE_NAMES).map(([language, name]) => {
-    const state = { id: `language-${language}`, lang: language, "aria-pressed": String(language === words.language) };
+    const state = { id: `language-${language}`, lang: language, "aria-pressed": String(language === translator.language) };
     const button = element("button", { type: "button", ...state }, name);
     button.addEventListener("click", () => {
-      words = new Words(language as Language);
+      translator = new Translator(language as Language);
       render(answer);
       document.getElementById(state.id)?.focus();
     });
     return button;
   });
-  return element("nav", { "aria-label": words.text("language") }, ...buttons);
+  return element("nav", { "aria-label": translator.text("language") }, ...buttons);
 }
 
 function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
   const { goods, verdict, serial } = answer;
   if (goods === null) {
-    const label = paragraph(serial && `${words.text("number.serial")} ${serial.slice(0, 40)}`, "soft");
-    return [element("section", { class: "card" }, element("h2", {}, words.text("advice")), paragraph(words.text(`advice.${answer.why}`)), label)];
+    const label = paragraph(serial && `${translator.text("number.serial")} ${serial.slice(0, 40)}`, "soft");
+    return [element("section", { class: "card" }, element("h2", {}, translator.text("advice")), paragraph(translator.text(`advice.${answer.why}`)), label)];
   }
-  const view = { words, goods, data };
+  const view = { translator, goods, data };
   const pin = async (file: File) => {
     const read = readNetwork(new Uint8Array(await file.slice(0, MAX_ANCHOR_BYTES).arrayBuffer()));
     if (read?.genesis.network !== goods.evidence.head.network) return false;
@@ -73,7 +73,7 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
   return [
     ...goods.recalls.map((recall) => recallView(view, recall)),
     summaryView(view, answer),
-    verdict === "unknown" && answer.why !== "wrong-code" ? null : codeView(words, data.server),
+    verdict === "unknown" && answer.why !== "wrong-code" ? null : codeView(translator, data.server),
     ...details.map((section) => section(view)),
     contactsView(view),
     checksView(view, trust, pin),
@@ -83,14 +83,14 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
 function render(answer: Answer): void {
   const pinned = networks.find((one) => one.genesis.network === answer.goods?.evidence.head.network);
   const trust = { domain, network: pinned?.genesis.name ?? null };
-  document.documentElement.lang = words.tag;
-  document.title = [words.local(answer.goods?.name), words.text("title")].filter(Boolean).join(" · ");
+  document.documentElement.lang = translator.tag;
+  document.title = [translator.local(answer.goods?.name), translator.text("title")].filter(Boolean).join(" · ");
   Object.assign(root.dataset, { verdict: answer.verdict, why: answer.why, confirmed: isConfirmed(trust) });
-  const bar = element("div", { class: "bar" }, element("span", {}, words.text("title")), languageSwitch(answer));
+  const bar = element("div", { class: "bar" }, element("span", {}, translator.text("title")), languageSwitch(answer));
   root.replaceChildren(
-    element("header", {}, bar, verdictView(words, answer, trust, data.server)),
+    element("header", {}, bar, verdictView(translator, answer, trust, data.server)),
     element("main", {}, ...sections(answer, trust)),
-    element("footer", {}, paragraph(data.server && words.text("counted")), words.text("footer")),
+    element("footer", {}, paragraph(data.server && translator.text("counted")), translator.text("footer")),
   );
 }
 

@@ -5,10 +5,10 @@ import { element } from "../page/dom";
 import { asLocalText, valueAt } from "../page/values";
 import type { PageData } from "./data";
 import { textAt, type VerifiedGoods } from "./goods";
-import type { Words } from "./words";
+import type { Translator } from "./translator";
 
 /** What the sections about verified goods are made from. */
-export type View = { readonly words: Words; readonly goods: VerifiedGoods; readonly data: PageData };
+export type View = { readonly translator: Translator; readonly goods: VerifiedGoods; readonly data: PageData };
 
 const CIRCLE = "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18";
 const SHIELD = "M12 3c2.4 2 5.3 3 8.5 3 1.3 6.5-2 13-8.5 15C5.5 19 2.2 12.5 3.5 6 6.7 6 9.6 5 12 3";
@@ -41,9 +41,9 @@ export const icon = (name: keyof typeof ICONS) =>
   svg("svg", { viewBox: "0 0 24 24", class: "icon", "aria-hidden": "true" }, svg("path", { d: ICONS[name] }));
 
 /** A titled section; null if it has no content. */
-export function card(words: Words, name: keyof typeof ICONS, ...children: (Node | null)[]): HTMLElement | null {
+export function card(translator: Translator, name: keyof typeof ICONS, ...children: (Node | null)[]): HTMLElement | null {
   if (children.every((child) => child === null)) return null;
-  const title = element("h2", {}, icon(name), words.text(`section.${name}`));
+  const title = element("h2", {}, icon(name), translator.text(`section.${name}`));
   return element("section", { class: "card", id: name }, title, ...children);
 }
 
@@ -59,12 +59,12 @@ export const tag = (text: string | null, tone = "") => (text ? element("span", {
 
 export const rows = (items: readonly HTMLElement[]) => (items.length > 0 ? element("ul", { class: "rows" }, ...items) : null);
 
-export const placeName = ({ words, data }: View, locode: string) => words.local(data.places?.[locode]?.name) ?? locode;
+export const placeName = ({ translator, data }: View, locode: string) => translator.local(data.places?.[locode]?.name) ?? locode;
 
 /** Another firm's material has no name, since that could identify the supplier; its tariff heading stands in. */
-export function materialName({ words, data }: View, material: Json): string {
+export function materialName({ translator, data }: View, material: Json): string {
   const hs = textAt(material, "hs");
-  const heading = words.local(data.headings?.[hs ?? ""])?.split(/[;(]/)[0]?.replace(/^(.{40,}?),.*/, "$1").trim();
-  const unnamed = hs === null ? words.text("material.unnamed") : words.text("material.hs", { hs });
-  return words.local(asLocalText(valueAt(material, "name"))) ?? heading ?? unnamed;
+  const heading = translator.local(data.headings?.[hs ?? ""])?.split(/[;(]/)[0]?.replace(/^(.{40,}?),.*/, "$1").trim();
+  const unnamed = hs === null ? translator.text("material.unnamed") : translator.text("material.hs", { hs });
+  return translator.local(asLocalText(valueAt(material, "name"))) ?? heading ?? unnamed;
 }

@@ -10,7 +10,7 @@ const MESSAGES: Readonly<Record<Language, Readonly<Record<string, string>>>> = {
 const TAGS = { en: "en-GB", zh: "zh-Hans", de: "de" } as const;
 const DAY_MILLIS = 86_400_000;
 
-export class Words {
+export class Translator {
   readonly language: Language;
   readonly tag: string;
 
