@@ -90,7 +90,11 @@ class CanonicalReader {
     ensure(found !== "-0" && Number.isSafeInteger(value), "number", this.location());
     this.position += found.length;
     const next = this.text[this.position];
-    ensure(NUMBER_TERMINATORS.has(next), this.unexpectedCharCode() === "white-space" ? "white-space" : "number", this.location());
+    ensure(
+      NUMBER_TERMINATORS.has(next),
+      this.unexpectedCharCode() === "white-space" ? "white-space" : "number",
+      this.location(),
+    );
     return value;
   }
 

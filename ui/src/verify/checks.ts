@@ -1,17 +1,17 @@
 // The checks of evidence verification after the first (protocol, sections 10 and 25), from signatures to openings.
 
-import { hash, bytesEqual, toHex } from "./bytes";
+import { bytesEqual, hash, toHex } from "./bytes";
 import { checkCertificate, checkQuorumSigned, type Genesis } from "./commit";
 import { checkOpening } from "./commitment";
 import { attestationBytes, type Disclosure } from "./disclosure";
-import { type Evidence, headerAt, recordsOf, type EvidenceRecord, type EvidenceSubject } from "./evidence-parser";
+import { type Evidence, type EvidenceRecord, type EvidenceSubject, headerAt, recordsOf } from "./evidence-parser";
 import { historyRoot, isInHistory } from "./history";
-import { partySubject } from "./schema";
 import { checkIndex } from "./index-proof";
 import { checkMandate } from "./mandate";
 import { checkInclusion, leafHash } from "./merkle";
 import { checkSignature } from "./record";
 import { ensure } from "./refusal";
+import { partySubject } from "./schema";
 import { checkNamedSet, validatorSetAt, verifySetChanges } from "./set-change";
 
 /** The verifier's options besides the file. */
@@ -86,7 +86,12 @@ function checkInclusions(evidence: Evidence): void {
   evidence.records.forEach(({ record, height, index, path }, i) => {
     const header = headerAt(evidence, height);
     ensure(header !== null, "no-header", recordPath(i));
-    checkInclusion(leafHash(record.leaf), { index, count: header.recordsCount, path }, header.recordsRoot, recordPath(i));
+    checkInclusion(
+      leafHash(record.leaf),
+      { index, count: header.recordsCount, path },
+      header.recordsRoot,
+      recordPath(i),
+    );
   });
 }
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import type { VerifyOptions } from "./checks";
 import { type Genesis, readAnchor } from "./commit";
-import { certificationOf, EXIT_CODES, type VerificationResult, unreadableResult, verifyEvidence } from "./evidence";
+import { certificationOf, EXIT_CODES, unreadableResult, type VerificationResult, verifyEvidence } from "./evidence";
 
 const USAGE = "usage: cli.js FILE [--anchor FILE] [--not-before HEIGHT] [--json]\n       cli.js --batch < LINES\n";
 /** `EX_USAGE` of sysexits.h: the invocation was wrong, so there is no verdict on any file. */

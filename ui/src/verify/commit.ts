@@ -2,10 +2,10 @@
 // sections 5, 6 and 9).
 
 import { hash, toHex } from "./bytes";
-import { canonicalBytes, MAX_DEPTH, depthOf, type Json, parseCanonical } from "./canonical";
-import * as form from "./schema";
+import { canonicalBytes, depthOf, type Json, MAX_DEPTH, parseCanonical } from "./canonical";
 import { isSignedBy } from "./keys";
 import { ensure } from "./refusal";
+import * as form from "./schema";
 
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER;
 const HEADER_HASHES = [
@@ -51,7 +51,12 @@ export function readHeader(value: Json, where: string): Header {
     indexRoot: hex("index_root"),
     network: toHex(hex("network")),
     nextValidators: toHex(hex("next_validators")),
-    recordsCount: form.readInteger(form.member(object, "records_count", where), 0, MAX_INTEGER, `${where}.records_count`),
+    recordsCount: form.readInteger(
+      form.member(object, "records_count", where),
+      0,
+      MAX_INTEGER,
+      `${where}.records_count`,
+    ),
     recordsRoot: hex("records_root"),
     time: form.readTime(form.member(object, "time", where), `${where}.time`),
     validators: toHex(hex("validators")),

@@ -1,9 +1,9 @@
 // Parses and verifies salted commitments to private fields and their openings (protocol, section 11).
 
-import { hash, bytesEqual, toHex, utf8 } from "./bytes";
+import { bytesEqual, hash, toHex, utf8 } from "./bytes";
 import { canonicalBytes, depthOf, type Json } from "./canonical";
-import { readArray, ensureAscending, exactObject, readHex32, member, textMatching } from "./schema";
 import { ensure } from "./refusal";
+import { ensureAscending, exactObject, member, readArray, readHex32, textMatching } from "./schema";
 
 const FIELD_NAME_PATTERN = /^[a-z0-9_.-]{1,60}$/;
 const COMMITMENT_DOMAIN = utf8("sealroad-commitment.1");
@@ -41,7 +41,9 @@ export function readCommitments(value: Json, where: string): readonly Commitment
 
 /** Reads an evidence file's `openings`. */
 export function readOpenings(value: Json, where: string): readonly Opening[] {
-  const found = readArray(value, 0, Number.POSITIVE_INFINITY, where).map((one, i) => readOpening(one, `${where}[${i}]`));
+  const found = readArray(value, 0, Number.POSITIVE_INFINITY, where).map((one, i) =>
+    readOpening(one, `${where}[${i}]`),
+  );
   // All RecordIds have the same length, so comparing the concatenation compares the pair.
   ensureAscending(
     found.map((one) => one.record + one.name),

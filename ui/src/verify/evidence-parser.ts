@@ -2,20 +2,20 @@
 
 import {
   canonicalBytes,
-  MAX_DEPTH,
   depthOf,
-  MAX_EVIDENCE_DEPTH,
   type Json,
   type JsonObject,
+  MAX_DEPTH,
+  MAX_EVIDENCE_DEPTH,
   parseCanonical,
 } from "./canonical";
 import { type CommitCertificate, type Genesis, type Header, readCertificate, readGenesis, readHeader } from "./commit";
 import { type Opening, readOpenings } from "./commitment";
 import { type Disclosure, readDisclosure } from "./disclosure";
-import * as form from "./schema";
 import type { IndexProof } from "./index-proof";
 import { type LedgerRecord, readRecord } from "./record";
 import { ensure } from "./refusal";
+import * as form from "./schema";
 import { readSetChanges, type SetChange } from "./set-change";
 
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER;

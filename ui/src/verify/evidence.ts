@@ -1,7 +1,7 @@
 // Verifies an evidence file: runs the checks of protocol section 10 or 25 in order and builds the report.
 
 import { checksOf, type VerifyOptions } from "./checks";
-import { MAX_EVIDENCE_BYTES, type Evidence, readEvidence, recordsOf } from "./evidence-parser";
+import { type Evidence, MAX_EVIDENCE_BYTES, readEvidence, recordsOf } from "./evidence-parser";
 import { Refusal } from "./refusal";
 import { validatorSetAt } from "./set-change";
 
@@ -119,7 +119,11 @@ function runCheck(name: string, checks: CheckReport[], check: () => void): Refus
   }
 }
 
-function refusedResult(checks: readonly CheckReport[], evidence: Evidence | null, refusal: Refusal | null): VerificationResult {
+function refusedResult(
+  checks: readonly CheckReport[],
+  evidence: Evidence | null,
+  refusal: Refusal | null,
+): VerificationResult {
   const isCertified = checks.some((one) => one.name === "quorum" && one.passed);
   const report: Report = {
     verdict: "refused",

@@ -1,6 +1,6 @@
 // The RFC 6962 Merkle tree used for block and subject history: root computation and audit path verification.
 
-import { hash, bytesEqual } from "./bytes";
+import { bytesEqual, hash } from "./bytes";
 import { leafHash, nodeHash } from "./merkle";
 
 /** Root of the RFC 6962 tree (section 2.1) over the leaves' data. */

@@ -1,6 +1,6 @@
 // Verifies inclusion and exclusion proofs of the subject index, a Jellyfish Merkle tree (protocol, section 7).
 
-import { hash, bytesEqual, utf8 } from "./bytes";
+import { bytesEqual, hash, utf8 } from "./bytes";
 import { ensure } from "./refusal";
 
 /** The misspelling is that of jmt 0.12. */

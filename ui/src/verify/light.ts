@@ -2,7 +2,7 @@
 // (protocol, section 14).
 
 import { toHex } from "./bytes";
-import { MAX_DEPTH, type Json, type JsonObject, parseCanonical } from "./canonical";
+import { type Json, type JsonObject, MAX_DEPTH, parseCanonical } from "./canonical";
 import {
   type CommitCertificate,
   checkCertificate,
@@ -14,8 +14,8 @@ import {
   readValidatorSet,
   type ValidatorSet,
 } from "./commit";
-import * as form from "./schema";
 import { ensure, Refusal } from "./refusal";
+import * as form from "./schema";
 
 /** How far a header's time may be ahead of the node's clock, in milliseconds. */
 export const MAX_CLOCK_DRIFT_MS = 10_000;
@@ -112,7 +112,10 @@ export function applyStep(trust: TrustedState, step: LightStep, now: number): Tr
 }
 
 /** Refuses a header that is not above the trusted one. */
-function checkHeaderAdvances({ header: trusted, by }: NonNullable<TrustedState["newest"]>, { header, commit }: LightStep): void {
+function checkHeaderAdvances(
+  { header: trusted, by }: NonNullable<TrustedState["newest"]>,
+  { header, commit }: LightStep,
+): void {
   if (header.height === trusted.height && toHex(header.id) !== toHex(trusted.id)) {
     // An uncertified header is no evidence of a fork and must not halt a node.
     ensure(!isCertified(commit, header, by), "fork", "header");

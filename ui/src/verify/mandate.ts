@@ -1,9 +1,9 @@
 // Checks that a record's signing key held a mandate of its party (protocol, section 3).
 
 import { isArray, isObject, type Json, type JsonObject } from "./canonical";
-import { isTime } from "./schema";
 import type { LedgerRecord } from "./record";
 import { ensure } from "./refusal";
+import { isTime } from "./schema";
 
 /** Refuses a record whose signing key holds no mandate in the party's state (protocol, section 3). */
 export function checkMandate(

@@ -1,6 +1,6 @@
 // The Merkle tree over a block's records: root computation and inclusion proofs (protocol, section 4).
 
-import { hash, bytesEqual } from "./bytes";
+import { bytesEqual, hash } from "./bytes";
 import { ensure } from "./refusal";
 
 const LEAF_PREFIX = Uint8Array.of(0);

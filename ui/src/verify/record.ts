@@ -1,11 +1,11 @@
 // Parses a ledger record and verifies its signature (protocol, section 3).
 
-import { hash, concatBytes, toHex } from "./bytes";
-import { canonicalBytes, MAX_DEPTH, depthOf, type Json, type JsonObject, omitMember } from "./canonical";
+import { concatBytes, hash, toHex } from "./bytes";
+import { canonicalBytes, depthOf, type Json, type JsonObject, MAX_DEPTH, omitMember } from "./canonical";
 import { type Commitment, readCommitments } from "./commitment";
-import * as form from "./schema";
 import { fromBase58, isSignedBy } from "./keys";
 import { ensure } from "./refusal";
+import * as form from "./schema";
 
 const KIND_PATTERN = /^[a-z-]{2,24}\.[a-z-]{2,40}\.[1-9][0-9]{0,2}$/;
 const RECORD_MEMBERS = [

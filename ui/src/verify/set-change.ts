@@ -11,8 +11,8 @@ import {
   readValidatorSet,
   type ValidatorSet,
 } from "./commit";
-import * as form from "./schema";
 import { ensure } from "./refusal";
+import * as form from "./schema";
 
 /** A header that names another set for the next height, with its certificate and that set: protocol, section 6. */
 export type SetChange = {

@@ -2,9 +2,9 @@
 
 import { toHex } from "./bytes";
 import { canonicalBytes, type Json } from "./canonical";
-import * as form from "./schema";
 import { isSignedBy } from "./keys";
 import { ensure, Refusal, type RefusalCode } from "./refusal";
+import * as form from "./schema";
 
 const MAX_INTEGER = Number.MAX_SAFE_INTEGER;
 const MAX_ROUND = 1_000_000;

@@ -5,8 +5,8 @@ import type { Disclosure } from "../disclosure";
 import { numberOf, ownerOf, type SubjectLabel, typeOf } from "./evidence-index";
 import type { JourneyEvent } from "./journey";
 import type { EvidenceSummary, LotSummary, RecallSummary, ShipmentSummary } from "./summary";
-import { asCountry, asList, asLocalText, asMoment, asQuantity, asText, valueAt } from "./values";
 import type { LocalText, Material, Place, Quantity } from "./values";
+import { asCountry, asList, asLocalText, asMoment, asQuantity, asText, valueAt } from "./values";
 import { atPlace } from "./zones";
 
 const EVENT_LABELS: Readonly<Record<string, string>> = {
@@ -27,7 +27,11 @@ function asAttestedPlace(value: Json | undefined, nameMember = "name"): Place | 
 }
 
 function asMaterial(value: Json): Material {
-  return { name: asLocalText(valueAt(value, "name")), hs: textAt(value, "hs"), origin: asCountry(valueAt(value, "origin")) };
+  return {
+    name: asLocalText(valueAt(value, "name")),
+    hs: textAt(value, "hs"),
+    origin: asCountry(valueAt(value, "origin")),
+  };
 }
 
 /** Look-ups in the facts of a statement. */
@@ -87,7 +91,9 @@ function describeShipment(facts: Facts, shipment: Json): ShipmentSummary {
   for (const content of listAt(shipment, "contents")) {
     const lot = facts.lotOf(textAt(content, "goods") ?? "");
     if (lot === null) continue;
-    const [value = null, scale = null, unit = null] = ["value", "scale", "unit"].map((name) => valueAt(content, "quantity", name));
+    const [value = null, scale = null, unit = null] = ["value", "scale", "unit"].map((name) =>
+      valueAt(content, "quantity", name),
+    );
     const added = asQuantity(value, scale, unit);
     sums.set(lot, added && { ...added, millionths: added.millionths + (sums.get(lot)?.millionths ?? 0n) });
   }
@@ -105,7 +111,12 @@ function shipmentEvents(facts: Facts, shipment: Json): readonly JourneyEvent[] {
   return listAt(shipment, "events").flatMap((event) => {
     const kind = textAt(event, "kind") ?? "";
     const what = [EVENT_LABELS[kind] ?? kind.replace("logistics.", ""), textAt(event, "exception")].filter(Boolean);
-    return eventOf(what.join("."), event, facts.firm(textAt(event, "author")), asAttestedPlace(valueAt(event, "place")));
+    return eventOf(
+      what.join("."),
+      event,
+      facts.firm(textAt(event, "author")),
+      asAttestedPlace(valueAt(event, "place")),
+    );
   });
 }
 
@@ -126,7 +137,8 @@ function describeRecall(facts: Facts, about: string, notice: Json): RecallSummar
     instruction: asLocalText(valueAt(notice, "instruction")),
     scope: scope ?? (typeOf(about) !== "shipment" ? "related" : material === null ? "content" : "input"),
     goods: names.map((one) => facts.label(one)),
-    hidden: valueAt(notice, "hidden") === true ? { material: material === null ? null : asMaterial(material) } : undefined,
+    hidden:
+      valueAt(notice, "hidden") === true ? { material: material === null ? null : asMaterial(material) } : undefined,
   };
 }
 
@@ -159,7 +171,10 @@ export function summarizeAttested(disclosure: Disclosure): EvidenceSummary {
     owner: facts.firm(ownerOf(about)),
     status: [goods, facts.goods(lot)].some((one) => valueAt(one, "void") === true) ? "void" : "recorded",
     coverage: coverageOf(facts, about, valueAt(disclosure.facts, "notices")),
-    recalls: facts.list("notices").filter(isRecall).map((one) => describeRecall(facts, about, one)),
+    recalls: facts
+      .list("notices")
+      .filter(isRecall)
+      .map((one) => describeRecall(facts, about, one)),
     lot: lotSummary,
     inputs: [],
     product: product === null ? null : { gtin, description: asLocalText(valueAt(product, "description")) },

@@ -2,9 +2,9 @@
 
 import type { Json } from "../canonical";
 import type { Evidence, IndexedState } from "../evidence-parser";
-import { partySubject } from "../schema";
 import type { LedgerRecord } from "../record";
-import { asLocalText, asText, valueAt, type LocalText } from "./values";
+import { partySubject } from "../schema";
+import { asLocalText, asText, type LocalText, valueAt } from "./values";
 
 /** A subject's display label. Lots and items take their product's name. */
 export type SubjectLabel = { readonly type: string; readonly number: string | null; readonly name: LocalText | null };
@@ -46,13 +46,16 @@ export class EvidenceIndex {
   private readonly openedNames = new Map<string, LocalText>();
 
   constructor(evidence: Evidence) {
-    const profiles = new Map(evidence.openings.filter((one) => one.name === "profile").map((one) => [one.record, one.value]));
+    const profiles = new Map(
+      evidence.openings.filter((one) => one.name === "profile").map((one) => [one.record, one.value]),
+    );
     this.stateBySubject = new Map(evidence.subjects.map((one) => [one.subject, one.present]));
     for (const { record } of evidence.records) {
       this.byId.set(record.id, record);
       for (const subject of record.subjects) appendToList(this.bySubject, subject, record);
       const kind = kindOf(record);
-      if (kind.endsWith(".corrected")) appendToList(this.corrections, asText(valueAt(record.body, "record")) ?? "", record);
+      if (kind.endsWith(".corrected"))
+        appendToList(this.corrections, asText(valueAt(record.body, "record")) ?? "", record);
       const partner = asText(valueAt(record.body, "partner"));
       if (kind.endsWith(".confirmed") && partner !== null) this.partyByPartner.set(partner, record.party);
       const name = asLocalText(valueAt(profiles.get(record.id), "value", "name"));

@@ -2,11 +2,12 @@
 
 import { findTradePlace } from "../../shared/places";
 import type { SubjectLabel } from "./evidence-index";
-import type { LocalText, Material, Moment, Place, Quantity } from "./values";
 import type { Translator } from "./i18n";
+import type { LocalText, Material, Moment, Place, Quantity } from "./values";
 
 /** Joins the non-empty parts into one line. */
-export const joinParts = (...parts: readonly (string | null | undefined)[]): string => parts.filter(Boolean).join(" · ");
+export const joinParts = (...parts: readonly (string | null | undefined)[]): string =>
+  parts.filter(Boolean).join(" · ");
 
 /** The text in the reader's language, falling back to any other. */
 export function localText(i18n: Translator, text: LocalText | null): string | null {

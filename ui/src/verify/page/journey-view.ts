@@ -2,9 +2,9 @@
 
 import { element } from "./dom";
 import { companyName, joinParts, labelText, momentText, placeText } from "./format";
+import type { Translator } from "./i18n";
 import type { JourneyEvent } from "./journey";
 import type { EvidenceSummary } from "./summary";
-import type { Translator } from "./i18n";
 
 /** The journey section, oldest event first; empty if there are no events. */
 export function journeyView(i18n: Translator, { journey, label, attested }: EvidenceSummary): readonly HTMLElement[] {

@@ -3,7 +3,7 @@
 import type { Json } from "../canonical";
 import type { LedgerRecord } from "../record";
 import { type EvidenceIndex, kindOf, type SubjectLabel, typeOf } from "./evidence-index";
-import { asMoment, asPlace, asText, valueAt, type LocalText, type Moment, type Place } from "./values";
+import { asMoment, asPlace, asText, type LocalText, type Moment, type Place, valueAt } from "./values";
 import { atPlace } from "./zones";
 
 export type JourneyEvent = {
@@ -59,7 +59,8 @@ export function eventOf(index: EvidenceIndex, record: LedgerRecord, subject: str
   const author = index.partyName(record.party);
   // A handover takes place where it was offered.
   const place =
-    index.correctedMember(record, subject, "place") ?? valueAt(index.record(valueAt(record.body, "offer"))?.body, "place");
+    index.correctedMember(record, subject, "place") ??
+    valueAt(index.record(valueAt(record.body, "offer"))?.body, "place");
   return {
     what: eventLabelKey(spec, record, index.state(subject, "packages")),
     goods: index.label(subject),

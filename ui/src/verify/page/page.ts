@@ -5,10 +5,10 @@ import "./page.css";
 import { type VerificationResult, verifyEvidence } from "../evidence";
 import { hasCurrentNormalization } from "../unicode";
 import { element } from "./dom";
-import { type KnownNetwork, readNetwork, saveNetworks, loadNetworks } from "./networks";
+import { LANGUAGES, type Language, preferredLanguage, Translator } from "./i18n";
+import { type KnownNetwork, loadNetworks, readNetwork, saveNetworks } from "./networks";
 import { evidenceInPdf, isPdf, MAX_PDF_BYTES } from "./pdf";
 import { type ChosenFile, resultView } from "./result-view";
-import { LANGUAGES, type Language, preferredLanguage, Translator } from "./i18n";
 
 let i18n = new Translator(preferredLanguage(navigator.languages));
 let networks: readonly KnownNetwork[] = loadNetworks();
@@ -44,7 +44,11 @@ function renderHeader(): void {
     render();
     document.getElementById("language")?.focus();
   });
-  headerElement.replaceChildren(element("h1", {}, i18n.translate("title")), select, element("p", {}, i18n.translate("lead")));
+  headerElement.replaceChildren(
+    element("h1", {}, i18n.translate("title")),
+    select,
+    element("p", {}, i18n.translate("lead")),
+  );
 }
 
 /** A button that opens a file picker. The input itself is hidden from the keyboard and screen readers. */
@@ -65,7 +69,10 @@ function renderDropSection(): void {
     dropSection.replaceChildren(element("p", { role: "alert" }, i18n.translate("old")));
     return;
   }
-  dropSection.replaceChildren(element("p", {}, i18n.translate("drop")), filePickerButton("choose", i18n.translate("choose"), openEvidenceFile));
+  dropSection.replaceChildren(
+    element("p", {}, i18n.translate("drop")),
+    filePickerButton("choose", i18n.translate("choose"), openEvidenceFile),
+  );
 }
 
 function renderNetworks(): void {
@@ -82,12 +89,17 @@ function renderNetworks(): void {
     networks.length === 0 ? element("p", { class: "none" }, i18n.translate("networks.none")) : list,
     filePickerButton("add-anchor", i18n.translate("networks.add"), addAnchorFile),
   );
-  if (anchorInvalid) networksSection.append(element("p", { class: "bad", role: "alert" }, i18n.translate("networks.bad")));
+  if (anchorInvalid)
+    networksSection.append(element("p", { class: "bad", role: "alert" }, i18n.translate("networks.bad")));
   if (networks.length > 0) networksSection.append(requiredNetworkSelect());
 }
 
 function requiredNetworkSelect(): HTMLElement {
-  const select = element("select", { id: "demanded" }, element("option", { value: "" }, i18n.translate("networks.any")));
+  const select = element(
+    "select",
+    { id: "demanded" },
+    element("option", { value: "" }, i18n.translate("networks.any")),
+  );
   for (const { genesis } of networks) select.append(element("option", { value: genesis.network }, genesis.name));
   select.value = requiredNetwork ?? "";
   select.addEventListener("change", () => {

@@ -1,9 +1,9 @@
 // Renders recall warnings on the verifier page.
 
-import { element, createIcon } from "./dom";
+import { createIcon, element } from "./dom";
 import { joinParts, labelText, localText, materialText } from "./format";
-import type { RecallSummary } from "./summary";
 import type { Translator } from "./i18n";
+import type { RecallSummary } from "./summary";
 
 /** The section of recalls that concern the subject; empty if there are none. */
 export function recallsView(i18n: Translator, recalls: readonly RecallSummary[]): readonly HTMLElement[] {
@@ -18,7 +18,13 @@ function recallView(i18n: Translator, recall: RecallSummary): HTMLElement {
   const heading = element("h2", {}, createIcon("recalled"), i18n.translate(`recalls.${scope}`));
   if (hidden) {
     const what = element("p", {}, joinParts(risk, hidden.material && materialText(i18n, hidden.material)));
-    return element("div", {}, heading, what, element("p", { class: "instruction" }, i18n.translate("recalls.withheld")));
+    return element(
+      "div",
+      {},
+      heading,
+      what,
+      element("p", { class: "instruction" }, i18n.translate("recalls.withheld")),
+    );
   }
   return element(
     "div",

@@ -1,7 +1,7 @@
 // Renders the subject's signed records in the verifier page's technical details.
 
 import { canonicalText } from "../canonical";
-import { type Evidence, headerAt, recordsOf, type EvidenceRecord } from "../evidence-parser";
+import { type Evidence, type EvidenceRecord, headerAt, recordsOf } from "../evidence-parser";
 import { attestedPartyName } from "./attested-summary";
 import { element } from "./dom";
 import { EvidenceIndex } from "./evidence-index";
@@ -20,7 +20,9 @@ export function recordsView(i18n: Translator, evidence: Evidence): HTMLElement {
 function recordView(i18n: Translator, evidence: Evidence, index: EvidenceIndex, included: EvidenceRecord): HTMLElement {
   const { record, height } = included;
   const witnessed = headerAt(evidence, height)?.time ?? evidence.head.time;
-  const name = evidence.disclosure ? attestedPartyName(evidence.disclosure, record.party) : index.partyName(record.party);
+  const name = evidence.disclosure
+    ? attestedPartyName(evidence.disclosure, record.party)
+    : index.partyName(record.party);
   const party = companyName(i18n, name);
   const entry = element(
     "li",
@@ -28,8 +30,16 @@ function recordView(i18n: Translator, evidence: Evidence, index: EvidenceIndex, 
     element("strong", { title: record.kind }, kindLabel(i18n, record.kind)),
     " ",
     element("span", { title: record.party }, i18n.translate("story.by", { party })),
-    element("small", { title: record.claimed }, i18n.translate("story.claimed", { time: i18n.formatTime(record.claimed) })),
-    element("small", { title: witnessed }, i18n.translate("story.witnessed", { time: i18n.formatTime(witnessed), height })),
+    element(
+      "small",
+      { title: record.claimed },
+      i18n.translate("story.claimed", { time: i18n.formatTime(record.claimed) }),
+    ),
+    element(
+      "small",
+      { title: witnessed },
+      i18n.translate("story.witnessed", { time: i18n.formatTime(witnessed), height }),
+    ),
   );
   for (const opening of evidence.openings.filter((one) => one.record === record.id)) {
     const value = typeof opening.value === "string" ? opening.value : canonicalText(opening.value);

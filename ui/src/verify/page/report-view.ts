@@ -1,11 +1,11 @@
 // Renders the verdict and the verification report: file facts, checks and what is not proved.
 
 import { checksOf } from "../checks";
-import { certificationOf, type VerificationResult, FIRST_CHECK, type Report } from "../evidence";
+import { certificationOf, FIRST_CHECK, type Report, type VerificationResult } from "../evidence";
 import type { Evidence } from "../evidence-parser";
-import { element, type IconName, createIcon } from "./dom";
-import type { PdfProblem } from "./pdf";
+import { createIcon, element, type IconName } from "./dom";
 import type { Translator } from "./i18n";
+import type { PdfProblem } from "./pdf";
 
 /** Message key suffixes for the counts 0 and 1. */
 const COUNT_KEYS = ["none", "once"] as const;

@@ -2,6 +2,7 @@
 
 import type { VerificationResult } from "../evidence";
 import { element } from "./dom";
+import type { Translator } from "./i18n";
 import { journeyView } from "./journey-view";
 import type { PdfProblem } from "./pdf";
 import { recallsView } from "./recalls-view";
@@ -9,10 +10,13 @@ import { recordsView } from "./records-view";
 import { reportView, verdictView } from "./report-view";
 import { summarize } from "./summary";
 import { summaryView } from "./summary-view";
-import type { Translator } from "./i18n";
 
 /** The file the reader chose. For a PDF, `bytes` is the embedded evidence, or empty if `pdf` names a problem. */
-export type ChosenFile = { readonly name: string; readonly bytes: Uint8Array; readonly pdf: PdfProblem | "found" | null };
+export type ChosenFile = {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+  readonly pdf: PdfProblem | "found" | null;
+};
 
 export function resultView(i18n: Translator, chosen: ChosenFile, result: VerificationResult): readonly HTMLElement[] {
   const { evidence, report } = result;

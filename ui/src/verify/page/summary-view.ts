@@ -1,11 +1,22 @@
 // Renders the summary at the top of the verifier page: the goods, their recall status, maker, place, date and inputs.
 
-import { element, createIcon } from "./dom";
-import { countryName, dayText, companyName, joinParts, labelText, localText, momentText } from "./format";
-import { materialText, numberText, placeText, quantityText } from "./format";
-import { eventTitle } from "./journey-view";
-import type { LotSummary, EvidenceSummary } from "./summary";
+import { createIcon, element } from "./dom";
+import {
+  companyName,
+  countryName,
+  dayText,
+  joinParts,
+  labelText,
+  localText,
+  materialText,
+  momentText,
+  numberText,
+  placeText,
+  quantityText,
+} from "./format";
 import type { Translator } from "./i18n";
+import { eventTitle } from "./journey-view";
+import type { EvidenceSummary, LotSummary } from "./summary";
 
 /** Lots listed before the rest are collapsed. */
 const MAX_VISIBLE_LOTS = 3;
@@ -19,12 +30,18 @@ export function summaryView(i18n: Translator, summary: EvidenceSummary, asOf: st
   const name = localText(i18n, label.name);
   const size = label.type === "lot" ? quantityText(i18n, lot?.quantity ?? null) : null;
   const ofLot = label.type === "item" && lot !== null ? numberText(i18n, lot.label) : null;
-  const subtitle = joinParts(name === null ? null : numberText(i18n, label), ofLot, status === "recorded" ? size : null);
+  const subtitle = joinParts(
+    name === null ? null : numberText(i18n, label),
+    ofLot,
+    status === "recorded" ? size : null,
+  );
   const section = element("section", { class: "summary" }, element("h2", {}, name ?? numberText(i18n, label)));
   if (subtitle !== "") section.append(element("p", { class: "soft" }, subtitle));
   const day = dayText(i18n, { time: asOf, offset: 0 });
   if (status !== "recorded") {
-    section.append(element("p", { class: "warning" }, createIcon("refused"), i18n.translate(`summary.${status}`, { day })));
+    section.append(
+      element("p", { class: "warning" }, createIcon("refused"), i18n.translate(`summary.${status}`, { day })),
+    );
     return section;
   }
   if (summary.recalls.length === 0) {
@@ -71,9 +88,16 @@ function summaryRows(i18n: Translator, summary: EvidenceSummary): readonly Summa
 }
 
 /** Without input lots, the product description is shown instead, since it names the materials. */
-function lotRows(i18n: Translator, lot: LotSummary, inputs: HTMLElement | null, description: string | null): readonly SummaryRow[] {
+function lotRows(
+  i18n: Translator,
+  lot: LotSummary,
+  inputs: HTMLElement | null,
+  description: string | null,
+): readonly SummaryRow[] {
   const { made, origin } = lot;
-  const unconfirmed = made?.enteredBy ? i18n.translate("entered-by", { firm: companyName(i18n, made.enteredBy) }) : null;
+  const unconfirmed = made?.enteredBy
+    ? i18n.translate("entered-by", { firm: companyName(i18n, made.enteredBy) })
+    : null;
   return [
     ["maker", twoLines(companyName(i18n, made?.by ?? null), unconfirmed)],
     ["place", placeText(i18n, made?.place ?? null)],
@@ -88,7 +112,10 @@ function lotRows(i18n: Translator, lot: LotSummary, inputs: HTMLElement | null, 
 function inputsView(i18n: Translator, { attested, inputs }: EvidenceSummary): HTMLElement | null {
   if (!attested) return lotsView(i18n, inputs, false);
   const texts = new Set(attested.materials.map((material) => materialText(i18n, material)));
-  return foldedLines(i18n, [...texts].map((text) => twoLines(text, null)));
+  return foldedLines(
+    i18n,
+    [...texts].map((text) => twoLines(text, null)),
+  );
 }
 
 function twoLines(first: string, second: string | null): HTMLElement {

@@ -4,10 +4,10 @@
 import { isObject } from "../canonical";
 import type { Evidence } from "../evidence-parser";
 import { summarizeAttested } from "./attested-summary";
-import { EvidenceIndex, kindOf, type SubjectLabel, ownerOf, typeOf } from "./evidence-index";
+import { EvidenceIndex, kindOf, ownerOf, type SubjectLabel, typeOf } from "./evidence-index";
 import { eventOf, type JourneyEvent, journeyOf } from "./journey";
-import { asCountry, asList, asLocalText, asPlace, asQuantity, asText, valueAt } from "./values";
 import type { LocalText, Material, Place, Quantity } from "./values";
+import { asCountry, asList, asLocalText, asPlace, asQuantity, asText, valueAt } from "./values";
 
 export type LotSummary = {
   readonly label: SubjectLabel;

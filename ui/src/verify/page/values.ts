@@ -43,7 +43,8 @@ export function asPlace(value: Json): Place | null {
 export function asMoment(value: Json): Moment | null {
   const time = asText(valueAt(value, "time"));
   if (time === null || !isTime(time)) return null;
-  const [, sign = "+", hours = 0, minutes = 0] = /^([+-])(\d\d):(\d\d)$/.exec(asText(valueAt(value, "zone")) ?? "") ?? [];
+  const [, sign = "+", hours = 0, minutes = 0] =
+    /^([+-])(\d\d):(\d\d)$/.exec(asText(valueAt(value, "zone")) ?? "") ?? [];
   return { time, offset: (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) };
 }
 

@@ -7,8 +7,8 @@ import type { Answer } from "./answer";
 import type { ServerReport } from "./data";
 import { listAt, ownNumber, textAt } from "./goods";
 import { card, icon, materialName, paragraph, placeName, type View } from "./parts";
-import type { Trust } from "./trust";
 import { joined, type Translator } from "./translator";
+import type { Trust } from "./trust";
 
 /** Materials that are named on the first screen. */
 const FIRST_MATERIALS = 3;
@@ -24,26 +24,47 @@ function trustText(translator: Translator, { domain, network }: Trust): string {
   return network === null ? translator.text("trust.none") : translator.text("trust.network", { network });
 }
 
-export function verdictView(translator: Translator, answer: Answer, trust: Trust, server?: ServerReport | null): HTMLElement {
+export function verdictView(
+  translator: Translator,
+  answer: Answer,
+  trust: Trust,
+  server?: ServerReport | null,
+): HTMLElement {
   const { verdict, goods, why } = answer;
   const look = verdict === "genuine" && !isConfirmed(trust) ? "unconfirmed" : verdict;
   const title = (verdict === "unknown" && translator.text(`verdict.${why}`)) || translator.text(`verdict.${look}`);
   const time = goods?.evidence.head.time;
   const ground = time && [
     element("li", { id: "trust" }, trustText(translator, trust)),
-    element("li", { id: "as-of" }, translator.text(server ? "as-of-served" : "as-of", { day: translator.day(time), age: translator.age(time) })),
+    element(
+      "li",
+      { id: "as-of" },
+      translator.text(server ? "as-of-served" : "as-of", { day: translator.day(time), age: translator.age(time) }),
+    ),
   ];
-  const alarms = (server?.alarms ?? []).map((code) => translator.text(`alarm.${code}`) || translator.text("alarm.other"));
+  const alarms = (server?.alarms ?? []).map(
+    (code) => translator.text(`alarm.${code}`) || translator.text("alarm.other"),
+  );
   // "All is well" would contradict a copy.
   const isMoot = server?.is_copied && server.code_result === "again";
-  const result = !isMoot && server?.code_result && translator.text(`code.${server.code_result}`, { day: translator.day(server.first_day) });
+  const result =
+    !isMoot &&
+    server?.code_result &&
+    translator.text(`code.${server.code_result}`, { day: translator.day(server.first_day) });
   const reported = [result, ...alarms].filter(Boolean).map((text) => paragraph(text));
   return element(
     "section",
     { class: "verdict", role: "status" },
-    element("div", { class: "headline" }, element("span", { class: "seal" }, icon(look)), element("h1", { id: "verdict" }, title)),
+    element(
+      "div",
+      { class: "headline" },
+      element("span", { class: "seal" }, icon(look)),
+      element("h1", { id: "verdict" }, title),
+    ),
     ...[why, ...answer.also].map((key) => paragraph(translator.text(`why.${key}`), "why")),
-    reported.length > 0 ? element("div", { id: "reported" }, element("small", {}, translator.text("reported")), ...reported) : null,
+    reported.length > 0
+      ? element("div", { id: "reported" }, element("small", {}, translator.text("reported")), ...reported)
+      : null,
     paragraph(goods?.report.not_proved.includes("simulated-clock") && translator.text("simulated"), "why"),
     ground ? element("ul", { class: "ground" }, ...ground) : null,
   );
@@ -54,8 +75,13 @@ export function recallView(view: View, recall: Json): HTMLElement {
   const [instruction, reason] = ["instruction", "reason"].map((name) => asLocalText(valueAt(recall, name)));
   const material = valueAt(recall, "material");
   const isHidden = valueAt(recall, "hidden") === true;
-  const heading = joined(translator.text(`hazard.${textAt(recall, "hazard")}`), translator.day(textAt(recall, "since")));
-  const cause = isHidden ? translator.text("recall.material", { material: materialName(view, material) }) : translator.local(reason);
+  const heading = joined(
+    translator.text(`hazard.${textAt(recall, "hazard")}`),
+    translator.day(textAt(recall, "since")),
+  );
+  const cause = isHidden
+    ? translator.text("recall.material", { material: materialName(view, material) })
+    : translator.local(reason);
   return element(
     "section",
     { class: "card recall" },
@@ -79,12 +105,19 @@ function summaryFacts(view: View): readonly (readonly [string, string | null])[]
   const { translator, goods } = view;
   const [locode, at] = [textAt(goods.lot, "locode"), asMoment(valueAt(goods.lot, "at"))];
   const [origin, country] = [textAt(goods.lot, "origin"), locode?.slice(0, 2) ?? null];
-  const place = locode && translator.text("town-in-country", { town: placeName(view, locode), country: translator.country(country) ?? "" });
+  const place =
+    locode &&
+    translator.text("town-in-country", { town: placeName(view, locode), country: translator.country(country) ?? "" });
   const names = [...new Set(listAt(goods.lot, "materials").map((one) => materialName(view, one)))];
   const first = names.slice(0, FIRST_MATERIALS).join(translator.text("list-comma"));
   const description = translator.local(asLocalText(valueAt(goods.product, "description")));
   return [
-    ["maker", translator.local(goods.firmName(goods.owner)) ?? textAt(goods.content, "maker", "name") ?? translator.text("unnamed")],
+    [
+      "maker",
+      translator.local(goods.firmName(goods.owner)) ??
+        textAt(goods.content, "maker", "name") ??
+        translator.text("unnamed"),
+    ],
     ["place", place ?? translator.country(origin)],
     ["origin", place && origin !== country ? translator.country(origin) : null],
     names.length > 0
@@ -100,9 +133,18 @@ export function summaryView(view: View, { verdict, serial }: Answer): HTMLElemen
     goods.lot === null ? ["article", ownNumber(goods.product)] : ["lot", ownNumber(goods.lot)],
     ["serial", serial?.slice(0, 40)],
     ["gtin", textAt(goods.product, "code")?.replace(/^gs1:01\/0?/, "")],
-  ].flatMap(([name, value]) => (value ? element("li", { id: name ?? "" }, `${translator.text(`number.${name}`)} `, element("b", {}, value)) : []));
+  ].flatMap(([name, value]) =>
+    value ? element("li", { id: name ?? "" }, `${translator.text(`number.${name}`)} `, element("b", {}, value)) : [],
+  );
   const facts = summaryFacts(view).flatMap(([name, value]) =>
-    value ? element("div", {}, element("dt", {}, translator.text(`fact.${name}`)), element("dd", { id: `fact-${name}` }, value)) : [],
+    value
+      ? element(
+          "div",
+          {},
+          element("dt", {}, translator.text(`fact.${name}`)),
+          element("dd", { id: `fact-${name}` }, value),
+        )
+      : [],
   );
   const name = translator.local(goods.name) ?? "";
   const title = element(
@@ -112,17 +154,33 @@ export function summaryView(view: View, { verdict, serial }: Answer): HTMLElemen
     element("h2", { id: "name", class: LONG_NAME.test(name) ? "long" : "" }, name),
     element("ul", { class: "numbers" }, ...numbers),
   );
-  return element("section", { class: "card summary" }, element("div", { class: "identity" }, pictureView(view), title), element("dl", {}, ...facts));
+  return element(
+    "section",
+    { class: "card summary" },
+    element("div", { class: "identity" }, pictureView(view), title),
+    element("dl", {}, ...facts),
+  );
 }
 
 /** The form for the hidden code, which only a server can check. */
 export function codeView(translator: Translator, server?: ServerReport | null): HTMLElement | null {
   if (!server?.asks_code || server.code_result === "first") return null;
-  const typing = { autocomplete: "off", autocapitalize: "characters", spellcheck: "false", maxlength: "20", required: "" };
+  const typing = {
+    autocomplete: "off",
+    autocapitalize: "characters",
+    spellcheck: "false",
+    maxlength: "20",
+    required: "",
+  };
   const form = element(
     "form",
     { method: "post" },
-    element("input", { name: "code", placeholder: "XXXX-XXXX", "aria-label": translator.text("section.code"), ...typing }),
+    element("input", {
+      name: "code",
+      placeholder: "XXXX-XXXX",
+      "aria-label": translator.text("section.code"),
+      ...typing,
+    }),
     element("input", { name: "zone", type: "hidden", value: timeZone() }),
     element("button", { class: "action" }, translator.text("code.check")),
   );

@@ -27,7 +27,13 @@ export function readAddress(address: URL): { lot: string | null; serial: string 
 export async function answerLabel(data: PageData, address: URL, fetchFile: FetchFile): Promise<Answer> {
   const label = readAddress(address);
   const serial = data.serial ?? label.serial;
-  const unknown = (why: string, goods: VerifiedGoods | null = null): Answer => ({ verdict: "unknown", why, goods, serial, also: [] });
+  const unknown = (why: string, goods: VerifiedGoods | null = null): Answer => ({
+    verdict: "unknown",
+    why,
+    goods,
+    serial,
+    also: [],
+  });
   if (!data.evidence) return unknown("no-record");
   const shown = VerifiedGoods.verify(data.evidence);
   if (shown === null) return unknown("altered");

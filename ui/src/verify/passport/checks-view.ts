@@ -8,7 +8,11 @@ import type { Trust } from "./trust";
 /** A button with which the reader pins a network by its trust file. */
 function anchorPicker({ translator }: View, pin: (file: File) => Promise<boolean>): HTMLElement {
   const input = element("input", { type: "file", hidden: "" });
-  const button = element("button", { type: "button", id: "add-anchor", class: "action quiet" }, translator.text("checks.pin"));
+  const button = element(
+    "button",
+    { type: "button", id: "add-anchor", class: "action quiet" },
+    translator.text("checks.pin"),
+  );
   const problem = element("small", { class: "bad", role: "alert" });
   button.addEventListener("click", () => input.click());
   input.addEventListener("change", async () => {
@@ -20,7 +24,8 @@ function anchorPicker({ translator }: View, pin: (file: File) => Promise<boolean
 
 export function checksView(view: View, trust: Trust, pin: (file: File) => Promise<boolean>): HTMLElement | null {
   const { translator, goods, data } = view;
-  const line = (name: string, key: string, values = {}) => row(translator.text(`checks.${name}`), translator.text(`checks.${key}`, values));
+  const line = (name: string, key: string, values = {}) =>
+    row(translator.text(`checks.${name}`), translator.text(`checks.${key}`, values));
   const isAlone = goods.report.not_proved.includes("attested-by-one");
   const ground = trust.domain !== null ? "domain" : trust.network !== null ? "network" : "none";
   const lines = [

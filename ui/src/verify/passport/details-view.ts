@@ -10,7 +10,8 @@ import { joined } from "./translator";
 
 /** The owner's paragraphs in the reader's language, or else in any. */
 function paragraphs({ translator, goods }: View, name: string): (HTMLElement | null)[] {
-  const language = [translator.language, "en", "de", "zh"].find((one) => listAt(goods.content, name, one).length > 0) ?? "en";
+  const language =
+    [translator.language, "en", "de", "zh"].find((one) => listAt(goods.content, name, one).length > 0) ?? "en";
   return listAt(goods.content, name, language).map((text) => element("p", { lang: language }, asText(text)));
 }
 
@@ -21,7 +22,12 @@ export function aboutView(view: View): HTMLElement | null {
   const own = paragraphs(view, "about");
   // Without materials, the first screen has the description.
   const isLeft = own.length === 0 && listAt(goods.lot, "materials").length > 0;
-  return card(translator, "about", ...own, paragraph(isLeft && translator.local(asLocalText(valueAt(goods.product, "description")))));
+  return card(
+    translator,
+    "about",
+    ...own,
+    paragraph(isLeft && translator.local(asLocalText(valueAt(goods.product, "description")))),
+  );
 }
 
 export function materialsView(view: View): HTMLElement | null {
@@ -32,7 +38,12 @@ export function materialsView(view: View): HTMLElement | null {
     distinct.set(joined(name, origin), row(name, hs && `HS ${hs}`, tag(origin)));
   }
   const isVoided = goods.notices.some((one) => textAt(one, "kind") === "voiding" && valueAt(one, "hidden") === true);
-  return card(translator, "materials", rows([...distinct.values()]), paragraph(isVoided && translator.text("material.voided"), "bad"));
+  return card(
+    translator,
+    "materials",
+    rows([...distinct.values()]),
+    paragraph(isVoided && translator.text("material.voided"), "bad"),
+  );
 }
 
 function certificateRow({ translator }: View, terms: Json, source: string, isRevoked: boolean): HTMLElement {
@@ -41,7 +52,11 @@ function certificateRow({ translator }: View, terms: Json, source: string, isRev
   const isExpired = until !== null && until < today.slice(0, until.length);
   const status = isRevoked ? "revoked" : isExpired ? "expired" : from !== null && from > today ? "not-yet" : "valid";
   const detail = joined(source, until && translator.text("certificate.until", { day: translator.day(until) }));
-  return row(textAt(terms, "standard") ?? "", detail, tag(translator.text(`certificate.${status}`), status === "valid" ? "good" : "bad"));
+  return row(
+    textAt(terms, "standard") ?? "",
+    detail,
+    tag(translator.text(`certificate.${status}`), status === "valid" ? "good" : "bad"),
+  );
 }
 
 export function certificatesView(view: View): HTMLElement | null {
@@ -59,15 +74,26 @@ export function certificatesView(view: View): HTMLElement | null {
     return certificateRow(view, terms, joined(number, textAt(terms, "issuer"), source), isRevoked);
   };
   const copies = goods.published("certificate").map((terms) => stated(terms, translator.text("certificate.copy")));
-  const inspections = goods.all.flatMap((one) => listAt(one, "inspections")).map((one) => {
-    const [author, outcome, at] = [textAt(one, "author"), textAt(one, "outcome"), asMoment(valueAt(one, "at"))];
-    const source = author && translator.text("inspection.by", { firm: firm(author) });
-    if (outcome === "passed" && valueAt(one, "certificate") !== null) return stated(valueAt(one, "certificate"), source ?? "");
-    const result = tag(translator.text(`inspection.${outcome}`), outcome === "passed" ? "good" : "bad");
-    return row(textAt(one, "certificate", "standard") ?? translator.text("inspection"), joined(at && translator.day(at.time, at.offset), source), result);
-  });
-  const ofInputs = goods.notices.filter((one) => textAt(one, "kind") === "revocation" && valueAt(one, "hidden") === true);
-  const notes = ofInputs.map((one) => paragraph(translator.text("certificate.of-material", { standard: textAt(one, "standard") ?? "" }), "bad"));
+  const inspections = goods.all
+    .flatMap((one) => listAt(one, "inspections"))
+    .map((one) => {
+      const [author, outcome, at] = [textAt(one, "author"), textAt(one, "outcome"), asMoment(valueAt(one, "at"))];
+      const source = author && translator.text("inspection.by", { firm: firm(author) });
+      if (outcome === "passed" && valueAt(one, "certificate") !== null)
+        return stated(valueAt(one, "certificate"), source ?? "");
+      const result = tag(translator.text(`inspection.${outcome}`), outcome === "passed" ? "good" : "bad");
+      return row(
+        textAt(one, "certificate", "standard") ?? translator.text("inspection"),
+        joined(at && translator.day(at.time, at.offset), source),
+        result,
+      );
+    });
+  const ofInputs = goods.notices.filter(
+    (one) => textAt(one, "kind") === "revocation" && valueAt(one, "hidden") === true,
+  );
+  const notes = ofInputs.map((one) =>
+    paragraph(translator.text("certificate.of-material", { standard: textAt(one, "standard") ?? "" }), "bad"),
+  );
   return card(translator, "certificates", rows([...signed, ...copies, ...inspections]), ...notes);
 }
 
@@ -76,11 +102,20 @@ function claimText({ translator }: View, claim: Json): string {
   if (kind === "plots") {
     const plots = translator.text("claim.plot-count", { count: String(valueAt(claim, "count")) });
     const isFree = valueAt(claim, "deforestation_free") === true;
-    return joined(translator.country(textAt(claim, "country")), plots, isFree && translator.text("claim.deforestation-free"));
+    return joined(
+      translator.country(textAt(claim, "country")),
+      plots,
+      isFree && translator.text("claim.deforestation-free"),
+    );
   }
   if (kind === "emissions") {
-    const figure = (name: string) => textAt(claim, name) && translator.text(`claim.${name}`, { value: translator.decimal(textAt(claim, name)) });
-    return joined(figure("direct"), figure("indirect"), valueAt(claim, "default_values") === true && translator.text("claim.default-values"));
+    const figure = (name: string) =>
+      textAt(claim, name) && translator.text(`claim.${name}`, { value: translator.decimal(textAt(claim, name)) });
+    return joined(
+      figure("direct"),
+      figure("indirect"),
+      valueAt(claim, "default_values") === true && translator.text("claim.default-values"),
+    );
   }
   const parts = listAt(claim, "parts").map((part) => {
     const recycled = textAt(part, "recycled_percent");
@@ -95,9 +130,16 @@ export function claimsView(view: View): HTMLElement | null {
   const lines = goods.publications("claim").flatMap((one) => {
     const [claim, material] = [valueAt(one, "value"), valueAt(one, "material")];
     const title = translator.text(`claim.${textAt(claim, "kind")}`);
-    return title === "" ? [] : row(joined(title, material !== null && materialName(view, material)), claimText(view, claim));
+    return title === ""
+      ? []
+      : row(joined(title, material !== null && materialName(view, material)), claimText(view, claim));
   });
-  return card(translator, "claims", rows(lines), paragraph(lines.length > 0 && translator.text("claim.stated"), "soft"));
+  return card(
+    translator,
+    "claims",
+    rows(lines),
+    paragraph(lines.length > 0 && translator.text("claim.stated"), "soft"),
+  );
 }
 
 /** Only a plain e-mail or web address becomes a link. */

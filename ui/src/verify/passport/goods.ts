@@ -35,7 +35,8 @@ export class VerifiedGoods {
 
   private constructor(evidence: Evidence, report: Report, facts: Json) {
     [this.evidence, this.report, this.facts] = [evidence, report, facts];
-    const find = (subject: string | null) => listAt(facts, "goods").find((one) => textAt(one, "subject") === subject) ?? null;
+    const find = (subject: string | null) =>
+      listAt(facts, "goods").find((one) => textAt(one, "subject") === subject) ?? null;
     const about = (type: string) => (typeOf(evidence.about) === type ? find(evidence.about) : null);
     this.item = about("item");
     this.lot = about("lot") ?? find(textAt(this.item, "lot"));

@@ -38,7 +38,8 @@ function coordinates({ data }: View, stops: readonly Stop[]): Map<string, Point>
     const point = data.places?.[locode]?.point;
     if (!point) continue;
     const longitude: number = found.get(locode)?.[0] ?? point.lon_e6 / 1e6;
-    previous = previous === null || found.has(locode) ? longitude : longitude + 360 * Math.round((previous - longitude) / 360);
+    previous =
+      previous === null || found.has(locode) ? longitude : longitude + 360 * Math.round((previous - longitude) / 360);
     found.set(locode, [previous, point.lat_e6 / 1e6]);
   }
   return found;
@@ -55,7 +56,9 @@ function mapView(view: View, made: readonly Stop[], routes: readonly (readonly S
   const scale = Math.min(DOT_PITCH, (WIDTH - 80) / spanX, (HEIGHT - 70) / (spanY * STRETCH));
   const at = (locode: string): Point[] => {
     const point = places.get(locode);
-    return point ? [[WIDTH / 2 + (point[0] - centreX) * scale, HEIGHT / 2 - (point[1] - centreY) * scale * STRETCH]] : [];
+    return point
+      ? [[WIDTH / 2 + (point[0] - centreX) * scale, HEIGHT / 2 - (point[1] - centreY) * scale * STRETCH]]
+      : [];
   };
   const land = landDots((x, y) => [centreX + (x - WIDTH / 2) / scale, centreY - (y - HEIGHT / 2) / scale / STRETCH]);
   const legs = routes.flatMap((route) => {
@@ -87,7 +90,9 @@ function stopsView(view: View, stops: readonly Stop[]): HTMLElement {
   for (const [i, { locode, text, isPlanned }] of stops.entries()) {
     if (locode !== stops[i - 1]?.locode) {
       events = element("div");
-      list.append(element("li", { class: isPlanned ? "planned" : "" }, element("strong", {}, placeName(view, locode)), events));
+      list.append(
+        element("li", { class: isPlanned ? "planned" : "" }, element("strong", {}, placeName(view, locode)), events),
+      );
     }
     events.append(element("small", {}, text));
   }
@@ -97,11 +102,15 @@ function stopsView(view: View, stops: readonly Stop[]): HTMLElement {
 export function journeyView(view: View): HTMLElement | null {
   const { translator, goods } = view;
   const stop = (locode: string | null, what: string | null, day: string): Stop[] =>
-    locode === null ? [] : [{ locode, text: joined(translator.text(`stop.${what}`), day), isPlanned: what === "planned" }];
+    locode === null
+      ? []
+      : [{ locode, text: joined(translator.text(`stop.${what}`), day), isPlanned: what === "planned" }];
   const at = asMoment(valueAt(goods.lot, "at"));
   const made = stop(textAt(goods.lot, "locode"), "made", at === null ? "" : translator.day(at.time, at.offset));
   const routes = listAt(goods.published("passport-journey")[0], "routes").map((route) =>
-    asList(route).flatMap((one) => stop(textAt(one, "locode"), textAt(one, "what"), translator.day(textAt(one, "day")))),
+    asList(route).flatMap((one) =>
+      stop(textAt(one, "locode"), textAt(one, "what"), translator.day(textAt(one, "day"))),
+    ),
   );
   const lists = [[...made, ...(routes[0] ?? [])], ...routes.slice(1)].filter((stops) => stops.length > 0);
   return card(

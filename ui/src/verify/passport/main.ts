@@ -11,8 +11,8 @@ import { type FetchFile, readPageData } from "./data";
 import { aboutView, certificatesView, claimsView, contactsView, materialsView, warningsView } from "./details-view";
 import { journeyView } from "./journey-view";
 import { paragraph } from "./parts";
-import { confirmingDomain, type Trust } from "./trust";
 import { Translator } from "./translator";
+import { confirmingDomain, type Trust } from "./trust";
 
 const LANGUAGE_NAMES = { en: "EN", zh: "中文", de: "DE" } as const;
 /** How long the first rendering waits for the DID document, in milliseconds. */
@@ -40,7 +40,11 @@ const fetchFile: FetchFile = async (path) => {
 
 function languageSwitch(answer: Answer): HTMLElement {
   const buttons = Object.entries(LANGUAGE_NAMES).map(([language, name]) => {
-    const state = { id: `language-${language}`, lang: language, "aria-pressed": String(language === translator.language) };
+    const state = {
+      id: `language-${language}`,
+      lang: language,
+      "aria-pressed": String(language === translator.language),
+    };
     const button = element("button", { type: "button", ...state }, name);
     button.addEventListener("click", () => {
       translator = new Translator(language as Language);
@@ -56,7 +60,15 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
   const { goods, verdict, serial } = answer;
   if (goods === null) {
     const label = paragraph(serial && `${translator.text("number.serial")} ${serial.slice(0, 40)}`, "soft");
-    return [element("section", { class: "card" }, element("h2", {}, translator.text("advice")), paragraph(translator.text(`advice.${answer.why}`)), label)];
+    return [
+      element(
+        "section",
+        { class: "card" },
+        element("h2", {}, translator.text("advice")),
+        paragraph(translator.text(`advice.${answer.why}`)),
+        label,
+      ),
+    ];
   }
   const view = { translator, goods, data };
   const pin = async (file: File) => {
@@ -69,7 +81,8 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
     return true;
   };
   // Certificates and journey would lend credit to a label that is not the maker's.
-  const details = verdict === "unknown" ? [] : [warningsView, aboutView, journeyView, materialsView, certificatesView, claimsView];
+  const details =
+    verdict === "unknown" ? [] : [warningsView, aboutView, journeyView, materialsView, certificatesView, claimsView];
   return [
     ...goods.recalls.map((recall) => recallView(view, recall)),
     summaryView(view, answer),
@@ -105,7 +118,8 @@ async function reloadIfRenewed(): Promise<void> {
 async function start(): Promise<void> {
   // A host's error page is this page without evidence. The lot's own page may know the serial number.
   const [, lot, serial] = /^(.*\/01\/\d{14}\/10\/[^/]+)\/21\/([^/]+)/.exec(address.pathname) ?? [];
-  if (lot && !data.evidence && !data.server && address.protocol !== "file:") return location.replace(`${address.origin}${lot}/?s=${serial}`);
+  if (lot && !data.evidence && !data.server && address.protocol !== "file:")
+    return location.replace(`${address.origin}${lot}/?s=${serial}`);
   if (data.server && !data.server.code_result) {
     // The time zone gives the sighting its country. The answer does not depend on it.
     const query = `${address.search}${address.search ? "&" : "?"}zone=${encodeURIComponent(timeZone())}`;

@@ -30,7 +30,11 @@ const ICONS = {
   code: "M15 4a5 5 0 1 0 0 10 5 5 0 0 0 0-10M11.5 12.5 4 20M7 17l2.5 2.5",
 } as const;
 
-export function svg(tag: string, attributes: Readonly<Record<string, string | number>>, ...children: (Node | string)[]) {
+export function svg(
+  tag: string,
+  attributes: Readonly<Record<string, string | number>>,
+  ...children: (Node | string)[]
+) {
   const node = document.createElementNS("http://www.w3.org/2000/svg", tag);
   for (const [name, value] of Object.entries(attributes)) node.setAttribute(name, String(value));
   node.append(...children);
@@ -41,13 +45,18 @@ export const icon = (name: keyof typeof ICONS) =>
   svg("svg", { viewBox: "0 0 24 24", class: "icon", "aria-hidden": "true" }, svg("path", { d: ICONS[name] }));
 
 /** A titled section; null if it has no content. */
-export function card(translator: Translator, name: keyof typeof ICONS, ...children: (Node | null)[]): HTMLElement | null {
+export function card(
+  translator: Translator,
+  name: keyof typeof ICONS,
+  ...children: (Node | null)[]
+): HTMLElement | null {
   if (children.every((child) => child === null)) return null;
   const title = element("h2", {}, icon(name), translator.text(`section.${name}`));
   return element("section", { class: "card", id: name }, title, ...children);
 }
 
-export const paragraph = (text: string | null | false | undefined, style = "") => (text ? element("p", { class: style }, text) : null);
+export const paragraph = (text: string | null | false | undefined, style = "") =>
+  text ? element("p", { class: style }, text) : null;
 
 /** A line of a list, with a second line and a tag at its end. */
 export function row(title: string, detail: string | null, tag?: HTMLElement | null): HTMLElement {
@@ -57,14 +66,20 @@ export function row(title: string, detail: string | null, tag?: HTMLElement | nu
 
 export const tag = (text: string | null, tone = "") => (text ? element("span", { class: `tag ${tone}` }, text) : null);
 
-export const rows = (items: readonly HTMLElement[]) => (items.length > 0 ? element("ul", { class: "rows" }, ...items) : null);
+export const rows = (items: readonly HTMLElement[]) =>
+  items.length > 0 ? element("ul", { class: "rows" }, ...items) : null;
 
-export const placeName = ({ translator, data }: View, locode: string) => translator.local(data.places?.[locode]?.name) ?? locode;
+export const placeName = ({ translator, data }: View, locode: string) =>
+  translator.local(data.places?.[locode]?.name) ?? locode;
 
 /** Another firm's material has no name, since that could identify the supplier; its tariff heading stands in. */
 export function materialName({ translator, data }: View, material: Json): string {
   const hs = textAt(material, "hs");
-  const heading = translator.local(data.headings?.[hs ?? ""])?.split(/[;(]/)[0]?.replace(/^(.{40,}?),.*/, "$1").trim();
+  const heading = translator
+    .local(data.headings?.[hs ?? ""])
+    ?.split(/[;(]/)[0]
+    ?.replace(/^(.{40,}?),.*/, "$1")
+    .trim();
   const unnamed = hs === null ? translator.text("material.unnamed") : translator.text("material.hs", { hs });
   return translator.local(asLocalText(valueAt(material, "name"))) ?? heading ?? unnamed;
 }

@@ -15,7 +15,9 @@ export function isInRange(series: Json, serial: string): boolean {
   if (typeof first !== "number" || typeof digits !== "number" || typeof count !== "number") return false;
   if (typeof prefix !== "string" || !/^\d{1,15}$/.test(serial.slice(prefix.length))) return false;
   const number = Number(serial.slice(prefix.length));
-  return number >= first && number < first + count && serial === prefix + String(number).padStart(Math.min(digits, 15), "0");
+  return (
+    number >= first && number < first + count && serial === prefix + String(number).padStart(Math.min(digits, 15), "0")
+  );
 }
 
 export function isInList(series: Json, id: string, proof: LeafProof): boolean {
@@ -29,7 +31,9 @@ function auditPath(leaves: readonly Uint8Array[], at: number): Uint8Array[] {
   if (leaves.length < 2) return [];
   const split = 2 ** Math.ceil(Math.log2(leaves.length) - 1);
   const [left, right] = [leaves.slice(0, split), leaves.slice(split)];
-  return at < split ? [...auditPath(left, at), historyRoot(right)] : [...auditPath(right, at - split), historyRoot(left)];
+  return at < split
+    ? [...auditPath(left, at), historyRoot(right)]
+    : [...auditPath(right, at - split), historyRoot(left)];
 }
 
 /** Builds the proof of an id from the site's files. Each holds the ids of a subtree and the path of its first. */
@@ -57,7 +61,8 @@ export async function findUnit(goods: VerifiedGoods, serial: string, data: PageD
   const lot = textAt(goods.lot, "subject");
   const id = toHex(hash(utf8(`${lot}\n${serial}`)));
   const all = listAt(goods.lot, "series").map((one) => valueAt(one, "series"));
-  if (all.some((series) => isInRange(series, serial) || data.proofs?.some((proof) => isInList(series, id, proof)))) return goods;
+  if (all.some((series) => isInRange(series, serial) || data.proofs?.some((proof) => isInList(series, id, proof))))
+    return goods;
   const fetched = async (series: Json) => {
     const root = textAt(series, "root");
     const proof = root && data.has_list_files ? await fetchProof(root, id, fetchFile) : null;
@@ -68,6 +73,7 @@ export async function findUnit(goods: VerifiedGoods, serial: string, data: PageD
   const item = file === null ? null : VerifiedGoods.verify(file);
   if (item === null || !isItem(item, serial) || textAt(item.lot, "subject") !== lot) return null;
   // Older evidence than the lot's could lack a recall.
-  const isCurrent = item.evidence.head.network === goods.evidence.head.network && item.recalls.length >= goods.recalls.length;
+  const isCurrent =
+    item.evidence.head.network === goods.evidence.head.network && item.recalls.length >= goods.recalls.length;
   return isCurrent ? item : null;
 }

@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { utf8 } from "../bytes";
 import { parseCanonical } from "../canonical";
 import { Refusal } from "../refusal";
-import { assignedRanges, isAssigned, hasCurrentNormalization } from "../unicode";
+import { assignedRanges, hasCurrentNormalization, isAssigned } from "../unicode";
 import { roundTrip } from "./ledger";
 
 const parseOutcome = (text: string | Uint8Array, depth = 16): string => {

@@ -4,8 +4,18 @@
 import { describe, expect, test } from "vitest";
 import { concatBytes } from "../bytes";
 import { readAnchor } from "../commit";
-import { type VerificationResult, FIRST_CHECK, verifyEvidence } from "../evidence";
-import { bytesOf, hashOf, TestLedger, type PlainJson, partyState, Signer, sampleLedger, signRecord, toBase58 } from "./ledger";
+import { FIRST_CHECK, type VerificationResult, verifyEvidence } from "../evidence";
+import {
+  bytesOf,
+  hashOf,
+  type PlainJson,
+  partyState,
+  Signer,
+  sampleLedger,
+  signRecord,
+  TestLedger,
+  toBase58,
+} from "./ledger";
 import { bitFlips, caseCount } from "./random";
 
 type PlainObject = { [key: string]: PlainJson };
@@ -91,7 +101,9 @@ describe("verdict", () => {
   });
 
   test("flags an author who is the only validator", () => {
-    const report = verifyBuilt((testLedger, shipment) => testLedger.commit([testLedger.buildRecord(author, "logistics.departed.1", [shipment])]));
+    const report = verifyBuilt((testLedger, shipment) =>
+      testLedger.commit([testLedger.buildRecord(author, "logistics.departed.1", [shipment])]),
+    );
     expect(report.report.not_proved).toContain("order-and-time-own-word");
   });
 
@@ -131,7 +143,11 @@ describe("each check detects its own tampering", () => {
     ["quorum", (file) => ((file.genesis as PlainObject).name = "Test r0ad")],
     ["quorum", (file) => ((file.head as PlainObject).index_root = "00".repeat(32))],
     ["quorum", (file) => ((file.commit as PlainObject).round = 1)],
-    ["quorum", (file) => ((file.commit as PlainObject).signatures = ((file.commit as PlainObject).signatures as Rows).slice(0, 2))],
+    [
+      "quorum",
+      (file) =>
+        ((file.commit as PlainObject).signatures = ((file.commit as PlainObject).signatures as Rows).slice(0, 2)),
+    ],
     ["completeness", (file) => listMember(file, "records").pop()],
     [
       "completeness",
@@ -170,7 +186,9 @@ describe("each check detects its own tampering", () => {
   test("closure: refuses a link to an absent subject", () => {
     const links = (subject: string) => ({ form: "shipment.1", links: [subject] });
     const dangling = verifyBuilt((testLedger, shipment) => {
-      testLedger.commit([testLedger.buildRecord(author, "logistics.departed.1", [shipment])], { [shipment]: links("tracking:NONE") });
+      testLedger.commit([testLedger.buildRecord(author, "logistics.departed.1", [shipment])], {
+        [shipment]: links("tracking:NONE"),
+      });
     });
     expect(dangling.report.first_failed).toBe("closure");
     expect(dangling.refusal?.code).toBe("absent-subject");

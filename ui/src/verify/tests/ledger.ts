@@ -1,12 +1,12 @@
 // Test fixture: an in-memory ledger that signs records, commits blocks and produces evidence.
 
 import { ed25519 } from "@noble/curves/ed25519.js";
-import { hash, concatBytes, bytesEqual, toHex, utf8 } from "../bytes";
+import { bytesEqual, concatBytes, hash, toHex, utf8 } from "../bytes";
 import { canonicalBytes, canonicalText, type Json, type JsonObject, parseCanonical } from "../canonical";
 import { historyRoot } from "../history";
-import { partySubject } from "../schema";
 import { indexKey } from "../index-proof";
 import { leafHash, nodeHash, recordsRoot } from "../merkle";
+import { partySubject } from "../schema";
 
 /** Plain JSON as tests write it. */
 export type PlainJson = null | boolean | number | string | PlainJson[] | { [key: string]: PlainJson };
@@ -90,7 +90,10 @@ export function indexRoot(entries: readonly IndexEntry[], depth = 0): Uint8Array
 }
 
 /** The inclusion or exclusion proof for a key. */
-export function indexProof(entries: readonly IndexEntry[], key: Uint8Array): { leaf: PlainJson; siblings: PlainJson[] } {
+export function indexProof(
+  entries: readonly IndexEntry[],
+  key: Uint8Array,
+): { leaf: PlainJson; siblings: PlainJson[] } {
   const siblings: PlainJson[] = [];
   let rest = entries;
   for (let depth = 0; rest.length > 1; depth++) {
@@ -197,7 +200,13 @@ export class TestLedger {
     return hash(bytesOf(this.headers[height - 1] as Header));
   }
 
-  buildRecord(author: Signer, kind: string, subjects: string[], more: { [key: string]: PlainJson } = {}, party = author.did) {
+  buildRecord(
+    author: Signer,
+    kind: string,
+    subjects: string[],
+    more: { [key: string]: PlainJson } = {},
+    party = author.did,
+  ) {
     this.nonceCounter += 1;
     return signRecord(
       {
@@ -350,7 +359,12 @@ export function partyState(root: Signer, from: number, more: PlainJson[] = []): 
 }
 
 /** A sample ledger with a shipment, its lot, two parties and several blocks, and the shipment's evidence. */
-export function sampleLedger(shipmentRecords = 6): { about: string; ledger: TestLedger; author: Signer; evidence: PlainJson } {
+export function sampleLedger(shipmentRecords = 6): {
+  about: string;
+  ledger: TestLedger;
+  author: Signer;
+  evidence: PlainJson;
+} {
   const author = new Signer("author");
   const carrier = new Signer("carrier");
   const ledger = new TestLedger(
@@ -359,7 +373,8 @@ export function sampleLedger(shipmentRecords = 6): { about: string; ledger: Test
   );
   const lot = `lot:${author.did}:L-1`;
   const about = `shipment:${author.did}:S-1`;
-  const register = (one: Signer) => ledger.buildRecord(one, "party.founded.1", [partySubject(one.did)], { body: { name: "某公司" } });
+  const register = (one: Signer) =>
+    ledger.buildRecord(one, "party.founded.1", [partySubject(one.did)], { body: { name: "某公司" } });
   ledger.commit([register(author), register(carrier)], {
     [partySubject(author.did)]: partyState(author, 1),
     [partySubject(carrier.did)]: partyState(carrier, 1),

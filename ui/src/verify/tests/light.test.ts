@@ -4,9 +4,9 @@
 import { describe, expect, test } from "vitest";
 import { readAnchor } from "../commit";
 import {
-  MAX_CLOCK_DRIFT_MS,
-  MAX_CHECKPOINT_BYTES,
   applyStep,
+  MAX_CHECKPOINT_BYTES,
+  MAX_CLOCK_DRIFT_MS,
   readCheckpoint,
   readStep,
   TRUSTING_PERIOD_MS,
@@ -14,7 +14,16 @@ import {
   trustAnchor,
 } from "../light";
 import { Refusal } from "../refusal";
-import { bytesOf, certificateOf, TestLedger, type TestValidator, type PlainJson, Signer, validatorSetJson, toJson } from "./ledger";
+import {
+  bytesOf,
+  certificateOf,
+  type PlainJson,
+  Signer,
+  TestLedger,
+  type TestValidator,
+  toJson,
+  validatorSetJson,
+} from "./ledger";
 import { caseCount, seededRandom } from "./random";
 
 type PlainObject = { [key: string]: PlainJson };
@@ -39,12 +48,19 @@ const blockTime = (height: number): number => Date.parse(String(blockHeader(heig
 /** An hour after the last block above. */
 const NOW = blockTime(5) + 3_600_000;
 
-const headerStep = (height: number): PlainObject => ({ commit: ledger.certificate(height), header: blockHeader(height) });
+const headerStep = (height: number): PlainObject => ({
+  commit: ledger.certificate(height),
+  header: blockHeader(height),
+});
 const changeStep = (height: number, next = ledger.validatorsAt(height + 1), more: PlainObject = {}): PlainObject => ({
   change: { ...headerStep(height), validators: validatorSetJson(next), ...more },
 });
 /** A step whose header has overridden members, certified by these validators. */
-const forgedStep = (height: number, more: PlainObject, by: readonly TestValidator[] = ledger.validatorsAt(height)): PlainObject => {
+const forgedStep = (
+  height: number,
+  more: PlainObject,
+  by: readonly TestValidator[] = ledger.validatorsAt(height),
+): PlainObject => {
   const other = { ...blockHeader(height), ...more };
   return { commit: certificateOf(other, signersOf(by)), header: other };
 };
@@ -94,8 +110,16 @@ describe("steps", () => {
       "another change of the same height",
       [changeStep(3), forgedStep(3, { next_validators: blockHeader(1).validators ?? "" })],
     ],
-    ["not-forward", "another block that too few certify", [headerStep(2), forgedStep(2, { rules: OTHER_HASH }, firstSet.slice(1))]],
-    ["not-forward", "another block that the next set certifies", [changeStep(3), forgedStep(3, { rules: OTHER_HASH }, secondSet)]],
+    [
+      "not-forward",
+      "another block that too few certify",
+      [headerStep(2), forgedStep(2, { rules: OTHER_HASH }, firstSet.slice(1))],
+    ],
+    [
+      "not-forward",
+      "another block that the next set certifies",
+      [changeStep(3), forgedStep(3, { rules: OTHER_HASH }, secondSet)],
+    ],
     ["set-missing", "a change without its set", [headerStep(3)]],
     ["not-later", "the same time", [headerStep(1), forgedStep(2, { time: blockHeader(1).time as string })]],
     ["not-later", "an earlier time", [headerStep(2), forgedStep(3, { time: blockHeader(1).time as string })]],
@@ -128,8 +152,12 @@ describe("steps", () => {
   test("checks network, height, time, set and certificate in order", () => {
     const network = "00".repeat(32);
     expect(refusalCode([headerStep(2), forgedStep(1, { network })])).toBe("other-network");
-    expect(refusalCode([headerStep(2), forgedStep(1, { time: blockHeader(1).time as string, validators: network })])).toBe("not-forward");
-    expect(refusalCode([headerStep(2), forgedStep(3, { time: blockHeader(1).time as string, validators: network })])).toBe("not-later");
+    expect(
+      refusalCode([headerStep(2), forgedStep(1, { time: blockHeader(1).time as string, validators: network })]),
+    ).toBe("not-forward");
+    expect(
+      refusalCode([headerStep(2), forgedStep(3, { time: blockHeader(1).time as string, validators: network })]),
+    ).toBe("not-later");
     const wrongSetStep = { ...forgedStep(3, { validators: network }), commit: ledger.certificate(2) };
     expect(refusalCode([headerStep(2), wrongSetStep])).toBe("validator-set");
   });

@@ -3,9 +3,9 @@
 // @vitest-environment jsdom
 import { describe, expect, test } from "vitest";
 import { verifyEvidence } from "../evidence";
-import { reportView } from "../page/report-view";
 import { LANGUAGES, type Language, Translator } from "../page/i18n";
-import { bytesOf, TestLedger, type PlainJson, Signer } from "./ledger";
+import { reportView } from "../page/report-view";
+import { bytesOf, type PlainJson, Signer, TestLedger } from "./ledger";
 
 const signers = [..."abcd"].map((name) => new Signer(`validator ${name}`));
 

@@ -27,7 +27,8 @@ test("a range has only the serial numbers as they are printed", () => {
 });
 
 test("evidence proves nothing for another lot or serial number, or once altered", async () => {
-  const why = async (data: PageData, path = "/") => (await answerLabel(data, new URL(path, "https://a.example"), async () => null)).why;
+  const why = async (data: PageData, path = "/") =>
+    (await answerLabel(data, new URL(path, "https://a.example"), async () => null)).why;
   expect(await why({ evidence }, "/01/06901234567892/10/OTHER")).toBe("no-record");
   expect(await why({ evidence }, "/?s=OTHER")).toBe("no-serial");
   expect(await why({ evidence: evidence.replace('"void":false', '"void":true') })).toBe("altered");
@@ -41,16 +42,28 @@ test("only the page's own secure host confirms the source", async () => {
   const firm = `urn:sealroad:${goods.evidence.head.network}:${goods.owner}`;
   const confirm = (address: string, named = firm) => {
     const document = JSON.stringify({ id: "did:web:lamps.example:p", alsoKnownAs: [named] });
-    return confirmingDomain(goods, "https://lamps.example/p", new URL(address), async (path) => (path === "/p/did.json" ? document : null));
+    return confirmingDomain(goods, "https://lamps.example/p", new URL(address), async (path) =>
+      path === "/p/did.json" ? document : null,
+    );
   };
   expect(await confirm("https://www.lamps.example/p/l/A/")).toBe("www.lamps.example");
   expect(await confirm("https://lamps.example/p/l/A/", `${firm}x`)).toBeNull();
-  for (const address of ["https://copy.example/p/l/A/", "http://lamps.example/p/l/A/", "https://lamps.example/uploads/", "file:///p/a.html"]) {
+  for (const address of [
+    "https://copy.example/p/l/A/",
+    "http://lamps.example/p/l/A/",
+    "https://lamps.example/uploads/",
+    "file:///p/a.html",
+  ]) {
     expect(await confirm(address), address).toBeNull();
   }
 });
 
 test("links only plain addresses", () => {
-  const texts = ["care@lamps.example", "lamps.example/care", "javascript:alert(1)", "https://lamps.example@other.example"];
+  const texts = [
+    "care@lamps.example",
+    "lamps.example/care",
+    "javascript:alert(1)",
+    "https://lamps.example@other.example",
+  ];
   expect(texts.map(linkTarget)).toEqual(["mailto:care@lamps.example", "https://lamps.example/care", null, null]);
 });

@@ -3,7 +3,11 @@
 import type { PlainJson } from "./ledger";
 
 /** A JSON Patch operation, limited to those the vectors use. */
-export type Operation = { readonly op: "add" | "remove" | "replace"; readonly path: string; readonly value?: PlainJson };
+export type Operation = {
+  readonly op: "add" | "remove" | "replace";
+  readonly path: string;
+  readonly value?: PlainJson;
+};
 
 /** Applies the operations in order to a copy of the document. */
 export function applyPatch(document: PlainJson, operations: readonly Operation[]): PlainJson {

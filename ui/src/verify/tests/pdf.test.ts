@@ -38,8 +38,14 @@ test("does not mistake evidence containing a PDF header for a PDF", () => {
 });
 
 test("handles other attachments, uncompressed streams and indirect lengths", async () => {
-  expect(await evidenceInPdf(buildPdf(compressedStream(joinBytes("<invoice/>")), compressedStream(lot), compressedStream(lot)))).toEqual(lot);
-  expect(await evidenceInPdf(buildPdf(embeddedFileStream("/Length 8 0 R", lot), `8 0 obj\n${lot.length}\nendobj\n`))).toEqual(lot);
+  expect(
+    await evidenceInPdf(
+      buildPdf(compressedStream(joinBytes("<invoice/>")), compressedStream(lot), compressedStream(lot)),
+    ),
+  ).toEqual(lot);
+  expect(
+    await evidenceInPdf(buildPdf(embeddedFileStream("/Length 8 0 R", lot), `8 0 obj\n${lot.length}\nendobj\n`)),
+  ).toEqual(lot);
 });
 
 test.each([
@@ -48,8 +54,16 @@ test.each([
   ["several", "two evidence files", () => buildPdf(compressedStream(lot), compressedStream(piece))],
   ["damaged", "a file that is cut off", () => buildPdf(compressedStream(lot)).slice(0, 3000)],
   ["damaged", "data that does not unpack", () => buildPdf(embeddedFileStream("/Filter /FlateDecode /Length 99", lot))],
-  ["damaged", "an attachment that unpacks to too much", () => buildPdf(compressedStream(new Uint8Array(MAX_EVIDENCE_BYTES + 1)))],
-  ["limit", "too many attachments", () => buildPdf(...Array(MAX_ATTACHMENTS + 1).fill(compressedStream(joinBytes("a"))))],
+  [
+    "damaged",
+    "an attachment that unpacks to too much",
+    () => buildPdf(compressedStream(new Uint8Array(MAX_EVIDENCE_BYTES + 1))),
+  ],
+  [
+    "limit",
+    "too many attachments",
+    () => buildPdf(...Array(MAX_ATTACHMENTS + 1).fill(compressedStream(joinBytes("a")))),
+  ],
   ["limit", "too many bytes", () => new Uint8Array(MAX_PDF_BYTES + 1)],
 ])("%s: %s", async (problem, _, file) => expect(await evidenceInPdf(file())).toBe(problem));
 

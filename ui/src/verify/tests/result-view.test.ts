@@ -6,9 +6,9 @@ import type { Disclosure } from "../disclosure";
 import { verifyEvidence } from "../evidence";
 import { summarizeAttested } from "../page/attested-summary";
 import { momentText, placeText, quantityText } from "../page/format";
+import { LANGUAGES, type Language, Translator } from "../page/i18n";
 import { recallsView } from "../page/recalls-view";
 import { resultView } from "../page/result-view";
-import { LANGUAGES, type Language, Translator } from "../page/i18n";
 import { atPlace } from "../page/zones";
 import { readSample } from "./samples";
 
@@ -106,15 +106,22 @@ test("shows a recall as plain text in any available language", () => {
   ]);
 });
 
-test.each(Object.keys(LANGUAGES) as Language[])("shows no key, hash or missing message outside the details: %s", (language) => {
-  for (const sample of ["piece.json", "piece-for-public.json", "shipment-for-buyer.json"] as const) {
-    const root = renderResult(readSample(sample), language);
-    expect(root.querySelector<HTMLDetailsElement>(".technical")?.open).toBe(false);
-    root.querySelector(".technical")?.remove();
-    expect(root.textContent).not.toMatch(/z6Mk|did:|[0-9a-f]{16}|[{}]|null|undefined|(summary|recalls|journey)\.[a-z]/);
-    expect(root.querySelector("#verdict")?.textContent).toBe(new Translator(language).translate("verdict.consistent"));
-  }
-});
+test.each(Object.keys(LANGUAGES) as Language[])(
+  "shows no key, hash or missing message outside the details: %s",
+  (language) => {
+    for (const sample of ["piece.json", "piece-for-public.json", "shipment-for-buyer.json"] as const) {
+      const root = renderResult(readSample(sample), language);
+      expect(root.querySelector<HTMLDetailsElement>(".technical")?.open).toBe(false);
+      root.querySelector(".technical")?.remove();
+      expect(root.textContent).not.toMatch(
+        /z6Mk|did:|[0-9a-f]{16}|[{}]|null|undefined|(summary|recalls|journey)\.[a-z]/,
+      );
+      expect(root.querySelector("#verdict")?.textContent).toBe(
+        new Translator(language).translate("verdict.consistent"),
+      );
+    }
+  },
+);
 
 test("shows none of a refused file's contents", () => {
   const changed = new TextDecoder().decode(readSample("piece.json")).replace("LED desk lamp", "LED desk lump");

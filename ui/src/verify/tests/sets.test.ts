@@ -4,7 +4,17 @@
 import { describe, expect, test } from "vitest";
 import { readAnchor } from "../commit";
 import { certificationOf, FIRST_CHECK, type ProofLimitation, verifyEvidence } from "../evidence";
-import { bytesOf, certificateOf, hashOf, TestLedger, type TestValidator, type PlainJson, partyState, Signer, validatorSetJson } from "./ledger";
+import {
+  bytesOf,
+  certificateOf,
+  hashOf,
+  type PlainJson,
+  partyState,
+  Signer,
+  TestLedger,
+  type TestValidator,
+  validatorSetJson,
+} from "./ledger";
 import { caseCount, seededRandom } from "./random";
 
 type PlainObject = { [key: string]: PlainJson };
@@ -30,7 +40,9 @@ function newLedger(first: readonly TestValidator[]): TestLedger {
     "system",
     sorted.map((one) => one.weight),
   );
-  ledger.commit([ledger.buildRecord(author, "party.founded.1", [partySubject])], { [partySubject]: partyState(author, 1) });
+  ledger.commit([ledger.buildRecord(author, "party.founded.1", [partySubject])], {
+    [partySubject]: partyState(author, 1),
+  });
   return ledger;
 }
 
@@ -149,11 +161,20 @@ const malformedCases: readonly Tampering[] = [
   ["a change without the set", (v) => delete changeAt(v, 0).validators],
   ["an empty set", (v) => (changeAt(v, 0).validators = [])],
   ["a set out of order", (v) => listMember(changeAt(v, 0), "validators").reverse()],
-  ["a validator twice", (v) => listMember(changeAt(v, 0), "validators").push(listMember(changeAt(v, 0), "validators")[3] as PlainObject)],
+  [
+    "a validator twice",
+    (v) => listMember(changeAt(v, 0), "validators").push(listMember(changeAt(v, 0), "validators")[3] as PlainObject),
+  ],
   ["a zero weight", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).weight = 0)],
-  ["a weight above a million", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).weight = 1_000_001)],
+  [
+    "a weight above a million",
+    (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).weight = 1_000_001),
+  ],
   ["a validator with more members", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).name = "x")],
-  ["an invalid key", (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).key = `did:key:z6Mk${"1".repeat(44)}`)],
+  [
+    "an invalid key",
+    (v) => ((listMember(changeAt(v, 0), "validators")[0] as PlainObject).key = `did:key:z6Mk${"1".repeat(44)}`),
+  ],
   ["more than 100 validators", (v) => (changeAt(v, 0).validators = validatorSetJson(manyValidators(101)))],
   ["the previous set given as the next", (v) => (changeAt(v, 0).validators = validatorSetJson(firstSet))],
   ["a header of height 0", (v) => (headerOf(v, 0).height = 0)],
@@ -176,7 +197,10 @@ const quorumCases: readonly Tampering[] = [
   ["the last change left out", (v) => listMember(v, "sets").pop()],
   ["all changes left out", removeSetChanges],
   ["a weight other than certified", (v) => ((listMember(changeAt(v, 1), "validators")[0] as PlainObject).weight = 6)],
-  ["a party other than certified", (v) => ((listMember(changeAt(v, 1), "validators")[0] as PlainObject).party = author.did)],
+  [
+    "a party other than certified",
+    (v) => ((listMember(changeAt(v, 1), "validators")[0] as PlainObject).party = author.did),
+  ],
   [
     "an extra, uncertified validator",
     (v) => (changeAt(v, 1).validators = validatorSetJson([...thirdSet, ...validatorsWeighted({ x: 1 })])),
@@ -187,8 +211,14 @@ const quorumCases: readonly Tampering[] = [
   ["a change certified by the new set", (v) => recertifyChange(v, 0, secondSet)],
   ["exactly two thirds of the weight", (v) => recertifyChange(v, 0, [firstSet[0], firstSet[2]] as TestValidator[])],
   ["a majority of votes without a quorum of weight", (v) => recertifyChange(v, 0, firstSet.slice(1))],
-  ["a quorum plus an unknown validator's vote", (v) => recertifyChange(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })])],
-  ["a quorum plus a vote from the next set", (v) => recertifyChange(v, 0, [...firstSet, ...validatorsWeighted({ d: 1 })])],
+  [
+    "a quorum plus an unknown validator's vote",
+    (v) => recertifyChange(v, 0, [...firstSet, ...validatorsWeighted({ x: 1 })]),
+  ],
+  [
+    "a quorum plus a vote from the next set",
+    (v) => recertifyChange(v, 0, [...firstSet, ...validatorsWeighted({ d: 1 })]),
+  ],
   [
     "a quorum plus an invalid signature",
     (v) => corruptSignature(listMember(objectMember(changeAt(v, 0), "commit"), "signatures")[2] as PlainObject),
@@ -206,8 +236,14 @@ const quorumCases: readonly Tampering[] = [
   ["a change dated before its predecessor", (v) => forgeChange(v, 1, { time: "2026-11-02T08:02:59.999Z" }, secondSet)],
   ["a head at the time of the last change", (v) => forgeHead(v, { time: headerOf(v, 1).time as string })],
   ["a head before the last change", (v) => forgeHead(v, { time: "2026-11-02T08:04:59.999Z" })],
-  ["the head certified by the first set", (v) => (v.commit = certificateOf(objectMember(v, "head"), signersOf(firstSet)))],
-  ["the head certified by the set before", (v) => (v.commit = certificateOf(objectMember(v, "head"), signersOf(secondSet)))],
+  [
+    "the head certified by the first set",
+    (v) => (v.commit = certificateOf(objectMember(v, "head"), signersOf(firstSet))),
+  ],
+  [
+    "the head certified by the set before",
+    (v) => (v.commit = certificateOf(objectMember(v, "head"), signersOf(secondSet))),
+  ],
   ["a head that names the set before", (v) => certifyHeadBy(v, secondSet)],
   ["a head that names the first set", (v) => certifyHeadBy(v, firstSet)],
   ["different genesis validators", (v) => (objectMember(v, "genesis").validators = validatorSetJson(secondSet))],
@@ -313,7 +349,11 @@ describe("a change omitted together with the change back", () => {
    * Evidence from a ledger that goes through these sets, with a record under each, omitting the changes at these
    * indices.
    */
-  function withOmittedChanges(setSequence: readonly (readonly TestValidator[])[], omitted: readonly number[], withRecords = true): PlainObject {
+  function withOmittedChanges(
+    setSequence: readonly (readonly TestValidator[])[],
+    omitted: readonly number[],
+    withRecords = true,
+  ): PlainObject {
     const built = newLedger(setSequence[0] ?? firstSet);
     for (const nextSet of setSequence.slice(1)) {
       built.changeValidators(nextSet);

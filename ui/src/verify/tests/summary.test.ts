@@ -6,7 +6,7 @@ import { verifyEvidence } from "../evidence";
 import type { Evidence } from "../evidence-parser";
 import { evidenceInPdf } from "../page/pdf";
 import { type EvidenceSummary, summarize } from "../page/summary";
-import { bytesOf, hashOf, TestLedger, type PlainJson, partyState, Signer } from "./ledger";
+import { bytesOf, hashOf, type PlainJson, partyState, Signer, TestLedger } from "./ledger";
 import { readSample } from "./samples";
 
 function summaryOf(file: Uint8Array): EvidenceSummary {
@@ -79,7 +79,11 @@ type Members = { [key: string]: PlainJson };
 const maker = new Signer("maker");
 const ownedSubject = (type: string, number: string) => `${type}:${maker.did}:${number}`;
 const [product, lot, other] = [ownedSubject("product", "P"), ownedSubject("lot", "L"), ownedSubject("lot", "M")];
-const [item, shipment, order] = [ownedSubject("item", "P.7"), ownedSubject("shipment", "S"), ownedSubject("order", "O")];
+const [item, shipment, order] = [
+  ownedSubject("item", "P.7"),
+  ownedSubject("shipment", "S"),
+  ownedSubject("order", "O"),
+];
 const LINKS = {
   [product]: [],
   [lot]: [product],

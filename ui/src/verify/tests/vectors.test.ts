@@ -17,7 +17,7 @@ import { checkSignature, readRecord } from "../record";
 import { Refusal } from "../refusal";
 import { doubleVoteError, readVote } from "../votes";
 import { bytesOf, hashOf, type PlainJson, parsePlainJson, roundTrip, toJson } from "./ledger";
-import { type Operation, applyPatch } from "./patch";
+import { applyPatch, type Operation } from "./patch";
 import { bitFlips, caseCount } from "./random";
 
 const VECTORS_DIR = new URL("../../../../docs/vectors/", import.meta.url);
@@ -67,7 +67,11 @@ test("every vector file is covered by a test", () => {
   expect(present.sort()).toEqual(known);
 });
 
-type CanonicalVectors = { accept: string[]; depth: number; refuse: { hex: string; text: string | null; why: string }[] };
+type CanonicalVectors = {
+  accept: string[];
+  depth: number;
+  refuse: { hex: string; text: string | null; why: string }[];
+};
 
 describe("canonical", () => {
   const { accept, depth, refuse } = loadJson<CanonicalVectors>("canonical.json");
@@ -108,7 +112,9 @@ test("merkle", () => {
       const leaf = decodeHex(leaves[index] ?? "");
       expect(refusalCode(() => checkInclusion(leaf, proof, decodeHex(root), "leaf"))).toBeNull();
       expect(refusalCode(() => checkInclusion(leafHash(leaf), proof, decodeHex(root), "leaf"))).toBe("inclusion");
-      expect(refusalCode(() => checkInclusion(leaf, { ...proof, index: count }, decodeHex(root), "leaf"))).toBe("inclusion");
+      expect(refusalCode(() => checkInclusion(leaf, { ...proof, index: count }, decodeHex(root), "leaf"))).toBe(
+        "inclusion",
+      );
     });
   }
   expect(trees.length).toBeGreaterThan(0);
@@ -119,7 +125,8 @@ test("history", () => {
   for (const { ids, paths, root } of trees) {
     expect(toHex(historyRoot(ids.map(decodeHex)))).toBe(root);
     paths.forEach((path, i) => {
-      const verifies = (id: string, at: number) => isInHistory(decodeHex(id), at, ids.length, path.map(decodeHex), decodeHex(root));
+      const verifies = (id: string, at: number) =>
+        isInHistory(decodeHex(id), at, ids.length, path.map(decodeHex), decodeHex(root));
       expect(verifies(ids[i] ?? "", i)).toBe(true);
       expect(verifies(ids[i] ?? "", ids.length)).toBe(false);
       expect(verifies(root, i)).toBe(false);
@@ -175,9 +182,16 @@ describe("votes", () => {
   };
   const { double_votes, key, network, signed } = loadJson<Votes & { signed: SignedMessage[] }>("votes.json");
 
-  test.each(signed.map((one) => [one.bytes, one.vote ?? one.proposal ?? null] as const))("signed: %s", (text, message) => {
-    expect(readVote(toJson(message), network, "vote")).toMatchObject({ key, signed: toHex(utf8(text)), isSigned: true });
-  });
+  test.each(signed.map((one) => [one.bytes, one.vote ?? one.proposal ?? null] as const))(
+    "signed: %s",
+    (text, message) => {
+      expect(readVote(toJson(message), network, "vote")).toMatchObject({
+        key,
+        signed: toHex(utf8(text)),
+        isSigned: true,
+      });
+    },
+  );
 
   const CODES: Readonly<Record<string, string>> = {
     "both say the same": "vote-same",
@@ -202,9 +216,12 @@ describe("light nodes", () => {
     step: PlainJson;
     validators: string;
   };
-  const { anchor, cases, changes, now } = loadJson<{ anchor: PlainJson; cases: Case[]; changes: PlainJson[]; now: string }>(
-    "light.json",
-  );
+  const { anchor, cases, changes, now } = loadJson<{
+    anchor: PlainJson;
+    cases: Case[];
+    changes: PlainJson[];
+    now: string;
+  }>("light.json");
   const CODES: Readonly<Record<string, string>> = {
     "bad signature": "certificate-signature",
     fork: "fork",
@@ -233,7 +250,10 @@ describe("light nodes", () => {
           : readCheckpoint(bytesOf(expected.checkpoint));
       trust = changes
         .slice(0, expected.changes)
-        .reduce<TrustedState>((from, change) => applyStep(from, readStep(toJson(stepOf(change))), Date.parse(now)), start);
+        .reduce<TrustedState>(
+          (from, change) => applyStep(from, readStep(toJson(stepOf(change))), Date.parse(now)),
+          start,
+        );
       if (expected.step !== null) trust = applyStep(trust, readStep(toJson(expected.step)), Date.parse(expected.now));
     });
     expect(code).toBe(expected.error === null ? null : CODES[expected.error]);
@@ -291,7 +311,8 @@ describe("evidence", () => {
 
   function reportOn(good: string, { anchor: named, not_before, patch, text }: EvidenceCase) {
     const expected = named === null ? undefined : readAnchor(readVector(named));
-    const modified = text === undefined ? bytesOf(applyPatch(parsePlainJson(readVector(good)), patch ?? [])) : utf8(text);
+    const modified =
+      text === undefined ? bytesOf(applyPatch(parsePlainJson(readVector(good)), patch ?? [])) : utf8(text);
     return verifyEvidence(modified, { expected, notBefore: not_before ?? undefined }).report;
   }
 
@@ -306,9 +327,16 @@ describe("evidence", () => {
 
   const { good, truths: validCases = [] } = loadCases("evidence-sets.json");
 
-  test.each(validCases.map((validCase) => [validCase.verdict, validCase.name, validCase] as const))("%s: %s", (verdict, _, validCase) => {
-    expect(reportOn(good, validCase)).toMatchObject({ verdict, first_failed: null, not_proved: validCase.not_proved });
-  });
+  test.each(validCases.map((validCase) => [validCase.verdict, validCase.name, validCase] as const))(
+    "%s: %s",
+    (verdict, _, validCase) => {
+      expect(reportOn(good, validCase)).toMatchObject({
+        verdict,
+        first_failed: null,
+        not_proved: validCase.not_proved,
+      });
+    },
+  );
 
   test("flipped bits are refused every time", () => {
     for (const name of ["evidence-good.json", "evidence-sets-good.json"]) {

@@ -35,7 +35,11 @@ test.each<readonly [string, PlainObject, PlainObject]>([
   ["two prevotes", signedVote("prevote"), signedVote("prevote", { block: blockB })],
   ["a block prevote and a nil prevote", signedVote("prevote"), signedVote("prevote", { block: null })],
   ["two proposals", signedVote("proposal"), signedVote("proposal", { block: blockB })],
-  ["one block with two proof rounds", signedVote("proposal", { proof_round: 0 }), signedVote("proposal", { proof_round: 2 })],
+  [
+    "one block with two proof rounds",
+    signedVote("proposal", { proof_round: 0 }),
+    signedVote("proposal", { proof_round: 2 }),
+  ],
 ])("accepts %s, only in ascending order", (_, first, second) => {
   expect(refusalCode(doubleVoteProof(first, second))).toBeNull();
   expect(refusalCode(doubleVoteProof(second, first))).toBe("order");
@@ -44,7 +48,10 @@ test.each<readonly [string, PlainObject, PlainObject]>([
 const otherSigner = new Signer("stranger");
 const precommitA = signedVote("precommit");
 const precommitB = signedVote("precommit", { block: blockB });
-const firstRoundProposals = [signedVote("proposal", { round: 0 }), signedVote("proposal", { proof_round: 0, round: 0 })] as const;
+const firstRoundProposals = [
+  signedVote("proposal", { round: 0 }),
+  signedVote("proposal", { proof_round: 0, round: 0 }),
+] as const;
 
 test.each<readonly [string, string, PlainObject]>([
   ["vote-same", "one vote", doubleVoteProof(precommitA, precommitA)],
@@ -52,16 +59,36 @@ test.each<readonly [string, string, PlainObject]>([
   ["vote-apart", "another round", doubleVoteProof(precommitA, signedVote("precommit", { block: blockB, round: 4 }))],
   ["vote-apart", "another key", doubleVoteProof(precommitA, signedVote("precommit", { block: blockB }, otherSigner))],
   ["vote-apart", "a prevote and a precommit", doubleVoteProof(precommitA, signedVote("prevote", { block: blockB }))],
-  ["vote-apart", "a prevote and a proposal", doubleVoteProof(signedVote("prevote"), signedVote("proposal", { block: blockB }))],
-  ["vote-signature", "the first in another network", doubleVoteProof(signedVote("precommit", {}, voter, blockB), precommitB)],
-  ["vote-signature", "the second in another network", doubleVoteProof(precommitA, signedVote("precommit", { block: blockB }, voter, blockB))],
+  [
+    "vote-apart",
+    "a prevote and a proposal",
+    doubleVoteProof(signedVote("prevote"), signedVote("proposal", { block: blockB })),
+  ],
+  [
+    "vote-signature",
+    "the first in another network",
+    doubleVoteProof(signedVote("precommit", {}, voter, blockB), precommitB),
+  ],
+  [
+    "vote-signature",
+    "the second in another network",
+    doubleVoteProof(precommitA, signedVote("precommit", { block: blockB }, voter, blockB)),
+  ],
   [
     "vote-signature",
     "the first signed by another key",
     doubleVoteProof({ ...signedVote("precommit", {}, otherSigner), key: voter.did }, precommitB),
   ],
-  ["vote-signature", "both under another name", doubleVoteProof({ ...precommitA, key: otherSigner.did }, { ...precommitB, key: otherSigner.did })],
-  ["vote-signature", "a prevote presented as a precommit", doubleVoteProof({ ...signedVote("prevote"), kind: "precommit" }, precommitB)],
+  [
+    "vote-signature",
+    "both under another name",
+    doubleVoteProof({ ...precommitA, key: otherSigner.did }, { ...precommitB, key: otherSigner.did }),
+  ],
+  [
+    "vote-signature",
+    "a prevote presented as a precommit",
+    doubleVoteProof({ ...signedVote("prevote"), kind: "precommit" }, precommitB),
+  ],
   ["form", "an unknown kind", doubleVoteProof({ ...precommitA, kind: "vote" }, { ...precommitB, kind: "vote" })],
   ["form", "another form", doubleVoteProof(precommitA, precommitB, { form: "sealroad-double-vote.2" })],
   ["type", "a proposal for nothing", doubleVoteProof(signedVote("proposal"), signedVote("proposal", { block: null }))],
@@ -72,10 +99,22 @@ test.each<readonly [string, string, PlainObject]>([
   ["range", "a height of 0", doubleVoteProof(signedVote("precommit", { height: 0 }), precommitB)],
   ["range", "a round below 0", doubleVoteProof(precommitA, signedVote("precommit", { round: -1 }))],
   ["range", "a round beyond a million", doubleVoteProof(precommitA, signedVote("precommit", { round: 1_000_001 }))],
-  ["range", "a proof of its own round", doubleVoteProof(signedVote("proposal"), signedVote("proposal", { proof_round: 3 }))],
-  ["range", "a proof of a later round", doubleVoteProof(signedVote("proposal"), signedVote("proposal", { proof_round: 4 }))],
+  [
+    "range",
+    "a proof of its own round",
+    doubleVoteProof(signedVote("proposal"), signedVote("proposal", { proof_round: 3 })),
+  ],
+  [
+    "range",
+    "a proof of a later round",
+    doubleVoteProof(signedVote("proposal"), signedVote("proposal", { proof_round: 4 })),
+  ],
   ["range", "a proof in the first round", doubleVoteProof(...firstRoundProposals)],
-  ["range", "a proof round below 0", doubleVoteProof(signedVote("proposal"), signedVote("proposal", { proof_round: -1 }))],
+  [
+    "range",
+    "a proof round below 0",
+    doubleVoteProof(signedVote("proposal"), signedVote("proposal", { proof_round: -1 })),
+  ],
   ["hex", "a block that is no hash", doubleVoteProof(precommitA, signedVote("precommit", { block: "2".repeat(63) }))],
   ["hex", "a signature that is none", doubleVoteProof(precommitA, { ...precommitB, signature: "00" })],
   ["key", "a key that is none", doubleVoteProof(precommitA, { ...precommitB, key: "did:key:z6Mk" })],
