@@ -209,8 +209,18 @@ async fn printed_label_opens_its_passport_on_a_phone() -> TestResult {
         answer(&phone, &format!("{lot_url}/21/SN0500")).await?,
         "recalled/recalled"
     );
-    assert!(phone.text(".recall").await?.contains("LED driver"));
+    check_recalled_material(&phone).await?;
     phone.close().await
+}
+
+/// The material's own instruction is withheld, so the page gives one.
+async fn check_recalled_material(phone: &Chromium) -> TestResult {
+    assert!(phone.text(".recall").await?.contains("LED driver"));
+    assert_eq!(
+        phone.text(".recall .instruction").await?,
+        "Stop using it, and do not sell it. Contact the seller or the maker."
+    );
+    Ok(())
 }
 
 async fn check_first_screen(phone: &Chromium, bytes: u64) -> TestResult {

@@ -86,7 +86,7 @@ export function recallView(view: View, recall: Json): HTMLElement {
     "section",
     { class: "card recall" },
     element("h2", {}, icon("recalled"), joined(translator.text("recall"), heading)),
-    paragraph(translator.local(instruction) ?? translator.text("recall.ask"), "instruction"),
+    paragraph(translator.local(instruction) ?? translator.text("recall.stop"), "instruction"),
     paragraph(cause),
     paragraph(instruction && !instruction[translator.language] && translator.text("recall.untranslated"), "soft"),
   );
