@@ -5,6 +5,7 @@ use crate::api::{CertificateTerms, ExportReply};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::features::serials::find_goods;
 use crate::i18n::Language;
 use crate::query::did_web::{did_web, jose_key_id};
 use crate::query::disclosed::recall_view;
@@ -82,7 +83,7 @@ fn find_target(workspace: &Workspace, named: &str) -> Result<Option<Target>> {
         lot,
         serial,
     };
-    if let Ok(subject) = parse_subject(named) {
+    if let Ok(subject) = parse_subject(named).or_else(|_| find_goods(workspace, named)) {
         match type_of(&subject) {
             "lot" => return Ok(Some(of_lot(subject, None))),
             "item" => {

@@ -155,4 +155,9 @@ fn outside_validators_accept_passports_and_refuse_altered_ones() {
         refused.map(|subject| call_error_code(&app, export_call(&subject, "untp"))),
         ["export-untp-incomplete", "export-untp-subject", "export-untp-subject"]
     );
+    // A lot is also found by its number.
+    assert_eq!(
+        call_error_code(&app, export_call("T1", "untp")),
+        "export-untp-incomplete"
+    );
 }
