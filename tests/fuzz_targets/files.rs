@@ -2,6 +2,7 @@
 
 use super::assert_stable_round_trip;
 use super::fixture::FuzzFixture;
+use app::features::evidence_file::EvidenceFile;
 use app::fuzzing::{self, ParsedImport};
 use node::Invitation;
 use std::io::{Cursor, Write as _};
@@ -39,6 +40,14 @@ pub fn fuzz_serials(bytes: &[u8]) {
 pub fn fuzz_passport(bytes: &[u8]) {
     let serial = fuzzing::parse_passport_request(bytes).unwrap_or_default();
     assert!(serial.chars().count() <= 64 && !serial.contains(char::is_control));
+}
+
+/// Extracts the evidence of a PDF; nothing else that is attached passes for it.
+pub fn fuzz_pdf(bytes: &[u8]) {
+    let file = EvidenceFile::read(bytes.to_vec()).ok();
+    if let Some(pdf) = file.filter(|file| file.container() == Some("pdf")) {
+        assert!(pdf.evidence().starts_with(b"{\"a"));
+    }
 }
 
 /// Reads a temperature logger's file.

@@ -79,6 +79,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "epcis", description: "an EPCIS document: XML, JSON", max_len: 16 * KIB, max_memory: 64 * MIB, run: epcis::fuzz_document },
     Target { name: "epcis-query", description: "the parameters of an EPCIS query", max_len: 2 * KIB, max_memory: 8 * MIB, run: epcis::fuzz_query },
     Target { name: "passport", description: "a request to the passport server, or a passport file", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_passport },
+    Target { name: "pdf", description: "a PDF with embedded evidence", max_len: 8 * KIB, max_memory: 64 * MIB, run: files::fuzz_pdf },
     Target { name: "dcsa", description: "a carrier's tracking events", max_len: 16 * KIB, max_memory: 16 * MIB, run: files::fuzz_dcsa },
     Target { name: "picture", description: "a logo, stamp or signature", max_len: 8 * KIB, max_memory: 128 * MIB, run: files::fuzz_picture },
     Target { name: "sheet", description: "a file to import: CSV, XLSX, EPCIS", max_len: 32 * KIB, max_memory: 512 * MIB, run: files::fuzz_sheet },

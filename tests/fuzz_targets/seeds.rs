@@ -48,6 +48,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "epcis" => super::epcis::document_seeds(),
         "epcis-query" => super::epcis::query_seeds(),
         "passport" => passport_seeds(),
+        "pdf" => pdf_seeds(),
         "dcsa" => dcsa_seeds(),
         "picture" => picture_seeds(),
         "sheet" => import_file_seeds(),
@@ -440,6 +441,18 @@ fn workbook_seeds() -> Vec<Vec<u8>> {
     [SHEET_ROWS_XML, far, many]
         .map(|rows| rows.as_bytes().to_vec())
         .to_vec()
+}
+
+fn pdf_seeds() -> Vec<Vec<u8>> {
+    let pdf = |members: &str, data: &[u8]| {
+        let start = format!("%PDF-1.7\n7 0 obj\n<</Type/EmbeddedFile{members}>>\nstream\n");
+        [start.as_bytes(), data, b"\nendstream\nendobj\n8 0 obj\n11\nendobj\n"].concat()
+    };
+    let compressed = b"\x78\x9c\xab\x56\x4a\x4c\xca\x2f\x2d\x51\xb2\x32\xac\x05\x00\x17\x41\x03\xc3";
+    vec![
+        pdf("/Length 8 0 R", br#"{"about":1}"#),
+        pdf("/Filter/FlateDecode/Length 19", compressed),
+    ]
 }
 
 fn passport_seeds() -> Vec<Vec<u8>> {

@@ -119,7 +119,8 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "passport",
     "recall",
     "serials",
-    "sightings"
+    "sightings",
+    "verify"
 ];
 
 /// Returns a language's messages by key.

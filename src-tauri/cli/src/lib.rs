@@ -106,7 +106,7 @@ enum Command {
     },
     /// Check an evidence file: exit 0 accepted, 3 consistent, 1 refused, 2 unreadable.
     Verify {
-        /// The evidence file.
+        /// The evidence file, a product passport, or a PDF with embedded evidence.
         file: PathBuf,
         /// Trust file (anchor) of the network that the evidence must belong to.
         #[arg(long, value_name = "FILE")]

@@ -1,11 +1,13 @@
-//! `sealroad verify`: verifies an evidence file and prints the verdict.
+//! `sealroad verify`: verifies evidence, alone or inside a passport or a PDF, and prints the verdict.
 
 use super::contract::print_clauses;
 use super::{CliContext, print_json, read_file, read_up_to};
 use crate::output::{errln, outln};
 use app::Result;
+use app::api::{LabelAnswer, LabelState};
 use app::core::convert::{in_language, parse_anchor};
 use app::features::attested;
+use app::features::evidence_file::{EvidenceFile, MAX_FILE_BYTES};
 use app::features::verify::{attested_contract_view, contract_view, open_recalls, report_json, verified_evidence};
 use ledger::disclosure::Disclosure;
 use ledger::{Report, Subject, Trust, Verdict};
@@ -26,25 +28,37 @@ pub(super) fn run(
         Some(path) => Trust::Expect(parse_anchor(&read_file(path)?)?),
         None => Trust::Nothing,
     };
-    // A missing file gets the same verdict as an empty one: unreadable.
-    let bytes = match read_up_to(file, ledger::limits::EVIDENCE_BYTES as u64) {
-        Ok(bytes) => bytes,
-        Err(error) => {
-            errln!("sealroad: {}", error.message(context.language));
-            Vec::new()
-        }
-    };
-    let report = ledger::verify(&bytes, &trust, not_before);
+    // A file that cannot be opened gets the same verdict as an empty one: unreadable.
+    let input = open(context, file).inspect_err(|why| errln!("sealroad: {why}")).ok();
+    let bytes = input.as_ref().map(EvidenceFile::evidence).unwrap_or_default();
+    let container = input.as_ref().and_then(EvidenceFile::container);
+    let report = ledger::verify(bytes, &trust, not_before);
+    let disclosure = attested::verified_disclosure(&report, bytes);
+    let verified = input.as_ref().zip(disclosure.as_ref());
+    let label = verified.and_then(|(input, file)| input.label(!attested::recalls(file).is_empty()));
     if json {
-        print_json(&report_json(&report)?)?;
-    } else if let Some(file) = attested::verified_disclosure(&report, &bytes) {
+        let mut output = report_json(&report)?;
+        if let Some(members) = output.as_object_mut() {
+            members.extend(container.map(|name| ("embedded_in".to_owned(), json!(name))));
+            members.extend(label.map(|label| {
+                let answer = json!({ "state": label.state, "also": label.also, "serial": label.serial });
+                ("label".to_owned(), answer)
+            }));
+        }
+        print_json(&output)?;
+        return Ok(report.verdict().exit_code());
+    }
+    if let Some(file) = disclosure {
         print_attested(context, &file);
+        if let Some(label) = label {
+            print_label(context, &label, &report);
+        }
         print_report(context, &report, Some(file.statement.about.as_str()));
         if let Some(contract) = attested_contract_view(&file) {
             print_clauses(context, &json!(contract));
         }
     } else {
-        let evidence = verified_evidence(&report, &bytes);
+        let evidence = verified_evidence(&report, bytes);
         for (recall, goods) in evidence.iter().flat_map(open_recalls) {
             print_recall(context, &recall, &goods);
         }
@@ -54,7 +68,45 @@ pub(super) fn run(
             print_clauses(context, &json!(contract));
         }
     }
+    match container {
+        Some("pdf") => context.print("check.pdf.found", &[]),
+        Some(_) => context.print("verify.inside-passport", &[]),
+        None => {}
+    }
     Ok(report.verdict().exit_code())
+}
+
+/// Reads the file, or says why it has no evidence to check.
+fn open(context: &CliContext, file: &Path) -> std::result::Result<EvidenceFile, String> {
+    let bytes = read_up_to(file, MAX_FILE_BYTES as u64).map_err(|error| error.message(context.language))?;
+    EvidenceFile::read(bytes).map_err(|key| context.translate(key, &[]))
+}
+
+/// Prints the answer to a passport's label. The verdict does not cover it: sound evidence can show a label to be false.
+fn print_label(context: &CliContext, label: &LabelAnswer, report: &Report) {
+    let name = |state: &LabelState| {
+        let key = match state {
+            LabelState::Genuine => "sightings.state.genuine",
+            LabelState::Copied => "sightings.state.copied",
+            LabelState::Recalled => "sightings.state.recalled",
+            LabelState::Destroyed => "sightings.state.destroyed",
+            LabelState::Unknown => "sightings.state.unknown",
+        };
+        context.translate(key, &[])
+    };
+    let states: Vec<String> = std::iter::once(&label.state).chain(&label.also).map(name).collect();
+    let state = states.join(", ");
+    match &label.serial {
+        // The serial number is outside the evidence, so it could hold line breaks or terminal commands.
+        Some(serial) => {
+            let serial = serial.replace(char::is_control, " ");
+            context.print("verify.label-unit", &[("serial", &serial), ("state", &state)]);
+        }
+        None => context.print("verify.label-lot", &[("state", &state)]),
+    }
+    if !matches!(report.verdict(), Verdict::Accepted) {
+        outln!("  {}", context.translate("sightings.untrusted", &[]));
+    }
 }
 
 /// Prints what evidence for an audience says: the recalls, or that there is none, and then the goods.

@@ -10,6 +10,7 @@ pub(crate) mod dcsa;
 pub(crate) mod detail;
 pub(crate) mod direct_exchange;
 pub mod epcis_api;
+pub mod evidence_file;
 pub(crate) mod export;
 pub(crate) mod export_declaration;
 pub(crate) mod feeds;

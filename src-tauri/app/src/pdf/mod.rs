@@ -12,6 +12,7 @@ mod code128;
 mod columns;
 mod credit_report;
 mod customs_case;
+pub(crate) mod embedded;
 pub(crate) mod export_declaration;
 mod fonts;
 mod form;

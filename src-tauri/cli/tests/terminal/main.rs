@@ -14,6 +14,7 @@ mod passport_server;
 mod print;
 mod tables;
 mod trace;
+mod verify;
 
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};

@@ -24,7 +24,7 @@ const DATA_START: &str = r#"id="passport-data">"#;
 /// The part of a passport's data that can be proved.
 #[derive(Deserialize)]
 pub(crate) struct PassportFile {
-    evidence: String,
+    pub(crate) evidence: String,
     serial: Option<String>,
     #[serde(default)]
     proofs: Vec<LeafProof>,
@@ -54,7 +54,7 @@ impl PassportFile {
     }
 
     /// The answer from evidence that has passed every check.
-    fn answer(&self, is_recalled: bool) -> Option<LabelAnswer> {
+    pub(crate) fn answer(&self, is_recalled: bool) -> Option<LabelAnswer> {
         let statement = Disclosure::parse(self.evidence.as_bytes()).ok()?.statement;
         let facts = AttestedFacts::of(&statement).ok()?;
         let find = |subject: &Subject| facts.goods.iter().find(|goods| goods.subject == *subject);
