@@ -70,7 +70,7 @@ pub fn parse_serials(bytes: &[u8]) -> Vec<(Option<String>, String)> {
     let _base_url = parse_base_url(&text);
     let mut serials = import::serial_list::from_file(bytes).unwrap_or_default();
     serials.extend(LabelData::parse(&text).and_then(|label| label.serial));
-    let first = |serial: &String| crate::query::serials::range_from(serial).map(|range| range.serial(0));
+    let first = |serial: &String| crate::reference::serial_ranges::range_from(serial).map(|range| range.serial(0));
     serials.into_iter().map(|serial| (first(&serial), serial)).collect()
 }
 

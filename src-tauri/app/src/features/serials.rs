@@ -13,6 +13,7 @@ use crate::query::serials::{self, CODE_ALPHABET, CodeSecret, Made};
 use crate::query::shipped_serials;
 use crate::records::compose::PrivateValues;
 use crate::records::details::DetailsReader;
+use crate::reference::serial_ranges::range_from;
 use ledger::Subject;
 use serde_json::json;
 use std::collections::HashSet;
@@ -96,7 +97,7 @@ fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
         runs.extend(
             serials::item_numbers(workspace, &other)?
                 .last()
-                .map(|last| (serials::range_from(last), 1)),
+                .map(|last| (range_from(last), 1)),
         );
         runs.extend((serials::series(workspace, &other)?.into_iter()).map(|one| (one.series.range, one.series.count)));
         for (range, count) in runs {
@@ -137,7 +138,7 @@ fn read_source(workspace: &Workspace, lot: &Subject, source: &SerialSource) -> R
         SerialSource::Range { first, count } => {
             let count = check_count(*count as usize)?;
             let first = first.clone().map_or_else(|| next_serial(workspace, lot), Ok)?;
-            let range = serials::range_from(first.trim()).filter(|_| first.trim().chars().count() <= MAX_SERIAL_LENGTH);
+            let range = range_from(first.trim()).filter(|_| first.trim().chars().count() <= MAX_SERIAL_LENGTH);
             let range = range.ok_or_else(|| ErrorCode::SerialsFirst.at("first").with("value", excerpt(&first)))?;
             Ok((0..count).map(|position| range.serial(position)).collect())
         }

@@ -11,6 +11,7 @@ use crate::query::serial_list::SerialList;
 use crate::query::serials;
 use crate::records::compose::PrivateValues;
 use crate::records::details;
+use crate::reference::serial_ranges::range_of;
 use ledger::{Hash, Subject};
 use parking_lot::Mutex;
 use std::collections::HashSet;
@@ -76,7 +77,7 @@ pub(super) fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], 
     let _guard = issuing.0.lock();
     let count = check_count(list.len())?;
     check_serials(workspace, lot, list)?;
-    let range = serials::range_of(list);
+    let range = range_of(list);
     let text = range.is_none().then(|| list.join("\n") + "\n");
     let root = text.clone().map(|text| SerialList::new(lot, text).root());
     let series = SerialSeries { count, range, root };

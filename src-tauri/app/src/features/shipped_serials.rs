@@ -8,9 +8,10 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::label_address::LabelData;
 use crate::query::pending::PendingView;
-use crate::query::serials::{self, range_from};
-use crate::query::shipped_serials::{self, ShippedSerials};
+use crate::query::serials;
+use crate::query::shipped_serials::ShippedSerials;
 use crate::records::details;
+use crate::reference::serial_ranges::{expand, range_from, run_text, runs_of};
 use ledger::{Subject, ids};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
@@ -50,16 +51,12 @@ pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<Shipped
     let line = |(lot, packed): (Subject, Option<u32>)| {
         let of_lot = entered.lots.iter().filter(|(known, _)| *known == lot);
         let runs: Vec<&(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
-        let text = |(first, count): &&(String, u32)| match range_from(first).filter(|_| *count > 1) {
-            Some(range) => format!("{first}..{}", range.serial(count - 1)),
-            None => first.clone(),
-        };
         ShippedSerialsLine {
             number: ids::decode(serials::local_part(&lot)),
             lot: lot.to_string(),
             packed,
             count: runs.iter().map(|(_, count)| count).sum(),
-            runs: runs.iter().map(text).collect(),
+            runs: runs.iter().map(|run| run_text(run, "..")).collect(),
         }
     };
     Ok(lots.into_iter().map(line).collect())
@@ -73,7 +70,7 @@ fn span(text: &str) -> Option<Vec<String>> {
     separators.find_map(|(at, separator)| {
         let (first, last) = (text[..at].trim(), text[at + separator.len()..].trim());
         let count = range_from(first)?.position(last, MAX_SERIALS)? + 1;
-        Some(shipped_serials::expand(&(first.to_owned(), count)))
+        Some(expand(&(first.to_owned(), count)))
     })
 }
 
@@ -130,9 +127,7 @@ pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<V
                 .with("units", packed)
                 .with("lot", ids::decode(serials::local_part(lot))));
         }
-        entered
-            .lots
-            .push((lot.clone(), shipped_serials::runs_of(Vec::from_iter(list))));
+        entered.lots.push((lot.clone(), runs_of(Vec::from_iter(list))));
     }
     sign_changes(workspace, vec![details::change(workspace, &shipment, &entered)?])?;
     lines(workspace, subject)

@@ -8,6 +8,7 @@ use super::{Letterhead, Picture, form};
 use crate::api::{ImpactLine, RecallAmount, RecallHolding, RecallPage, RecallTotals};
 use crate::error::Result;
 use crate::i18n::{Language, translate};
+use crate::reference::serial_ranges::{run_text, runs_of};
 use ledger::Time;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,6 +19,8 @@ use systems::supply_chain::records::Hazard;
 const LOGO_BOUNDS: [u16; 2] = [90, 40];
 const PRODUCT_BOUNDS: [u16; 2] = [110, 110];
 const SEAL_BOUNDS: [u16; 2] = [110, 70];
+/// The most ranges of serial numbers that are printed for one line of a letter or report.
+const MAX_RANGES: usize = 20;
 
 /// A recall with all the data needed to write its papers.
 pub(crate) struct RecallPapers<'a> {
@@ -62,6 +65,28 @@ fn day_text(f: &LocaleFormat, day: Option<&String>) -> String {
     day.map(|day| f.long_date(day)).unwrap_or_default()
 }
 
+/// Serial numbers as ranges, in order.
+fn ranges<'a>(serials: impl IntoIterator<Item = &'a String>) -> Vec<String> {
+    let distinct: BTreeSet<&String> = serials.into_iter().collect();
+    let runs = runs_of(distinct.into_iter().cloned().collect());
+    runs.iter().map(|run| run_text(run, " – ")).collect()
+}
+
+/// Whether a letter or report refers to a spreadsheet for the serial numbers of a line.
+pub(crate) fn needs_spreadsheet(line: &ImpactLine) -> bool {
+    ranges(&line.serials).len() > MAX_RANGES
+}
+
+fn serials_text(f: &LocaleFormat, line: &ImpactLine) -> String {
+    match needs_spreadsheet(line) {
+        true => f.translate(
+            "recall.serials-listed",
+            &[("number", &f.count(line.serials.len() as u64))],
+        ),
+        false => ranges(&line.serials).join(", "),
+    }
+}
+
 fn lines_table(f: &LocaleFormat, lines: &[ImpactLine]) -> Section {
     let row = |line: &ImpactLine| {
         let shipment = line.shipment.as_ref().map(|one| {
@@ -71,7 +96,7 @@ fn lines_table(f: &LocaleFormat, lines: &[ImpactLine]) -> Section {
         let returned = (line.returned.value > 0).then(|| text(quantity_text(f, &line.returned)));
         vec![
             product_cell(f, &line.goods.name, &line.goods.article),
-            text(line.goods.number.as_str()).with_line(Style::Muted, line.serials.join(", ")),
+            text(line.goods.number.as_str()).with_line(Style::Muted, serials_text(f, line)),
             shipment.unwrap_or_default(),
             text(day_text(f, day_of(line))).with_line(Style::Compact, named(f, "impact.stage", line.stage)),
             returned.unwrap_or_default(),
@@ -274,12 +299,20 @@ impl RecallPapers<'_> {
         }
         let partial = self.page.holdings.partial_lots();
         let row = |(product, lines): (&String, Vec<&ImpactLine>)| {
-            // Serial numbers matter only where the rest of their lot is sound.
-            let marks = lines.iter().map(|line| match partial.contains(&line.goods.lot) {
-                true => format!("{} ({})", line.goods.number, line.serials.join(", ")),
-                false => line.goods.number.clone(),
+            let mut lots: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
+            for line in &lines {
+                let serials = lots.entry(&line.goods.number).or_default();
+                // Serial numbers matter only where the rest of their lot is sound.
+                if partial.contains(&line.goods.lot) {
+                    serials.extend(&line.serials);
+                }
+            }
+            // A consumer has no spreadsheet, so the notice has every range.
+            let marks = lots.into_iter().map(|(number, serials)| match serials.is_empty() {
+                true => number.clone(),
+                false => format!("{number} ({})", ranges(serials).join(", ")),
             });
-            let marks = Vec::from_iter(marks.collect::<BTreeSet<String>>()).join(", ");
+            let marks = marks.collect::<Vec<_>>().join(", ");
             let name = lines
                 .first()
                 .map(|line| product_cell(f, &line.goods.name, &line.goods.article));

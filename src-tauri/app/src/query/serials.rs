@@ -16,7 +16,7 @@ use std::sync::Arc;
 use systems::projection::AttestedSeries;
 use systems::shared::annotation::Annotation;
 use systems::shared::context::type_of;
-use systems::supply_chain::records::{MAX_RANGE_DIGITS, MAX_SERIALS, SerialRange, SerialSeries};
+use systems::supply_chain::records::{MAX_SERIALS, SerialSeries};
 use systems::{KindId, Payload, State};
 
 /// Crockford's base 32, which has no I, L, O or U to misread.
@@ -252,29 +252,6 @@ pub(crate) fn is_hidden_code(workspace: &Workspace, lot: &Subject, serial: &str,
     };
     let (typed, secrets) = (digest(typed), code_secrets(workspace, lot)?);
     Ok(secrets.iter().any(|secret| digest(&secret.code(serial)) == typed))
-}
-
-/// The range that begins with a serial number; `None` unless that ends in a digit.
-pub(crate) fn range_from(first: &str) -> Option<SerialRange> {
-    let digits = first
-        .bytes()
-        .rev()
-        .take_while(u8::is_ascii_digit)
-        .take(MAX_RANGE_DIGITS.into());
-    let (prefix, number) = first.split_at_checked(first.len() - digits.count())?;
-    Some(SerialRange {
-        prefix: prefix.to_owned(),
-        first: number.parse().ok()?,
-        digits: u8::try_from(number.len()).ok()?,
-    })
-}
-
-/// The range that consists of these serial numbers, in any order, if there is one. They must be distinct.
-pub(crate) fn range_of(serials: &[String]) -> Option<SerialRange> {
-    let range = range_from(serials.iter().min_by_key(|serial| (serial.len(), *serial))?)?;
-    let count = u32::try_from(serials.len()).ok()?;
-    let is_whole = serials.iter().all(|serial| range.position(serial, count).is_some());
-    is_whole.then_some(range)
 }
 
 /// The serial numbers of a lot's items that are not void, in order.

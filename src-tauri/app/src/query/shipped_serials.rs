@@ -1,9 +1,9 @@
 //! Reads which serial numbers went into a shipment. They are known only if somebody has entered them.
 
-use super::serials::{range_from, range_of};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::records::details::{self, Details};
+use crate::reference::serial_ranges::expand;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -19,21 +19,6 @@ pub(crate) struct ShippedSerials {
 impl Details for ShippedSerials {
     const NAME: &'static str = "serials";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
-}
-
-/// The serial numbers of a run.
-pub(crate) fn expand((first, count): &(String, u32)) -> Vec<String> {
-    match range_from(first) {
-        Some(range) => (0..*count).map(|position| range.serial(position)).collect(),
-        None => vec![first.clone()],
-    }
-}
-
-/// Distinct serial numbers as runs.
-pub(crate) fn runs_of(mut serials: Vec<String>) -> Vec<(String, u32)> {
-    serials.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
-    let runs = serials.chunk_by(|one, next| range_of(&[one.clone(), next.clone()]).is_some());
-    runs.map(|run| (run[0].clone(), run.len() as u32)).collect()
 }
 
 /// The serial numbers that we have entered for a shipment, by lot.

@@ -1,7 +1,7 @@
 //! Makes the files of a recall: the spreadsheet of holders, the letters, the notice for consumers and the report.
 
 use super::{holdings, page};
-use crate::api::{GeneratedFile, ImpactHolder, ImpactLine, RecallHolding, RecallPage, RecallPaper, RecallScope};
+use crate::api::{GeneratedFile, ImpactLine, RecallHolding, RecallPage, RecallPaper, RecallScope};
 use crate::core::convert::{decode_base64, in_language, parse_language};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
@@ -9,14 +9,14 @@ use crate::features::lists::file::{self, Cell, Sheet};
 use crate::features::papers::{file_name, letterhead, zip_files};
 use crate::features::passport;
 use crate::i18n::{Language, translate};
-use crate::pdf::recall::RecallPapers;
+use crate::pdf::recall::{RecallPapers, needs_spreadsheet};
 use crate::pdf::{Letterhead, Picture};
 use crate::query::billing::days::today;
 use crate::query::impact::impact;
 use crate::query::{consignment, recall_cases};
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::goods::{LocalText, PartyRef, Quantity};
 
 /// The headings of the spreadsheet.
 const COLUMNS: [&str; 15] = [
@@ -42,7 +42,7 @@ const SERIALS_PER_ROW: usize = 500;
 const NAME_CHARS: usize = 40;
 
 /// The rows of a line: one, and further ones with only the serial numbers that do not fit into it.
-fn rows(holder: &ImpactHolder, line: &ImpactLine, language: Language) -> Vec<Vec<Cell>> {
+fn rows((name, country): (&LocalText, &str), line: &ImpactLine, language: Language) -> Vec<Vec<Cell>> {
     let text = |text: &str| Cell::Text(text.to_owned());
     let number =
         |quantity: &Quantity| Cell::Number(quantity.to_string().split(' ').next().unwrap_or_default().to_owned());
@@ -51,8 +51,8 @@ fn rows(holder: &ImpactHolder, line: &ImpactLine, language: Language) -> Vec<Vec
     let row = |(at, serials): (usize, &[String])| {
         let once = |cell: Cell| if at == 0 { cell } else { Cell::Empty };
         vec![
-            text(in_language(&holder.name, language)),
-            text(holder.country.as_deref().unwrap_or_default()),
+            text(in_language(name, language)),
+            text(country),
             text(&translate(
                 language,
                 &format!("impact.stage.{}", stage.as_str().unwrap_or_default()),
@@ -81,20 +81,24 @@ fn rows(holder: &ImpactHolder, line: &ImpactLine, language: Language) -> Vec<Vec
         .collect()
 }
 
+fn workbook(rows: Vec<Vec<Cell>>, language: Language) -> Result<Vec<u8>> {
+    let sheet = Sheet {
+        title: translate(language, "recall.title", &[]),
+        headers: COLUMNS.map(|key| translate(language, key, &[])).into(),
+        rows,
+    };
+    file::xlsx(&sheet).map_err(|error| ErrorCode::ProgramFault.with("what", error))
+}
+
 /// The spreadsheet of who has how much.
 pub(crate) fn spreadsheet(workspace: &Workspace, scope: &RecallScope, language: &str) -> Result<GeneratedFile> {
     let (language, impact) = (parse_language(language)?, impact(workspace, scope)?);
-    let mut sheet = Sheet {
-        title: translate(language, "recall.title", &[]),
-        headers: COLUMNS.map(|key| translate(language, key, &[])).into(),
-        rows: Vec::new(),
-    };
+    let mut all = Vec::new();
     for holder in &impact.holders {
-        sheet
-            .rows
-            .extend(holder.lines.iter().flat_map(|line| rows(holder, line, language)));
+        let who = (&holder.name, holder.country.as_deref().unwrap_or_default());
+        all.extend(holder.lines.iter().flat_map(|line| rows(who, line, language)));
     }
-    let content = file::xlsx(&sheet).map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
+    let content = workbook(all, language)?;
     let name = file_name("recall", &today(workspace).to_string(), "xlsx");
     Ok(GeneratedFile::inline(name, &content))
 }
@@ -121,12 +125,13 @@ fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPaper
     })
 }
 
+/// A customer's letter, and the spreadsheet of its own goods if the letter refers to one.
 fn letter(
     workspace: &Workspace,
     papers: &RecallPapers<'_>,
     customer: &RecallHolding,
     language: Option<Language>,
-) -> Result<(String, Vec<u8>)> {
+) -> Result<Vec<(String, Vec<u8>)>> {
     let language = language.map_or_else(|| parse_language(&customer.language), Ok)?;
     let to = match holdings::holder_ref(&customer.id) {
         Some(who) => consignment::letterhead(workspace, &who, None)?,
@@ -136,8 +141,31 @@ fn letter(
         },
     };
     let name: String = in_language(&customer.name, language).chars().take(NAME_CHARS).collect();
-    let name = file_name("recall", &format!("{}-{name}", papers.page.summary.number), "pdf");
-    Ok((name, papers.letter(customer, &to, language)?))
+    let mut stem = format!("{}-{name}", papers.page.summary.number);
+    let has_spreadsheet = customer.lines.iter().any(needs_spreadsheet);
+    if has_spreadsheet {
+        // Names may be alike, and the spreadsheet must not go out with another customer's letter.
+        let before = papers
+            .page
+            .holdings
+            .customers
+            .iter()
+            .take_while(|one| one.id != customer.id);
+        stem = format!("{stem}-{}", before.count() + 1);
+    }
+    let named = |extension: &str| file_name("recall", &stem, extension);
+    let mut files = vec![(named("pdf"), papers.letter(customer, &to, language)?)];
+    if has_spreadsheet {
+        let who = (&customer.name, customer.country.as_str());
+        let all = customer.lines.iter().flat_map(|line| rows(who, line, language));
+        files.push((named("xlsx"), workbook(all.collect(), language)?));
+    }
+    Ok(files)
+}
+
+fn archive(number: &str, files: Vec<(String, Vec<u8>)>) -> Result<(String, Vec<u8>)> {
+    let content = zip_files(files).map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
+    Ok((file_name("recall-letters", number, "zip"), content))
 }
 
 /// A paper of one of our recalls. Without a language, letters are in their customers' and the others in English.
@@ -158,16 +186,20 @@ pub(crate) fn paper(
         (RecallPaper::Letters, Some(id)) => {
             let customer = customers.find(|customer| customer.id == id);
             let customer = customer.ok_or_else(|| ErrorCode::RecallHolder.at("customer").with("value", id))?;
-            letter(workspace, &papers, customer, language)?
+            match <[_; 1]>::try_from(letter(workspace, &papers, customer, language)?) {
+                Ok([only]) => only,
+                Err(files) => archive(number, files)?,
+            }
         }
         (RecallPaper::Letters, None) if page.holdings.customers.is_empty() => {
             return Err(ErrorCode::RecallNoCustomer.into());
         }
         (RecallPaper::Letters, None) => {
-            let letters = customers.map(|customer| letter(workspace, &papers, customer, language));
-            let archive = zip_files(letters.collect::<Result<_>>()?);
-            let archive = archive.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
-            (file_name("recall-letters", number, "zip"), archive)
+            let mut files = Vec::new();
+            for customer in customers {
+                files.extend(letter(workspace, &papers, customer, language)?);
+            }
+            archive(number, files)?
         }
     };
     Ok(GeneratedFile::inline(name, &content))

@@ -258,6 +258,58 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
     enter_progress_and_close(&factory, &id);
 }
 
+#[test]
+fn a_letter_has_ranges_of_serial_numbers_or_comes_with_a_spreadsheet_of_its_own() {
+    let factory = LampFactory::new();
+    let firm = &factory.firm;
+    let lot = firm.subject("lot", "SOUND");
+    let series = json!({ "count": 50, "range": { "prefix": "A", "first": 1, "digits": 3 } });
+    firm.sign(
+        "supply-chain.series-made.1",
+        json!({ "lot": lot, "series": series }),
+        json!({}),
+    );
+    let enter = |shipment: String, text: &str| {
+        firm.call(json!({ "call": "shipment-serials-save", "shipment": shipment, "text": text }));
+    };
+    enter(
+        deliver(firm, "S-FEW", &factory.hansa, content(&lot, 6)),
+        "A044..A048\nA050",
+    );
+    let odd: Vec<String> = (0..21).map(|at| format!("A{:03}", 2 * at + 1)).collect();
+    enter(firm.subject("shipment", "S-SOUND"), &odd.join("\n"));
+    let id = start(firm, json!({ "subjects": [lot] }));
+    let paper = |paper: &str, customer: &Value| {
+        file(
+            firm,
+            json!({ "call": "recall-paper", "id": id, "paper": paper, "customer": customer }),
+        )
+    };
+
+    let files = unzip(paper("letters", &Value::Null));
+    assert_eq!(files.len(), 3);
+    assert_eq!(files[1].0.replace(".pdf", ".xlsx"), files[2].0);
+    assert_shows(&files[0].1, &["A044", "–", "A048", "A050"], &["A045", "Tabelle"]);
+    assert_shows(&files[1].1, &["21 serial", "spreadsheet"], &["A001"]);
+    assert_shows(
+        &paper("report", &Value::Null),
+        &["A048", "spreadsheet"],
+        &["A045", "A001"],
+    );
+    let parts = unzip(files[2].1.clone());
+    let (_, strings) = parts
+        .iter()
+        .find(|(name, _)| name.ends_with("sharedStrings.xml"))
+        .unwrap();
+    let strings = String::from_utf8_lossy(strings);
+    assert!(strings.contains(&odd.join(", ")), "{strings}");
+    assert!(!strings.contains("Hansa") && !strings.contains("A044"), "{strings}");
+
+    let customers = firm.call(page(&id))["holdings"]["customers"].take();
+    assert!(paper("letters", &customers[0]["id"]).starts_with(b"%PDF"));
+    assert_eq!(unzip(paper("letters", &customers[1]["id"])).len(), 2);
+}
+
 fn enter_progress_and_close(factory: &LampFactory, id: &Value) {
     let (firm, hansa) = (&factory.firm, &factory.hansa["partner"]);
     let progress = |holder: &Value, count: i64| {
