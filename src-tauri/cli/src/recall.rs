@@ -7,7 +7,7 @@ use crate::output::outln;
 use app::api::{ImpactHolder, RecallImpact, RecallPage, RecallScope, RecallTemplate};
 use app::core::convert::{decode_base64, in_language};
 use app::core::files::write_file;
-use app::{ErrorCode, Result};
+use app::{ErrorCode, Result, UserError};
 use clap::Args;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ const RISKS: [&str; 8] = [
 #[derive(Debug, Args)]
 pub(super) struct RecallArgs {
     /// The faulty products, lots or items: subjects, numbers or labels.
-    #[arg(value_name = "SUBJECT", required_unless_present_any = ["supplier", "site", "from", "to"])]
+    #[arg(value_name = "SUBJECT", required_unless_present_any = ["supplier", "site", "from", "to", "case"])]
     subjects: Vec<String>,
     /// Only goods made or delivered by this firm: its name, number or identifier.
     #[arg(long, value_name = "FIRM")]
@@ -48,8 +48,12 @@ pub(super) struct RecallArgs {
     /// List the affected lots and their holders, and sign nothing.
     #[arg(long, conflicts_with_all = ["risk", "letters"])]
     dry_run: bool,
+    /// Show a recall that is signed already, by its number, and write its files again. Signs nothing.
+    #[arg(long, value_name = "NUMBER")]
+    #[arg(conflicts_with_all = ["subjects", "supplier", "site", "from", "to", "received", "dry_run", "risk"])]
+    case: Option<String>,
     /// The risk, which sets the hazard and standard texts in three languages.
-    #[arg(long, value_parser = RISKS, required_unless_present = "dry_run")]
+    #[arg(long, value_parser = RISKS, required_unless_present_any = ["dry_run", "case"])]
     risk: Option<String>,
     /// Your own reason instead of the standard one. It becomes public.
     #[arg(long, value_name = "TEXT", requires = "risk")]
@@ -93,7 +97,12 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
         true => maintenance::open_existing(context)?,
         false => (Client::open_unlocked(context)?, None),
     };
-    let scope = args.scope(&client)?;
+    let read_case = |id: &Value| -> Result<RecallPage> { client.call_as(json!({ "call": "recall-case", "id": id })) };
+    let known = args.case.as_ref().map(|number| read_case(&json!(number))).transpose()?;
+    let scope = match &known {
+        Some(page) => page.scope.clone(),
+        None => args.scope(&client)?,
+    };
     let impact: RecallImpact = client.call_as(json!({ "call": "recall-impact", "scope": scope }))?;
     if let Some(path) = &args.list {
         let call = json!({ "call": "recall-list", "scope": scope, "language": context.language.tag() });
@@ -102,23 +111,46 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
     if args.dry_run {
         return print_output(&impact, args.json, |impact| print_impact(context, impact));
     }
-    let terms = terms(context, &client, args)?;
-    let prepared = client.call(json!({ "call": "recall-review", "scope": scope, "terms": terms }))?;
-    client.call(json!({ "call": "sign", "review": prepared["review"]["review"], "draft": null }))?;
-    let page: RecallPage = client.call_as(json!({ "call": "recall-case", "id": prepared["id"] }))?;
+    args.letters.as_deref().map(require_file_path).transpose()?;
+    let page = match known {
+        Some(page) => page,
+        None => {
+            let terms = terms(context, &client, args)?;
+            let prepared = client.call(json!({ "call": "recall-review", "scope": scope, "terms": terms }))?;
+            client.call(json!({ "call": "sign", "review": prepared["review"]["review"], "draft": null }))?;
+            read_case(&prepared["id"])?
+        }
+    };
     // Printed first, so that a file that cannot be written does not hide that the recall is signed.
     let code = print_output(&page, args.json, |page| {
         print_impact(context, &impact);
-        context.print("recall.signed", &[("number", &page.summary.number)]);
+        if args.case.is_none() {
+            context.print("recall.signed", &[("number", &page.summary.number)]);
+        }
     })?;
-    if let Some(path) = args.letters.as_ref().filter(|_| !page.holdings.customers.is_empty()) {
-        save(
-            &client,
-            json!({ "call": "recall-paper", "id": prepared["id"], "paper": "letters" }),
-            path,
-        )?;
+    match &args.letters {
+        Some(_) if page.holdings.customers.is_empty() => context.eprint("errors.recall.no-customer", &[]),
+        Some(path) => {
+            let call = json!({ "call": "recall-paper", "id": page.summary.id, "paper": "letters" });
+            save(&client, call, path)?;
+        }
+        None => {}
     }
     Ok(code)
+}
+
+/// Refuses a mistyped path before anything is signed.
+fn require_file_path(path: &Path) -> Result<()> {
+    if path.is_dir() {
+        return Err(UserError::file(path, &std::io::ErrorKind::IsADirectory.into()));
+    }
+    match path
+        .parent()
+        .filter(|folder| !folder.as_os_str().is_empty() && !folder.is_dir())
+    {
+        Some(folder) => Err(UserError::file(folder, &std::io::ErrorKind::NotFound.into())),
+        None => Ok(()),
+    }
 }
 
 fn save(client: &Client, call: Value, path: &Path) -> Result<()> {

@@ -52,3 +52,68 @@ fn a_lot_is_traced_and_its_recall_listed_by_number_and_signed_only_with_the_pass
         true
     );
 }
+
+#[test]
+fn letters_are_written_with_a_recall_and_again_without_signing_another() {
+    let folder = TempFolder::new();
+    let [data, file, letters, again, nowhere] =
+        ["data", "in.csv", "letters.zip", "again.zip", "missing/letters.zip"].map(|name| folder.path_of(name));
+    let run = |arguments: &[&str], code: i32| {
+        let mut command = sealroad_command(&[arguments, &["--data", &data]].concat());
+        let output = command.env("SEALROAD_PASSPHRASE", "correct horse").output().unwrap();
+        assert_eq!(output.status.code(), Some(code), "{output:?}");
+        output
+    };
+    for (kind, text) in [
+        ("products", "SKU,Name,Unit\n007,Lamp,pcs\n008,Shade,pcs\n"),
+        (
+            "lots",
+            "Lot,SKU,Quantity,Date,Origin,Place\nL7,007,500,2025-03-04,CN,Ningbo\nL8,008,5,2025-03-04,CN,Ningbo\n",
+        ),
+        ("partners", "Number,Name,Country\nC1,Müller/Söhne,DE\nC2,宁波商行,CN\n"),
+        (
+            "shipments",
+            "Shipment,Shipper,Consignee,From,To,Mode\nS1,My firm,C1,CNNBO,DEHAM,sea\nS2,My firm,C2,CNNBO,CNSHA,road\n",
+        ),
+        (
+            "packing",
+            "Shipment,Carton No,Cartons,SKU,Quantity\nS1,1,1,007,320\nS2,1,1,007,70\n",
+        ),
+    ] {
+        std::fs::write(&file, text).unwrap();
+        run(&["import", &file, "--as", kind], 0);
+    }
+    run(&["recall", "L7", "--risk=fire", "--letters", &nowhere], 2);
+    let page = stdout_json(&run(
+        &["recall", "L7", "--risk=fire", "--letters", &letters, "--json"],
+        0,
+    ));
+    let number = page["summary"]["number"].as_str().unwrap();
+    assert!(
+        number.ends_with("-01"),
+        "the mistyped path signed a recall before {number}"
+    );
+    run(&["recall", "--case", number, "--letters", &again], 0);
+    for path in [&letters, &again] {
+        // The archive is not compressed.
+        let archive = String::from_utf8_lossy(&std::fs::read(path).unwrap()).into_owned();
+        assert_eq!(archive.matches("%PDF-").count(), 2);
+        for customer in ["Müller-Söhne", "宁波商行"] {
+            assert!(
+                archive.contains(&format!("recall-{number}-{customer}.pdf")),
+                "{customer}"
+            );
+        }
+    }
+    let unsold = run(&["recall", "L8", "--risk=fire", "--letters", &again, "--json"], 0);
+    assert!(
+        stdout_json(&unsold)["summary"]["number"]
+            .as_str()
+            .unwrap()
+            .ends_with("-02")
+    );
+    assert!(
+        String::from_utf8_lossy(&unsold.stderr).contains("no letters"),
+        "{unsold:?}"
+    );
+}
