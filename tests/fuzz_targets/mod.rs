@@ -14,6 +14,7 @@ pub mod fixture;
 mod mailbox;
 mod messages;
 mod profiles;
+mod recalls;
 pub mod seeds;
 
 /// One fuzz target.
@@ -71,6 +72,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "application", description: "an application to join, a list of applicants", max_len: 16 * KIB, max_memory: 8 * MIB, run: applications::fuzz_application },
     Target { name: "credit", description: "a question for a credit report, its statement", max_len: 16 * KIB, max_memory: 8 * MIB, run: credit::fuzz_credit },
     Target { name: "profile", description: "the private fields of a profile, a request to erase, its receipt", max_len: 16 * KIB, max_memory: 8 * MIB, run: profiles::fuzz_profile },
+    Target { name: "recall", description: "a supplier's recall notice, a customer's answer", max_len: 16 * KIB, max_memory: 8 * MIB, run: recalls::fuzz_recall },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "lines", description: "order lines pasted from a spreadsheet or a mail", max_len: 4 * KIB, max_memory: 16 * MIB, run: files::fuzz_order_lines },
     Target { name: "temperatures", description: "a temperature logger's file: CSV, XLSX, EPCIS", max_len: 8 * KIB, max_memory: 512 * MIB, run: files::fuzz_temperatures },

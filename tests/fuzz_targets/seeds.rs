@@ -40,6 +40,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "credit" => super::credit::seeds(),
         "application" => super::applications::seeds(),
         "profile" => super::profiles::seeds(),
+        "recall" => super::recalls::seeds(),
         "lines" => order_line_seeds(),
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),

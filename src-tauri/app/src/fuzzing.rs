@@ -101,6 +101,16 @@ pub fn is_signed_erasure_mail(body: &serde_json::Value, network: Hash) -> bool {
         || Signed::<Receipt>::deserialize(body).is_ok_and(|receipt| receipt.is_signed_for(network))
 }
 
+/// Reads the body of mail as a recall notice and as an answer to one, and returns what is kept of each.
+#[must_use]
+pub fn parse_recall_mail(body: &serde_json::Value) -> [Option<serde_json::Value>; 2] {
+    use crate::features::recall::mail::{AnswerBody, NoticeBody};
+    [
+        NoticeBody::parse(body).map(|notice| serde_json::json!(notice)),
+        AnswerBody::parse(body).map(|answer| serde_json::json!(answer)),
+    ]
+}
+
 /// Reads an EPCIS file, and returns each event's JSON with the number of events in its XML 1.2 and 2.0.
 #[must_use]
 pub fn round_trip_epcis(bytes: &[u8]) -> Vec<(String, Vec<usize>)> {

@@ -29,11 +29,14 @@ const ANSWER_TOPIC: &str = "supply-chain.recall-answer";
 const SENT_NAMESPACE: &str = "recall-mail-sent";
 /// With the longest texts, this many still fit in one mail.
 const LINES_PER_MAIL: usize = 80;
+/// Bytes of the id and of the number of a recall. An answer repeats the id, and must still fit in a mail.
+const MAX_ID_BYTES: usize = 64;
 /// The least pause between two rounds in the background.
 const ROUND_PAUSE: Duration = Duration::from_secs(1);
 
+/// The mail to a customer.
 #[derive(Serialize, Deserialize)]
-struct NoticeBody {
+pub(crate) struct NoticeBody {
     recall: String,
     number: String,
     status: RecallStatus,
@@ -42,10 +45,37 @@ struct NoticeBody {
     lines: Vec<(Subject, Subject)>,
 }
 
+impl NoticeBody {
+    /// Reads another firm's notice.
+    pub(crate) fn parse(body: &Value) -> Option<Self> {
+        let mut body = Self::deserialize(body).ok()?;
+        body.lines.truncate(LINES_PER_MAIL);
+        let is_short = body.recall.len().max(body.number.len()) <= MAX_ID_BYTES;
+        (is_short && body.status != RecallStatus::Received).then_some(body)
+    }
+}
+
+/// The mail to a supplier.
 #[derive(Serialize, Deserialize)]
-struct AnswerBody {
+pub(crate) struct AnswerBody {
     recall: String,
     totals: RecallTotals,
+}
+
+impl AnswerBody {
+    /// Reads another firm's answer.
+    pub(crate) fn parse(body: &Value) -> Option<Self> {
+        let Self { recall, totals } = Self::deserialize(body).ok()?;
+        // Summing drops what is no valid quantity.
+        let totals = RecallTotals {
+            in_stock: holdings::by_unit(&totals.in_stock),
+            sent_on: holdings::by_unit(&totals.sent_on),
+            recovered: holdings::by_unit(&totals.recovered),
+            acknowledged: totals.acknowledged.min(totals.firms),
+            ..totals
+        };
+        Some(Self { recall, totals })
+    }
 }
 
 /// A supplier's recall, joined from its mails.
@@ -72,11 +102,9 @@ fn is_from_supplier(workspace: &Workspace, shipment: &Subject, from: &Party) -> 
 pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
     let (us, mut notices) = (workspace.party(), Vec::<Notice>::new());
     for mail in node::read_mail(&workspace.local_store, NOTICE_TOPIC)? {
-        let body = NoticeBody::deserialize(&mail.body).ok();
-        let Some(mut body) = body.filter(|body| mail.from != us && body.status != RecallStatus::Received) else {
+        let Some(body) = NoticeBody::parse(&mail.body).filter(|_| mail.from != us) else {
             continue;
         };
-        body.lines.truncate(LINES_PER_MAIL);
         let mut goods = BTreeSet::new();
         for (one, shipment) in body.lines {
             let is_known = matches!(type_of(&one), "lot" | "item")
@@ -114,17 +142,7 @@ impl Answers {
     pub(super) fn read(workspace: &Workspace) -> Result<Self> {
         let (us, mut answers) = (workspace.party(), BTreeMap::new());
         for mail in node::read_mail(&workspace.local_store, ANSWER_TOPIC)? {
-            if let Some(AnswerBody { recall, totals }) =
-                AnswerBody::deserialize(&mail.body).ok().filter(|_| mail.from != us)
-            {
-                // Summing drops what is no valid quantity.
-                let totals = RecallTotals {
-                    in_stock: holdings::by_unit(&totals.in_stock),
-                    sent_on: holdings::by_unit(&totals.sent_on),
-                    recovered: holdings::by_unit(&totals.recovered),
-                    acknowledged: totals.acknowledged.min(totals.firms),
-                    ..totals
-                };
+            if let Some(AnswerBody { recall, totals }) = AnswerBody::parse(&mail.body).filter(|_| mail.from != us) {
                 answers.insert((recall, mail.from), totals);
             }
         }
