@@ -47,3 +47,8 @@ pub(crate) fn run_text((first, count): &(String, u32), separator: &str) -> Strin
         None => first.clone(),
     }
 }
+
+/// Whether a run has a serial number.
+pub(crate) fn run_contains((first, count): &(String, u32), serial: &str) -> bool {
+    first == serial || range_from(first).is_some_and(|range| range.position(serial, *count).is_some())
+}

@@ -419,3 +419,60 @@ fn the_term_of_a_ticket_runs_from_the_delivery_and_is_never_guessed() {
     assert_eq!(call_error_code(firm.app(), save(&ticket)), "ticket.changed");
     assert!(!is_on_home(&firm, "now", "tickets-open"));
 }
+
+#[test]
+fn the_term_of_a_unit_runs_from_the_shipment_for_which_its_serial_number_was_entered() {
+    let firm = solo();
+    product(&firm, "Lamp", None);
+    let lamps = lot(&firm, "L-1", "Lamp", &[]);
+    let series = json!({ "count": 50, "range": { "prefix": "A", "first": 1, "digits": 3 } });
+    sign(
+        &firm,
+        "supply-chain.series-made",
+        json!({ "lot": lamps, "series": series }),
+    );
+    sign(
+        &firm,
+        "parties.partner-named",
+        json!({ "number": "K", "profile": test_profile() }),
+    );
+    // Each has ten units, so only the first one's serial numbers are complete.
+    for (number, days, serials) in [("S1", -9, "A001..A010"), ("S2", -3, "A011..A012")] {
+        let shipment = ship(
+            &firm,
+            number,
+            &lamps,
+            json!({ "partner": firm.subject("partner", "K") }),
+        );
+        firm.call(json!({ "call": "shipment-serials-save", "shipment": shipment, "text": serials }));
+        let mut event =
+            json!({ "shipment": shipment, "place": place("Ningbo", "CNNBO"), "at": at(&firm, -10), "mode": "vessel" });
+        sign(&firm, "logistics.departed", event.clone());
+        (event["place"], event["at"]) = (place("Hamburg", "DEHAM"), at(&firm, days));
+        sign(&firm, "logistics.arrived", event.clone());
+        event.as_object_mut().unwrap().remove("mode");
+        event["packages"] = json!(1);
+        sign(&firm, "logistics.delivered", event);
+    }
+    let end = |days: i64| {
+        let delivered: chrono::NaiveDate = day(&firm, days).parse().unwrap();
+        json!((delivered + chrono::Months::new(24)).to_string())
+    };
+    for (serial, expected) in [
+        (json!("A010"), end(-9)),
+        (json!("A011"), end(-3)),
+        (json!("A030"), end(-3)),
+        (Value::Null, Value::Null),
+    ] {
+        let ticket = json!({ "id": "", "revision": 0, "goods": lamps, "serial": serial, "warranty_months": 24,
+            "reported": day(&firm, 0), "problem": ["Flickers"], "status": "open", "resolution": [] });
+        firm.call(json!({ "call": "ticket-save", "ticket": ticket }));
+        let lines = firm.call(json!({ "call": "tickets", "subject": "Lamp" }));
+        let line = lines
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|line| line["ticket"]["serial"] == serial);
+        assert_eq!(line.unwrap()["term_ends"], expected, "{serial}");
+    }
+}

@@ -7,15 +7,17 @@ use crate::business::home_entries::home_entry;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::features::review;
+use crate::features::{review, shipped_serials};
 use crate::query::billing::days::day_of_event;
 use crate::query::conformity::day_of;
 use crate::query::conformity::goods::{self, Goods};
 use crate::query::packing::shipment_view;
 use crate::query::pending::PendingView;
 use crate::query::serials::{self, Made};
+use crate::query::shipped_serials::ShippedSerials;
 use crate::records::details::{self, Details, DetailsReader};
 use crate::records::private::read_private_field;
+use crate::reference::serial_ranges::run_contains;
 use chrono::{Months, NaiveDate};
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -57,7 +59,7 @@ fn all(workspace: &Workspace) -> Result<BTreeMap<String, ServiceTicket>> {
 /// Our tickets on a product, lot or item, or all of them: open ones first, then the newest.
 pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<ServiceTicketLine>> {
     let wanted = subject.map(|subject| goods::resolve(workspace, subject)).transpose()?;
-    let (mut lines, mut known) = (Vec::new(), BTreeMap::new());
+    let (mut lines, mut known) = (Vec::new(), BTreeMap::<Subject, Vec<Delivery>>::new());
     for ticket in all(workspace)?.into_values() {
         let unit = parse_subject(&ticket.goods)?;
         let goods = Goods::read(workspace, &unit)?;
@@ -70,9 +72,10 @@ pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<S
         if !known.contains_key(&unit) {
             known.insert(unit.clone(), deliveries(workspace, &unit)?);
         }
-        let delivered = ticket
-            .delivered
-            .map_or_else(|| known[&unit].clone(), |day| vec![Some(day)]);
+        let delivered = match ticket.delivered {
+            Some(day) => vec![Some(day)],
+            None => possible_days(&known[&unit], ticket.serial.as_deref()),
+        };
         let (covered, term_ends) = term(&ticket, &delivered);
         lines.push(ServiceTicketLine {
             number: goods.number(),
@@ -91,8 +94,28 @@ pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<S
     Ok(lines)
 }
 
-/// The day of each delivery of a lot or item to a customer; `None` for one that has left but has no recorded day.
-fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Option<Day>>> {
+/// A shipment of a lot or item to a customer.
+struct Delivery {
+    /// `None` if no delivery is recorded.
+    day: Option<Day>,
+    /// The serial numbers that we have entered for it.
+    runs: Vec<(String, u32)>,
+    /// Whether they are those of all its units.
+    is_complete: bool,
+}
+
+/// The days of the deliveries for which a serial number was entered, or else of all that may have held it.
+fn possible_days(all: &[Delivery], serial: Option<&str>) -> Vec<Option<Day>> {
+    let holds = |one: &Delivery| serial.is_some_and(|serial| one.runs.iter().any(|run| run_contains(run, serial)));
+    let is_entered = all.iter().any(holds);
+    let possible = all.iter().filter(|one| match is_entered {
+        true => holds(one),
+        false => serial.is_none() || !one.is_complete,
+    });
+    possible.map(|one| one.day).collect()
+}
+
+fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
     let (pending, us, mut found) = (
         PendingView::new(workspace),
         PartyRef::Party(workspace.party()),
@@ -102,7 +125,18 @@ fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Option<Day>>>
         let view = shipment_view(&pending, &shipment)?;
         if view.consignee != us && !matches!(view.stage, Stage::Cancelled) {
             let delivery = view.movements.iter().find(|movement| movement.event == "delivered");
-            found.push(delivery.and_then(|one| Day::parse(&day_of_event(&one.at).to_string()).ok()));
+            let day = delivery.and_then(|one| Day::parse(&day_of_event(&one.at).to_string()).ok());
+            let entered: ShippedSerials = match details::read(workspace, &shipment) {
+                Err(error) if error.code == ErrorCode::DetailsNotHere => ShippedSerials::default(),
+                entered => entered?.unwrap_or_default(),
+            };
+            let of_lot = entered.lots.into_iter().filter(|(lot, _)| lot == unit);
+            let runs: Vec<(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
+            let is_complete = !runs.is_empty()
+                && shipped_serials::lines(workspace, shipment.as_str())?
+                    .iter()
+                    .any(|line| line.lot == unit.as_str() && line.packed == Some(line.count));
+            found.push(Delivery { day, runs, is_complete });
         }
     }
     Ok(found)
