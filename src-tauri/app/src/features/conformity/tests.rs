@@ -109,7 +109,7 @@ fn is_on_home(firm: &Machine, list: &str, code: &str) -> bool {
 #[test]
 fn a_lamp_is_conforming_only_while_it_has_its_certificates() {
     let firm = solo();
-    product(&firm, "Lamp", Some("940521"));
+    product(&firm, "Lamp", Some("940529"));
     product(&firm, "Sheet", Some("630231"));
     let lamp = || states(&firm.call(query("Lamp")));
     assert_eq!(states(&firm.call(query("Sheet"))), json!(["not-assessed", []]));
@@ -157,6 +157,9 @@ fn a_lamp_is_conforming_only_while_it_has_its_certificates() {
 fn the_rules_can_be_replaced() {
     let firm = solo();
     product(&firm, "Sheet", Some("630231"));
+    // The ecodesign rule also covers the light source in a luminaire.
+    product(&firm, "LED", Some("940521"));
+    assert_eq!(states(&firm.call(query("LED")))[1], json!(vec!["missing"; 4]));
     let mut pack = firm.call(json!({ "call": "conformity-rules" }))["pack"].take();
     let load = |pack: &Value| change(json!({ "change": "pack", "file": encode_base64(pack.to_string().as_bytes()) }));
     firm.call(load(&pack));
