@@ -168,6 +168,12 @@ it("saves a lot with its materials in one step", async () => {
   const url = `#/form/supply-chain.lot-made?said=${encodeURIComponent(JSON.stringify(lot))}`;
   const prepared = { review: "r1", records: [], fingerprint: "", problems: [] };
   const transport = renderApp(READY_SESSION, url, { "review-lot": () => prepared });
+  await retype("field-materials.0.number", "Yarn");
+  const number = screen.getByTestId<HTMLInputElement>("field-materials.0.number");
+  const offered = () => document.getElementById(number.getAttribute("aria-controls") ?? "") as HTMLElement;
+  await expect.poll(offered).not.toBeNull();
+  await userEvent.click(await within(offered()).findByText(/L-1 · Yarn 1 /));
+  expect(number.value).toBe("L-1");
   await retype("field-materials.0.number", "B9");
   await userEvent.click(screen.getByTestId("save"));
   await expect.poll(() => requestsOf(transport, "sign")).toMatchObject([{ review: "r1" }]);

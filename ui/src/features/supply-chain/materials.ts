@@ -12,8 +12,8 @@ export const MATERIALS_FIELD: Field = {
   type: "list",
   optional: true,
   fields: [
-    { path: "material", type: "text", optional: true, label: "materials.material" },
-    { path: "number", type: "text", optional: true, label: "materials.number" },
+    { path: "material", type: "text", optional: true, label: "materials.material", from: ["products"] },
+    { path: "number", type: "text", optional: true, label: "materials.number", from: ["lots"] },
     { path: "quantity", type: "quantity", optional: true, label: "materials.quantity" },
     { path: "supplier", type: "text", optional: true, label: "materials.supplier" },
     { path: "origin", type: "country", optional: true },

@@ -21,6 +21,7 @@ import {
   type FieldControl,
   LocalTextField,
   LongText,
+  NumberField,
   PartiesField,
   QuantityField,
   SubjectField,
@@ -138,8 +139,9 @@ function RecordField({
   );
 }
 
-function TextField({ c, field }: { c: FieldControl; field: Field }) {
+function TextField({ c, field, me }: { c: FieldControl; field: Field; me: string }) {
   const { t } = useLocale();
+  if (field.from) return <NumberField c={c} from={field.from} me={me} />;
   const common = {
     label: c.label,
     withAsterisk: c.required,
@@ -314,7 +316,7 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
     case "flow":
       return <StopsField {...props} c={c} />;
     default:
-      return <TextField c={c} field={field} />;
+      return <TextField c={c} field={field} me={props.me} />;
   }
 }
 

@@ -1,6 +1,15 @@
 // Form inputs for times, quantities, parties, subjects and multilingual text.
 
-import { ActionIcon, Button, MultiSelect, Select, Textarea, type TextareaProps, TextInput } from "@mantine/core";
+import {
+  ActionIcon,
+  Autocomplete,
+  Button,
+  MultiSelect,
+  Select,
+  Textarea,
+  type TextareaProps,
+  TextInput,
+} from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconClock, IconX } from "@tabler/icons-react";
 import { useState } from "react";
@@ -122,6 +131,25 @@ function useSubjectSearch(from: readonly Table[], text: string): Row[] {
   const c = useCall(listRequest(from[2]), { keepPrevious: true, enabled: from.length > 2 });
   const rows = [a, b, c].slice(0, from.length).flatMap((result) => result.data?.rows ?? []);
   return rows.filter((row) => row.status !== "archived");
+}
+
+/** A text that may be the number of one of our subjects, or something new. */
+export function NumberField({ c, from, me }: { c: FieldControl; from: readonly Table[]; me: string }) {
+  const text = (c.value as string) ?? "";
+  const rowLabel = useRowLabel();
+  const ours = useSubjectSearch(from, text).filter((row) => row.subject.startsWith(`${row.type}:${me}:`));
+  const labels = new Map(ours.map((row) => [row.number, rowLabel(row)]));
+  return (
+    <Autocomplete
+      {...baseInputProps(c)}
+      value={text}
+      onChange={c.set}
+      data={[...labels.keys()]}
+      filter={({ options }) => options}
+      renderOption={({ option }) => labels.get(option.value)}
+      autoComplete="off"
+    />
+  );
 }
 
 export function useRowLabel(): (row: Row) => string {

@@ -85,7 +85,7 @@ export interface Field {
   options?: readonly string[];
   /** `select`, `many`: the i18n key prefix of the options, if not `values.<path>`. */
   optionPrefix?: string;
-  /** `subject`, `subjects`: the tables to search. */
+  /** `subject`, `subjects`: the tables to search. `text`: those whose numbers are suggested, if they are ours. */
   from?: readonly Table[];
   /** `subjects`, `texts`, `list`: whether no entries give an empty list rather than an omitted member. */
   empty?: boolean;
