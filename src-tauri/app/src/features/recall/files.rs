@@ -20,7 +20,7 @@ use systems::shared::goods::{LocalText, PartyRef, Quantity};
 
 /// The headings of the spreadsheet.
 const COLUMNS: [&str; 15] = [
-    "recall.holder",
+    "recall.held-by",
     "recall.country",
     "recall.where",
     "recall.article",

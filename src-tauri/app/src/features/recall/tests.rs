@@ -255,6 +255,7 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
         .unwrap();
     let strings = String::from_utf8(strings).unwrap();
     assert!(["Hansa", "S-LUMEN", "K-77"].iter().all(|text| strings.contains(text)) && !strings.contains("recall."));
+    assert!(strings.contains("Besitzer") && !strings.contains('{'), "{strings}");
     enter_progress_and_close(&factory, &id);
 }
 

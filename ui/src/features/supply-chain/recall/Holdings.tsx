@@ -111,7 +111,7 @@ export function Holders({ holdings, actions }: { holdings: RecallHoldings } & Pi
   if (lots.length === 0) return <Hint data-testid="recall-nothing">{t("impact.nothing")}</Hint>;
   const figures = ["recall.affected", "recall.recovered"];
   const labels = [
-    "recall.holder",
+    "recall.held-by",
     "fields.product",
     ...(actions ? [...figures, "recall.answer"] : ["recall.affected"]),
   ];
