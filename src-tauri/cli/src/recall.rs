@@ -116,6 +116,9 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
         Some(page) => page,
         None => {
             let terms = terms(context, &client, args)?;
+            if terms["hazard"] != "quality" && terms["contact"] == "" {
+                context.eprint("recall.contact-missing", &[]);
+            }
             let prepared = client.call(json!({ "call": "recall-review", "scope": scope, "terms": terms }))?;
             client.call(json!({ "call": "sign", "review": prepared["review"]["review"], "draft": null }))?;
             read_case(&prepared["id"])?

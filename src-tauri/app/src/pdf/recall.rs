@@ -267,10 +267,9 @@ impl RecallPapers<'_> {
         let given = [&terms.contact, &self.stationery.contact]
             .into_iter()
             .find(|text| !text.is_empty());
-        let contact = [
-            f.localize(&self.firm.name),
-            given.or(self.firm.address.as_ref()).map_or("", String::as_str),
-        ];
+        let address = self.firm.address.iter().cloned().chain([f.country(&self.firm.country)]);
+        let postal = address.collect::<Vec<_>>().join(", ");
+        let contact = [f.localize(&self.firm.name), given.unwrap_or(&postal).as_str()];
         let sections = [
             ("recall.why", f.localize(&terms.reason).to_owned()),
             ("recall.what", f.localize(&terms.instruction).to_owned()),

@@ -20,7 +20,7 @@ import { useLocale } from "../../../shared/format";
 import { replaceRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { AffectedLots, Holders } from "./Holdings";
-import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton } from "./Review";
+import { ContactWarning, RECALL_KIND, RecallReviewScreen, SpreadsheetButton } from "./Review";
 
 const optional = (path: string, type: Field["type"]): Field => ({
   path,
@@ -144,6 +144,7 @@ function Inputs({ about, templates, values, problems, set }: InputsProps) {
       {showsWording && <Fields {...shared} me={me} fields={WORDING} set={set} />}
       {hasFewRemedies && <Warning>{t("recall.remedies-few")}</Warning>}
       <Fields {...shared} me={me} fields={[CONTACT]} set={set} />
+      <ContactWarning terms={values as Partial<RecallTerms>} />
     </div>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { RecallReview, RecallScope, RecallTerms } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
-import { Facts, Hint, SecondaryButton, Section } from "../../../components/Blocks";
+import { Facts, Hint, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
@@ -37,6 +37,12 @@ export function TermsFacts({ terms, everyLanguage }: { terms: RecallTerms; every
   );
 }
 
+export function ContactWarning({ terms }: { terms: Partial<RecallTerms> }) {
+  const { t } = useLocale();
+  if (!terms.hazard || terms.hazard === "quality" || terms.contact?.trim()) return null;
+  return <Warning>{t("recall.contact-missing")}</Warning>;
+}
+
 export function SpreadsheetButton({ scope }: { scope: RecallScope }) {
   const { t, f } = useLocale();
   const made = useCallMutation<"recall-list">((file) => saveFile(file.name, file.content));
@@ -59,6 +65,7 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
     <article className="sr-card" data-testid="recall-summary">
       <h2>{t("recall.title")}</h2>
       {signed && <TermsFacts terms={signed.terms} everyLanguage />}
+      {signed && <ContactWarning terms={signed.terms} />}
       <Hint>{t("recall.public")}</Hint>
       <Section title={t("recall.holders")}>
         <Holders holdings={holdings} />

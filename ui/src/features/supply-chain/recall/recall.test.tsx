@@ -44,6 +44,10 @@ it("shows who has how much, and reviews the standard wording once a risk is chos
   expect(requestsOf(transport, "recall-review")).toEqual([]);
   await userEvent.click(screen.getByTestId("field-risk"));
   await userEvent.click(await screen.findByRole("option", { name: "Fire or overheating", hidden: true }));
+  await userEvent.clear(screen.getByTestId("field-contact"));
+  expect(screen.getByText(/No contact is given/)).toBeVisible();
+  await userEvent.type(screen.getByTestId("field-contact"), terms.contact);
+  expect(screen.queryByText(/No contact is given/)).toBeNull();
   await userEvent.click(screen.getByTestId("review"));
   await screen.findByTestId("recall-summary");
   expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT] }, terms }]);
