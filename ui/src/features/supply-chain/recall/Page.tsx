@@ -18,9 +18,11 @@ import {
 } from "../../../components/Blocks";
 import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
 import { openPrefilled } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format";
 import { LANGUAGES } from "../../../shared/PdfMenu";
+import { PublishPassport } from "../../../shared/PublishPassport";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { EndDialog, ProgressDialog } from "./Dialogs";
@@ -134,6 +136,30 @@ function Notice({ page }: { page: RecallPage }) {
   return <Frame {...{ page, buttons, status }} />;
 }
 
+/** Published pages are files on the firm's own host, and say "no recall" until they are replaced. */
+function OutdatedPassports() {
+  const { t } = useLocale();
+  const entry = useCall({ call: "home" }).data?.now.find((one) => one.code === "passport-recall");
+  const [subject, setSubject] = useState<string | null>(null);
+  const first = entry?.row?.subject;
+  return (
+    <>
+      {first && (
+        <Banner tone="late" title={t("passport.outdated.recall")}>
+          <WhenUnlocked>
+            <SecondaryButton onClick={() => setSubject(first)} data-testid="recall-update-site">
+              {t("passport.update-open")}
+            </SecondaryButton>
+          </WhenUnlocked>
+        </Banner>
+      )}
+      <Dialog opened={subject !== null} onClose={() => setSubject(null)} title={t("passport.publish-title")} size="lg">
+        {subject && <PublishPassport subject={subject} />}
+      </Dialog>
+    </>
+  );
+}
+
 function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Review, withdrawn: boolean): void }) {
   const { t } = useLocale();
   const [{ id, status: stage }, { customers, own }] = [page.summary, page.holdings];
@@ -182,6 +208,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
     );
   const status = (
     <>
+      <OutdatedPassports />
       <ErrorBanner error={made.error} />
       {made.data && <Hint role="status">{t("common.saved-as", { name: made.data.name })}</Hint>}
       {holder && <ProgressDialog {...{ id, holder }} isOwn={holder.id === own.id} onClose={() => setHolder(null)} />}

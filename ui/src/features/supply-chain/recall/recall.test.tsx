@@ -70,3 +70,19 @@ it("passes a notice on with our contact instead of the supplier's", async () => 
   await screen.findByTestId("recall-summary");
   expect(requestsOf(transport, "recall-review")).toMatchObject([{ notice: "n", terms }]);
 });
+
+it("offers to update published passports that lack the recall", async () => {
+  const heading = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", customers: 1, acknowledged: 0 };
+  const summary = { ...heading, status: "open", supplier: null, terms } as const;
+  const page: RecallPage = { summary, scope: { subjects: [LOT] }, holdings, closing: null };
+  const entry = { code: "passport-recall", row: lotRow(0), values: { count: "1" }, names: {} };
+  const transport = renderApp(READY_SESSION, "#/recall/1", {
+    "recall-case": () => page,
+    home: () => ({ now: [entry], waiting: [], watch: [] }) as never,
+    passport: () => ({ base_url: "https://example.org", folder: "/site" }) as never,
+    "passport-publish": () => ({}) as never,
+  });
+  await userEvent.click(await screen.findByTestId("recall-update-site"));
+  await userEvent.click(await screen.findByTestId("passport-publish"));
+  await expect.poll(() => requestsOf(transport, "passport-publish")).toMatchObject([{ subject: LOT, outdated: true }]);
+});
