@@ -1,5 +1,6 @@
 // Warning banners for recalled goods.
 
+import { Fragment } from "react";
 import type { RecallView } from "../api/generated";
 import { Banner, Paragraph } from "../components/Blocks";
 import { ProofLink } from "./controls";
@@ -17,9 +18,17 @@ export function RecallBanners(props: {
     ...props.own.map((r): [null, RecallView] => [null, r]),
     ...props.inherited,
   ];
-  return all.map(([subject, recall]) => (
+  // One recall may name these goods and several of their inputs, in several records.
+  const merged = new Map<string, { recall: RecallView; sources: Set<string> }>();
+  for (const [subject, recall] of all) {
+    const key = JSON.stringify([recall.hazard, recall.reason, recall.instruction, recall.since]);
+    const entry = merged.get(key) ?? { recall, sources: new Set<string>() };
+    if (subject) entry.sources.add(subject);
+    merged.set(key, entry);
+  }
+  return [...merged].map(([key, { recall, sources }]) => (
     <Banner
-      key={JSON.stringify([subject, recall])}
+      key={key}
       tone="refused"
       id="recall-banner"
       title={
@@ -32,11 +41,13 @@ export function RecallBanners(props: {
       <Paragraph>
         {/* Of a withheld recall only the day is known. */}
         {recall.since && `${t("records.recalled-since", { time: (recall.record ? f.zoned : f.date)(recall.since) })} `}
-        {subject && (
-          <>
-            {t("records.recall-of")} <SubjectLink id={subject} names={props.names} />{" "}
-          </>
-        )}
+        {sources.size > 0 && `${t("records.recall-of")} `}
+        {[...sources].map((subject, at) => (
+          <Fragment key={subject}>
+            {at > 0 && "· "}
+            <SubjectLink id={subject} names={props.names} />{" "}
+          </Fragment>
+        ))}
         {recall.record && <ProofLink record={recall.record} />}
       </Paragraph>
     </Banner>

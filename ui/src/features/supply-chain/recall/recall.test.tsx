@@ -4,7 +4,8 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { RecallHolding, RecallHoldings, RecallPage, RecallTerms } from "../../../api/generated";
-import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { subjectUrl } from "../../../shared/route";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 
 const LOT = lotRow(0).subject;
@@ -85,4 +86,18 @@ it("offers to update published passports that lack the recall", async () => {
   await userEvent.click(await screen.findByTestId("recall-update-site"));
   await userEvent.click(await screen.findByTestId("passport-publish"));
   await expect.poll(() => requestsOf(transport, "passport-publish")).toMatchObject([{ subject: LOT, outdated: true }]);
+});
+
+it("shows a recall once on a lot that it names and that inherits it", async () => {
+  const recall = { ...terms, record: "a".repeat(64), since: "2026-11-03T08:00:00.000Z" };
+  const detail = lotDetail(LOT);
+  const inherited_recalls = [
+    [lotRow(1).subject, { ...recall, record: "b".repeat(64) }],
+    [lotRow(2).subject, { ...recall, reason: { en: "It leaks" } }],
+  ];
+  const open = () => ({ ...detail, view: { ...detail.view, recalls: [recall] }, inherited_recalls }) as never;
+  renderApp(READY_SESSION, subjectUrl(LOT), { open });
+  const banners = await screen.findAllByTestId("recall-banner");
+  expect(banners).toHaveLength(2);
+  expect(banners[0]).toHaveTextContent(/It burns.*L-1/);
 });
