@@ -52,13 +52,12 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
         return Err(ErrorCode::ImportKind.with("value", name));
     }
     if requested == Some("epcis") {
-        let is_markup = first_content_byte(bytes) == Some(b'<');
-        return Err(UserError::new(if is_markup {
-            ErrorCode::ImportIsXml
-        } else {
-            ErrorCode::ImportIsTable
-        })
-        .at("as"));
+        return Err(match first_content_byte(bytes) {
+            None => UserError::new(ErrorCode::ImportBlank),
+            Some(b'<') => ErrorCode::ImportIsXml.at("as"),
+            Some(_) if table::read(bytes, &ReadOptions::default()).is_ok() => ErrorCode::ImportIsTable.at("as"),
+            Some(_) => ErrorCode::ImportNotEpcis.at("as"),
+        });
     }
     let table = table::read(bytes, choices)?;
     let sheet = wanted.unwrap_or_else(|| match SheetKind::guess(&table.headers) {

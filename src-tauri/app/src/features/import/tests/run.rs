@@ -344,7 +344,10 @@ fn file_of_another_kind_is_identified() {
         .to_owned();
     let evidence = own(json!(format!("party:{us}:self")), "evidence");
     let anchor = own(Value::Null, "anchor");
-    let cases: [(&[u8], Option<&str>, &str); 10] = [
+    let cases: [(&[u8], Option<&str>, &str); 13] = [
+        (b"", Some("epcis"), "import.blank"),
+        (b"\xef\xbb\xbf \r\n", Some("epcis"), "import.blank"),
+        (b"Internal Server Error", Some("epcis"), "import.not-epcis"),
         (PRODUCTS_CSV.as_bytes(), Some("epcis"), "import.is-table"),
         (PRODUCTS_CSV.as_bytes(), Some("shipments"), "import.is-products"),
         (shipments, Some("products"), "import.is-shipments"),
