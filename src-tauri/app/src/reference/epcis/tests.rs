@@ -81,6 +81,15 @@ fn written_xml_has_the_same_events() {
 }
 
 #[test]
+fn persistent_disposition_is_written_in_the_order_of_the_schema() {
+    let both = r#""persistentDisposition":{"set":["active"],"unset":["damaged"]},"bizStep""#;
+    let file = events(XML.as_bytes())[0].text.replace(r#""bizStep""#, both);
+    let xml = as_xml(file.as_bytes(), Schema::V2, false);
+    assert!(xml.contains("</unset><set>"), "{xml}");
+    assert_survives_xml(file.as_bytes());
+}
+
+#[test]
 fn rounding_of_the_published_hash_merges_no_events() {
     let with_value = |digits: &str| {
         let file = XML.replace("uom=\"CEL\"", &format!("stringValue=\"{digits}\""));

@@ -16,7 +16,7 @@ pub(crate) enum Schema {
 
 /// The order of the members of the objects within an event.
 const INNER_ORDER: &str =
-    "id epcClass quantity uom declarationTime reason correctiveEventIDs sensorMetadata sensorReport set unset";
+    "id epcClass quantity uom declarationTime reason correctiveEventIDs sensorMetadata sensorReport unset set";
 
 /// The name or value that XML cannot hold.
 type Written = Result<String, String>;
