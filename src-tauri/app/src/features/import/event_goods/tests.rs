@@ -1,6 +1,5 @@
 //! Tests what imported EPCIS events come to: goods, contents, traces, recalls and exports.
 
-use crate::App;
 use crate::core::convert::{decode_base64, encode_base64};
 use crate::features::import::tests::run::import;
 use crate::testing::network::{Machine, TestNetwork};
@@ -521,11 +520,49 @@ fn corpus_files(folder: &std::path::Path, found: &mut Vec<std::path::PathBuf>) {
     }
 }
 
-fn is_importable(app: &App, file: &[u8]) -> bool {
-    app.call(preview_call(file, json!({}))).is_ok_and(|preview| {
-        let mut refused = preview["report"]["refused"].as_array().unwrap().iter();
-        refused.all(|one| one["code"] == "shared.already-exists")
-    })
+/// The files that are refused, with the path and code of their first error. Their publisher marks the first 16 as
+/// invalid, and correcting one would take a guess or lose a value. The last three are queries, which hold no events.
+const REFUSED: [(&str, &str); 19] = [
+    ("Combination_of_events_with_missing_mandatory_fields", "/action member"),
+    ("Combination_of_multiple_invalid_fields", "/bizStep biz-step"),
+    (
+        "Combination_of_non_standard_bizStep_and_disposition",
+        "/bizStep biz-step",
+    ),
+    (
+        "ObjectEvent_with_ilmd_field_without_namespace",
+        "/ilmd/materialType known-member",
+    ),
+    ("ObjectEvent_with_invalid_action", "/action action"),
+    ("ObjectEvent_with_invalid_certificationInfo", "/certificationInfo/0 uri"),
+    ("ObjectEvent_with_invalid_eventTime_format", "/eventTime date-time"),
+    ("ObjectEvent_with_non_standard_bizStep", "/bizStep biz-step"),
+    (
+        "ObjectEvent_with_non_standard_bizStep_in_second_event",
+        "/bizStep biz-step",
+    ),
+    ("ObjectEvent_with_non_standard_disposition", "/disposition disposition"),
+    ("ObjectEvent_with_quantity_as_text", "/quantityList/0/quantity number"),
+    (
+        "ObjectEvent_with_unknown_field_in_quantityList",
+        "/quantityList/0/weight known-member",
+    ),
+    ("ObjectEvent_without_action_and_eventTime", "/eventTime member"),
+    ("ObjectEvent_without_identifier_list", "/epcList goods"),
+    ("QueryDocument_with_invalid_action", "/action action"),
+    ("QueryDocument_with_invalid_eventType", "/type event-type"),
+    ("Query_with_invalid_values", "/type document-type"),
+    ("Query_with_unknown_parameter", "/type document-type"),
+    ("SimpleEventQuery", "/type document-type"),
+];
+
+/// The path and code of a file's first error.
+fn refusal(firm: &Machine, file: &[u8]) -> Option<String> {
+    let preview = firm.call(preview_call(file, json!({})));
+    let mut refused = preview["report"]["refused"].as_array().unwrap().iter();
+    let first = refused.find(|one| !matches!(text(&one["code"]), "shared.already-exists" | "import.epcis.whole"))?;
+    let code = text(&first["code"]).trim_start_matches("import.epcis.");
+    Some(format!("{} {code}", text(&first["field"])))
 }
 
 #[test]
@@ -536,10 +573,11 @@ fn corpus_imports_as_previewed_and_only_once() {
     corpus_files(&std::path::Path::new(&corpus).join("epcis"), &mut files);
     files.sort();
     let options = json!({ "defaults": { "origin": "DE" } });
-    let (mut taken, mut outcomes) = (0, BTreeMap::<String, u32>::new());
+    let (mut taken, mut refused, mut outcomes) = (0, Vec::new(), BTreeMap::<String, u32>::new());
     for path in &files {
         let file = std::fs::read(path).unwrap();
-        if !is_importable(firm.app(), &file) {
+        if let Some(reason) = refusal(&firm, &file) {
+            refused.push((path.file_stem().unwrap().to_str().unwrap(), reason));
             continue;
         }
         let goods = take_file(&firm, &file, options.clone());
@@ -558,5 +596,7 @@ fn corpus_imports_as_previewed_and_only_once() {
         taken += 1;
     }
     println!("{taken} of {} files: {outcomes:#?}", files.len());
-    assert!(taken >= 100 && outcomes.keys().any(|outcome| outcome.starts_with("lot new")));
+    refused.sort();
+    assert_eq!(refused, REFUSED.map(|(name, reason)| (name, reason.to_owned())));
+    assert!(taken == 103 && outcomes.keys().any(|outcome| outcome.starts_with("lot new")));
 }
