@@ -2,7 +2,7 @@
 
 use super::run::{self, ImportJob};
 use super::{ImportContent, ImportFile};
-use crate::api::{ImportOptions, ImportReport, Mapping};
+use crate::api::{EventGoodsState, ImportOptions, ImportReport, Mapping, RowProblem};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
@@ -17,6 +17,7 @@ pub(crate) fn run(workspace: &Arc<Workspace>, name: &str, bytes: Vec<u8>, langua
         content: ImportContent::Epcis(Arc::new(bytes)),
         mapping: Mapping::default(),
         options: ImportOptions::default(),
+        is_unattended: true,
     };
     let job = Arc::new(ImportJob::new(file, language, 0));
     run::start(workspace, &job, name, None, Vec::new())?;
@@ -24,7 +25,26 @@ pub(crate) fn run(workspace: &Arc<Workspace>, name: &str, bytes: Vec<u8>, langua
     let progress = job.progress();
     match progress.error {
         Some(error) => Err(error),
-        None if progress.state == "done" => Ok(progress.report),
+        None if progress.state == "done" => Ok(with_waiting_lots(progress.report)),
         None => Err(ErrorCode::ProgramFault.with("what", progress.state)),
     }
+}
+
+/// Adds a warning for each lot that was not created for lack of an origin or a number.
+fn with_waiting_lots(mut report: ImportReport) -> ImportReport {
+    let lines = report.goods.iter().flat_map(|goods| &goods.lines);
+    for line in lines.filter(|line| line.kind == "lot" && line.state == EventGoodsState::Skipped) {
+        if let (Some(_), Some(code), Some(reason)) = (&line.option, &line.code, &line.reason) {
+            let name = format!("{} {}", line.product, line.number);
+            report.doubtful.push(RowProblem {
+                row: 0,
+                id: line.number.clone(),
+                field: "/".to_owned(),
+                value: String::new(),
+                code: code.clone(),
+                reason: format!("{}: {reason}", name.trim_end()),
+            });
+        }
+    }
+    report
 }

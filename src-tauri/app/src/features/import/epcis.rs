@@ -3,9 +3,10 @@
 //! The record holds the event's text with its document's JSON-LD context, so exporting it gives an event with the same
 //! hash. Products and lots are made from the events in `event_goods`.
 
+use super::ImportFile;
 use super::event_goods::{self, GoodsPlan};
 use super::rows::{Remark, ValidRow};
-use crate::api::{ImportOptions, ImportReport};
+use crate::api::ImportReport;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::i18n::Language;
@@ -72,16 +73,16 @@ pub(super) fn read(bytes: &[u8]) -> ParsedDocument {
 pub(super) fn plan_goods(
     workspace: &Workspace,
     document: &ParsedDocument,
-    options: &ImportOptions,
+    file: &ImportFile,
     language: Language,
 ) -> Result<Option<GoodsPlan>> {
-    if options.events_only == Some(true) || !document.errors.is_empty() {
+    if file.options.events_only == Some(true) || !document.errors.is_empty() {
         return Ok(None);
     }
     let (us, events) = (workspace.party(), document.valid.iter().zip(&document.whole));
     let events =
         events.filter_map(|(row, (_, whole))| Some((created_subjects(&row.payload, &us).pop()?, &whole.summary)));
-    event_goods::plan(workspace, events.collect(), document.header.as_ref(), options, language).map(Some)
+    event_goods::plan(workspace, events.collect(), document.header.as_ref(), file, language).map(Some)
 }
 
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has

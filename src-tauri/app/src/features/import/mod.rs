@@ -105,6 +105,8 @@ pub(crate) struct ImportFile {
     mapping: Mapping,
     /// The user's import options.
     options: ImportOptions,
+    /// Whether another system sent it, so that nobody sees its report.
+    is_unattended: bool,
 }
 
 impl ImportFile {
@@ -260,6 +262,7 @@ fn parse_file(
                 content,
                 mapping: Mapping::default(),
                 options,
+                is_unattended: false,
             });
         }
     };
@@ -281,6 +284,7 @@ fn parse_file(
         content: ImportContent::Sheet(sheet, Arc::new(table)),
         mapping,
         options,
+        is_unattended: false,
     })
 }
 

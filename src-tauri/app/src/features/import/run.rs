@@ -195,7 +195,7 @@ fn plan_records(
         ImportContent::Events(_) => (Vec::new(), 0),
         ImportContent::Epcis(bytes) => {
             let read = epcis::read(bytes);
-            plan.goods = epcis::plan_goods(workspace, &read, &file.options, language)?;
+            plan.goods = epcis::plan_goods(workspace, &read, file, language)?;
             report.refused.extend(
                 read.errors
                     .iter()

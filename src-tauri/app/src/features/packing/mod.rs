@@ -12,6 +12,7 @@ mod target;
 mod tests;
 mod usual;
 
+pub(crate) use stated::origin as product_origin;
 pub(crate) use usual::{set_usual, usual};
 
 use super::review::review_changes;

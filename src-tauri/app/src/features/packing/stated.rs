@@ -14,7 +14,7 @@ fn stated<T: DeserializeOwned>(pending: &PendingView<'_>, product: &Subject, fie
 }
 
 /// The country in which a product is usually made.
-pub(super) fn origin(pending: &PendingView<'_>, product: &Subject) -> Option<String> {
+pub(crate) fn origin(pending: &PendingView<'_>, product: &Subject) -> Option<String> {
     stated(pending, product, "origin")
 }
 

@@ -21,7 +21,7 @@ type LotSeries = (Subject, SerialSeries, Option<Arc<SerialList>>);
 
 /// Looks goods up, each lot and each product's series once.
 pub(crate) struct Resolver<'a> {
-    pending: PendingView<'a>,
+    pub(crate) pending: PendingView<'a>,
     /// By GTIN, ours first.
     by_gtin: BTreeMap<String, Vec<(Subject, Row)>>,
     /// Ours, by article number.

@@ -9,6 +9,7 @@ use crate::core::convert::{in_language, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::import::{countries, places};
+use crate::features::packing::product_origin;
 use crate::i18n::{self, Language};
 use crate::query::events::event::{Event, Goods, LotName, Retraction, amount_in, combine};
 use crate::query::events::log::EventLog;
@@ -43,6 +44,8 @@ pub(super) struct Planner<'a> {
     choices: BTreeMap<String, String>,
     /// The lots whose numbers the user gave.
     pub(super) chosen_lots: BTreeSet<String>,
+    /// Whether a person sees the report, which says what was assumed.
+    pub(super) may_assume_origin: bool,
     /// That of our firm.
     country: String,
     /// By GTIN or article number.
@@ -75,6 +78,7 @@ impl<'a> Planner<'a> {
             master,
             choices,
             chosen_lots: BTreeSet::new(),
+            may_assume_origin: false,
             country: own.ok_or(ErrorCode::SharedNotRegistered)?.profile.country,
             products: BTreeMap::new(),
             names: BTreeMap::new(),
@@ -179,18 +183,26 @@ impl<'a> Planner<'a> {
         Ok(product)
     }
 
-    /// The origin of a new lot, and whether events state it. Only of goods that they make is one assumed.
-    fn origin(&self, lot: &LotTotals<'_>, place: &Place) -> (Option<String>, bool) {
-        let name = lot.name;
+    /// The origin that the events or their header give a lot.
+    fn stated_origin(&self, name: &LotName) -> Option<String> {
         let stated = self.master.of_goods(&name.id, name.gtin.as_ref(), "countryOfOrigin");
-        let stated = name.origin.as_deref().or(stated).and_then(countries::parse_exact);
-        let chosen = name.product_key().and_then(|key| choice(&self.choices, "origin", key));
-        let assumed = (!lot.is_bought_in).then(|| place.country.as_ref().unwrap_or(&self.country).clone());
-        let is_stated = stated.is_some();
-        (
-            stated.or(chosen.and_then(countries::parse_exact)).or(assumed),
-            is_stated,
-        )
+        name.origin.as_deref().or(stated).and_then(countries::parse_exact)
+    }
+
+    /// The user's origin, or else the product's, with a remark. Only of goods that events make is one assumed.
+    fn other_origin(&self, lot: &LotTotals<'_>, place: &Place) -> Option<(String, Option<Reason>)> {
+        let key = lot.name.product_key();
+        let chosen = key.and_then(|key| countries::parse_exact(choice(&self.choices, "origin", key)?));
+        let of_product = || {
+            let (product, _) = self.resolver.products(lot.name).first()?;
+            let origin = countries::parse_exact(&product_origin(&self.resolver.pending, product)?)?;
+            Some((origin, Some("mapping.origin-of-product")))
+        };
+        let assumed = || {
+            let country = place.country.as_ref().unwrap_or(&self.country);
+            (self.may_assume_origin && !lot.is_bought_in).then(|| (country.clone(), Some("mapping.origin-assumed")))
+        };
+        chosen.map(|origin| (origin, None)).or_else(of_product).or_else(assumed)
     }
 
     /// A free subject for a new lot, with its number.
@@ -219,20 +231,21 @@ impl<'a> Planner<'a> {
                 (.., None) => return Ok(self.plan.skip(line, "mapping.number-taken")),
             };
         let place = self.place(first);
-        let (origin, is_stated) = self.origin(lot, &place);
-        self.plan.lines[line].option = (!is_stated).then(|| format!("origin.{key}"));
-        let Some(origin) = origin else {
+        let stated = self.stated_origin(name).map(|origin| (origin, None));
+        self.plan.lines[line].option = stated.is_none().then(|| format!("origin.{key}"));
+        let (origin, remark) = stated.or_else(|| self.other_origin(lot, &place)).unzip();
+        if origin.is_none() && lot.is_bought_in {
             return Ok(self.plan.skip(line, "mapping.no-origin"));
-        };
+        }
         let product = self.product(name, quantity.unit)?;
         let Some(amount) = amount_in(quantity, product.unit) else {
             return Ok(self.plan.skip(line, "mapping.other-unit"));
         };
         let quantity = Quantity::from_millionths(amount, product.unit);
         let shown = &mut self.plan.lines[line];
-        (shown.state, shown.number, shown.origin) = (New, number.clone(), Some(origin.clone()));
-        if !is_stated && choice(&self.choices, "origin", &key).is_none() {
-            self.plan.remark(line, "mapping.origin-assumed", "");
+        (shown.state, shown.number, shown.origin) = (New, number.clone(), origin.clone());
+        if let Some(remark) = remark.flatten() {
+            self.plan.remark(line, remark, "");
         }
         if number != name.number {
             self.plan.remark(line, "mapping.renumbered", &name.number);
@@ -253,7 +266,7 @@ impl<'a> Planner<'a> {
                 net_grams: None,
                 place,
                 at: first.at.clone(),
-                origin,
+                origin: origin.unwrap_or_default(),
                 maker: None,
                 serials: None,
                 brought: None,

@@ -46,7 +46,7 @@ pub(super) struct NewLot {
     pub(super) subject: Subject,
     pub(super) line: usize,
     pub(super) transformations: BTreeSet<String>,
-    /// Its record, unless a processing makes it.
+    /// Its record, unless a processing makes it, which needs no origin. An unknown origin is empty.
     pub(super) made: LotMade,
 }
 
@@ -148,7 +148,7 @@ impl GoodsPlan {
     }
 
     /// Adds the records of the new lots, and drops those that the rules refuse. The lots of a refused processing are
-    /// recorded as made instead.
+    /// recorded as made instead, if their origin is known.
     pub(super) fn check(&mut self, workspace: &Workspace, lots: &[NewLot], mut runs: Vec<Run>) -> Result<()> {
         let lines: BTreeMap<&Subject, usize> = lots.iter().map(|lot| (&lot.subject, lot.line)).collect();
         let lines_of =
@@ -156,8 +156,12 @@ impl GoodsPlan {
         for round in 1.. {
             let processed: BTreeSet<&Subject> = runs.iter().flat_map(|run| &run.lots).collect();
             let made = lots.iter().filter(|lot| !processed.contains(&lot.subject));
+            let (waiting, made): (Vec<&NewLot>, Vec<&NewLot>) = made.partition(|lot| lot.made.origin.is_empty());
             let mut steps = self.steps.clone();
-            steps.extend(made.map(|lot| Step::new(Payload::LotMade(lot.made.clone()), lot.line)));
+            steps.extend(
+                made.into_iter()
+                    .map(|lot| Step::new(Payload::LotMade(lot.made.clone()), lot.line)),
+            );
             let first_run = steps.len();
             steps.extend(runs.iter().map(|run| Step {
                 payload: Payload::Processed(run.record.clone()),
@@ -165,6 +169,10 @@ impl GoodsPlan {
             }));
             let problems = find_problems(workspace, &steps)?;
             if problems.iter().skip(first_run).all(Option::is_none) {
+                for lot in waiting {
+                    self.lines[lot.line].reason = None;
+                    self.skip(lot.line, "mapping.origin-unknown");
+                }
                 self.keep_valid(steps, problems);
                 break;
             }

@@ -1,7 +1,9 @@
 //! Tests what imported EPCIS events come to: goods, contents, traces, recalls and exports.
 
 use crate::core::convert::{decode_base64, encode_base64};
+use crate::features::import::capture;
 use crate::features::import::tests::run::import;
+use crate::i18n::Language;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::pdf::read_pages;
 use crate::testing::{TestFolder, app_with_firm, call_error_code};
@@ -411,6 +413,50 @@ fn preview_says_what_is_missing_and_takes_the_answers() {
     assert!(holdings(&impact(&firm, "BOUGHT")).is_empty());
     take(&firm, &[moved(9, "shipping", json!({ "epcList": lamps([70]) }), SHOP)]);
     assert_eq!(holdings(&impact(&firm, "批次7")), [format!("GLN {SHOP} 批次7 1")]);
+}
+
+#[test]
+fn capture_assumes_no_origin() {
+    let firm = firm();
+    let file = document(&[
+        made(1, kilograms(DYE, "D1", 100)),
+        transformed(2, kilograms(DYE, "D1", 40), amount(CLOTH, "C1", 500)),
+        event(
+            3,
+            "ADD",
+            "commissioning",
+            json!({ "epcList": lamps(1..=3), "ilmd": { "cbvmda:lotNumber": "L1" } }),
+        ),
+    ]);
+    let send = || json!(capture::run(&firm.app().workspace().unwrap(), "API", file.clone(), Language::En).unwrap());
+    let waiting = |report: &Value| -> Vec<String> {
+        let warnings = report["doubtful"].as_array().unwrap().iter();
+        let lots = warnings.filter(|one| one["code"] == "mapping.origin-unknown");
+        lots.map(|one| text(&one["id"]).to_owned()).collect()
+    };
+    let first = send();
+    assert_eq!(
+        (&first["accepted"], changes(&first["goods"])),
+        (&json!(3), [3, 0, 0, 0]),
+        "{first}"
+    );
+    assert_eq!(waiting(&first).len(), 3, "{first}");
+
+    let edit = json!({ "call": "edit-rows", "subjects": [firm.subject("product", DYE)], "change": { "origin": "IN" } });
+    let review = firm.call(edit)["review"].take();
+    firm.call(json!({ "call": "sign", "review": review, "draft": null }));
+    let second = send();
+    assert_eq!(waiting(&second), ["L1"], "{second}");
+    assert_eq!(outcome(&second["goods"], "D1"), "new mapping.origin-of-product");
+    assert_eq!(outcome(&second["goods"], "C1"), "new mapping.processed");
+    assert_eq!(
+        (made_and_left(&firm, "D1"), &lot(&firm, "D1")["origin"]),
+        ([100, 60], &json!("IN"))
+    );
+
+    let answer = json!({ "defaults": { "origin": "VN" } });
+    assert_eq!(changes(&take_file(&firm, &file, answer)), [0, 1, 3, 0]);
+    assert_eq!(lot(&firm, "L1")["origin"], "VN");
 }
 
 fn export(firm: &Machine, number: &str) -> Vec<u8> {
