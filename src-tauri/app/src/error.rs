@@ -350,6 +350,8 @@ error_codes! {
     PackingFixed = "packing.fixed",
     PackingGross = "packing.gross",
     PackingListLong = "packing.list-long",
+    PackingLot = "packing.lot",
+    PackingLotShort = "packing.lot-short",
     PackingMass = "packing.mass",
     PackingMismatch = "packing.mismatch",
     PackingMissing = "packing.missing",

@@ -60,6 +60,8 @@ pub struct PackingRow {
     pub pallet: Option<u32>,
     /// Its container: the number, or the position in the list of containers, from 1.
     pub container: Option<String>,
+    /// The number of the lot that its goods are from; none: the oldest lots.
+    pub lot: Option<String>,
 }
 
 /// The pallets of a shipment, all of one type.

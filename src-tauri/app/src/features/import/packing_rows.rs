@@ -165,7 +165,7 @@ pub(super) fn read_row(
         .zip(per_carton.as_ref().map(millionths));
     let count = by_quantity.or(cartons.map(|count| (count.into(), 1)));
     let [net_grams, gross_grams] = [NET, GROSS].map(|fields| row.parse_carton_mass(context, fields, count));
-    let size = row.parse_size(context);
+    let (size, lot) = (row.parse_size(context), row.given_code("lot"));
     let (pallet, container) = (
         row.parse_numbers("pallet", 1).pop(),
         row.parse_containers().into_iter().next(),
@@ -182,6 +182,7 @@ pub(super) fn read_row(
         ("net_each", field_values::mass_value(net_grams)),
         ("gross_each", field_values::mass_value(gross_grams)),
         ("size", sides.map(ImportValue::Text)),
+        ("lot", lot.clone().map(ImportValue::Text)),
         ("pallet", number(pallet)),
         ("container", container.clone().map(ImportValue::Text)),
     ]);
@@ -198,6 +199,7 @@ pub(super) fn read_row(
         size,
         pallet,
         container,
+        lot,
     };
     Some((packed, values))
 }

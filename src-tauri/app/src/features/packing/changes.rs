@@ -102,6 +102,11 @@ fn plan_record(
     ))
 }
 
+fn has_named_lots(package: &Package, range: &Cartons) -> bool {
+    let holds = |number: &str| (package.contents.iter()).any(|content| number_of(&content.subject) == number);
+    range.lots.values().all(|named| holds(&named.number))
+}
+
 /// The cartons that are not on the ledger yet; none if the sheet contradicts those that are.
 fn added_cartons(target: &Target, cartons: &[Cartons]) -> Option<Vec<Cartons>> {
     let (packages, catalogue) = (target.packages(), &target.catalogue);
@@ -113,7 +118,7 @@ fn added_cartons(target: &Target, cartons: &[Cartons]) -> Option<Vec<Cartons>> {
             let unit = catalogue.article(product)?.unit;
             *contents.entry(product).or_default() += content.quantity.millionths_in(unit);
         }
-        packed.insert(first, (package.count(), contents));
+        packed.insert(first, (package, contents));
     }
     let (mut added, mut matched): (Vec<Cartons>, u32) = (Vec::new(), 0);
     for range in cartons {
@@ -122,8 +127,8 @@ fn added_cartons(target: &Target, cartons: &[Cartons]) -> Option<Vec<Cartons>> {
         let contents: BTreeMap<&Subject, i64> = contents.collect();
         for number in range.details.from..=range.details.to {
             let known = packed.range(..=number).next_back();
-            match known.filter(|(first, (count, _))| number - **first < *count) {
-                Some((_, (_, held))) if *held == contents => matched += 1,
+            match known.filter(|(first, (package, _))| number - **first < package.count()) {
+                Some((_, (package, held))) if *held == contents && has_named_lots(package, range) => matched += 1,
                 Some(_) => return None,
                 None => match added.last_mut() {
                     Some(last) if number > range.details.from && last.details.to + 1 == number => last.details.to += 1,
@@ -180,6 +185,7 @@ fn pack(
         origin.or_else(|| home.clone()).unwrap_or_default()
     };
     let mut stock = Stock::load(workspace, &mut target.catalogue, at.time)?;
+    stock.reserve(cartons)?;
     for (lot, made) in stock.cover(workspace, cartons, (&number_of(&planned.shipment), &origin, at.time))? {
         (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
         planned.changes.push(public(lot_record(&made, place, &at)));

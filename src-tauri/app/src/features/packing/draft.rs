@@ -53,6 +53,7 @@ fn open_rows(workspace: &Workspace, goods: &[GoodsToShip]) -> Result<Vec<Packing
             size: usual.and_then(|usual| usual.size),
             pallet: None,
             container: None,
+            lot: None,
         });
     }
     Ok(rows)
@@ -85,6 +86,7 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
                 size: range.size.filter(|_| at == 0),
                 pallet: range.pallet,
                 container: range.container.map(|position| position.to_string()),
+                lot: None,
             });
         }
     }

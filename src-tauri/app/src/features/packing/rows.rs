@@ -1,11 +1,12 @@
 //! Turns the rows of a packing sheet into numbered ranges of cartons.
 
-use super::checks::{check_mass, check_size};
+use super::checks::{check_mass, check_size, trimmed};
 use crate::api::{Container, PackingRow};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::packing::catalogue::{Catalogue, number_of};
 use crate::query::packing::details::CartonDetails;
 use ledger::Subject;
+use std::collections::BTreeMap;
 use systems::customs::trade_documents::Decimal;
 use systems::logistics::records::MAX_PACKED_PACKAGES;
 use systems::shared::codes::ContainerNumber;
@@ -16,6 +17,13 @@ const MAX_CARTON_NUMBER: u32 = 9_999_999;
 /// Products in a mixed carton; the ledger allows a package 30 contents.
 const MAX_MIXED: usize = 30;
 
+/// A lot that a row names.
+#[derive(Clone, Debug)]
+pub(super) struct NamedLot {
+    pub(super) row: usize,
+    pub(super) number: String,
+}
+
 /// A range of equal cartons.
 #[derive(Clone, Debug)]
 pub(super) struct Cartons {
@@ -23,6 +31,8 @@ pub(super) struct Cartons {
     pub(super) row: usize,
     /// The quantity of each product in one carton.
     pub(super) contents: Vec<(Subject, Quantity)>,
+    /// The lots that its rows name, by product.
+    pub(super) lots: BTreeMap<Subject, NamedLot>,
     pub(super) details: CartonDetails,
     /// Whether it holds the remainder of its row.
     pub(super) is_remainder: bool,
@@ -148,9 +158,11 @@ impl<'a> CartonReader<'a> {
         let shares = |last: &&Cartons| row.from == Some(last.details.from) && count.is_none_or(|n| n == last.count());
         let shared = self.cartons.last().filter(shares).map(Cartons::count);
         let division = divide(row, shared.or(count), unit)?;
+        let lot = trimmed(row.lot.as_ref()).map(|number| NamedLot { row: index, number });
         let full = Cartons {
             row: index,
             contents: vec![(row.product.clone(), Quantity::from_millionths(division.each, unit))],
+            lots: BTreeMap::from_iter(lot.map(|lot| (row.product.clone(), lot))),
             details: CartonDetails {
                 from,
                 to: from + division.full - 1,
@@ -218,6 +230,7 @@ impl<'a> CartonReader<'a> {
             return Err(ErrorCode::PackingMixed.at("product").with("expected", MAX_MIXED));
         }
         last.contents.extend(more.contents);
+        last.lots.extend(more.lots);
         let (details, more) = (&mut last.details, more.details);
         details.net_grams.extend(more.net_grams);
         details.gross_grams = details.gross_grams.or(more.gross_grams);

@@ -1,4 +1,4 @@
-//! Allocates our lots to cartons, oldest first, and makes a lot for what is short.
+//! Allocates our lots to cartons, as the rows name them or else oldest first, and makes a lot for what is short.
 
 use super::checks::package;
 use super::rows::Cartons;
@@ -11,6 +11,7 @@ use ledger::{Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, VecDeque};
 use systems::State;
+use systems::customs::trade_documents::Decimal;
 use systems::logistics::records::{Content, Package};
 use systems::shared::goods::{Outcome, Quantity, Unit};
 
@@ -19,6 +20,7 @@ const PAGE_SIZE: u32 = 1_000;
 const NUMBER_PREFIX: usize = 50;
 
 /// A lot that can be packed.
+#[derive(Clone)]
 struct StockLot {
     lot: Subject,
     made: Time,
@@ -28,8 +30,25 @@ struct StockLot {
     left: i64,
 }
 
-/// Our lots by product, oldest first.
-pub(super) struct Stock(BTreeMap<Subject, VecDeque<StockLot>>);
+impl StockLot {
+    /// `amount` is in millionths of `unit`.
+    fn content(&self, amount: i64, unit: Unit) -> Content {
+        let in_its_unit = Quantity::from_millionths(amount, unit).millionths_in(self.unit);
+        Content {
+            subject: self.lot.clone(),
+            quantity: Quantity::from_millionths(in_its_unit, self.unit),
+            received_in: None,
+        }
+    }
+}
+
+/// The lots that can be packed.
+pub(super) struct Stock {
+    /// By product, oldest first.
+    free: BTreeMap<Subject, VecDeque<StockLot>>,
+    /// Those that rows name, by number. What the rows take is no longer free.
+    named: BTreeMap<String, StockLot>,
+}
 
 /// Our lots that have something left and are known to be free of recalls, also of their inputs.
 fn lots_in_stock(workspace: &Workspace) -> Result<Vec<Subject>> {
@@ -55,11 +74,16 @@ fn lots_in_stock(workspace: &Workspace) -> Result<Vec<Subject>> {
     }
 }
 
-/// The quantity of each product in all these cartons, in the order of first mention.
+/// The contents for which no lot is named.
+fn unnamed(range: &Cartons) -> impl Iterator<Item = &(Subject, Quantity)> {
+    (range.contents.iter()).filter(|(product, _)| !range.lots.contains_key(product))
+}
+
+/// The quantity of each product in these cartons for which no lot is named, in the order of first mention.
 fn demand(cartons: &[Cartons]) -> Vec<(&Subject, Quantity)> {
     let (mut sums, mut positions): (Vec<(&Subject, Quantity)>, _) = (Vec::new(), BTreeMap::new());
     for range in cartons {
-        for (product, each) in &range.contents {
+        for (product, each) in unnamed(range) {
             let all = each.millionths_in(each.unit).saturating_mul(range.count().into());
             let all = Quantity::from_millionths(all, each.unit);
             let at = *positions.entry(product).or_insert(sums.len());
@@ -103,7 +127,39 @@ impl Stock {
             lots.retain(|lot| lot.left > 0);
             (lots.make_contiguous()).sort_by(|one, other| (one.made, &one.lot).cmp(&(other.made, &other.lot)));
         }
-        Ok(Self(stock))
+        Ok(Self {
+            free: stock,
+            named: BTreeMap::new(),
+        })
+    }
+
+    /// Sets aside what these cartons take from the lots that they name.
+    pub(super) fn reserve(&mut self, cartons: &[Cartons]) -> Result<()> {
+        for range in cartons {
+            for (product, each) in &range.contents {
+                let Some(named) = range.lots.get(product) else { continue };
+                let refusal =
+                    |code: ErrorCode| code.at(&format!("rows.{}.lot", named.row)).with("value", &named.number);
+                let mut lots = self.free.get_mut(product).into_iter().flatten();
+                let lot = lots.find(|lot| number_of(&lot.lot) == named.number);
+                let lot = lot.ok_or_else(|| refusal(ErrorCode::PackingLot))?;
+                let held = self
+                    .named
+                    .entry(named.number.clone())
+                    .or_insert_with(|| lot.clone())
+                    .left;
+                lot.left -= each.millionths_in(each.unit).saturating_mul(range.count().into());
+                if lot.left < 0 {
+                    let held = Quantity::from_millionths(held, each.unit);
+                    let held = Decimal::from_minor(held.value, held.scale.into());
+                    return Err(refusal(ErrorCode::PackingLotShort).with("expected", held));
+                }
+            }
+        }
+        for lots in self.free.values_mut() {
+            lots.retain(|lot| lot.left > 0);
+        }
+        Ok(())
     }
 
     /// Adds a lot for each product of which these cartons need more than there is.
@@ -116,7 +172,7 @@ impl Stock {
         let (us, prefix): (_, String) = (workspace.party(), shipment.chars().take(NUMBER_PREFIX).collect());
         let (mut made, mut serial, pending) = (Vec::new(), 0, workspace.node.pending_entries()?);
         for (product, needed) in demand(cartons) {
-            let lots = self.0.entry(product.clone()).or_default();
+            let lots = self.free.entry(product.clone()).or_default();
             let held = lots.iter().map(|lot| lot.left).fold(0, i64::saturating_add);
             let (short, unit) = (needed.millionths_in(needed.unit) - held, needed.unit);
             if short <= 0 {
@@ -155,15 +211,18 @@ impl Stock {
     pub(super) fn pack(&mut self, range: &Cartons) -> Vec<Package> {
         let (mut packages, mut from) = (Vec::new(), range.details.from);
         while from <= range.details.to {
-            let fills = range.contents.iter().map(|(product, each)| {
-                let oldest = self.0.get(product).and_then(VecDeque::front);
+            let fills = unnamed(range).map(|(product, each)| {
+                let oldest = self.free.get(product).and_then(VecDeque::front);
                 let cartons = oldest.and_then(|lot| lot.left.checked_div(each.millionths_in(each.unit)));
                 u32::try_from(cartons.unwrap_or(0)).unwrap_or(u32::MAX)
             });
-            let count = fills.min().unwrap_or(1).clamp(1, range.details.to - from + 1);
+            let count = fills.min().unwrap_or(u32::MAX).clamp(1, range.details.to - from + 1);
             let mut contents = Vec::new();
             for (product, each) in &range.contents {
-                contents.extend(self.take(product, each, count));
+                match range.lots.get(product).and_then(|named| self.named.get(&named.number)) {
+                    Some(lot) => contents.push(lot.content(each.millionths_in(each.unit), each.unit)),
+                    None => contents.extend(self.take(product, each, count)),
+                }
             }
             packages.push(package(from, count, contents));
             from += count;
@@ -174,17 +233,12 @@ impl Stock {
     /// The contents of each of `count` cartons. Several cartons must fit into the oldest lot.
     fn take(&mut self, product: &Subject, each: &Quantity, count: u32) -> Vec<Content> {
         let (mut contents, mut needed) = (Vec::new(), each.millionths_in(each.unit));
-        let lots = self.0.entry(product.clone()).or_default();
+        let lots = self.free.entry(product.clone()).or_default();
         while needed > 0
             && let Some(oldest) = lots.front_mut()
         {
             let taken = needed.min(oldest.left);
-            let in_its_unit = Quantity::from_millionths(taken, each.unit).millionths_in(oldest.unit);
-            contents.push(Content {
-                subject: oldest.lot.clone(),
-                quantity: Quantity::from_millionths(in_its_unit, oldest.unit),
-                received_in: None,
-            });
+            contents.push(oldest.content(taken, each.unit));
             needed -= taken;
             oldest.left -= taken * i64::from(count);
             if oldest.left <= 0 {

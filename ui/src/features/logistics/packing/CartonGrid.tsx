@@ -46,6 +46,7 @@ function useColumns({ find, values }: CartonGridProps, list: string): GridColumn
       column("size", 112, {}),
       column("pallet", 60),
       column("container", 84, {}),
+      column("lot", 76, { placeholder: (row) => row.product && t("packing.automatic") }),
     ];
   }, [t, f, find, carton, list]);
 }

@@ -39,6 +39,11 @@ function pasted(lines: string[]) {
 }
 
 describe("a pasted packing sheet", () => {
+  it.each(["Lot No.", "Batch", "批号", "Chargen-Nr."])("takes the lot from the column %s", (heading) => {
+    const { rows } = pasted([`C/No.|Item|Qty|${heading}`, "1-4|A-1|80|2026/11-A"]);
+    expect(rows).toMatchObject([{ from: 1, to: 4, lot: "2026/11-A" }]);
+  });
+
   it("is read with titles, two rows of headings, totals and a mixed carton", () => {
     const { rows, fields } = pasted([
       "PACKING LIST",

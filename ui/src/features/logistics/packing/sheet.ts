@@ -13,6 +13,7 @@ const TOTAL = /total|ttl|gesamt|summe|总|合计/;
 const HEADINGS: Array<[string, RegExp]> = [
   ["container", /container|cntr|集装箱|柜号/],
   ["pallet", /pallet|palette|\bplt|托盘|栈板/],
+  ["lot", /\b(?:lot|batch)\b|\bcharge(?:$|n)|losnummer|批号|批次/],
   ["net_grams", /\bn\.? ?w\b|\bnet|净重/],
   ["gross_grams", /\bg\.? ?w\b|gross|brutto|毛重/],
   ["from", /\b(?:from|von)\b|起始|起号/],
@@ -92,7 +93,7 @@ function sheetRow(cells: string[], columns: Map<string, Column>): GridRow {
   const sides = ["length", "width", "height"].map(cell);
   const size = sides.every(Boolean) ? sides.join("×") : cell("size");
   const unit = /\b(mm|m)\b/.exec((columns.get("length") ?? columns.get("size"))?.heading ?? "")?.[1] ?? "";
-  const direct = ["cartons", "quantity", "per_carton", "net_grams", "gross_grams", "pallet", "container"];
+  const direct = ["cartons", "quantity", "per_carton", "net_grams", "gross_grams", "pallet", "container", "lot"];
   return {
     ...Object.fromEntries(direct.map((key) => [key, cell(key)])),
     range: cell("range") || [cell("from"), cell("to")].filter(Boolean).join("-"),

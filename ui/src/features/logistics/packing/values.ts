@@ -73,6 +73,7 @@ function gridRow(row: PackingRow, numbers: Map<string, string>): GridRow {
     size: sizeText(row.size),
     pallet: String(row.pallet ?? ""),
     container: row.container ?? "",
+    lot: row.lot ?? "",
   };
 }
 
@@ -144,6 +145,7 @@ function readRow(row: GridRow, path: string, values: ShipValues, one: GoodsToShi
     size: read("size", readSize),
     pallet: read("pallet", readCount),
     container: read("container", String),
+    lot: read("lot", String),
   };
 }
 

@@ -152,6 +152,7 @@ pub(super) const PACKING_FIELDS: &[Field] = &[
     optional("length", Number),
     optional("width", Number),
     optional("height", Number),
+    optional("lot", Code),
     optional("pallet", Code),
     optional("container", Code),
     optional("container_type", Text),

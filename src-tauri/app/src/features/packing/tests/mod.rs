@@ -326,3 +326,35 @@ fn order_of_500_lines_ships_with_one_signature() {
     );
     assert_eq!(factory.draft("order", "SO-1")["rows"], json!([]));
 }
+
+#[test]
+fn named_lots_are_packed_before_the_oldest() {
+    let factory = Factory::new(2);
+    for (lot, product, day) in [("OLD", "P1", 1), ("批次/7", "P1", 2), ("OTHER", "P2", 1)] {
+        factory.lot(lot, product, 50, day);
+    }
+    let mut input = factory.order("SO-1", &[90]);
+    let row = |quantity, lot| json!({ "product": factory.own("product", "P1"), "quantity": quantity, "per_carton": "10", "lot": lot });
+    (input["legs"], input["number"]) = (sea_route(), json!("S1"));
+    for (lot, code) in [
+        ("OTHER", "packing.lot"),
+        ("NONE", "packing.lot"),
+        ("OLD", "packing.lot-short"),
+    ] {
+        input["rows"] = json!([row("30", "OLD"), row("30", lot)]);
+        assert_eq!(factory.refusal(&input), json!([code, "rows.1.lot"]));
+    }
+
+    // The first row would take the oldest lot, but the last one needs all of that.
+    input["rows"] = json!([row("20", ""), row("10", " 批次/7 "), row("50", "OLD")]);
+    assert_eq!(factory.ship(&input)["made"], json!([]));
+    let packages = &factory.view("shipment", "S1")["packages"];
+    assert_eq!(column(packages, "/mark"), json!(["1", "3", "4"]));
+    let lots = column(packages, "/contents/0/subject");
+    assert_eq!((&lots[0], &lots[2]), (&lots[1], &json!(factory.own("lot", "OLD"))));
+    assert_ne!(lots[0], lots[2]);
+
+    let mut correction = factory.draft("shipment", "S1");
+    correction["rows"][0]["lot"] = json!("OLD");
+    assert_eq!(factory.refusal(&correction), json!(["packing.fixed", "rows"]));
+}
