@@ -14,6 +14,7 @@ import type { Trust } from "./trust";
 const FIRST_MATERIALS = 3;
 /** A name that is set smaller: with a long word, as is usual in German, or long in all. */
 const LONG_NAME = /[a-zäöüß]{13}|.{40}/i;
+const CODE_KEY = "sealroad-hidden-code";
 
 export const timeZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
 
@@ -162,32 +163,45 @@ export function summaryView(view: View, { verdict, serial }: Answer): HTMLElemen
   );
 }
 
+/** Entering one's own code twice is no alarm, so a second buyer is asked whether the code was still covered. */
+export const asksIfCovered = (server?: ServerReport | null) => server?.code_result === "again" && !server.is_copied;
+
+/** The code last sent from this tab, which the server does not repeat. Without storage the reader types it again. */
+function lastCode(sent?: string): string {
+  try {
+    if (sent !== undefined) sessionStorage.setItem(CODE_KEY, sent);
+    return sessionStorage.getItem(CODE_KEY) ?? "";
+  } catch {
+    return "";
+  }
+}
+
 /** The form for the hidden code, which only a server can check. */
 export function codeView(translator: Translator, server?: ServerReport | null): HTMLElement | null {
   if (!server?.asks_code || server.code_result === "first") return null;
-  const typing = {
+  const isQuestion = asksIfCovered(server);
+  const code = element("input", {
+    name: "code",
+    value: isQuestion ? lastCode() : "",
+    placeholder: "XXXX-XXXX",
+    "aria-label": translator.text("section.code"),
     autocomplete: "off",
     autocapitalize: "characters",
     spellcheck: "false",
     maxlength: "20",
     required: "",
-  };
+  }) as HTMLInputElement;
   const form = element(
     "form",
     { method: "post" },
-    element("input", {
-      name: "code",
-      placeholder: "XXXX-XXXX",
-      "aria-label": translator.text("section.code"),
-      ...typing,
-    }),
+    code,
     element("input", { name: "zone", type: "hidden", value: timeZone() }),
-    element("button", { class: "action" }, translator.text("code.check")),
+    isQuestion ? element("input", { name: "new", type: "hidden", value: "1" }) : null,
+    element("button", { class: "action" }, translator.text(isQuestion ? "code.was-covered" : "code.check")),
   );
-  // Entering one's own code twice is no alarm, so a second buyer has to say that the code was still covered.
-  if (server.code_result === "again" && !server.is_copied) {
-    const box = element("input", { type: "checkbox", name: "new", value: "1", required: "" });
-    form.prepend(element("label", {}, box, translator.text("code.just-uncovered")));
-  }
-  return card(translator, "code", paragraph(translator.text("code.how"), "soft"), form);
+  form.addEventListener("submit", () => lastCode(code.value));
+  const text = isQuestion
+    ? paragraph(translator.text("code.ask-covered"))
+    : paragraph(translator.text("code.how"), "soft");
+  return card(translator, "code", text, form);
 }

@@ -5,7 +5,7 @@ import { element } from "../page/dom";
 import { type Language, preferredLanguage } from "../page/i18n";
 import { loadNetworks, readNetwork, saveNetworks } from "../page/networks";
 import { type Answer, answerLabel } from "./answer";
-import { codeView, isConfirmed, recallView, summaryView, timeZone, verdictView } from "./answer-view";
+import { asksIfCovered, codeView, isConfirmed, recallView, summaryView, timeZone, verdictView } from "./answer-view";
 import { checksView } from "./checks-view";
 import { type FetchFile, readPageData } from "./data";
 import { aboutView, certificatesView, claimsView, contactsView, materialsView, warningsView } from "./details-view";
@@ -83,10 +83,11 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
   // Certificates and journey would lend credit to a label that is not the maker's.
   const details =
     verdict === "unknown" ? [] : [warningsView, aboutView, journeyView, materialsView, certificatesView, claimsView];
+  const summary = summaryView(view, answer);
+  const code = verdict === "unknown" && answer.why !== "wrong-code" ? null : codeView(translator, data.server);
   return [
     ...goods.recalls.map((recall) => recallView(view, recall)),
-    summaryView(view, answer),
-    verdict === "unknown" && answer.why !== "wrong-code" ? null : codeView(translator, data.server),
+    ...(asksIfCovered(data.server) ? [code, summary] : [summary, code]),
     ...details.map((section) => section(view)),
     contactsView(view),
     checksView(view, trust, pin),

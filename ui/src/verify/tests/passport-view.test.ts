@@ -1,0 +1,33 @@
+// Tests the passport page's form for the hidden code and its recall notice.
+
+// @vitest-environment jsdom
+import { expect, test } from "vitest";
+import { codeView, recallView } from "../passport/answer-view";
+import { VerifiedGoods } from "../passport/goods";
+import { Translator } from "../passport/translator";
+import { readSample } from "./samples";
+
+const translator = new Translator("en");
+
+function codeForm(code_result: string | null): HTMLFormElement {
+  const server = { is_copied: false, alarms: [], asks_code: true, code_result, first_day: null };
+  return codeView(translator, server)?.querySelector("form") as HTMLFormElement;
+}
+
+test("a second buyer confirms with one tap, without typing the code again", () => {
+  const first = codeForm(null);
+  expect(new FormData(first).has("new")).toBe(false);
+  (first.elements.namedItem("code") as HTMLInputElement).value = "7K2M-9QXD";
+  first.dispatchEvent(new Event("submit"));
+  expect(Object.fromEntries(new FormData(codeForm("again")))).toMatchObject({ code: "7K2M-9QXD", new: "1" });
+  expect(new FormData(codeForm("wrong")).get("code")).toBe("");
+});
+
+test("the recall of a withheld material tells the reader what to do", () => {
+  const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
+  if (goods === null) throw new Error("the evidence is refused");
+  const notices = goods.recalls.map((recall) => recallView({ translator, goods, data: {} }, recall));
+  expect(notices.map((one) => one.querySelector(".instruction")?.textContent)).toEqual([
+    "Stop using it, and do not sell it. Contact the seller or the maker.",
+  ]);
+});
