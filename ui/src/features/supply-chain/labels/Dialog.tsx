@@ -67,7 +67,7 @@ function LabelsForm({ page, series }: { page: SerialsPage; series?: string }) {
   const isDrawn = form.printer.format !== "csv";
   const failed = issue.error ?? print.error;
   return (
-    <SubmitForm className="sr-labels" onSubmit={form.submit}>
+    <SubmitForm className="sr-labels" onSubmit={form.submit} noValidate>
       <div className="sr-labels-fields">
         <SerialFields form={form} />
         <PrintFields form={form} />

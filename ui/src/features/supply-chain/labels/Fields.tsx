@@ -42,6 +42,7 @@ function Entry({ form, name, placeholder }: EntryProps) {
       placeholder={placeholder}
       inputMode={isNumber ? "numeric" : undefined}
       required={name === "first" || name === "quantity"}
+      error={form.missing.includes(name) && t("labels.missing")}
       value={form.values[name]}
       onChange={(event) => form.update({ [name]: clean(event.currentTarget.value) })}
       data-testid={`labels-${name}`}
@@ -126,8 +127,9 @@ export function PrintFields({ form }: { form: LabelForm }) {
         className="sr-labels-wide"
         label={t("labels.field.base-url")}
         description={t(page.base_url ? "labels.base-url-known" : "labels.base-url-why")}
-        placeholder="https://example.com/p"
         required={printer.symbol === "qr"}
+        placeholder="https://"
+        error={form.missing.includes("baseUrl") && t("labels.base-url-missing")}
         value={values.baseUrl}
         onChange={(event) => update({ baseUrl: event.currentTarget.value })}
         data-autofocus={!page.base_url || undefined}

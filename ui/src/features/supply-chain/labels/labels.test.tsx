@@ -49,7 +49,10 @@ it("issues serial numbers once, though printing them fails and is repeated", asy
     labels: () => Promise.reject({ code: "labels.start", field: "start", values: { most: "24" }, retry: false }),
   });
   await userEvent.click(await screen.findByTestId("labels"));
-  await userEvent.type(await screen.findByTestId("labels-base-url"), "a.example");
+  await userEvent.click(await screen.findByTestId("labels-save"));
+  expect(screen.getByTestId("labels-base-url")).toHaveAccessibleDescription(/Enter the address of your website/);
+  expect(requestsOf(transport, "serials-issue")).toEqual([]);
+  await userEvent.type(screen.getByTestId("labels-base-url"), "a.example");
   expect(await axeViolations()).toEqual([]);
   await userEvent.click(screen.getByTestId("labels-save"));
   await screen.findByText(/from 1 to 24/);

@@ -20,6 +20,7 @@ const USUAL_PRINTER = {
   dpi: "203",
   language: "en",
 };
+const STORED_PRINTER = { key: "sealroad-product-labels", defaultValue: USUAL_PRINTER, getInitialValueInEffect: false };
 
 function initialValues(page: SerialsPage, series?: string) {
   const mode: Mode = page.serials > 0 ? "existing" : page.can_issue && page.free ? "range" : "none";
@@ -46,6 +47,16 @@ function sourceOf({ mode, first, quantity, text, file }: Values): SerialSource |
   if (mode === "list") return file ? { file: file.content } : { text };
 }
 
+/** The required fields that are empty. Serial numbers are not issued for labels that could not be printed. */
+function emptyFields(values: Values, symbol: LabelSymbol): Array<keyof Values> {
+  const required = {
+    first: values.mode === "range",
+    quantity: values.mode === "range" || values.mode === "random",
+    baseUrl: symbol === "qr",
+  };
+  return (["first", "quantity", "baseUrl"] as const).filter((name) => required[name] && !values[name].trim());
+}
+
 function requestOf(subject: string, values: Values, printer: typeof USUAL_PRINTER): LabelRequest {
   const isExisting = values.mode === "existing";
   const hasSerials = values.mode !== "none" || subject.startsWith("item:");
@@ -67,11 +78,9 @@ function requestOf(subject: string, values: Values, printer: typeof USUAL_PRINTE
 export function useLabelForm(page: SerialsPage, series?: string) {
   const { subject } = page;
   const [values, setValues] = useState(() => initialValues(page, series));
-  const [printer, setPrinter] = useLocalStorage({
-    key: "sealroad-product-labels",
-    defaultValue: USUAL_PRINTER,
-    getInitialValueInEffect: false,
-  });
+  const [printer, setPrinter] = useLocalStorage(STORED_PRINTER);
+  const [wasSubmitted, setSubmitted] = useState(false);
+  const empty = emptyFields(values, printer.symbol);
   const issue = useRefreshingMutation<"serials-issue">();
   const print = useRefreshingMutation<"labels">();
   const update = (change: Partial<Values>) => setValues((before) => ({ ...before, ...change }));
@@ -106,7 +115,8 @@ export function useLabelForm(page: SerialsPage, series?: string) {
     );
   const submit = () => {
     const source = sourceOf(values);
-    if (issue.isPending || print.isPending) return;
+    setSubmitted(true);
+    if (issue.isPending || print.isPending || empty.length > 0) return;
     issue.reset();
     if (!source) return save(values);
     print.reset();
@@ -118,7 +128,19 @@ export function useLabelForm(page: SerialsPage, series?: string) {
     };
     issue.mutate({ call: "serials-issue", subject, source }, { onSuccess });
   };
-  return { page, values, update, printer, setPrinter, list, preview, issue, print, submit };
+  return {
+    page,
+    values,
+    update,
+    printer,
+    setPrinter,
+    list,
+    preview,
+    issue,
+    print,
+    submit,
+    missing: wasSubmitted ? empty : [],
+  };
 }
 
 export type LabelForm = ReturnType<typeof useLabelForm>;
