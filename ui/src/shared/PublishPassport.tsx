@@ -50,6 +50,7 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
         </Paragraph>
       )}
       {site?.needs_error_page && <Warning>{t("passport.needs-error-page")}</Warning>}
+      {site && !site.needs_error_page && <Hint>{t("passport.set-error-page")}</Hint>}
       <ButtonRow>
         <Button onClick={run} loading={publish.isPending} variant={site && "default"} data-testid="passport-publish">
           {t(folder.trim() ? "passport.publish-folder" : "passport.publish-zip")}

@@ -39,6 +39,7 @@ it("saves texts by language, and renews a site that lacks a recall", async () =>
   await userEvent.click(screen.getByTestId("passport-publish-open"));
   await userEvent.click(await screen.findByTestId("passport-publish"));
   expect(await screen.findByTestId("passport-written")).toHaveTextContent("/site to https://lamps.example");
+  expect(screen.getByText(/show 404.html for missing pages/)).toBeInTheDocument();
   expect(requestsOf(transport, "passport-publish")).toMatchObject([{ subject: LOT, outdated: true, out: "/site" }]);
 });
 
