@@ -82,7 +82,16 @@ pub(super) fn plan_goods(
     let (us, events) = (workspace.party(), document.valid.iter().zip(&document.whole));
     let events =
         events.filter_map(|(row, (_, whole))| Some((created_subjects(&row.payload, &us).pop()?, &whole.summary)));
-    event_goods::plan(workspace, events.collect(), document.header.as_ref(), file, language).map(Some)
+    let (header, options) = (document.header.as_ref(), &file.options);
+    event_goods::plan(
+        workspace,
+        events.collect(),
+        header,
+        options,
+        !file.is_unattended,
+        language,
+    )
+    .map(Some)
 }
 
 /// Marks error declarations that retract an event which is stored or comes earlier in the document. A declaration has

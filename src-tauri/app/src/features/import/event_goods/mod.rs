@@ -12,7 +12,7 @@ mod totals;
 
 pub(super) use steps::GoodsPlan;
 
-use super::ImportFile;
+use crate::api::ImportOptions;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::i18n::Language;
@@ -31,13 +31,11 @@ pub(super) fn plan(
     workspace: &Workspace,
     file: Vec<(Subject, &EventSummary)>,
     header: Option<&Json>,
-    source: &ImportFile,
+    options: &ImportOptions,
+    may_assume_origin: bool,
     language: Language,
 ) -> Result<GoodsPlan> {
-    let (mut resolver, choices) = (
-        Resolver::new(workspace)?,
-        source.options.defaults.clone().unwrap_or_default(),
-    );
+    let (mut resolver, choices) = (Resolver::new(workspace)?, options.defaults.clone().unwrap_or_default());
     let stored = EventLog::stored(workspace)?;
     let stored = stored.events.iter().map(|event| (event.subject.clone(), event.clone()));
     let (mut events, mut in_file) = (BTreeMap::<Subject, Event>::from_iter(stored), BTreeSet::new());
@@ -64,7 +62,7 @@ pub(super) fn plan(
     let master = MasterData::read(header);
     let mut planner = Planner::new(workspace, resolver, master, choices, language)?;
     planner.chosen_lots = chosen_lots;
-    planner.may_assume_origin = !source.is_unattended;
+    planner.may_assume_origin = may_assume_origin;
     planner.plan(&log, &in_file)
 }
 
