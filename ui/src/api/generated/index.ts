@@ -10344,7 +10344,11 @@ pallet?: number | null,
 /**
  * Its container: the number, or the position in the list of containers, from 1.
  */
-container?: string | null, };
+container?: string | null, 
+/**
+ * The number of the lot that its goods are from; none: the oldest lots.
+ */
+lot?: string | null, };
 
 export type Page = { 
 /**
