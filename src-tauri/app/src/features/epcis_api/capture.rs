@@ -8,11 +8,12 @@ use crate::core::workspace::Workspace;
 use crate::error::UserError;
 use crate::features::import;
 use crate::query::captured;
-use crate::reference::epcis::{self, to_text};
+use crate::reference::epcis::{self, STANDARD_CONTEXT, text, to_text};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::sync::Arc;
+use systems::supply_chain::formats::epcis::Json;
 
 /// The jobs that are remembered until the ledger is closed.
 const MAX_JOBS: usize = 1000;
@@ -29,19 +30,26 @@ struct Captures {
 
 /// `POST /capture`.
 pub(super) fn document(workspace: &Arc<Workspace>, request: &Request) -> Result<Response, Problem> {
-    let job = run(workspace, request)?;
+    let job = run(workspace, request, request.body.clone())?;
     let id = job["captureID"].as_str().unwrap_or_default();
     let location = request.url(&format!("{BASE_PATH}/capture/{id}"));
     Ok(Response::json(202, &job).with("location", location))
 }
 
-/// `POST /events`.
+/// `POST /events`, whose event needs no `@context`.
 pub(super) fn event(workspace: &Arc<Workspace>, request: &Request) -> Result<Response, Problem> {
-    let document = epcis::read(&request.body);
+    let bytes = match Json::parse(&request.body) {
+        Ok(Json::Object(mut members)) if members.iter().all(|(name, _)| name != "@context") => {
+            members.insert(0, ("@context".to_owned(), text(STANDARD_CONTEXT)));
+            to_text(&Json::Object(members)).into_bytes()
+        }
+        _ => request.body.clone(),
+    };
+    let document = epcis::read(&bytes);
     if document.count != 1 {
         return Err(Problem::new(&problem::NOT_ONE_EVENT, ""));
     }
-    run(workspace, request)?;
+    run(workspace, request, bytes)?;
     let all = captured::all(workspace)?;
     let sent = document.events.first().map(|(_, event)| event);
     let stored = sent.and_then(|sent| {
@@ -54,7 +62,7 @@ pub(super) fn event(workspace: &Arc<Workspace>, request: &Request) -> Result<Res
     Ok(Response::new(201, "application/json", to_text(&events::as_stored(stored))).with("location", location))
 }
 
-fn run(workspace: &Arc<Workspace>, request: &Request) -> Result<Value, Problem> {
+fn run(workspace: &Arc<Workspace>, request: &Request, bytes: Vec<u8>) -> Result<Value, Problem> {
     let media_type = request.header("content-type").to_lowercase();
     if !media_type.contains("json") && !media_type.contains("xml") {
         return Err(Problem::new(&problem::MEDIA_TYPE, &media_type));
@@ -67,7 +75,7 @@ fn run(workspace: &Arc<Workspace>, request: &Request) -> Result<Value, Problem> 
     let (captures, created) = (workspace.extension::<Captures>(), workspace.clock.now());
     let id = hex::encode(node::random::<8>().map_err(UserError::from)?);
     let _turn = captures.turn.lock();
-    let report = import::capture::run(workspace, SOURCE_NAME, request.body.clone(), request.language())?;
+    let report = import::capture::run(workspace, SOURCE_NAME, bytes, request.language())?;
     // Sending a document again, as a client does after a timeout, is no error.
     let is_error = |one: &&RowProblem| !matches!(one.code.as_str(), "shared.already-exists" | "import.epcis.whole");
     let errors: Vec<&RowProblem> = report.refused.iter().filter(is_error).collect();

@@ -1,7 +1,7 @@
 //! Corrects the deviations of real EPCIS documents that have only one possible meaning, and reports each.
 
-use super::members::{element_of, is_typed, object, text, to_text};
-use super::{Finding, STANDARD_CONTEXT};
+use super::Finding;
+use super::members::{element_of, is_typed, object, to_text};
 use std::collections::BTreeSet;
 use systems::supply_chain::formats::epcis::{Context, EventType, Json, canonical_decimal};
 
@@ -11,7 +11,6 @@ pub(super) const QUOTED: &str = "import.epcis.quoted";
 pub(super) const EMPTY: &str = "import.epcis.empty";
 const COMMENT: &str = "import.epcis.comment";
 const FORM: &str = "import.epcis.form";
-const NO_CONTEXT: &str = "import.epcis.no-context";
 
 const COMMENTS: [&str; 6] = ["comment", "_comment", "__comment", "$comment", "//", "$schema"];
 const NUMBERS: [&str; 8] = [
@@ -32,12 +31,6 @@ pub(super) fn normalise(document: &mut Json) -> Vec<Finding> {
         event: u32::from(kind.and_then(EventType::from_name).is_some()),
         ..Walk::default()
     };
-    if let Json::Object(members) = document
-        && members.iter().all(|(name, _)| name != "@context")
-    {
-        walk.report("/@context", &text(STANDARD_CONTEXT), NO_CONTEXT);
-        members.insert(0, ("@context".to_owned(), text(STANDARD_CONTEXT)));
-    }
     walk.members(document, "", "");
     walk.found
 }

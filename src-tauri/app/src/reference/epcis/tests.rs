@@ -179,11 +179,6 @@ fn harmless_deviations_change_no_event() {
             .collect();
         assert_eq!(found, [(path, format!("import.epcis.{code}").as_str())]);
     }
-    let members = strict.json().members().to_vec();
-    let bare = Json::Object(members.into_iter().filter(|(name, _)| name != "@context").collect());
-    let document = read(to_text(&bare).as_bytes());
-    assert_eq!(document.deviations[0].code, "import.epcis.no-context");
-    assert_eq!(document.events[0].1.hash, strict.hash);
     let old = XML.replace(
         "<EventList>",
         "<EventList><QuantityEvent><eventTime>2026-01-05T00:00:00Z</eventTime>\

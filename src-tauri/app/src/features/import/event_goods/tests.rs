@@ -566,15 +566,16 @@ fn corpus_files(folder: &std::path::Path, found: &mut Vec<std::path::PathBuf>) {
     }
 }
 
-/// The files that are refused, with the path and code of their first error. Their publisher marks the first 16 as
-/// invalid, and correcting one would take a guess or lose a value. The last three are queries, which hold no events.
-const REFUSED: [(&str, &str); 19] = [
+/// The files that are refused, with the path and code of their first error. Their publisher marks the first 17 as
+/// invalid. The last three are queries, which hold no events.
+const REFUSED: [(&str, &str); 20] = [
     ("Combination_of_events_with_missing_mandatory_fields", "/action member"),
     ("Combination_of_multiple_invalid_fields", "/bizStep biz-step"),
     (
         "Combination_of_non_standard_bizStep_and_disposition",
         "/bizStep biz-step",
     ),
+    ("EPCISDocument_without_context", "/@context member"),
     (
         "ObjectEvent_with_ilmd_field_without_namespace",
         "/ilmd/materialType known-member",
@@ -644,5 +645,5 @@ fn corpus_imports_as_previewed_and_only_once() {
     println!("{taken} of {} files: {outcomes:#?}", files.len());
     refused.sort();
     assert_eq!(refused, REFUSED.map(|(name, reason)| (name, reason.to_owned())));
-    assert!(taken == 103 && outcomes.keys().any(|outcome| outcome.starts_with("lot new")));
+    assert!(taken == 102 && outcomes.keys().any(|outcome| outcome.starts_with("lot new")));
 }

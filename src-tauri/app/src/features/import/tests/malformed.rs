@@ -230,8 +230,7 @@ fn document_level_errors_have_readable_reasons() {
     let app = app_with_firm(&folder);
     let good = String::from_utf8(epcis_document(&["ADD"])).unwrap();
     for (file, code) in [
-        (good.replace("@context", "context"), "import.epcis.known-member"),
-        (good.replace("creationDate", "created"), "import.epcis.member"),
+        (good.replace("@context", "context"), "import.epcis.member"),
         ("[]".to_owned(), "import.epcis.object"),
         (good.replacen('{', "{\"type\":\"x\",", 1), "import.epcis.unique-name"),
         (good.replace("2026-01-06T00:00:00Z", "today"), "import.epcis.date-time"),
