@@ -120,7 +120,15 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "recall",
     "serials",
     "sightings",
-    "verify"
+    "verify",
+    "buyers",
+    "disputes",
+    "filings",
+    "lending",
+    "open",
+    "proof",
+    "risk",
+    "sanctions"
 ];
 
 /// Returns a language's messages by key.
