@@ -186,6 +186,7 @@ payloads! {
     ValidatorsProposed(alliance::records::ValidatorsProposed) = "alliance.validators-proposed.1",
     ValidatorsVoted(alliance::records::ValidatorsVoted) = "alliance.validators-voted.1",
     DoubleVoted(alliance::records::DoubleVoted) = "alliance.double-voted.1",
+    DifficultyVoted(alliance::records::DifficultyVoted) = "alliance.difficulty-voted.1",
 }
 
 impl KindId {

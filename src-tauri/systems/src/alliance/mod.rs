@@ -29,7 +29,10 @@
 //! Only members may submit records if the genesis profile is `alliance`, or once the validators have been voted on. An
 //! operator always may, even when suspended: otherwise it could not be readmitted, nor its validator key replaced.
 //!
-//! Sources: `docs/protocol.md` sections 6 and 13; Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999); Buchman,
+//! In an *open* network every party may submit records unless it is suspended. Nodes charge a proof-of-work stamp for
+//! them, whose difficulty the operators vote on. The founder's first such vote is what makes a network open.
+//!
+//! Sources: `docs/protocol.md` sections 6, 13 and 42; Castro and Liskov, *Practical Byzantine Fault Tolerance* (OSDI 1999); Buchman,
 //! Kwon, Milosevic, *The latest gossip on BFT consensus* (2018), for validator sets and double votes; requirement R53.
 
 pub mod records;
@@ -39,4 +42,4 @@ pub mod state;
 pub(crate) mod tests;
 pub mod view;
 
-pub use state::decided_validator_set;
+pub use state::{decided_validator_set, stamp_policy};

@@ -11,6 +11,12 @@ use ts_rs::TS;
 pub(crate) const MAX_CHANGES: usize = 8;
 /// Maximum number of addresses of one validator.
 const MAX_ADDRESSES: usize = 4;
+/// The lowest difficulty of a stamp, which costs next to nothing.
+pub const MIN_DIFFICULTY: u32 = 8;
+/// The highest difficulty of a stamp, at which an office computer needs seconds for each record.
+pub const MAX_DIFFICULTY: u32 = 24;
+/// The difficulty that is suggested to a founder.
+pub const DEFAULT_DIFFICULTY: u32 = 18;
 
 /// How operators may vote on a party.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
@@ -138,6 +144,27 @@ impl RecordBody for ValidatorsVoted {
     fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
         access.writes_commuting(&Subject::validators());
         access.refers.push(self.proposal);
+        Ok(())
+    }
+}
+
+/// `alliance.difficulty-voted.1`: an operator of an open network votes on the difficulty of stamps. Its latest vote
+/// counts. Directly after the founder's registration, it makes the network open.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct DifficultyVoted {
+    /// A stamp takes two to this power hashes for each KiB, 8–24.
+    pub difficulty: u32,
+}
+
+impl RecordBody for DifficultyVoted {
+    fn validate(&self) -> Result<()> {
+        let (least, most) = (MIN_DIFFICULTY.into(), MAX_DIFFICULTY.into());
+        check::range(self.difficulty.into(), least, most, "difficulty")
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
+        access.writes_commuting(&Subject::validators());
         Ok(())
     }
 }

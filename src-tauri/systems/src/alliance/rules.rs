@@ -1,6 +1,6 @@
 //! Validates governance records against the state, and checks that a record's author is an alliance member.
 
-use super::records::{DoubleVoted, MemberVoted, ValidatorChange, ValidatorsProposed, ValidatorsVoted};
+use super::records::{DifficultyVoted, DoubleVoted, MemberVoted, ValidatorChange, ValidatorsProposed, ValidatorsVoted};
 use super::state::{self, MAX_OFFENCES, MemberState, MemberStatus, ValidatorState, ValidatorsState, is_operator};
 use crate::shared::context::{BlockContext, Context, RecordMeta, Result, Rule, Violation, require};
 use crate::shared::rules::rule;
@@ -15,6 +15,10 @@ pub(crate) const MAX_VALIDATORS: usize = 40;
 pub(crate) const MAX_OPEN_PROPOSALS: usize = 4;
 /// Bytes that one operator's vote takes in the state of the set: a did:key, its quotation marks and a comma.
 const VOTE_BYTES: usize = 59;
+/// Bytes of one operator's vote on the difficulty.
+const DIFFICULTY_VOTE_BYTES: usize = 85;
+/// The last block in which a network can be made open: the one after its founder's registration.
+const LAST_OPENING_HEIGHT: u64 = 2;
 
 fn member_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Option<&'a MemberState> {
     match ctx.state(subject) {
@@ -31,7 +35,7 @@ fn validators_state<'a>(ctx: &Context<'a>) -> Option<&'a ValidatorsState> {
 }
 
 /// Checks that the author is a member: `membership` is its `alliance:member/…`, `set` is `alliance:validators`. Every
-/// party passes in a solo network whose validators were never voted on.
+/// party passes in a solo network whose validators were never voted on, and in an open one unless it is suspended.
 pub(crate) fn require_membership(
     meta: &RecordMeta<'_>,
     membership: &Subject,
@@ -45,6 +49,7 @@ pub(crate) fn require_membership(
     match member_state(membership, ctx).map(|member| member.standing) {
         Some(current) if current.may_submit() => Ok(()),
         Some(MemberStatus::Suspended) => Err(Violation::new("alliance.suspended", "party")),
+        _ if ctx.state(set).and_then(state::stamp_policy).is_some() => Ok(()),
         _ => Err(Violation::new("alliance.not-a-member", "party")),
     }
 }
@@ -56,6 +61,7 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::ValidatorsProposed(record) => check_proposal(meta, record, payload, ctx),
         Payload::ValidatorsVoted(record) => check_proposal_vote(meta, record, ctx),
         Payload::DoubleVoted(record) => check_double_vote(meta, record, ctx),
+        Payload::DifficultyVoted(record) => check_difficulty_vote(meta, record, ctx),
         _ => Ok(()),
     }
 }
@@ -142,7 +148,22 @@ fn worst_case_bytes(state: ValidatorsState, set: &ValidatorSet) -> usize {
         .iter()
         .map(|one| voted(one.yes.len(), one.no.len()))
         .sum();
-    State::Validators(state).to_canonical().len() + missing * VOTE_BYTES
+    let on_difficulty = state.stamps.as_ref().map_or(0, |policy| voted(policy.votes.len(), 0));
+    State::Validators(state).to_canonical().len() + missing * VOTE_BYTES + on_difficulty * DIFFICULTY_VOTE_BYTES
+}
+
+/// Those who joined an alliance, or filled a ledger of their own, did so on other terms: it never becomes open.
+fn check_difficulty_vote(meta: &RecordMeta<'_>, record: &DifficultyVoted, ctx: &Context<'_>) -> Result<()> {
+    require_operator(meta, ctx)?;
+    let known = validators_state(ctx);
+    if let Some(policy) = known.and_then(|validators| validators.stamps.as_ref()) {
+        // A vote for the difficulty in force opposes the others' votes, or withdraws the operator's own.
+        let is_moot = policy.votes.is_empty() && policy.difficulty == record.difficulty;
+        let is_change = !is_moot && policy.vote_of(meta.party) != Some(record.difficulty);
+        return require(is_change, "alliance.vote-unchanged", "difficulty");
+    }
+    let is_founding = known.is_none() && ctx.alliance.profile == Profile::Solo && ctx.height <= LAST_OPENING_HEIGHT;
+    require(is_founding, "alliance.not-open", "")
 }
 
 fn check_proposal_vote(meta: &RecordMeta<'_>, record: &ValidatorsVoted, ctx: &Context<'_>) -> Result<()> {
@@ -181,6 +202,11 @@ pub const RULES: &[Rule] = &[
         "alliance.suspended",
         "More than two thirds of the validators' weight have suspended the party.",
         "protocol section 13; R53"
+    ),
+    rule!(
+        "alliance.not-open",
+        "Only an open network has stamps, and a network is made open at its founding or never.",
+        "protocol section 42; R61"
     ),
     rule!(
         "alliance.operator-only",

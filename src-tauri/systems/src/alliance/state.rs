@@ -1,6 +1,8 @@
 //! States and transitions of alliance members, the validator set and individual validators.
 
-use super::records::{DoubleVoted, MemberVote, MemberVoted, ValidatorChange, ValidatorsProposed};
+use super::records::{
+    DoubleVoted, MAX_DIFFICULTY, MIN_DIFFICULTY, MemberVote, MemberVoted, ValidatorChange, ValidatorsProposed,
+};
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::subject_state::SubjectState;
 use crate::{Payload, State};
@@ -79,6 +81,29 @@ pub struct ValidatorsState {
     /// The most recently decided set; `None` while the genesis set applies.
     #[serde(deserialize_with = "Option::deserialize")]
     pub set: Option<ValidatorSet>,
+    /// Present if, and only if, the network is open.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stamps: Option<StampPolicy>,
+}
+
+/// What an open network charges for records.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StampPolicy {
+    /// The difficulty in force.
+    pub difficulty: u32,
+    /// Operators' votes, sorted by party; empty unless one of them is for another difficulty.
+    pub votes: Vec<DifficultyVote>,
+}
+
+/// One operator's vote on the difficulty.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DifficultyVote {
+    /// The difficulty voted for.
+    pub difficulty: u32,
+    /// The operator.
+    pub party: Party,
 }
 
 /// A proposed change of the set.
@@ -235,6 +260,40 @@ impl MemberState {
     }
 }
 
+impl StampPolicy {
+    /// The latest vote of `party`, if it still counts.
+    #[must_use]
+    pub fn vote_of(&self, party: &Party) -> Option<u32> {
+        let vote = self.votes.iter().find(|vote| vote.party == *party);
+        vote.map(|vote| vote.difficulty)
+    }
+
+    /// After one more vote. The difficulty moves as far as a quorum wants it to, so the votes need not be equal.
+    fn with_vote(mut self, party: &Party, difficulty: u32, set: &ValidatorSet) -> Self {
+        self.votes
+            .retain(|vote| vote.party != *party && is_operator(&vote.party, set));
+        self.votes.push(DifficultyVote {
+            difficulty,
+            party: *party,
+        });
+        self.votes.sort_by_key(|vote| vote.party);
+        let has_quorum = |least: u32, most: u32| {
+            let agrees = |party: &Party| self.vote_of(party).is_some_and(|vote| (least..=most).contains(&vote));
+            more_than_two_thirds(weight_where(set, agrees), set.weight())
+        };
+        let raised = (self.difficulty + 1..=MAX_DIFFICULTY)
+            .rev()
+            .find(|to| has_quorum(*to, MAX_DIFFICULTY));
+        let lowered = (MIN_DIFFICULTY..self.difficulty).find(|to| has_quorum(MIN_DIFFICULTY, *to));
+        let decided = raised.or(lowered);
+        if decided.is_some() || self.votes.iter().all(|vote| vote.difficulty == self.difficulty) {
+            self.difficulty = decided.unwrap_or(self.difficulty);
+            self.votes.clear();
+        }
+        self
+    }
+}
+
 impl ValidatorChange {
     /// The change as stored in the state, without the endpoint, on which no rule depends.
     fn without_endpoint(&self) -> Self {
@@ -318,6 +377,17 @@ impl ValidatorsState {
                 let target = next.proposals.iter_mut().filter(|one| one.id == record.proposal);
                 target.for_each(|proposal| proposal.record_vote(meta.party, record.approve));
             }
+            Payload::DifficultyVoted(record) => {
+                let difficulty = record.difficulty;
+                next.stamps = Some(match next.stamps.take() {
+                    Some(policy) => policy.with_vote(meta.party, difficulty, &at.alliance.validators),
+                    None => StampPolicy {
+                        difficulty,
+                        votes: Vec::new(),
+                    },
+                });
+                return next;
+            }
             _ => return self.clone(),
         }
         let in_force = &at.alliance.validators;
@@ -375,6 +445,15 @@ pub fn decided_validator_set(state: &State) -> Option<ValidatorSet> {
     }
 }
 
+/// The stamp policy from the state of `alliance:validators`; `None` unless the network is open.
+#[must_use]
+pub fn stamp_policy(state: &State) -> Option<&StampPolicy> {
+    match state {
+        State::Validators(validators) => validators.stamps.as_ref(),
+        _ => None,
+    }
+}
+
 /// Implements `SubjectState` for a subject that the first record about it creates.
 macro_rules! impl_subject_state {
     ($state:ty, $first:pat, $($more:tt)*) => {
@@ -405,6 +484,9 @@ impl_subject_state!(
     }
 );
 
-impl_subject_state!(ValidatorsState, Payload::ValidatorsProposed(_),);
+impl_subject_state!(
+    ValidatorsState,
+    Payload::ValidatorsProposed(_) | Payload::DifficultyVoted(_),
+);
 
 impl_subject_state!(ValidatorState, Payload::DoubleVoted(_),);

@@ -3,6 +3,7 @@
 mod members;
 mod model;
 mod offences;
+mod open;
 mod size_and_views;
 mod validators;
 
@@ -104,6 +105,7 @@ pub(crate) fn scenarios() -> Vec<AllianceScenario> {
     let mut all = members::scenarios();
     all.extend(validators::scenarios());
     all.extend(offences::scenarios());
+    all.extend(open::scenarios());
     all
 }
 
