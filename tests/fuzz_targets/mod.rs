@@ -16,6 +16,7 @@ mod messages;
 mod profiles;
 mod recalls;
 pub mod seeds;
+mod stamps;
 
 /// One fuzz target.
 pub struct Target {
@@ -69,6 +70,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "piece", description: "the question for a piece of a document", max_len: KIB, max_memory: MIB, run: messages::fuzz_chunk_request },
     Target { name: "mailbox", description: "a request to a mailbox, its response, a letter", max_len: 64 * KIB, max_memory: 16 * MIB, run: mailbox::fuzz_mailbox },
     Target { name: "invitation", description: "an invitation, a desktop's card", max_len: 32 * KIB, max_memory: 8 * MIB, run: files::fuzz_invitation },
+    Target { name: "stamp", description: "the query string with a stamp", max_len: 2 * KIB, max_memory: MIB, run: stamps::fuzz_stamp },
     Target { name: "application", description: "an application to join, a list of applicants", max_len: 16 * KIB, max_memory: 8 * MIB, run: applications::fuzz_application },
     Target { name: "credit", description: "a question for a credit report, its statement", max_len: 16 * KIB, max_memory: 8 * MIB, run: credit::fuzz_credit },
     Target { name: "profile", description: "the private fields of a profile, a request to erase, its receipt", max_len: 16 * KIB, max_memory: 8 * MIB, run: profiles::fuzz_profile },

@@ -38,6 +38,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "mailbox" => super::mailbox::seeds(),
         "invitation" => invitation_seeds(),
         "credit" => super::credit::seeds(),
+        "stamp" => super::stamps::seeds(),
         "application" => super::applications::seeds(),
         "profile" => super::profiles::seeds(),
         "recall" => super::recalls::seeds(),

@@ -26,6 +26,7 @@ mod private;
 mod random;
 mod reading;
 mod runtime;
+mod stamp;
 mod store;
 mod types;
 mod views;
@@ -49,7 +50,7 @@ pub use maintenance::repair::{
 pub use membership::{BadInvitation, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
 pub use p2p::MailboxStatus;
 pub use p2p::{Applicant, Application, ApplicationAnswer, Applications, ApplyResponse, Purpose, short_code};
-pub use p2p::{ContactStatus, Network, NetworkConfig};
+pub use p2p::{ContactStatus, Network, NetworkConfig, StampBacklog};
 pub use private::attachments::{
     ATTACHMENT_PREFIX, Attachment, AttachmentIndex, DeliveryStatus, DocumentMetadata, normalize_media_type,
     sanitize_file_name,
@@ -66,6 +67,7 @@ pub use runtime::metrics::NodeMetrics;
 pub use runtime::node::{Node, Options};
 pub use runtime::profiles::RecordCursor;
 pub use runtime::receipt::{BatchTicket, Receipt, Ticket};
+pub use stamp::{Stamp, StampSearch, StampTerms, stamping_time};
 pub use store::blob_store::{BlobStore, picture_type, seal};
 pub use store::local_store::{FRESH_VOTE_MARKER, LocalStore};
 pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};

@@ -70,6 +70,10 @@ pub struct Invitation {
     pub firm: Option<InvitedFirm>,
     /// The network's genesis document.
     pub genesis: Genesis,
+    /// Whether the network is open, so that the recipient need not apply. Only the ledger proves it. Programs that
+    /// make no stamps refuse an invitation with this member.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub open: bool,
     /// The number of the rule set in force, from 2 on, which tells the recipient who will see its records.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub rules: Option<u32>,
@@ -148,6 +152,7 @@ impl Invitation {
             checkpoint: None,
             firm: None,
             genesis,
+            open: false,
             rules: None,
             seats: validators,
         }

@@ -28,7 +28,7 @@ pub use frames::{FrameError, decode as decode_frames, encode as encode_frames};
 pub use links::{Link, LinkCounts};
 pub use peers::{BanStatus, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};
 pub use proxy::Proxy;
-pub use reply::{LongPollSender, PeerRequest, PeerService, Reply, ReplyBody};
+pub use reply::{LongPollSender, PeerRequest, PeerService, Reply, ReplyBody, Screening};
 pub use slots::SlotStats;
 pub use web::{WebClient, WebResponse, WebUrl};
 pub use wire::{Limits, MAX_CHUNK_BYTES, MAX_DOCUMENT_BYTES, Path, ROUTES, Refusal, Role, Route};
@@ -127,7 +127,7 @@ impl Transport {
             .map_err(SetupError::new("node certificate"))?;
         let runtime = tokio::runtime::Builder::new_multi_thread()
             .worker_threads(config.workers.max(1))
-            .max_blocking_threads(config.limits.max_handlers + EXTRA_BLOCKING_THREADS)
+            .max_blocking_threads(config.limits.max_handlers + server::PAID_HANDLERS + EXTRA_BLOCKING_THREADS)
             .thread_name("net")
             .enable_all()
             .build()

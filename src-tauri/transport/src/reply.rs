@@ -11,13 +11,28 @@ const MAX_BUFFERED_CHUNKS: usize = 4;
 /// Maximum characters of a refusal's message.
 const MAX_MESSAGE_CHARS: usize = 200;
 
-/// Handles peers' requests. Each call runs on its own thread and may block, except `role`, which is called before the
-/// body is read.
+/// Handles peers' requests. Each call runs on its own thread and may block, except `role` and `screen`, which are
+/// called before the body is read.
 pub trait PeerService: Send + Sync + 'static {
     /// The peer's role.
     fn role(&self, peer: &PublicKey) -> Role;
+    /// Checks a request's stamp, if its route charges one. `length` is that of the body, if it is declared.
+    fn screen(&self, _path: Path, _query: &str, _length: Option<u64>) -> Screening {
+        Screening::Free
+    }
     /// Handles a request that is within its route's limits.
     fn handle(&self, from: PublicKey, request: PeerRequest) -> Reply;
+}
+
+/// Whether a request has paid what its route charges.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Screening {
+    /// The route charges nothing.
+    Free,
+    /// It has paid, and does not queue behind requests that have not.
+    Paid,
+    /// It is refused before it takes memory, a thread or a place in the rate limiter.
+    Unpaid,
 }
 
 /// A request that is within its route's limits.

@@ -16,7 +16,7 @@ use tokio::time::timeout_at;
 use super::outgoing::{BodySource, ResponseBody};
 use super::peers::BanStatus;
 use super::rate::RateKey;
-use super::reply::{PeerRequest, Reply, ReplyBody};
+use super::reply::{PeerRequest, Reply, ReplyBody, Screening};
 use super::server::Connection;
 use super::wire::{
     CREDENTIALS_HEADER, MAX_QUERY_BYTES, NETWORK_HEADER, Path, Refusal, Role, Route, VERSION, VERSION_HEADER,
@@ -120,7 +120,7 @@ async fn serve(
 ) -> Result<(ReadyResponse, &Route), RefusedRequest> {
     let unread = !request.body().is_end_stream();
     let admitted = admit(connection, &request, start);
-    let (route, role) = admitted.map_err(|refused| refused.with_unread_body(unread))?;
+    let (route, role, screening) = admitted.map_err(|refused| refused.with_unread_body(unread))?;
     connection.shared.book.on_inbound_request(&connection.peer);
     let (parts, body) = request.into_parts();
     let buffer = read_body(connection, body, route, start).await;
@@ -137,7 +137,7 @@ async fn serve(
         return Ok((ready_response(200, peers), route));
     }
     let until = start + route.timeout;
-    let mut worked = run_handler(connection, peer_request, role, held, until).await?;
+    let mut worked = run_handler(connection, peer_request, (role, screening), held, until).await?;
     if let BodySource::Whole(Some(bytes), held) = &mut worked.source {
         if bytes.len() > route.max_reply {
             return Err(Refusal::ReplyTooLarge.into());
@@ -173,7 +173,7 @@ fn admit<'a>(
     connection: &'a Connection,
     request: &Request<Incoming>,
     now: Instant,
-) -> Result<(&'a Route, Role), RefusedRequest> {
+) -> Result<(&'a Route, Role, Screening), RefusedRequest> {
     let shared = &connection.shared;
     if connection.surplus {
         return Err(Refusal::TooManyConnections.into());
@@ -204,12 +204,20 @@ fn admit<'a>(
     if role < route.min_role {
         return Err(Refusal::NotAllowed.into());
     }
+    let (query, length) = (
+        request.uri().query().unwrap_or_default(),
+        request.body().size_hint().exact(),
+    );
+    let screening = shared.service.screen(route.path, query, length);
+    if screening == Screening::Unpaid {
+        return Err(Refusal::Stamp.into());
+    }
     let rate_key = RateKey::for_peer(connection.peer, role, connection.address);
     let mut rates = shared.rates.lock();
     rates
         .try_acquire(rate_key, route, now)
         .map_err(|wait| RefusedRequest::with_retry_after(Refusal::Rate, wait))?;
-    Ok((route, role))
+    Ok((route, role, screening))
 }
 
 /// The value of a header that occurs exactly once.
@@ -283,12 +291,12 @@ async fn acquire_permit(semaphore: Arc<Semaphore>, until: Instant) -> Result<Own
 async fn run_handler(
     connection: &Arc<Connection>,
     peer_request: PeerRequest,
-    role: Role,
+    (role, screening): (Role, Screening),
     held: OwnedSemaphorePermit,
     until: Instant,
 ) -> Result<ReadyResponse, RefusedRequest> {
     let mut permits = Vec::new();
-    for queue in connection.shared.handler_permits.semaphores_for(role) {
+    for queue in connection.shared.handler_permits.semaphores_for(role, screening) {
         permits.push(acquire_permit(queue, until).await?);
     }
     let (response_sender, ready) = oneshot::channel();

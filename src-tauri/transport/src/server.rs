@@ -20,7 +20,7 @@ use tracing::debug;
 use super::min_throughput::{MinThroughput, Progress, ThroughputGuard};
 use super::peers::PeerBook;
 use super::rate::RateLimiter;
-use super::reply::PeerService;
+use super::reply::{PeerService, Screening};
 use super::request::respond;
 use super::slots::{ConnectionSlot, ConnectionSlots};
 use super::tls::{HandshakeFault, authenticated_key};
@@ -34,6 +34,9 @@ const MAX_HEADERS: usize = 32;
 const MAX_HEAD_BYTES: usize = 64 * 1024;
 /// How long a surplus connection has to read its refusal.
 const SURPLUS_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Concurrent handlers of requests with a stamp, besides the others.
+pub const PAID_HANDLERS: usize = 2;
 
 /// The state shared by all inbound connections.
 pub struct ServerState {
@@ -52,8 +55,9 @@ pub struct ServerState {
 }
 
 /// Limits concurrent handlers. Unknown peers may use half, and together with members three quarters, so that some are
-/// always free for validators.
+/// always free for validators. Requests with a stamp have handlers of their own.
 pub struct HandlerPermits {
+    paid: Arc<Semaphore>,
     all: Arc<Semaphore>,
     not_validators: Arc<Semaphore>,
     unknown_peers: Arc<Semaphore>,
@@ -63,6 +67,7 @@ impl HandlerPermits {
     fn new(handlers: usize) -> Self {
         let of = |share: usize| Arc::new(Semaphore::new(share.max(1)));
         Self {
+            paid: of(PAID_HANDLERS),
             all: of(handlers),
             not_validators: of(handlers * 3 / 4),
             unknown_peers: of(handlers / 2),
@@ -70,7 +75,10 @@ impl HandlerPermits {
     }
 
     /// The semaphores that a peer of this role must acquire, in order.
-    pub fn semaphores_for(&self, role: Role) -> Vec<Arc<Semaphore>> {
+    pub fn semaphores_for(&self, role: Role, screening: Screening) -> Vec<Arc<Semaphore>> {
+        if screening == Screening::Paid {
+            return vec![Arc::clone(&self.paid)];
+        }
         let queues = [&self.unknown_peers, &self.not_validators, &self.all];
         let first = match role {
             Role::Unknown => 0,

@@ -221,6 +221,8 @@ pub enum Refusal {
     Banned,
     /// The peer violated limits and is throttled.
     Throttled,
+    /// The route charges a stamp, and the request has none that counts.
+    Stamp,
     /// The route's rate limit is exceeded.
     Rate,
     /// The body exceeds the route's size limit.
@@ -243,7 +245,7 @@ pub enum Refusal {
 
 impl Refusal {
     /// All variants.
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 17] = [
         Self::UnknownPath,
         Self::WrongMethod,
         Self::WrongNetwork,
@@ -251,6 +253,7 @@ impl Refusal {
         Self::NotAllowed,
         Self::Banned,
         Self::Throttled,
+        Self::Stamp,
         Self::Rate,
         Self::TooLarge,
         Self::QueryTooLong,
@@ -272,6 +275,7 @@ impl Refusal {
             Self::NotAllowed => ("net.not-allowed", 403, 2),
             Self::Banned => ("net.dropped", 403, 0),
             Self::Throttled => ("net.slowed", 429, 1),
+            Self::Stamp => ("net.stamp", 402, 1),
             Self::Rate => ("net.rate", 429, 2),
             Self::TooLarge => ("net.too-large", 413, 10),
             Self::QueryTooLong => ("net.query-too-long", 414, 5),
@@ -309,6 +313,7 @@ impl Refusal {
             self,
             Self::Banned
                 | Self::Throttled
+                | Self::Stamp
                 | Self::Rate
                 | Self::TooSlow
                 | Self::Truncated

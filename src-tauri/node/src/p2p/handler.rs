@@ -5,6 +5,7 @@ use super::contacts::Contacts;
 use super::documents;
 use super::mailbox::server::{MailboxServer, UNREADABLE};
 use super::requester::Requester;
+use super::stamp_check::StampCheck;
 use super::validators::{VALIDATORS_ONLY, ValidatorDirectory};
 use crate::bft::message::{MAX_MESSAGE_BYTES, PeerMessage, parse_records};
 use crate::error::{NodeError, Result};
@@ -16,7 +17,7 @@ use bytes::Bytes;
 use ledger::light::page::{HeadersRequest, KEYS, PARTIES, PageRequest, SUBJECTS};
 use ledger::{Hash, PublicKey, Subject};
 use std::sync::{Arc, Weak};
-use transport::{Path, PeerRequest, PeerService, Reply, Role, decode_frames, encode_frames};
+use transport::{Path, PeerRequest, PeerService, Refusal, Reply, Role, Screening, decode_frames, encode_frames};
 
 /// Penalty for a malformed request, which no honest node sends.
 const UNREADABLE_PENALTY: u32 = 20;
@@ -29,15 +30,17 @@ pub struct RequestHandler {
     contacts: Arc<Contacts>,
     pub applications: Arc<Applications>,
     pub mailbox: Arc<MailboxServer>,
+    stamps: StampCheck,
 }
 
 impl RequestHandler {
     /// Creates a handler that recognises these validators and contacts.
-    pub fn new(node: Weak<Node>, validators: Arc<ValidatorDirectory>, contacts: Arc<Contacts>) -> Self {
+    pub fn new(node: &Arc<Node>, validators: Arc<ValidatorDirectory>, contacts: Arc<Contacts>) -> Self {
         Self {
-            applications: Arc::new(Applications::new(Weak::clone(&node), Arc::clone(&validators))),
+            applications: Arc::new(Applications::new(Arc::downgrade(node), Arc::clone(&validators))),
             mailbox: Arc::default(),
-            node,
+            stamps: StampCheck::new(Arc::clone(&node.shared.stamp_terms)),
+            node: Arc::downgrade(node),
             validators,
             contacts,
         }
@@ -99,7 +102,11 @@ impl RequestHandler {
 
     fn serve_mailbox(&self, node: &Node, from: &PublicKey, request: &PeerRequest) -> Result<Reply> {
         let requester = Requester::identify(node, &self.validators, from, &request.credentials)?;
-        match self.mailbox.handle(node, requester.device.as_ref(), &request.body) {
+        let is_paid = self.stamps.is_paid(&request.query, &request.body);
+        match self
+            .mailbox
+            .handle(node, requester.device.as_ref(), is_paid, &request.body)
+        {
             Ok(body) => Ok(Reply::whole(body)),
             Err(MailboxError::Refused(UNREADABLE)) => Ok(malformed_reply("mailbox")),
             Err(MailboxError::Refused(code)) => Ok(Reply::refused(403, code, "")),
@@ -130,6 +137,13 @@ impl PeerService for RequestHandler {
         }
     }
 
+    fn screen(&self, path: Path, query: &str, length: Option<u64>) -> Screening {
+        match path {
+            Path::Records => self.stamps.screen(query, length),
+            _ => Screening::Free,
+        }
+    }
+
     fn handle(&self, from: PublicKey, request: PeerRequest) -> Reply {
         let Some(node) = self.node.upgrade() else {
             return Reply::refused(503, "net.stopped", "the node is stopping");
@@ -142,6 +156,10 @@ impl PeerService for RequestHandler {
             Path::Documents => self.serve_document(&from, &request.query),
             Path::Mailbox => self.serve_mailbox(&node, &from, &request),
             Path::Consensus => self.handle_consensus(&node, from, &request.body),
+            Path::Records if !self.stamps.matches(&request.query, &request.body) => {
+                let (status, code) = (Refusal::Stamp.status(), Refusal::Stamp.code());
+                Ok(Reply::refused(status, code, "made for another body").with_penalty(code, UNREADABLE_PENALTY))
+            }
             Path::Records => submit_records(&node, &request.body),
             Path::RecordStatus | Path::Blocks | Path::Evidence | Path::Follow => {
                 self.serve_reader(&node, &from, &request)

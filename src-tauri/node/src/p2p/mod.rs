@@ -15,6 +15,8 @@ mod mailbox;
 mod poll;
 mod requester;
 mod send_window;
+mod stamp_check;
+mod stamped_batch;
 mod validators;
 
 pub use applications::{
@@ -23,6 +25,7 @@ pub use applications::{
 pub use documents::ChunkRequest;
 pub use mailbox::client::MailboxStatus;
 pub use mailbox::wire::{MailboxAction, MailboxRequest, MailboxResponse};
+pub use stamped_batch::StampBacklog;
 
 use crate::error::{NodeError, Result};
 use crate::exchange::Contact;
@@ -82,6 +85,7 @@ pub struct Network {
     mailbox: OnceLock<Arc<MailboxClient>>,
     mailbox_server: Arc<MailboxServer>,
     poll_signal: Arc<WakeSignal>,
+    stamp_backlog: Arc<Mutex<StampBacklog>>,
     contacts: Arc<Contacts>,
     applications: Arc<Applications>,
     threads: Mutex<Vec<JoinHandle<()>>>,
@@ -97,7 +101,7 @@ impl Network {
         let contacts = Arc::new(Contacts::default());
         let validators = ValidatorDirectory::new(key, membership.validators.clone());
         let validators = Arc::new(validators.with_seated(Arc::clone(&node.shared.seated)));
-        let handler = RequestHandler::new(Arc::downgrade(node), Arc::clone(&validators), Arc::clone(&contacts));
+        let handler = RequestHandler::new(node, Arc::clone(&validators), Arc::clone(&contacts));
         let applications = Arc::clone(&handler.applications);
         let (mailbox_server, node_key) = (Arc::clone(&handler.mailbox), Arc::new(membership.key));
         let config = TransportConfig {
@@ -122,13 +126,14 @@ impl Network {
         attest::connect(node, &net, &validators);
         let mut threads = vec![fetching];
         follow_own_party(node, membership.party, &net, &validators)?;
-        let polling = Arc::new(WakeSignal::default());
+        let (polling, stamp_backlog) = (Arc::new(WakeSignal::default()), Arc::default());
         threads.push(poll::start(
             Arc::downgrade(node),
             Arc::clone(&net),
             Arc::clone(&validators),
             membership.party,
             Arc::clone(&polling),
+            Arc::clone(&stamp_backlog),
         )?);
         // Also on a validator, whose firm may work on the same machine.
         threads.push(direct_sync::start(
@@ -150,6 +155,7 @@ impl Network {
             mailbox: OnceLock::new(),
             mailbox_server,
             poll_signal: polling,
+            stamp_backlog,
             contacts,
             applications,
             threads: Mutex::new(threads),
@@ -328,6 +334,12 @@ impl Network {
         }
         self.poll_signal.notify();
         self.contacts.exchange_signal.notify();
+    }
+
+    /// The records that wait for their stamps, in an open network.
+    #[must_use]
+    pub fn stamp_backlog(&self) -> StampBacklog {
+        *self.stamp_backlog.lock()
     }
 
     /// Takes the double votes observed since the last call.

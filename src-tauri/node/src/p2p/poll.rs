@@ -2,14 +2,16 @@
 //! until it is confirmed.
 
 use super::send_window::SendWindows;
+use super::stamped_batch::{BatchProgress, STAMPED_REQUEST_BYTES, StampBacklog, StampedBatch};
 use super::validators::ValidatorDirectory;
 use crate::bft::message::{PeerMessage, encode_records};
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result, warn_on_error};
 use crate::runtime::Node;
 use crate::runtime::light::sync::SyncRound;
+use crate::stamp::StampTerms;
 use bytes::Bytes;
-use ledger::{CommitCertificate, Hash, Header, Party, PublicKey, Record};
+use ledger::{CommitCertificate, Hash, Header, Party, PublicKey, Record, Time};
 use parking_lot::{Condvar, Mutex, MutexGuard};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -83,6 +85,11 @@ impl WakeSignal {
         self.changed.notify_all();
     }
 
+    /// Whether the thread must stop.
+    pub fn is_stopped(&self) -> bool {
+        self.lock_state().stopped
+    }
+
     /// Waits for a signal or the timeout. Returns false if the thread must stop.
     pub fn wait(&self, timeout: Duration) -> bool {
         self.wait_for_reason(timeout) != WakeReason::Stopped
@@ -127,6 +134,11 @@ pub struct Poller {
     pub page_windows: SendWindows,
     /// When each record was last submitted.
     submitted_at: BTreeMap<Hash, Instant>,
+    /// In an open network, the records that are being stamped.
+    stamping: Option<StampedBatch>,
+    /// The time of the newest block when stamped records were last submitted.
+    stamped_at: Option<Time>,
+    stamp_backlog: Arc<Mutex<StampBacklog>>,
     /// When a head was last requested.
     last_head_request: Option<Instant>,
     /// Separate rotations for requests and submissions; with a shared one, each could always hit the same validators.
@@ -152,6 +164,7 @@ pub fn start(
     validators: Arc<ValidatorDirectory>,
     party: Option<Party>,
     signal: Arc<WakeSignal>,
+    stamp_backlog: Arc<Mutex<StampBacklog>>,
 ) -> Result<JoinHandle<()>> {
     let mut poll = Poller {
         node,
@@ -163,6 +176,9 @@ pub fn start(
         send_windows: SendWindows::default(),
         page_windows: SendWindows::default(),
         submitted_at: BTreeMap::new(),
+        stamping: None,
+        stamped_at: None,
+        stamp_backlog,
         last_head_request: None,
         request_rotation: RoundRobin::default(),
         submit_rotation: RoundRobin::default(),
@@ -216,6 +232,7 @@ impl Poller {
         }
         if !light && (self.validators.other_node_keys().is_empty() || self.validators.is_reachable()) {
             // The validators push to us, but a single one could be hiding the others, so poll the head anyway.
+            *self.stamp_backlog.lock() = StampBacklog::default();
             self.poll_head(&node);
             return Some(IDLE_INTERVAL);
         }
@@ -228,7 +245,12 @@ impl Poller {
             waiting = node.outbox().unwrap_or_default();
         }
         let ready = node.without_held(waiting.clone());
-        self.submit_outbox(&ready);
+        self.submitted_at
+            .retain(|id, _| ready.iter().any(|record| record.id() == *id));
+        match node.stamp_terms() {
+            Ok(Some(terms)) => warn_on_error("stamp records", self.submit_stamped(terms, &ready)),
+            Ok(None) | Err(_) => self.submit_outbox(&ready),
+        }
         if !light {
             self.poll_head(&node);
         } else if self.sync_once(&node, !waiting.is_empty()) && waiting.is_empty() {
@@ -279,9 +301,46 @@ impl Poller {
         self.request_rotation.advance(&self.validators.other_node_keys())
     }
 
+    /// Works on the stamp of the next records, and submits them once it is found.
+    fn submit_stamped(&mut self, terms: StampTerms, waiting: &[Record]) -> Result<()> {
+        let is_new = |record: &&Record| !self.submitted_at.contains_key(&record.id());
+        let new: Vec<Record> = waiting.iter().filter(is_new).cloned().collect();
+        *self.stamp_backlog.lock() = StampBacklog {
+            records: new.len(),
+            bytes: new.iter().map(|record| record.bytes().len()).sum(),
+        };
+        let mut batch = match self.stamping.take().filter(|batch| batch.is_current(&terms, waiting)) {
+            Some(batch) => batch,
+            None => {
+                // A resubmission costs another stamp, and is of no use while the network makes no blocks.
+                let due = if self.stamped_at == Some(terms.time) {
+                    new.as_slice()
+                } else {
+                    waiting
+                };
+                let records = next_batch(due, &self.submitted_at, STAMPED_REQUEST_BYTES);
+                if records.is_empty() {
+                    return Ok(());
+                }
+                StampedBatch::new(terms, records)?
+            }
+        };
+        let (validators, rotation) = (self.validators.other_node_keys(), &mut self.submit_rotation);
+        let in_turn = validators.iter().filter_map(|_| rotation.advance(&validators));
+        match batch.advance(&self.transport, in_turn, SUBMIT_FANOUT) {
+            BatchProgress::Waiting => self.stamping = Some(batch),
+            BatchProgress::Void => {}
+            BatchProgress::Submitted => {
+                let now = Instant::now();
+                self.submitted_at
+                    .extend(batch.records.iter().map(|record| (record.id(), now)));
+                self.stamped_at = Some(terms.time);
+            }
+        }
+        Ok(())
+    }
+
     fn submit_outbox(&mut self, waiting: &[Record]) {
-        self.submitted_at
-            .retain(|id, _| waiting.iter().any(|record| record.id() == *id));
         let mut accepted = Vec::new();
         let validators = self.validators.other_node_keys();
         for _ in &validators {

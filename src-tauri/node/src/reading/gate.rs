@@ -61,9 +61,10 @@ fn is_member(store: &Store, party: &Party) -> Result<bool> {
     let Some(genesis) = store.genesis()? else {
         return Ok(false);
     };
-    let is_open = genesis.profile() == Profile::Solo && store.subject(&Subject::validators())?.is_none();
+    let is_ungoverned = genesis.profile() == Profile::Solo && store.subject(&Subject::validators())?.is_none();
     let set = store.validators_at(u64::MAX)?;
-    Ok(is_open || is_operator(party, set.as_ref().unwrap_or(genesis.validators())))
+    let operates = is_operator(party, set.as_ref().unwrap_or(genesis.validators()));
+    Ok(is_ungoverned || operates || store.has_joined_openly(party)?)
 }
 
 impl<'a> Gate<'a> {

@@ -4,6 +4,7 @@ use crate::error::Halt;
 use crate::runtime::node::Node;
 use crate::store::Store;
 use ledger::Time;
+use std::sync::atomic::Ordering;
 
 /// A node's state at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,6 +19,8 @@ pub struct NodeMetrics {
     pub outbox_len: Option<u64>,
     /// Records in the mempool; 0 unless the node runs BFT consensus.
     pub mempool_len: usize,
+    /// Records that have reached the signature check since the start.
+    pub checked_records: u64,
     /// The consensus round in progress; `None` when idle or not running BFT consensus.
     pub round: Option<u32>,
     /// Other validators that are online; 0 without a network.
@@ -37,6 +40,7 @@ impl Node {
             halt: self.halt_reason(),
             outbox_len: self.read(Store::pending_count).ok(),
             mempool_len: gauges.mempool_len,
+            checked_records: self.shared.queued_records.load(Ordering::Relaxed),
             round: gauges.round,
             connected_peers: self.shared.broadcast.get().map_or(0, |links| links.connected_peers()),
             validators: gauges.validators,

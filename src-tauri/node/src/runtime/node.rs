@@ -264,7 +264,9 @@ impl Node {
     fn enqueue(&self, submission: Submission) -> Result<()> {
         let submissions = self.submissions.lock();
         let sender = submissions.as_ref().ok_or(NodeError::Stopped)?;
-        self.backlog.fetch_add(submission.records.len(), Ordering::Relaxed);
+        let count = submission.records.len();
+        self.backlog.fetch_add(count, Ordering::Relaxed);
+        self.shared.queued_records.fetch_add(count as u64, Ordering::Relaxed);
         sender.send(submission).map_err(|_| NodeError::Stopped)
     }
 

@@ -4,6 +4,7 @@ use crate::chain::AwaitedConfirmation;
 use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
 use crate::runtime::node::Node;
+use crate::stamp::StampTerms;
 use crate::store::{Store, StoredBlock, StoredRecord};
 use crate::views::Tables;
 use ledger::{CommitCertificate, Hash, Header, InclusionProof, Opening, Record, Subject, Time, ValidatorSet};
@@ -11,6 +12,19 @@ use std::collections::BTreeMap;
 use systems::{Entry, Violation};
 
 impl Node {
+    /// What a stamp must satisfy; `None` unless the network is known to be open.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn stamp_terms(&self) -> Result<Option<StampTerms>> {
+        let known = self.read(Store::difficulty)?.zip(self.head());
+        Ok(known.map(|(difficulty, head)| StampTerms {
+            network: self.network(),
+            difficulty,
+            time: head.time,
+        }))
+    }
+
     /// Validates records in order as in the next block; nothing is stored.
     ///
     /// # Errors

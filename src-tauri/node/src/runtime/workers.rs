@@ -10,6 +10,7 @@ use crate::runtime::hold::{SubmissionGate, held_records};
 use crate::runtime::receipt::{Receipt, SubmitResult};
 use crate::runtime::retry::RetryQueue;
 use crate::runtime::waiters::{ReceiptWaiters, known_receipt};
+use crate::stamp::StampTerms;
 use crate::store::LEDGER_FILE;
 use crate::types::{Head, Outcome};
 use crate::views::Views;
@@ -19,7 +20,7 @@ use rand::rngs::StdRng;
 use rusqlite::Connection;
 use rusqlite::config::DbConfig;
 use std::path::Path;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, SyncSender};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
@@ -123,6 +124,10 @@ pub struct SharedState {
     pub rules: RwLock<crate::RuleStatus>,
     pub gauges: RwLock<Gauges>,
     pub seated: SeatedKeys,
+    /// What a full node of an open network demands of stamps; here, because checking one must not wait for the disk.
+    pub stamp_terms: Arc<RwLock<Option<StampTerms>>>,
+    /// The records that were queued for signature verification since the start.
+    pub queued_records: AtomicU64,
     /// Set once, when other nodes can be reached.
     pub broadcast: OnceLock<Arc<dyn Broadcast>>,
     /// Set once, on a node that sends private fields through the mailbox.
@@ -157,9 +162,25 @@ fn publish_gauges(driver: &Driver, shared: &SharedState) {
     }
 }
 
+/// After a read error the earlier terms stay until the next block.
+fn publish_stamp_terms(driver: &Driver, shared: &SharedState) {
+    let chain = &driver.chain;
+    let is_new = *shared.head.read() != chain.head;
+    if let Some(head) = chain.head.filter(|_| is_new)
+        && let Ok(Some(difficulty)) = chain.store.difficulty()
+    {
+        *shared.stamp_terms.write() = Some(StampTerms {
+            network: *chain.network(),
+            difficulty,
+            time: head.time,
+        });
+    }
+}
+
 /// Publishes the driver's head, halt reason, rule status and gauges.
 pub fn publish_status(driver: &Driver, shared: &SharedState) {
     publish_gauges(driver, shared);
+    publish_stamp_terms(driver, shared);
     *shared.seated.write() = driver.seated_keys();
     *shared.head.write() = driver.chain.head;
     let before = std::mem::replace(&mut *shared.halt.write(), driver.halt);

@@ -7,6 +7,7 @@ use ledger::{DeviceCertificate, Hash, Party};
 use rusqlite::{Connection, OptionalExtension as _, params};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
+use std::cell::Cell;
 use std::path::Path;
 
 /// File name of the mailbox.
@@ -21,6 +22,12 @@ pub const MAX_DEVICES_PER_KEY: usize = 4;
 pub const MAX_ENVELOPES: usize = 256;
 /// Each sending party's default quota, in bytes, for each [`Allowance`].
 const DEFAULT_QUOTA_BYTES: u64 = 8 << 30;
+/// What any firm of an open network may store, however full the mailbox is.
+const LEAST_SHARE_BYTES: u64 = 1 << 20;
+/// A firm of an open network that no operator has admitted gets this part of the quota,
+const REGISTERED_SHARE_DIVISOR: u64 = 32;
+/// and only while all senders together have stored at most this many quotas.
+const SHARED_QUOTAS: u64 = 4;
 /// Certificates listed for one party, the newest.
 const MAX_DEVICES_LISTED: u32 = 64;
 /// Bytes charged for the rows around an envelope or a file, and for each recipient.
@@ -82,6 +89,17 @@ pub enum Allowance {
     Files = 2,
     /// Its withdrawals of what was never stored.
     Withdrawals = 3,
+}
+
+/// How much of the quota a sender gets. Where anybody may register, a full quota for each would bound nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Share {
+    /// An admitted firm.
+    Full,
+    /// A firm of an open network that has only registered.
+    Registered,
+    /// One that is about to register.
+    Least,
 }
 
 /// A point in a mailbox's history.
@@ -150,6 +168,8 @@ pub struct Upload {
 pub struct MailboxStore {
     connection: Connection,
     session: Hash,
+    /// That of the sender whose request is being answered.
+    share: Cell<Share>,
 }
 
 const fn party_bytes(party: &Party) -> &[u8; 32] {
@@ -168,7 +188,11 @@ impl MailboxStore {
         let session = Hash(crate::random()?);
         let sql = "INSERT INTO sessions(id, start) SELECT ?1, value FROM meta WHERE key = 'sequence'";
         connection.execute(sql, [session.as_bytes()])?;
-        Ok(Self { connection, session })
+        Ok(Self {
+            connection,
+            session,
+            share: Cell::new(Share::Full),
+        })
     }
 
     /// The present point in its history.
@@ -216,11 +240,28 @@ impl MailboxStore {
         Ok(self.connection.query_u64(sql, [])?)
     }
 
+    /// Sets the share that applies to the next changes.
+    pub fn set_share(&self, share: Share) {
+        self.share.set(share);
+    }
+
+    fn is_within_share(&self, used: u64) -> Result<bool> {
+        let quota = self.quota()?;
+        Ok(match self.share.get() {
+            Share::Full => used <= quota,
+            _ if used <= LEAST_SHARE_BYTES.min(quota) => true,
+            Share::Registered => {
+                used <= quota / REGISTERED_SHARE_DIVISOR && self.used_bytes()? <= quota.saturating_mul(SHARED_QUOTAS)
+            }
+            Share::Least => false,
+        })
+    }
+
     /// Adds to a sender's usage, or refunds it, within the caller's transaction.
     fn charge(&self, sender: &Party, allowance: i64, bytes: i64) -> Result<()> {
         let sql = "INSERT INTO usage VALUES(?1, ?2, ?3) ON CONFLICT DO UPDATE SET bytes = bytes + ?3 RETURNING bytes";
         let used = (self.connection).query_u64(sql, params![party_bytes(sender), allowance, bytes])?;
-        match bytes > 0 && used > self.quota()? {
+        match bytes > 0 && !self.is_within_share(used)? {
             true => Err(MailboxError::Refused(OVER_QUOTA)),
             false => Ok(()),
         }

@@ -159,3 +159,30 @@ fn older_copy_has_not_reached_a_later_position() {
     assert_eq!(reached(&copy), [true, false]);
     assert_eq!(reached(&Folder::new()), [false, false]);
 }
+
+#[test]
+fn firms_without_admission_get_a_share_of_the_quota() {
+    let folder = Folder::new();
+    let store = MailboxStore::open(&folder.0).unwrap();
+    store.set_quota(64 << 20).unwrap();
+    let reserve = |firm: u8, share: Share, kib: u64| {
+        store.set_share(share);
+        let upload = Upload {
+            hash: Hash::of(&kib.to_be_bytes()),
+            offset: 0,
+            public: false,
+            size: kib << 10,
+        };
+        store.upload(&device(firm, 1).party, &upload, &[])
+    };
+    assert_eq!(refusal(reserve(1, Share::Least, 1_024)), OVER_QUOTA);
+    assert_eq!(refusal(reserve(1, Share::Registered, 2_048)), OVER_QUOTA);
+    reserve(1, Share::Registered, 2_000).unwrap();
+    for firm in 2..6 {
+        reserve(firm, Share::Full, 65_500).unwrap();
+    }
+    // All together have four quotas now.
+    assert_eq!(refusal(reserve(6, Share::Registered, 2_000)), OVER_QUOTA);
+    reserve(6, Share::Registered, 1_000).unwrap();
+    reserve(7, Share::Full, 2_000).unwrap();
+}

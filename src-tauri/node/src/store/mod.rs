@@ -11,6 +11,7 @@ mod light;
 pub mod local_store;
 pub mod mailbox;
 mod offers;
+mod openness;
 mod pending;
 mod rule_sets;
 pub mod scrub;

@@ -18,12 +18,14 @@ const DECLINED_KEY: (&str, &str) = ("applicants-declined", "codes");
 const MAX_NEWCOMERS: usize = 200;
 /// Maximum open applications of one registered firm, and again of devices that ask to join it.
 const MAX_PER_FIRM: usize = 8;
+/// Maximum open applications in all, since anybody can register firms in an open network.
+const MAX_OPEN: usize = 5_000;
 
 /// An application in the queue.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Queued {
     pub applicant: Applicant,
-    /// Whether its party had registered. Only an admitted firm can, so such parties cannot be made up.
+    /// Whether its party had registered. That takes admission or a stamp, so such parties are not free.
     pub is_registered: bool,
     /// When its key first applied here.
     pub received: Time,
@@ -68,7 +70,11 @@ fn find_place(open: &[Queued], new: &Queued, has_votes: impl Fn(&Party) -> bool)
     };
     let rivals: Vec<usize> = (0..open.len()).filter(|index| open[*index].pool() == pool).collect();
     if rivals.len() < capacity {
-        return Place::Free;
+        return if open.len() < MAX_OPEN {
+            Place::Free
+        } else {
+            Place::Full
+        };
     }
     let mut late = rivals.into_iter().skip(capacity / 4 * 3);
     let evicted = late.find(|index| pool != Pool::Newcomers || !has_votes(&open[*index].applicant.party));

@@ -100,6 +100,7 @@ impl Applicant {
         let subject = match &self.application.purpose {
             Purpose::Validator(descriptor) => return Ok(set.get(&descriptor.vote).is_some()),
             Purpose::Member if is_operator(&self.party, &set) => return Ok(true),
+            Purpose::Member if node.read(|store| store.is_open_to(&self.party))? => return Ok(true),
             Purpose::Member => Subject::member(&self.party),
             Purpose::Device => Subject::party(&self.party),
         };

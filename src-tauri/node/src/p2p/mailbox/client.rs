@@ -10,9 +10,10 @@ use crate::p2p::requester::Device;
 use crate::private::mail::MailStore;
 use crate::private::openings::find_record;
 use crate::runtime::Node;
+use crate::stamp::StampSearch;
 use crate::store::mailbox::MailboxError;
 use bytes::Bytes;
-use ledger::{DeviceCertificate, Hash, Opening, Party, PublicKey, SecretKey, ValidatorSet};
+use ledger::{DeviceCertificate, Hash, Opening, Party, PublicKey, SecretKey, Subject, ValidatorSet};
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -24,6 +25,9 @@ use transport::{Path, Transport};
 const REQUEST_INTERVAL: Duration = Duration::from_millis(60);
 /// Requests may run ahead of that pace by this much, within the route's burst.
 const BURST: Duration = Duration::from_secs(4);
+
+/// How long the search for a stamp runs before it looks whether the courier must stop.
+const SEARCH_SLICE: Duration = Duration::from_millis(100);
 
 /// Why a request to a mailbox failed.
 #[derive(Clone, Debug)]
@@ -183,6 +187,25 @@ impl MailboxClient {
         known.unwrap_or(false)
     }
 
+    /// The query of a request: in an open network it has a stamp until our firm has registered.
+    fn stamp(&self, node: &Node, link: &Link, body: &[u8]) -> Result<String> {
+        let Some(terms) = node.stamp_terms()? else {
+            return Ok(String::new());
+        };
+        let mut search = None;
+        while node.entry(&Subject::party(&self.mail.party))?.is_none() {
+            if link.signal.is_stopped() {
+                return Err(NodeError::Stopped);
+            }
+            let mut running = search.map_or_else(|| StampSearch::new(&terms, body), Ok)?;
+            if let Some(stamp) = running.run(SEARCH_SLICE) {
+                return Ok(stamp.to_query());
+            }
+            search = Some(running);
+        }
+        Ok(String::new())
+    }
+
     /// Sends a request and returns the response with its chunk.
     pub fn request(
         &self,
@@ -195,10 +218,11 @@ impl MailboxClient {
         let answer = if link.peer == endpoint.key.public() {
             let certificate = endpoint.device.lock().clone();
             let device = certificate.map(|certificate| Device::verify(node, certificate));
-            Bytes::from((endpoint.server).handle(node, device.transpose()?.flatten().as_ref(), &body)?)
+            Bytes::from((endpoint.server).handle(node, device.transpose()?.flatten().as_ref(), false, &body)?)
         } else {
+            let query = self.stamp(node, link, &body)?;
             link.pace();
-            let answer = (endpoint.transport).request_blocking(link.peer, Path::Mailbox, "", Bytes::from(body));
+            let answer = (endpoint.transport).request_blocking(link.peer, Path::Mailbox, &query, Bytes::from(body));
             answer.map_err(|error| Failure {
                 code: error.code().to_owned(),
                 is_slow: error.is_slow(),

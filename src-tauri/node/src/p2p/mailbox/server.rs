@@ -6,7 +6,7 @@ use crate::failpoint::SaveCountdown;
 use crate::folder::remove_database;
 use crate::p2p::requester::Device;
 use crate::runtime::Node;
-use crate::store::mailbox::{Allowance, MAILBOX_FILE, MailboxError, MailboxStore};
+use crate::store::mailbox::{Allowance, MAILBOX_FILE, MailboxError, MailboxStore, Share};
 use ledger::{Party, Subject};
 use parking_lot::Mutex;
 use std::path::Path;
@@ -32,6 +32,21 @@ fn is_admitted(node: &Node, party: &Party) -> Result<bool> {
     let entry = node.entry(&Subject::member(party))?;
     let is_member = matches!(entry.as_ref().map(|entry| &*entry.state), Some(State::Member(member)) if member.standing.may_submit());
     Ok(is_member || is_operator(party, &node.validators_of(u64::MAX)?))
+}
+
+/// Whether a device is served as a member's, and its firm's share of the quota. In an open network a firm that has not
+/// registered pays for each request, because its key has cost nothing.
+fn standing(node: &Node, device: &Device, is_paid: bool) -> Result<(bool, Share)> {
+    let party = &device.certificate.party;
+    let admitted = is_admitted(node, party)?;
+    if admitted || node.stamp_terms()?.is_none() {
+        return Ok((admitted, Share::Full));
+    }
+    let is_open = node.read(|store| store.is_open_to(party))?;
+    Ok(match device.mandate {
+        Some(_) => (is_open, Share::Registered),
+        None => (is_open && is_paid, Share::Least),
+    })
 }
 
 /// A suspended firm still collects and withdraws. A firm that is about to register sends only to itself.
@@ -85,11 +100,17 @@ impl MailboxServer {
         self.store.lock().take();
     }
 
-    /// Answers a request of a device whose certificate counts, or of anybody else.
-    pub fn handle(&self, node: &Node, device: Option<&Device>, body: &[u8]) -> Result<Vec<u8>, MailboxError> {
+    /// Answers a request of a device whose certificate counts, or of anybody else. `is_paid`: it had a stamp.
+    pub fn handle(
+        &self,
+        node: &Node,
+        device: Option<&Device>,
+        is_paid: bool,
+        body: &[u8],
+    ) -> Result<Vec<u8>, MailboxError> {
         let device = device.ok_or(MailboxError::Refused(NOT_A_MEMBER))?;
         let (request, chunk) = MailboxRequest::parse(body).ok_or(MailboxError::Refused(UNREADABLE))?;
-        let admitted = is_admitted(node, &device.certificate.party)?;
+        let (admitted, share) = standing(node, device, is_paid)?;
         if !is_allowed(&request.action, device, admitted) {
             return Err(MailboxError::Refused(NOT_A_MEMBER));
         }
@@ -99,6 +120,7 @@ impl MailboxServer {
             {
                 return Err(MailboxError::Refused(RESET));
             }
+            store.set_share(share);
             self.answer(store, device, admitted, &request.action, chunk)
         })
     }
