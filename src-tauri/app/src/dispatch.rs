@@ -3,7 +3,7 @@
 use crate::api::{Call, PaperChoice};
 use crate::attachments::{self, attach};
 use crate::business::alliance::application::Offer;
-use crate::business::alliance::{decisions, page, upgrade};
+use crate::business::alliance::{decisions, page, stamps, upgrade};
 use crate::business::marketplace::pictures;
 use crate::business::parties::{kit, mandates};
 use crate::business::{contracts, credit, customs, grants};
@@ -116,8 +116,11 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             profile,
             passphrase,
             address,
+            open,
+            difficulty,
         } => to_json(run_logged("found network", || {
-            validator_setup::found_network(app, name.as_deref(), profile, passphrase, &address)
+            let opening = stamps::opening_payload(open, difficulty)?;
+            validator_setup::found_network(app, name.as_deref(), profile, passphrase, &address, opening)
         })?),
         Call::JoinFirm {
             invitation,

@@ -30,6 +30,7 @@ macro_rules! error_codes {
 
 error_codes! {
     AllianceNotAValidator = "alliance.not-a-validator",
+    AllianceNotOpen = "alliance.not-open",
     AllianceOffenceKnown = "alliance.offence-known",
     AllianceOffencesFull = "alliance.offences-full",
     AllianceValidatorUnknown = "alliance.validator-unknown",
@@ -340,6 +341,7 @@ error_codes! {
     NotTheSample = "not-the-sample",
     OnlyABackup = "only-a-backup",
     OpenAlready = "open-already",
+    OpenNotSynced = "open.not-synced",
     OtherRules = "other-rules",
     OutputLost = "output-lost",
     PackingCartonNumber = "packing.carton-number",

@@ -53,6 +53,42 @@ pub(super) struct ValidatorChangeArgs {
     json: bool,
 }
 
+/// Arguments of `network difficulty`.
+#[derive(Debug, Args)]
+pub(super) struct DifficultyArgs {
+    /// The difficulty to vote for, 8 to 24; each step doubles the work.
+    vote: Option<u32>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Prints an open network's difficulty and the votes on it, or votes.
+pub(super) fn difficulty(context: &CliContext, args: &DifficultyArgs) -> Result<u8> {
+    if let Some(difficulty) = args.vote {
+        let payload = json!({ "kind": "alliance.difficulty-voted.1", "body": { "difficulty": difficulty } });
+        let receipt = submit(&Client::open_unlocked(context)?, payload)?;
+        return print_receipt(context, &receipt, args.json);
+    }
+    let (client, _copy) = maintenance::open_existing(context)?;
+    let page = client.request("network")?;
+    let missing = if page["profile"] == "open" {
+        ErrorCode::OpenNotSynced
+    } else {
+        ErrorCode::AllianceNotOpen
+    };
+    let stamps = page.get("stamps").ok_or(missing)?;
+    print_output(stamps, args.json, |stamps| print_stamps(context, stamps))
+}
+
+fn print_stamps(context: &CliContext, stamps: &Value) {
+    context.print_fields("terminal.stamps", stamps, &["difficulty", "millis"]);
+    for vote in list_field(stamps, "votes") {
+        let (name, difficulty) = (localized_name(context, vote), text_field(vote, "difficulty"));
+        context.print("open.vote-of", &[("name", &name), ("difficulty", &difficulty)]);
+    }
+}
+
 /// Prints our own party.
 pub(super) fn print_party(context: &CliContext) -> Result<u8> {
     let (client, _copy) = maintenance::open_existing(context)?;
@@ -149,6 +185,9 @@ fn print_status(context: &CliContext, page: &Value) {
         context.print("terminal.status-proposal", &values);
     }
     print_rules(context, page);
+    if let Some(stamps) = page.get("stamps") {
+        print_stamps(context, stamps);
+    }
     print_members(context, page);
     for peer in list_field(page, "peers") {
         print_peer(context, peer);

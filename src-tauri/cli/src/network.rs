@@ -98,6 +98,8 @@ pub(super) enum NetworkCommand {
     Suspend(governance::MemberVoteArgs),
     /// Propose another validator set, or vote on a proposal; more than two thirds of the weight decide.
     SetValidators(governance::ValidatorChangeArgs),
+    /// In an open network: show the difficulty of stamps, or vote for another; more than two thirds of the weight decide.
+    Difficulty(governance::DifficultyArgs),
     /// Approve the newest rule set, after a backup; it comes into force once more than two thirds of the weight have approved.
     ApproveRules(JsonFlag),
 }
@@ -130,6 +132,12 @@ pub(super) struct FoundArgs {
     /// The network's name; by default the firm's.
     #[arg(long, value_name = "NAME")]
     network: Option<String>,
+    /// Let anybody register and write without admission, paying with proof of work; this cannot be changed.
+    #[arg(long)]
+    open: bool,
+    /// The first difficulty of the proof of work, 8 to 24; by default 18.
+    #[arg(long, value_name = "N", requires = "open")]
+    difficulty: Option<u32>,
     /// The invitation file to write.
     #[arg(long, value_name = "FILE", default_value = "invitation.json")]
     out: PathBuf,
@@ -262,6 +270,7 @@ pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
         NetworkCommand::Admit(args) => applications::admit(context, &args),
         NetworkCommand::Decline(entries) => applications::decide(context, &entries, "no"),
         NetworkCommand::Suspend(member) => governance::vote_on_member(context, &member, "suspended"),
+        NetworkCommand::Difficulty(args) => governance::difficulty(context, &args),
         NetworkCommand::ApproveRules(JsonFlag { json }) => governance::approve_rules(context, json),
         NetworkCommand::SetValidators(change) => governance::change_validators(context, &change),
     }
@@ -421,8 +430,10 @@ fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
     } else {
         let name = invitation.genesis.name();
         context.print("terminal.joined", &[("network", name), ("party", &party)]);
-        if let Some(code) = &code {
+        if code.is_some() || invitation.open {
             print_terms(context, &invitation);
+        }
+        if let Some(code) = &code {
             context.print("terminal.application-code", &[("code", code)]);
         }
     }
@@ -441,6 +452,9 @@ fn print_terms(context: &CliContext, invitation: &Invitation) {
     };
     for term in terms {
         context.print(&format!("joining.sees.{term}"), &[]);
+    }
+    if invitation.open {
+        context.print("open.means", &[]);
     }
 }
 
@@ -461,7 +475,7 @@ fn found_network(context: &CliContext, args: &FoundArgs) -> Result<u8> {
     let profile = setup::minimal_profile(&args.name, &args.country, args.role.into());
     let session = client.call(
         json!({ "call": "found-network", "name": args.network, "profile": profile,
-        "passphrase": passphrase, "address": args.address }),
+        "passphrase": passphrase, "address": args.address, "open": args.open, "difficulty": args.difficulty }),
     )?;
     write_invitation(&client, &args.out, false)?;
     drop(client);

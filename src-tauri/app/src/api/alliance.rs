@@ -10,7 +10,7 @@ use ts_rs::TS;
 /// Network status: validators, members, sync progress and peers.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct NetworkPage {
-    /// `solo`: operated by one firm; `alliance`: open to others.
+    /// `solo`: operated by one firm; `alliance`: others write once admitted; `open`: anybody writes, with stamps.
     pub profile: String,
     /// Its name.
     pub name: String,
@@ -62,6 +62,41 @@ pub struct NetworkPage {
     pub following: Option<LightNodeStatus>,
     /// The current rule set and upgrade progress.
     pub rules: RuleSetStatus,
+    /// What an open network charges; absent in any other, and before the first sync.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stamps: Option<StampStatus>,
+}
+
+/// The difficulty of an open network's stamps.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct StampStatus {
+    /// The difficulty in force; each step doubles the work.
+    pub difficulty: u32,
+    /// The average time that this machine takes to stamp a record of 1 KiB, in milliseconds.
+    pub millis: u32,
+    /// The operators' votes since the last change, sorted by party.
+    pub votes: Vec<DifficultyVoteLine>,
+}
+
+/// An operator's vote on the difficulty.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DifficultyVoteLine {
+    /// did:key of the operator.
+    pub party: String,
+    /// Its name.
+    pub name: LocalText,
+    /// The difficulty voted for.
+    pub difficulty: u32,
+}
+
+/// The work that is left until all signed records are stamped.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct StampingProgress {
+    /// The records without a stamp.
+    pub records: u32,
+    /// The expected time, in seconds.
+    pub seconds: u32,
 }
 
 /// The current rule set and upgrade progress.

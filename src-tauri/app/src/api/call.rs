@@ -50,6 +50,14 @@ pub enum Call {
         passphrase: Option<String>,
         /// Where others reach this machine, `host:port`.
         address: String,
+        /// Whether anybody may register and write without admission, paying with stamps. It cannot be changed.
+        #[serde(default)]
+        #[ts(optional)]
+        open: Option<bool>,
+        /// Of an open network: the first difficulty of its stamps, 8–24; none: 18.
+        #[serde(default)]
+        #[ts(optional)]
+        difficulty: Option<u32>,
     },
     /// First run: add this machine to a firm that is already on a network. Its key is generated here and gets its
     /// mandate from the firm's root key ([`KeysPage`]) or recovery kit (`recover`). → [`Session`]

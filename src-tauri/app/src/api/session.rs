@@ -39,6 +39,10 @@ pub struct Session {
     pub shared: bool,
     /// Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
     pub unsent: u32,
+    /// Present while records are being stamped for an open network.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stamping: Option<super::StampingProgress>,
     /// Drafts.
     pub drafts: u32,
     /// The ledger's clock is simulated.

@@ -63,8 +63,9 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             if !std::mem::replace(&mut refresh_failed, refreshed.is_err()) {
                 warn_on_error("follow validator changes", refreshed);
             }
-            // Without a quorum no new block arrives to trigger a UI update.
-            let now = validators::reachable_validators(&workspace).ok();
+            // Without a quorum, or during a long search for a stamp, no new block triggers a UI update.
+            let unstamped = workspace.network().map(node::Network::stamp_backlog);
+            let now = validators::reachable_validators(&workspace).ok().zip(unstamped);
             if std::mem::replace(&mut reachable, now) != now {
                 workspace.listeners.emit_session_changed();
             }

@@ -5,7 +5,7 @@ use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use crate::api::{PinnedNetwork, Session};
 use crate::business::alliance::application::{self, MAX_LABEL_CHARS, Offer};
 use crate::business::alliance::setup::{self, JoinAs};
-use crate::business::alliance::validators;
+use crate::business::alliance::{stamps, validators};
 use crate::business::parties::mandates;
 use crate::core::convert::{any_language, decode_base64, saturating_u32};
 use crate::core::keys::ROOT_KEY_NAME;
@@ -351,6 +351,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.validators = validators::reachable_validators(workspace)?;
     session.shared = workspace.is_alliance();
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
+    session.stamping = stamps::progress(workspace)?;
     session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
     // A missing vote key is already reported by `locked`.

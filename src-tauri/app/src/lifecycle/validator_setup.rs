@@ -10,8 +10,8 @@ use crate::business::alliance::connect::{bind_address, listen_address};
 use crate::business::alliance::local_state::{
     NAMESPACE, PARTY_KEY, PROFILE_KEY, parse_address, read_validator_file, save_validator,
 };
-use crate::business::alliance::setup;
 use crate::business::alliance::validators::{current_validators, validator_change};
+use crate::business::alliance::{setup, stamps};
 use crate::business::parties::{kit, mandates};
 use crate::core::convert::{encode_base64, saturating_u32};
 use crate::core::settings;
@@ -36,13 +36,14 @@ use systems::shared::goods::LocalText;
 const MAX_NETWORK_NAME_CHARS: usize = 100;
 
 /// Creates our ledger and opens it to others. If the second step fails, a solo ledger remains, which can be opened
-/// later.
+/// later. `opening` is the record that makes it an open network.
 pub(crate) fn found_network(
     app: &App,
     name: Option<&str>,
     profile: Profile,
     passphrase: Option<String>,
     at: &str,
+    opening: Option<Payload>,
 ) -> Result<Session> {
     let lock = session::choose_key_lock(passphrase)?;
     let mut name = checked_text(name.unwrap_or_default(), MAX_NETWORK_NAME_CHARS, "network")?;
@@ -51,6 +52,10 @@ pub(crate) fn found_network(
     }
     ensure_port_free(bind_address(&parse_address(at)?, app.node_options.port)?)?;
     session::create_own_ledger(app, &name, profile, lock)?;
+    if let Some(opening) = opening {
+        let workspace = app.workspace()?;
+        sign::sign_without_review(&workspace, vec![opening])?;
+    }
     open_to_others(app, at)?;
     session::current_session(app)
 }
@@ -129,10 +134,12 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
         let descriptor = create_descriptor(&workspace, &name, at)?;
         ensure_port_free(listen_address(&descriptor, app.node_options.port)?)?;
         enable_membership_check(app, &workspace, &descriptor)?;
+        let mut invitation = Invitation::new(workspace.node.genesis().clone(), vec![descriptor]);
+        invitation.open = stamps::policy(&workspace)?.is_some();
         session::reopen(app, &mut stage, workspace, |workspace| {
             ensure_not_halted(workspace)?;
             kit::require_retest(workspace)?;
-            Ok(Invitation::new(workspace.node.genesis().clone(), vec![descriptor]).save(&workspace.path)?)
+            Ok(invitation.save(&workspace.path)?)
         })?;
     }
     app.listeners.emit_session_changed();

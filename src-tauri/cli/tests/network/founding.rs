@@ -95,3 +95,21 @@ fn second_computer_gets_its_mandate_by_name() {
     wait_for_pending(&bern, 0);
     assert_eq!(command("keys show", &bern)["keys"][0]["key"], pending[0]["key"]);
 }
+
+#[test]
+fn firm_joins_an_open_network_whose_founder_sets_the_difficulty() {
+    let folder = TempFolder::new();
+    let [bern, wien, invitation] = ["bern", "wien", "invitation.json"].map(|name| folder.path_of(name));
+    let address = reserve_address();
+    let found = format!("network found --name Bern --address {address} --out {invitation} --open --difficulty 9");
+    let _founder = start_validator(&found, &bern);
+    assert_eq!(command("network difficulty", &bern)["difficulty"], 9);
+    assert_eq!(command("network difficulty 11", &bern)["status"], "confirmed");
+    let joined = command(&format!("network join {invitation} --name Wien --country AT"), &wien);
+    assert_eq!(joined["code"], Value::Null);
+    let member = NodeProcess::start(&["serve", "--data", &wien]);
+    wait_for_status(&wien, "it registers", |status| {
+        let session = member.call(&json!({ "call": "session" }));
+        status["stamps"]["difficulty"] == 11 && session["party_view"].is_object() && session["unsent"] == 0
+    });
+}

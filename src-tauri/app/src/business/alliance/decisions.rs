@@ -2,6 +2,7 @@
 
 use super::application;
 use super::page::{member_subjects, party_name};
+use super::stamps;
 use super::validator_watch::descriptor_from_change;
 use super::validators::{admission_weight, current_validators, quorum_weight, weight_of};
 use crate::api::{ApplicationsPage, DecisionKind, Home, PendingDecision};
@@ -17,7 +18,7 @@ use serde_json::json;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use systems::alliance::records::MemberVote;
-use systems::alliance::state::{MemberState, Proposal, ValidatorsState, is_operator};
+use systems::alliance::state::{MemberState, MemberStatus, Proposal, ValidatorsState, is_operator};
 use systems::alliance::view::key_of;
 use systems::shared::goods::LocalText;
 use systems::{Entry, Payload, State};
@@ -147,7 +148,8 @@ impl Governance<'_> {
             return Ok((party == self.workspace.party() && !is_granted).then_some(decision));
         }
         let member = self.member(&party)?;
-        let is_member = member.standing.may_submit() || is_operator(&party, &self.set);
+        let needs_no_admission = validators.stamps.is_some() && member.standing != MemberStatus::Suspended;
+        let is_member = needs_no_admission || member.standing.may_submit() || is_operator(&party, &self.set);
         if !is_member {
             self.count_member_votes(&mut decision, party, &member, MemberVote::Admitted);
             decision.codes.push(vote_id(&party, MemberVote::Admitted));
@@ -321,5 +323,5 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
         let count = [("count", more.to_string())];
         home.now.push(home_entry("decide-more", None, None, &count));
     }
-    Ok(())
+    stamps::add_home_entry(workspace, home)
 }

@@ -8,6 +8,7 @@ pub mod local_state;
 pub mod page;
 pub mod setup;
 mod sign_preview;
+pub(crate) mod stamps;
 #[cfg(test)]
 mod tests;
 pub(crate) mod upgrade;
@@ -29,15 +30,18 @@ impl BusinessSystem for Alliance {
             // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach
             // it.
             Payload::ValidatorsProposed(_) if !workspace.is_alliance() => Err(ErrorCode::NotInAnAlliance.into()),
+            // Only founding makes a network open.
+            Payload::DifficultyVoted(_) if !workspace.is_alliance() => Err(ErrorCode::AllianceNotOpen.into()),
             _ => Ok(()),
         }
     }
 
     fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
         match payload {
-            Payload::MemberVoted(_) | Payload::ValidatorsProposed(_) | Payload::ValidatorsVoted(_) => {
-                Some("consequence.voted")
-            }
+            Payload::MemberVoted(_)
+            | Payload::ValidatorsProposed(_)
+            | Payload::ValidatorsVoted(_)
+            | Payload::DifficultyVoted(_) => Some("consequence.voted"),
             _ => None,
         }
     }

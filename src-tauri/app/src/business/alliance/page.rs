@@ -1,6 +1,7 @@
 //! Builds the network status page and invitations.
 
 use super::local_state::read_validator_file;
+use super::stamps;
 use super::validators::{current_validators, is_reachable, quorum_weight};
 use crate::api::{
     GeneratedFile, InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine,
@@ -9,7 +10,7 @@ use crate::core::convert::{any_language, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::timeline::{self, DecodedRecord};
-use ledger::{Checkpoint, CommitCertificate, Party, Subject, Time, Validator, ValidatorSet};
+use ledger::{Checkpoint, CommitCertificate, Party, Profile, Subject, Time, Validator, ValidatorSet};
 use node::transport::{BanStatus, PeerView};
 use node::{Clock as _, Invitation, InvitedFirm, LightStatus, SystemClock, ValidatorDescriptor};
 use qrcode::render::unicode;
@@ -27,7 +28,9 @@ const MAX_MEMBERS: u32 = 500;
 /// The network page: validators, members, sync progress and peers.
 pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
     let genesis = workspace.node.genesis();
-    let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
+    let invitation = Invitation::load(&workspace.path)?;
+    let profile = profile_name(workspace, invitation.as_ref())?;
+    let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
     let set = current_validators(&workspace.node)?;
     let newest = workspace.node.blocks(None, 1)?.pop();
     let time = newest.as_ref().map(|block| block.header.time);
@@ -53,11 +56,7 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
     let following = workspace.node.light_status()?;
     let (peers, faults) = seen.map_or_else(Default::default, |view| (view.peers, view.faults));
     Ok(NetworkPage {
-        profile: match workspace.is_alliance() {
-            true => "alliance",
-            false => "solo",
-        }
-        .to_owned(),
+        profile: profile.to_owned(),
         name: genesis.name().to_owned(),
         network: workspace.node.network().to_string(),
         height: saturating_u32(newest.as_ref().map_or(0, |block| block.header.height)),
@@ -91,7 +90,23 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
         fork: following.as_ref().and_then(fork_proof),
         following: following.as_ref().map(light_node_status),
         rules: super::upgrade::rule_set_status(workspace)?,
+        stamps: stamps::status(workspace)?,
     })
+}
+
+fn profile_name(workspace: &Workspace, invitation: Option<&Invitation>) -> Result<&'static str> {
+    Ok(match invitation.filter(|_| workspace.is_alliance()) {
+        None => "solo",
+        Some(invitation) if is_open(workspace, invitation)? => "open",
+        Some(_) => "alliance",
+    })
+}
+
+/// Whether the network is open. The invitation's word counts only until the ledger has been read.
+fn is_open(workspace: &Workspace, invitation: &Invitation) -> Result<bool> {
+    let may_be =
+        invitation.genesis.profile() == Profile::Solo && workspace.node.entry(&Subject::validators())?.is_none();
+    Ok((invitation.open && may_be) || stamps::policy(workspace)?.is_some())
 }
 
 /// The target height while blocks are being synced.
@@ -260,6 +275,7 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
 pub(crate) fn invite(workspace: &Workspace, for_device: bool) -> Result<InvitationReply> {
     let mut invitation = Invitation::load(&workspace.path)?.ok_or(ErrorCode::NotInAnAlliance)?;
     invitation.checkpoint = latest_checkpoint(workspace)?;
+    invitation.open = is_open(workspace, &invitation)?;
     // Earlier versions refuse unknown members, and can join only under set 1.
     let rules = workspace.node.rule_status().current;
     invitation.rules = (workspace.height() > 0 && rules > RuleSet::One).then(|| rules.number());

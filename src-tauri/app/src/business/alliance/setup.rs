@@ -155,14 +155,10 @@ pub fn join(
     if let JoinAs::New(profile) = join_as {
         local_store.put(NAMESPACE, PROFILE_KEY, &json!(profile))?;
     }
-    if !is_full {
-        let application = match (join_as, offered) {
-            (JoinAs::Existing(_), _) => new_application(LocalText::default(), "", Purpose::Device),
-            (JoinAs::New(profile), offered) => {
-                let purpose = offered.map_or(Purpose::Member, |offered| Purpose::Validator(Box::new(offered)));
-                new_application(profile.name.clone(), &profile.country, purpose)
-            }
-        };
+    let is_newcomer = matches!(join_as, JoinAs::New(_)) && offered.is_none();
+    let needs_no_vote = is_full || (invitation.open && is_newcomer);
+    if !needs_no_vote {
+        let application = first_application(join_as, offered);
         application::save(
             local_store,
             &Applicant {
@@ -182,6 +178,16 @@ pub fn join(
         Node::prepare_light(folder, &invitation.trusted_state()?)?;
     }
     Ok(party)
+}
+
+fn first_application(join_as: JoinAs<'_>, offered: Option<ValidatorDescriptor>) -> node::Application {
+    match join_as {
+        JoinAs::Existing(_) => new_application(LocalText::default(), "", Purpose::Device),
+        JoinAs::New(profile) => {
+            let purpose = offered.map_or(Purpose::Member, |offered| Purpose::Validator(Box::new(offered)));
+            new_application(profile.name.clone(), &profile.country, purpose)
+        }
+    }
 }
 
 /// Like [`join`] for a new firm, with a contact for the operators and the offer of a validator.

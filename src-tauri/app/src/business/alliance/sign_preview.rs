@@ -1,5 +1,6 @@
 //! Previews the effects of signing a vote or a change of the validator set.
 
+use super::stamps::millis_per_record;
 use super::validators::current_validators;
 use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
@@ -9,12 +10,17 @@ use crate::error::Result;
 use ledger::Validator;
 use systems::Payload;
 use systems::alliance::records::ValidatorChange;
+use systems::shared::goods::LocalText;
 
 /// The effects of signing one of our kinds.
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
         Payload::ValidatorsProposed(proposed) if quorum_needs_new_validators(signing.workspace, &proposed.changes)? => {
             effect_message("consequence.new-needed", [])
+        }
+        Payload::DifficultyVoted(vote) => {
+            let millis = LocalText::in_all_languages(&millis_per_record(vote.difficulty).to_string());
+            effect_message("consequence.difficulty", [("millis", millis)])
         }
         _ => return Ok(Vec::new()),
     }])

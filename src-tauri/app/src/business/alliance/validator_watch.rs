@@ -10,8 +10,8 @@ use ledger::{PublicKey, Subject, ValidatorSet};
 use node::transport::Address;
 use node::{Invitation, StoredRecord, ValidatorDescriptor};
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::alliance::records::ValidatorChange;
+use systems::{KindId, Payload};
 
 /// Validator-set records read per page.
 const PAGE_SIZE: u32 = 500;
@@ -106,6 +106,7 @@ fn accepted_changes(workspace: &Workspace) -> Result<Vec<Vec<ValidatorChange>>> 
             break;
         }
     }
+    records.retain(|stored| stored.record.kind().as_str() != KindId::DifficultyVoted.text());
     let mut accepted = Vec::new();
     for (at, stored) in records.iter().enumerate() {
         // The deciding record is the last one on the validator set in its block, because it clears all proposals.

@@ -4,4 +4,5 @@ mod applications;
 mod first_order;
 mod joining;
 mod light_update;
+mod open_network;
 mod solo_to_alliance;
