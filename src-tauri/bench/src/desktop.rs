@@ -27,7 +27,7 @@ pub fn run(validators: usize) -> Result<Value, UserError> {
 }
 
 /// Drives the application as the UI does: it queries again after each change event.
-struct Desktop {
+pub(super) struct Desktop {
     app: App,
     changes: Receiver<()>,
 }
@@ -62,9 +62,12 @@ impl Desktop {
         Err(bench_error(format!("nothing comes of {call}")))
     }
 
-    /// Reviews and signs a payload. Returns the milliseconds from *Sign* to *Confirmed*, and whether the sign call
+    /// Reviews and signs a product. Returns the milliseconds from *Sign* to *Confirmed*, and whether the sign call
     /// itself returned *Confirmed*.
-    fn sign_and_time(&self, payload: Value) -> Result<(f64, bool), UserError> {
+    pub(super) fn sign_and_time(&self, number: usize) -> Result<(f64, bool), UserError> {
+        let name = json!({ "en": format!("Duvet cover {number}") });
+        let body = json!({ "number": format!("DUVET-{number}"), "name": name, "unit": "H87" });
+        let payload = json!({ "kind": "supply-chain.product-defined.1", "body": body });
         let review = self.call(json!({ "call": "review", "payloads": [payload] }))?;
         let start = Instant::now();
         let signed = self.call(json!({ "call": "sign", "review": review["review"], "draft": null }))?;
@@ -77,10 +80,22 @@ impl Desktop {
     }
 }
 
-/// Opens a desktop that joins by invitation, and waits until its firm is admitted and registered.
+/// Sets up the alliance and has it admit a desktop.
 fn join(network: &BenchNetwork, path: &Path, validators: usize) -> Result<Desktop, UserError> {
     let mut traffic = Traffic::new(network.genesis.network(), SystemClock.now(), 1)?;
     let committed = network.submit_sequentially(&traffic.alliance_setup_records(validators)?, 0)?;
+    join_with(network, path, |party| {
+        let votes = traffic.admission_votes(validators, party)?;
+        network.submit_sequentially(&[votes], committed).map(drop)
+    })
+}
+
+/// Opens a desktop that joins by invitation, has `admit` deal with its firm, and waits until that is registered.
+pub(super) fn join_with(
+    network: &BenchNetwork,
+    path: &Path,
+    admit: impl FnOnce(&Party) -> Result<(), UserError>,
+) -> Result<Desktop, UserError> {
     let desktop = Desktop::open(&path.join("desktop"))?;
     let profile =
         json!({ "name": { "en": "Rheinbett Trading" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
@@ -89,7 +104,7 @@ fn join(network: &BenchNetwork, path: &Path, validators: usize) -> Result<Deskto
         "call": "set-up", "profile": profile, "passphrase": "only to measure", "invitation": invitation,
     }))?;
     let party: Party = serde_json::from_value(session["party"].clone()).map_err(bench_error)?;
-    network.submit_sequentially(&[traffic.admission_votes(validators, &party)?], committed)?;
+    admit(&party)?;
     desktop.wait_until(&json!({ "call": "session" }), |session| {
         !session["party_view"].is_null() && session["unsent"] == 0
     })?;
@@ -102,9 +117,7 @@ fn measure(path: &Path, validators: usize) -> Result<Value, UserError> {
     let mut latencies = Vec::with_capacity(LATENCY_SAMPLES);
     let mut at_once = 0;
     for number in 0..LATENCY_SAMPLES {
-        let name = json!({ "en": format!("Duvet cover {number}") });
-        let body = json!({ "number": format!("DUVET-{number}"), "name": name, "unit": "H87" });
-        let (ms, now) = desktop.sign_and_time(json!({ "kind": "supply-chain.product-defined.1", "body": body }))?;
+        let (ms, now) = desktop.sign_and_time(number)?;
         latencies.push(ms);
         at_once += usize::from(now);
     }

@@ -6,6 +6,7 @@ pub mod traffic;
 mod board;
 mod cross_system;
 mod desktop;
+mod flood;
 mod import;
 mod large_ledger;
 mod large_order;
@@ -30,12 +31,12 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// reading, board, recall.
+    /// flood, reading, board, recall.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
     pub records: usize,
-    /// network, desktop: number of validators, each in its own process.
+    /// network, desktop, flood: number of validators, each in its own process.
     #[arg(long, default_value_t = 4)]
     pub validators: usize,
     /// network: seconds at full rate.
@@ -85,6 +86,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
     match bench.what.as_str() {
         "network" => network::run(bench.validators, bench.seconds, bench.soak, mix),
         "desktop" => desktop::run(bench.validators),
+        "flood" => flood::run(bench.validators),
         "light" => light::run(bench.blocks),
         "answers" => light_server::run(bench.blocks),
         "reading" => reading::run(records),

@@ -3,14 +3,14 @@
 use super::measure::{process_cpu_ms, quantile, round_to_thousandths};
 use super::pacer::Pacer;
 use super::solo::{scratch_path, verify_sample};
-use super::traffic::{FIRM_COUNT, Traffic};
+use super::traffic::{FIRM_COUNT, Traffic, build_payload};
 use super::workload::{RECORDS_PER_REQUEST, Workload, count_kinds, encode_request, split_requests};
 use app::{ErrorCode, UserError};
 use ledger::{Clock as GenesisClock, Genesis, Hash, Profile, Record, SecretKey, Validator, ValidatorSet};
 use node::transport::{
     Address, Limits, Path as Asked, PeerRequest, PeerService, Reply, Role, Transport, TransportConfig,
 };
-use node::{Clock, DataFolder, Invitation, Node, Options, SystemClock, ValidatorDescriptor};
+use node::{Clock, DataFolder, Invitation, Node, Options, Outcome, SystemClock, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
@@ -19,6 +19,7 @@ use std::process::{Child, ChildStdin, Command, Stdio};
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
+use systems::alliance::records::DEFAULT_DIFFICULTY;
 
 /// Maximum records in flight across all clients.
 const MAX_IN_FLIGHT: u64 = 16_000;
@@ -147,8 +148,49 @@ fn free_ports(count: usize) -> Result<Vec<SocketAddr>, UserError> {
     addresses.collect::<Result<_, _>>().map_err(bench_error)
 }
 
+/// Records on the first validator's ledger that it is open, and that the others are validators too.
+fn found_open(folder: &Path, descriptors: &[ValidatorDescriptor]) -> Result<(), UserError> {
+    let folder = DataFolder::open(folder)?;
+    let node = Node::open(&folder, Some(vote_key(0)), Arc::new(SystemClock))?;
+    let mut traffic = Traffic::new(node.network(), SystemClock.now(), 1)?;
+    let [mut records, _] = traffic.setup_records()?;
+    records.truncate(1);
+    let opening = build_payload(
+        "alliance.difficulty-voted.1",
+        json!({ "difficulty": DEFAULT_DIFFICULTY }),
+    )?;
+    records.push(traffic.sign(0, &opening)?);
+    let mut others: Vec<&ValidatorDescriptor> = descriptors.iter().skip(1).collect();
+    others.sort_by_key(|one| one.vote);
+    if !others.is_empty() {
+        let changes = others
+            .iter()
+            .map(|one| json!({ "key": one.vote, "party": one.party, "weight": 1 }));
+        let body = json!({ "changes": changes.collect::<Vec<_>>(), "reason": "founding" });
+        records.push(traffic.sign(0, &build_payload("alliance.validators-proposed.1", body)?)?);
+    }
+    for record in records {
+        if let Some(Outcome::Refused(violation)) = node.submit(vec![record])?.pop().map(|receipt| receipt.outcome) {
+            return Err(violation.into());
+        }
+    }
+    Ok(())
+}
+
 impl BenchNetwork {
     pub(super) fn start(path: &Path, validators: usize) -> Result<Self, UserError> {
+        Self::start_as(path, validators, Profile::Alliance)
+    }
+
+    /// Starts an open network as the app founds one: on the founder's own ledger, whose vote adds the other validators.
+    pub(super) fn start_open(path: &Path, validators: usize) -> Result<Self, UserError> {
+        let network = Self::start_as(path, validators, Profile::Solo)?;
+        network.wait_for_records(if validators > 1 { 3 } else { 2 })?;
+        Ok(network)
+    }
+
+    fn start_as(path: &Path, validators: usize, profile: Profile) -> Result<Self, UserError> {
+        let is_open = profile == Profile::Solo;
         let now = SystemClock.now();
         let parties = Traffic::new(Hash::of(b""), now, 1)?.operators(validators);
         let set = parties.iter().enumerate().map(|(index, party)| Validator {
@@ -156,15 +198,8 @@ impl BenchNetwork {
             party: *party,
             weight: 1,
         });
-        let set = ValidatorSet::new(set.collect()).map_err(bench_error)?;
-        let genesis = Genesis::new(
-            "Bench",
-            Profile::Alliance,
-            GenesisClock::System,
-            now,
-            node::random()?,
-            set,
-        );
+        let set = ValidatorSet::new(set.take(if is_open { 1 } else { validators }).collect()).map_err(bench_error)?;
+        let genesis = Genesis::new("Bench", profile, GenesisClock::System, now, node::random()?, set);
         let genesis = genesis.map_err(bench_error)?;
         let descriptors = free_ports(validators)?.into_iter().zip(&parties).enumerate();
         let descriptors: Vec<ValidatorDescriptor> = descriptors
@@ -173,11 +208,15 @@ impl BenchNetwork {
                 ValidatorDescriptor::new(format!("V{index}"), *party, vote, node, vec![Address::from(address)])
             })
             .collect();
-        let invitation = Invitation::new(genesis.clone(), descriptors.clone());
+        let mut invitation = Invitation::new(genesis.clone(), descriptors.clone());
+        invitation.open = is_open;
         let mut running = Vec::with_capacity(validators);
         for index in 0..validators {
             let folder = path.join(format!("validator-{index}"));
             Node::prepare(&DataFolder::open(&folder)?, &genesis)?;
+            if is_open && index == 0 {
+                found_open(&folder, &descriptors)?;
+            }
             invitation.save(&folder)?;
             running.push(ValidatorProcess::start(&folder, index)?);
         }
@@ -191,7 +230,9 @@ impl BenchNetwork {
 
     /// The invitation for a joining node.
     pub(super) fn invitation(&self) -> Invitation {
-        Invitation::new(self.genesis.clone(), self.descriptors.clone())
+        let mut invitation = Invitation::new(self.genesis.clone(), self.descriptors.clone());
+        invitation.open = self.genesis.profile() == Profile::Solo;
+        invitation
     }
 
     /// Records that all validators have committed.
@@ -207,7 +248,7 @@ impl BenchNetwork {
         self.processes.iter().map(|one| process_cpu_ms(one.child.id())).sum()
     }
 
-    fn start_client(&self) -> Result<Transport, UserError> {
+    pub(super) fn start_client(&self) -> Result<Transport, UserError> {
         self.start_client_with(SecretKey::from_seed(&node::random()?))
     }
 

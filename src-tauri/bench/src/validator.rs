@@ -19,6 +19,8 @@ pub fn run(folder: &Path, index: usize) -> Result<(), UserError> {
     let invitation = Invitation::load(folder)?.ok_or_else(|| UserError::new(ErrorCode::NoKey))?;
     let options = Options {
         views: false,
+        // The founder of an open network, and those that it votes in, begin with a set of one.
+        follow_only: invitation.open,
         ..Options::new(Some(vote_key(index)), Arc::new(SystemClock))
     };
     let node = Arc::new(Node::open_with(&data, options)?);

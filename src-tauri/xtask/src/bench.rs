@@ -84,6 +84,8 @@ const BENCHMARKS: &[Benchmark] = &[
     ("reading", Fast("reading --records 10000"), &[at_least("/records", 10_000.0), at_most("/ratio", 1.10), at_most("/buyer/ratio", 1.10)]),
     // From signing to confirmation, on the author's light node.
     ("confirmation", Fast("desktop"), &[at_least("/records", 200.0), at_most("/p50_ms", 300.0), at_most("/p99_ms", 1_000.0)]),
+    // The same in an open network, during a flood without stamps against without one.
+    ("flood", Fast("flood"), &[at_least("/flood/records_per_s", 10_000.0), at_most("/flood/accepted_requests", 0.0), at_most("/ratio", 1.25)]),
     ("startup", Fast("start --records 1000000"), &[at_most("/added_ms", 300.0)]),
     ("search", Fast("search --records 1000000"), &[at_most("/search_p99_ms", 50.0), at_most("/open_p99_ms", 50.0)]),
     ("product-search", Release("market --records 200000"), &[at_least("/products", 100_000.0), at_most("/p99_ms", 100.0)]),
