@@ -2,6 +2,7 @@
 
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
+import type { NetworkPage } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { Link, Mono, SecondaryButton } from "../components/Blocks";
 import { ApplicationStatus, useApplications } from "../shared/Applications";
@@ -46,11 +47,11 @@ function ApplyButton() {
   );
 }
 
-function AdmittedBanner({ name, onClose }: { name: string; onClose(): void }) {
+function AdmittedBanner({ page, onClose }: { page: NetworkPage; onClose(): void }) {
   const { t } = useTranslation();
   return (
     <div className="sr-waiting sr-admitted" role="status" data-testid="admitted">
-      <strong>{t("joining.admitted", { name })}</strong>
+      <strong>{t(page.profile === "open" ? "open.registered" : "joining.admitted", { name: page.name })}</strong>
       <Link href={routeUrl(["market"])} onClick={onClose}>
         {t("joining.find-goods")}
       </Link>
@@ -69,11 +70,19 @@ export function AdmissionBanner() {
   const page = useCall({ call: "network" }, { enabled: unsettled, pollMs: POLL_INTERVAL_MS }).data;
   const own = useApplications(unsettled)?.own;
   const isWaiting = unsettled && page !== undefined && (isDevice ? Boolean(own) : membershipStatus(page) === "waiting");
-  if (isWaiting && !isDevice && !wasWaiting) setWasWaiting(true);
+  const isRegistering = unsettled && !isDevice && page?.profile === "open" && membershipStatus(page) === "speaks";
+  if ((isWaiting || isRegistering) && !isDevice && !wasWaiting) setWasWaiting(true);
   if (!page) return null;
+  if (isRegistering) {
+    return (
+      <div className="sr-waiting" role="status" data-testid="registering">
+        <strong>{t("open.registering", { name: page.name })}</strong>
+      </div>
+    );
+  }
   if (!isWaiting) {
     const isAdmitted = wasWaiting && session.party_view !== null;
-    return isAdmitted ? <AdmittedBanner name={page.name} onClose={() => setWasWaiting(false)} /> : null;
+    return isAdmitted ? <AdmittedBanner page={page} onClose={() => setWasWaiting(false)} /> : null;
   }
   return (
     <div className="sr-waiting" role="status" data-testid="admission" data-party={page.party}>

@@ -5,6 +5,7 @@ import { IconClockHour4, IconFileImport, IconKey, IconSend } from "@tabler/icons
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useReducer } from "react";
 import { useCall } from "../api/hooks";
+import { useDurationFormat } from "../shared/duration";
 import { joinParts, shortId, useLocale } from "../shared/format";
 import { useImportState } from "../shared/importStore";
 import { syncStatus } from "../shared/network";
@@ -41,6 +42,19 @@ function ImportStatus() {
         done: f.number(now.done),
         of: f.number(now.of),
       })}
+    </a>
+  );
+}
+
+/** Progress of the stamps that an open network charges. */
+function StampingStatus() {
+  const { t, f } = useLocale();
+  const duration = useDurationFormat();
+  const { stamping } = useSession();
+  if (!stamping) return null;
+  return (
+    <a href={routeUrl(["network"])} data-testid="status-stamping">
+      {t("open.stamping", { records: f.number(stamping.records), span: duration.long(stamping.seconds) })}
     </a>
   );
 }
@@ -116,6 +130,7 @@ export function StatusLine() {
         <IconSend size={14} aria-hidden="true" />
         {session.unsent ? t("status.unsent", { count: session.unsent }) : t("status.all-sent")}
       </a>
+      <StampingStatus />
       <ImportStatus />
       {session.drafts > 0 && (
         <a href={routeUrl([])} data-testid="status-drafts">

@@ -51,9 +51,10 @@ export function quorumMargin({ validators }: Pick<NetworkPage, "validators">): Q
 
 /** This company's membership: it may submit records (`speaks`), awaits admission, or is suspended. */
 export function membershipStatus(page: NetworkPage): "speaks" | "waiting" | "suspended" {
-  if (page.profile !== "alliance" && page.validators.length < 2) return "speaks";
+  if (page.profile === "solo" && page.validators.length < 2) return "speaks";
   if (page.operator) return "speaks";
   const membership = page.members.find((member) => member.party === page.party)?.standing;
   if (membership === "admitted" || membership === "authority") return "speaks";
-  return membership === "suspended" ? "suspended" : "waiting";
+  if (membership === "suspended") return "suspended";
+  return page.profile === "open" ? "speaks" : "waiting";
 }

@@ -40,7 +40,7 @@ function InvitationSummary({ invitation }: { invitation: Invitation }) {
         {visibilityTerms(invitation).map((term) => (
           <li key={term}>{t(`joining.sees.${term}`)}</li>
         ))}
-        <li>{t("first.means.speak")}</li>
+        <li>{t(invitation.open ? "open.means" : "first.means.speak")}</li>
         <li>{t("first.means.leave")}</li>
       </ul>
       <Warning>{t("first.trust")}</Warning>

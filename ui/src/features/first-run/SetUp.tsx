@@ -1,6 +1,6 @@
 // The form for setting up a firm, on a solo ledger, in a new network or as an applicant to one.
 
-import { Button, TextInput } from "@mantine/core";
+import { Button, Radio, TextInput } from "@mantine/core";
 import { useInputState } from "@mantine/hooks";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -42,11 +42,17 @@ export function useEnterLedger(page = "#/") {
 export type SetUpMode = "solo" | "found" | { join: Invitation };
 
 /** The inputs beside the profile, each by the field that the core's errors name. */
-const EXTRA_INPUTS = { solo: [], found: ["network", "address"], join: ["contact", "validator"] } as const;
+const EXTRA_INPUTS = {
+  solo: [],
+  found: ["network", "address"],
+  join: ["contact", "validator"],
+  open: ["validator"],
+} as const;
 const HEADINGS = {
   solo: ["first.set-up", "first.set-up-lead", "first.found"],
   found: ["joining.found", "joining.found-lead", "joining.found-do"],
   join: ["first.join-as", "first.join-lead", "first.join-do"],
+  open: ["first.join-as", "open.join-lead", "open.join-do"],
 } as const;
 type Extras = Record<string, string | undefined>;
 
@@ -55,7 +61,7 @@ function buildRequest(mode: SetUpMode, profile: Profile, passphrase: string, ext
   if (mode === "solo") return { call: "set-up", profile, passphrase } as const;
   if (mode === "found") {
     const [name, address] = [given("network") ?? null, given("address") ?? ""];
-    return { call: "found-network", name, profile, passphrase, address } as const;
+    return { call: "found-network", name, profile, passphrase, address, open: extras.profile === "open" } as const;
   }
   const offer = { contact: given("contact"), validator: given("validator") };
   return { call: "set-up", profile, passphrase, invitation: mode.join.content, ...offer } as const;
@@ -85,6 +91,25 @@ function ExtraInputs(props: {
   ));
 }
 
+/** Who may write to the network that is founded. */
+function ProfileChoice({ value, onChange }: { value: string; onChange(value: string): void }) {
+  const { t } = useTranslation();
+  return (
+    <Radio.Group mt={16} label={t("open.profile")} value={value} onChange={onChange}>
+      {["alliance", "open"].map((profile) => (
+        <Radio
+          key={profile}
+          mt={8}
+          value={profile}
+          label={t(`open.profile.${profile}`)}
+          description={t(`open.profile.${profile}-why`)}
+          data-testid={`profile-${profile}`}
+        />
+      ))}
+    </Radio.Group>
+  );
+}
+
 /** The country of the system's locale. English is used everywhere, so its region is no evidence. */
 function systemCountry(): string | undefined {
   return /^(?:de|zh)(?:-[A-Z][a-z]{3})?-([A-Z]{2})$/.exec(navigator.language)?.[1];
@@ -93,7 +118,8 @@ function systemCountry(): string | undefined {
 /** Collects the firm's profile and passphrase. */
 export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void }) {
   const { t } = useTranslation();
-  const kind = typeof mode === "string" ? mode : "join";
+  const joins = typeof mode !== "string";
+  const kind = joins ? (mode.join.open ? "open" : "join") : mode;
   const enter = useEnterLedger(kind === "found" ? "#/network?invite=1" : "#/");
   const [entered, setEntered] = useState<FormValues>({ country: systemCountry() });
   const [extras, setExtras] = useState<Extras>({});
@@ -102,11 +128,11 @@ export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void })
   const mutation = useCallMutation<"set-up" | "found-network">(enter);
   const { error } = mutation;
   // Until roles are chosen, an applicant outside China is taken for a buyer.
-  const roles = [kind === "join" && entered.country && entered.country !== "CN" ? "buyer" : "exporter"];
+  const roles = [joins && entered.country && entered.country !== "CN" ? "buyer" : "exporter"];
   const values = { roles, visibility: "listed", ...entered };
   const set = ({ roles: next, ...rest }: FormValues) => setEntered(next === roles ? rest : { ...rest, roles: next });
   // A founder's name is that of its validator, and a solo ledger has no other readers.
-  const fields = kind === "join" ? [...FIELDS, VISIBILITY] : FIELDS;
+  const fields = joins ? [...FIELDS, VISIBILITY] : FIELDS;
   const assembled = assembleBody(fields, values);
   const short = secret.length < MIN_PASSPHRASE_LENGTH;
   const isAboutProfile = error?.field?.startsWith("profile.");
@@ -135,6 +161,9 @@ export function SetUpForm({ mode, onBack }: { mode: SetUpMode; onBack(): void })
         me=""
         set={set}
       />
+      {kind === "found" && (
+        <ProfileChoice value={extras.profile ?? "alliance"} onChange={(profile) => setExtras({ ...extras, profile })} />
+      )}
       <ExtraInputs names={EXTRA_INPUTS[kind]} values={extras} error={error} set={setExtras} />
       <NewPassphraseInput mt={16} label={t("first.passphrase")} value={secret} error={problem} onChange={setSecret} />
       <FormFoot>

@@ -12,6 +12,8 @@ export interface Invitation {
   validators: Array<{ key: string; name: string; addresses: string[] }>;
   /** Whether members read only their own business; null if the invitation does not say. */
   confidential: boolean | null;
+  /** Whether anybody may join without admission. */
+  open: boolean;
   /** The firm, if the invitation is for another of its computers. */
   firm: { name: string; party: string } | null;
 }
@@ -23,6 +25,7 @@ interface InvitationFile {
   form?: string;
   checkpoint?: { validators?: Array<{ key: string }> };
   firm?: { name: string; party: string };
+  open?: boolean;
   rules?: number;
   genesis?: { name?: string; created?: string; validators?: Array<{ key: string; party: string }> };
   seats?: Array<{ vote: string; name: string; addresses: string[] }>;
@@ -45,7 +48,8 @@ export async function readInvitation(file: Blob): Promise<Invitation | null> {
     });
     const confidential = parsed.rules ? parsed.rules >= 2 : parsed.checkpoint ? false : null;
     const firm = parsed.firm ? { name: String(parsed.firm.name), party: String(parsed.firm.party) } : null;
-    return { content, name: genesis.name, created: genesis.created ?? "", validators, confidential, firm };
+    const open = parsed.open === true;
+    return { content, name: genesis.name, created: genesis.created ?? "", validators, confidential, open, firm };
   } catch {
     return null;
   }

@@ -21,9 +21,9 @@ import {
 import { QrCode } from "../../components/QrCode";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { CopyTextButton } from "../../shared/controls";
+import { useDurationFormat } from "../../shared/duration";
 import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
-import { useDurationFormat } from "./duration";
 import { useExchangeMutation } from "./exchangeHelpers";
 import { NetworkTable } from "./NetworkTable";
 

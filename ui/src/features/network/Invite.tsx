@@ -22,7 +22,8 @@ function toQrText(content: string): string {
   }
 }
 
-export function InviteDialog({ open, onClose }: { open: boolean; onClose(): void }) {
+/** `admits`: the network has admission, so the recipient must apply. */
+export function InviteDialog({ open, admits, onClose }: { open: boolean; admits: boolean; onClose(): void }) {
   const { t, f } = useLocale();
   const [saved, setSaved] = useState<string | null>(null);
   const { mutate, ...mutation } = useCallMutation<"invite">();
@@ -58,7 +59,7 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose(): void
             {saved && <Soft role="status">{t("common.saved-as", { name: saved })}</Soft>}
           </ButtonRow>
         )}
-        <SoftParagraph>{t("network.invite-next")}</SoftParagraph>
+        <SoftParagraph>{t(admits ? "network.invite-next" : "open.invite-next")}</SoftParagraph>
       </div>
     </Dialog>
   );

@@ -90,6 +90,7 @@ export function MembersSection({ page }: { page: NetworkPage }) {
   const { t } = useLocale();
   const { locked } = useSession();
   const showActions = page.operator && !locked;
+  const isOpen = page.profile === "open";
   // Candidates awaiting a vote come first.
   const order = { proposed: 0, suspended: 1, authority: 2, admitted: 3 };
   const members = [...page.members].sort((a, b) => order[a.standing] - order[b.standing]);
@@ -100,12 +101,12 @@ export function MembersSection({ page }: { page: NetworkPage }) {
       actions={
         showActions && (
           <SecondaryButton onClick={() => openForm("alliance.member-voted")} data-testid="member-new">
-            {t("network.admit-new")}
+            {t(isOpen ? "actions.alliance.member-voted" : "network.admit-new")}
           </SecondaryButton>
         )
       }
     >
-      <Hint>{t("network.members-why")}</Hint>
+      <Hint>{t(isOpen ? "open.members-why" : "network.members-why")}</Hint>
       {members.length > 0 && (
         <NetworkTable>
           <thead>

@@ -9,18 +9,19 @@ import { useShortcuts } from "../../components/shortcuts";
 import { PendingDecisions, useApplications } from "../../shared/Applications";
 import { QueryStatus } from "../../shared/CallStatus";
 import { OpenFormButton } from "../../shared/CreateButton";
+import { useDurationFormat } from "../../shared/duration";
 import { openForm } from "../../shared/form/open";
-import { useLocale } from "../../shared/format";
+import { joinParts, useLocale } from "../../shared/format";
 import { membershipStatus, quorumMargin, STALE_AFTER_MS } from "../../shared/network";
 import { navigate, replaceRoute, routeUrl, useRoute } from "../../shared/route";
 import { useSession } from "../../shared/session";
-import { useDurationFormat } from "./duration";
 import { InviteDialog } from "./Invite";
 import { MailboxSection } from "./Mailbox";
 import { MembersSection } from "./Members";
 import { PeersSection } from "./Peers";
 import { ProposalsSection } from "./Proposals";
 import { RunValidatorSection, SoloLedgerSection } from "./RunValidator";
+import { StampsSection } from "./Stamps";
 import { RestoreTrustBanner } from "./Trust";
 import { RulesUpgradeBanner } from "./Upgrade";
 import { ValidatorsSection } from "./Validators";
@@ -158,7 +159,7 @@ function DirectExchangeLink() {
 function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): void }) {
   const { t } = useLocale();
   const { locked } = useSession();
-  const isAlliance = page.profile === "alliance" || page.validators.length > 1;
+  const isAlliance = page.profile !== "solo" || page.validators.length > 1;
   const operator = page.operator && isAlliance && !locked;
   const applications = useApplications(isAlliance);
   const pending = applications?.pending ?? [];
@@ -169,7 +170,7 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
   });
   return (
     <>
-      <PageHead title={t("network.title")} subtitle={page.name}>
+      <PageHead title={t("network.title")} subtitle={joinParts(page.name, t(`open.profile.${page.profile}`))}>
         {isAlliance && (
           <Button size="sm" leftSection={<IconMailForward size={16} />} onClick={onInvite} data-testid="invite-open">
             {t("network.invite")}
@@ -201,6 +202,7 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
       {isAlliance && <ProposalsSection page={page} pending={pending} />}
       <SyncFacts page={page} />
       {!isAlliance && <SoloLedgerSection confidential={page.rules.current >= 2} />}
+      {isAlliance && page.stamps && <StampsSection stamps={page.stamps} mayVote={operator} />}
       <ValidatorsSection page={page} showActions={isAlliance} />
       {isAlliance && <RunValidatorSection page={page} own={applications?.own ?? null} />}
       {isAlliance && !locked && <MailboxSection />}
@@ -218,7 +220,7 @@ export function NetworkPage() {
     <PageFrame layout="wide" data-testid="network-page">
       <QueryStatus query={page} />
       {page.data && <NetworkContent page={page.data} onInvite={() => navigate(["network"], { invite: "1" })} />}
-      <InviteDialog open={inviting} onClose={() => replaceRoute(["network"])} />
+      <InviteDialog open={inviting} admits={page.data?.profile !== "open"} onClose={() => replaceRoute(["network"])} />
     </PageFrame>
   );
 }

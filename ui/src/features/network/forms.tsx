@@ -102,4 +102,5 @@ export const forms: Form[] = [
     home: ["network"],
     fields: [customField("proposal", proposalField), customField("approve", approveField)],
   },
+  { kind: "alliance.difficulty-voted", home: ["network"], fields: [{ path: "difficulty", type: "count" }] },
 ];
