@@ -14,6 +14,7 @@ use crate::core::{backup, daily_backup, drafts, saved_views, settings};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::billing;
 use crate::features::bulk;
+use crate::features::buyers;
 use crate::features::conformity;
 use crate::features::connection;
 use crate::features::export;
@@ -599,6 +600,11 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         )?),
         Call::Feeds {} => to_json(feeds::page(&*workspace()?)?),
         Call::FeedsCheck {} => to_json(feeds::check(&*workspace()?)?),
+        Call::Opinions { about } => to_json(buyers::opinions(&*workspace()?, &about)?),
+        Call::TenderOrders { subject } => to_json(buyers::orders(&*workspace()?, &subject)?),
+        Call::TenderExport { subject, language } => to_json(buyers::export(&*workspace()?, &subject, &language)?),
+        Call::PledgeTotals { subject } => to_json(buyers::pledge_totals(&*workspace()?, &subject)?),
+        Call::TenderReview { subject, step } => to_json(buyers::review(&*workspace()?, &subject, step)?),
         Call::Sightings { subject } => to_json(sightings::warnings::page(&*workspace()?, &subject)?),
         Call::SightingRecord { code, act, country } => to_json(sightings::label::record(
             &*workspace()?,

@@ -473,6 +473,7 @@ error_codes! {
     TemperatureTooMany = "temperature.too-many",
     TemperatureTooManySeries = "temperature.too-many-series",
     TemperatureZone = "temperature.zone",
+    TenderNoPledges = "tender.no-pledges",
     TicketChanged = "ticket.changed",
     TicketDays = "ticket.days",
     TicketMonths = "ticket.months",

@@ -18,6 +18,7 @@ mod keys_output;
 mod labels;
 mod mailbox;
 mod maintenance;
+mod market;
 mod migrate;
 mod monitoring;
 mod network;
@@ -189,6 +190,11 @@ enum Command {
     },
     /// Show the effects of a record across all systems.
     Moved(record_effects::EffectsArgs),
+    /// Show or state buyers' opinions of a seller, or list the answers to a tender.
+    Market {
+        #[command(subcommand)]
+        command: market::MarketCommand,
+    },
     /// Share a subject or your credit score with another firm, end that, or list what is shared.
     Grants {
         #[command(subcommand)]
@@ -374,6 +380,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Mailbox { command } => mailbox::run(context, &command),
         Command::Contract { command } => contract::run(context, &command),
         Command::Moved(args) => record_effects::run(context, &args),
+        Command::Market { command } => market::run(context, &command),
         Command::Grants { command } => grants::run(context, &command),
         Command::Credit { command } => credit::run(context, &command),
         Command::Customs { command } => customs::run(context, &command),

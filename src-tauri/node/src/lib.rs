@@ -60,7 +60,7 @@ pub use private::mail::letter::Mail;
 pub use private::mail::queue::is_file_stored;
 pub use private::mail::{is_mail_unsent, read_mail};
 pub use random::random;
-pub use runtime::attest::{Attested, Question};
+pub use runtime::attest::{Attested, MarketStatement, Question};
 pub use runtime::credit_reports::{CreditQuestion, CreditStatement};
 pub use runtime::light::client::LightStatus;
 pub use runtime::metrics::NodeMetrics;

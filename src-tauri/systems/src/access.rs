@@ -41,10 +41,10 @@ pub struct Reader {
     pub is_member: bool,
 }
 
-/// Whether anybody may read all subjects of this type: profiles, governance, listings and their reviews.
+/// Whether anybody may read all subjects of this type: profiles, governance, listings, their reviews, and tenders.
 #[must_use]
 pub fn is_public(subject: &Subject) -> bool {
-    matches!(type_of(subject), "party" | "alliance" | "listing" | "review")
+    matches!(type_of(subject), "party" | "alliance" | "listing" | "review" | "tender")
 }
 
 /// Whether a subject describes goods or a partner. It has no subscribers that a stranger must notify, and a record may

@@ -166,6 +166,7 @@ pub fn rules() -> impl Iterator<Item = &'static Rule> {
         marketplace::rules::RULES[0],
         marketplace::rules::RULES[1],
         marketplace::rules::RULES[2],
+        marketplace::rules::RULES[3],
         contracts::rules::RULES,
         customs::rules::RULES,
         credit::rules::RULES,

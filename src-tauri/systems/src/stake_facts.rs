@@ -181,6 +181,9 @@ impl Facts {
                 self.stake_while(main, Stakeholder::Anybody, Role::Viewer, Basis::Published);
                 self.link(main, &listed.product);
             }
+            // Light nodes find new and closed tenders by these stakes.
+            Payload::TenderOpened(_) => self.stake_while(main, Stakeholder::Anybody, Role::Viewer, Basis::Published),
+            Payload::TenderClosed(_) => self.0.push(Fact::Resubscribed(main.clone())),
             Payload::Certified(certified) => {
                 self.stake(main, Stakeholder::Party(certified.holder), Role::Party);
                 certified.scope.iter().for_each(|goods| self.link(goods, main));

@@ -8,7 +8,8 @@ use crate::customs::state::{DeclarationPartState, FilingState};
 use crate::grants::state::GrantState;
 use crate::logistics::state::ShipmentState;
 use crate::marketplace::state::{
-    CertificateState, InvoiceState, ListingState, OrderPartState, OrderState, ReviewState,
+    CertificateState, InvoiceState, ListingState, OpinionState, OrderPartState, OrderState, PledgesState, ReviewState,
+    TenderState,
 };
 use crate::parties::state::{PartnerState, PartyState};
 use crate::shared::amendment::Version;
@@ -83,6 +84,9 @@ states! {
     Listing(ListingState, Box<ListingState>) = "listing.1" "`listing:…`.",
     Certificate(CertificateState, Box<CertificateState>) = "certificate.1" "`certificate:…`.",
     Review(ReviewState, ReviewState) = "review.1" "`review:…`.",
+    Opinion(OpinionState, Box<OpinionState>) = "opinion.1" "`opinion:…`.",
+    Tender(TenderState, Box<TenderState>) = "tender.1" "`tender:…`.",
+    Pledges(PledgesState, PledgesState) = "pledges.1" "`pledges:…`.",
     Order(OrderState, Box<OrderState>) = "order.1" "`order:…`.",
     OrderPart(OrderPartState, OrderPartState) = "order-part.1" "`part:…` of a document about an order.",
     Invoice(InvoiceState, Box<InvoiceState>) = "invoice.1" "`invoice:…`.",

@@ -4,6 +4,7 @@
 use crate::alliance::view as alliance;
 use crate::credit::view as credit;
 use crate::shared::amendment::Lifecycle;
+use crate::shared::claims::CodeState;
 use crate::shared::context::{Entry, Lookup};
 use crate::shared::goods::{LocalText, Quantity, Unit};
 use crate::shared::places;
@@ -23,12 +24,12 @@ pub use crate::customs::view::{FilingStatus, FilingView, filing_view};
 pub use crate::grants::view::{GrantView, GrantsView, grants_view};
 pub use crate::logistics::view::{ShipmentView, Stage, shipment_view};
 pub use crate::marketplace::view::{
-    CertificateView, InvoiceView, ListingView, OrderView, ReviewView, certificate_view, invoice_view, listing_view,
-    order_view, review_views,
+    CertificateView, InvoiceView, ListingView, OrderView, ReviewView, TenderView, certificate_view, invoice_view,
+    listing_view, order_view, review_views, tender_view,
 };
 pub use crate::parties::view::{PartyView, party_view};
 pub use crate::shared::context::CommittedRecord;
-pub use crate::shared::row::{Row, RowFilter, RowTransport, name_of};
+pub use crate::shared::row::{Row, RowFilter, RowOffer, RowTransport, name_of};
 pub use crate::supply_chain::captured::{EventView, event_view};
 pub use crate::supply_chain::view::{LotView, ProductView, SerialView, lot_view, product_view, serial_view};
 
@@ -72,23 +73,15 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
             goods_row(&mut row, &serial.links, &serial.standing, lookup);
         }
         State::Event(event) => event.fill_row(&mut row),
-        State::OrderPart(_) | State::DeclarationPart(_) | State::Stock(_) | State::Notes(_) => {}
+        State::OrderPart(_) | State::DeclarationPart(_) | State::Stock(_) | State::Notes(_) | State::Pledges(_) => {}
         State::Reservation(reservation) => reservation.status().clone_into(&mut row.status),
-        State::Code(code) => {
-            row.r#type = "code".to_owned();
-            row.code = Some(row.number.clone());
-            let twice = code.claimant_count() > 1;
-            row.status = if twice { "claimed-twice" } else { "ok" }.to_owned();
-            row.name = code
-                .claims
-                .first()
-                .map(|claim| name_of(&claim.subject, lookup))
-                .unwrap_or_default();
-        }
+        State::Code(code) => fill_code_row(&mut row, code, lookup),
         State::Shipment(shipment) => fill_shipment_row(&mut row, shipment, lookup),
         State::Listing(listing) => listing.fill_row(&mut row, lookup),
         State::Certificate(certificate) => certificate.fill_row(&mut row, lookup),
         State::Review(review) => review.fill_row(&mut row, lookup),
+        State::Opinion(opinion) => opinion.fill_row(&mut row),
+        State::Tender(tender) => tender.fill_row(&mut row, lookup),
         State::Filing(filing) => filing.fill_row(&mut row, lookup),
         State::Order(order) => order.fill_row(&mut row, lookup),
         State::Invoice(invoice) => invoice.fill_row(&mut row, lookup),
@@ -103,6 +96,18 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
     }
     mark_archived(&mut row, &entry.state);
     row
+}
+
+fn fill_code_row(row: &mut Row, code: &CodeState, lookup: &Lookup<'_>) {
+    row.r#type = "code".to_owned();
+    row.code = Some(row.number.clone());
+    let twice = code.claimant_count() > 1;
+    row.status = if twice { "claimed-twice" } else { "ok" }.to_owned();
+    row.name = code
+        .claims
+        .first()
+        .map(|claim| name_of(&claim.subject, lookup))
+        .unwrap_or_default();
 }
 
 /// A recall takes precedence over the archived status.

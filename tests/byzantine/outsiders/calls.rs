@@ -161,6 +161,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "billing-review", "input": { "about": subject } }),
         json!({ "call": "payment-review", "input": { "about": subject, "amount": 1 } }),
     ]);
+    calls.extend(market_calls(subject));
     let export = |form: &str| json!({ "call": "export", "subject": subject, "record": null, "as": form });
     calls.push(export("evidence"));
     let paper = |paper: &str| json!({ "call": "paper", "paper": paper, "subject": subject, "language": "en" });
@@ -211,6 +212,16 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         _ => Vec::new(),
     });
     calls
+}
+
+fn market_calls(subject: &Subject) -> [Value; 5] {
+    [
+        json!({ "call": "opinions", "about": subject }),
+        json!({ "call": "tender-orders", "subject": subject }),
+        json!({ "call": "tender-export", "subject": subject, "language": "en" }),
+        json!({ "call": "pledge-totals", "subject": subject }),
+        json!({ "call": "tender-review", "subject": subject, "step": { "close": {} } }),
+    ]
 }
 
 fn calls_about(desktop: &Desktop, target: &Target) -> Vec<Value> {

@@ -1247,6 +1247,35 @@ pub enum Call {
     Feeds {},
     /// Read the folder and poll every endpoint now. → [`FeedsPage`]
     FeedsCheck {},
+    /// The flags and endorsements of a seller or a listing; null under rule set 1. → [`OpinionsPage`]
+    Opinions {
+        /// A party or a listing.
+        about: String,
+    },
+    /// The quotations or pledges of a tender of which we are a side. → `TenderOrder[]`
+    TenderOrders {
+        /// The tender.
+        subject: String,
+    },
+    /// The same side by side, as a workbook. → [`GeneratedFile`]
+    TenderExport {
+        /// The tender.
+        subject: String,
+        /// `en`, `zh` or `de`.
+        language: String,
+    },
+    /// The totals of a group order; null while the validators give none. → `PledgeTotals`
+    PledgeTotals {
+        /// The tender.
+        subject: String,
+    },
+    /// Prepare a pledge, the seller's price or the end of a tender for signing. → [`Review`]
+    TenderReview {
+        /// The tender.
+        subject: String,
+        /// What to do.
+        step: TenderStep,
+    },
     /// The sightings of a lot's labels, its alarms and its warnings. → [`SightingsPage`]
     Sightings {
         /// A lot or product.

@@ -9,7 +9,7 @@ use systems::supply_chain::captured::EventView;
 use systems::supply_chain::view::{LotView, ProductView, SerialView};
 use systems::view::{
     CertificateView, ContractView, CreditFileView, FilingView, FinanceView, GrantsView, GuaranteeView, InquiryView,
-    InvoiceView, ListingView, OrderView, ReviewView, Row,
+    InvoiceView, ListingView, OrderView, ReviewView, Row, TenderView,
 };
 use ts_rs::TS;
 
@@ -89,6 +89,8 @@ pub enum View {
     Certificate(CertificateView),
     /// Review of goods.
     Review(ReviewView),
+    /// Request for quotation or group order.
+    Tender(Box<TenderView>),
     /// Order.
     Order(OrderView),
     /// Invoice.

@@ -25,6 +25,8 @@ pub enum Table {
     Listings,
     /// Certificates.
     Certificates,
+    /// Requests for quotation and group orders.
+    Tenders,
     /// Orders, from the first enquiry on.
     Orders,
     /// Invoices.

@@ -78,6 +78,8 @@ fn render_bindings() -> String {
     visit!(FeedsPage);
     visit!(EpcPage);
     visit!(SightingsPage);
+    visit!(OpinionsPage, TenderOrder);
+    collector.visit::<systems::marketplace::view::PledgeTotals>();
     visit!(TransportOptions);
     visit!(SerialsPage, SerialCheck, ShippedSerialsLine, LabelFile, LabelDrawing);
     // Types of private fields.

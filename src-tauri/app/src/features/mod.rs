@@ -4,6 +4,7 @@ pub(crate) mod admission;
 pub mod attested;
 pub(crate) mod billing;
 pub(crate) mod bulk;
+pub(crate) mod buyers;
 pub(crate) mod conformity;
 pub(crate) mod connection;
 pub(crate) mod dcsa;

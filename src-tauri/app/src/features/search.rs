@@ -74,8 +74,10 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     rows.extend(found);
     let mut seen = BTreeSet::new();
     rows.retain(|row| {
-        !matches!(row.r#type.as_str(), "code" | "notes" | "part" | "reservation" | "stock")
-            && seen.insert(row.subject.clone())
+        !matches!(
+            row.r#type.as_str(),
+            "code" | "notes" | "opinion" | "part" | "pledges" | "reservation" | "stock"
+        ) && seen.insert(row.subject.clone())
     });
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {
         exact = query.is_exact_match(row).then(|| row.subject.clone());

@@ -60,6 +60,9 @@ pub(crate) fn build_view(
             .map(View::Listing),
         State::Certificate(_) => view::certificate_view(subject, entry, &committed, now).map(View::Certificate),
         State::Review(_) => view::review_views(&committed).pop().map(View::Review),
+        State::Tender(_) => view::tender_view(subject, entry, &committed, now)
+            .map(Box::new)
+            .map(View::Tender),
         State::Order(_) => view::order_view(subject, entry, &committed, now).map(View::Order),
         State::Invoice(_) => view::invoice_view(subject, &committed, now).map(View::Invoice),
         State::Contract(_) => view::contract_view(subject, entry, &committed, now, &lookup).map(View::Contract),
@@ -77,6 +80,8 @@ pub(crate) fn build_view(
         | State::Stock(_)
         | State::Reservation(_)
         | State::Notes(_)
+        | State::Opinion(_)
+        | State::Pledges(_)
         | State::Member(_)
         | State::Validators(_)
         | State::Validator(_) => None,

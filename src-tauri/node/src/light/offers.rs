@@ -9,7 +9,7 @@ use ledger::{Party, PublicKey, Subject};
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-/// Maximum listings followed per seller, so that no seller can fill all slots.
+/// Maximum listings and tenders followed per firm, so that no seller can fill all slots.
 const MAX_LISTINGS_PER_SELLER: u64 = 10_000;
 
 /// Stores a peer's unverified offers: new listings are followed while there is capacity, and followed ones that may
@@ -29,7 +29,7 @@ fn insert_offers(store: &Store, offers: &[Offer]) -> Result<()> {
     let mut capacity = MAX_FOLLOWED.saturating_sub(store.count_offered()?);
     let mut listings: BTreeMap<Party, u64> = BTreeMap::new();
     for Offer { changed, subject } in offers {
-        match (store.synced_height(subject)?, listing_seller(subject)) {
+        match (store.synced_height(subject)?, offering_party(subject)) {
             (Some(seen), _) if seen < *changed => store.mark_for_refetch(subject)?,
             (None, Some(seller)) if capacity > 0 => {
                 let listings = match listings.entry(seller) {
@@ -48,9 +48,12 @@ fn insert_offers(store: &Store, offers: &[Offer]) -> Result<()> {
     Ok(())
 }
 
-/// The seller, if the subject is a listing.
-fn listing_seller(subject: &Subject) -> Option<Party> {
-    subject.owner().filter(|_| subject.as_str().starts_with("listing:"))
+/// The owner, if the subject is a listing or a tender.
+fn offering_party(subject: &Subject) -> Option<Party> {
+    let is_offer = ["listing:", "tender:"]
+        .iter()
+        .any(|of| subject.as_str().starts_with(of));
+    subject.owner().filter(|_| is_offer)
 }
 
 /// Whether a subject is shared by unrelated firms: a listing, or a certificate, which covers other goods too. Unless it

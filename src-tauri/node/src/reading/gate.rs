@@ -4,6 +4,7 @@ use super::index::{ReaderIndex, Stakes};
 use super::notices::Standing;
 use crate::error::Result;
 use crate::store::Store;
+use ledger::light::page::{Offer, OffersRequest};
 use ledger::{Party, Profile, Record, Subject, Time};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -157,6 +158,11 @@ impl<'a> Gate<'a> {
             }
         }
         Ok(gained)
+    }
+
+    /// The tenders among the requested offers. Anybody reads them.
+    pub fn tenders(&self, request: &OffersRequest) -> Result<Vec<Offer>> {
+        self.stakes.tenders(request)
     }
 
     /// The first `limit` subjects above `after` in which the reader has a stake and that it may read whole.

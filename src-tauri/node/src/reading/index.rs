@@ -4,6 +4,7 @@
 use crate::error::{NodeError, Result};
 use crate::folder::remove_database;
 use crate::store::{Sql, Store, from_sql_int, open_database, to_sql_int};
+use ledger::light::page::{OFFERS, Offer, OffersRequest};
 use ledger::{Party, Record, Subject};
 use parking_lot::Mutex;
 use rusqlite::{Connection, OptionalExtension, params};
@@ -170,6 +171,21 @@ impl Stakes<'_> {
         let sql = "SELECT DISTINCT subject FROM stakes WHERE holder = ?1 AND since = ?2";
         self.0
             .query_all(sql, params![holder, to_sql_int(height)], |row| subject_column(row, 0))
+    }
+
+    /// The tenders that were opened or closed in the requested range, in the order of offers.
+    pub fn tenders(&self, request: &OffersRequest) -> Result<Vec<Offer>> {
+        let sql = "SELECT DISTINCT since, subject FROM stakes INDEXED BY stakes_holder
+             WHERE holder = '*' AND since > ?1 AND since <= ?2 AND (since < ?2 OR subject > ?3)
+             AND subject >= 'tender:' AND subject < 'tender;' ORDER BY since DESC, subject LIMIT ?4";
+        let after = request.after.as_ref();
+        let (height, name) = after.map_or((i64::MAX, ""), |last| (to_sql_int(last.changed), last.subject.as_str()));
+        let limit = u32::try_from(OFFERS).unwrap_or(u32::MAX);
+        let values = params![to_sql_int(request.above), height, name, limit];
+        self.0.query_all(sql, values, |row| {
+            let (changed, subject) = (from_sql_int(row.get(0)?), subject_column(row, 1)?);
+            Ok(Offer { changed, subject })
+        })
     }
 
     /// Up to `limit` subjects above `after` in which a holder has a stake, sorted.

@@ -48,6 +48,8 @@ pub enum CreditStatement {
 /// A node's cached credit files and statements.
 pub struct CreditCache {
     pub(super) files: CreditFileCache,
+    /// Locked while a tally of opinions is calculated for a peer.
+    pub(super) market: Mutex<()>,
     /// By firm and height. Locked during a calculation, so that peers occupy at most one core.
     statements: Mutex<LruCache<(Party, u64), Vec<u8>>>,
 }
@@ -56,6 +58,7 @@ impl Default for CreditCache {
     fn default() -> Self {
         Self {
             files: CreditFileCache::default(),
+            market: Mutex::new(()),
             statements: Mutex::new(LruCache::new(CACHED_STATEMENTS)),
         }
     }

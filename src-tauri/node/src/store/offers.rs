@@ -71,11 +71,11 @@ impl Store {
             .query_u64("SELECT count(*) FROM followed WHERE offered = 1", [])
     }
 
-    /// Counts the followed listings of a seller.
+    /// Counts the followed listings and tenders of a firm.
     pub(crate) fn count_listings(&self, seller: &Party) -> Result<u64> {
         let sql = "SELECT count(*) FROM followed WHERE subject >= ?1 AND subject < ?2";
-        let (first, end) = (format!("listing:{seller}:"), format!("listing:{seller};"));
-        self.connection.query_u64(sql, [first, end])
+        let range = |of: &str| [format!("{of}:{seller}:"), format!("{of}:{seller};")];
+        Ok(self.connection.query_u64(sql, range("listing"))? + self.connection.query_u64(sql, range("tender"))?)
     }
 
     /// Offers that need fetching. A partly fetched one comes first, because it ended the previous response.

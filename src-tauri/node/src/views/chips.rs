@@ -95,7 +95,10 @@ pub fn late_after(row: &Row) -> Option<&str> {
 pub fn expired_after(row: &Row) -> Option<&str> {
     let lapses = matches!(
         (&*row.r#type, &*row.status),
-        ("certificate", "ok") | ("guarantee", "offered" | "standing") | ("inquiry", "asked")
+        ("certificate", "ok")
+            | ("guarantee", "offered" | "standing")
+            | ("inquiry", "asked")
+            | ("tender", "seeking" | "gathering")
     );
     row.due.as_deref().filter(|_| lapses)
 }

@@ -7,7 +7,8 @@ use rusqlite::{Connection, params};
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::state::ListingState;
 use systems::marketplace::view::claim_backings;
-use systems::{Lookup, State};
+use systems::view::{Row, RowOffer};
+use systems::{Lookup, Payload, State};
 
 /// The stored name of a claim's topic.
 pub const fn topic_name(about: ClaimAbout) -> &'static str {
@@ -25,6 +26,22 @@ pub fn hs_code(listing: &ListingState, lookup: &Lookup<'_>) -> Option<String> {
     let product = lookup(listing.offered_product()?)?;
     let facts = product.product()?;
     facts.hs.map(str::to_owned)
+}
+
+/// Adds the picture and list price of a listing's page to its row. Returns the words of that page, or of a tender.
+pub fn complete_row(row: &mut Row, published: Option<Payload>) -> Vec<String> {
+    let page = match published {
+        Some(Payload::Listed(listed)) => listed.page,
+        Some(Payload::ListingChanged(changed)) => changed.page,
+        Some(Payload::TenderOpened(tender)) => return tender.search_terms().map(str::to_owned).collect(),
+        _ => return Vec::new(),
+    };
+    row.offer = Some(Box::new(RowOffer {
+        picture: page.pictures.first().map(|picture| picture.hash.to_string()),
+        price: page.price.clone(),
+        price_per: page.price_per.unwrap_or(1),
+    }));
+    page.search_terms().map(str::to_owned).collect()
 }
 
 /// Writes the filter columns of the listing with this row id.

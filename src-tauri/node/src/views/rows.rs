@@ -23,6 +23,7 @@ use systems::{Entry, KindId, Payload, State};
 /// SQL condition for rows on which no party can act any more.
 const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
     'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled')
+    OR type = 'opinion' AND status <> 'flag' OR type = 'tender' AND status = 'closed'
     OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy";
 
 /// Kinds that change a name which other rows show.
@@ -364,6 +365,8 @@ impl<'a> RowWriter<'a> {
                 terms.extend(current.and_then(|current| current.product()?.tariff.clone()));
                 row.hs = terms.first().cloned().or(row.hs);
             }
+            State::Listing(listing) => terms = offers::complete_row(&mut row, self.body_of(&listing.page)?),
+            State::Tender(_) => terms = offers::complete_row(&mut row, self.creating_payload(subject)?),
             State::Partner(_) if !is_sealed_partner(subject) => {
                 let generated = self
                     .creating_payload(subject)?
@@ -588,6 +591,8 @@ fn participants(subject: &Subject, state: &State) -> BTreeSet<Party> {
         | State::Guarantee(_)
         | State::Finance(_)
         | State::Grant(_)
+        | State::Opinion(_)
+        | State::Tender(_)
         | State::Shipment(_) => [None; 2],
         _ => return BTreeSet::new(),
     };

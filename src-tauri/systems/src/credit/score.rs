@@ -34,6 +34,7 @@
 mod deal;
 mod outsiders;
 mod profile;
+pub mod quorum;
 #[cfg(test)]
 mod tests;
 mod weighing;

@@ -30,6 +30,10 @@
 //! to be back. The buyer confirms the refund. Returned goods travel in an ordinary shipment that names the order, so
 //! each item keeps one history. The period runs from the goods receipt; without one there is nothing to return.
 //!
+//! **Buyers together.** A buyer with a goods receipt flags or endorses a seller or a listing; which voices count is
+//! decided with the credit scores. A tender is a public request for quotation or group order. It is answered by ordinary
+//! quotations, and a pledge is an ordinary enquiry, so neither is public.
+//!
 //! Sources: UN/CEFACT Buy-Ship-Pay reference data model; UN Convention on Contracts for the International Sale of Goods
 //! (Vienna, 1980), Articles 14 to 19, 29, 38, 49, 64; Incoterms 2020; Directive 2011/83/EU, Articles 9 to 14, with
 //! Article 11a inserted by Directive (EU) 2023/2673 (applied since 19 June 2026); Directive 2011/7/EU; Regulation (EU)

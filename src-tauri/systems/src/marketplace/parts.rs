@@ -35,6 +35,7 @@ fn order_of(payload: &Payload, author: &Party) -> Option<Subject> {
         Payload::ReturnAnswered(record) if !record.agreed => &record.order,
         Payload::ReturnClosed(record) if record.leaves_goods_with_buyer() => &record.order,
         Payload::Reviewed(record) => &record.order,
+        Payload::OpinionStated(record) => record.order.as_ref()?,
         Payload::ContractOffered(record) => &record.order,
         _ => return None,
     };
@@ -194,7 +195,7 @@ fn close(
     }
     match whole {
         Payload::Ordered(record) if record.quotation.is_some() => {}
-        Payload::ChangeOffered(_) | Payload::Reviewed(_) => {}
+        Payload::ChangeOffered(_) | Payload::Reviewed(_) | Payload::OpinionStated(_) => {}
         Payload::ContractOffered(_) => closing.order = stored.cloned(),
         _ => state_outcome(whole, order, &mut closing, &mut splitter, lookup)?,
     }

@@ -4,14 +4,18 @@
 //! discloses them to the other side (`docs/protocol.md`, sections 11 and 19).
 
 mod listing;
+mod opinion;
 mod order;
 mod part;
 mod settlement;
+mod tender;
 
 pub use listing::*;
+pub use opinion::*;
 pub use order::*;
 pub use part::*;
 pub use settlement::*;
+pub use tender::*;
 
 use crate::shared::check;
 use crate::shared::context::{Result, require};

@@ -1,5 +1,6 @@
 //! Stateful validation rules of marketplace records.
 
+mod buyers;
 mod listing;
 mod order;
 mod settlement;
@@ -11,8 +12,9 @@ use crate::shared::context::{Context, RecordMeta, Result, Rule};
 pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
     order::check(meta, payload, ctx)?;
     listing::check(meta, payload, ctx)?;
+    buyers::check(meta, payload, ctx)?;
     settlement::check(meta, payload, ctx)
 }
 
-/// The catalogue of marketplace rules: orders; invoices, payments and returns; listings.
-pub const RULES: [&[Rule]; 3] = [order::RULES, settlement::RULES, listing::RULES];
+/// The catalogue of marketplace rules: orders; invoices, payments and returns; listings; opinions and tenders.
+pub const RULES: [&[Rule]; 4] = [order::RULES, settlement::RULES, listing::RULES, buyers::RULES];

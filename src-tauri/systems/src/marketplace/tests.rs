@@ -1,5 +1,6 @@
 //! Scenario tests for the marketplace rules, and their shared helpers.
 
+mod buyers;
 mod fulfilment;
 pub(crate) mod listing;
 mod order;
@@ -24,6 +25,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         settlement::scenarios(),
         returns::scenarios(),
         listing::scenarios(),
+        buyers::scenarios(),
     ];
     parts.into_iter().flatten().collect()
 }

@@ -6,6 +6,7 @@ mod filter;
 mod invoice;
 mod listing;
 mod order;
+mod tender;
 
 pub use claims::{ClaimBacking, ClaimStatus, ClaimView, claim_backings, evaluate_claims};
 pub use compliance::{MissingInfo, RequiredInfo, missing_info};
@@ -13,3 +14,4 @@ pub use filter::OfferFilter;
 pub use invoice::{InvoiceStatus, InvoiceView, PaymentView, invoice_view};
 pub use listing::{CertificateView, ListingView, ReplyView, ReviewView, certificate_view, listing_view, review_views};
 pub use order::{OpenChangeView, OrderLineView, OrderShipmentView, OrderView, ReturnStatus, ReturnView, order_view};
+pub use tender::{GroupPledge, PledgeTotals, TenderView, tender_view};

@@ -27,7 +27,10 @@ pub(super) fn is_goods(subject: &Subject) -> bool {
 
 /// Whether its owner has published a subject by creating it.
 pub(super) fn is_published(subject: &Subject) -> bool {
-    matches!(type_of(subject), "listing" | "certificate" | "party" | "alliance")
+    matches!(
+        type_of(subject),
+        "listing" | "certificate" | "party" | "alliance" | "tender"
+    )
 }
 
 /// Whether a subject is part of some firms' trade, other than their goods.
@@ -36,7 +39,7 @@ pub(super) fn is_deal(subject: &Subject) -> bool {
     is_owned
         && !is_goods(subject)
         && !is_published(subject)
-        && !matches!(type_of(subject), "partner" | "reservation" | "credit")
+        && !matches!(type_of(subject), "partner" | "reservation" | "credit" | "pledges")
 }
 
 /// The firm that a `party:` or `partner:` subject stands for.

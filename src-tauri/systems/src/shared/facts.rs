@@ -129,6 +129,16 @@ pub struct OrderFacts<'a> {
 }
 
 impl OrderFacts<'_> {
+    /// Whether `buyer` has received goods that `seller` shipped, or that product. A shipment that the buyer planned
+    /// itself proves nothing.
+    #[must_use]
+    pub fn proves_purchase(&self, buyer: &Party, seller: &Party, product: Option<&Subject>) -> bool {
+        let mut lines = self.lines.iter().zip(self.received_amounts);
+        self.received
+            && (self.buyer, self.seller) == (&PartyRef::Party(*buyer), &PartyRef::Party(*seller))
+            && lines.any(|(line, received)| *received > 0 && product.is_none_or(|product| *product == line.product))
+    }
+
     /// The other side of `party`, if that is one of the two.
     #[must_use]
     pub fn counterparty(&self, party: &Party) -> Option<&PartyRef> {

@@ -2,6 +2,7 @@
 
 use super::context::{Lookup, owned_by, type_of};
 use super::goods::{LocalText, Mode, Place, Quantity};
+use super::money::Money;
 use super::state_parts::subject_number;
 use ledger::{Hash, Party, Subject};
 use serde::{Deserialize, Serialize};
@@ -89,6 +90,21 @@ pub struct Row {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub transport: Option<Box<RowTransport>>,
+    /// Listings: picture and list price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub offer: Option<Box<RowOffer>>,
+}
+
+/// What a listing's row shows of its page.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RowOffer {
+    /// SHA-256 of its first picture.
+    pub picture: Option<String>,
+    /// The list price.
+    pub price: Option<Money>,
+    /// The units that it is for.
+    pub price_per: u32,
 }
 
 /// What a shipment's row shows of its journey. Days are written `2027-03-01`.
@@ -198,6 +214,7 @@ impl Row {
             generated_number: None,
             pending: None,
             transport: None,
+            offer: None,
         }
     }
 

@@ -2,6 +2,7 @@
 
 mod actions;
 mod bank_warnings;
+mod buyers;
 mod cargo;
 pub(crate) mod home;
 pub(crate) mod pictures;
@@ -36,6 +37,7 @@ impl BusinessSystem for Marketplace {
             View::Listing(view) => actions::listing_actions(viewer.workspace, view, us),
             View::Certificate(view) => actions::certificate_actions(view, us),
             View::Review(view) => actions::review_actions(view, us),
+            View::Tender(view) => buyers::tender_actions(view, us),
             View::Order(view) => actions::order_actions(view, us),
             View::Invoice(view) => {
                 let credit = actions::credit_action(viewer.workspace, view, us);
@@ -64,7 +66,8 @@ impl BusinessSystem for Marketplace {
             Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => {
                 Some("consequence.page-replaced")
             }
-            Payload::Certified(_) => Some("consequence.ended"),
+            Payload::Certified(_) | Payload::TenderOpened(_) => Some("consequence.ended"),
+            Payload::OpinionStated(_) => Some("consequence.opinion-replaced"),
             _ => None,
         }
     }
@@ -72,6 +75,7 @@ impl BusinessSystem for Marketplace {
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut effects = bank_warnings::bank_warnings(signing)?;
         effects.extend(sign_preview::signing_effects(signing)?);
+        effects.extend(buyers::publicity(signing)?);
         Ok(effects)
     }
 }

@@ -23,6 +23,8 @@ use systems::view::Row;
 const PLAIN_COLUMNS: [&str; 10] = [
     "number", "name", "status", "other", "code", "place", "country", "due", "owner", "at",
 ];
+/// The further columns of listings and tenders.
+const MARKET_COLUMNS: [&str; 5] = ["list_price", "list_currency", "price_per", "wanted", "wanted_unit"];
 
 /// The first of these messages that exists.
 fn message(language: Language, keys: [String; 2]) -> String {
@@ -68,7 +70,9 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
                 [format!("columns.{name}.{field}"), format!("columns.{field}")],
             )
         };
+        let is_given = |field: &&str| lines.iter().any(|line| line.contains_key(*field));
         let used = PLAIN_COLUMNS.into_iter().filter(is_used);
+        let used = used.chain(MARKET_COLUMNS.into_iter().filter(is_given));
         columns = used.map(|field| (field, header(field))).collect();
     }
     let cells = |line: &FieldValues| -> Result<Vec<Cell>> {
@@ -95,6 +99,26 @@ fn own_number(row: &Row) -> Option<ImportValue> {
     let is_hash = row.number.parse::<ledger::Hash>().is_ok();
     let is_internal = row.r#type == "party" || row.generated_number == Some(true) || is_hash || row.number == "self";
     text(&row.number).filter(|_| !is_internal)
+}
+
+/// The list price of a listing, or the quantity that a tender asks for.
+fn market_entries(row: &Row) -> FieldEntries {
+    let priced = row
+        .offer
+        .as_ref()
+        .and_then(|offer| Some((offer.price.as_ref()?, offer.price_per)));
+    match (priced, row.quantity.as_ref()) {
+        (Some((price, per)), _) => vec![
+            ("list_price", Some(money_value(price.amount, &price.currency))),
+            ("list_currency", text(&price.currency)),
+            ("price_per", Some(ImportValue::Number(per.to_string()))),
+        ],
+        (None, Some(wanted)) if wanted.value > 0 => vec![
+            ("wanted", Some(quantity_value(wanted))),
+            ("wanted_unit", Some(ImportValue::Unit(wanted.unit))),
+        ],
+        _ => Vec::new(),
+    }
 }
 
 struct Reader<'a> {
@@ -185,6 +209,7 @@ impl Reader<'_> {
             "product" | "shipment" => self.amendable(&subject, &mut line)?,
             "party" | "partner" => self.firm(&subject)?,
             "lot" => self.lot(&subject)?,
+            "listing" | "tender" => market_entries(row),
             "invoice" => self.invoice(&subject),
             _ => Vec::new(),
         };

@@ -36,6 +36,7 @@ fn subject_types(table: Table) -> Vec<String> {
         Table::Parties => &["party", "partner"],
         Table::Listings => &["listing"],
         Table::Certificates => &["certificate"],
+        Table::Tenders => &["tender"],
         Table::Orders => &["order"],
         Table::Invoices => &["invoice"],
         Table::Contracts => &["contract"],

@@ -244,6 +244,7 @@ fn document(workspace: &Workspace, input: &OrderInput, order: Option<&OrderView>
             seller,
             lines,
             delivery,
+            group: None,
             parts: None,
         }),
         (OrderPurpose::Enquiry, ..) => return Err(ErrorCode::SalesNeedsKey.at("party")),

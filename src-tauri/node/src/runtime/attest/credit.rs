@@ -33,10 +33,12 @@ impl Node {
 
     /// Whether a question asks for a current report at a block that is no longer current.
     pub(super) fn is_too_old_for(&self, question: &Question, header: &Header) -> bool {
-        matches!(question, Question::Credit(CreditQuestion::Firm(_)))
-            && self
-                .head()
-                .is_some_and(|head| header.time.plus_millis(MAX_BLOCK_AGE_MILLIS) < head.time)
+        matches!(
+            question,
+            Question::Credit(CreditQuestion::Firm(_)) | Question::Market(_)
+        ) && self
+            .head()
+            .is_some_and(|head| header.time.plus_millis(MAX_BLOCK_AGE_MILLIS) < head.time)
     }
 
     /// The statement that answers a question at a block. `None` without consent, which is checked first, so that a

@@ -31,6 +31,8 @@ pub enum Question {
     },
     /// A credit report.
     Credit(CreditQuestion),
+    /// The opinions of a party or a listing, or the totals of a group order.
+    Market(Subject),
 }
 
 impl Question {
@@ -38,6 +40,7 @@ impl Question {
     pub(super) fn is_settled_by(&self, weight: u64, set: &ValidatorSet) -> bool {
         match self {
             Self::Disclosure { .. } => set.is_quorum(weight),
+            Self::Market(_) => includes_honest(weight, set),
             Self::Hashes { .. } | Self::Credit(_) => includes_honest(weight, set),
         }
     }

@@ -4,10 +4,12 @@
 mod client;
 mod credit;
 mod disclosure;
+mod market;
 mod message;
 mod server;
 mod source;
 
 pub use client::Attested;
+pub use market::MarketStatement;
 pub use message::{AttestRequest, AttestResponse, Question};
 pub use server::{Asker, Declined};

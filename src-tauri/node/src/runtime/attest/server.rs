@@ -14,6 +14,7 @@ use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use systems::access::Reading;
+use systems::credit::score::AsOf;
 use systems::projection::{ProjectionError, project};
 
 /// Records that one file may hold.
@@ -120,6 +121,13 @@ impl Node {
         match question {
             Question::Credit(question) => {
                 let statement = self.answer_credit(asker, header, question)?;
+                Ok(statement
+                    .map(|bytes| Computed { bytes, evidence: None })
+                    .ok_or(Declined::Refused))
+            }
+            Question::Market(about) => {
+                let (height, time) = (header.height, header.time);
+                let statement = self.answer_market(about, AsOf { height, time })?;
                 Ok(statement
                     .map(|bytes| Computed { bytes, evidence: None })
                     .ok_or(Declined::Refused))

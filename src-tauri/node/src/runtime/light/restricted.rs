@@ -10,6 +10,7 @@ use systems::access::{self, Reading};
 
 /// The requested offers that the reader may read.
 pub fn readable_offers(store: &Store, gate: &Gate<'_>, request: &OffersRequest) -> Result<Vec<Offer>> {
+    let mut tenders = request.clone();
     let (mut readable, mut request) = (Vec::new(), request.clone());
     while readable.len() < OFFERS {
         let next = store.offers(&request)?;
@@ -23,6 +24,12 @@ pub fn readable_offers(store: &Store, gate: &Gate<'_>, request: &OffersRequest) 
             break;
         }
     }
+    // The ledger's index of offers has no tenders. Those older than a full page belong to a later one.
+    if let Some(last) = readable.get(OFFERS - 1) {
+        tenders.above = last.changed.saturating_sub(1);
+    }
+    readable.extend(gate.tenders(&tenders)?);
+    readable.sort_by(|a, b| b.changed.cmp(&a.changed).then_with(|| a.subject.cmp(&b.subject)));
     readable.truncate(OFFERS);
     Ok(readable)
 }

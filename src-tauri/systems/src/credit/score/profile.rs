@@ -123,6 +123,16 @@ impl Profile {
         settled.collect::<BTreeSet<Party>>().into_iter().collect()
     }
 
+    /// The firms whose orders the party has accepted.
+    #[must_use]
+    pub fn customers(&self) -> BTreeSet<Party> {
+        let sales = self
+            .deals
+            .values()
+            .filter(|deal| deal.side_of(&self.party) == Some(Side::Seller));
+        sales.map(|deal| deal.counterparty(Side::Seller)).collect()
+    }
+
     /// The marks of its deals on one side, without negative marks older than five years.
     pub(super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
         let deals = self

@@ -8,6 +8,7 @@ mod cases;
 mod disjoint_paths;
 mod market;
 mod propagation;
+mod quorum;
 
 use super::{MODEL_NAME, Side};
 use market::{Market, day};

@@ -1,8 +1,10 @@
 //! Record bodies for listings, product claims and certificates.
 
+use crate::rule_set::deserialize_later_member;
 use crate::shared::check;
 use crate::shared::context::{AccessSet, Result, owned_by, require};
 use crate::shared::goods::LocalText;
+use crate::shared::money::Money;
 use crate::shared::record_body::{RecordBody, own_subject};
 use crate::shared::state_parts::subject_number;
 use ledger::{Hash, Party, Subject, Time};
@@ -152,9 +154,41 @@ pub struct Page {
     pub identifiers: Identifiers,
     /// Claims, 0–12.
     pub claims: Vec<Claim>,
+    /// From rule set 2 on: the list price. It is public, and binds nobody.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    pub price: Option<Money>,
+    /// From rule set 2 on: the units that the list price is for, 1–1,000,000; without it, one.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    pub price_per: Option<u32>,
 }
 
 impl Page {
+    /// Whether it has a member that came with rule set 2.
+    pub(crate) const fn needs_set_2(&self) -> bool {
+        self.price.is_some() || self.price_per.is_some()
+    }
+
+    /// Everything that it says in words, for searching.
+    pub fn search_terms(&self) -> impl Iterator<Item = &str> {
+        let claims = self.claims.iter().map(|claim| &claim.text);
+        let captions = self.pictures.iter().map(|picture| &picture.shows);
+        let texts = self.text.iter().chain(&self.warnings).chain(claims).chain(captions);
+        let operators = self.manufacturer.iter().chain(&self.responsible);
+        let own = &self.identifiers;
+        let names = [&self.brand_owner, &own.merchant, &own.manufacturer, &own.standard];
+        let names = names.into_iter().flatten();
+        let names = names.chain(operators.flat_map(|one| [&one.name, &one.address, &one.contact]));
+        texts.flat_map(LocalText::texts).chain(names.map(String::as_str))
+    }
+
     fn validate(&self) -> Result<()> {
         check_long_text(self.text.as_ref(), "text")?;
         check::optional_text(self.brand.as_ref(), 1, 60, "brand")?;
@@ -176,6 +210,12 @@ impl Page {
         check_long_text(self.warnings.as_ref(), "warnings")?;
         let identifiers = self.identifiers.validate();
         identifiers.map_err(|violation| violation.with_prefix("identifiers"))?;
+        if let Some(Money { amount, currency }) = &self.price {
+            check::range(*amount, 1, check::MAX_MILLIONTHS, "price")?;
+            let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
+            require(is_code, "marketplace.prices", "price")?;
+        }
+        check::range(self.price_per.unwrap_or(1).into(), 1, 1_000_000, "price_per")?;
         check_claims(&self.claims)
     }
 

@@ -1,6 +1,6 @@
 //! Record bodies for enquiries, quotations, orders and order changes.
 
-use super::{check_order, check_unique_products};
+use super::{check_order, check_unique_products, pledges_subject};
 use crate::rule_set::deserialize_later_member;
 use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::disclosure::order_counterparty;
@@ -50,6 +50,14 @@ pub struct Enquired {
     pub lines: Vec<Line>,
     /// Requested delivery terms.
     pub delivery: Delivery,
+    /// From rule set 2 on: the group order to which this is a pledge.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    #[ts(optional, type = "string")]
+    pub group: Option<Subject>,
     /// From rule set 2 on, in the closing record of a large document. The composer sets it.
     #[serde(
         default,
@@ -72,6 +80,11 @@ impl RecordBody for Enquired {
         access.creates(own_subject("order", author, &self.number)?);
         access.upserts(own_subject("credit", author, "self")?);
         access.reads(&Subject::party(&self.seller));
+        if let Some(group) = &self.group {
+            check::subject(group, &["tender"], "group")?;
+            access.reads(group);
+            access.upserts(pledges_subject(&self.seller, group)?);
+        }
         add_product_reads(&self.lines, access);
         Ok(())
     }

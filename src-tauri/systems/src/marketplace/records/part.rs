@@ -154,6 +154,7 @@ closing_kinds!(
     ReturnAnswered,
     ReturnClosed,
     Reviewed,
+    OpinionStated,
     ContractOffered
 );
 

@@ -4,7 +4,6 @@ use crate::marketplace::records::{Page, ReviewAnswered, Reviewed};
 use crate::marketplace::state::ListingState;
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
 use crate::shared::rules::rule;
-use crate::shared::state_parts::is_party;
 use crate::{Payload, State};
 use ledger::Subject;
 
@@ -35,7 +34,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
     }
 }
 
-fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState> {
+pub(super) fn listing_state<'a>(subject: &Subject, ctx: &Context<'a>) -> Result<&'a ListingState> {
     match ctx.require_state(subject, "listing")? {
         State::Listing(listing) => Ok(listing),
         _ => Err(Violation::subject_type("listing")),
@@ -60,14 +59,8 @@ fn check_reviewed(meta: &RecordMeta<'_>, record: &Reviewed, ctx: &Context<'_>) -
     let product = listing_state(&record.listing, ctx)?.offered_product();
     let seller = record.listing.owner();
     let order = ctx.require_state(&record.order, "order")?.order();
-    let bought = order.is_some_and(|order| {
-        let mut lines = order.lines.iter().zip(order.received_amounts);
-        // A shipment that the buyer planned itself proves nothing.
-        order.received
-            && is_party(order.buyer, meta.party)
-            && seller.is_some_and(|seller| is_party(order.seller, &seller))
-            && lines.any(|(line, received)| Some(&line.product) == product && *received > 0)
-    });
+    let purchase = order.zip(seller).filter(|_| product.is_some());
+    let bought = purchase.is_some_and(|(order, seller)| order.proves_purchase(meta.party, &seller, product));
     require(bought, "marketplace.review-bought", "order")
 }
 

@@ -49,7 +49,7 @@ pub struct ClaimRef {
     pub evidence: Option<Subject>,
 }
 
-/// Search terms in addition to the product's own. Claims are excluded because they may be unsupported.
+/// The search terms that the state holds. The page's other words are read from its record.
 fn search_terms(page: &Page) -> Vec<String> {
     let materials = page.materials.iter().flat_map(|material| material.name.texts());
     let mut terms: Vec<String> = Vec::new();

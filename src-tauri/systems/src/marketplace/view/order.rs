@@ -323,7 +323,7 @@ fn return_view(order: &OrderState, committed: &CommittedRecord<'_>, record: &Ret
 
 /// Appends the number of further items as `(+N)`, which needs no translation. The brackets keep it from being read as
 /// part of a size.
-fn with_extra_count(first: LocalText, more: usize) -> LocalText {
+pub(super) fn with_extra_count(first: LocalText, more: usize) -> LocalText {
     let text = |text: Option<String>| match more {
         0 => text,
         _ => text.map(|text| format!("{text} (+{more})")),

@@ -122,10 +122,11 @@ fn listings_are_found_by_text_codes_and_filters() {
         "7323.94",
         "steppe",
         "stahlblech mug",
+        "lead",
     ] {
         assert!(market.is_listed(text, &none), "{text}");
     }
-    assert!(!market.is_listed("7323.93", &none) && !market.is_listed("lead", &none));
+    assert!(!market.is_listed("7323.93", &none) && !market.is_listed("cadmium", &none));
     let country = call_ok(
         &market.app,
         json!({ "call": "open", "subject": format!("party:{}:self", market.maker) }),
