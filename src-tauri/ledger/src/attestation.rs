@@ -21,22 +21,40 @@ pub struct Attestation {
     pub signatures: Vec<CommitSignature>,
 }
 
-/// The bytes that a validator signs to attest the statement with this hash.
-#[must_use]
-pub fn attestation_bytes(network: &Hash, block: &Hash, statement: &Hash) -> Vec<u8> {
-    format!(
-        r#"{{"block":"{block}","domain":"sealroad-attestation.1","network":"{network}","statement":"{statement}"}}"#
-    )
-    .into_bytes()
+/// The signing domain of an attestation. A signature in one is worthless in another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Domain(pub(crate) &'static str);
+
+impl Domain {
+    /// That of evidence and credit reports.
+    pub const EVIDENCE: Self = Self("sealroad-attestation.1");
+
+    pub(crate) fn message(self, network: &Hash, block: &Hash, statement: &Hash) -> Vec<u8> {
+        let domain = self.0;
+        format!(r#"{{"block":"{block}","domain":"{domain}","network":"{network}","statement":"{statement}"}}"#)
+            .into_bytes()
+    }
+
+    /// One validator's signature on a statement.
+    #[must_use]
+    pub fn sign(self, vote_key: &SecretKey, header: &Header, statement: &Hash) -> CommitSignature {
+        CommitSignature {
+            key: vote_key.public(),
+            signature: vote_key.sign(&self.message(&header.network, &header.id(), statement)),
+        }
+    }
 }
 
-/// One validator's signature on a statement.
+/// The bytes that a validator signs to attest the statement with this hash, in [`Domain::EVIDENCE`].
+#[must_use]
+pub fn attestation_bytes(network: &Hash, block: &Hash, statement: &Hash) -> Vec<u8> {
+    Domain::EVIDENCE.message(network, block, statement)
+}
+
+/// One validator's signature on a statement, in [`Domain::EVIDENCE`].
 #[must_use]
 pub fn attest(vote_key: &SecretKey, header: &Header, statement: &Hash) -> CommitSignature {
-    CommitSignature {
-        key: vote_key.public(),
-        signature: vote_key.sign(&attestation_bytes(&header.network, &header.id(), statement)),
-    }
+    Domain::EVIDENCE.sign(vote_key, header, statement)
 }
 
 impl Attestation {
@@ -46,12 +64,26 @@ impl Attestation {
     /// # Errors
     /// The first failed check.
     pub fn weight(&self, header: &Header, set: &ValidatorSet, statement: &Hash) -> Result<u64, CommitError> {
+        self.weight_in(Domain::EVIDENCE, header, set, statement)
+    }
+
+    /// As [`Attestation::weight`], for signatures in any domain.
+    ///
+    /// # Errors
+    /// The first failed check.
+    pub fn weight_in(
+        &self,
+        domain: Domain,
+        header: &Header,
+        set: &ValidatorSet,
+        statement: &Hash,
+    ) -> Result<u64, CommitError> {
         let ensure = |good: bool, error| if good { Ok(()) } else { Err(error) };
         ensure(self.block == header.id(), CommitError::WrongBlock)?;
         ensure(set.hash() == header.validators, CommitError::WrongSet)?;
         let keys = self.signatures.iter().map(|one| one.key);
         ensure(is_strictly_ascending(keys), CommitError::SignerTwice)?;
-        let message = attestation_bytes(&header.network, &self.block, statement);
+        let message = domain.message(&header.network, &self.block, statement);
         let mut weight = 0;
         for one in &self.signatures {
             weight += set.get(&one.key).ok_or(CommitError::UnknownKey)?.weight;

@@ -18,6 +18,7 @@ pub mod bytes;
 pub mod canonical;
 pub mod commit;
 pub mod commitment;
+pub mod credit_proof;
 pub mod device;
 pub mod evidence;
 pub mod hash;

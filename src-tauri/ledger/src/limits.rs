@@ -58,3 +58,14 @@ pub const COMMITMENT_NAME: usize = 60;
 pub const BLOCK_RECORDS: usize = 4096;
 /// Maximum bytes of the records of one block (section 5).
 pub const BLOCK_BYTES: usize = 8 << 20;
+/// Bytes of a credit proof (section 38).
+pub const CREDIT_PROOF_BYTES: usize = 4 << 20;
+/// Milliseconds after its block's time for which a credit proof holds: 30 days (section 38).
+pub const CREDIT_PROOF_MILLIS: i64 = 30 * 24 * 60 * 60 * 1000;
+/// Milliseconds by which a credit proof's block may be ahead of the verifier's clock, which may be set by hand: 5 min
+/// (section 38).
+pub const CREDIT_PROOF_DRIFT_MILLIS: i64 = 5 * 60 * 1000;
+/// Maximum code points of a credit proof's verifier, purpose and challenge (section 38).
+pub const CREDIT_PROOF_TEXT: usize = 200;
+/// The highest credit score and threshold (section 38).
+pub const MAX_SCORE: u16 = 1_000;

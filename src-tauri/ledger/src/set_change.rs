@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::block::{DocumentError, Header, parse_document};
 use crate::commit::{CommitCertificate, CommitError};
-use crate::validators::ValidatorSet;
+use crate::validators::{Genesis, ValidatorSet};
 
 /// A certified header that names another set for the next height, with that set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -73,4 +73,35 @@ impl SetChange {
             Err(SetChangeError::WrongNextSet)
         }
     }
+}
+
+/// Verifies a chain of changes from the genesis and returns the set that must certify `head`. The error is English text
+/// for logs.
+pub(crate) fn verify_chain<'a>(
+    genesis: &'a Genesis,
+    changes: &'a [SetChange],
+    head: &Header,
+) -> Result<&'a ValidatorSet, String> {
+    let (mut set, mut before) = (genesis.validators(), None);
+    for change in changes {
+        let (height, time) = (change.header.height, change.header.time);
+        if height >= head.height {
+            return Err(format!(
+                "the change of validators at height {height} is not below the head"
+            ));
+        }
+        if before.is_some_and(|before| time <= before) {
+            return Err(format!(
+                "the change of validators at height {height} is not later than the one before"
+            ));
+        }
+        change
+            .verify(set)
+            .map_err(|error| format!("the change of validators at height {height}: {error}"))?;
+        (set, before) = (&change.validators, Some(time));
+    }
+    if before.is_some_and(|before| head.time <= before) {
+        return Err("the head is not later than the last change of validators".to_owned());
+    }
+    Ok(set)
 }

@@ -82,6 +82,12 @@ impl ValidatorSet {
         3 * u128::from(weight) > 2 * u128::from(self.weight())
     }
 
+    /// Whether validators of this weight include an honest one: it is more than a third of the set's weight.
+    #[must_use]
+    pub fn includes_honest(&self, weight: u64) -> bool {
+        3 * u128::from(weight) > u128::from(self.weight())
+    }
+
     /// The canonical bytes, written directly because the members are fixed, ASCII and ordered.
     #[must_use]
     pub fn to_bytes(&self) -> Vec<u8> {

@@ -9,8 +9,7 @@ use crate::attestation::Attestation;
 use crate::block::DocumentError;
 use crate::hash::Hash;
 use crate::ids::{Subject, Time};
-use crate::validators::ValidatorSet;
-use crate::{history, mandate};
+use crate::{history, mandate, set_change};
 
 mod attested;
 
@@ -208,32 +207,9 @@ fn check_quorum(file: &Evidence, _: &Requirements<'_>) -> CheckResult {
     })?;
     let records = file.records.iter().all(|shown| shown.record.network() == head.network);
     ensure(records, || "a record is of another network".into())?;
-    let set = verify_set_changes(file)?;
+    let set = set_change::verify_chain(&file.genesis, &file.sets, head)?;
     file.commit.verify(head, set).map_err(|error| error.to_string())?;
     sets_of_blocks(file)
-}
-
-/// Verifies the chain of validator set changes from genesis and returns the set that certifies the head.
-fn verify_set_changes(file: &Evidence) -> Result<&ValidatorSet, String> {
-    let head = &file.head;
-    let (mut set, mut before) = (file.genesis.validators(), None);
-    for change in &file.sets {
-        let (height, time) = (change.header.height, change.header.time);
-        ensure(height < head.height, || {
-            format!("the change of validators at height {height} is not below the head")
-        })?;
-        ensure(before.is_none_or(|before| time > before), || {
-            format!("the change of validators at height {height} is not later than the one before")
-        })?;
-        change
-            .verify(set)
-            .map_err(|error| format!("the change of validators at height {height}: {error}"))?;
-        (set, before) = (&change.validators, Some(time));
-    }
-    ensure(before.is_none_or(|before| head.time > before), || {
-        "the head is not later than the last change of validators".into()
-    })?;
-    Ok(set)
 }
 
 /// Checks that each block names the set implied by the changes. Otherwise a file could withhold a set change together
