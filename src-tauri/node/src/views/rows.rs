@@ -24,7 +24,8 @@ use systems::{Entry, KindId, Payload, State};
 const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
     'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled')
     OR type = 'opinion' AND status <> 'flag' OR type = 'tender' AND status = 'closed'
-    OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy";
+    OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy
+    OR type = 'inquiry' AND status = 'proof-read'";
 
 /// Kinds that change a name which other rows show.
 const RENAMING_KINDS: [&str; 2] = ["parties.partner-amended.1", "supply-chain.product-amended.1"];

@@ -77,10 +77,20 @@ pub struct CreditAnswered {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub as_of: Option<u64>,
+    /// True if the private field `proof` proves a minimum score in place of the report; only without consent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(deserialize_with = "crate::rule_set::deserialize_later_member")]
+    #[ts(optional)]
+    pub proved: Option<bool>,
 }
 
 impl RecordBody for CreditAnswered {
     fn validate(&self) -> Result<()> {
+        require(
+            self.proved.is_none_or(|proved| proved && !self.consent),
+            "credit.report",
+            "proved",
+        )?;
         check_inquiry(&self.inquiry)
     }
 

@@ -68,6 +68,8 @@ fn check_answer(meta: &RecordMeta<'_>, record: &CreditAnswered, ctx: &Context<'_
     require(ctx.time <= inquiry.until, "credit.over", "inquiry")?;
     let report = meta.commitment("report").is_some();
     require(report == record.consent, "credit.report", "report")?;
+    let has_proof = record.proved.is_none() || meta.commitment("proof").is_some();
+    require(has_proof, "credit.report", "proof")?;
     let known = record.as_of.is_none_or(|height| height < ctx.height);
     require(known && record.as_of.is_some() == report, "credit.report", "as_of")
 }
@@ -76,7 +78,7 @@ fn check_receipt(meta: &RecordMeta<'_>, record: &CreditRead, ctx: &Context<'_>) 
     require(owned_by(&record.inquiry, meta.party), "shared.not-yours", "inquiry")?;
     require_stage(
         inquiry_state(&record.inquiry, ctx)?.stage,
-        &[InquiryStage::Consented],
+        &[InquiryStage::Consented, InquiryStage::Proved],
         "inquiry",
     )
 }
@@ -247,7 +249,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "credit.report",
-        "Consent includes a sealed report and its height, so that it can be recomputed; a refusal includes neither.",
+        "Consent includes a sealed report and its height, so that it can be recomputed; a refusal includes neither, and a proved answer only its sealed proof.",
         "Regulation (EU) 2016/679, Article 15; C-634/21 of 7 December 2023; R20 and R25"
     ),
     rule!(

@@ -143,6 +143,34 @@ fn answers_and_receipts() -> Scenario {
     )
 }
 
+#[test]
+fn proved_answer_gives_no_consent_and_needs_set_2() {
+    let inquiry = "inquiry:@B:1";
+    let proved = json!({"inquiry": inquiry, "consent": false, "proved": true, "~": {"proof": {"file": ""}}});
+    let asked = || credit_step("B", "inquired", inquiry_body("1", "@M"), "");
+    let answer = |body: Value, rule| credit_step("M", "answered", body, rule);
+    let steps = vec![
+        asked(),
+        answer(without_member(proved.clone(), "~"), "credit.report"),
+        answer(with_member(proved.clone(), "proved", json!(false)), "credit.report"),
+        answer(
+            with_member(consent_body(inquiry), "proved", json!(true)),
+            "credit.report",
+        ),
+        answer(proved.clone(), ""),
+        expect_value(inquiry, "/stage", json!("proved")),
+        credit_step("B", "read", json!({"inquiry": inquiry}), ""),
+        expect_value(inquiry, "/stage", json!("proof-read")),
+        credit_step("B", "read", json!({"inquiry": inquiry}), "credit.stage"),
+    ];
+    run_scenario(Scenario("a proof answers an inquiry", steps));
+    let steps = vec![asked(), answer(proved, "shared.rule-set")];
+    run_scenario_in(
+        World::with_rule_set(crate::RuleSet::One),
+        Scenario("set 1 has no proofs", steps),
+    );
+}
+
 /// An inquiry with a deadline of one minute, eight days after the scenarios start.
 fn short_deadline_inquiry(number: &str) -> Value {
     with_member(inquiry_body(number, "@M"), "until", json!("2026-03-09T12:01:00.000Z"))

@@ -191,7 +191,7 @@ fn inquiry_views<'a>(history: impl Iterator<Item = &'a CommittedRecord<'a>>, now
                 matching_views(&mut found, &record.inquiry).for_each(|view| apply_answer(view, history, record));
             }
             Payload::CreditRead(record) => {
-                matching_views(&mut found, &record.inquiry).for_each(|view| view.stage = InquiryStage::Read);
+                matching_views(&mut found, &record.inquiry).for_each(|view| view.stage = view.stage.after_receipt());
             }
             _ => {}
         }
@@ -222,10 +222,7 @@ fn new_inquiry_view(history: &CommittedRecord<'_>, record: &CreditInquired, now:
 }
 
 fn apply_answer(view: &mut InquiryView, history: &CommittedRecord<'_>, record: &CreditAnswered) {
-    view.stage = match record.consent {
-        true => InquiryStage::Consented,
-        false => InquiryStage::Refused,
-    };
+    view.stage = InquiryStage::answered(record);
     view.over = false;
     view.answered = Some(history.time.to_string());
     view.as_of = record.as_of;

@@ -67,7 +67,7 @@ pub fn introductions(payload: &Payload, author: &Party, lookup: &Lookup<'_>) -> 
 const fn is_refusal(payload: &Payload) -> bool {
     match payload {
         Payload::OrderDeclined(_) | Payload::ContractDeclined(_) | Payload::HandoverEnded(_) => true,
-        Payload::CreditAnswered(answer) => !answer.consent,
+        Payload::CreditAnswered(answer) => !answer.consent && answer.proved.is_none(),
         _ => false,
     }
 }

@@ -1,6 +1,7 @@
 //! The ledger state and transitions of a credit inquiry.
 
 use crate::Payload;
+use crate::credit::records::CreditAnswered;
 use crate::shared::context::{BlockContext, RecordMeta, owned_by, type_of};
 use crate::shared::record_body::own_subject;
 use crate::shared::subject_state::SubjectState;
@@ -20,6 +21,29 @@ pub enum InquiryStage {
     Refused,
     /// The inquirer has read the report.
     Read,
+    /// A minimum score was proved, without consent to a report.
+    Proved,
+    /// The inquirer has read the proof.
+    ProofRead,
+}
+
+impl InquiryStage {
+    /// The stage after an answer.
+    pub(in crate::credit) const fn answered(answer: &CreditAnswered) -> Self {
+        match (answer.consent, answer.proved) {
+            (true, _) => Self::Consented,
+            (false, Some(_)) => Self::Proved,
+            (false, None) => Self::Refused,
+        }
+    }
+
+    /// The stage after the inquirer's receipt. [`Self::Read`] implies consent to the report, which a proof does not give.
+    pub(in crate::credit) const fn after_receipt(self) -> Self {
+        match self {
+            Self::Proved => Self::ProofRead,
+            _ => Self::Read,
+        }
+    }
 }
 
 /// An inquiry: `inquiry:…`.
@@ -60,9 +84,8 @@ impl SubjectState for InquiryState {
     fn apply(&self, _subject: &Subject, _meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
         let mut next = self.clone();
         next.stage = match payload {
-            Payload::CreditAnswered(record) if record.consent => InquiryStage::Consented,
-            Payload::CreditAnswered(_) => InquiryStage::Refused,
-            Payload::CreditRead(_) => InquiryStage::Read,
+            Payload::CreditAnswered(record) => InquiryStage::answered(record),
+            Payload::CreditRead(_) => self.stage.after_receipt(),
             _ => self.stage,
         };
         next
