@@ -4,11 +4,12 @@ use super::requester::Requester;
 use super::validators::ValidatorDirectory;
 use crate::error::{NodeError, Result};
 use crate::runtime::Node;
-use crate::runtime::attest::{Asker, AttestRequest, Declined};
+use crate::runtime::attest::{Asker, AttestRequest, Declined, Question};
 use crate::runtime::workers::Attester;
 use bytes::Bytes;
-use ledger::PublicKey;
+use ledger::{Party, PublicKey};
 use std::sync::Arc;
+use systems::shared::entitlement::may_read;
 use transport::{Path, Reply, RequestError, Transport};
 
 /// The route's limit on a response.
@@ -24,6 +25,9 @@ pub fn serve(node: &Node, requester: &Requester, request: &AttestRequest) -> Res
         let (status, code) = declined.refusal();
         Reply::refused(status, code, "")
     };
+    if matches!(&request.question, Question::Score(question) if !may_prove(requester, &question.firm)) {
+        return Ok(refuse(Declined::Refused));
+    }
     let response = match node.answer_attestation(asker, request)? {
         Ok(response) => response,
         Err(declined) => return Ok(refuse(declined)),
@@ -33,6 +37,13 @@ pub fn serve(node: &Node, requester: &Requester, request: &AttestRequest) -> Res
         true => Reply::whole(body),
         false => refuse(Declined::TooLarge),
     })
+}
+
+/// Whether a requester is a device of the firm that may read its credit. Being a validator is not enough, although that
+/// shows every score: a proof speaks for the firm.
+fn may_prove(requester: &Requester, firm: &Party) -> bool {
+    let mandate = requester.device.as_ref().and_then(|device| device.mandate.as_ref());
+    requester.party() == Some(*firm) && mandate.is_some_and(|mandate| may_read(&mandate.kinds, "credit"))
 }
 
 /// Lets the node ask the validators.

@@ -24,6 +24,13 @@ impl Store {
         self.connection.query_u64("SELECT count(*) FROM sets", [])
     }
 
+    /// The first heights of the newest `limit` validator sets decided after genesis.
+    pub(crate) fn newest_set_heights(&self, limit: u32) -> Result<Vec<u64>> {
+        let sql = "SELECT height FROM sets ORDER BY height DESC LIMIT ?1";
+        self.connection
+            .query_all(sql, params![limit], |row| Ok(from_sql_int(row.get(0)?)))
+    }
+
     /// Stores the validator set that takes effect at `height`.
     pub(crate) fn save_validators(&self, height: u64, set: &ValidatorSet) -> Result<()> {
         self.connection.execute_cached(

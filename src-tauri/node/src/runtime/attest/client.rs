@@ -1,6 +1,6 @@
 //! The requester's side of an attestation: asks all validators and waits until enough have signed the same statement.
 
-use super::message::{AttestRequest, AttestResponse, Question, includes_honest};
+use super::message::{AttestRequest, AttestResponse, Question};
 use super::server::{Asker, Declined};
 use crate::error::{Halt, NodeError, Result};
 use crate::runtime::node::Node;
@@ -112,10 +112,12 @@ impl Round<'_> {
             ValidatorReply::Declined(Declined::Behind) | ValidatorReply::Busy => self.may_improve = true,
             ValidatorReply::Answer(_) | ValidatorReply::Unusable | ValidatorReply::Unreachable => {}
         }
-        if includes_honest(self.refused, self.set) {
+        if self.set.includes_honest(self.refused) {
             return Some(Err(NodeError::AttestationRefused));
         }
-        includes_honest(self.too_large, self.set).then_some(Err(NodeError::StatementTooLarge))
+        self.set
+            .includes_honest(self.too_large)
+            .then_some(Err(NodeError::StatementTooLarge))
     }
 
     fn count_signature(
@@ -124,12 +126,17 @@ impl Round<'_> {
         statement: &[u8],
         file: Option<Vec<u8>>,
     ) -> Option<Attested> {
+        if !self.question.counts(self.set.get(&signature.key)?, self.set) {
+            return None;
+        }
         let (header, hash) = (&self.head.header, Hash::of(statement));
         let mut attestation = Attestation {
             block: header.id(),
             signatures: vec![signature],
         };
-        let weight = attestation.weight(header, self.set, &hash).ok()?;
+        let weight = attestation
+            .weight_in(self.question.domain(), header, self.set, &hash)
+            .ok()?;
         self.may_improve |= self.signed.keys().any(|other| *other != hash);
         let signers = self.signed.entry(hash).or_default();
         signers.weight += weight;

@@ -35,7 +35,7 @@ impl Node {
     pub(super) fn is_too_old_for(&self, question: &Question, header: &Header) -> bool {
         matches!(
             question,
-            Question::Credit(CreditQuestion::Firm(_)) | Question::Market(_)
+            Question::Credit(CreditQuestion::Firm(_)) | Question::Market(_) | Question::Score(_)
         ) && self
             .head()
             .is_some_and(|head| header.time.plus_millis(MAX_BLOCK_AGE_MILLIS) < head.time)

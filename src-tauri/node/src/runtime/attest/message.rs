@@ -1,10 +1,12 @@
 //! The request and response of `POST /v1/attest`.
 
 use crate::runtime::credit_reports::CreditQuestion;
+use ledger::attestation::Domain;
 use ledger::commit::CommitSignature;
+use ledger::credit_proof::{self, Blinding, ScoreRole};
 use ledger::disclosure::Audience;
 use ledger::light::Certified;
-use ledger::{Hash, Subject, ValidatorSet};
+use ledger::{Hash, Party, Subject, Validator, ValidatorSet};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
@@ -33,6 +35,22 @@ pub enum Question {
     Credit(CreditQuestion),
     /// The opinions of a party or a listing, or the totals of a group order.
     Market(Subject),
+    /// A commitment to a credit score.
+    Score(ScoreQuestion),
+}
+
+/// What a firm sends to have its score committed to. It shows neither the verifier nor the threshold.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ScoreQuestion {
+    /// The salted hash of verifier, purpose and challenge.
+    pub binding: Hash,
+    /// The commitment's blinding factor.
+    pub blinding: Blinding,
+    /// The firm.
+    pub firm: Party,
+    /// Which of its scores.
+    pub role: ScoreRole,
 }
 
 impl Question {
@@ -40,15 +58,28 @@ impl Question {
     pub(super) fn is_settled_by(&self, weight: u64, set: &ValidatorSet) -> bool {
         match self {
             Self::Disclosure { .. } => set.is_quorum(weight),
-            Self::Market(_) => includes_honest(weight, set),
-            Self::Hashes { .. } | Self::Credit(_) => includes_honest(weight, set),
+            Self::Hashes { .. } | Self::Credit(_) | Self::Market(_) | Self::Score(_) => set.includes_honest(weight),
         }
     }
-}
 
-/// Whether validators of this weight include an honest one: more than one third.
-pub(super) fn includes_honest(weight: u64, set: &ValidatorSet) -> bool {
-    3 * weight > set.weight()
+    /// Whether a validator's signature helps to settle it. A firm's own validators are used for its score only if the
+    /// others could never suffice; the proof is then self-attested.
+    pub(super) fn counts(&self, signer: &Validator, set: &ValidatorSet) -> bool {
+        match self {
+            Self::Score(ScoreQuestion { firm, .. }) if signer.party == *firm => {
+                !set.includes_honest(credit_proof::independent_weight(set, firm))
+            }
+            _ => true,
+        }
+    }
+
+    /// The domain in which the answer is signed.
+    pub(super) const fn domain(&self) -> Domain {
+        match self {
+            Self::Score(_) => credit_proof::DOMAIN,
+            _ => Domain::EVIDENCE,
+        }
+    }
 }
 
 /// A question about the ledger at a block.
@@ -78,7 +109,7 @@ impl AttestRequest {
 pub enum AttestResponse {
     /// Its statement.
     Signed {
-        /// For [`Question::Disclosure`], the file with only this signature.
+        /// For [`Question::Disclosure`], the file with only this signature; for [`Question::Score`], the proved block.
         file: Option<Box<RawValue>>,
         /// Its signature at the requested block.
         signature: CommitSignature,

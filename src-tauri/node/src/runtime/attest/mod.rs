@@ -3,6 +3,7 @@
 
 mod client;
 mod credit;
+mod credit_proof;
 mod disclosure;
 mod market;
 mod message;

@@ -99,9 +99,13 @@ impl Node {
         if changed > request.height || self.validators_of(request.height)?.get(&key.public()).is_none() {
             return self.moved_from(head).map(Ok);
         }
-        let signature = ledger::attestation::attest(&key, &head.header, &Hash::of(&computed.bytes));
+        let signature = request
+            .question
+            .domain()
+            .sign(&key, &head.header, &Hash::of(&computed.bytes));
         let file = match computed.evidence {
             Some(statement) => Some(self.read(|store| self.assemble(store, head, statement, signature.clone()))?),
+            None if matches!(request.question, Question::Score(_)) => Some(self.proved_block(head)?),
             None => None,
         };
         Ok(Ok(AttestResponse::Signed {
@@ -128,6 +132,13 @@ impl Node {
             Question::Market(about) => {
                 let (height, time) = (header.height, header.time);
                 let statement = self.answer_market(about, AsOf { height, time })?;
+                Ok(statement
+                    .map(|bytes| Computed { bytes, evidence: None })
+                    .ok_or(Declined::Refused))
+            }
+            // The route has checked that the firm itself asks.
+            Question::Score(question) => {
+                let statement = self.answer_score(header, question)?;
                 Ok(statement
                     .map(|bytes| Computed { bytes, evidence: None })
                     .ok_or(Declined::Refused))
