@@ -17,6 +17,7 @@ use crate::features::bulk;
 use crate::features::buyers;
 use crate::features::conformity;
 use crate::features::connection;
+use crate::features::credit_proof;
 use crate::features::export;
 use crate::features::export_declaration;
 use crate::features::feeds;
@@ -267,6 +268,22 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             anchor.as_deref(),
             not_before,
         )?),
+        Call::CreditProve { terms } => to_json(credit_proof::prove_to_file(&*workspace()?, &terms)?),
+        Call::CreditProveReview {
+            inquiry,
+            at_least,
+            role,
+        } => to_json(credit_proof::review_answer(&*workspace()?, &inquiry, at_least, role)?),
+        Call::CreditProof { inquiry } => to_json(credit_proof::check_answer(&*workspace()?, &inquiry)?),
+        Call::CreditCheck { file, anchor, terms } => {
+            let (open, files) = (workspace().ok(), (file.as_str(), anchor.as_deref()));
+            to_json(credit_proof::check_file(
+                &app.trust_store(),
+                open.as_deref(),
+                files,
+                terms,
+            )?)
+        }
         Call::VerifyCode { code } => to_json(sightings::verdict::of_code(&*workspace()?, &code)?),
         Call::PinNetwork { anchor } => to_json(trusted_networks::pin(&app.trust_store(), &anchor)?),
         Call::UnpinNetwork { network } => to_json(trusted_networks::unpin(&app.trust_store(), &network)?),

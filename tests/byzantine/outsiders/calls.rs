@@ -16,6 +16,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     passport-save passport-journey passport-publish \
     feeds-check feed-folder feed-save feed-remove \
     sscc-save \
+    credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
     recall-review recall-progress recall-end recall-allow \
@@ -155,6 +156,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "supplier-claims", "subject": subject }),
         json!({ "call": "supplier-claims-export", "subject": subject, "format": "geojson", "language": "en" }),
         json!({ "call": "tickets", "subject": subject }),
+        json!({ "call": "credit-proof", "inquiry": subject }),
         json!({ "call": "billing", "subject": subject }),
         json!({ "call": "customer-account", "subject": subject }),
         json!({ "call": "billing-draft", "input": { "about": subject } }),

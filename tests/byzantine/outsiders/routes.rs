@@ -140,7 +140,9 @@ impl Survey<'_> {
 
     fn questions(&self, target: &Target) -> Vec<Value> {
         if let Target::Party(party) = target {
-            return vec![json!({ "credit": { "firm": party } })];
+            let (binding, blinding) = ("1".repeat(64), "2".repeat(128));
+            let score = json!({ "binding": binding, "blinding": blinding, "firm": party, "role": "overall" });
+            return vec![json!({ "credit": { "firm": party } }), json!({ "score": score })];
         }
         let Some(subject) = subject_of(target) else {
             return Vec::new();

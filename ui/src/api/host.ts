@@ -207,6 +207,10 @@ export interface Replies {
   "declaration-file": G.GeneratedFile;
   grants: G.GrantsPage;
   credit: G.CreditPage;
+  "credit-prove": G.CreditProofFile;
+  "credit-prove-review": G.Review;
+  "credit-proof": G.CreditProofCheck | null;
+  "credit-check": G.CreditProofCheck;
   promise: G.DepositModelPage;
   about: G.About;
 }

@@ -1115,6 +1115,36 @@ pub enum Call {
     },
     /// The grants that our firm gave and received. → [`GrantsPage`]
     Grants {},
+    /// Prove that our credit score is at least a threshold, as a file for one verifier. → [`CreditProofFile`]
+    CreditProve {
+        /// What it is to say.
+        terms: CreditProofTerms,
+    },
+    /// Prepare the answer to a credit inquiry that proves a threshold in place of the report. → [`Review`]
+    CreditProveReview {
+        /// The inquiry.
+        inquiry: String,
+        /// The threshold, 0 to 1,000.
+        at_least: u32,
+        /// Which score; `overall` by default.
+        #[ts(optional, type = "\"overall\" | \"seller\" | \"buyer\"")]
+        role: Option<ledger::credit_proof::ScoreRole>,
+    },
+    /// Check the proof that answers an inquiry. → [`CreditProofCheck`], or null if we have none
+    CreditProof {
+        /// The inquiry.
+        inquiry: String,
+    },
+    /// Check a credit proof file offline. → [`CreditProofCheck`]
+    CreditCheck {
+        /// The file, base64.
+        file: String,
+        /// The required anchor, base64; none: any network pinned in this app, including our own.
+        #[ts(optional)]
+        anchor: Option<String>,
+        /// What we require of it.
+        terms: CreditProofTerms,
+    },
     /// A firm's credit report, calculated from our records or, on a light desktop under rule set 2, by the validators
     /// with the firm's consent. → [`CreditPage`]
     Credit {

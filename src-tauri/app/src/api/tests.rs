@@ -65,6 +65,7 @@ fn render_bindings() -> String {
     collector.visit::<Template>();
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
     visit!(ApplicationsPage, GrantsPage, MailboxPage);
+    visit!(CreditProofCheck, CreditProofFile);
     visit!(FilingDraft, CustomsCase, CebExport);
     visit!(DeclarationDraft, DeclarationReview, DeclarationDetails);
     visit!(BulkDraft, BulkPreview, BulkResult, Train);

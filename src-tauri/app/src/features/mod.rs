@@ -7,6 +7,7 @@ pub(crate) mod bulk;
 pub(crate) mod buyers;
 pub(crate) mod conformity;
 pub(crate) mod connection;
+pub mod credit_proof;
 pub(crate) mod dcsa;
 pub(crate) mod detail;
 pub(crate) mod direct_exchange;

@@ -47,7 +47,7 @@ pub(crate) fn inquiry_actions(view: &InquiryView, us: &Party) -> Vec<AvailableAc
         InquiryStage::Asked if view.about == us => {
             vec![(KindId::CreditAnswered, view.over.then_some("credit.over"))]
         }
-        InquiryStage::Consented if view.by == us => vec![(KindId::CreditRead, None)],
+        InquiryStage::Consented | InquiryStage::Proved if view.by == us => vec![(KindId::CreditRead, None)],
         _ => Vec::new(),
     }
 }
@@ -142,16 +142,15 @@ fn home_note(code: &'static str, column: HomeColumn, party: &str, until: Option<
     })
 }
 
-/// Notes that a report we requested has arrived.
+/// Notes that a report or proof that we requested has arrived.
 pub(crate) fn inquiry_notes(view: &InquiryView, us: &Party) -> Vec<HomeNote> {
-    let has_arrived = view.stage == InquiryStage::Consented && view.by == us.to_string();
-    let report = home_note(
-        "credit-report-came",
-        HomeColumn::Now,
-        &view.about,
-        view.answered.as_ref(),
-    );
-    report.into_iter().filter(|_| has_arrived).collect()
+    let code = match view.stage {
+        InquiryStage::Consented => "credit-report-came",
+        InquiryStage::Proved => "credit-proof-came",
+        _ => return Vec::new(),
+    };
+    let note = home_note(code, HomeColumn::Now, &view.about, view.answered.as_ref());
+    note.into_iter().filter(|_| view.by == us.to_string()).collect()
 }
 
 /// Notes a called guarantee while part of it is unpaid.

@@ -3,6 +3,7 @@
 mod actions;
 mod attested;
 pub(crate) mod pdf;
+pub(crate) mod proof_field;
 pub mod report;
 mod sign_preview;
 #[cfg(test)]

@@ -32,6 +32,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         workspace, us, payload, ..
     } = *signing;
     match payload {
+        Payload::CreditAnswered(record) => super::proof_field::signing_effects(signing, record),
         Payload::GuaranteeOffered(record) => {
             let creditor = PartyRef::Party(record.creditor);
             let values = guarantee_values(workspace, &creditor, &record.contract, record.cap)?;
