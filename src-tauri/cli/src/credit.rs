@@ -1,7 +1,7 @@
-//! `sealroad credit score | rank`: prints a firm's credit score, or ranks parties by their mutual ratings.
+//! `sealroad credit`: its subcommands, a firm's credit score, and the ranking of parties by their mutual ratings.
 
 use super::client::{self, Client};
-use super::{CliContext, maintenance, print_json, read_file};
+use super::{CliContext, credit_proof, maintenance, print_json, read_file};
 use crate::output::outln;
 use app::api::{CreditPage, CreditReport, CreditRole};
 use app::core::convert::in_language;
@@ -24,6 +24,10 @@ pub(super) enum CreditCommand {
         #[arg(long)]
         json: bool,
     },
+    /// Prove to one verifier that your score is at least T, without showing it: exit 0 written, 1 the score is lower.
+    Prove(credit_proof::ProveArgs),
+    /// Check such a proof offline: exit 0 it holds, 1 it does not.
+    Check(credit_proof::CheckArgs),
     /// Rank parties by how far others trust them, best first: CSV `party,score` from 1 (trusted) to -1 (distrusted).
     Rank {
         /// Ratings as CSV without a header: `source,target,rating,time`, ratings from -10 to 10.
@@ -35,6 +39,8 @@ pub(super) enum CreditCommand {
 pub(super) fn run(context: &CliContext, command: &CreditCommand) -> Result<u8> {
     match command {
         CreditCommand::Score { party, json } => print_score(context, party, *json),
+        CreditCommand::Prove(args) => credit_proof::prove(context, args),
+        CreditCommand::Check(args) => credit_proof::check(context, args),
         CreditCommand::Rank { file } => print_ranking(file),
     }
 }

@@ -5,6 +5,7 @@ mod client;
 mod conformity;
 mod contract;
 mod credit;
+mod credit_proof;
 mod customs;
 mod demo;
 mod documents;

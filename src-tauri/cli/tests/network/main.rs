@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::panic, reason = "tests")]
 
 mod common;
+mod credit_proof;
 mod documents;
 mod founding;
 mod grants;
