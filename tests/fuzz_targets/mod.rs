@@ -7,6 +7,7 @@
 mod applications;
 mod attestations;
 mod credit;
+mod credit_proofs;
 mod documents;
 mod epcis;
 mod files;
@@ -73,6 +74,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "stamp", description: "the query string with a stamp", max_len: 2 * KIB, max_memory: MIB, run: stamps::fuzz_stamp },
     Target { name: "application", description: "an application to join, a list of applicants", max_len: 16 * KIB, max_memory: 8 * MIB, run: applications::fuzz_application },
     Target { name: "credit", description: "a question for a credit report, its statement", max_len: 16 * KIB, max_memory: 8 * MIB, run: credit::fuzz_credit },
+    Target { name: "credit-proof", description: "a credit proof, a request for its statement", max_len: 32 * KIB, max_memory: 16 * MIB, run: credit_proofs::fuzz_credit_proof },
     Target { name: "profile", description: "the private fields of a profile, a request to erase, its receipt", max_len: 16 * KIB, max_memory: 8 * MIB, run: profiles::fuzz_profile },
     Target { name: "recall", description: "a supplier's recall notice, a customer's answer", max_len: 16 * KIB, max_memory: 8 * MIB, run: recalls::fuzz_recall },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },

@@ -39,6 +39,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "invitation" => invitation_seeds(),
         "credit" => super::credit::seeds(),
         "stamp" => super::stamps::seeds(),
+        "credit-proof" => super::credit_proofs::seeds(),
         "application" => super::applications::seeds(),
         "profile" => super::profiles::seeds(),
         "recall" => super::recalls::seeds(),

@@ -45,7 +45,7 @@ impl Desktop {
         Ok(Self { app, changes })
     }
 
-    fn call(&self, call: Value) -> Result<Value, UserError> {
+    pub(super) fn call(&self, call: Value) -> Result<Value, UserError> {
         self.app.call(call).map_err(bench_error)
     }
 
@@ -81,7 +81,7 @@ impl Desktop {
 }
 
 /// Sets up the alliance and has it admit a desktop.
-fn join(network: &BenchNetwork, path: &Path, validators: usize) -> Result<Desktop, UserError> {
+pub(super) fn join(network: &BenchNetwork, path: &Path, validators: usize) -> Result<Desktop, UserError> {
     let mut traffic = Traffic::new(network.genesis.network(), SystemClock.now(), 1)?;
     let committed = network.submit_sequentially(&traffic.alliance_setup_records(validators)?, 0)?;
     join_with(network, path, |party| {

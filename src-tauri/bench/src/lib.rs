@@ -4,6 +4,7 @@
 pub mod traffic;
 
 mod board;
+mod credit_proof;
 mod cross_system;
 mod desktop;
 mod flood;
@@ -31,7 +32,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// flood, reading, board, recall.
+    /// credit-proof, flood, reading, board, recall.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -87,6 +88,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "network" => network::run(bench.validators, bench.seconds, bench.soak, mix),
         "desktop" => desktop::run(bench.validators),
         "flood" => flood::run(bench.validators),
+        "credit-proof" => credit_proof::run(bench.validators),
         "light" => light::run(bench.blocks),
         "answers" => light_server::run(bench.blocks),
         "reading" => reading::run(records),

@@ -86,6 +86,8 @@ const BENCHMARKS: &[Benchmark] = &[
     ("confirmation", Fast("desktop"), &[at_least("/records", 200.0), at_most("/p50_ms", 300.0), at_most("/p99_ms", 1_000.0)]),
     // The same in an open network, during a flood without stamps against without one.
     ("flood", Fast("flood"), &[at_least("/flood/records_per_s", 10_000.0), at_most("/flood/accepted_requests", 0.0), at_most("/ratio", 1.25)]),
+    // From the request to the file on a light desktop, with four validators; and checking it offline.
+    ("credit-proof", Fast("credit-proof"), &[at_least("/held", 20.0), at_most("/prove_most_ms", 3_000.0), at_most("/check_most_ms", 500.0)]),
     ("startup", Fast("start --records 1000000"), &[at_most("/added_ms", 300.0)]),
     ("search", Fast("search --records 1000000"), &[at_most("/search_p99_ms", 50.0), at_most("/open_p99_ms", 50.0)]),
     ("product-search", Release("market --records 200000"), &[at_least("/products", 100_000.0), at_most("/p99_ms", 100.0)]),
