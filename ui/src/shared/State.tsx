@@ -124,6 +124,8 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   withdrawn: ["draft", IconCircleX],
   asked: ["signed", IconQuestionMark],
   consented: ["agreed", IconUsers],
+  proved: ["agreed", IconUsers],
+  "proof-read": ["confirmed", IconCircleCheck],
   read: ["confirmed", IconCircleCheck],
   standing: ["confirmed", IconCircleCheck],
   pledged: ["agreed", IconLock],

@@ -13,7 +13,10 @@ import type { CustomFieldProps, FormContext } from "../../shared/form/spec";
 import { nameOf, useLocale } from "../../shared/format";
 import { viewOf } from "../../shared/payload";
 import { invoiceAmountOf, useContract, useInvoiceShareFormatter } from "./amounts";
+import { useGrants } from "./Consent";
 import type { CallableShare } from "./forms";
+import { ThresholdFields } from "./Proof";
+import { isThreshold, NO_THRESHOLD } from "./proofTerms";
 
 interface ChoiceOption {
   value: string;
@@ -74,7 +77,14 @@ export function Answer(props: CustomFieldProps) {
   const { t, f } = useLocale();
   const { detail } = props;
   const view = viewOf(detail, "inquiry");
-  const options = ["yes", "no"].map((value) => ({ value, label: t(`credit.consent-${value}`) }));
+  const proof = { value: "proof", label: t("credit-proof.answer"), description: t("credit-proof.answer-why") };
+  const options = [
+    { value: "yes", label: t("credit.consent-yes") },
+    ...(useGrants() ? [proof] : []),
+    { value: "no", label: t("credit.consent-no") },
+  ];
+  const threshold = isThreshold(props.value) ? props.value : null;
+  const choose = (next: unknown) => props.set(next === proof.value ? NO_THRESHOLD : next);
   return (
     <>
       {view && (
@@ -83,8 +93,9 @@ export function Answer(props: CustomFieldProps) {
           {t(`values.purpose.${view.purpose}`)}
         </p>
       )}
-      <RadioChoice {...props} options={options}>
+      <RadioChoice {...props} value={threshold ? proof.value : props.value} set={choose} options={options}>
         {props.value === "yes" && view && <ReportPreview inquiry={view.subject} />}
+        {threshold && <ThresholdFields value={threshold} set={props.set} />}
       </RadioChoice>
     </>
   );

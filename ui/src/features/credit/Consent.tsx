@@ -12,7 +12,7 @@ import { WhenUnlocked } from "../../shared/Unlock";
 import { CONSENT_DAYS } from "./forms";
 
 /** Our grants, if this ledger has grants. */
-function useGrants() {
+export function useGrants() {
   const { shared } = useSession();
   const page = useCall({ call: "grants" }, { enabled: shared }).data;
   return page?.available ? page : undefined;

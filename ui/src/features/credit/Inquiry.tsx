@@ -10,6 +10,7 @@ import { SubjectLink } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
+import { InquiryProof } from "./Proof";
 
 /** Compares a received report with one computed from our own records, or by the validators. */
 function ReportCheck(props: { inquiry: string }) {
@@ -83,7 +84,7 @@ export function InquiryDetail(props: Props) {
       </StateRow>
       <Actions
         detail={detail}
-        next={view.stage === "consented" ? "credit.read" : null}
+        next={view.stage === "consented" || view.stage === "proved" ? "credit.read" : null}
         pdfs={isCreditReport(reportOf(props)) ? ["credit-report"] : []}
       />
       <DetailTop>
@@ -99,6 +100,7 @@ export function InquiryDetail(props: Props) {
         />
       </DetailTop>
       <InquiryReport {...props} />
+      <InquiryProof view={view} />
     </>
   );
 }

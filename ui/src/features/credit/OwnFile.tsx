@@ -14,6 +14,7 @@ import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { ConsentList } from "./Consent";
+import { ProveButton } from "./Proof";
 
 /** Each partner counts for at most four obligations, so fewer partners than this limit the score. */
 const RECOMMENDED_PARTNERS = 5;
@@ -84,11 +85,10 @@ function OwnScore({ page, file }: { page: CreditPage; file: CreditFileView | nul
       )}
       <CreditReportView report={page.report} own />
       <Attestation page={page} />
-      {file && (
-        <div className="sr-actions sr-above">
-          <PdfMenu subject={file.subject} kinds={["credit-report"]} />
-        </div>
-      )}
+      <div className="sr-actions sr-above">
+        {file && <PdfMenu subject={file.subject} kinds={["credit-report"]} />}
+        <ProveButton />
+      </div>
       <Advice report={page.report} />
     </>
   );

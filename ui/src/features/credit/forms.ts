@@ -15,6 +15,7 @@ import {
   type FormValues,
 } from "../../shared/form/spec";
 import { buildPayload, viewOf } from "../../shared/payload";
+import { AnswerText, isThreshold, pointsOf, SealedProof } from "./proofTerms";
 
 /** The share that can be called on a guarantee for a clause, beyond the part already met. */
 export interface CallableShare {
@@ -36,8 +37,18 @@ const OFFER_FIELD = stringField(lazyField("Offers"));
 const SIDE_FIELD = stringField(lazyField("Sides"));
 const ANSWER_FIELD: CustomField = {
   Input: lazyField("Answer"),
-  parse: (value) => (value === undefined ? {} : { value: value === "yes" }),
+  parse: (value) => {
+    if (isThreshold(value) && pointsOf(value) === null) return { problem: "proof.threshold" };
+    return value === undefined ? {} : { value: value === "yes" };
+  },
   fill: (value) => (value ? "yes" : "no"),
+  Display: AnswerText,
+};
+/** The core makes the proof, so this field is only ever displayed. */
+const PROOF_FIELD: Field = {
+  ...customField("proof", { Input: () => null, parse: () => ({}), fill: () => undefined, Display: SealedProof }),
+  optional: true,
+  when: () => false,
 };
 const CLAIM_FIELD: CustomField = {
   Input: lazyField("Claims"),
@@ -93,11 +104,22 @@ const answerInquiryForm: Form = {
   kind: "credit.answered",
   home: ["credit", "inquiries"],
   fields: [customField("consent", ANSWER_FIELD), SHARE_SCORE],
+  private: [PROOF_FIELD],
   deriveValues: (_from, before, next) => {
-    // A refusal and a consent contradict each other, so the later choice wins.
-    if (next.consent !== "no" || next.share_score !== true) return next;
-    return before.consent === "no" ? { ...next, consent: "yes" } : { ...next, share_score: false };
+    // Withholding the report and a consent contradict each other, so the later choice wins.
+    const withholds = (values: FormValues) => values.consent === "no" || isThreshold(values.consent);
+    if (!withholds(next) || next.share_score !== true) return next;
+    return withholds(before) ? { ...next, consent: "yes" } : { ...next, share_score: false };
   },
+  reviewCall: (body, { consent }) =>
+    isThreshold(consent)
+      ? {
+          call: "credit-prove-review",
+          inquiry: String(body.inquiry),
+          at_least: pointsOf(consent) ?? 0,
+          role: consent.role,
+        }
+      : undefined,
   companions: (from, values) => consentsTo([viewOf(from.detail, "inquiry")?.by ?? ""], from, values),
   // The report is as of the inquiry's block, which the requester knows, so a more favourable one cannot be chosen.
   fixed: (from, values) => ({

@@ -31,6 +31,7 @@ import { RecallBanners } from "../../shared/Recalls";
 import { subjectUrl } from "../../shared/route";
 import { Timeline } from "../../shared/Timeline";
 import { AttestedGoodsSummary } from "./Attested";
+import { CreditProofFile } from "./CreditProofFile";
 import { detectFileKind, type KnownFileKind, type PdfOutcome, readEvidence } from "./fileKind";
 
 type VerifyCheck = VerifyReport["checks"][number] & {
@@ -319,13 +320,13 @@ export function VerifyPage(props: { code: string | null }) {
   const [code, setCode] = useState(props.code ?? "");
   const [name, setName] = useState("");
   const mutation = useCallMutation<"verify" | "verify-code">();
-  const [otherFile, setOtherFile] = useState<{ known: KnownFileKind; file: File } | null>(null);
+  const [otherFile, setOtherFile] = useState<{ known: KnownFileKind; file: File; proof?: string } | null>(null);
   const [pdf, setPdf] = useState<PdfOutcome | null>(null);
   const verifyFile = async (file: File) => {
     setName(file.name);
     setPdf(null);
     const known = await detectFileKind(file);
-    setOtherFile(known ? { known, file } : null);
+    setOtherFile(known && { known, file, proof: known === "credit-proof" ? await base64Of(file) : undefined });
     if (known) return;
     const { evidence, pdf } = await readEvidence(file);
     setPdf(pdf);
@@ -367,7 +368,11 @@ export function VerifyPage(props: { code: string | null }) {
       {otherFile && (
         <>
           <p className="sr-checked-name">{name}</p>
-          <NonEvidenceFile key={name} {...otherFile} />
+          {otherFile.proof ? (
+            <CreditProofFile key={otherFile.proof} file={otherFile.proof} />
+          ) : (
+            <NonEvidenceFile key={name} {...otherFile} />
+          )}
         </>
       )}
       {mutation.isPending && <LoadingSkeleton lines={4} label={t("check.working", { name })} />}

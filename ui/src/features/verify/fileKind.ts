@@ -2,7 +2,7 @@
 
 import { evidenceInPdf, isPdf, MAX_PDF_BYTES, type PdfProblem } from "../../verify/page/pdf";
 
-export type KnownFileKind = "anchor" | "epcis" | "database" | "keys";
+export type KnownFileKind = "anchor" | "epcis" | "database" | "keys" | "credit-proof";
 
 /** Larger files are not parsed just to detect an anchor or EPCIS document: 32 MiB. */
 const MAX_SNIFF_BYTES = 32 * 1_048_576;
@@ -22,6 +22,7 @@ export async function detectFileKind(file: File): Promise<KnownFileKind | null> 
     if (typeof value !== "object" || value === null) return null;
     const { form, type } = value as { form?: unknown; type?: unknown };
     if (typeof form === "string" && form.startsWith("sealroad-anchor.")) return "anchor";
+    if (typeof form === "string" && form.startsWith("sealroad-credit-proof.")) return "credit-proof";
     return type === "EPCISDocument" || type === "EPCISQueryDocument" ? "epcis" : null;
   } catch {
     return null;

@@ -1,0 +1,161 @@
+// Credit proofs on the credit pages: entering a threshold, saving a proof as a file, and the proof that answers an
+// inquiry.
+
+import { Button, Select, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { errorMessage } from "../../api/errors";
+import type { InquiryView, Purpose, UserError } from "../../api/generated";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { ButtonRow, Hint, SecondaryButton, Section, SoftParagraph, SubmitForm } from "../../components/Blocks";
+import { saveFile } from "../../components/FileDrop";
+import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
+import { ProofOutcome } from "../../shared/CreditProof";
+import { Dialog } from "../../shared/controls";
+import { useLocale } from "../../shared/format";
+import { useSession } from "../../shared/session";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { useGrants } from "./Consent";
+import { NO_THRESHOLD, pointsOf, type ThresholdInput } from "./proofTerms";
+
+const ROLES = ["overall", "seller", "buyer"] as const;
+const PURPOSES: Purpose[] = ["trade", "finance", "guarantee"];
+
+export function ThresholdFields(props: { value: ThresholdInput; set(value: ThresholdInput): void; error?: string }) {
+  const { t, f } = useLocale();
+  const { value, set } = props;
+  const report = useCall({ call: "credit", about: useSession().party ?? "" }, { keepPrevious: true }).data?.report;
+  const side = value.role === "overall" ? report?.overall : value.role;
+  const score = (side === "buyer" ? report?.buyer : report?.merchant)?.score.score;
+  return (
+    <>
+      <Select
+        label={t("credit-proof.which")}
+        description={value.role === "overall" && t("credit-proof.overall-why")}
+        data={ROLES.map((role) => ({ value: role, label: t(`credit-proof.role.${role}`) }))}
+        value={value.role}
+        allowDeselect={false}
+        onChange={(next) => set({ ...value, role: ROLES.find((role) => role === next) ?? "overall" })}
+        data-testid="proof-role"
+      />
+      <TextInput
+        label={t("credit-proof.at-least")}
+        description={score !== undefined && t("credit-proof.at-least-why", { points: f.number(score) })}
+        withAsterisk
+        inputMode="numeric"
+        value={value.points}
+        onChange={(event) => set({ ...value, points: event.currentTarget.value })}
+        error={props.error}
+        data-testid="proof-at-least"
+      />
+    </>
+  );
+}
+
+/** Selects a member, who is named by its key, or takes any other name as typed. */
+function VerifierField(props: { value: string | null; set(value: string | null): void; error?: string }) {
+  const { t, f } = useLocale();
+  const me = useSession().party;
+  const [search, setSearch] = useState("");
+  const firms = (useCall({ call: "parties" }).data ?? []).filter((one) => one.party !== me);
+  const names = new Map(firms.map((one) => [one.party ?? f.local(one.profile.name), f.local(one.profile.name)]));
+  for (const typed of [props.value, search.trim()])
+    if (typed && !names.has(typed) && ![...names.values()].includes(typed)) names.set(typed, typed);
+  return (
+    <Select
+      label={t("credit-proof.verifier")}
+      description={t("credit-proof.verifier-why")}
+      withAsterisk
+      searchable
+      autoSelectOnBlur
+      data={[...names].map(([value, label]) => ({ value, label }))}
+      value={props.value}
+      onSearchChange={setSearch}
+      onChange={props.set}
+      error={props.error}
+      data-testid="proof-verifier"
+    />
+  );
+}
+
+function ProofForm() {
+  const { t } = useLocale();
+  const [threshold, setThreshold] = useState(NO_THRESHOLD);
+  const [verifier, setVerifier] = useState<string | null>(null);
+  const [purpose, setPurpose] = useState<Purpose>("trade");
+  const [challenge, setChallenge] = useState("");
+  const prove = useCallMutation<"credit-prove">(({ file, check }) => check.holds && saveFile(file.name, file.content));
+  const failure: UserError | null = prove.error;
+  const errorAt = (field: string) => (failure?.field === field ? errorMessage(t, failure) : undefined);
+  const submit = () => {
+    const terms = { at_least: pointsOf(threshold) ?? undefined, role: threshold.role, purpose, challenge };
+    prove.mutate({ call: "credit-prove", terms: { ...terms, verifier: verifier ?? "" } });
+  };
+  if (prove.data)
+    return (
+      <>
+        <ProofOutcome check={prove.data.check} />
+        {prove.data.check.holds && <p role="status">{t("credit-proof.saved", { name: prove.data.file.name })}</p>}
+      </>
+    );
+  return (
+    <SubmitForm onSubmit={submit} className="sr-stack">
+      <ErrorBanner error={failure?.field ? null : failure} />
+      <VerifierField value={verifier} set={setVerifier} error={errorAt("verifier")} />
+      <ThresholdFields value={threshold} set={setThreshold} error={errorAt("at_least")} />
+      <Select
+        label={t("fields.purpose")}
+        data={PURPOSES.map((value) => ({ value, label: t(`values.purpose.${value}`) }))}
+        value={purpose}
+        allowDeselect={false}
+        onChange={(next) => setPurpose(PURPOSES.find((one) => one === next) ?? "trade")}
+      />
+      <TextInput
+        label={t("credit-proof.challenge")}
+        description={t("credit-proof.challenge-why")}
+        value={challenge}
+        onChange={(event) => setChallenge(event.currentTarget.value)}
+        error={errorAt("challenge")}
+      />
+      <Hint>{t("credit-proof.shows")}</Hint>
+      <ButtonRow>
+        <Button type="submit" loading={prove.isPending} data-testid="proof-save">
+          {t("credit-proof.save")}
+        </Button>
+      </ButtonRow>
+    </SubmitForm>
+  );
+}
+
+/** Offered where grants are: a proof too needs other operators' validators, and rule set 2. */
+export function ProveButton() {
+  const { t } = useLocale();
+  const [open, setOpen] = useState(false);
+  if (!useGrants()) return null;
+  return (
+    <WhenUnlocked>
+      <SecondaryButton size="sm" onClick={() => setOpen(true)} data-testid="prove-score">
+        {t("credit-proof.answer")}
+      </SecondaryButton>
+      {open && (
+        <Dialog opened size="lg" title={t("credit-proof.answer")} onClose={() => setOpen(false)}>
+          <ProofForm />
+        </Dialog>
+      )}
+    </WhenUnlocked>
+  );
+}
+
+export function InquiryProof({ view }: { view: InquiryView }) {
+  const { t } = useLocale();
+  const me = useSession().party ?? "";
+  const isShown = (view.stage === "proved" || view.stage === "proof-read") && [view.by, view.about].includes(me);
+  const proof = useCall({ call: "credit-proof", inquiry: view.subject }, { enabled: isShown });
+  if (!isShown) return null;
+  return (
+    <Section title={t("fields.credit.answered.proof")} id="proof">
+      {!proof.isSuccess && <QueryStatus query={proof} />}
+      {proof.data === null && <SoftParagraph>{t("credit-proof.on-its-way")}</SoftParagraph>}
+      {proof.data && <ProofOutcome check={proof.data} inInquiry />}
+    </Section>
+  );
+}
