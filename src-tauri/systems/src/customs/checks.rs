@@ -109,7 +109,20 @@ pub fn check_with_packs(documents: &TradeDocuments, packs: &Packs) -> Vec<Findin
 /// Checks a filing on the ledger. Missing comparison data and missing parts of the customs value are findings too.
 #[must_use]
 pub fn check_filing(documents: &TradeDocuments) -> Vec<Finding> {
-    finish_findings(documents, run_checks(documents, Packs::bundled(), Source::Ledger))
+    check_filing_with_packs(documents, Packs::bundled())
+}
+
+/// Like [`check_filing`], with the given rule packs.
+#[must_use]
+pub fn check_filing_with_packs(documents: &TradeDocuments, packs: &Packs) -> Vec<Finding> {
+    finish_findings(documents, run_checks(documents, packs, Source::Ledger))
+}
+
+/// For each description, whether it consists only of stop words.
+#[must_use]
+pub fn are_vague(descriptions: &[&str], packs: &Packs) -> Vec<bool> {
+    let lexicon = lexicon::Lexicon::from_rules(&packs.words);
+    descriptions.iter().map(|text| lexicon.is_vague(text)).collect()
 }
 
 /// The origin of the documents: files may be any subset, while the ledger has all that is known of a consignment.

@@ -101,6 +101,10 @@ pub struct LandedCost {
     pub total: i64,
     /// Whether every amount is known; otherwise the total is a lower bound.
     pub complete: bool,
+    /// Fees that may be due but are switched off in the rule packs, if there are any. The total lacks them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub unconfirmed: Option<Vec<Charge>>,
 }
 
 /// Calculates the landed cost of a consignment that arrives on `day`.
@@ -121,8 +125,10 @@ pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> Landed
     let ordinary = schemes.next();
     let scheme = schemes.find(|scheme| scheme.code == consignment.vat).or(ordinary);
     charges.extend(scheme.map(|scheme| vat_charge(scheme, consignment, before_tax, day, packs)));
+    let mut unconfirmed = Vec::new();
     if small {
-        charges.extend(fee_charges(consignment, day, packs));
+        charges.extend(fee_charges(consignment, true, day, packs));
+        unconfirmed = fee_charges(consignment, false, day, packs);
     }
     LandedCost {
         goods,
@@ -130,6 +136,7 @@ pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> Landed
         total: saturating_sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges))),
         complete: charges.iter().all(|charge| charge.amount.is_some()),
         charges,
+        unconfirmed: (!unconfirmed.is_empty()).then_some(unconfirmed),
     }
 }
 
@@ -235,7 +242,8 @@ fn vat_charge(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Da
     }
 }
 
-fn fee_charges(consignment: &Consignment, day: Day, packs: &Packs) -> Vec<Charge> {
+/// The fees that are switched on, or those that are switched off.
+fn fee_charges(consignment: &Consignment, on: bool, day: Day, packs: &Packs) -> Vec<Charge> {
     let here = |fee: &Fee| {
         fee.country
             .as_ref()
@@ -245,7 +253,7 @@ fn fee_charges(consignment: &Consignment, day: Day, packs: &Packs) -> Vec<Charge
         .eu
         .fees
         .iter()
-        .filter(|fee| fee.on && fee.rule.is_in_force(day) && here(fee))
+        .filter(|fee| fee.on == on && fee.rule.is_in_force(day) && here(fee))
         .collect();
     let replaced = |fee: &Fee| raised.iter().any(|other| fee.unless.as_ref() == Some(&other.rule.id));
     let charge = |fee: &&Fee| {

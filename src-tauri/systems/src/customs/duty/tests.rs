@@ -109,6 +109,16 @@ fn enabled_eu_fee_replaces_french_fee() {
 }
 
 #[test]
+fn unconfirmed_fees_are_named_but_not_added() {
+    let day = Day::parse("2026-12-01").unwrap();
+    let landed = landed_cost(&consignment(&json!({"destination": "IT"})), day, Packs::bundled());
+    let fees = landed.unconfirmed.iter().flatten();
+    let fees: Vec<_> = fees.map(|fee| (fee.rule.as_str(), fee.amount)).collect();
+    assert_eq!(fees, [("eu-handling-fee", Some(200)), ("it-small-parcels", Some(200))]);
+    assert_eq!(landed.total, 2806);
+}
+
+#[test]
 fn each_member_state_has_exactly_one_vat_rate() {
     let packs = Packs::bundled();
     for day in [

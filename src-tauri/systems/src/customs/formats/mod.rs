@@ -17,6 +17,7 @@ pub mod eu;
 mod field_paths;
 #[cfg(test)]
 mod tests;
+pub mod xml;
 
 use super::records::Regime;
 use super::trade_documents::TradeDocuments;

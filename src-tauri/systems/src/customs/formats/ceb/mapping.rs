@@ -1,9 +1,9 @@
 //! Maps the elements of CEB messages to the fields of the trade documents.
 
 use super::codes::{self, COUNTRIES, CURRENCIES, PACKAGES, UNITS};
-use super::xml::Element;
 use crate::customs::formats::consignments::CollectedDocuments;
 use crate::customs::formats::field_paths::{field_at, set_field};
+use crate::customs::formats::xml::Element;
 use crate::customs::records::Regime;
 use crate::customs::trade_documents::{Day, Decimal, DeclarationDocument, DeclaredLine, Measure, Order, OrderLine};
 use serde::de::DeserializeOwned;

@@ -21,13 +21,12 @@ mod mapping;
 mod schema;
 mod units;
 mod write;
-mod xml;
 
 pub use units::{KnownUnit, StatutoryUnit, StatutoryUnits, known_units};
 pub use write::{BondedZone, Document, Message, Particulars, write};
 
 use super::consignments::CollectedDocuments;
-use super::{FormatError, excerpt};
+use super::{FormatError, excerpt, xml};
 
 const NAMESPACE: &str = "http://www.chinaport.gov.cn/ceb";
 

@@ -1,7 +1,7 @@
 //! Validates CEB messages against a compact schema: permitted child elements, their order, counts and lengths.
 
 use super::NAMESPACE;
-use super::xml::Element;
+use crate::customs::formats::xml::Element;
 use crate::customs::formats::{FormatError, excerpt};
 use crate::customs::trade_documents::Decimal;
 use std::collections::BTreeMap;

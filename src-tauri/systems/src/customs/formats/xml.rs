@@ -1,41 +1,47 @@
 //! Parses untrusted XML into a tree, with limits on depth and size and without DTDs or custom entities.
 
-use crate::customs::formats::FormatError;
+use super::FormatError;
 use quick_xml::events::{BytesRef, BytesStart, Event};
 use quick_xml::{Error, Reader};
 use std::mem::replace;
 
-/// Maximum nesting depth; real messages are four levels deep.
+/// Maximum nesting depth; real messages have fewer than ten levels.
 const MAX_DEPTH: usize = 32;
 /// Maximum number of elements: twice that of a hundred lists with a hundred lines each.
 const MAX_ELEMENTS: usize = 500_000;
 
 /// An element, without its namespace.
 #[derive(Debug, Default)]
-pub(super) struct Element {
-    pub(super) name: String,
+pub struct Element {
+    /// Its local name.
+    pub name: String,
     /// Its text with all white space.
-    pub(super) text: String,
-    pub(super) children: Vec<Element>,
-    /// Filled in for the root element only.
-    pub(super) attributes: Vec<(String, String)>,
+    pub text: String,
+    /// Its child elements, in order.
+    pub children: Vec<Element>,
+    /// Names with their prefix, and values as they are written.
+    pub attributes: Vec<(String, String)>,
 }
 
 impl Element {
     /// The trimmed text of a child; `None` if it is absent or empty.
-    pub(super) fn child_text(&self, name: &str) -> Option<&str> {
+    #[must_use]
+    pub fn child_text(&self, name: &str) -> Option<&str> {
         let part = self.children.iter().find(|part| part.name == name)?;
         Some(part.text.trim()).filter(|text| !text.is_empty())
     }
 
     /// All children with this name.
-    pub(super) fn children_named<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Element> {
+    pub fn children_named<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a Element> {
         self.children.iter().filter(move |part| part.name == name)
     }
 }
 
 /// Parses the root element.
-pub(super) fn parse(text: &str) -> Result<Element, FormatError> {
+///
+/// # Errors
+/// If the text is not well-formed, has a DTD or exceeds the limits.
+pub fn parse(text: &str) -> Result<Element, FormatError> {
     let mut reader = Reader::from_str(text);
     reader.config_mut().expand_empty_elements = true;
     // The current element and its ancestors; the first represents the document.
@@ -50,13 +56,11 @@ pub(super) fn parse(text: &str) -> Result<Element, FormatError> {
                 if ancestors.len() == MAX_DEPTH || count > MAX_ELEMENTS {
                     return Err(FormatError::new("format.large", ""));
                 }
-                let mut element = Element {
+                let element = Element {
                     name: tag.local_name().as_ref().to_owned(),
+                    attributes: parse_attributes(&tag).map_err(broken)?,
                     ..Element::default()
                 };
-                if ancestors.is_empty() {
-                    element.attributes = parse_attributes(&tag).map_err(broken)?;
-                }
                 // Verifying the signature is left to the customs client.
                 if element.name == "Signature" {
                     reader.read_to_end(tag.name()).map_err(broken)?;
