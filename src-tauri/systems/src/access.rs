@@ -65,6 +65,7 @@ pub fn parties(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeSe
         State::Contract(contract) => vec![contract.buyer, contract.seller],
         State::Filing(filing) => filing.authority.into_iter().collect(),
         State::Guarantee(guarantee) => vec![guarantee.creditor, guarantee.debtor],
+        State::Loan(loan) => resolved(&[&loan.lender, &loan.borrower]),
         _ => Vec::new(),
     };
     subject.owner().into_iter().chain(others).collect()
@@ -120,7 +121,8 @@ fn counts(stake: &Stake, reader: Option<&Reader>, now: Time, lookup: &Lookup<'_>
         (Basis::Lending { finance }, Some(lender)) => match lookup(finance).as_deref() {
             Some(State::Finance(finance)) => {
                 let is_chosen = finance.offers.iter().any(|offer| offer.lender == lender);
-                finance.stage == FinanceStage::Asked || (is_chosen && finance.stage != FinanceStage::Ended)
+                let is_asked = finance.stage == FinanceStage::Asked && finance.may_offer(&lender);
+                is_asked || (is_chosen && finance.stage != FinanceStage::Ended)
             }
             _ => false,
         },

@@ -3,7 +3,7 @@
 use crate::Payload;
 use crate::alliance::state::{MemberState, ValidatorState, ValidatorsState};
 use crate::contracts::state::ContractState;
-use crate::credit::state::{CreditState, FinanceState, GuaranteeState, InquiryState};
+use crate::credit::state::{CreditState, FinanceState, GuaranteeState, InquiryState, LoanState};
 use crate::customs::state::{DeclarationPartState, FilingState};
 use crate::grants::state::GrantState;
 use crate::logistics::state::ShipmentState;
@@ -97,6 +97,7 @@ states! {
     Inquiry(InquiryState, Box<InquiryState>) = "inquiry.1" "`inquiry:…`.",
     Guarantee(GuaranteeState, Box<GuaranteeState>) = "guarantee.1" "`guarantee:…`.",
     Finance(FinanceState, Box<FinanceState>) = "finance.1" "`finance:…`.",
+    Loan(LoanState, Box<LoanState>) = "loan.1" "`loan:…`.",
     Grant(GrantState, GrantState) = "grant.1" "`grant:…`.",
     Notes(NotesState, NotesState) = "notes.1" "`notes:…`.",
     Member(MemberState, MemberState) = "member.1" "`alliance:member/…`.",

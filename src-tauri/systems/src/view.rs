@@ -17,8 +17,8 @@ use std::collections::BTreeSet;
 
 pub use crate::contracts::view::{ContractView, contract_view};
 pub use crate::credit::view::{
-    CallView, CreditFileView, FinanceOfferView, FinanceView, GuaranteeView, InquiryView, credit_file_view,
-    finance_view, guarantee_view, inquiry_view,
+    CallView, CreditFileView, FinanceOfferView, FinanceView, GuaranteeView, InquiryView, LoanView, credit_file_view,
+    finance_view, guarantee_view, inquiry_view, loan_view,
 };
 pub use crate::customs::view::{FilingStatus, FilingView, filing_view};
 pub use crate::grants::view::{GrantView, GrantsView, grants_view};
@@ -86,7 +86,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
         State::Order(order) => order.fill_row(&mut row, lookup),
         State::Invoice(invoice) => invoice.fill_row(&mut row, lookup),
         State::Contract(contract) => crate::contracts::view::fill_row(&mut row, contract, lookup),
-        State::Credit(_) | State::Inquiry(_) | State::Guarantee(_) | State::Finance(_) => {
+        State::Credit(_) | State::Inquiry(_) | State::Guarantee(_) | State::Finance(_) | State::Loan(_) => {
             credit::fill_row(&mut row, entry.state.as_ref(), lookup);
         }
         State::Grant(grants) => crate::grants::view::fill_row(&mut row, grants, lookup),

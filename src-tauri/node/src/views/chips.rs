@@ -86,6 +86,7 @@ pub fn late_after(row: &Row) -> Option<&str> {
     let deadline = match (&*row.r#type, &*row.status) {
         _ if is_open_shipment(row) => due.or(expected),
         ("invoice", _) | ("order", "agreed") | ("filing", "requested") | ("finance", "drawn") => due,
+        ("loan", "running" | "defaulted") => due,
         _ => None,
     }?;
     Some(if expected > Some(deadline) { ALREADY } else { deadline })
@@ -98,6 +99,7 @@ pub fn expired_after(row: &Row) -> Option<&str> {
         ("certificate", "ok")
             | ("guarantee", "offered" | "standing")
             | ("inquiry", "asked")
+            | ("loan", "proposed")
             | ("tender", "seeking" | "gathering")
     );
     row.due.as_deref().filter(|_| lapses)

@@ -68,7 +68,8 @@ pub struct RowPage {
 const DORMANT_CONDITION: &str = "at < ? AND due < ?
     AND (type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order cancelled', 'contract binding',
     'contract cancelled', 'filing released', 'filing refused', 'filing withdrawn', 'inquiry asked', 'inquiry consented',
-    'inquiry proved', 'opinion flag', 'tender seeking', 'tender gathering', 'guarantee offered', 'guarantee standing'))";
+    'inquiry proved', 'opinion flag', 'tender seeking', 'tender gathering', 'guarantee offered', 'guarantee standing',
+    'loan proposed', 'finance declined'))";
 /// Time after its last record and its due date at which a row is dormant: half a year, in milliseconds.
 const DORMANT_AFTER_MILLIS: i64 = 182 * 24 * 60 * 60 * 1000;
 /// Shipped goods are where their shipment is. Only sorting by place needs this for rows outside the page.

@@ -22,7 +22,8 @@ use systems::{Entry, KindId, Payload, State};
 
 /// SQL condition for rows on which no party can act any more.
 const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
-    'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled')
+    'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled',
+    'loan repaid', 'loan settled', 'loan cancelled')
     OR type = 'opinion' AND status <> 'flag' OR type = 'tender' AND status = 'closed'
     OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy
     OR type = 'inquiry' AND status = 'proof-read'";
@@ -591,6 +592,7 @@ fn participants(subject: &Subject, state: &State) -> BTreeSet<Party> {
         | State::Inquiry(_)
         | State::Guarantee(_)
         | State::Finance(_)
+        | State::Loan(_)
         | State::Grant(_)
         | State::Opinion(_)
         | State::Tender(_)

@@ -64,6 +64,9 @@ pub struct DepositProposal {
     pub threshold: i64,
     /// The smallest sufficient deposit, in the unit of the trade; 0 if none is needed.
     pub deposit: i64,
+    /// The later trade that a breach puts at risk, in millionths of the value of one trade. A breach gains half of that
+    /// value.
+    pub at_risk: i64,
     /// An explanation for the user.
     pub explanation: LocalText,
 }
@@ -114,6 +117,7 @@ pub fn propose_deposit(trade: &Trade) -> Option<DepositProposal> {
         keeps,
         threshold: clamp_to_json(patient) + trade.survival - WHOLE,
         deposit: clamp_to_json(deposit),
+        at_risk: clamp_to_json(at_risk),
         explanation: wording::explanation(clamp_to_json(at_risk), keeps),
     })
 }

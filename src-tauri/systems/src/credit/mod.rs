@@ -1,4 +1,4 @@
-//! Credit: credit files and scores, credit inquiries, guarantees and invoice financing.
+//! Credit: credit files and scores, credit inquiries, guarantees, invoice financing and loans.
 //!
 //! A *credit file* is never edited directly. It subscribes to its party's orders, shipments, filings, invoices and
 //! contracts, including their corrections. Its state holds only two facts and the recent inquirers; the score is
@@ -12,6 +12,8 @@
 //!              └───────► declined                           expires; amounts already called stay owed
 //! finance    asked ──► pledged ──► sent ──► drawn ──► repaid
 //!              └──────────┴──────────┴────► ended           in arrears once drawn, due and unpaid
+//! loan       proposed ──► agreed ──► running ◄──► defaulted ──► repaid or settled
+//!              └───────────┴──► cancelled
 //! ```
 //!
 //! **Inquiry.** The report is sealed to the inquirer and made as of a height, so that the reader can check it.

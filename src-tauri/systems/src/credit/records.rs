@@ -1,4 +1,8 @@
-//! Record bodies of the credit system: inquiries, guarantees and invoice financing.
+//! Record bodies of the credit system: inquiries, guarantees, invoice financing and loans.
+
+mod loan;
+
+pub use loan::{LoanInstalment, LoanProposed, LoanStep, LoanUpdated, MAX_LOAN_INSTALMENTS};
 
 use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::goods::{EventTime, PartyRef};
@@ -297,6 +301,31 @@ impl RecordBody for FinanceOffered {
         // Commuting, so that an offer blocks neither other lenders nor the seller's acceptance of another offer.
         access.writes_commuting(&self.finance);
         Ok(())
+    }
+}
+
+/// `credit.finance-declined.1`: a lender declines a request for good. This withdraws its offer and ends its reading of
+/// the invoice. Private: `note`, disclosed to the seller.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct FinanceDeclined {
+    /// The request.
+    #[ts(type = "string")]
+    pub finance: Subject,
+}
+
+impl RecordBody for FinanceDeclined {
+    fn validate(&self) -> Result<()> {
+        check_finance(&self.finance)
+    }
+
+    fn declare_access(&self, _author: &Party, access: &mut AccessSet) -> Result<()> {
+        access.writes_commuting(&self.finance);
+        Ok(())
+    }
+
+    fn readers(&self, _author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
+        self.finance.owner().map(PartyRef::Party).into_iter().collect()
     }
 }
 

@@ -1,8 +1,8 @@
-//! Validates inquiry, guarantee and financing records against the current state.
+//! Validates inquiry, guarantee, financing and loan records against the current state.
 
 use super::records::{
     CreditAnswered, CreditInquired, CreditRead, FinanceAccepted, FinanceOffered, FinanceRequested, GuaranteeAccepted,
-    GuaranteeCalled, GuaranteeOffered,
+    GuaranteeCalled, GuaranteeOffered, LoanProposed, LoanStep, LoanUpdated,
 };
 use super::state::{FinanceStage, FinanceState, GuaranteeStage, GuaranteeState, InquiryStage, InquiryState};
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
@@ -27,11 +27,14 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::FinanceAsked(record) => check_finance_request(meta, record, ctx),
         Payload::FinanceOffered(record) => check_finance_offer(meta, record, ctx),
         Payload::FinanceAccepted(record) => check_finance_acceptance(meta, record, ctx),
-        Payload::FinanceDrawn(record) => check_loan_step(meta, &record.finance, &[Pledged], &[Pledged, Sent], ctx),
-        Payload::FinanceRepaid(record) => check_loan_step(meta, &record.finance, &[Sent, Drawn], &[], ctx),
+        Payload::FinanceDrawn(record) => check_finance_step(meta, &record.finance, &[Pledged], &[Pledged, Sent], ctx),
+        Payload::FinanceRepaid(record) => check_finance_step(meta, &record.finance, &[Sent, Drawn], &[], ctx),
         Payload::FinanceEnded(record) => {
-            check_loan_step(meta, &record.finance, &[Pledged, Sent], &[Asked, Pledged], ctx)
+            check_finance_step(meta, &record.finance, &[Pledged, Sent], &[Asked, Pledged], ctx)
         }
+        Payload::FinanceDeclined(record) => check_lender_answer(meta, &record.finance, ctx),
+        Payload::LoanProposed(record) => check_loan_proposal(meta, record, ctx),
+        Payload::LoanUpdated(record) => check_loan_update(meta, record, ctx),
         _ => Ok(()),
     }
 }
@@ -183,10 +186,14 @@ fn check_finance_request(meta: &RecordMeta<'_>, record: &FinanceRequested, ctx: 
     check_lendable(&invoice, ctx.time)
 }
 
+fn check_lender_answer(meta: &RecordMeta<'_>, subject: &Subject, ctx: &Context<'_>) -> Result<()> {
+    let finance = finance_state(subject, ctx)?;
+    require(finance.may_offer(meta.party), "credit.not-asked", "finance")?;
+    require_stage(finance.stage, &[FinanceStage::Asked], "finance")
+}
+
 fn check_finance_offer(meta: &RecordMeta<'_>, record: &FinanceOffered, ctx: &Context<'_>) -> Result<()> {
-    let finance = finance_state(&record.finance, ctx)?;
-    require(finance.lenders.contains(meta.party), "credit.not-asked", "finance")?;
-    require_stage(finance.stage, &[FinanceStage::Asked], "finance")?;
+    check_lender_answer(meta, &record.finance, ctx)?;
     require_future(record.until, ctx)
 }
 
@@ -203,7 +210,7 @@ fn check_finance_acceptance(meta: &RecordMeta<'_>, record: &FinanceAccepted, ctx
 }
 
 /// Checks a record after the pledge: the author must be the chosen lender or the seller, each at its permitted stages.
-fn check_loan_step(
+fn check_finance_step(
     meta: &RecordMeta<'_>,
     subject: &Subject,
     lender: &[FinanceStage],
@@ -218,6 +225,39 @@ fn check_loan_step(
     };
     require(!stages.is_empty(), "credit.loan-sides", "finance")?;
     require_stage(finance.stage, stages, "finance")
+}
+
+fn check_loan_proposal(meta: &RecordMeta<'_>, record: &LoanProposed, ctx: &Context<'_>) -> Result<()> {
+    let has_terms = ["amount", "loan_terms"]
+        .iter()
+        .all(|name| meta.commitment(name).is_some());
+    require(has_terms, "credit.loan-terms", "amount")?;
+    record.until.map_or(Ok(()), |until| require_future(until, ctx))
+}
+
+fn check_loan_update(meta: &RecordMeta<'_>, record: &LoanUpdated, ctx: &Context<'_>) -> Result<()> {
+    let State::Loan(loan) = ctx.require_state(&record.loan, "loan")? else {
+        return Err(Violation::subject_type("loan"));
+    };
+    require(
+        loan.allows(&record.loan, meta.party, record.step),
+        "credit.loan-step",
+        "step",
+    )?;
+    let share = record.share.unwrap_or_default();
+    match record.step {
+        LoanStep::Accepted => require(Some(ctx.time) <= loan.until, "credit.over", "loan"),
+        LoanStep::RepaymentReported | LoanStep::RepaymentConfirmed => require(
+            share >= loan.repaid || loan.is_one_sided(),
+            "credit.loan-share",
+            "share",
+        ),
+        LoanStep::Defaulted => {
+            let is_overdue = loan.repaid < share && share <= loan.share_past_grace(ctx.time);
+            require(is_overdue, "credit.loan-not-overdue", "share")
+        }
+        _ => Ok(()),
+    }
 }
 
 /// The rules of the credit system.
@@ -311,5 +351,30 @@ pub const RULES: &[Rule] = &[
         "credit.loan-sides",
         "Only seller and lender may act on their loan, and only the lender confirms repayment.",
         "R29: lending between two desktops"
+    ),
+    rule!(
+        "credit.loan-parties",
+        "A loan is between its author and one other firm, or a partner of the author's.",
+        "R29"
+    ),
+    rule!(
+        "credit.loan-terms",
+        "A loan commits to its amount and terms, its instalments ascend and add up, and an offer to a firm expires.",
+        "protocol section 39"
+    ),
+    rule!(
+        "credit.loan-step",
+        "Each side states only what it can know: the lender what it paid and received, the borrower what it received and paid.",
+        "R29; protocol section 39"
+    ),
+    rule!(
+        "credit.loan-share",
+        "A repayment states the share paid in all. What the lender has confirmed to the borrower cannot be taken back.",
+        "protocol section 39"
+    ),
+    rule!(
+        "credit.loan-not-overdue",
+        "A default needs an unconfirmed instalment whose grace period has ended by witnessed time.",
+        "R29; protocol section 39"
     ),
 ];

@@ -19,6 +19,7 @@
 //! |---|---|
 //! | a ring of firms that trades with nobody else | 200, like a new firm |
 //! | a ring that traded with *g* outsiders | the score of *g* partners, whatever its size: 333 for one, 428 for two |
+//! | a ring that lends among itself | no effect: a repaid loan counts neither way |
 //! | returning under a new name | 200: no score is lower, so there is nothing to gain |
 //! | a partner that disputes, denies and rejects everything | no effect: the partner with the most disputes is not counted |
 //! | *k* such partners, all corroborated | the cost of *k* − 1 broken promises |
@@ -32,6 +33,7 @@
 //! (SCHUFA) and C-203/22, for explaining each point; requirements R17, R20, R21, R25, R26.
 
 mod deal;
+mod loan;
 mod outsiders;
 mod profile;
 pub mod quorum;

@@ -1,6 +1,7 @@
 //! Tests of credit inquiries, guarantees and invoice financing.
 
 mod guarantees_and_loans;
+mod loans;
 
 use super::records::GuaranteeCalled;
 use super::rules::{check_callable, check_lendable};
@@ -214,9 +215,12 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
     ]
 }
 
-/// The scenarios that need contracts and invoices.
+/// The scenarios that need contracts, invoices or partners.
 pub(crate) fn cross_system_scenarios() -> Vec<Scenario> {
     guarantees_and_loans::scenarios()
+        .into_iter()
+        .chain(loans::scenarios())
+        .collect()
 }
 
 #[test]

@@ -1,7 +1,7 @@
-//! Builds the UI views of credit files, inquiries, guarantees and invoice financing, as of a time.
+//! Builds the UI views of credit files, inquiries, guarantees, invoice financing and loans, as of a time.
 
 use super::records::{CreditAnswered, CreditInquired, Purpose};
-pub use super::state::{FinanceStage, GuaranteeStage, InquiryStage};
+pub use super::state::{FinanceStage, GuaranteeStage, InquiryStage, LoanStage};
 use super::state::{FinanceState, GuaranteeCall, stage_name};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::PartyRef;
@@ -132,6 +132,8 @@ pub struct FinanceView {
     pub obstacle: Option<String>,
     /// The lenders asked.
     pub lenders: Vec<String>,
+    /// Those that have declined.
+    pub declined: Vec<String>,
     /// Their newest offers; only the accepted one after acceptance.
     pub offers: Vec<FinanceOfferView>,
     /// Started days of arrears.
@@ -153,6 +155,57 @@ pub struct FinanceOfferView {
     pub until: String,
     /// That moment has passed.
     pub over: bool,
+}
+
+/// A loan, without its amounts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct LoanView {
+    /// Subject.
+    pub subject: String,
+    /// Own number of the proposer.
+    pub number: String,
+    /// The side that proposed it.
+    pub proposer: String,
+    /// The lender.
+    pub lender: PartyRef,
+    /// The borrower.
+    pub borrower: PartyRef,
+    /// Its stage.
+    pub stage: LoanStage,
+    /// Last moment to accept it; null for a one-sided loan.
+    pub until: Option<String>,
+    /// It expired unanswered.
+    pub over: bool,
+    /// Days after a due date before a default can be declared.
+    pub grace_days: u16,
+    /// Whether the borrower has confirmed the payout, or has no need to.
+    pub acknowledged: bool,
+    /// The borrower reports more than the lender has confirmed.
+    pub unconfirmed: bool,
+    /// The borrower contests a default.
+    pub contested: bool,
+}
+
+/// The view of a loan.
+#[must_use]
+pub fn loan_view(subject: &Subject, entry: &Entry, now: Time) -> Option<LoanView> {
+    let State::Loan(loan) = entry.state.as_ref() else {
+        return None;
+    };
+    Some(LoanView {
+        subject: subject.to_string(),
+        number: subject_number(subject),
+        proposer: subject_owner(subject),
+        lender: loan.lender.clone(),
+        borrower: loan.borrower.clone(),
+        stage: loan.stage,
+        until: loan.until.map(|until| until.to_string()),
+        over: loan.stage == LoanStage::Proposed && Some(now) > loan.until,
+        grace_days: loan.grace_days,
+        acknowledged: loan.acknowledged || loan.is_one_sided(),
+        unconfirmed: loan.is_outstanding() && loan.reported > loan.repaid,
+        contested: loan.contested,
+    })
 }
 
 /// The view of a credit file from its state and its records, oldest first.
@@ -298,6 +351,7 @@ pub fn finance_view(subject: &Subject, entry: &Entry, now: Time, lookup: &Lookup
         stage: finance.stage,
         obstacle: obstacle.map(str::to_owned),
         lenders: finance.lenders.iter().map(ToString::to_string).collect(),
+        declined: finance.declined.iter().map(ToString::to_string).collect(),
         offers: offer_views(finance, now),
         arrears: late.map_or(0, |due| started_days(due, now)),
     })
@@ -337,7 +391,21 @@ pub(crate) fn fill_row(row: &mut Row, state: &State, lookup: &Lookup<'_>) {
             let invoice = lookup(&finance.invoice);
             let invoice = invoice.as_deref().and_then(State::invoice);
             let payer = invoice.map(|invoice| subject_of(invoice.payer));
-            (payer, stage_name(finance.stage), invoice.map(|invoice| invoice.due))
+            let stage = match finance.stage {
+                FinanceStage::Asked if finance.declined.len() == finance.lenders.len() => "declined".to_owned(),
+                stage => stage_name(stage),
+            };
+            (payer, stage, invoice.map(|invoice| invoice.due))
+        }
+        State::Loan(loan) => {
+            let due = match loan.stage {
+                LoanStage::Proposed => loan.until,
+                LoanStage::Agreed | LoanStage::Running | LoanStage::Defaulted => loan.next_due(),
+                LoanStage::Repaid | LoanStage::Settled | LoanStage::Cancelled => None,
+            };
+            row.set_counterparty(loan.links.clone(), lookup);
+            (row.status, row.due) = (stage_name(loan.stage), due.map(|due| due.to_string()));
+            return;
         }
         _ => {
             row.name = row.owner.clone();

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
 /// The types of subject that can be granted. The others are public, or hold nothing of use to a third firm.
-const GRANTABLE_TYPES: [&str; 12] = [
+const GRANTABLE_TYPES: [&str; 13] = [
     "product",
     "lot",
     "item",
@@ -21,6 +21,7 @@ const GRANTABLE_TYPES: [&str; 12] = [
     "credit",
     "guarantee",
     "finance",
+    "loan",
 ];
 
 /// Whether subjects of this one's type can be granted.

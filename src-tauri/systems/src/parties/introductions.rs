@@ -2,6 +2,7 @@
 //!
 //! Only a firm's own records introduce it. Otherwise anybody could learn an unlisted name by sending an enquiry.
 
+use crate::credit::records::LoanStep;
 use crate::shared::context::{Lookup, type_of};
 use crate::shared::disclosure::resolve_party;
 use crate::shared::goods::PartyRef;
@@ -68,6 +69,8 @@ const fn is_refusal(payload: &Payload) -> bool {
     match payload {
         Payload::OrderDeclined(_) | Payload::ContractDeclined(_) | Payload::HandoverEnded(_) => true,
         Payload::CreditAnswered(answer) => !answer.consent && answer.proved.is_none(),
+        Payload::FinanceDeclined(_) => true,
+        Payload::LoanUpdated(update) => matches!(update.step, LoanStep::Cancelled),
         _ => false,
     }
 }
@@ -78,7 +81,7 @@ fn sides_of(subject: &Subject, lookup: &Lookup<'_>) -> Vec<PartyRef> {
         return Vec::new();
     };
     let mut sides = match type_of(subject) {
-        "order" | "shipment" | "filing" | "contract" | "guarantee" | "finance" => {
+        "order" | "shipment" | "filing" | "contract" | "guarantee" | "finance" | "loan" => {
             Vec::from_iter(subject.owner().map(PartyRef::Party))
         }
         _ => return Vec::new(),

@@ -193,6 +193,7 @@ impl Projector<'_> {
         let pair = match &*state {
             State::Shipment(shipment) => [&shipment.consignor, &shipment.consignee],
             State::Order(order) => [&order.buyer, &order.seller],
+            State::Loan(loan) => [&loan.lender, &loan.borrower],
             State::Invoice(_) | State::Contract(_) | State::Filing(_) | State::Finance(_) | State::Guarantee(_) => {
                 let parent = state.links().into_iter().find(|link| is_deal(link) && !is_part(link));
                 return parent.map_or_else(|| Ok(BTreeSet::new()), |parent| self.principals(&parent));

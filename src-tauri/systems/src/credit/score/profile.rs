@@ -2,6 +2,7 @@
 //! processed twice.
 
 use super::deal::{Deal, DealMark, Mark, MarkEffect};
+use super::loan::LoanHistory;
 use super::{FAULT_RETENTION, Side};
 use crate::Payload;
 use crate::shared::context::{CommittedRecord, type_of};
@@ -17,6 +18,7 @@ use ts_rs::TS;
 pub struct Profile {
     party: Party,
     deals: BTreeMap<Subject, Deal>,
+    loans: BTreeMap<Subject, LoanHistory>,
 }
 
 /// A referenced record is not available; without it the profile would differ from that of other nodes.
@@ -54,6 +56,7 @@ pub fn code_hash() -> String {
     let code = concat!(
         env!("CARGO_PKG_VERSION"),
         include_str!("profile.rs"),
+        include_str!("loan.rs"),
         include_str!("deal.rs"),
         include_str!("deal/invoice.rs"),
         include_str!("deal/customs_hold.rs"),
@@ -71,6 +74,7 @@ impl Profile {
         Self {
             party,
             deals: BTreeMap::new(),
+            loans: BTreeMap::new(),
         }
     }
 
@@ -90,6 +94,10 @@ impl Profile {
         committed: &CommittedRecord<'_>,
         record: impl Fn(&Hash) -> Option<Payload>,
     ) -> Result<(), MissingRecord> {
+        // A lender's file holds no step but its acceptance, which leaves no mark.
+        if let Payload::LoanUpdated(step) = committed.payload {
+            self.loans.entry(step.loan.clone()).or_default().apply(committed, step);
+        }
         let answers = match committed.payload {
             Payload::OrderAccepted(accepted) => Some(accepted.offer),
             Payload::OrderConfirmed(confirmed) => Some(confirmed.record),
@@ -140,6 +148,8 @@ impl Profile {
             .values()
             .filter(|deal| deal.side_of(&self.party) == Some(side));
         let mut found: Vec<DealMark> = deals.flat_map(|deal| deal.marks(side, now)).collect();
+        let loans = self.loans.values().filter(|_| side == Side::Buyer);
+        found.extend(loans.filter_map(|loan| loan.mark(now)));
         found.retain(|found| {
             found.mark.effect() == MarkEffect::Honoured || now.millis() - found.time.millis() < FAULT_RETENTION
         });
@@ -164,7 +174,7 @@ impl Profile {
         let many = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         let (in_time, late) = (
             count(&[Mark::InTime, Mark::PaidInTime]),
-            count(&[Mark::Late, Mark::PaidLate, Mark::Overdue]),
+            count(&[Mark::Late, Mark::PaidLate, Mark::Overdue, Mark::Defaulted]),
         );
         let share = (u64::from(in_time) * 10_000).checked_div(u64::from(in_time) + u64::from(late));
         CreditFacts {

@@ -90,6 +90,11 @@ const fn mark_heading(mark: Mark) -> [&'static str; 3] {
             "企业承认所欠、已逾期未付的发票",
             "Rechnungen, die die Firma anerkannt und trotz Fälligkeit nicht bezahlt hat",
         ],
+        Mark::Defaulted => [
+            "Loans that the lender declared in default",
+            "被贷款方宣布违约的借款",
+            "Darlehen, deren Ausfall der Darlehensgeber erklärt hat",
+        ],
         Mark::Disputed => [
             "Orders in dispute; one partner alone does not count",
             "存在争议的订单；仅与一家伙伴有争议时不扣分",

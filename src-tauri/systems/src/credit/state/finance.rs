@@ -31,6 +31,9 @@ pub enum FinanceStage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FinanceState {
+    /// The lenders that have declined.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub declined: Vec<Party>,
     /// The invoice; it subscribes to this subject while pledged.
     pub invoice: Subject,
     /// The lenders asked.
@@ -66,6 +69,11 @@ impl FinanceState {
         self.stage != FinanceStage::Asked && self.offers.iter().any(taken)
     }
 
+    /// Whether this party was asked and has not declined.
+    pub(crate) fn may_offer(&self, party: &Party) -> bool {
+        self.lenders.contains(party) && !self.declined.contains(party)
+    }
+
     fn replace_offer(&mut self, offer: FinanceOffer) {
         self.offers.retain(|known| known.lender != offer.lender);
         self.offers.push(offer);
@@ -81,6 +89,7 @@ impl SubjectState for FinanceState {
         let lenders = record.lenders.iter().map(Subject::party);
         lenders.for_each(|lender| insert_link(&mut links, lender));
         (type_of(subject) == "finance").then(|| Self {
+            declined: Vec::new(),
             invoice: record.invoice.clone(),
             lenders: record.lenders.clone(),
             links,
@@ -99,6 +108,10 @@ impl SubjectState for FinanceState {
                 record: meta.id,
                 until: record.until,
             }),
+            Payload::FinanceDeclined(_) => {
+                next.offers.retain(|offer| offer.lender != *meta.party);
+                next.declined.push(*meta.party);
+            }
             Payload::FinanceAccepted(record) => {
                 next.offers.retain(|offer| offer.record == record.offer);
                 next.stage = FinanceStage::Pledged;

@@ -346,6 +346,30 @@ fn payment_to_seller() -> Scenario {
     Scenario("money that goes to the seller does not pay the lender", steps)
 }
 
+fn declined_request() -> Scenario {
+    let decline = |who, rule| credit_step(who, "finance-declined", json!({ "finance": LOAN }), rule);
+    let mut steps = invoiced_steps();
+    steps.extend(finance_offer_steps());
+    steps.extend([
+        decline("M", "credit.not-asked"),
+        decline("E", ""),
+        decline("E", "credit.not-asked"),
+        credit_step("E", "finance-offered", offer_body(LOAN, 100), "credit.not-asked"),
+        credit_step(
+            "M",
+            "finance-accepted",
+            acceptance_body(LOAN, "#cheap", "@E"),
+            "credit.offer-gone",
+        ),
+        expect_value(LOAN, "/declined", json!(["@E"])),
+        credit_step("T", "finance-offered", offer_body(LOAN, 100), ""),
+    ]);
+    Scenario(
+        "a lender that declines withdraws its offer, and the others can still offer",
+        steps,
+    )
+}
+
 pub(super) fn scenarios() -> Vec<Scenario> {
     vec![
         guarantee_lifecycle(),
@@ -353,6 +377,7 @@ pub(super) fn scenarios() -> Vec<Scenario> {
         pledge_scenario(),
         loan_scenario(),
         payment_to_seller(),
+        declined_request(),
     ]
 }
 

@@ -29,6 +29,8 @@ pub(in super::super) enum Mark {
     PaidLate,
     /// The firm acknowledged an invoice and has not reported paying it.
     Overdue,
+    /// A lender declared the default of a loan that the firm had received.
+    Defaulted,
     /// The two sides disagree.
     Disputed,
 }
@@ -47,7 +49,7 @@ impl Mark {
         match self {
             Self::Delivered | Self::InTime | Self::Paid | Self::PaidInTime | Self::Repaid => MarkEffect::Honoured,
             Self::Remedied => MarkEffect::Neutral,
-            Self::Late | Self::Held | Self::PaidLate | Self::Overdue => MarkEffect::Broken,
+            Self::Late | Self::Held | Self::PaidLate | Self::Overdue | Self::Defaulted => MarkEffect::Broken,
             Self::Disputed => MarkEffect::Disputed,
         }
     }
