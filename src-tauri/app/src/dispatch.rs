@@ -21,6 +21,7 @@ use crate::features::credit_proof;
 use crate::features::export;
 use crate::features::export_declaration;
 use crate::features::feeds;
+use crate::features::lending;
 use crate::features::lists;
 use crate::features::packing;
 use crate::features::papers;
@@ -582,6 +583,16 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::TicketSave { ticket } => to_json(conformity::tickets::save(&*workspace()?, &ticket)?),
         Call::Grants {} => to_json(grants::grants_page(&*workspace()?)?),
         Call::Credit { about } => to_json(credit::credit_page(&*workspace()?, &about)?),
+        Call::LoanPreview { amount, terms } => to_json(crate::query::lending::schedule::build(amount, terms)?),
+        Call::LoanReview { input } => to_json(lending::review_loan(&*workspace()?, *input)?),
+        Call::LoanStepReview { input } => to_json(lending::review_step(&*workspace()?, &input)?),
+        Call::Loan { subject } => to_json(crate::query::lending::loan_sheet(&*workspace()?, &subject)?),
+        Call::LendingAssessment { subject } => to_json(crate::query::lending::assess(&*workspace()?, &subject)?),
+        Call::LendingBook {} => to_json(crate::query::lending::book_page(&*workspace()?)?),
+        Call::LendingExport { format, language } => to_json(lending::export(&*workspace()?, format, &language)?),
+        Call::LendingLimitSave { firm, currency, amount } => {
+            to_json(lending::save_limit(&*workspace()?, &firm, currency, amount)?)
+        }
         Call::Promise {
             trade,
             dragged,

@@ -21,6 +21,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \
     recall-review recall-progress recall-end recall-allow \
     sighting-record serials-mark \
+    loan-preview loan-review lending-limit-save \
     status-resolve \
     count-scan count-change count-sign \
     temperature-save \
@@ -73,6 +74,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         "trains",
         "recall-cases",
         "recall-templates",
+        "lending-book",
     ];
     let mut calls = Vec::from(pages.map(|call| json!({ "call": call })));
     calls.extend(
@@ -100,6 +102,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         json!({ "call": "order-products" }),
         json!({ "call": "order-lines", "source": { "text": "Duvet cover\t5" } }),
         json!({ "call": "price-lists" }),
+        json!({ "call": "lending-export", "format": "csv", "language": "en" }),
         json!({ "call": "status-report", "customer": "Nobody", "language": "en", "format": "html" }),
         json!({ "call": "blocks", "below": null, "limit": 200 }),
         json!({ "call": "records", "from": null, "to": null, "height": null, "offset": 0, "limit": 500 }),
@@ -129,6 +132,9 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "verify-code", "code": subject }),
         json!({ "call": "notes", "subject": subject }),
         json!({ "call": "sightings", "subject": subject }),
+        json!({ "call": "loan", "subject": subject }),
+        json!({ "call": "lending-assessment", "subject": subject }),
+        json!({ "call": "loan-step-review", "input": { "loan": subject, "step": "accepted" } }),
         json!({ "call": "edit-rows", "subjects": [subject], "change": { "archived": true } }),
     ];
     let packing = json!({ "subject": subject, "number": "S", "legs": [], "containers": [], "rows": [] });

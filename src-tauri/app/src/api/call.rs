@@ -1151,6 +1151,51 @@ pub enum Call {
         /// did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
         about: String,
     },
+    /// The schedule that an amount and terms give. → [`LoanSchedule`]
+    LoanPreview {
+        /// The principal.
+        amount: systems::shared::money::Money,
+        /// Interest and repayment.
+        terms: LoanTerms,
+    },
+    /// Reviews a request for a loan, an offer, or a loan with a partner without a key. → [`Review`]
+    LoanReview {
+        /// The loan.
+        input: Box<LoanInput>,
+    },
+    /// Reviews a step of a loan. → [`Review`]
+    LoanStepReview {
+        /// The step.
+        input: LoanStepInput,
+    },
+    /// A loan's schedule and balance, and our next steps. → [`LoanSheet`]
+    Loan {
+        /// The loan.
+        subject: String,
+    },
+    /// Payment history, exposure and limits behind a request to us. → [`LendingAssessment`]
+    LendingAssessment {
+        /// A request for finance, or a loan.
+        subject: String,
+    },
+    /// Our open financings, loans and guarantees, with exposure and ageing. → [`LendingBook`]
+    LendingBook {},
+    /// The positions of the book as a file. → [`GeneratedFile`]
+    LendingExport {
+        /// The type of the file.
+        format: ListFormat,
+        /// The language of its headers.
+        language: String,
+    },
+    /// Sets or removes our limit for a firm in one currency. → [`SignResult`]
+    LendingLimitSave {
+        /// The firm.
+        firm: systems::shared::goods::PartyRef,
+        /// ISO 4217 code.
+        currency: String,
+        /// In minor units; null removes the limit.
+        amount: Option<i64>,
+    },
     /// The deposit model: whether a party will perform, and which deposit makes performing pay. → [`DepositModelPage`]
     Promise {
         /// The parameters of the trade.

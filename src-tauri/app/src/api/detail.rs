@@ -107,6 +107,8 @@ pub enum View {
     Guarantee(GuaranteeView),
     /// Invoice financing.
     Finance(FinanceView),
+    /// Loan.
+    Loan(systems::view::LoanView),
     /// The grants of one firm to another.
     Grant(GrantsView),
 }

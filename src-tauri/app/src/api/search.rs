@@ -41,6 +41,8 @@ pub enum Table {
     Guarantees,
     /// Invoice financing.
     Finance,
+    /// Loans.
+    Loans,
 }
 
 /// The rows of a table and their order, as in the call `list`.
@@ -109,10 +111,10 @@ pub struct TradeFacts {
     /// The day on which a shipment is or was planned to depart.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub planned: Option<String>,
-    /// The total of an order or invoice.
+    /// The total of an order or invoice; the amount of a financed invoice, a loan or a guarantee.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<Money>,
-    /// What is left to pay of an invoice.
+    /// What is left to pay of an invoice, an advance or a loan's principal; what a guarantor has at risk.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub balance: Option<Money>,
     /// Days past the due date, if any.

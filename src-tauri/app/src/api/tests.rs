@@ -77,6 +77,7 @@ fn render_bindings() -> String {
     visit!(PassportStatus, PassportSite);
     visit!(ConformityReport, ConformityRules, SupplierClaims, ServiceTicketLine);
     visit!(FeedsPage);
+    visit!(LoanSheet, LendingBook, LendingAssessment);
     visit!(EpcPage);
     visit!(SightingsPage);
     visit!(OpinionsPage, TenderOrder);

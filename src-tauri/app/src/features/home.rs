@@ -32,6 +32,7 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
     add_answers(workspace, MAX_OPEN_SUBJECTS, &mut home)?;
     super::billing::add_home_entries(workspace, &mut home)?;
     super::buyers::add_home_entries(workspace, &mut home)?;
+    super::lending::add_home_entries(workspace, &mut home)?;
     supply_chain::home::add_entries(workspace, now, &mut home)?;
     super::passport::published::add_home_entries(workspace, &mut home)?;
     home.watch.extend(marketplace::home::warning_entries(workspace, now)?);

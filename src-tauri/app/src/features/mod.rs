@@ -20,6 +20,7 @@ pub(crate) mod home;
 pub mod import;
 pub(crate) mod labels;
 pub(crate) mod ledger_pages;
+pub(crate) mod lending;
 pub(crate) mod lists;
 pub(crate) mod mailbox;
 pub(crate) mod messages;

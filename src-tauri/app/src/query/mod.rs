@@ -16,6 +16,7 @@ pub(crate) mod evidence;
 pub(crate) mod impact;
 pub(crate) mod label_address;
 pub(crate) mod labels;
+pub(crate) mod lending;
 pub(crate) mod making;
 pub mod names;
 pub(crate) mod numbering;

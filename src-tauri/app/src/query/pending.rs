@@ -14,7 +14,15 @@ use systems::{Entry, State};
 
 /// Subject types that two firms can agree on by direct exchange, without a validator. They are shown with their pending
 /// records applied.
-const BILATERAL_TYPES: [&str; 6] = ["order", "invoice", "contract", "inquiry", "guarantee", "finance"];
+const BILATERAL_TYPES: [&str; 7] = [
+    "order",
+    "invoice",
+    "contract",
+    "inquiry",
+    "guarantee",
+    "finance",
+    "loan",
+];
 
 fn is_bilateral(subject: &Subject) -> bool {
     let type_name = subject.as_str().split(':').next();

@@ -73,6 +73,7 @@ pub(crate) fn build_view(
         State::Inquiry(_) => view::inquiry_view(&committed, now).map(View::Inquiry),
         State::Guarantee(_) => view::guarantee_view(subject, entry, now, &lookup).map(View::Guarantee),
         State::Finance(_) => view::finance_view(subject, entry, now, &lookup).map(View::Finance),
+        State::Loan(_) => view::loan_view(subject, entry, now).map(View::Loan),
         State::Grant(_) => view::grants_view(subject, &committed, now).map(View::Grant),
         State::Code(_)
         | State::OrderPart(_)

@@ -3,12 +3,12 @@
 use crate::business::system::{AvailableAction, HomeColumn, HomeNote, PendingAction};
 use crate::core::convert::parse_party;
 use ledger::Party;
-use systems::KindId;
 use systems::contracts::view::ContractStage;
 use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
 use systems::marketplace::view::InvoiceStatus;
 use systems::shared::money::Bps;
 use systems::view::{ContractView, FinanceView, GuaranteeView, InquiryView, InvoiceView};
+use systems::{KindId, RuleSet};
 
 /// The action on a firm or its credit file: asking for its report.
 pub(crate) fn firm_actions(is_ours: bool) -> Vec<AvailableAction> {
@@ -66,7 +66,7 @@ pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<Availab
 }
 
 /// The actions available to us on a financing request.
-pub(crate) fn finance_actions(view: &FinanceView, us: &Party) -> Vec<AvailableAction> {
+pub(crate) fn finance_actions(view: &FinanceView, us: &Party, rules: RuleSet) -> Vec<AvailableAction> {
     use FinanceStage::{Asked, Drawn, Pledged, Sent};
     let us = us.to_string();
     let (drawn, repaid, ended) = (KindId::FinanceDrawn, KindId::FinanceRepaid, KindId::FinanceEnded);
@@ -76,7 +76,10 @@ pub(crate) fn finance_actions(view: &FinanceView, us: &Party) -> Vec<AvailableAc
             let none = (!open).then_some("credit.offer-gone");
             return vec![(KindId::FinanceAccepted, none), (ended, None)];
         }
-        (Asked, false) if view.lenders.contains(&us) => vec![KindId::FinanceOffered],
+        (Asked, false) if view.lenders.contains(&us) && !view.declined.contains(&us) => {
+            let too_early = (rules < RuleSet::Two).then_some("shared.rule-set");
+            return vec![(KindId::FinanceOffered, None), (KindId::FinanceDeclined, too_early)];
+        }
         (Pledged, true) => vec![drawn, ended],
         (Sent, true) => vec![drawn],
         (Pledged, false) if accepted_lender(view) == Some(&us) => vec![drawn, ended],
@@ -111,7 +114,10 @@ pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> 
     match (view.stage, accepted_lender(view)) {
         (FinanceStage::Asked, _) if view.obstacle.is_none() => {
             let offered = |lender: &&String| view.offers.iter().any(|offer| offer.lender == **lender);
-            let silent = view.lenders.iter().filter(|lender| !offered(lender));
+            let silent = view
+                .lenders
+                .iter()
+                .filter(|lender| !offered(lender) && !view.declined.contains(lender));
             let silent =
                 silent.filter_map(|lender| PendingAction::between(KindId::FinanceOffered, lender, seller, due));
             let open = view.offers.iter().filter(|offer| !offer.over);
@@ -165,7 +171,7 @@ pub(crate) fn guarantee_notes(view: &GuaranteeView, us: &Party) -> Vec<HomeNote>
     entry.into_iter().filter(|_| called).collect()
 }
 
-/// Notes an overdue loan on an invoice.
+/// Notes an overdue advance, and to the seller each lender that has declined its open request.
 pub(crate) fn finance_notes(view: &FinanceView, us: &Party) -> Vec<HomeNote> {
     let us = us.to_string();
     let lender = accepted_lender(view).filter(|_| view.arrears > 0);
@@ -174,5 +180,8 @@ pub(crate) fn finance_notes(view: &FinanceView, us: &Party) -> Vec<HomeNote> {
         (_, true) => home_note("loan-unpaid", HomeColumn::Waiting, &view.seller, view.due.as_ref()),
         _ => None,
     });
-    entry.into_iter().collect()
+    let is_waiting = view.seller == us && view.stage == FinanceStage::Asked && view.obstacle.is_none();
+    let declined = view.declined.iter().filter(|_| is_waiting);
+    let declined = declined.filter_map(|lender| home_note("finance-declined", HomeColumn::Watch, lender, None));
+    entry.into_iter().chain(declined).collect()
 }

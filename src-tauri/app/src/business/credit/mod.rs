@@ -1,7 +1,8 @@
-//! Credit use cases: scores, inquiries, guarantees and invoice financing.
+//! Credit use cases: scores, inquiries, guarantees, invoice financing and loans.
 
 mod actions;
 mod attested;
+mod lending;
 pub(crate) mod pdf;
 pub(crate) mod proof_field;
 pub mod report;
@@ -15,7 +16,7 @@ use super::pdf_data::PdfData;
 use super::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
 use crate::api::{PdfKind, SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{Result, UserError};
 use crate::records::compose::PrivateValues;
 use ledger::{Party, Record};
 use systems::Payload;
@@ -37,7 +38,7 @@ impl BusinessSystem for Credit {
             View::Contract(view) => actions::contract_actions(view, us),
             View::Inquiry(view) => actions::inquiry_actions(view, us),
             View::Guarantee(view) => actions::guarantee_actions(view, us),
-            View::Finance(view) => actions::finance_actions(view, us),
+            View::Finance(view) => actions::finance_actions(view, us, viewer.workspace.node.rule_status().current),
             _ => Vec::new(),
         }
     }
@@ -64,12 +65,18 @@ impl BusinessSystem for Credit {
         report::derived_private_fields(workspace, payload)
     }
 
+    fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
+        Ok(lending::unread_terms_error(workspace, payload))
+    }
+
     fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
         sign_preview::agreed_amount(workspace, payload)
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-        sign_preview::signing_effects(signing)
+        let mut effects = sign_preview::signing_effects(signing)?;
+        effects.extend(lending::signing_effects(signing)?);
+        Ok(effects)
     }
 
     fn pdf(&self, workspace: &Workspace, kind: PdfKind, view: &View) -> Option<Result<PdfData>> {

@@ -15,7 +15,7 @@ const FULL: &str = "full";
 /// Types of which the public learns something.
 const PUBLIC_TYPES: [&str; 6] = ["product", "lot", "item", "shipment", "listing", "certificate"];
 /// Types that are part of a trade between firms.
-const DEAL_TYPES: [&str; 8] = [
+const DEAL_TYPES: [&str; 9] = [
     "shipment",
     "order",
     "invoice",
@@ -24,6 +24,7 @@ const DEAL_TYPES: [&str; 8] = [
     "finance",
     "guarantee",
     "inquiry",
+    "loan",
 ];
 /// Names listed in the error for an unrelated party.
 const MAX_SUGGESTED: usize = 5;

@@ -17,6 +17,7 @@ use ledger::Subject;
 use serde_json::json;
 use systems::logistics::plan::plan_of;
 use systems::shared::goods::{LocalText, PartyRef, Place};
+use systems::shared::money::Money;
 use systems::view::Row;
 
 /// The columns of the other tables, which have the headers of the screen.
@@ -25,6 +26,9 @@ const PLAIN_COLUMNS: [&str; 10] = [
 ];
 /// The further columns of listings and tenders.
 const MARKET_COLUMNS: [&str; 5] = ["list_price", "list_currency", "price_per", "wanted", "wanted_unit"];
+
+/// The further columns of financings, loans and guarantees.
+const LENDING_COLUMNS: [&str; 4] = ["currency", "amount", "balance", "days_late"];
 
 /// The first of these messages that exists.
 fn message(language: Language, keys: [String; 2]) -> String {
@@ -72,7 +76,7 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
         };
         let is_given = |field: &&str| lines.iter().any(|line| line.contains_key(*field));
         let used = PLAIN_COLUMNS.into_iter().filter(is_used);
-        let used = used.chain(MARKET_COLUMNS.into_iter().filter(is_given));
+        let used = used.chain(MARKET_COLUMNS.into_iter().chain(LENDING_COLUMNS).filter(is_given));
         columns = used.map(|field| (field, header(field))).collect();
     }
     let cells = |line: &FieldValues| -> Result<Vec<Cell>> {
@@ -119,6 +123,15 @@ fn market_entries(row: &Row) -> FieldEntries {
         ],
         _ => Vec::new(),
     }
+}
+
+fn amounts(amount: Option<Money>, balance: Option<Money>) -> FieldEntries {
+    let value = |money: Money| money_value(money.amount, &money.currency);
+    vec![
+        ("currency", amount.as_ref().and_then(|money| text(&money.currency))),
+        ("amount", amount.map(value)),
+        ("balance", balance.map(value)),
+    ]
 }
 
 struct Reader<'a> {
@@ -211,6 +224,7 @@ impl Reader<'_> {
             "lot" => self.lot(&subject)?,
             "listing" | "tender" => market_entries(row),
             "invoice" => self.invoice(&subject),
+            "finance" | "loan" | "guarantee" => amounts(facts.amount, facts.balance),
             _ => Vec::new(),
         };
         line.extend(field_values::collect(entries));

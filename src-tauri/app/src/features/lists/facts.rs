@@ -52,6 +52,7 @@ pub(super) fn read(pending: &PendingView<'_>, row: &Row) -> TradeFacts {
         "invoice" => of_invoice(pending, &subject),
         "shipment" => Ok(of_shipment(pending, row)),
         "order" | "lot" => of_view(pending, &subject, row),
+        "finance" | "loan" | "guarantee" => of_lending(pending, &subject),
         _ => Ok(TradeFacts::default()),
     });
     facts.unwrap_or_default()
@@ -91,6 +92,16 @@ fn of_invoice(pending: &PendingView<'_>, subject: &Subject) -> Result<TradeFacts
         date: Some(sheet.day),
         ..TradeFacts::default()
     })
+}
+
+fn of_lending(pending: &PendingView<'_>, subject: &Subject) -> Result<TradeFacts> {
+    let facts = crate::query::lending::figures::read(pending, subject)?.map(|figures| TradeFacts {
+        amount: figures.amount,
+        balance: figures.outstanding,
+        days_late: Some(figures.days_late).filter(|days| *days > 0),
+        ..TradeFacts::default()
+    });
+    Ok(facts.unwrap_or_default())
 }
 
 fn joined(texts: impl Iterator<Item = String>) -> Option<String> {

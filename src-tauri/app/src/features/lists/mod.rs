@@ -14,6 +14,7 @@ use crate::core::convert::{check_limit, encode_base64, parse_language, saturatin
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::billing::days;
+use crate::query::lending::figures::mark_declined;
 use crate::query::pending::PendingView;
 use chrono::{Datelike as _, NaiveDate};
 use node::{RowPage, RowQuery};
@@ -44,6 +45,7 @@ fn subject_types(table: Table) -> Vec<String> {
         Table::Inquiries => &["inquiry"],
         Table::Guarantees => &["guarantee"],
         Table::Finance => &["finance"],
+        Table::Loans => &["loan"],
     };
     types.iter().map(|kind| (*kind).to_owned()).collect()
 }
@@ -117,7 +119,8 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
 /// One page of a list; `trade` adds each row's date, amounts and references.
 pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32, trade: bool) -> Result<Rows> {
     let pending = PendingView::new(workspace);
-    let page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
+    let mut page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
+    page.rows.iter_mut().for_each(|row| mark_declined(&pending, row));
     let facts = |row: &Row| -> TradeFacts { facts::read(&pending, row) };
     Ok(Rows {
         trade: trade.then(|| page.rows.iter().map(facts).collect()),
@@ -138,7 +141,8 @@ pub(crate) fn export(
     let (language, pending) = (parse_language(language)?, PendingView::new(workspace));
     workspace.node.wait_for_views();
     let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
-    let page = select(&pending, list, 0, MAX_FILE_ROWS)?;
+    let mut page = select(&pending, list, 0, MAX_FILE_ROWS)?;
+    page.rows.iter_mut().for_each(|row| mark_declined(&pending, row));
     if page.total > MAX_FILE_ROWS {
         return Err(too_long());
     }
@@ -146,9 +150,19 @@ pub(crate) fn export(
     if sheet.rows.len() > MAX_FILE_ROWS as usize {
         return Err(too_long());
     }
+    sheet_file(workspace, &sheet, format, language)
+}
+
+/// A sheet as a file that is named after its title and today.
+pub(crate) fn sheet_file(
+    workspace: &Workspace,
+    sheet: &file::Sheet,
+    format: ListFormat,
+    language: crate::i18n::Language,
+) -> Result<GeneratedFile> {
     let (bytes, ending) = match format {
-        ListFormat::Xlsx => (file::xlsx(&sheet).map_err(crate::UserError::bad_reply)?, "xlsx"),
-        ListFormat::Csv => (file::csv(&sheet, language), "csv"),
+        ListFormat::Xlsx => (file::xlsx(sheet).map_err(crate::UserError::bad_reply)?, "xlsx"),
+        ListFormat::Csv => (file::csv(sheet, language), "csv"),
     };
     Ok(GeneratedFile {
         name: format!("{} {}.{ending}", sheet.title, days::today(workspace)),

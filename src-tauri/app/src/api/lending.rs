@@ -1,0 +1,262 @@
+//! Types of loans, of the lender's book and of the assessment of a request. Amounts are in minor units, and days are
+//! written `2027-03-01`.
+
+use serde::{Deserialize, Serialize};
+use systems::credit::records::LoanStep;
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::shared::money::{Bps, Money};
+use ts_rs::TS;
+
+/// How a loan's principal is spread over its instalments.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum RepaymentMethod {
+    /// All of it at maturity.
+    Bullet,
+    /// In equal parts, so that the instalments fall.
+    EqualPrincipal,
+    /// So that the instalments are equal.
+    Annuity,
+}
+
+/// What a loan's schedule follows from, beside its amount: the private field `loan_terms`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct LoanTerms {
+    /// Interest per year, by the day count 30E/360.
+    pub rate: Bps,
+    /// How the principal is repaid.
+    pub method: RepaymentMethod,
+    /// The day of the payout, from which interest runs.
+    pub start: String,
+    /// The day of the last instalment.
+    pub maturity: String,
+    /// Months between instalments, at most 12; 0 for a single payment at maturity.
+    pub interval_months: u8,
+}
+
+/// A loan to ask for, offer or record.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct LoanInput {
+    /// The other side.
+    pub other: PartyRef,
+    /// Whether we are the lender.
+    pub lends: bool,
+    /// The principal.
+    pub amount: Money,
+    /// Interest and repayment.
+    pub terms: LoanTerms,
+    /// Days after a due date before a default can be declared.
+    pub grace_days: u16,
+    /// Our number; by default the next one.
+    pub number: Option<String>,
+    /// A note for the other side.
+    pub note: Option<String>,
+    /// A proposal that this one answers with other terms, and that is declined with it.
+    pub replaces: Option<String>,
+}
+
+/// A step of a loan.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct LoanStepInput {
+    /// The loan.
+    pub loan: String,
+    /// The step.
+    pub step: LoanStep,
+    /// The amount of a repayment or of a settlement's last payment. A negative one takes back our own report, or a
+    /// repayment of a one-sided loan.
+    pub amount: Option<i64>,
+    /// The day of a payment; by default today.
+    pub day: Option<String>,
+    /// A note for the other side.
+    pub note: Option<String>,
+}
+
+/// An instalment in money.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct LoanLine {
+    /// The due day.
+    pub day: String,
+    /// Principal.
+    pub principal: i64,
+    /// Interest.
+    pub interest: i64,
+    /// How much of both is paid.
+    pub paid: i64,
+    /// Days from the due day to its full payment, or to today; 0 if not late.
+    pub days_late: u32,
+}
+
+/// A loan's schedule.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LoanSchedule {
+    /// The principal.
+    pub amount: Money,
+    /// The terms.
+    pub terms: LoanTerms,
+    /// The instalments.
+    pub lines: Vec<LoanLine>,
+    /// Principal and interest together.
+    pub total: i64,
+}
+
+/// A loan in money.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct LoanSheet {
+    /// Null if the terms have not reached this device, or do not match the instalments on the ledger.
+    pub schedule: Option<LoanSchedule>,
+    /// Repayments that the lender has confirmed.
+    pub paid: i64,
+    /// Repayments that only the borrower has reported.
+    pub reported: i64,
+    /// Principal and interest still to pay.
+    pub open: i64,
+    /// The principal in that.
+    pub principal_open: i64,
+    /// What is past its due day.
+    pub overdue: i64,
+    /// Days since the oldest such due day.
+    pub days_late: u32,
+    /// The steps that we can take now.
+    pub steps: Vec<LoanStep>,
+}
+
+/// A reason to look at a position.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum LendingAlert {
+    /// A payment is overdue.
+    Arrears,
+    /// The exposure to its borrower or debtor is above our limit.
+    Limit,
+    /// The buyer returns goods of the order.
+    Return,
+    /// The invoice, a claim under the contract or a default is disputed.
+    Dispute,
+    /// A product of the order is under recall, wholly or in some lots.
+    Recall,
+    /// The guarantee is called and not paid.
+    Called,
+}
+
+/// A firm in the book.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LendingFirm {
+    /// The firm.
+    pub id: PartyRef,
+    /// Its name.
+    pub name: LocalText,
+}
+
+/// An open financing, loan or guarantee of ours.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LendingPosition {
+    /// Subject.
+    pub subject: String,
+    /// `finance`, `loan` or `guarantee`.
+    pub r#type: String,
+    /// Its number.
+    pub number: String,
+    /// Its status, as in its table.
+    pub status: String,
+    /// The firm that owes us, or that we guarantee for.
+    pub borrower: LendingFirm,
+    /// The buyer who pays a financed invoice.
+    pub debtor: Option<LendingFirm>,
+    /// What we have at risk: principal, advance, or what can be or was called. Null if the amount is not known here.
+    pub outstanding: Option<Money>,
+    /// The next due day; for a guarantee its last day.
+    pub due: Option<String>,
+    /// Days in arrears.
+    pub days_late: u32,
+    /// Its alerts.
+    pub alerts: Vec<LendingAlert>,
+}
+
+/// What we have at risk with one firm in one currency.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LendingExposure {
+    /// The firm.
+    pub firm: LendingFirm,
+    /// ISO 4217 code.
+    pub currency: String,
+    /// In all.
+    pub total: i64,
+    /// The part that it owes as the buyer of financed invoices.
+    pub as_debtor: i64,
+    /// Our limit.
+    pub limit: Option<i64>,
+}
+
+impl LendingExposure {
+    /// Whether it is above the limit with `more` added.
+    #[must_use]
+    pub fn exceeds_with(&self, more: i64) -> bool {
+        self.limit.is_some_and(|limit| self.total.saturating_add(more) > limit)
+    }
+}
+
+/// The book in one currency, by days in arrears.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LendingAgeing {
+    /// ISO 4217 code.
+    pub currency: String,
+    /// In all.
+    pub total: i64,
+    /// The positions that are 0, 1–30, 31–60, 61–90 and more days in arrears.
+    pub buckets: Vec<i64>,
+}
+
+/// Everything that we have lent or guaranteed and that is open.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LendingBook {
+    /// The longest in arrears first, then by due day.
+    pub positions: Vec<LendingPosition>,
+    /// For each firm and currency with a position or a limit.
+    pub exposures: Vec<LendingExposure>,
+    /// For each currency.
+    pub ageing: Vec<LendingAgeing>,
+}
+
+/// How a firm has paid our invoices, financings and instalments.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
+pub struct PaymentRecord {
+    /// Paid by the due day.
+    pub on_time: u32,
+    /// Paid later.
+    pub late: u32,
+    /// Past the due day and not paid.
+    pub overdue: u32,
+    /// The longest delay, in days.
+    pub worst_days: u32,
+}
+
+/// What we know ourselves of the borrower or the debtor of a request.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct AssessedFirm {
+    /// The firm.
+    pub firm: LendingFirm,
+    /// Whether it is the buyer of the invoice rather than the borrower.
+    pub is_debtor: bool,
+    /// Its payments to us.
+    pub payments: PaymentRecord,
+    /// Our exposure to it, also in the request's currency if we have none in that.
+    pub exposures: Vec<LendingExposure>,
+    /// Our newest inquiry that it answered with its report.
+    pub inquiry: Option<String>,
+}
+
+/// The facts on which a lender decides. Scores come from the call `credit`.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct LendingAssessment {
+    /// The borrower, then the debtor; none if we are not the lender.
+    pub firms: Vec<AssessedFirm>,
+    /// While it is undecided: the amount of the invoice or loan.
+    pub asked: Option<Money>,
+    /// Returns, disputes and recalls that concern the invoice.
+    pub alerts: Vec<LendingAlert>,
+}

@@ -1,0 +1,58 @@
+//! Reads loans, financings and guarantees in money, and adds them up to the lender's book (protocol section 39).
+
+mod alerts;
+mod assessment;
+pub(crate) mod book;
+pub(crate) mod figures;
+pub(crate) mod loan;
+pub(crate) mod schedule;
+
+use super::billing::{AMOUNT_FIELD, MAX_BILLED};
+use super::names;
+use super::pending::PendingView;
+use super::sales::is_currency;
+use crate::api::{LendingBook, LendingFirm, LoanSheet};
+use crate::core::convert::parse_subject;
+use crate::core::workspace::Workspace;
+use crate::error::Result;
+use crate::records::private::read_private_field;
+pub(crate) use assessment::assess;
+use chrono::NaiveDate;
+use ledger::Hash;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Money;
+
+/// A loan's schedule and balance.
+pub(crate) fn loan_sheet(workspace: &Workspace, subject: &str) -> Result<LoanSheet> {
+    Ok(loan::read(&PendingView::new(workspace), &parse_subject(subject)?)?.sheet)
+}
+
+/// Our book.
+pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
+    book::read(&PendingView::new(workspace), &book::read_limits(workspace)?)
+}
+
+/// The party that a partner is linked to, so that one firm has one exposure and one limit.
+pub(crate) fn resolve(workspace: &Workspace, who: &PartyRef) -> PartyRef {
+    let linked = workspace
+        .state(&names::subject_of(who))
+        .and_then(|state| state.linked_party());
+    linked.map_or_else(|| who.clone(), PartyRef::Party)
+}
+
+fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm> {
+    let id = resolve(workspace, who);
+    let name = names::display_name(workspace, &id)?;
+    Ok(LendingFirm { id, name })
+}
+
+/// A record's private `amount`, if it is readable and within range; no validator has checked it.
+fn amount_of(workspace: &Workspace, record: &Hash) -> Result<Option<Money>> {
+    let money: Option<Money> = read_private_field(workspace, record, AMOUNT_FIELD)?;
+    Ok(money.filter(|money| (-MAX_BILLED..=MAX_BILLED).contains(&money.amount) && is_currency(&money.currency)))
+}
+
+/// Days from a due day to a later day; 0 if that is not later.
+fn days_after(due: NaiveDate, day: NaiveDate) -> u32 {
+    u32::try_from((day - due).num_days()).unwrap_or(0)
+}
