@@ -565,6 +565,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         )?),
         Call::ContractTemplates { order } => to_json(contracts::clause_templates(&*workspace()?, &order)?),
         Call::ContractClause { order, clause } => to_json(contracts::clause_text(&*workspace()?, &order, &clause)?),
+        Call::CreditEntries {} => to_json(contracts::contestable_entries(&*workspace()?)?),
         Call::ContractReplay { contract, height } => to_json(contracts::replay(&*workspace()?, &contract, height)?),
         Call::Conformity { query } => to_json(crate::query::conformity::report(&*workspace()?, &query)?),
         Call::ConformityRules {} => to_json(crate::query::conformity::rules::load(&*workspace()?)?.0),

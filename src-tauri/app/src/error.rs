@@ -115,6 +115,7 @@ error_codes! {
     ConformityPackRule = "conformity.pack-rule",
     ConformityText = "conformity.text",
     ConformityTooMany = "conformity.too-many",
+    ContractFactsDiffer = "contract-facts-differ",
     CreditNoConsent = "credit-no-consent",
     CreditUnavailable = "credit-unavailable",
     DeclarationBrandType = "declaration.brand-type",

@@ -63,6 +63,7 @@ pub fn parties(subject: &Subject, state: &State, lookup: &Lookup<'_>) -> BTreeSe
         State::Invoice(invoice) => resolved(&[&invoice.payer]),
         State::Shipment(shipment) => resolved(&[&shipment.consignor, &shipment.consignee, &shipment.holder]),
         State::Contract(contract) => vec![contract.buyer, contract.seller],
+        State::Dispute(dispute) => vec![dispute.against],
         State::Filing(filing) => filing.authority.into_iter().collect(),
         State::Guarantee(guarantee) => vec![guarantee.creditor, guarantee.debtor],
         State::Loan(loan) => resolved(&[&loan.lender, &loan.borrower]),
@@ -126,6 +127,10 @@ fn counts(stake: &Stake, reader: Option<&Reader>, now: Time, lookup: &Lookup<'_>
             }
             _ => false,
         },
+        (Basis::Referral { dispute }, member) => {
+            let state = member.and_then(|_| lookup(dispute));
+            matches!(state.as_deref(), Some(State::Dispute(dispute)) if dispute.is_referred(now))
+        }
         (Basis::Grant { owner, subject }, Some(grantee)) => {
             is_granted(owner, &grantee, subject, now, lookup)
                 && lookup(subject).is_some_and(|state| parties(subject, &state, lookup).contains(owner))

@@ -95,6 +95,8 @@ fn has_later_members(payload: &Payload) -> bool {
     match payload {
         _ if closing_of(payload).is_some() || payload.is_reported() => true,
         Payload::ProductDefined(product) => product.tariff.is_some(),
+        Payload::ContractOffered(offered) => offered.third_party.is_some(),
+        Payload::ContractAccepted(accepted) => accepted.facts.is_some(),
         Payload::Ordered(ordered) => ordered.order.is_some(),
         Payload::Enquired(enquired) => enquired.group.is_some(),
         Payload::Listed(listed) => listed.page.needs_set_2(),

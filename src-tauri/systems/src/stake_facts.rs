@@ -5,7 +5,7 @@
 //! the far end itself.
 
 use crate::Payload;
-use crate::contracts::records::Condition;
+use crate::contracts::records::{Clause, Condition, ThirdParty};
 use crate::shared::amendment::Amendable;
 use crate::shared::context::{Access, AccessSet, type_of};
 use crate::shared::reservation::bound_by;
@@ -151,6 +151,8 @@ impl Facts {
         };
         match type_of(main) {
             "filing" => self.stake(main, holder, Role::Authority),
+            // The third party reads nothing until a side refers to it.
+            "contract" => {}
             "lot" | "item" => self.stake(main, holder, Role::Recipient),
             "product" => self.stake(main, holder, Role::Viewer),
             "finance" => {
@@ -192,6 +194,19 @@ impl Facts {
         }
     }
 
+    fn add_inspectors(&mut self, contract: &Subject, clauses: &[Clause]) {
+        for clause in clauses {
+            if let Condition::Failed { inspector } = &clause.when {
+                self.stake(contract, Stakeholder::Party(*inspector), Role::Router);
+            }
+        }
+    }
+
+    fn add_referral(&mut self, dispute: &Subject, contract: &Subject, third: &ThirdParty) {
+        let (holder, dispute) = (Stakeholder::Party(third.party), dispute.clone());
+        self.stake_while(contract, holder, Role::Arbiter, Basis::Referral { dispute });
+    }
+
     fn add_trade(&mut self, main: &Subject, author: &Party, payload: &Payload) {
         match payload {
             Payload::PartnerLinked(linked) => self.0.push(Fact::PartnerLinked(main.clone(), linked.party)),
@@ -210,12 +225,18 @@ impl Facts {
                 for side in [offered.buyer, offered.seller] {
                     self.stake(main, Stakeholder::Party(side), Role::Party);
                 }
-                for clause in &offered.clauses {
-                    if let Condition::Failed { inspector } = &clause.when {
-                        self.stake(main, Stakeholder::Party(*inspector), Role::Router);
-                    }
-                }
+                self.add_inspectors(main, &offered.clauses);
                 self.link(main, &offered.order);
+            }
+            Payload::AmendmentAnswered(answer) => {
+                let agreed = answer.agreed.iter();
+                agreed.for_each(|agreed| self.add_inspectors(main, &agreed.clauses));
+            }
+            Payload::ClaimReferred(referred) => self.add_referral(main, &referred.contract, &referred.third_party),
+            Payload::EntryContested(contested) => {
+                if let Some((contract, third)) = contested.contract.as_ref().zip(contested.third_party) {
+                    self.add_referral(main, contract, &third);
+                }
             }
             Payload::ContractAccepted(accepted) => {
                 self.link(&accepted.order, &accepted.contract);

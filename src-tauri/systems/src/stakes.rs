@@ -15,6 +15,8 @@ pub enum Role {
     Authority,
     /// It finances an invoice.
     Lender,
+    /// It mediates or arbitrates under a contract.
+    Arbiter,
     /// It needs the subject to understand another.
     Viewer,
     /// It receives, carries or vouches for another firm's goods.
@@ -35,6 +37,11 @@ pub enum Basis {
     Lending {
         /// The request.
         finance: Subject,
+    },
+    /// A dispute, while it is before its third party.
+    Referral {
+        /// The dispute.
+        dispute: Subject,
     },
     /// A grant, while it is in force and its owner is a party.
     Grant {
@@ -59,7 +66,7 @@ impl Role {
     #[must_use]
     pub const fn reading(self) -> Reading {
         match self {
-            Self::Party | Self::Authority | Self::Lender | Self::Viewer => Reading::Whole,
+            Self::Party | Self::Authority | Self::Lender | Self::Arbiter | Self::Viewer => Reading::Whole,
             Self::Recipient => Reading::Disclosure,
             Self::Router => Reading::Routing,
         }
@@ -73,6 +80,8 @@ impl Role {
             (Self::Party, "shipment", "filing") | (Self::Authority, "shipment", "order") => Self::Viewer,
             (Self::Authority, "filing", "shipment") => Self::Authority,
             (Self::Lender, "finance", "invoice") | (Self::Lender, "invoice", "order") => Self::Lender,
+            (Self::Arbiter, "contract", "order") => Self::Arbiter,
+            (Self::Arbiter, "order", "shipment" | "invoice") => Self::Viewer,
             // The subscribers of protocol section 19.
             (_, "shipment", "order" | "filing")
             | (_, "order", "contract")

@@ -2,7 +2,7 @@
 
 use crate::Payload;
 use crate::alliance::state::{MemberState, ValidatorState, ValidatorsState};
-use crate::contracts::state::ContractState;
+use crate::contracts::state::{ContractState, DisputeState};
 use crate::credit::state::{CreditState, FinanceState, GuaranteeState, InquiryState, LoanState};
 use crate::customs::state::{DeclarationPartState, FilingState};
 use crate::grants::state::GrantState;
@@ -91,6 +91,7 @@ states! {
     OrderPart(OrderPartState, OrderPartState) = "order-part.1" "`part:…` of a document about an order.",
     Invoice(InvoiceState, Box<InvoiceState>) = "invoice.1" "`invoice:…`.",
     Contract(ContractState, Box<ContractState>) = "contract.1" "`contract:…`.",
+    Dispute(DisputeState, Box<DisputeState>) = "dispute.1" "`dispute:…`.",
     Filing(FilingState, Box<FilingState>) = "filing.1" "`filing:…`.",
     DeclarationPart(DeclarationPartState, DeclarationPartState) = "declaration-part.1" "`part:…` of a declaration.",
     Credit(CreditState, Box<CreditState>) = "credit.1" "`credit:…:self`.",

@@ -15,7 +15,7 @@ use crate::{Payload, State};
 use ledger::{Hash, Record, Subject};
 use std::collections::BTreeSet;
 
-pub use crate::contracts::view::{ContractView, contract_view};
+pub use crate::contracts::view::{ContractView, DisputeView, contract_view, dispute_view};
 pub use crate::credit::view::{
     CallView, CreditFileView, FinanceOfferView, FinanceView, GuaranteeView, InquiryView, LoanView, credit_file_view,
     finance_view, guarantee_view, inquiry_view, loan_view,
@@ -85,6 +85,7 @@ pub fn row(subject: &Subject, entry: &Entry, last: &Record, lookup: &Lookup<'_>)
         State::Filing(filing) => filing.fill_row(&mut row, lookup),
         State::Order(order) => order.fill_row(&mut row, lookup),
         State::Invoice(invoice) => invoice.fill_row(&mut row, lookup),
+        State::Dispute(dispute) => crate::contracts::view::fill_dispute_row(&mut row, dispute, lookup),
         State::Contract(contract) => crate::contracts::view::fill_row(&mut row, contract, lookup),
         State::Credit(_) | State::Inquiry(_) | State::Guarantee(_) | State::Finance(_) | State::Loan(_) => {
             credit::fill_row(&mut row, entry.state.as_ref(), lookup);

@@ -62,6 +62,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         "documents",
         "keys",
         "grants",
+        "credit-entries",
         "mailbox",
         "feeds",
         "erasures",

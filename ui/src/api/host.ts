@@ -199,6 +199,7 @@ export interface Replies {
   "contract-templates": G.ClauseTemplate[];
   "contract-clause": G.LocalText;
   "contract-replay": G.ContractReplay;
+  "credit-entries": G.ContestableEntry[];
   "filing-draft": G.FilingDraft;
   "customs-check": G.CustomsCase[];
   "ceb-export": G.CebExport;

@@ -1113,6 +1113,8 @@ pub enum Call {
         /// As of this height; none: the newest.
         height: Option<u32>,
     },
+    /// The entries of our credit file that count against us and can be contested. → [`ContestableEntry`] list
+    CreditEntries {},
     /// The grants that our firm gave and received. → [`GrantsPage`]
     Grants {},
     /// Prove that our credit score is at least a threshold, as a file for one verifier. → [`CreditProofFile`]

@@ -3,6 +3,9 @@
 use serde::Serialize;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use systems::contracts::records::ThirdParty;
+use systems::credit::score::AdverseEntry;
+use systems::shared::goods::LocalText;
 use systems::view::ContractView;
 use ts_rs::TS;
 
@@ -41,4 +44,19 @@ pub struct ReplayedRecord {
     /// Changes to the state: JSON pointer (RFC 6901) → new value, null if removed.
     #[ts(type = "Record<string, unknown>")]
     pub changed: BTreeMap<String, Value>,
+}
+
+/// An entry of our credit file that counts against us.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ContestableEntry {
+    /// The entry.
+    pub entry: AdverseEntry,
+    /// The number of its order.
+    pub number: String,
+    /// The name of the other side.
+    pub other: LocalText,
+    /// The order's contract, if it names an arbitrator.
+    pub contract: Option<String>,
+    /// That arbitrator.
+    pub arbitrator: Option<ThirdParty>,
 }

@@ -8,8 +8,8 @@ use systems::shared::goods::PartyRef;
 use systems::supply_chain::captured::EventView;
 use systems::supply_chain::view::{LotView, ProductView, SerialView};
 use systems::view::{
-    CertificateView, ContractView, CreditFileView, FilingView, FinanceView, GrantsView, GuaranteeView, InquiryView,
-    InvoiceView, ListingView, OrderView, ReviewView, Row, TenderView,
+    CertificateView, ContractView, CreditFileView, DisputeView, FilingView, FinanceView, GrantsView, GuaranteeView,
+    InquiryView, InvoiceView, ListingView, OrderView, ReviewView, Row, TenderView,
 };
 use ts_rs::TS;
 
@@ -97,6 +97,8 @@ pub enum View {
     Invoice(InvoiceView),
     /// Contract.
     Contract(ContractView),
+    /// Referred claim or contested credit entry.
+    Dispute(Box<DisputeView>),
     /// Customs filing.
     Filing(Box<FilingView>),
     /// Credit file of a party.

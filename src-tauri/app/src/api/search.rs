@@ -33,6 +33,8 @@ pub enum Table {
     Invoices,
     /// Contracts.
     Contracts,
+    /// Referred claims and contested credit entries.
+    Disputes,
     /// Customs filings.
     Filings,
     /// Credit inquiries.

@@ -63,6 +63,7 @@ fn render_bindings() -> String {
     visit!(OrderDraft, OrderSheet, PastedLines, PriceLists);
     collector.visit::<PartyView>();
     collector.visit::<Template>();
+    visit!(ContestableEntry);
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
     visit!(ApplicationsPage, GrantsPage, MailboxPage);
     visit!(CreditProofCheck, CreditProofFile);

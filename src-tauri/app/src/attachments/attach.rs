@@ -11,7 +11,7 @@ use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
 use crate::records::compose::{PrivateValues, SaltedFields, commit_private_fields, record_openings};
 use ledger::sealing::SealError;
-use ledger::{Hash, Party, Record, RecordDraft};
+use ledger::{Hash, Party, Record, RecordDraft, Subject};
 use node::transport::MAX_DOCUMENT_BYTES;
 use node::{
     ATTACHMENT_PREFIX, AttachmentIndex, DocumentMetadata, LocalStore, normalize_media_type, sanitize_file_name,
@@ -194,8 +194,15 @@ fn as_party(who: &PartyRef) -> Option<Party> {
 /// The readers of a record's attachments and their keys: ours and those of all the counterparty's contact cards. Other
 /// devices get the content key through the mailbox, which validators may lack under rule set 1.
 fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> Result<(Vec<Party>, Vec<[u8; 32]>)> {
-    if let Some(annotation) = payload.annotation() {
-        let parties: BTreeSet<Party> = annotation.shared_with.iter().flatten().chain([us]).copied().collect();
+    let is_of_dispute = matches!(
+        payload,
+        Payload::ClaimReferred(_)
+            | Payload::EntryContested(_)
+            | Payload::DisputeStatement(_)
+            | Payload::DisputeAnswered(_)
+    );
+    if is_of_dispute || payload.annotation().is_some() {
+        let parties = payload.readers(us, &|subject: &Subject| workspace.pending_state(subject).ok().flatten());
         let cards = contacts::contact_cards(workspace)?.into_iter();
         let theirs = cards
             .filter(|card| parties.contains(&card.party))

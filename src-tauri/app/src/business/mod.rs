@@ -72,6 +72,18 @@ pub(crate) fn home_notes(view: &View, us: &Party) -> Vec<HomeNote> {
     SYSTEMS.iter().flat_map(|system| system.home_notes(view, us)).collect()
 }
 
+/// The payloads with their derived members, and after them the records that they need.
+pub(crate) fn complete_payloads(workspace: &Workspace, mut payloads: Vec<Payload>) -> Result<Vec<Payload>> {
+    let mut following = Vec::new();
+    for payload in &mut payloads {
+        for system in SYSTEMS {
+            following.extend(system.complete_payload(workspace, payload)?);
+        }
+    }
+    payloads.extend(following);
+    Ok(payloads)
+}
+
 /// Private fields that are derived rather than entered by the user.
 pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
     let mut fields = PrivateValues::new();

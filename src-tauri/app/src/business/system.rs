@@ -37,6 +37,11 @@ pub(super) trait BusinessSystem {
         Vec::new()
     }
 
+    /// Fills in the members of a payload that are derived, and returns a record that must follow it.
+    fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        Ok(None)
+    }
+
     /// Private fields that are derived rather than entered by the user.
     fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
         Ok(PrivateValues::new())

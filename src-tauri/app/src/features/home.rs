@@ -66,10 +66,11 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
 }
 
 /// Subject types on which one firm can await another's answer.
-const ANSWERABLE_TYPES: [&str; 7] = [
+const ANSWERABLE_TYPES: [&str; 8] = [
     "order",
     "invoice",
     "contract",
+    "dispute",
     "filing",
     "inquiry",
     "guarantee",

@@ -54,8 +54,10 @@ impl PreparedReview {
 /// Validates a payload without submitting it.
 pub(crate) fn check(workspace: &Workspace, payload: Payload, private: PrivateValues) -> Result<CheckResult> {
     let identity = workspace.identity();
+    let mut payloads = business::complete_payloads(workspace, vec![payload])?;
+    payloads.truncate(1);
     // An incomplete form is reported as a field problem, not as a failed call.
-    let (drafts, salted) = match compose_all(workspace, &identity, &[payload], &[private]) {
+    let (drafts, salted) = match compose_all(workspace, &identity, &payloads, &[private]) {
         Ok(composed) => composed,
         Err(error) => {
             return Ok(CheckResult {
@@ -85,7 +87,8 @@ pub(crate) fn review(
     for payload in payloads {
         business::check_before_review(workspace, payload)?;
     }
-    prepare(workspace, None, payloads, attached, private)
+    let payloads = business::complete_payloads(workspace, payloads.to_vec())?;
+    prepare(workspace, None, &payloads, attached, private)
 }
 
 /// Like [`review`], for payloads that a use case has built.

@@ -66,6 +66,9 @@ pub(crate) fn build_view(
         State::Order(_) => view::order_view(subject, entry, &committed, now).map(View::Order),
         State::Invoice(_) => view::invoice_view(subject, &committed, now).map(View::Invoice),
         State::Contract(_) => view::contract_view(subject, entry, &committed, now, &lookup).map(View::Contract),
+        State::Dispute(dispute) => view::dispute_view(subject, dispute, &committed, now, &lookup)
+            .map(Box::new)
+            .map(View::Dispute),
         State::Filing(_) => view::filing_view(subject, entry, &committed, now)
             .map(Box::new)
             .map(View::Filing),

@@ -13,7 +13,7 @@ use std::time::Duration;
 use systems::alliance::state::is_operator;
 use systems::credit::records::credit_file;
 use systems::credit::report::{CreditReport, MAX_CITED_RECORDS};
-use systems::credit::score::{AsOf, TradeGraph};
+use systems::credit::score::{AdverseEntry, AsOf, TradeGraph};
 use systems::credit::state::InquiryStage;
 use systems::grants::{grant_subject, is_granted};
 use systems::{Payload, State};
@@ -72,6 +72,16 @@ impl Node {
     /// On storage errors.
     pub fn credit_report(&self, party: &Party, as_of: AsOf, us: &Party) -> Result<(CreditReport, Vec<Subject>)> {
         self.calculate_report(FilesAtHeight::new(self, as_of.height, us, u64::MAX)?, party, as_of)
+    }
+
+    /// The entries of our own credit file that count against us and can be contested.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn adverse_entries(&self, us: &Party, now: Time) -> Result<Vec<AdverseEntry>> {
+        let height = self.head().map_or(0, |head| head.height);
+        let file = FilesAtHeight::new(self, height, us, u64::MAX)?.file(us)?;
+        Ok(file.profile.adverse_entries(now))
     }
 
     fn calculate_report(

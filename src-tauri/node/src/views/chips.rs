@@ -101,6 +101,7 @@ pub fn expired_after(row: &Row) -> Option<&str> {
             | ("inquiry", "asked")
             | ("loan", "proposed")
             | ("tender", "seeking" | "gathering")
+            | ("dispute", "referred")
     );
     row.due.as_deref().filter(|_| lapses)
 }

@@ -25,6 +25,7 @@ const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'inv
     'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled',
     'loan repaid', 'loan settled', 'loan cancelled')
     OR type = 'opinion' AND status <> 'flag' OR type = 'tender' AND status = 'closed'
+    OR type = 'dispute' AND status NOT IN ('referred', 'contested')
     OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy
     OR type = 'inquiry' AND status = 'proof-read'";
 
@@ -219,6 +220,14 @@ impl<'a> RowWriter<'a> {
             // An unlisted firm may have published its name.
             if last.kind().as_str() == KindId::Updated.text() {
                 referring.extend(names::rows_showing(self.views, subject)?);
+            }
+            // The sides may have settled a claim that is before a third party.
+            if subject.as_str().starts_with("contract:")
+                && matches!(self.state(subject).as_deref(), Some(State::Contract(contract)) if contract.may_have_disputes())
+            {
+                let sql = "SELECT subject FROM rows WHERE type = 'dispute' AND status = ?1";
+                let found: Vec<String> = self.views.query_column(sql, ["referred"])?;
+                referring.extend(found.iter().filter_map(|subject| subject.parse::<Subject>().ok()));
             }
         }
         for subject in touched.keys().filter(|_| self.ledger.light) {
@@ -588,6 +597,7 @@ fn participants(subject: &Subject, state: &State) -> BTreeSet<Party> {
         }
         State::Order(_)
         | State::Contract(_)
+        | State::Dispute(_)
         | State::Filing(_)
         | State::Inquiry(_)
         | State::Guarantee(_)

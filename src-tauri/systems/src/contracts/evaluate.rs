@@ -3,7 +3,7 @@
 use super::holds::Hold;
 use super::observations::TrackedShipment;
 use super::records::{ClauseAmount, Condition};
-use super::state::{ContractState, Term};
+use super::state::{Added, ContractState, Term};
 use crate::shared::money::Bps;
 use ledger::{Hash, Party, Time};
 use serde::Serialize;
@@ -111,6 +111,17 @@ pub enum Step {
     },
     /// The creditor has confirmed that it is met.
     Met {},
+    /// An amendment added the clause; what happened before does not count.
+    Added {
+        /// The time of the amendment.
+        #[ts(type = "string")]
+        at: Time,
+    },
+    /// An amendment ended the clause.
+    Ended {
+        /// What had accrued by then.
+        share: Bps,
+    },
 }
 
 /// Evaluates a clause at a time, trusting all reports.
@@ -134,33 +145,28 @@ pub fn evaluate_clause(term: &Term, contract: &ContractState, at: Time, trust: T
         at: end.unwrap_or(at),
         trust,
     };
-    let count = match &term.clause.when {
-        Condition::Late { grace, held_apart } => evaluator.days_late(*grace, *held_apart, &mut outcome),
-        Condition::Unpaid { grace } => evaluator.days_unpaid(*grace, &mut outcome),
-        Condition::Short {} => evaluator.shortage_bps(&mut outcome),
-        // An order can be cancelled only before any delivery; goods that arrive later need not be accepted.
-        Condition::Rejected {} if contract.ended.is_some() => 0,
-        Condition::Rejected {} => evaluator.value_bps(contract.goods.defects().rejected, &mut outcome),
-        Condition::Failed { inspector } => evaluator.inspection_failed(inspector, &mut outcome),
-        Condition::Uncertified { by, .. } => match term.shown {
-            Some(shown) => {
-                outcome.records.push(shown);
-                0
-            }
-            None => evaluator.missed_deadline(*by, &mut outcome),
-        },
-        Condition::Due { .. } if released && end.is_some() => 0,
-        Condition::Due { .. } if term.met > Bps(0) => {
-            outcome.steps.push(Step::Met {});
-            0
-        }
-        Condition::Due { by, .. } => evaluator.missed_deadline(*by, &mut outcome),
+    let mut count = match released && end.is_some() {
+        true => 0,
+        false => evaluator.count(term, &mut outcome),
     };
+    if let Some(added) = term.added {
+        count = evaluator.count_since(term, added, count, &mut outcome);
+    }
     outcome.compute_share(&term.clause.owes, count);
+    if let Some(share) = term.limit {
+        outcome.steps.push(Step::Ended { share });
+        (outcome.share, outcome.grows) = (outcome.share.min(share), false);
+    }
     outcome.grows &= end.is_none();
     outcome.records.sort();
     outcome.records.dedup();
     outcome
+}
+
+/// What a clause's condition counts at a time, by the reports that count most.
+pub(super) fn count_so_far(term: &Term, contract: &ContractState, at: Time) -> u32 {
+    let by = |trust| Evaluator { contract, at, trust }.count(term, &mut Outcome::default());
+    by(TrustLevel::All).max(by(TrustLevel::Independent))
 }
 
 impl Outcome {
@@ -197,6 +203,54 @@ struct Evaluator<'a> {
 }
 
 impl Evaluator<'_> {
+    /// Days, basis points of the goods, or 1 for an event.
+    fn count(&self, term: &Term, outcome: &mut Outcome) -> u32 {
+        match &term.clause.when {
+            Condition::Late { grace, held_apart } => self.days_late(*grace, *held_apart, outcome),
+            Condition::Unpaid { grace } => self.days_unpaid(*grace, outcome),
+            Condition::Short {} => self.shortage_bps(outcome),
+            // An order can be cancelled only before any delivery; goods that arrive later need not be accepted.
+            Condition::Rejected {} if self.contract.ended.is_some() => 0,
+            Condition::Rejected {} => self.value_bps(self.contract.goods.defects().rejected, outcome),
+            Condition::Failed { inspector } => self.inspection_failed(inspector, outcome),
+            Condition::Uncertified { by, .. } => match term.shown {
+                Some(shown) => {
+                    outcome.records.push(shown);
+                    0
+                }
+                None => self.missed_deadline(*by, outcome),
+            },
+            Condition::Due { .. } if term.met > Bps(0) => {
+                outcome.steps.push(Step::Met {});
+                0
+            }
+            Condition::Due { by, .. } => self.missed_deadline(*by, outcome),
+        }
+    }
+
+    /// The part of `count` that came after an amendment added the clause. Days are counted again, since a correction or
+    /// a new deadline changes those before it too.
+    fn count_since(&self, term: &Term, added: Added, count: u32, outcome: &mut Outcome) -> u32 {
+        let at = added.at.min(self.at);
+        let before = match term.clause.when {
+            Condition::Late { .. } | Condition::Unpaid { .. } => {
+                Self { at, ..*self }.count(term, &mut Outcome::default())
+            }
+            // These have a deadline of their own.
+            Condition::Uncertified { .. } | Condition::Due { .. } => 0,
+            _ => added.count,
+        };
+        if before == 0 {
+            return count;
+        }
+        outcome.steps.push(Step::Added { at: added.at });
+        if matches!(term.clause.owes, ClauseAmount::Once { .. }) {
+            outcome.grows = false;
+            return 0;
+        }
+        count.saturating_sub(before)
+    }
+
     /// When the last of the goods arrived, if all have.
     ///
     /// The delivered quantity is what the buyer has counted. Once it is complete, no other shipment is awaited. Goods

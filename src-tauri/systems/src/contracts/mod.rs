@@ -41,13 +41,18 @@
 //! - The trust level changes when something arrived, never what is awaited, so ignoring some reports never lowers the
 //!   amount.
 //! - Marking a clause as met covers the amount due; if nothing is due yet, it covers and ends the whole claim.
+//! - An arbitrator's award is a settlement that one party signs; a mediator's proposal takes effect only as an ordinary
+//!   settlement. While a claim is before either, it cannot be replaced.
+//! - An amendment ends clauses and adds others. What has accrued stays, and an added clause counts from then on.
 //! - All records after acceptance commute, so neither side can block a timely dispute by submitting faster.
 //!
 //! Sources: UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Articles 14, 19, 29, 81;
 //! UNCITRAL Uniform Rules on Contract Clauses for an Agreed Sum Due upon Failure of Performance (1983); Civil Code of
 //! China, Article 585; German Civil Code, sections 339 to 345; Directive 2011/7/EU; requirements R36 and R44.
 
+mod amendments;
 pub mod claims;
+pub mod earlier;
 pub mod evaluate;
 pub mod holds;
 pub mod invoices;

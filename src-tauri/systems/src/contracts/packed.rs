@@ -70,9 +70,13 @@ impl ContractState {
 
     /// Drops the details that the packed form cannot hold. No penalty depends on them.
     pub(super) fn compact(&mut self) {
-        if !self.needs_packing() {
-            return;
+        if self.needs_packing() {
+            self.drop_details();
         }
+    }
+
+    /// Like [`compact`](Self::compact), for lists of any length.
+    pub(super) fn drop_details(&mut self) {
         for invoice in &mut self.invoices {
             if invoice.paid.is_some() && invoice.sent.take().is_some() {
                 invoice.denied = false;
@@ -101,7 +105,7 @@ impl ContractState {
         Self::serialize(self, serde_json::value::Serializer).unwrap_or_default()
     }
 
-    fn pack(&self) -> Vec<u8> {
+    pub(super) fn pack(&self) -> Vec<u8> {
         let mut out = Writer(Vec::new());
         let dense = self.is_dense();
         out.write_flags([self.condensed, dense]);
@@ -121,8 +125,12 @@ impl ContractState {
         out.0
     }
 
+    fn unpack(self, bytes: &[u8]) -> Option<Self> {
+        self.read_lists(bytes).filter(Self::needs_packing)
+    }
+
     /// None unless these are exactly the bytes that [`pack`](Self::pack) writes.
-    fn unpack(mut self, bytes: &[u8]) -> Option<Self> {
+    pub(super) fn read_lists(mut self, bytes: &[u8]) -> Option<Self> {
         let mut from = Reader(bytes);
         let [condensed, dense] = from.read_flags()?;
         self.condensed = condensed;
@@ -140,7 +148,7 @@ impl ContractState {
             true => from.read_list(Reader::read_dense_shipment)?,
             false => from.read_list(Reader::read_shipment)?,
         };
-        (self.needs_packing() && self.pack() == bytes).then_some(self)
+        (self.pack() == bytes).then_some(self)
     }
 }
 

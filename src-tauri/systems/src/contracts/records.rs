@@ -4,6 +4,15 @@
 //! its fields and the order's delivery terms; it has no free text that could contradict them. Amounts are shares of the
 //! contract's value in basis points, so validators can check them without knowing a price.
 
+mod amendments;
+mod disputes;
+
+pub use amendments::{AmendmentAnswered, AmendmentOffered, EarlierFacts, FactsStated};
+pub use disputes::{
+    ClaimReferred, DisputeAnswer, DisputeAnswered, DisputeStatement, EntryContested, Fault, MAX_CONTESTED_RECORDS,
+    ThirdParty, ThirdPartyRole,
+};
+
 use crate::State;
 use crate::rule_set::deserialize_later_member;
 use crate::shared::context::{AccessSet, Lookup, Result, require};
@@ -158,6 +167,14 @@ pub struct ContractOffered {
     pub law: String,
     /// The court or arbitration body for disputes, 1–200 code points.
     pub forum: String,
+    /// From rule set 2 on: the mediator or arbitrator.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    #[ts(optional)]
+    pub third_party: Option<ThirdParty>,
     /// From rule set 2 on, in the closing record of a large document. The composer sets it.
     #[serde(
         default,
@@ -176,12 +193,11 @@ impl RecordBody for ContractOffered {
         money::check_line_shares(self.lines.iter().map(|line| line.share), "lines")?;
         check::place(&self.place, "place")?;
         check::list(&self.clauses, 1, MAX_CLAUSES, "clauses")?;
-        for (i, listed) in self.clauses.iter().enumerate() {
-            check_clause(listed).map_err(|violation| violation.with_prefix(&format!("clauses.{i}")))?;
-        }
-        check::range(i64::from(self.dispute_days), 1, 60, "dispute_days")?;
-        check::country(&self.law, "law")?;
-        check::text(&self.forum, 1, 200, "forum")
+        check_terms(&self.clauses, self.dispute_days, &self.law, &self.forum)?;
+        self.third_party.iter().try_for_each(|third| {
+            third.validate()?;
+            third.require_neutral([&self.buyer, &self.seller])
+        })
     }
 
     fn declare_access(&self, author: &Party, access: &mut AccessSet) -> Result<()> {
@@ -189,12 +205,25 @@ impl RecordBody for ContractOffered {
         require(sides.contains(&author), "contracts.stranger", "order")?;
         access.creates(own_subject("contract", author, &self.number)?);
         access.reads(&self.order);
+        if let Some(third) = &self.third_party {
+            access.reads(&Subject::party(&third.party));
+        }
         Ok(())
     }
 
     fn readers(&self, author: &Party, _lookup: &Lookup<'_>) -> Vec<PartyRef> {
         other_side(author, [self.buyer, self.seller])
     }
+}
+
+/// Checks what an offer and an amendment have in common.
+fn check_terms(clauses: &[Clause], dispute_days: u8, law: &str, forum: &str) -> Result<()> {
+    for (i, listed) in clauses.iter().enumerate() {
+        check_clause(listed).map_err(|violation| violation.with_prefix(&format!("clauses.{i}")))?;
+    }
+    check::range(i64::from(dispute_days), 1, 60, "dispute_days")?;
+    check::country(law, "law")?;
+    check::text(forum, 1, 200, "forum")
 }
 
 fn check_clause(clause: &Clause) -> Result<()> {
@@ -223,6 +252,14 @@ pub struct ContractAccepted {
     /// Its order, which propagates events to it from now on.
     #[ts(type = "string")]
     pub order: Subject,
+    /// From rule set 2 on, once shipping has begun: the record that states what has happened so far.
+    #[serde(
+        default,
+        skip_serializing_if = "Option::is_none",
+        deserialize_with = "deserialize_later_member"
+    )]
+    #[ts(optional, type = "string")]
+    pub facts: Option<Hash>,
 }
 
 impl RecordBody for ContractAccepted {

@@ -1,5 +1,8 @@
 //! Validates contract records against the current state.
 
+mod amendments;
+mod disputes;
+
 use super::evaluate::{TrustLevel, evaluate_clause};
 use super::invoices::MAX_OPEN_INVOICES;
 use super::observations::{Goods, failure_limit, fingerprint};
@@ -16,7 +19,7 @@ use crate::shared::facts::{CertificateFacts, OrderFacts};
 use crate::shared::goods::{Outcome, PartyRef};
 use crate::shared::money::Bps;
 use crate::shared::order_parts::Closing;
-use crate::shared::order_terms::{Line, MARK_BYTES, MAX_BUYER_SHIPMENTS};
+use crate::shared::order_terms::{Line, MARK_BYTES, MAX_BUYER_SHIPMENTS, short_mark};
 use crate::shared::record_body::own_subject;
 use crate::shared::rules::rule;
 use crate::supply_chain::records::Inspected;
@@ -32,6 +35,14 @@ const CLAIM_OVERHEAD_BYTES: usize = 370;
 const CERTIFICATE_OVERHEAD_BYTES: usize = 75;
 /// Extra bytes of a clause whose inspection failed.
 const INSPECTION_OVERHEAD_BYTES: usize = 440;
+/// Bytes of a third party.
+const THIRD_PARTY_BYTES: usize = 120;
+/// Extra bytes of a claim that is referred.
+const REFERRAL_BYTES: usize = 40;
+/// Bytes of an amendment on offer.
+const AMENDMENT_BYTES: usize = 185;
+/// Extra bytes of a clause that an amendment added, and of one that it ended.
+const AMENDED_CLAUSE_BYTES: [usize; 2] = [65, 15];
 /// Bytes of a line with the greatest amounts.
 const MAX_LINE_BYTES: usize = 92;
 /// The sums of an order in parts take the space of so many lines.
@@ -52,6 +63,13 @@ pub(crate) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::SettlementOffered(record) => check_settlement_offer(meta, record, ctx),
         Payload::SettlementAccepted(record) => check_settlement_acceptance(meta, record, ctx),
         Payload::ObligationMet(record) => check_obligation_met(meta, record, ctx),
+        Payload::ClaimReferred(record) => disputes::check_referral(meta, record, ctx),
+        Payload::EntryContested(record) => disputes::check_contest(meta, record, ctx),
+        Payload::DisputeStatement(record) => disputes::check_statement(meta, record, ctx),
+        Payload::DisputeAnswered(record) => disputes::check_answer(meta, record, ctx),
+        Payload::AmendmentOffered(record) => amendments::check_offer(meta, record, ctx),
+        Payload::AmendmentAnswered(record) => amendments::check_answer(meta, record, ctx),
+        Payload::FactsStated(record) => amendments::check_facts(meta, record, ctx),
         Payload::ChangeAnswered(record) => check_order_change(record, ctx),
         Payload::Inspected(record) => check_inspection(meta, record, ctx),
         Payload::Invoiced(record) => check_invoice(meta, record, ctx),
@@ -88,7 +106,39 @@ fn require_creditor(meta: &RecordMeta<'_>, contract: &ContractState, term: &Term
 }
 
 /// Checks that the clauses, the lines and this many of the seller's shipments fit in the state.
+fn check_state_size(contract: &ContractState, lines: usize, shipments: usize) -> Result<()> {
+    let [added, ended] = AMENDED_CLAUSE_BYTES;
+    let of_term = |term: &Term| {
+        let is_referred = term.claim.as_ref().is_some_and(|claim| claim.referred.is_some());
+        usize::from(is_referred || contract.third_party.is_some()) * REFERRAL_BYTES
+            + term.added.map_or(0, |_| added)
+            + term.limit.map_or(0, |_| ended)
+    };
+    let later = contract.terms.iter().map(of_term).sum::<usize>()
+        + contract.third_party.map_or(0, |_| THIRD_PARTY_BYTES)
+        + contract.amendment.map_or(0, |_| AMENDMENT_BYTES);
+    let size = base_size(clauses_of(contract), lines, shipments) + later;
+    require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")
+}
+
+/// Like [`check_state_size`], with the lines and shipments that the contract has.
+pub(super) fn check_fits(contract: &ContractState) -> Result<()> {
+    check_state_size(contract, count_lines(contract), count_seller_shipments(contract))
+}
+
+/// Like [`check_state_size`], for a contract without third party and amendments.
+#[cfg(test)]
 pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize, shipments: usize) -> Result<()> {
+    let size = base_size(clauses, lines, shipments);
+    require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")
+}
+
+fn count_lines(contract: &ContractState) -> usize {
+    let goods = &contract.goods;
+    goods.parts.as_ref().map_or(goods.ordered.len(), |_| LINES_FOR_PARTS)
+}
+
+fn base_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize, shipments: usize) -> usize {
     let bytes = |clause: &Clause| {
         let more = match clause.when {
             Condition::Uncertified { .. } => CERTIFICATE_OVERHEAD_BYTES,
@@ -97,16 +147,15 @@ pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: u
         };
         ledger::canonical::to_bytes(clause).map_or(MAX_TERMS_BYTES, |bytes| bytes.len() + CLAIM_OVERHEAD_BYTES + more)
     };
-    let size =
-        clauses.map(bytes).sum::<usize>() + lines * MAX_LINE_BYTES + extra_bytes(shipments + MAX_BUYER_SHIPMENTS);
-    require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")
+    clauses.map(bytes).sum::<usize>() + lines * MAX_LINE_BYTES + extra_bytes(shipments + MAX_BUYER_SHIPMENTS)
 }
 
 /// Checks that a contract can have these lines. Eight certificates could not cover the products of every large order.
 fn check_lines(contract: &ContractState, lines: &[Line], closing: Option<&Closing>) -> Result<()> {
     let mut terms = contract.terms.iter();
-    let awaited =
-        terms.position(|term| matches!(term.clause.when, Condition::Uncertified { .. }) && term.shown.is_none());
+    let awaited = terms.position(|term| {
+        matches!(term.clause.when, Condition::Uncertified { .. }) && term.shown.is_none() && term.limit.is_none()
+    });
     if let Some(clause) = awaited.filter(|_| closing.is_some()) {
         return Err(Violation::new(
             "contracts.certificates-many",
@@ -114,7 +163,7 @@ fn check_lines(contract: &ContractState, lines: &[Line], closing: Option<&Closin
         ));
     }
     let lines = closing.map_or(lines.len(), |_| LINES_FOR_PARTS);
-    check_size(clauses_of(contract), lines, count_seller_shipments(contract))
+    check_state_size(contract, lines, count_seller_shipments(contract))
 }
 
 fn clauses_of(contract: &ContractState) -> impl Iterator<Item = &Clause> {
@@ -136,9 +185,8 @@ fn check_shipment(meta: &RecordMeta<'_>, record: &ShipmentPlanned, ctx: &Context
         let Some(contract) = contract_of(order, ctx).filter(is_tracked) else {
             continue;
         };
-        let (goods, planned) = (&contract.goods, count_seller_shipments(contract));
-        let lines = goods.parts.as_ref().map_or(goods.ordered.len(), |_| LINES_FOR_PARTS);
-        if check_size(clauses_of(contract), lines, planned + 1).is_err() {
+        let planned = count_seller_shipments(contract);
+        if check_state_size(contract, count_lines(contract), planned + 1).is_err() {
             return Err(Violation::new("contracts.shipments-full", format!("orders.{i}")).with("most", planned));
         }
     }
@@ -167,6 +215,9 @@ fn check_matches_order(contract: &ContractState, order: &OrderFacts<'_>) -> Resu
     if order.lines.iter().all(|line| line.share.is_none()) {
         goods.shares.clone_from(&contract.goods.shares);
     }
+    // Not zero if the contract is concluded after goods were received.
+    goods.received.clone_from(&contract.goods.received);
+    goods.rejected.clone_from(&contract.goods.rejected);
     require(same && goods == contract.goods, "contracts.as-ordered", "order")
 }
 
@@ -191,7 +242,14 @@ fn check_acceptance(meta: &RecordMeta<'_>, record: &ContractAccepted, ctx: &Cont
     require(contract.order() == Some(&record.order), "contracts.as-ordered", "order")?;
     let order = order_without_contract(&record.order, ctx)?;
     require(order.binding, "contracts.order-open", "order")?;
-    require(!order.planned, "contracts.too-late", "order")?;
+    let stated = order
+        .stated
+        .filter(|stated| stated.contract == short_mark(&record.contract));
+    let knows_facts = match record.facts {
+        Some(facts) => stated.is_some_and(|stated| stated.record == facts),
+        None => !order.planned,
+    };
+    require(knows_facts, "contracts.too-late", "order")?;
     check_matches_order(contract, &order)
 }
 
@@ -232,6 +290,8 @@ fn check_claim(meta: &RecordMeta<'_>, record: &ContractClaimed, ctx: &Context<'_
     require(record.as_of <= ctx.time, "contracts.ahead", "as_of")?;
     let settled = term.claim.as_ref().is_some_and(|claim| claim.settled.is_some());
     require(!settled, "contracts.settled", "clause")?;
+    let is_referred = term.claim.as_ref().is_some_and(|claim| claim.is_referred(ctx.time));
+    require(!is_referred, "contracts.referred", "clause")?;
     let by = |trust| evaluate_clause(term, contract, record.as_of, trust).share;
     let computed = by(TrustLevel::All);
     if record.share != computed && record.share != by(TrustLevel::Independent) {
@@ -407,7 +467,7 @@ pub const RULES: &[Rule] = &[
     ),
     rule!(
         "contracts.too-late",
-        "A contract is concluded before a shipment is planned, because it sees only later records.",
+        "Once a shipment is planned, a contract needs a current statement of the facts, because it sees only later records.",
         "R36: preset instructions"
     ),
     rule!(
@@ -499,5 +559,55 @@ pub const RULES: &[Rule] = &[
         "contracts.nothing-due",
         "Nothing is due on this clause that could be met.",
         "German Civil Code, section 362; Civil Code of China, Article 557"
+    ),
+    rule!(
+        "contracts.third-party-side",
+        "A mediator or arbitrator is neither side.",
+        "R24: assistance and coordination"
+    ),
+    rule!(
+        "contracts.third-party",
+        "A dispute goes only to the third party that both sides have agreed on.",
+        "R44: legal certainty"
+    ),
+    rule!(
+        "contracts.undisputed",
+        "Only a disputed claim opens a trade to the third party.",
+        "protocol section 40"
+    ),
+    rule!(
+        "contracts.referred",
+        "A claim before the third party is neither replaced nor referred again until its deadline.",
+        "protocol section 40"
+    ),
+    rule!(
+        "contracts.dispute-ended",
+        "A dispute that has ended takes no more records.",
+        "R44: legal certainty"
+    ),
+    rule!(
+        "contracts.referral-over",
+        "The third party's deadline frees the sides.",
+        "protocol section 40"
+    ),
+    rule!(
+        "contracts.answer",
+        "Each answer to a dispute belongs to one role, and repeats its claim.",
+        "protocol section 40"
+    ),
+    rule!(
+        "contracts.award-least",
+        "An award does not lower what was due before the disputed claim.",
+        "protocol section 40"
+    ),
+    rule!(
+        "contracts.amendment-gone",
+        "An amendment is accepted as it is on offer.",
+        "UN Convention on Contracts for the International Sale of Goods (Vienna, 1980), Article 29"
+    ),
+    rule!(
+        "contracts.facts",
+        "Stated facts cover all records of an order whose shipping has begun, and fit into the contract.",
+        "protocol section 40"
     ),
 ];

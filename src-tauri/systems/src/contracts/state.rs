@@ -1,10 +1,16 @@
 //! The ledger state of a contract, with its clauses and claims.
 
+mod dispute;
+
+pub use dispute::{DisputeState, Referral};
+
 use super::evaluate::{Outcome, clause_outcome};
 use super::holds::Hold;
 use super::invoices::Invoice;
 use super::observations::{FailedInspection, Goods, TrackedShipment};
-use super::records::{Clause, ClauseAmount, Condition, ContractClaimed, ContractOffered, Side};
+use super::records::{
+    Clause, ClauseAmount, Condition, ContractClaimed, ContractOffered, DisputeAnswered, Side, ThirdParty,
+};
 use crate::Payload;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::ContractFacts;
@@ -33,6 +39,9 @@ pub enum Stage {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, remote = "Self")]
 pub struct ContractState {
+    /// The amendment on offer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amendment: Option<OpenAmendment>,
     /// The buyer.
     pub buyer: Party,
     /// The delivery deadline.
@@ -69,22 +78,66 @@ pub struct ContractState {
     pub stage: Stage,
     /// The clauses, 1–12.
     pub terms: Vec<Term>,
+    /// The mediator or arbitrator.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub third_party: Option<ThirdParty>,
+}
+
+/// An amendment on offer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct OpenAmendment {
+    /// The offering side.
+    pub by: Side,
+    /// RecordId.
+    pub record: Hash,
+    /// SHA-256 of its body.
+    pub terms: Hash,
+}
+
+/// The start of a clause that an amendment added.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Added {
+    /// Witnessed time of the amendment.
+    pub at: Time,
+    /// What its condition counted then.
+    pub count: u32,
 }
 
 /// A clause with its claim and fulfilment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Term {
+    /// Its start, if an amendment added it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub added: Option<Added>,
     /// The current claim on it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claim: Option<Claim>,
     /// The clause.
     pub clause: Clause,
+    /// If an amendment ended it: what had accrued by then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit: Option<Bps>,
     /// The amount met so far.
     pub met: Bps,
     /// The record that presented the required certificates.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub shown: Option<Hash>,
+}
+
+impl Term {
+    pub(super) fn new(clause: &Clause) -> Self {
+        Self {
+            added: None,
+            claim: None,
+            clause: clause.clone(),
+            limit: None,
+            met: Bps(0),
+            shown: None,
+        }
+    }
 }
 
 /// A claim. Its current value is derived from the state, see [`claims`](super::claims).
@@ -104,7 +157,10 @@ pub struct Claim {
     pub offer: Option<SettlementProposal>,
     /// The record that claims.
     pub record: Hash,
-    /// The amount of the accepted settlement.
+    /// The deadline of the third party to which it was referred.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub referred: Option<Time>,
+    /// The amount of the accepted settlement or of the award.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub settled: Option<Bps>,
     /// The amount claimed.
@@ -113,6 +169,14 @@ pub struct Claim {
     pub until: Time,
     /// Its value by independent reports when it could last be disputed.
     pub worth: Bps,
+}
+
+impl Claim {
+    /// Whether it is before the third party, and so can be neither replaced nor referred again.
+    #[must_use]
+    pub fn is_referred(&self, now: Time) -> bool {
+        self.settled.is_none() && self.referred.is_some_and(|until| now <= until)
+    }
 }
 
 /// A settlement on offer.
@@ -134,13 +198,8 @@ impl ContractState {
         for side in [&record.buyer, &record.seller] {
             insert_link(&mut links, Subject::party(side));
         }
-        let term = |clause: &Clause| Term {
-            claim: None,
-            clause: clause.clone(),
-            met: Bps(0),
-            shown: None,
-        };
         Self {
+            amendment: None,
             buyer: record.buyer,
             by: record.by,
             condensed: false,
@@ -157,7 +216,8 @@ impl ContractState {
             seller: record.seller,
             shipments: Vec::new(),
             stage: Stage::Offered,
-            terms: record.clauses.iter().map(term).collect(),
+            terms: record.clauses.iter().map(Term::new).collect(),
+            third_party: record.third_party,
         }
     }
 
@@ -165,6 +225,13 @@ impl ContractState {
     #[must_use]
     pub fn order(&self) -> Option<&Subject> {
         self.links.first()
+    }
+
+    /// Whether it names a third party, or has a claim that was referred to one.
+    #[must_use]
+    pub fn may_have_disputes(&self) -> bool {
+        let mut claims = self.terms.iter().filter_map(|term| term.claim.as_ref());
+        self.third_party.is_some() || claims.any(|claim| claim.referred.is_some())
     }
 
     /// The party on this side.
@@ -237,6 +304,7 @@ impl ContractState {
                 granted: record.share,
                 offer: None,
                 record: meta.id,
+                referred: None,
                 settled: None,
                 share: record.share,
                 until,
@@ -251,6 +319,17 @@ impl ContractState {
         if let Some(claim) = self.claim_mut(on_offer) {
             claim.settled = claim.offer.take().map(|offer| offer.share);
             claim.disputed = false;
+        }
+    }
+
+    /// Ends a referral. An award settles the claim.
+    fn apply_ruling(&mut self, record: &DisputeAnswered) {
+        let Some(claim) = self.claim_mut(|claim| Some(claim.record) == record.claim) else {
+            return;
+        };
+        claim.referred = None;
+        if let Some((_, share)) = record.award() {
+            (claim.settled, claim.disputed, claim.offer) = (Some(share), false, None);
         }
     }
 
@@ -269,6 +348,7 @@ impl ContractState {
         term.met = met;
         if let Some(claim) = term.claim.as_mut().filter(|_| worth <= Some(met)) {
             (claim.disputed, claim.share, claim.worth) = (false, met, met);
+            claim.referred = None;
         }
     }
 
@@ -318,6 +398,21 @@ impl SubjectState for ContractState {
             }
             Payload::SettlementAccepted(record) => next.apply_settlement(&record.offer),
             Payload::ObligationMet(record) => next.apply_obligation_met(record.clause, at.time),
+            Payload::ClaimReferred(record) => {
+                if let Some(claim) = next.claim_mut(|claim| claim.record == record.claim) {
+                    claim.referred = Some(record.third_party.deadline(at.time));
+                }
+            }
+            Payload::DisputeAnswered(record) => next.apply_ruling(record),
+            Payload::AmendmentOffered(offer) => {
+                let (record, terms) = (meta.id, offer.digest());
+                next.amendment = self.side_of(meta.party).map(|by| OpenAmendment { by, record, terms });
+            }
+            Payload::AmendmentAnswered(record) => match &record.agreed {
+                Some(agreed) => next = self.amended(agreed, at.time),
+                None => next.amendment = None,
+            },
+            Payload::FactsStated(record) => next = self.with_facts(&record.earlier).unwrap_or(next),
             _ => {
                 next.observe(meta, payload, at.time, at.alliance.rules);
                 next.reevaluate_claims(at.time);

@@ -1,7 +1,9 @@
 //! Tests of the contracts system.
 
 mod abuse;
+mod amendments;
 mod clause_text;
+mod disputes;
 mod due;
 mod harness;
 pub(crate) mod large;
@@ -21,6 +23,8 @@ pub(crate) fn scenarios() -> Vec<crate::testing::Scenario> {
     let mut all = lifecycle::scenarios();
     all.extend(abuse::scenarios());
     all.extend(order_changes::scenarios());
+    all.extend(amendments::scenarios());
+    all.extend(disputes::scenarios());
     all.extend(limits::scenarios());
     all.extend(large::scenarios());
     all

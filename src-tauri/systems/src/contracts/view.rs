@@ -1,14 +1,22 @@
 //! Builds the UI views of contracts, their clauses and their claims.
 
+mod amendment;
+mod dispute;
+
+pub use amendment::ContractAmendmentView;
+pub(crate) use dispute::fill_dispute_row;
+pub use dispute::{DisputeStage, DisputeView, dispute_view};
+
 use super::evaluate::{Outcome, Step, TrustLevel, clause_outcome, evaluate_clause};
 use super::observations::{fingerprint, is_same_record};
 use super::packed::ANY_RECEIPT;
-use super::records::{Clause, Condition, ContractOffered, DisputeReason};
+use super::records::{Clause, Condition, ContractOffered, DisputeReason, ThirdParty};
 use super::state::{ContractState, Stage, Term};
 use super::wording::{self, Delivery};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
 use crate::shared::goods::LocalText;
 use crate::shared::money::Bps;
+use crate::shared::order_terms::short_mark;
 use crate::shared::places;
 use crate::shared::record_body::own_subject;
 use crate::shared::row::Row;
@@ -64,6 +72,21 @@ pub struct ContractView {
     pub forum: String,
     /// Clauses.
     pub clauses: Vec<ClauseView>,
+    /// The mediator or arbitrator.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub third_party: Option<ThirdParty>,
+    /// The amendments in force, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub amendments: Vec<ContractAmendmentView>,
+    /// The amendment on offer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub amendment: Option<ContractAmendmentView>,
+    /// Present if it is offered, shipping has begun, and the offer lacks what has happened since.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub outdated: Option<bool>,
 }
 
 /// A clause with its current amount and claims.
@@ -87,6 +110,25 @@ pub struct ClauseView {
     pub earlier: Vec<EarlierClaim>,
     /// The amount met so far.
     pub met: Bps,
+    /// Present if an amendment has ended it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub ended: Option<bool>,
+    /// The newest referral of its claim.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub referral: Option<ClaimReferralView>,
+}
+
+/// The referral of a claim to the third party.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct ClaimReferralView {
+    /// The dispute.
+    pub dispute: String,
+    /// Whether the claim is before the third party now.
+    pub pending: bool,
+    /// Whether an award has settled the claim.
+    pub awarded: bool,
 }
 
 /// An outcome with the text of its calculation.
@@ -175,6 +217,11 @@ pub fn contract_view(
         return None;
     };
     let clause = |(place, term)| clause_view(state, (place, term), history, at, lookup);
+    let (amendments, amendment) = amendment::amendment_views(state, history, lookup);
+    let (law, forum) = match amendments.last() {
+        Some(last) => (last.terms.law.clone(), last.terms.forum.clone()),
+        None => (law.clone(), forum.clone()),
+    };
     Some(ContractView {
         subject: subject.to_string(),
         number: subject_number(subject),
@@ -186,9 +233,42 @@ pub fn contract_view(
         place: places::localised_name(&state.place),
         by: state.by.to_string(),
         dispute_days: state.dispute_days,
-        law: law.clone(),
-        forum: forum.clone(),
+        law,
+        forum,
         clauses: state.terms.iter().enumerate().map(clause).collect(),
+        third_party: state.third_party,
+        amendments,
+        amendment,
+        outdated: is_outdated(subject, state, lookup).then_some(true),
+    })
+}
+
+fn is_outdated(subject: &Subject, state: &ContractState, lookup: &Lookup<'_>) -> bool {
+    let order = state.order().filter(|_| state.stage == Stage::Offered).and_then(lookup);
+    order.as_deref().and_then(State::order).is_some_and(|order| {
+        let is_stated = order
+            .stated
+            .is_some_and(|stated| stated.contract == short_mark(subject));
+        order.planned && order.contract.is_none() && !is_stated
+    })
+}
+
+fn referral_view(term: &Term, history: &[CommittedRecord<'_>], at: Time) -> Option<ClaimReferralView> {
+    let claim = term.claim.as_ref()?;
+    let dispute = history.iter().rev().find_map(|one| match one.payload {
+        Payload::ClaimReferred(record) if record.claim == claim.record => {
+            own_subject("dispute", one.record.party(), &record.number).ok()
+        }
+        _ => None,
+    })?;
+    let awarded = history.iter().any(|one| match one.payload {
+        Payload::DisputeAnswered(record) => record.dispute == dispute && record.award().is_some(),
+        _ => false,
+    });
+    Some(ClaimReferralView {
+        dispute: dispute.to_string(),
+        pending: claim.is_referred(at),
+        awarded,
     })
 }
 
@@ -249,16 +329,18 @@ fn clause_view(
             })
             .collect(),
         met: term.met,
+        ended: term.limit.map(|_| true),
+        referral: referral_view(term, history, at),
     }
 }
 
 /// The time as of which a clause can be claimed. It is slightly in the past if that gives the same amount, since the
 /// claimant's clock may be ahead of the validators'.
 fn claimable_as_of(state: &ContractState, term: &Term, at: Time, outcome: impl Fn(Time) -> Outcome) -> Option<String> {
-    let settled = term.claim.as_ref().is_some_and(|claim| claim.settled.is_some());
+    let is_fixed = (term.claim.as_ref()).is_some_and(|claim| claim.settled.is_some() || claim.is_referred(at));
     let worth = state.claim_value(term).map_or(Bps(0), |worth| worth.share);
     let (share, earlier) = (outcome(at).share, at.plus_millis(-MAX_CLOCK_SKEW_MILLIS));
-    let more = state.stage == Stage::Binding && !settled && share > worth.max(term.met);
+    let more = state.stage == Stage::Binding && !is_fixed && share > worth.max(term.met);
     let as_of = if outcome(earlier).share == share { earlier } else { at };
     more.then(|| as_of.to_string())
 }

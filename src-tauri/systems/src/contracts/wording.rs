@@ -283,6 +283,22 @@ pub fn step_text(when: &Condition, step: &Step) -> LocalText {
             "债权方已确认履行。",
             "Der Gläubiger bestätigt die Erfüllung."
         ),
+        Step::Added { at } => {
+            let [en, zh, de] = format_time(at);
+            trilingual!(
+                "An amendment added this clause on {en}; what happened before does not count.",
+                "本条款于{zh}经合同变更加入，此前发生的不计。",
+                "Ein Nachtrag hat diese Klausel am {de} hinzugefügt; was davor geschah, zählt nicht.",
+            )
+        }
+        Step::Ended { share } => {
+            let [en, _, de] = format_percent(share);
+            trilingual!(
+                "An amendment ended this clause when {en} had accrued.",
+                "本条款已因合同变更而终止，当时累计{en}。",
+                "Ein Nachtrag hat diese Klausel beendet, als {de} aufgelaufen waren.",
+            )
+        }
     };
     text.into()
 }

@@ -32,6 +32,7 @@
 //! Reputation Mechanisms* (2005); Credit Reporting Regulation of China (2013), Article 16, for the five years; Court of Justice of the EU, C-634/21
 //! (SCHUFA) and C-203/22, for explaining each point; requirements R17, R20, R21, R25, R26.
 
+mod contests;
 mod deal;
 mod loan;
 mod outsiders;
@@ -42,6 +43,7 @@ mod tests;
 mod weighing;
 mod wording;
 
+pub use contests::{AdverseEntry, ContestStage};
 pub use profile::{CreditFacts, MissingRecord, Profile, code_hash};
 
 use crate::contracts::records::Side;
@@ -154,6 +156,15 @@ pub fn score(profile: &Profile, side: Side, graph: &TradeGraph<'_>, as_of: AsOf)
             records: sum.records,
         });
         before = after;
+    }
+    let records = profile.undecided_contests(side, as_of.time);
+    if !records.is_empty() {
+        let (points, reason) = (0, wording::contested_reason(records.len()));
+        parts.push(ScoreComponent {
+            points,
+            reason,
+            records,
+        });
     }
     Score {
         score: before,

@@ -49,6 +49,16 @@ pub fn introductions(payload: &Payload, author: &Party, lookup: &Lookup<'_>) -> 
             contacts: contacts && subject_of(end).owner() == Some(*author),
         }));
     }
+    let referral = match payload {
+        Payload::ClaimReferred(record) => Some((record.against, record.third_party)),
+        Payload::EntryContested(record) => record.third_party.map(|third| (record.against, third)),
+        _ => None,
+    };
+    found.extend(referral.map(|(against, third)| Introduction {
+        profile: Subject::party(&against),
+        reader: third.party,
+        contacts: false,
+    }));
     if let Payload::PartnerLinked(linked) = payload {
         readers.insert(linked.party);
     }

@@ -116,6 +116,7 @@ impl Projector<'_> {
             State::Invoice(_) | State::Contract(_) | State::Filing(_) | State::Finance(_) | State::Guarantee(_) => {
                 entry.state.links()
             }
+            State::Dispute(dispute) => vec![dispute.about.clone()],
             _ => Vec::new(),
         };
         for parent in parents.iter().filter(|parent| is_deal(parent)) {

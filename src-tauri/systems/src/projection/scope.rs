@@ -198,6 +198,7 @@ impl Projector<'_> {
                 let parent = state.links().into_iter().find(|link| is_deal(link) && !is_part(link));
                 return parent.map_or_else(|| Ok(BTreeSet::new()), |parent| self.principals(&parent));
             }
+            State::Dispute(dispute) => return self.principals(&dispute.about),
             _ => return Ok(BTreeSet::new()),
         };
         pair.into_iter().map(|who| self.resolve(who)).collect()

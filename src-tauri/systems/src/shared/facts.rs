@@ -7,6 +7,7 @@ use super::order_terms::{Incoterm, Line};
 use super::parts::Parts;
 use super::state_parts::{Inspection, StoredPlace};
 use ledger::{Hash, Party, Subject, Time};
+use serde::{Deserialize, Serialize};
 
 /// The facts of a product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,6 +127,20 @@ pub struct OrderFacts<'a> {
     pub received: bool,
     /// Received quantity per line, in millionths of its unit.
     pub received_amounts: &'a [i64],
+    /// Rejected quantity per line.
+    pub rejected_amounts: &'a [i64],
+    /// The facts stated for an offered contract, while they are current.
+    pub stated: Option<StatedFacts>,
+}
+
+/// The statement of what had happened to an order when a contract on it was offered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StatedFacts {
+    /// The short mark of the contract.
+    pub contract: Hash,
+    /// RecordId.
+    pub record: Hash,
 }
 
 impl OrderFacts<'_> {

@@ -14,10 +14,11 @@ use systems::shared::money::Bps;
 use systems::view::{ContractView, OrderView};
 
 /// The action of offering a contract on an order, while one can still be concluded.
-pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction> {
+pub(crate) fn order_actions(view: &OrderView, us: &Party, has_set_2: bool) -> Vec<AvailableAction> {
     let sides = [&view.buyer, &view.seller];
     let bound = sides.contains(&&PartyRef::Party(*us)) && sides.iter().all(|side| matches!(side, PartyRef::Party(_)));
-    let in_time = matches!(view.stage, OrderStage::Ordered | OrderStage::Agreed) && view.shipments.is_empty();
+    let is_open = matches!(view.stage, OrderStage::Ordered | OrderStage::Agreed);
+    let in_time = is_open && (has_set_2 || view.shipments.is_empty());
     match bound && in_time && view.contract.is_none() {
         true => vec![(KindId::ContractOffered, None)],
         false => Vec::new(),
@@ -25,7 +26,7 @@ pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction
 }
 
 /// The actions available to us on a contract.
-pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<AvailableAction> {
+pub(crate) fn contract_actions(view: &ContractView, us: &Party, has_set_2: bool) -> Vec<AvailableAction> {
     let named = |clause: &ClauseView| clause.clause.when == Condition::Failed { inspector: *us };
     let inspects = view.stage == ContractStage::Binding && view.clauses.iter().any(named);
     let mut actions: Vec<AvailableAction> = Vec::from_iter(inspects.then_some((KindId::Inspected, None)));
@@ -33,9 +34,17 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
     if us != view.buyer && us != view.seller {
         return actions;
     }
+    let too_early = (!has_set_2).then_some("shared.rule-set");
     if view.stage == ContractStage::Offered {
-        let own = (view.owner == us).then_some("contracts.own-offer");
-        return vec![(KindId::ContractAccepted, own), (KindId::ContractDeclined, None)];
+        let first = match (view.owner == us, view.outdated) {
+            (true, Some(_)) => (KindId::FactsStated, too_early),
+            (true, None) => (KindId::ContractAccepted, Some("contracts.own-offer")),
+            (false, outdated) => (KindId::ContractAccepted, outdated.map(|_| "contracts.too-late")),
+        };
+        return vec![first, (KindId::ContractDeclined, None)];
+    }
+    if view.third_party.is_some() && binding_clauses(view).any(is_referable) {
+        actions.push((KindId::ClaimReferred, None));
     }
     for (kind, refused) in binding_clauses(view).flat_map(|clause| clause_actions(clause, &us)) {
         match actions.iter_mut().find(|known| known.0 == kind) {
@@ -44,7 +53,20 @@ pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<Available
             None => actions.push((kind, refused)),
         }
     }
+    if view.stage != ContractStage::Declined {
+        actions.extend(view.amendment.iter().map(|_| (KindId::AmendmentAnswered, None)));
+        actions.push((KindId::AmendmentOffered, too_early));
+    }
     actions
+}
+
+fn is_referable(clause: &ClauseView) -> bool {
+    let is_disputed = open_claim(clause).is_some_and(|claim| claim.stage == ClaimStage::Disputed);
+    is_disputed && !is_referred(clause)
+}
+
+fn is_referred(clause: &ClauseView) -> bool {
+    clause.referral.as_ref().is_some_and(|referral| referral.pending)
 }
 
 /// The clauses of a contract that binds both, or did until its order was cancelled.
@@ -99,7 +121,9 @@ fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
     } else {
         let nothing = claimable_outcome(clause).is_none().then_some("contracts.nothing-due");
         actions.push((KindId::ContractClaimed, nothing));
-        let obligation = matches!(clause.clause.when, Condition::Due { .. }) && clause.met == Bps(0);
+        let obligation = matches!(clause.clause.when, Condition::Due { .. })
+            && clause.met == Bps(0)
+            && (clause.ended.is_none() || clause.now.outcome.share > Bps(0));
         if obligation || open.is_some() {
             actions.push((KindId::ObligationMet, None));
         }
@@ -117,8 +141,16 @@ pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
         PendingAction::between(kind, by, to, until.as_ref())
     };
     let offered = (view.stage == ContractStage::Offered).then_some(&view.owner);
-    let mut pending: Vec<Option<PendingAction>> =
-        vec![offered.and_then(|owner| answer(KindId::ContractAccepted, owner, None))];
+    let conclusion = |owner: &String| match view.outdated {
+        None => answer(KindId::ContractAccepted, owner, None),
+        Some(_) if *owner == view.buyer => answer(KindId::FactsStated, &view.seller, None),
+        Some(_) => answer(KindId::FactsStated, &view.buyer, None),
+    };
+    let amendment = view.amendment.as_ref();
+    let mut pending: Vec<Option<PendingAction>> = vec![
+        offered.and_then(conclusion),
+        amendment.and_then(|offer| answer(KindId::AmendmentAnswered, &offer.by, None)),
+    ];
     for clause in binding_clauses(view) {
         if let Some(offer) = open_claim(clause).and_then(|claim| claim.offer.as_ref()) {
             pending.push(answer(KindId::SettlementAccepted, &offer.by, None));
@@ -152,7 +184,9 @@ pub(crate) fn home_notes(view: &ContractView, us: &Party) -> Vec<HomeNote> {
             until,
         })
     };
-    binding_clauses(view).filter_map(note).collect()
+    // A referred claim has the entry of its dispute.
+    let clauses = binding_clauses(view).filter(|clause| !is_referred(clause));
+    clauses.filter_map(note).collect()
 }
 
 /// Message code, column, share and deadline.

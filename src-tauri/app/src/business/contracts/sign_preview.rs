@@ -13,7 +13,7 @@ use crate::pdf::values;
 use crate::query::names;
 use crate::records::private::read_private_field;
 use ledger::{Party, Record, Subject, Time};
-use systems::contracts::evaluate::clause_outcome;
+use systems::contracts::evaluate::{TrustLevel, clause_outcome, evaluate_clause};
 use systems::contracts::records::{Clause, ClauseAmount, Condition, ContractClaimed, Side};
 use systems::contracts::state::{ContractState, Term};
 use systems::contracts::wording;
@@ -171,7 +171,7 @@ const fn outstanding_share(term: &Term, share: Bps) -> Bps {
 }
 
 /// A contract from the perspective of one side.
-struct ContractPerspective {
+pub(super) struct ContractPerspective {
     own_side: Side,
     /// The name of the other side.
     counterparty: LocalText,
@@ -180,7 +180,12 @@ struct ContractPerspective {
 }
 
 impl ContractPerspective {
-    fn new(workspace: &Workspace, us: &Party, subject: &Subject, [buyer, seller]: [&Party; 2]) -> Result<Self> {
+    pub(super) fn new(
+        workspace: &Workspace,
+        us: &Party,
+        subject: &Subject,
+        [buyer, seller]: [&Party; 2],
+    ) -> Result<Self> {
         let (us, other) = match us == buyer {
             true => (Side::Buyer, seller),
             false => (Side::Seller, buyer),
@@ -192,12 +197,12 @@ impl ContractPerspective {
         })
     }
 
-    fn amount_of(&self, share: Bps) -> LocalText {
+    pub(super) fn amount_of(&self, share: Bps) -> LocalText {
         values::share_of_value(share, self.value.as_ref())
     }
 
     /// The obligations of both sides. `by` is the delivery deadline.
-    fn obligations<'a>(&self, clauses: impl Iterator<Item = &'a Clause>, by: Time) -> Vec<SigningEffect> {
+    pub(super) fn obligations<'a>(&self, clauses: impl Iterator<Item = &'a Clause>, by: Time) -> Vec<SigningEffect> {
         let (ours, theirs): (Vec<&Clause>, Vec<&Clause>) = clauses.partition(|clause| clause.debtor() == self.own_side);
         let sum = |clauses: &[&Clause]| self.amount_of(Bps(clauses.iter().map(|clause| max_share(clause).0).sum()));
         let mut lines: Vec<SigningEffect> = ours
@@ -213,6 +218,27 @@ impl ContractPerspective {
             lines.push(effect_message("consequence.contract-brings", values));
         }
         lines
+    }
+
+    /// What has accrued under these clauses of a contract already, for each side that owes anything.
+    pub(super) fn accrued(&self, contract: &ContractState, terms: &[Term], now: Time) -> Vec<SigningEffect> {
+        let effect = |(code, is_ours): (&str, bool)| {
+            let terms = (terms.iter()).filter(|term| (term.clause.debtor() == self.own_side) == is_ours);
+            let by = |term, trust| evaluate_clause(term, contract, now, trust).share.0;
+            let share: u32 = terms
+                .map(|term| by(term, TrustLevel::All).max(by(term, TrustLevel::Independent)))
+                .sum();
+            let values = [
+                ("party", self.counterparty.clone()),
+                ("amount", self.amount_of(Bps(share))),
+            ];
+            (share > 0).then(|| effect_message(code, values))
+        };
+        let sides = [
+            ("consequence.accrued-costs", true),
+            ("consequence.accrued-brings", false),
+        ];
+        sides.into_iter().filter_map(effect).collect()
     }
 
     /// Our obligation under a clause, and its deadline.

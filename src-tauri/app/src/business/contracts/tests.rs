@@ -170,7 +170,7 @@ fn contract_runs_from_offer_to_settled_claim() {
     assert_eq!(deal.home_codes(buyer, "watch"), ["claim-growing"]);
     assert_eq!(deal.home_codes(buyer, "now"), ["claim-possible"]);
     assert_eq!(deal.home_codes(seller, "watch"), ["claim-growing", "claim-ahead"]);
-    assert_eq!(deal.available_actions(buyer), ["claimed", "met"]);
+    assert_eq!(deal.available_actions(buyer), ["claimed", "met", "amendment-offered"]);
     let view = deal.open(buyer, &deal.contract_subject())["view"].clone();
     let late = &view["clauses"][0]["now"];
     assert_eq!(
@@ -182,7 +182,10 @@ fn contract_runs_from_offer_to_settled_claim() {
     let claim = deal.sign_as(buyer, "contracts.claimed", &deal.contract_body(&claimed), &none);
 
     assert_eq!(deal.home_codes(seller, "now"), ["claim-received"]);
-    assert_eq!(deal.available_actions(seller), ["disputed", "settlement-offered"]);
+    assert_eq!(
+        deal.available_actions(seller),
+        ["disputed", "settlement-offered", "amendment-offered"]
+    );
     let disputed = json!({ "claim": claim, "reason": "beyond" });
     deal.sign_as(
         seller,
@@ -190,7 +193,10 @@ fn contract_runs_from_offer_to_settled_claim() {
         &deal.contract_body(&disputed),
         &json!({ "note": "the bank was closed" }),
     );
-    assert_eq!(deal.available_actions(seller), ["settlement-offered"]);
+    assert_eq!(
+        deal.available_actions(seller),
+        ["settlement-offered", "amendment-offered"]
+    );
     let settlement = json!({ "claim": claim, "share": 400 });
     let offer = deal.sign_as(
         buyer,

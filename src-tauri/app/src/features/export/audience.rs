@@ -15,11 +15,12 @@ const FULL: &str = "full";
 /// Types of which the public learns something.
 const PUBLIC_TYPES: [&str; 6] = ["product", "lot", "item", "shipment", "listing", "certificate"];
 /// Types that are part of a trade between firms.
-const DEAL_TYPES: [&str; 9] = [
+const DEAL_TYPES: [&str; 10] = [
     "shipment",
     "order",
     "invoice",
     "contract",
+    "dispute",
     "filing",
     "finance",
     "guarantee",

@@ -41,6 +41,7 @@ fn subject_types(table: Table) -> Vec<String> {
         Table::Orders => &["order"],
         Table::Invoices => &["invoice"],
         Table::Contracts => &["contract"],
+        Table::Disputes => &["dispute"],
         Table::Filings => &["filing"],
         Table::Inquiries => &["inquiry"],
         Table::Guarantees => &["guarantee"],

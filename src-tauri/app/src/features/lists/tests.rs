@@ -161,7 +161,7 @@ fn every_table_is_exported_without_internal_ids() {
     let app = app_with_sample(&folder);
     follow_tour(&app, usize::MAX);
     let tables = "products lots items shipments parties listings certificates orders invoices contracts filings \
-        inquiries guarantees finance loans";
+        inquiries guarantees finance loans disputes";
     for table in tables.split(' ') {
         let text = csv(&app, &query(table));
         let has_hash = text.split(|c: char| !c.is_ascii_hexdigit()).any(|run| run.len() >= 32);

@@ -184,6 +184,16 @@ fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> 
         .reduce(|one, other| format!("{one}\n{other}"));
     consignment.bank = billing::bank_of_order(pending.workspace, &order_subject)?;
     consignment.sources.push((offer_id, PRINTED_NOTE_FIELDS.to_vec()));
+    let third_party = match view.third_party {
+        Some(third) => Some((third, names::party_name(pending.workspace, &third.party)?)),
+        None => None,
+    };
+    let mut amendments = Vec::new();
+    for one in &found.records {
+        if let Payload::AmendmentAnswered(answer) = &one.payload {
+            amendments.extend(answer.agreed.clone().map(|terms| (one.stored.time, terms)));
+        }
+    }
     Ok(Content {
         kind: TradeKind::SalesContract(Some(ContractTerms {
             is_concluded: acceptance.is_some(),
@@ -191,6 +201,8 @@ fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> 
             dispute_days: view.dispute_days,
             law: view.law,
             forum: view.forum,
+            third_party,
+            amendments,
         })),
         number: view.number,
         date: day_of(acceptance.unwrap_or(offer).stored.time),

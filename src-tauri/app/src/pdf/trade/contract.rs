@@ -6,6 +6,7 @@ use super::table::{NUMBER, WIDE, text};
 use super::{ContractTerms, Languages, Printer};
 use crate::pdf::format::LocaleFormat;
 use crate::pdf::page::{Cell, Section, Style};
+use systems::contracts::records::ThirdPartyRole;
 use systems::shared::order_terms::Incoterm;
 
 /// The general terms of a firm that has written none, after the one on insurance.
@@ -36,6 +37,7 @@ pub(super) fn sales_contract(form: &mut Form<'_>, terms: Option<&ContractTerms>)
     let clauses = clauses_table(form, terms);
     form.sheet.add_table(clauses);
     if let Some(terms) = terms {
+        add_later_terms(form, terms);
         let facts = [
             form.fact("law", words.country(&terms.law)),
             form.fact("forum", terms.forum.as_str()),
@@ -53,6 +55,45 @@ pub(super) fn sales_contract(form: &mut Form<'_>, terms: Option<&ContractTerms>)
         form.signature("buyer", &trade.buyer, of_buyer),
     ];
     form.add_boxes(2, signatures);
+}
+
+/// Adds the agreement on the third party, and what each amendment has changed.
+fn add_later_terms(form: &mut Form<'_>, terms: &ContractTerms) {
+    let words = form.words;
+    if let Some((third, name)) = &terms.third_party {
+        let code = match third.role {
+            ThirdPartyRole::Mediator => "mediation-clause",
+            ThirdPartyRole::Arbitrator => "arbitration-clause",
+        };
+        for f in words.formats() {
+            let days = third.days.to_string();
+            let values = [("party", f.localize(name)), ("days", days.as_str())];
+            form.sheet.add_text(text(f.translate(code, &values)));
+        }
+    }
+    let added: usize = terms.amendments.iter().map(|(_, one)| one.clauses.len()).sum();
+    let mut first = terms.clauses.len().saturating_sub(added);
+    for (number, (at, amendment)) in (1u32..).zip(&terms.amendments) {
+        let ended = amendment.ended.iter().map(|index| usize::from(*index));
+        let changes = [
+            ("amendment-ends", clause_numbers(ended)),
+            ("amendment-adds", clause_numbers(first..first + amendment.clauses.len())),
+        ];
+        first += amendment.clauses.len();
+        for f in words.formats() {
+            let (number, day) = (number.to_string(), f.local_date(*at));
+            let mut sentences = vec![f.translate("amendment", &[("number", &number), ("day", &day)])];
+            for (code, numbers) in changes.iter().filter(|(_, numbers)| !numbers.is_empty()) {
+                sentences.push(f.translate(code, &[("numbers", numbers)]));
+            }
+            form.sheet.add_text(text(sentences.join(" ")));
+        }
+    }
+}
+
+fn clause_numbers(indices: impl Iterator<Item = usize>) -> String {
+    let numbers: Vec<String> = indices.map(|index| (index + 1).to_string()).collect();
+    numbers.join(", ")
 }
 
 fn in_each(words: Languages, clause: impl Fn(&LocaleFormat) -> String) -> Vec<Cell> {

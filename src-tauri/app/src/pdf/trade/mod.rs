@@ -24,6 +24,7 @@ use crate::error::Result;
 use boxes::Form;
 use chrono::NaiveDate;
 use ledger::Time;
+use systems::contracts::records::{AmendmentOffered, ThirdParty};
 use systems::shared::goods::LocalText;
 
 /// A document with all the data needed to write it.
@@ -69,6 +70,10 @@ pub(crate) struct ContractTerms {
     /// Governing law, ISO 3166-1 alpha-2.
     pub(crate) law: String,
     pub(crate) forum: String,
+    /// The mediator or arbitrator, with its name.
+    pub(crate) third_party: Option<(ThirdParty, LocalText)>,
+    /// The amendments in force, oldest first, each with its time. `clauses` includes those that they add.
+    pub(crate) amendments: Vec<(Time, AmendmentOffered)>,
 }
 
 /// The firm that writes the file.

@@ -148,6 +148,8 @@ fn contract_has_the_agreed_clauses_or_else_the_firms_or_else_the_standard_ones()
             dispute_days: 14,
             law: "DE".to_owned(),
             forum: "CIETAC".to_owned(),
+            third_party: None,
+            amendments: Vec::new(),
         });
         let text = text_of(&TradeDocument {
             kind: TradeKind::SalesContract(terms),

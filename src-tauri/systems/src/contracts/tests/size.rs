@@ -70,6 +70,7 @@ fn worst_case_contract(clauses: &[Clause], lines: usize, rules: RuleSet) -> Cont
             share: whole,
         }),
         record,
+        referred: None,
         settled: None,
         share: whole,
         until: now,
@@ -77,9 +78,9 @@ fn worst_case_contract(clauses: &[Clause], lines: usize, rules: RuleSet) -> Cont
     };
     let term = |clause: &Clause| Term {
         claim: Some(claim.clone()),
-        clause: clause.clone(),
         met: whole,
         shown: matches!(clause.when, Condition::Uncertified { .. }).then_some(record),
+        ..Term::new(clause)
     };
     let inspected = clauses
         .iter()

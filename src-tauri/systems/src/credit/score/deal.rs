@@ -282,6 +282,11 @@ impl Deal {
                 },
                 _ => return None,
             },
+            Payload::DisputeAnswered(record) => {
+                let (claim, share) = record.award()?;
+                let something = share.0 > 0;
+                DealEventKind::Agreed { claim, something }
+            }
             Payload::ObligationMet(record) => DealEventKind::Met { clause: record.clause },
             Payload::CustomsDecided(record) => DealEventKind::Decided {
                 filing: record.filing.clone(),

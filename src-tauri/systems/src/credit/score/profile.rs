@@ -1,6 +1,7 @@
 //! Folds a party's credit file into its deals, record by record. The result can be saved and resumed, so no record is
 //! processed twice.
 
+use super::contests::{AdverseEntry, Contests};
 use super::deal::{Deal, DealMark, Mark, MarkEffect};
 use super::loan::LoanHistory;
 use super::{FAULT_RETENTION, Side};
@@ -19,6 +20,8 @@ pub struct Profile {
     party: Party,
     deals: BTreeMap<Subject, Deal>,
     loans: BTreeMap<Subject, LoanHistory>,
+    #[serde(default = "Contests::new", skip_serializing_if = "Contests::is_empty")]
+    contests: Contests,
 }
 
 /// A referenced record is not available; without it the profile would differ from that of other nodes.
@@ -57,6 +60,7 @@ pub fn code_hash() -> String {
         env!("CARGO_PKG_VERSION"),
         include_str!("profile.rs"),
         include_str!("loan.rs"),
+        include_str!("contests.rs"),
         include_str!("deal.rs"),
         include_str!("deal/invoice.rs"),
         include_str!("deal/customs_hold.rs"),
@@ -67,6 +71,11 @@ pub fn code_hash() -> String {
     Hash::of(code.as_bytes()).to_string()
 }
 
+/// Whether a mark still counts: a negative one does for five years.
+fn is_kept(mark: &DealMark, now: Time) -> bool {
+    mark.mark.effect() == MarkEffect::Honoured || now.millis() - mark.time.millis() < FAULT_RETENTION
+}
+
 impl Profile {
     /// An empty profile.
     #[must_use]
@@ -75,6 +84,7 @@ impl Profile {
             party,
             deals: BTreeMap::new(),
             loans: BTreeMap::new(),
+            contests: Contests::new(),
         }
     }
 
@@ -105,6 +115,7 @@ impl Profile {
             _ => None,
         };
         let answered = answers.map(|id| record(&id).ok_or(MissingRecord(id))).transpose()?;
+        self.contests.add(committed);
         let orders = committed
             .record
             .subjects()
@@ -141,19 +152,47 @@ impl Profile {
         sales.map(|deal| deal.counterparty(Side::Seller)).collect()
     }
 
-    /// The marks of its deals on one side, without negative marks older than five years.
-    pub(super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
-        let deals = self
-            .deals
-            .values()
-            .filter(|deal| deal.side_of(&self.party) == Some(side));
-        let mut found: Vec<DealMark> = deals.flat_map(|deal| deal.marks(side, now)).collect();
-        let loans = self.loans.values().filter(|_| side == Side::Buyer);
-        found.extend(loans.filter_map(|loan| loan.mark(now)));
-        found.retain(|found| {
-            found.mark.effect() == MarkEffect::Honoured || now.millis() - found.time.millis() < FAULT_RETENTION
+    /// The marks of its deals on one side that count, each with its order.
+    fn marks_by_subject(&self, side: Side, now: Time) -> Vec<(&Subject, DealMark)> {
+        let deals = (self.deals.iter()).filter(|(_, deal)| deal.side_of(&self.party) == Some(side));
+        let all = deals.map(|(subject, deal)| (subject, deal.marks(side, now)));
+        let standing = all.flat_map(|(subject, marks)| {
+            let marks = self.contests.standing(subject, marks).into_iter();
+            marks.map(move |mark| (subject, mark))
         });
-        found
+        standing.filter(|(_, mark)| is_kept(mark, now)).collect()
+    }
+
+    /// The marks that count on one side.
+    pub(super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
+        let marks = self.marks_by_subject(side, now).into_iter();
+        let loans = self.loans.values().filter(|_| side == Side::Buyer);
+        let defaults = loans
+            .filter_map(|loan| loan.mark(now))
+            .filter(|mark| is_kept(mark, now));
+        marks.map(|(_, mark)| mark).chain(defaults).collect()
+    }
+
+    /// The records that contest entries of one side and are undecided; sorted.
+    pub(super) fn undecided_contests(&self, side: Side, now: Time) -> Vec<Hash> {
+        if self.contests.is_empty() {
+            return Vec::new();
+        }
+        let marks = self.marks_by_subject(side, now).into_iter();
+        let records = marks.filter_map(|(about, mark)| self.contests.undecided(about, &mark));
+        records.collect::<BTreeSet<Hash>>().into_iter().collect()
+    }
+
+    /// The entries that count against the party and can be contested, newest first.
+    #[must_use]
+    pub fn adverse_entries(&self, now: Time) -> Vec<AdverseEntry> {
+        let marks = [Side::Seller, Side::Buyer].map(|side| self.marks_by_subject(side, now));
+        let marks = marks.into_iter().flatten();
+        let mut entries: Vec<_> = marks
+            .filter_map(|(about, mark)| self.contests.entry(about, mark))
+            .collect();
+        entries.sort_by_key(|entry| std::cmp::Reverse(entry.time));
+        entries
     }
 
     /// Computes the statistics for one side.

@@ -21,6 +21,15 @@ pub(super) fn base_reason() -> LocalText {
     )
 }
 
+/// The note on entries that the firm contests.
+pub(super) fn contested_reason(times: usize) -> LocalText {
+    local_text(
+        format!("Entries that the firm contests; they count until they are struck: {times}"),
+        format!("企业提出异议的记录，撤销前仍然计分：{times}"),
+        format!("Einträge, denen die Firma widerspricht; sie zählen, bis sie gestrichen sind: {times}"),
+    )
+}
+
 /// The reason for a component based on `times` orders or invoices.
 pub(super) fn reason_text(reason: Reason, times: u32) -> LocalText {
     let [en, zh, de] = reason_heading(reason);

@@ -190,6 +190,28 @@ impl OrderState {
         self.delivery.place.is_same(&StoredPlace::from_place(place))
     }
 
+    /// Whether a contract on the order would have to know of this record. Movements on the way change no clause.
+    pub(super) fn outdates_facts(&self, payload: &Payload) -> bool {
+        match payload {
+            Payload::Departed(Departed { place, .. }) | Payload::Arrived(Arrived { place, .. }) => {
+                self.is_delivery_place(place)
+            }
+            Payload::ShipmentPlanned(_)
+            | Payload::Delivered(_)
+            | Payload::ShipmentCorrected(_)
+            | Payload::GoodsReceived(_)
+            | Payload::Invoiced(_)
+            | Payload::InvoiceAnswered(_)
+            | Payload::InvoicePaid(_)
+            | Payload::PaymentConfirmed(_)
+            | Payload::CustomsDecided(_)
+            | Payload::AppealAnswered(_)
+            | Payload::ChangeAnswered(_)
+            | Payload::ContractAccepted(_) => true,
+            _ => false,
+        }
+    }
+
     /// Records the first arrival at the delivery place.
     fn mark_arrived(&mut self, record: Hash, shipment: &Subject, time: Time) {
         let tracked = self.shipment_mut(shipment).filter(|tracked| tracked.arrived.is_none());

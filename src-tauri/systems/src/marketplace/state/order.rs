@@ -6,10 +6,10 @@ use crate::Payload;
 use crate::marketplace::records::{Change, Delivery, OrderEntered, Periods, closing_of};
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
-use crate::shared::facts::OrderFacts;
+use crate::shared::facts::{OrderFacts, StatedFacts};
 use crate::shared::goods::PartyRef;
 use crate::shared::order_parts::OrderParts;
-use crate::shared::order_terms::{Incoterm, Line};
+use crate::shared::order_terms::{Incoterm, Line, short_mark};
 use crate::shared::parts::Parts;
 use crate::shared::record_body::own_subject;
 use crate::shared::state_parts::{PendingConfirmation, StoredPlace, insert_link, subject_of};
@@ -89,6 +89,9 @@ pub struct OrderState {
     pub shipments: Vec<OrderShipment>,
     /// Current stage.
     pub stage: OrderStage,
+    /// The facts stated for an offered contract, until something happens that it would have to know.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stated: Option<StatedFacts>,
     /// Subscribers: the contract and both sides' credit files.
     pub tells: Vec<Subject>,
     /// Last witnessed time at which a quotation can be taken, or an order accepted.
@@ -170,6 +173,7 @@ impl OrderState {
             seller,
             shipments: Vec::new(),
             stage,
+            stated: None,
             tells: Vec::new(),
             until: None,
         };
@@ -382,6 +386,13 @@ impl SubjectState for OrderState {
             }
             _ => next.apply_shipment_event(subject, meta, payload, at),
         }
+        next.stated = match payload {
+            Payload::FactsStated(stated) => Some(StatedFacts {
+                contract: short_mark(&stated.contract),
+                record: meta.id,
+            }),
+            _ => self.stated.filter(|_| !self.outdates_facts(payload)),
+        };
         next.apply_closing(subject, payload);
         next.compact_shipments();
         next
@@ -434,6 +445,8 @@ impl SubjectState for OrderState {
             planned: !self.shipments.is_empty(),
             received: self.shipments.iter().any(sent),
             received_amounts: &self.received,
+            rejected_amounts: &self.rejected,
+            stated: self.stated,
         })
     }
 }
