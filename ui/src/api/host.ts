@@ -212,6 +212,14 @@ export interface Replies {
   "credit-prove-review": G.Review;
   "credit-proof": G.CreditProofCheck | null;
   "credit-check": G.CreditProofCheck;
+  "loan-preview": G.LoanSchedule;
+  "loan-review": G.Review;
+  "loan-step-review": G.Review;
+  loan: G.LoanSheet;
+  "lending-assessment": G.LendingAssessment;
+  "lending-book": G.LendingBook;
+  "lending-export": G.GeneratedFile;
+  "lending-limit-save": G.SignResult;
   promise: G.DepositModelPage;
   about: G.About;
 }

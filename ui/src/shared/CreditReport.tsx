@@ -16,7 +16,7 @@ const INITIAL_RECORDS = 10;
 /** Per system, the subject types on whose page a record can be corrected by its author or disputed. */
 const DISPUTE_SUBJECT_TYPES: Record<string, string[]> = {
   contracts: ["contract"],
-  credit: ["finance", "guarantee"],
+  credit: ["finance", "guarantee", "loan"],
   customs: ["filing"],
   logistics: ["shipment"],
   marketplace: ["invoice", "order"],

@@ -47,7 +47,15 @@ const hasRowFilter = (only: RowFilter | undefined) =>
   only !== undefined && (only.by !== undefined || Object.keys({ ...only.offers }).length > 0);
 
 /** The tables whose rows have a date, and where it applies amounts and references. */
-const TRADE_TABLES: readonly TableName[] = ["orders", "invoices", "shipments", "lots"];
+const TRADE_TABLES: readonly TableName[] = [
+  "orders",
+  "invoices",
+  "shipments",
+  "lots",
+  "finance",
+  "loans",
+  "guarantees",
+];
 
 /** Loads the visible rows in pages of 100. */
 function usePagedRows(query: ListQuery) {

@@ -376,6 +376,7 @@ export function RecordBody(props: {
     ...(props.payload.kind.startsWith("parties.partner") ? ["id"] : []),
     // A publication is named by its topic, and its content is shown on the page of its goods.
     ...(kind === "supply-chain.published" ? ["topic", "travels", "value"] : []),
+    ...(kind === "credit.loan-updated" ? ["step"] : []),
   ];
   const fullBody = bodyOf(props.payload);
   const rest = Object.entries(fullBody).filter(

@@ -131,6 +131,9 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   pledged: ["agreed", IconLock],
   sent: ["agreed", IconSend],
   drawn: ["agreed", IconCash],
+  running: ["agreed", IconCash],
+  defaulted: ["refused", IconAlertTriangle],
+  "loan.proposed": ["signed", IconQuestionMark],
   repaid: ["confirmed", IconCircleCheck],
   authority: ["agreed", IconGavel],
 };
@@ -192,6 +195,7 @@ const CAN_BE_LATE: Record<string, (status: string) => boolean> = {
   invoice: () => true,
   filing: (status) => status === "requested",
   finance: (status) => status === "drawn",
+  loan: (status) => status === "running",
 };
 
 /** Per subject type, the statuses that expire by themselves on the due date. */
@@ -199,6 +203,7 @@ const EXPIRING_STATUSES: Record<string, readonly string[]> = {
   certificate: ["ok"],
   guarantee: ["offered", "standing"],
   inquiry: ["asked"],
+  loan: ["proposed"],
 };
 
 /** A row's status now. The stored status dates from the subject's last record and may have expired since. */

@@ -49,8 +49,9 @@ const HIDDEN_COLUMNS: Partial<Record<TableName, readonly ColumnName[]>> = {
   invoices: ["at", "owner", "order", "container", "bill_of_lading"],
   contracts: ["at", "place"],
   filings: ["at", "place"],
-  guarantees: ["at"],
-  finance: ["at"],
+  guarantees: ["at", "owner"],
+  finance: ["at", "owner"],
+  loans: ["at", "owner"],
 };
 
 /** Subject types whose quantity is a package count; the column header gives the unit. */

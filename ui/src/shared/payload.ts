@@ -25,9 +25,10 @@ export function viewOf<T extends View["type"]>(detail: Detail | null | undefined
   return detail?.view.type === type ? (detail.view as Extract<View, { type: T }>) : null;
 }
 
-/** The i18n keys of a record's name, best first. A publication is named by its topic, if that is known. */
+/** The i18n keys of a record's name, best first. A publication is named by its topic, and a loan's record by its step. */
 export function kindKeys(record: Payload): string[] {
   const key = `kinds.${kindOf(record)}`;
+  if (record.kind === "credit.loan-updated.1") return [`${key}.${record.body.step}`, key];
   return record.kind === "supply-chain.published.1" ? [`${key}.${record.body.topic.split(/[/:]/)[0]}`, key] : [key];
 }
 

@@ -1,73 +1,76 @@
-// The deposit calculator: five sliders, whether performing pays off with those values, and the deposit needed if not.
+// The deposit calculator: an order's value and four sliders give the deposit to ask for, and its derivation unfolds.
 
 import { type PointerEvent, useId, useRef, useState } from "react";
-import type { CurveParameter, DepositModelPage, DepositPoint } from "../../api/generated";
+import type { CurveParameter, DepositModelPage, DepositPoint, Money } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Digits, Section } from "../../components/Blocks";
+import { Digits, Mono } from "../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
+import { assembleBody } from "../../shared/form/assemble";
+import { Fields } from "../../shared/form/Fields";
+import type { Field, FormValues } from "../../shared/form/spec";
 import { type Formats, useLocale } from "../../shared/format";
+import { applyBasisPoints, preferredCurrency } from "../../shared/money";
+import { useSession } from "../../shared/session";
 
-/** The inputs: worth and cost in any unit, the others in percent. */
-type InputName = "worth" | CurveParameter;
-type Inputs = Record<InputName, number>;
+/** The inputs, in percent. */
+type Inputs = Record<CurveParameter, number>;
 
-/** Range and step of each slider. */
-const SLIDER_RANGES: Record<InputName, { from: number; to: number; step: number }> = {
-  worth: { from: 1, to: 10, step: 0.1 },
-  cost: { from: 0, to: 10, step: 0.1 },
-  discount: { from: 1, to: 150, step: 1 },
-  survival: { from: 1, to: 100, step: 1 },
-  detection: { from: 10, to: 100, step: 1 },
+/** The range of each slider. */
+const SLIDER_RANGES: Record<CurveParameter, { from: number; to: number }> = {
+  survival: { from: 1, to: 100 },
+  detection: { from: 10, to: 100 },
+  cost: { from: 0, to: 100 },
+  discount: { from: 1, to: 100 },
 };
-const INPUT_NAMES = Object.keys(SLIDER_RANGES) as InputName[];
-/** The symbols that the founding paper uses. */
-const SYMBOLS: Record<InputName, string> = { worth: "U", cost: "C", discount: "δ", survival: "q", detection: "p" };
-/** Defaults: a trade worth three that costs two, with half of all breaches detected. */
-const DEFAULT_INPUTS: Inputs = { worth: 3, cost: 2, discount: 10, survival: 90, detection: 50 };
-/** The core uses integers; these are its scale factors for one unit and for one percent. */
-const UNIT_SCALE = 1_000;
-const PERCENT_SCALE = 10_000;
+const INPUT_NAMES = Object.keys(SLIDER_RANGES) as CurveParameter[];
+/** A regular partner that orders every quarter, at a margin of a fifth. */
+const DEFAULT_INPUTS: Inputs = { survival: 80, detection: 90, cost: 80, discount: 3 };
+const WORTH_FIELDS: Field[] = [{ path: "worth", type: "money", label: "promise.worth", wide: true }];
+/** The model runs on an order worth 10,000, so that its amounts are basis points of any order. */
+const WHOLE = 10_000;
 
-const toCoreUnits = (name: InputName, value: number): number =>
-  Math.round(value * (name === "worth" || name === "cost" ? UNIT_SCALE : PERCENT_SCALE));
+/** The core's units for one percent: basis points of the order, or millionths. */
+const scaleOf = (name: CurveParameter): number => (name === "cost" ? 100 : 10_000);
 
 function useDepositModel(numbers: Inputs, dragged: CurveParameter) {
-  const all = INPUT_NAMES.map((name) => [name, toCoreUnits(name, numbers[name])]);
-  const trade = Object.fromEntries(all) as Record<InputName, number>;
-  const { from, to } = SLIDER_RANGES[dragged];
+  const stated = Object.fromEntries(INPUT_NAMES.map((name) => [name, numbers[name] * scaleOf(name)])) as Inputs;
+  const [{ from, to }, scale] = [SLIDER_RANGES[dragged], scaleOf(dragged)];
   return useCall(
-    { call: "promise", trade, dragged, from: toCoreUnits(dragged, from), to: toCoreUnits(dragged, to) },
+    { call: "promise", trade: { ...stated, worth: WHOLE }, dragged, from: from * scale, to: to * scale },
     { keepPrevious: true },
   );
 }
 
-const formatInput = (name: InputName, value: number, f: Formats): string =>
-  name === "worth" || name === "cost" ? f.number(value) : f.share(value * 100);
+const percent = (value: number, f: Formats): string => f.share(value * 100);
+
+/** A share of the order in money, or in percent while no value is entered. */
+const ofOrder = (share: number, worth: Money | undefined, f: Formats): string =>
+  worth ? f.money(applyBasisPoints(worth, share)) : f.share(share);
+
+/** The deposit in basis points, rounded up to a whole percent, since less would not deter a breach. */
+const depositShare = (page: DepositModelPage): number => Math.ceil(page.proposal.deposit / 100) * 100;
 
 interface SliderProps {
-  name: InputName;
+  name: CurveParameter;
   value: number;
   set(value: number): void;
 }
 
 function Slider({ name, value, set }: SliderProps) {
   const { t, f } = useLocale();
-  const { from, to, step } = SLIDER_RANGES[name];
+  const { from, to } = SLIDER_RANGES[name];
   const id = useId();
   return (
     <div className="sr-slider">
-      <label htmlFor={id}>
-        {t(`promise.${name}`)} <i aria-hidden="true">{SYMBOLS[name]}</i>
-      </label>
-      <Digits aria-hidden="true">{formatInput(name, value, f)}</Digits>
+      <label htmlFor={id}>{t(`promise.${name}`)}</label>
+      <Digits aria-hidden="true">{percent(value, f)}</Digits>
       <input
         id={id}
         type="range"
         min={from}
         max={to}
-        step={step}
         value={value}
-        aria-valuetext={formatInput(name, value, f)}
+        aria-valuetext={percent(value, f)}
         aria-describedby={`${id}-why`}
         onChange={(e) => set(Number(e.currentTarget.value))}
         data-testid={`slider-${name}`}
@@ -85,12 +88,6 @@ const PLOT_AREA = {
   height: CHART_BOX.height - CHART_BOX.top - CHART_BOX.bottom,
 };
 
-/** Rounds up to a round number for the top of the axis. */
-function axisMaximum(value: number): number {
-  const size = 10 ** Math.floor(Math.log10(Math.max(value, 0.1)));
-  return [1, 1.5, 2, 3, 4, 6, 8, 10].map((n) => n * size).find((n) => n >= value) ?? value;
-}
-
 interface ChartProps {
   curve: DepositPoint[];
   dragged: CurveParameter;
@@ -104,26 +101,23 @@ interface ChartProps {
  */
 function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
   const { t, f } = useLocale();
-  const { from, to, step } = SLIDER_RANGES[dragged];
-  const top = axisMaximum(Math.max(...curve.map((point) => point.deposit)) / UNIT_SCALE);
+  const { from, to } = SLIDER_RANGES[dragged];
   const x = (at: number) => CHART_BOX.left + ((at - from) / (to - from)) * PLOT_AREA.width;
-  const y = (amount: number) => CHART_BOX.top + (1 - amount / top) * PLOT_AREA.height;
-  const scale = dragged === "cost" ? UNIT_SCALE : PERCENT_SCALE;
-  const line = curve
-    .map((point) => `${x(point.at / scale).toFixed(1)},${y(point.deposit / UNIT_SCALE).toFixed(1)}`)
-    .join(" ");
+  const y = (amount: number) => CHART_BOX.top + (1 - Math.min(amount, WHOLE) / WHOLE) * PLOT_AREA.height;
+  const scale = scaleOf(dragged);
+  const line = curve.map((point) => `${x(point.at / scale).toFixed(1)},${y(point.deposit).toFixed(1)}`).join(" ");
   const end = x((curve.at(-1)?.at ?? 0) / scale).toFixed(1);
   const drag = (event: PointerEvent<SVGSVGElement>) => {
     if (event.buttons !== 1) return;
     const box = event.currentTarget.getBoundingClientRect();
     const part = (((event.clientX - box.left) / box.width) * CHART_BOX.width - CHART_BOX.left) / PLOT_AREA.width;
     const at = from + Math.min(1, Math.max(0, part)) * (to - from);
-    set(Math.round(at / step) * step);
+    set(Math.round(at));
   };
   const label = t("promise.chart", {
-    deposit: f.number(deposit),
+    deposit: f.share(deposit),
     what: t(`promise.${dragged}`),
-    at: formatInput(dragged, value, f),
+    at: percent(value, f),
   });
   return (
     <svg
@@ -136,17 +130,17 @@ function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
       data-testid="promise-chart"
     >
       <polygon points={`${line} ${end},${CHART_BOX.top} ${x(from)},${CHART_BOX.top}`} className="sr-promise-honoured" />
-      {[0, top / 2, top].map((amount) => (
+      {[0, WHOLE / 2, WHOLE].map((amount) => (
         <g key={amount}>
           <line x1={x(from)} x2={x(to)} y1={y(amount)} y2={y(amount)} className="sr-promise-grid" />
           <text x={CHART_BOX.left - 8} y={y(amount) + 4} textAnchor="end">
-            {f.number(amount)}
+            {f.share(amount)}
           </text>
         </g>
       ))}
       {[from, (from + to) / 2, to].map((at, n) => (
         <text key={at} x={x(at)} y={CHART_BOX.height - 22} textAnchor={(["start", "middle", "end"] as const)[n]}>
-          {formatInput(dragged, at, f)}
+          {percent(at, f)}
         </text>
       ))}
       <text
@@ -165,44 +159,63 @@ function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
         y2={CHART_BOX.top + PLOT_AREA.height}
         className="sr-promise-here"
       />
-      <circle cx={x(value)} cy={y(Math.min(deposit, top))} r="6" className="sr-promise-dot" />
+      <circle cx={x(value)} cy={y(deposit)} r="6" className="sr-promise-dot" />
     </svg>
   );
 }
 
-/** The result, as a headline and an explanation. */
-function DepositOutcome(props: { page: DepositModelPage; worth: number }) {
+/** The deposit to ask for, and what the partner stands to gain and lose. */
+function DepositOutcome({ page, worth }: { page: DepositModelPage; worth: Money | undefined }) {
   const { t, f } = useLocale();
-  const { proposal } = props.page;
-  // The core returns the first integer above the required deposit. Round up, since less would not deter a breach.
-  const needed = proposal.deposit - 1;
-  const deposit = Math.ceil(needed / (UNIT_SCALE / 100)) / 100;
-  const share = f.share(Math.ceil((needed * 1_000) / toCoreUnits("worth", props.worth)) * 10);
-  const below = proposal.threshold > 0;
+  const share = depositShare(page);
+  const loss = Math.round(Math.max(page.proposal.at_risk, 0) / 10_000) * 100;
+  const needed = t("promise.deposit", { deposit: ofOrder(share, worth, f), share: f.share(share) });
   return (
     <div className="sr-explain" role="status" data-testid="promise-outcome">
-      <strong>
-        {proposal.deposit > 0 ? t("promise.deposit", { deposit: f.number(deposit), share }) : t("promise.keeps")}
-      </strong>{" "}
+      <strong>{share === 0 ? t("promise.keeps") : share > WHOLE ? t("promise.too-risky") : needed}</strong>{" "}
       {f.text([
-        f.local(proposal.explanation),
-        below ? t("promise.threshold", { rate: f.share(Math.floor(proposal.threshold / 100)) }) : t("promise.never"),
+        t("promise.stakes", { gain: ofOrder(WHOLE / 2, worth, f), loss: ofOrder(loss, worth, f) }),
+        t("promise.estimate"),
       ])}
     </div>
   );
 }
 
-export function DepositCalculator() {
+function Derivation({ page }: { page: DepositModelPage }) {
   const { t, f } = useLocale();
+  const { threshold, explanation } = page.proposal;
+  return (
+    <details data-testid="promise-derivation">
+      <summary>{t("promise.how")}</summary>
+      <p>{t("promise.model")}</p>
+      <p>
+        <Mono>{"P > U / 2p − (U − C) / 2r,  r = (1 + δ) / q − 1"}</Mono>
+      </p>
+      <p>
+        {f.text([
+          f.local(explanation),
+          threshold > 0 ? t("promise.threshold", { rate: f.share(Math.floor(threshold / 100)) }) : t("promise.never"),
+        ])}
+      </p>
+      <p className="sr-soft">{f.pair(t("promise.paper"), f.local(page.note))}</p>
+    </details>
+  );
+}
+
+export function DepositCalculator() {
+  const { t } = useLocale();
+  const currency = preferredCurrency(useSession().party_view?.profile.country);
+  const [values, setValues] = useState<FormValues>({ worth: { text: "50000", currency } });
+  const { body, problems } = assembleBody(WORTH_FIELDS, values);
   const [numbers, setNumbers] = useState(DEFAULT_INPUTS);
-  const [dragged, setDragged] = useState<CurveParameter>("detection");
+  const [dragged, setDragged] = useState<CurveParameter>("survival");
   const page = useDepositModel(numbers, dragged);
   // Until the new curve arrives, draw the old one against its own input.
   const drawn = useRef(dragged);
   if (!page.isPlaceholderData) drawn.current = dragged;
-  const set = (name: InputName, value: number) => {
-    setNumbers((before) => ({ ...before, [name]: Math.round(value * 10) / 10 }));
-    if (name !== "worth") setDragged(name);
+  const set = (name: CurveParameter, value: number) => {
+    setNumbers((before) => ({ ...before, [name]: value }));
+    setDragged(name);
   };
   return (
     <div className="sr-promise" data-testid="promise">
@@ -210,27 +223,28 @@ export function DepositCalculator() {
       <ErrorBanner error={page.error} />
       {page.data ? (
         <>
-          <DepositOutcome page={page.data} worth={numbers.worth} />
+          <DepositOutcome page={page.data} worth={body.worth as Money | undefined} />
           <div className="sr-promise-both">
             <div className="sr-sliders">
+              <Fields {...{ values, problems }} kind="" fields={WORTH_FIELDS} detail={null} me="" set={setValues} />
               {INPUT_NAMES.map((name) => (
                 <Slider key={name} name={name} value={numbers[name]} set={(value) => set(name, value)} />
               ))}
             </div>
-            <figure>
-              <figcaption className="sr-soft">{t("promise.axis")}</figcaption>
-              <DepositChart
-                curve={page.data.curve}
-                dragged={drawn.current}
-                value={numbers[drawn.current]}
-                deposit={page.data.proposal.deposit / UNIT_SCALE}
-                set={(value) => set(drawn.current, value)}
-              />
-            </figure>
+            <div>
+              <figure>
+                <figcaption className="sr-soft">{t("promise.axis")}</figcaption>
+                <DepositChart
+                  curve={page.data.curve}
+                  dragged={drawn.current}
+                  value={numbers[drawn.current]}
+                  deposit={depositShare(page.data)}
+                  set={(value) => set(drawn.current, value)}
+                />
+              </figure>
+              <Derivation page={page.data} />
+            </div>
           </div>
-          <Section title={t("promise.paper")}>
-            <p className="sr-explain">{f.local(page.data.note)}</p>
-          </Section>
         </>
       ) : (
         !page.isError && <LoadingSkeleton lines={8} />

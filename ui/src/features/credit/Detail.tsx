@@ -1,4 +1,4 @@
-// The detail page for credit subjects: a credit file, an inquiry, a guarantee or invoice financing.
+// The detail page for credit subjects: a credit file, an inquiry, a guarantee, invoice financing or a loan.
 
 import type { CreditFileView } from "../../api/generated";
 import { DetailPage, DetailTop, Facts, PageHead, Section } from "../../components/Blocks";
@@ -9,6 +9,7 @@ import { TimelineSection } from "../../shared/Timeline";
 import { FinanceDetail } from "./Finance";
 import { GuaranteeDetail } from "./Guarantee";
 import { InquiryDetail } from "./Inquiry";
+import { LoanDetail } from "./lending/Loan";
 import { InquiryList } from "./OwnFile";
 
 /** The summary of a credit file that this node holds. */
@@ -44,6 +45,8 @@ function DetailByType(props: DetailProps) {
       return <GuaranteeDetail {...props} view={view} />;
     case "finance":
       return <FinanceDetail {...props} view={view} />;
+    case "loan":
+      return <LoanDetail {...props} view={view} />;
     default:
       return null;
   }

@@ -1,4 +1,5 @@
-// The invoice financing detail: the invoice's eligibility, the lenders' offers and the loan's status.
+// The invoice financing detail: the invoice's eligibility, a lender's assessment, the lenders'
+// offers and the loan's status.
 
 import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
 import type { Detail, FinanceOfferView, FinanceView } from "../../api/generated";
@@ -17,7 +18,9 @@ import { idOf, nameOf, useLocale } from "../../shared/format";
 import { SubjectLink, SubjectLinks } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
+import { useSession } from "../../shared/session";
 import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
+import { Assessment } from "./lending/Assessment";
 
 /** The checks that make an invoice eligible for a loan, based on the buyer's own records. */
 function InvoiceEligibility({ view }: { view: FinanceView }) {
@@ -29,7 +32,7 @@ function InvoiceEligibility({ view }: { view: FinanceView }) {
   ];
   return (
     <Section title={t("credit.standing")} id="standing">
-      <PlainList>
+      <PlainList className="sr-plain sr-lending-checks">
         {facts.map(([name, holds]) => {
           const StatusIcon = holds ? IconCircleCheck : IconCircleDashed;
           return (
@@ -69,7 +72,12 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
   const { t, f } = useLocale();
   const amount = invoiceAmountOf(detail);
   const requested = view.stage === "asked";
-  const closed = requested && view.obstacle !== null;
+  const { party } = useSession();
+  const hasDeclined = view.declined.includes(party ?? "");
+  const isDeclined = hasDeclined || (requested && view.declined.length === view.lenders.length);
+  const closed = requested && view.obstacle !== null && !hasDeclined;
+  const lendersOf = (ids: string[]) => requested && ids.length > 0 && <SubjectLinks ids={ids} names={detail.names} />;
+  const asked = view.lenders.filter((lender) => !view.declined.includes(lender));
   return (
     <>
       <PageHead
@@ -77,7 +85,7 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
         subtitle={view.payer && t("credit.owed-by", { name: nameOf(idOf(view.payer), detail.names, f.language) })}
       />
       <StateRow>
-        <StateChip state={view.stage} subjectType="finance" />
+        <StateChip state={isDeclined ? "declined" : view.stage} subjectType="finance" />
         {view.arrears > 0 && <StateChip state="late" subjectType="finance" />}
       </StateRow>
       <Actions detail={detail} />
@@ -95,11 +103,14 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
             [t("fields.seller"), <SubjectLink key="s" id={view.seller} names={detail.names} />],
             [t("credit.due"), f.zoned(view.due)],
             [t("credit.paid"), view.paid && t("common.yes")],
-            [t("fields.lenders"), requested && <SubjectLinks key="l" ids={view.lenders} names={detail.names} />],
+            [t("fields.lenders"), lendersOf(asked)],
+            [t("lending.declined-by"), lendersOf(view.declined)],
           ]}
         />
       </DetailTop>
-      {(requested || view.stage === "pledged") && <InvoiceEligibility view={view} />}
+      {hasDeclined && <SoftParagraph data-testid="declined">{t("lending.we-declined")}</SoftParagraph>}
+      {(requested || view.stage === "pledged") && !hasDeclined && <InvoiceEligibility view={view} />}
+      {!["repaid", "ended"].includes(view.stage) && <Assessment subject={view.subject} />}
       <Section title={t(requested ? "credit.offers" : "credit.loan")} id="offers">
         {view.offers.length > 0 ? (
           <PlainList>

@@ -1,5 +1,5 @@
-// The credit page, with tabs for the own credit file, inquiries, guarantees, invoice financing and the deposit
-// calculator.
+// The credit page, with tabs for the own credit file, inquiries, guarantees, invoice financing, loans, the
+// lender's book and the deposit calculator.
 
 import { useTranslation } from "react-i18next";
 import { PageHead } from "../../components/Blocks";
@@ -10,23 +10,27 @@ import { navigate } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { DepositCalculator } from "./DepositCalculator";
 import { CreditDetail } from "./Detail";
+import { LendingBookPage } from "./lending/Book";
 import { OwnCreditFile } from "./OwnFile";
 
-const LIST_TABS = ["inquiries", "guarantees", "finance"] as const;
+const LIST_TABS = ["inquiries", "guarantees", "finance", "loans"] as const;
 type ListName = (typeof LIST_TABS)[number];
-const TABS = ["file", ...LIST_TABS, "promise"] as const;
+const TABS = ["file", ...LIST_TABS, "book", "promise"] as const;
 
 const STATUS_FILTERS: Record<ListName, readonly string[]> = {
   inquiries: ["all", "asked", "consented"],
   guarantees: ["all", "offered", "standing"],
   finance: ["all", "asked", "drawn"],
+  loans: ["all", "proposed", "running", "late"],
 };
 const COLUMNS: readonly ColumnName[] = ["number", "other", "status", "due", "owner", "at"];
+const MONEY_COLUMNS: readonly ColumnName[] = ["number", "other", "status", "amount", "balance", "due", "owner", "at"];
 
 /** The record kind that creates an entry of each list. A guarantee is created from its contract. */
 const CREATE_KINDS: Partial<Record<ListName, string>> = {
   inquiries: "credit.inquired",
   finance: "credit.finance-asked",
+  loans: "credit.loan-proposed",
 };
 
 function NewButton({ list }: { list: ListName | undefined }) {
@@ -47,7 +51,7 @@ function CreditList({ list }: { list: ListName }) {
       table={list}
       path={path}
       chips={STATUS_FILTERS[list]}
-      columns={COLUMNS}
+      columns={list === "inquiries" ? COLUMNS : MONEY_COLUMNS}
       empty={t(`credit.empty-${list}`)}
       Detail={CreditDetail}
     />
@@ -67,6 +71,7 @@ export function CreditPage(props: { tab: string }) {
       <PageTabs tabs={TABS} tab={tab} labelPrefix="credit.tabs" open={open} />
       {tab === "file" && <OwnCreditFile />}
       {list && <CreditList key={list} list={list} />}
+      {tab === "book" && <LendingBookPage />}
       {tab === "promise" && <DepositCalculator />}
     </div>
   );

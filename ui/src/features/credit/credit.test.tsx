@@ -244,6 +244,7 @@ const financeView: View = {
   stage: "asked",
   obstacle: null,
   lenders: [BANK],
+  declined: [],
   offers: [{ record: RECORD, lender: BANK, advance: 8_000, fee: 150, until: NEXT_MONTH, over: false }],
   arrears: 0,
 };
@@ -319,26 +320,33 @@ describe("deposit calculator", () => {
   const promise = (request: Call): DepositModelPage => {
     const trade = request.call === "promise" ? request.trade : null;
     const deposit = (trade?.discount ?? 0) > 500_000 ? 1_200 : 0;
-    const proposal = { keeps: deposit === 0, threshold: 280_000, deposit, explanation: { en: "Because." } };
+    const proposal = {
+      keeps: deposit === 0,
+      threshold: 280_000,
+      deposit,
+      at_risk: 300_000,
+      explanation: { en: "Because." },
+    };
     return { proposal, curve, note: { en: "Note on the original research paper" } };
   };
 
   it("recalculates the deposit when an input changes", async () => {
     const transport = renderApp(freshSession, "#/credit/promise", { promise });
-    expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(/No deposit is needed.*Because\..*28%/);
+    expect(await screen.findByTestId("promise-outcome")).toHaveTextContent(
+      /No deposit is needed.*gains .{4}25,000\.00 at once.*worth .{4}15,000\.00/,
+    );
+    expect(screen.getByText(/Because\..*28%/)).not.toBeVisible();
     fireEvent.change(screen.getByTestId("slider-discount"), { target: { value: "100" } });
+    fireEvent.change(screen.getByTestId("field-worth"), { target: { value: "20000" } });
     await waitFor(() =>
       expect(screen.getByTestId("promise-outcome")).toHaveTextContent(
-        "A deposit of 1.2 (40% of a transaction) is needed.",
+        /Ask for a deposit of .{4}2,400\.00 \(12% of the order\)/,
       ),
     );
     const last = requestsOf(transport, "promise").at(-1);
-    expect([last?.dragged, last?.trade.discount, last?.trade.worth]).toEqual(["discount", 1_000_000, 3_000]);
-    expect(screen.getByRole("slider", { name: /Probability of repeat business/ })).toHaveAttribute(
-      "aria-valuetext",
-      "90%",
-    );
-    expect(screen.getByRole("img", { name: /A deposit of 1\.2/ })).toBeVisible();
+    expect([last?.dragged, last?.trade.discount, last?.trade.cost]).toEqual(["discount", 1_000_000, 8_000]);
+    expect(screen.getByRole("slider", { name: /Chance of another order/ })).toHaveAttribute("aria-valuetext", "80%");
+    expect(screen.getByRole("img", { name: /A deposit of 12%/ })).toBeVisible();
     expect(await axeViolations()).toEqual([]);
   });
 });

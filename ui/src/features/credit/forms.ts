@@ -4,6 +4,7 @@ import { type ComponentType, lazy } from "react";
 import type { JsonValue, Payload } from "../../api/generated";
 import { assembleBody, dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
+import { NOTE_FIELD } from "../../shared/form/notes";
 import {
   asStandalone,
   type CustomField,
@@ -139,6 +140,8 @@ const offerGuaranteeForm: Form = {
   kind: "credit.guarantee-offered",
   home: ["credit", "guarantees"],
   fields: [customField("debtor", SIDE_FIELD), { path: "cap", type: "share" }, UNTIL, NUMBER],
+  // A guarantor does not read the order's prices.
+  private: [{ path: "amount", type: "money", optional: true }],
   start: (from) => ({ number: defaultNumber(), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
   fixed: (from, values) => {
     const contract = contractOf(from);
@@ -203,6 +206,14 @@ const offerFinanceForm: Form = {
   Extra: lazy(async () => ({ default: (await import("./Choices")).InvoiceAmount })),
 };
 
+const declineFinanceForm: Form = {
+  kind: "credit.finance-declined",
+  home: ["credit", "finance"],
+  fields: [],
+  private: [NOTE_FIELD],
+  fixed: financeReference,
+};
+
 const acceptFinanceForm: Form = {
   kind: "credit.finance-accepted",
   home: ["credit", "finance"],
@@ -240,6 +251,7 @@ export const forms: Form[] = [
   releaseGuaranteeForm,
   asStandalone(requestFinanceForm),
   offerFinanceForm,
+  declineFinanceForm,
   acceptFinanceForm,
   paymentForm("credit.finance-drawn"),
   paymentForm("credit.finance-repaid"),

@@ -35,5 +35,15 @@ export const CREDIT_BODIES = {
   "credit.finance-accepted.1": { finance: FINANCE, invoice: INVOICE, offer: HASH, lender: C },
   "credit.finance-drawn.1": { finance: FINANCE, at: EVENT_TIME },
   "credit.finance-repaid.1": { finance: FINANCE, at: EVENT_TIME },
+  "credit.finance-declined.1": { finance: FINANCE },
+  "credit.loan-proposed.1": {
+    number: "L1",
+    lender: { party: C },
+    borrower: { party: M },
+    instalments: [{ due: TIME, share: 10_000 }],
+    grace_days: 30,
+    until: TIME,
+  },
+  "credit.loan-updated.1": { loan: `loan:${C}:L1`, step: "repayment-confirmed", share: 2_500, at: EVENT_TIME },
   "credit.finance-ended.1": { finance: FINANCE },
 } satisfies Partial<Bodies>;

@@ -1,0 +1,120 @@
+// What a lender decides on: for the borrower and the debtor, their score, payment history and our exposure.
+
+import type { AssessedFirm, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline } from "../../../components/Blocks";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
+import { NoScore } from "../../../shared/CreditScore";
+import { useLocale } from "../../../shared/format";
+import { subjectUrl } from "../../../shared/route";
+import { AlertChips } from "./Figures";
+import { LimitButton } from "./LimitDialog";
+
+/** The current report if the firm consents, or else the one with which it last answered us. */
+function Score({ party, inquiry, sells }: { party: string; inquiry: string | null; sells: boolean }) {
+  const { t, f } = useLocale();
+  const current = useCall({ call: "credit", about: party });
+  const answered = useCall({ call: "credit", about: inquiry ?? "" }, { enabled: current.isError && inquiry !== null });
+  const page = current.isError ? answered.data : current.data;
+  if (!page) return current.error ? <NoScore party={party} error={current.error} /> : <LoadingSkeleton lines={2} />;
+  const { merchant, buyer, time } = page.report;
+  const isDated = current.isError || page.attested?.current === false;
+  const scoreOf = (role: string, score: number): [string, React.ReactNode] => [
+    t("lending.score-as", { role }),
+    <span key={role}>
+      <strong className="sr-lending-score">{f.number(score)}</strong>{" "}
+      <Soft>{t("report.of", { most: f.number(1_000) })}</Soft>
+    </span>,
+  ];
+  const { settled: paid, late, disputed } = buyer.facts;
+  return (
+    <div data-testid="assessed-score">
+      <Facts
+        items={[
+          ...(sells ? [scoreOf(t("lending.as-seller"), merchant.score.score)] : []),
+          scoreOf(t("lending.as-buyer"), buyer.score.score),
+          [t("lending.pays-all"), t("lending.pays-all-is", { paid, late, disputed })],
+        ]}
+      />
+      {isDated && <Hint>{t("lending.report-of", { day: f.day(time) })}</Hint>}
+      {page.missing > 0 && <Hint>{t("credit.missing", { count: page.missing })}</Hint>}
+    </div>
+  );
+}
+
+function OwnPayments({ payments }: { payments: PaymentRecord }) {
+  const { t } = useLocale();
+  const { on_time, late, overdue, worst_days } = payments;
+  if (on_time + late + overdue === 0) return t("lending.pays-us-none");
+  return (
+    <span className={overdue > 0 ? "sr-warn" : undefined}>
+      {t("lending.pays-us-is", { on_time, late, overdue })}
+      {worst_days > 0 && <Subline>{t("lending.worst", { count: worst_days })}</Subline>}
+    </span>
+  );
+}
+
+function Exposure({ exposure, asked }: { exposure: LendingExposure; asked: Money | null }) {
+  const { t, f } = useLocale();
+  const { currency, total, limit } = exposure;
+  const against = (amount: number) => (
+    <span className="sr-line">
+      {f.money({ amount, currency })}
+      {limit !== null && amount > limit && <AlertChips alerts={["limit"]} />}
+    </span>
+  );
+  return (
+    <div data-testid="exposure">
+      <Facts
+        items={[
+          [t("lending.exposure"), against(total)],
+          [t("lending.with-request"), asked?.currency === currency && against(total + asked.amount)],
+          [t("lending.columns.limit"), <LimitButton key="l" exposure={exposure} />],
+        ]}
+      />
+    </div>
+  );
+}
+
+function FirmCard({ assessed, asked }: { assessed: AssessedFirm; asked: Money | null }) {
+  const { t, f } = useLocale();
+  const { id, name } = assessed.firm;
+  const role = assessed.is_debtor ? "debtor" : "borrower";
+  return (
+    <section className="sr-score sr-lending-card" aria-label={t(`lending.columns.${role}`)} data-testid={role}>
+      <Paragraph>
+        <Soft>{t(`lending.columns.${role}`)}</Soft>{" "}
+        <Link href={subjectUrl("party" in id ? `party:${id.party}:self` : id.partner)}>{f.local(name)}</Link>
+      </Paragraph>
+      {"party" in id ? (
+        <Score party={id.party} inquiry={assessed.inquiry} sells={!assessed.is_debtor} />
+      ) : (
+        <Hint>{t("lending.no-key")}</Hint>
+      )}
+      <Facts items={[[t("lending.pays-us"), <OwnPayments key="p" payments={assessed.payments} />]]} />
+      {assessed.exposures.map((exposure) => (
+        <Exposure key={exposure.currency} exposure={exposure} asked={asked} />
+      ))}
+    </section>
+  );
+}
+
+/** Shows nothing to a firm that is not the lender. */
+export function Assessment({ subject }: { subject: string }) {
+  const { data, error } = useCall({ call: "lending-assessment", subject });
+  if (!data?.firms.length) return <ErrorBanner error={error} />;
+  return (
+    <div className="sr-lending-assessment" data-testid="assessment">
+      {data.alerts.length > 0 && (
+        <StateRow>
+          <AlertChips alerts={data.alerts} />
+        </StateRow>
+      )}
+      <div className="sr-scores">
+        {data.firms.map((assessed) => (
+          <FirmCard key={String(assessed.is_debtor)} assessed={assessed} asked={data.asked} />
+        ))}
+      </div>
+    </div>
+  );
+}

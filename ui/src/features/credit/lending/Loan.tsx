@@ -1,0 +1,127 @@
+// The page of a loan: its terms, balance and schedule, our next steps, and for a lender the assessment of the borrower.
+
+import { Button, Menu } from "@mantine/core";
+import { IconChevronDown } from "@tabler/icons-react";
+import type { LoanSheet, LoanView } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import {
+  Banner,
+  DetailTop,
+  Facts,
+  Hint,
+  PageHead,
+  SecondaryButton,
+  Section,
+  StateRow,
+} from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { openPrefilled } from "../../../shared/form/open";
+import { idOf, nameOf, useLocale } from "../../../shared/format";
+import type { Body } from "../../../shared/payload";
+import { StateChip } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { Assessment } from "./Assessment";
+import { ScheduleTable } from "./Figures";
+import { LOAN_KIND, STEP_KIND } from "./forms";
+import { type PageStep, pageSteps } from "./steps";
+import { TermsText } from "./Terms";
+
+/** Steps that are rarely the reason to open the page, and so are under More. */
+const RARE_STEPS: PageStep[] = ["countered", "taken-back", "settled", "cancelled"];
+
+function openStep(step: PageStep, view: LoanView, { schedule }: LoanSheet) {
+  const { lender, borrower, grace_days, subject } = view;
+  if (step !== "countered") return openPrefilled(STEP_KIND, { step }, { about: subject });
+  const privateValues = { amount: schedule?.amount, loan_terms: schedule?.terms } as Body;
+  openPrefilled(LOAN_KIND, { lender, borrower, grace_days, replaces: subject } as Body, { privateValues });
+}
+
+function StepButtons({ view, sheet }: { view: LoanView; sheet: LoanSheet }) {
+  const { t } = useLocale();
+  const steps = pageSteps(view, sheet);
+  const shown = steps.filter((step) => !RARE_STEPS.includes(step)).slice(0, 2);
+  const more = steps.filter((step) => !shown.includes(step));
+  const propsOf = (step: PageStep) => ({
+    onClick: () => openStep(step, view, sheet),
+    "data-testid": `loan-${step}`,
+    children: t(`lending.steps.${step}`),
+  });
+  return (
+    <WhenUnlocked>
+      {shown.map((step, n) => (
+        <Button key={step} size="sm" variant={n === 0 ? "filled" : "default"} {...propsOf(step)} />
+      ))}
+      {more.length > 0 && (
+        <Menu position="bottom-end" shadow="md">
+          <Menu.Target>
+            <SecondaryButton size="sm" rightSection={<IconChevronDown size={14} />} data-testid="loan-more">
+              {t("common.more")}
+            </SecondaryButton>
+          </Menu.Target>
+          <Menu.Dropdown>
+            {more.map((step) => (
+              <Menu.Item key={step} {...propsOf(step)} />
+            ))}
+          </Menu.Dropdown>
+        </Menu>
+      )}
+    </WhenUnlocked>
+  );
+}
+
+function Balance({ view, sheet }: { view: LoanView; sheet: LoanSheet }) {
+  const { t, f } = useLocale();
+  const { schedule } = sheet;
+  if (!schedule) return <Banner tone="late" title={t("lending.terms-unread")} id="terms-unread" />;
+  const money = (amount: number) => f.money({ ...schedule.amount, amount });
+  const isOutstanding = view.stage === "running" || view.stage === "defaulted";
+  return (
+    <>
+      {sheet.overdue > 0 && (
+        <Banner tone="late" title={t("credit.arrears", { count: sheet.days_late })} id="arrears">
+          {t("lending.overdue", { amount: money(sheet.overdue) })}
+        </Banner>
+      )}
+      <Facts
+        items={[
+          [t("fields.amount"), f.money(schedule.amount)],
+          [t("fields.loan_terms"), <TermsText key="t" value={schedule.terms} />],
+          [t("columns.loans.balance"), isOutstanding && money(sheet.principal_open)],
+          [t("lending.open"), isOutstanding && money(sheet.open)],
+          [t("lending.reported"), sheet.reported > 0 && money(sheet.reported)],
+          [t("fields.grace_days"), f.number(view.grace_days)],
+          [t("fields.credit.loan-proposed.until"), view.stage === "proposed" && f.day(view.until)],
+        ]}
+      />
+      {isOutstanding && !view.acknowledged && <Hint>{t("lending.unacknowledged")}</Hint>}
+    </>
+  );
+}
+
+export function LoanDetail({ detail, view }: DetailProps & { view: LoanView }) {
+  const { t, f } = useLocale();
+  const query = useCall({ call: "loan", subject: view.subject });
+  const sheet = query.data;
+  const [lender, borrower] = [view.lender, view.borrower].map((side) => nameOf(idOf(side), detail.names, f.language));
+  return (
+    <>
+      <PageHead title={`${t("types.loan")} ${view.number}`} subtitle={t("lending.lends-to", { lender, borrower })} />
+      <StateRow>
+        <StateChip state={view.over ? "expired" : view.stage} subjectType="loan" />
+      </StateRow>
+      <Actions detail={detail} hasMain before={sheet && <StepButtons view={view} sheet={sheet} />} />
+      <DetailTop>
+        {view.contested && <Banner tone="refused" title={t("lending.contested")} id="contested" />}
+        {sheet ? <Balance view={view} sheet={sheet} /> : <QueryStatus query={query} lines={3} />}
+      </DetailTop>
+      {view.stage === "proposed" && <Assessment subject={view.subject} />}
+      {sheet?.schedule && (
+        <Section title={t("lending.schedule")} id="schedule">
+          <ScheduleTable schedule={sheet.schedule} paid={sheet.paid || undefined} />
+        </Section>
+      )}
+    </>
+  );
+}
