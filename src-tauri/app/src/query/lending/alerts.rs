@@ -77,6 +77,9 @@ fn has_disputed_claim(records: &[DecodedRecord]) -> bool {
             Payload::ClaimDisputed(record) => {
                 open.insert(record.claim);
             }
+            Payload::DisputeAnswered(record) => {
+                open.retain(|open| record.award().is_none_or(|(claim, _)| claim != *open));
+            }
             Payload::SettlementAccepted(record) => match find(&record.offer).map(|offer| &offer.payload) {
                 Some(Payload::SettlementOffered(offer)) => {
                     open.remove(&offer.claim);

@@ -58,6 +58,11 @@ impl LoanHistory {
         }
     }
 
+    /// The record that contests its default.
+    pub(super) fn contest(&self) -> Option<Hash> {
+        self.default.as_ref()?.records.get(1).copied()
+    }
+
     /// The mark of its default. A debt that the borrower admits does not age until the loan is closed.
     pub(super) fn mark(&self, now: Time) -> Option<DealMark> {
         let default = self.default.as_ref()?;

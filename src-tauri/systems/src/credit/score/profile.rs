@@ -175,12 +175,19 @@ impl Profile {
 
     /// The records that contest entries of one side and are undecided; sorted.
     pub(super) fn undecided_contests(&self, side: Side, now: Time) -> Vec<Hash> {
-        if self.contests.is_empty() {
-            return Vec::new();
+        let counts =
+            |loan: &&LoanHistory| side == Side::Buyer && loan.mark(now).is_some_and(|mark| is_kept(&mark, now));
+        let mut records: BTreeSet<Hash> = self
+            .loans
+            .values()
+            .filter(counts)
+            .filter_map(LoanHistory::contest)
+            .collect();
+        if !self.contests.is_empty() {
+            let marks = self.marks_by_subject(side, now).into_iter();
+            records.extend(marks.filter_map(|(about, mark)| self.contests.undecided(about, &mark)));
         }
-        let marks = self.marks_by_subject(side, now).into_iter();
-        let records = marks.filter_map(|(about, mark)| self.contests.undecided(about, &mark));
-        records.collect::<BTreeSet<Hash>>().into_iter().collect()
+        records.into_iter().collect()
     }
 
     /// The entries that count against the party and can be contested, newest first.

@@ -212,6 +212,11 @@ fn default_is_a_fault_only_if_the_borrower_admits_the_debt() {
         let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a default", steps));
         assert_eq!(report_of(&world, "M").buyer, report_of(&world, "C").buyer);
         let buyer = report_of(&world, "B").buyer;
+        let (last, payload, _) = world.history.last().unwrap();
+        if payload.body()["step"] == "contested" {
+            let mut parts = buyer.score.parts.iter().filter(|part| part.points == 0);
+            assert!(parts.any(|part| part.records == [last.id()]), "{buyer:?}");
+        }
         (buyer.score.faults, buyer.facts.late, buyer.facts.disputed)
     };
     let received = || vec![step("B", "received", "")];
