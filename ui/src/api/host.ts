@@ -133,6 +133,11 @@ export interface Replies {
   backup: G.GeneratedFile;
   feeds: G.FeedsPage;
   sightings: G.SightingsPage;
+  opinions: G.OpinionsPage | null;
+  "tender-orders": G.TenderOrder[];
+  "tender-export": G.GeneratedFile;
+  "pledge-totals": G.PledgeTotals | null;
+  "tender-review": G.Review;
   "sighting-record": G.Done;
   "serials-mark": G.Done;
   "feeds-check": G.FeedsPage;

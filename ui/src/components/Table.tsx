@@ -58,6 +58,8 @@ export interface TableProps<R> {
   /** An extra cell at the end of a row, for a button. */
   rowAction?(row: R): ReactNode;
   ticks?: Ticks;
+  /** In pixels, for rows with a picture. */
+  rowHeight?: number;
 }
 
 const ROW_HEIGHT = 28;
@@ -376,7 +378,7 @@ export function Table<R>(props: TableProps<R>) {
   const lines = useVirtualizer({
     count: props.count,
     getScrollElement: () => box.current,
-    estimateSize: () => ROW_HEIGHT,
+    estimateSize: () => props.rowHeight ?? ROW_HEIGHT,
     overscan: 12,
     initialRect: { width: 800, height: 640 },
     // The header is in the same scroll container, so its columns align with the rows whatever the scrollbar's width.

@@ -32,6 +32,7 @@ export interface SubjectListProps extends ListScope {
   tools?: ReactNode;
   columns: readonly ColumnName[];
   sort?: ColumnName;
+  rowHeight?: number;
   /** The page's own actions in the bar of the ticked rows. */
   selectionBar?(selected: Selected): ReactNode;
   /** Shown when the table has no rows at all. */
@@ -178,6 +179,7 @@ export function SubjectList(props: SubjectListProps) {
             label={t(`tables.${props.table}`)}
             columnsLabel={t("lists.columns")}
             columns={columns}
+            rowHeight={props.rowHeight}
             count={result.total}
             rowAt={rowAt}
             keyOf={(row) => row.subject}

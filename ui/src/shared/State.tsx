@@ -109,6 +109,8 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   "claim-met": ["confirmed", IconCircleCheck],
   "order.received": ["confirmed", IconCircleCheck],
   "on-offer": ["confirmed", IconTag],
+  seeking: ["signed", IconQuestionMark],
+  gathering: ["agreed", IconUsers],
   ended: ["draft", IconCircleDashed],
   offered: ["signed", IconSignature],
   binding: ["agreed", IconUsers],
@@ -204,6 +206,7 @@ const EXPIRING_STATUSES: Record<string, readonly string[]> = {
   guarantee: ["offered", "standing"],
   inquiry: ["asked"],
   loan: ["proposed"],
+  tender: ["seeking", "gathering"],
 };
 
 /** A row's status now. The stored status dates from the subject's last record and may have expired since. */

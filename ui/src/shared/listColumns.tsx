@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { Row, Table as TableName, TradeFacts } from "../api/generated";
 import type { Column } from "../components/Table";
 import { displayNumber, type Formats, useLocale } from "./format";
+import { ListPrice, PicturedName } from "./ListingCells";
 import { RowStates } from "./State";
 
 /** A row with its date, amounts and references, in the tables that have them. */
@@ -25,6 +26,7 @@ export type ColumnName =
   | "bill_of_lading"
   | "reference"
   | "hs"
+  | "price"
   | "date"
   | "amount"
   | "balance"
@@ -45,6 +47,7 @@ const HIDDEN_COLUMNS: Partial<Record<TableName, readonly ColumnName[]>> = {
   parties: ["owner"],
   listings: ["at", "code"],
   certificates: ["at"],
+  tenders: ["at"],
   orders: ["at", "quantity", "place", "name"],
   invoices: ["at", "owner", "order", "container", "bill_of_lading"],
   contracts: ["at", "place"],
@@ -57,7 +60,7 @@ const HIDDEN_COLUMNS: Partial<Record<TableName, readonly ColumnName[]>> = {
 /** Subject types whose quantity is a package count; the column header gives the unit. */
 const PACKAGE_COUNT_TYPES = ["shipment", "filing"];
 
-const NUMERIC_COLUMNS: readonly ColumnName[] = ["quantity", "amount", "balance", "days_late"];
+const NUMERIC_COLUMNS: readonly ColumnName[] = ["quantity", "price", "amount", "balance", "days_late"];
 
 /** The day of departure; a planned one is marked, and the day of entry is none. */
 export function Departure({ departed, planned }: { departed?: string; planned?: string; date?: string }) {
@@ -82,6 +85,7 @@ function Codes({ row }: { row: Row }) {
 function Name({ row }: { row: Row }) {
   const { f } = useLocale();
   const { transport } = row;
+  if (row.type === "listing") return <PicturedName row={row} />;
   if (!transport) return <span title={f.local(row.name)}>{f.local(row.name)}</span>;
   return (
     <span className="sr-cell-route" title={f.local(row.name)}>
@@ -106,6 +110,8 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
     case "conveyance":
     case "carrier":
       return <span title={row.transport?.[name]}>{row.transport?.[name]}</span>;
+    case "price":
+      return <ListPrice row={row} />;
     case "code":
       return <Codes row={row} />;
     case "place":
@@ -155,7 +161,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
 /** Per-table column widths, for example for long serial numbers or a shipment with three status chips. */
 const WIDTH_OVERRIDES: Partial<Record<TableName, Partial<Record<ColumnName, string>>>> = {
   products: { status: "minmax(160px, 1.2fr)" },
-  listings: { status: "minmax(240px, 1.6fr)" },
+  listings: { name: "minmax(200px, 2.4fr)", status: "minmax(200px, 1.4fr)" },
   items: { number: "minmax(190px, 1.3fr)" },
   shipments: {
     number: "minmax(84px, 1fr)",
@@ -203,6 +209,7 @@ const DEFAULT_WIDTHS: Record<ColumnName, string> = {
   bill_of_lading: "minmax(124px, 1.2fr)",
   reference: "minmax(88px, 1fr)",
   hs: "minmax(110px, 0.6fr)",
+  price: "minmax(150px, 1.2fr)",
   date: "minmax(112px, 0.8fr)",
   amount: "minmax(112px, 1fr)",
   balance: "minmax(112px, 1fr)",
@@ -250,7 +257,7 @@ export function useColumns(
     label: t([`columns.${table}.${name}`, `columns.${name}`]),
     width: fitted(track(name, n), name, rows),
     right: NUMERIC_COLUMNS.includes(name),
-    sortable: name !== "country",
+    sortable: name !== "country" && name !== "price",
     always: n === 0,
     extra: HIDDEN_COLUMNS[table]?.includes(name),
     cell: (row: ListRow) => renderCell(name, row, f, narrow),

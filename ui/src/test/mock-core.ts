@@ -266,6 +266,7 @@ function cannedLedgerReply(request: Call): unknown {
 function cannedKeysReply(request: Call): unknown {
   switch (request.call) {
     case "passport":
+    case "opinions":
       return null;
     case "notes":
       return { notes: [], readers: [] };

@@ -1,4 +1,4 @@
-// Detail views of the marketplace: a listing, a certificate or a review.
+// Detail views of the marketplace: a listing, a tender, a certificate or a review.
 
 import { IconCircleCheck, IconCircleX, IconClock } from "@tabler/icons-react";
 import type { CertificateView, ReviewView, Validity } from "../../api/generated";
@@ -12,6 +12,7 @@ import { TimelineSection } from "../../shared/Timeline";
 import { CompareDocument } from "./CertificateDocument";
 import { ListingDetail } from "./Listing";
 import { ReviewCard } from "./Reviews";
+import { TenderDetail } from "./Tender";
 
 const VALIDITY_STYLES: Record<Validity, [Tone, typeof IconClock]> = {
   early: ["signed", IconClock],
@@ -89,6 +90,7 @@ function ReviewDetail({ detail, view }: DetailProps & { view: ReviewView }) {
 export function MarketDetail(props: DetailProps) {
   const { view } = props.detail;
   if (view.type === "listing") return <ListingDetail {...props} view={view} />;
+  if (view.type === "tender") return <TenderDetail {...props} view={view} />;
   if (view.type === "certificate") return <CertificateDetail {...props} view={view} />;
   return view.type === "review" ? <ReviewDetail {...props} view={view} /> : null;
 }

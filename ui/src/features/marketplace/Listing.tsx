@@ -15,6 +15,8 @@ import {
 } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { joinParts, useLocale } from "../../shared/format";
+import { useListPrice } from "../../shared/ListingCells";
+import { JointOpinions, Opinions } from "../../shared/Opinions";
 import { RecallBanners } from "../../shared/Recalls";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
@@ -23,6 +25,7 @@ import { useSession } from "../../shared/session";
 import { TariffCode } from "../../shared/Tariff";
 import { TimelineSection } from "../../shared/Timeline";
 import { ClaimList } from "./Claims";
+import { GroupOrders } from "./GroupOrders";
 import { ListingPicture } from "./Pictures";
 import { Reviews } from "./Reviews";
 import { AverageRating } from "./Stars";
@@ -110,18 +113,22 @@ export function ListingDetail({ detail, view }: DetailProps & { view: ListingVie
   const session = useSession();
   const { row, names } = detail;
   const { page } = view;
+  const price = useListPrice()(page.price, page.price_per, view.unit ?? undefined);
   return (
     <DetailPage subject={row.subject}>
       <PageHead title={f.local(view.name) || view.number} subtitle={joinParts(page.brand, view.number)} />
       <StateRow>
         <RowStates row={row} />
         <AverageRating histogram={view.stars} />
+        <JointOpinions about={row.subject} />
+        <JointOpinions about={`party:${view.seller}:self`} ofSeller />
       </StateRow>
       <Actions detail={detail} />
       <DetailTop>
         {view.recalled && <ProductRecalls product={view.product} />}
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         <ListingPictures view={view} />
+        {price && <strong data-testid="list-price">{f.pair(t("fields.price"), price)}</strong>}
         {page.text && <p className="sr-market-text">{f.local(page.text)}</p>}
         {page.warnings && (
           <Warning data-testid="warnings">
@@ -134,6 +141,8 @@ export function ListingDetail({ detail, view }: DetailProps & { view: ListingVie
         <ListingFacts view={view} names={names} />
       </Section>
       <MissingInformation view={view} />
+      <GroupOrders listing={view} />
+      <Opinions about={row.subject} />
       <Reviews reviews={view.reviews} canReply={view.seller === session.party && !session.locked} names={names} />
       <TimelineSection detail={detail} />
     </DetailPage>

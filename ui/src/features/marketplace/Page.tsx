@@ -1,4 +1,4 @@
-// The marketplace page, with tabs for listings and certificates.
+// The marketplace page, with tabs for listings, tenders and certificates.
 
 import { Switch } from "@mantine/core";
 import { useSessionStorage } from "@mantine/hooks";
@@ -8,24 +8,34 @@ import type { OfferFilter } from "../../api/generated";
 import { PageFrame, PageHead } from "../../components/Blocks";
 import { CreateButton, CreateFirstButton } from "../../shared/CreateButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
+import { useHasMarket } from "../../shared/Opinions";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate } from "../../shared/route";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
+import { TENDER_KIND } from "./buyerForms";
 import { MarketDetail } from "./Detail";
 import { ListingFilters } from "./Filters";
 
-const TABS = ["listings", "certificates"] as const;
+const TABS = ["listings", "tenders", "certificates"] as const;
 type Tab = (typeof TABS)[number];
 const STATUS_FILTERS: Record<Tab, readonly string[]> = {
   listings: ["on-offer", "recalled", "ended", "all"],
+  tenders: ["all", "seeking", "gathering", "expired", "closed"],
   certificates: ["all", "expired", "revoked"],
 };
 const COLUMNS: Record<Tab, readonly ColumnName[]> = {
-  listings: ["name", "owner", "status", "country", "number", "at", "code"],
+  listings: ["name", "price", "owner", "status", "country", "number", "at", "code"],
+  tenders: ["name", "quantity", "status", "due", "owner", "number", "at"],
   certificates: ["name", "number", "status", "due", "other", "owner", "at"],
 };
-const CREATE_KINDS: Record<Tab, string> = { listings: "marketplace.listed", certificates: "marketplace.certified" };
+const CREATE_KINDS: Record<Tab, string> = {
+  listings: "marketplace.listed",
+  tenders: TENDER_KIND,
+  certificates: "marketplace.certified",
+};
+/** Leaves room for a picture, in pixels. */
+const LISTING_ROW_HEIGHT = 52;
 
 function OwnOnlySwitch(props: { tab: Tab; on: boolean; set(on: boolean): void }) {
   const { t } = useTranslation();
@@ -65,6 +75,7 @@ function MarketList({ tab }: { tab: Tab }) {
       only={only}
       tools={tools}
       columns={COLUMNS[tab]}
+      rowHeight={tab === "listings" ? LISTING_ROW_HEIGHT : undefined}
       empty={t(`market.empty-${tab}`)}
       emptyAction={<CreateFirstButton kind={CREATE_KINDS[tab]} />}
       Detail={MarketDetail}
@@ -74,7 +85,9 @@ function MarketList({ tab }: { tab: Tab }) {
 
 export function MarketPage(props: { tab: string }) {
   const { t } = useTranslation();
-  const tab = TABS.find((name) => name === props.tab) ?? "listings";
+  const hasMarket = useHasMarket();
+  const tabs = TABS.filter((name) => hasMarket || name !== "tenders");
+  const tab = tabs.find((name) => name === props.tab) ?? "listings";
   return (
     <PageFrame layout="list">
       <PageHead title={t("nav.market")}>
@@ -82,7 +95,7 @@ export function MarketPage(props: { tab: string }) {
           <CreateButton kind={CREATE_KINDS[tab]} />
         </WhenUnlocked>
       </PageHead>
-      <PageTabs tabs={TABS} tab={tab} labelPrefix="tables" open={(next) => navigate(["market", next])} />
+      <PageTabs tabs={tabs} tab={tab} labelPrefix="tables" open={(next) => navigate(["market", next])} />
       <MarketList key={tab} tab={tab} />
     </PageFrame>
   );

@@ -5,7 +5,6 @@ import { IconPhoto, IconPhotoPlus } from "@tabler/icons-react";
 import { useRef, useState } from "react";
 import { asUserError, errorMessage } from "../../api/errors";
 import type { JsonValue, Picture, UserError } from "../../api/generated";
-import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
 import { Fieldset } from "../../components/Blocks";
 import { base64Of } from "../../components/FileDrop";
@@ -15,11 +14,10 @@ import { problemAt } from "../../shared/form/Fields";
 import { LocalTextField } from "../../shared/form/pickers";
 import type { CustomField, CustomFieldProps, Field } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
+import { usePicture } from "../../shared/ListingCells";
 import { useSession } from "../../shared/session";
 import { shrinkPicture } from "./shrink";
 
-/** Retry interval for fetching a picture from an unreachable seller, in milliseconds. */
-const RETRY_INTERVAL_MS = 30_000;
 /** Maximum number of pictures per listing. */
 const MAX_PICTURES = 8;
 
@@ -32,10 +30,7 @@ interface ListingPictureProps {
 
 export function ListingPicture({ hash, seller, alt: shows }: ListingPictureProps) {
   const { t } = useLocale();
-  const found = useCall(
-    { call: "picture", hash, seller },
-    { pollMs: RETRY_INTERVAL_MS, pollUntil: (answer) => answer.address !== null },
-  );
+  const found = usePicture(hash, seller);
   const address = found.data?.address;
   if (address) return <img className="sr-picture" src={address} alt={shows} />;
   return (

@@ -34,6 +34,8 @@ const PAGE_FIELD: Field = {
   fields: [
     { path: "origin", type: "country" },
     { path: "brand", type: "text", optional: true },
+    { path: "price", type: "money", optional: true },
+    { path: "price_per", type: "count", optional: true },
     { path: "text", type: "local", optional: true, wide: true },
     customField("pictures", picturesField),
     {

@@ -18,6 +18,8 @@ const OPERATOR = { name: "Jilin Textiles", address: "1 Mill Road", country: "CN"
 const LISTING_PAGE: Bodies["marketplace.listed.1"]["page"] = {
   text: TEXT,
   brand: "Snow",
+  price: { amount: 1_250, currency: "EUR" },
+  price_per: 10,
   brand_owner: "Jilin Textiles",
   origin: "CN",
   materials: [{ name: { en: "Cotton" }, percent: 100 }],
@@ -47,4 +49,13 @@ export const MARKETPLACE_BODIES = {
   "marketplace.certificate-revoked.1": { certificate: CERTIFICATE, reason: "Test was wrong" },
   "marketplace.reviewed.1": { listing: LISTING, order: ORDER, stars: 4, text: TEXT },
   "marketplace.review-answered.1": { review: `review:${B}:${HASH}`, text: TEXT },
+  "marketplace.opinion-stated.1": { about: LISTING, stance: "flag", order: ORDER, text: TEXT },
+  "marketplace.tender-opened.1": {
+    number: "G1",
+    listing: LISTING,
+    target: { value: 500, scale: 0, unit: "H87" },
+    delivery: { incoterm: "DAP", place: { name: "Duisburg" }, by: TIME },
+    until: TIME,
+  },
+  "marketplace.tender-closed.1": { tender: `tender:${B}:G1` },
 } satisfies Partial<Bodies>;

@@ -6,6 +6,7 @@ import { Facts, Link, PlainList, Section } from "../../components/Blocks";
 import { CreditReportView } from "../../shared/CreditReport";
 import { Attestation, NoScore } from "../../shared/CreditScore";
 import { useLocale } from "../../shared/format";
+import { Opinions } from "../../shared/Opinions";
 import { viewOf } from "../../shared/payload";
 import { subjectUrl } from "../../shared/route";
 import { RowStates } from "../../shared/State";
@@ -96,6 +97,7 @@ export function PartyActivity({ party }: { party: string }) {
   const certificates = useCall({ call: "list", table: "certificates", text: party, chip: "all", ...NEWEST_FIRST });
   return (
     <>
+      <Opinions about={`party:${party}:self`} />
       <ShortList id="offered" title={t("tables.listings")} rows={[]} total={0} {...listings.data} />
       <ShortList id="certificates" title={t("tables.certificates")} rows={[]} total={0} {...certificates.data} />
       {CREATED_TABLES.map((table) => (

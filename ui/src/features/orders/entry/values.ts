@@ -11,6 +11,7 @@ import type {
   PartyRef,
   Periods,
   Prices,
+  TenderView,
   UserError,
 } from "../../../api/generated";
 import { assembleBody, dateInputInDays, toTimeInput } from "../../../shared/form/assemble";
@@ -18,7 +19,7 @@ import { INTERNAL_NOTE, PRINTED_NOTE_FIELD } from "../../../shared/form/notes";
 import { decimalToInput } from "../../../shared/form/numbers";
 import type { PricesInput } from "../../../shared/form/prices";
 import type { Field, FormValues } from "../../../shared/form/spec";
-import { idOf } from "../../../shared/format";
+import { idOf, localText } from "../../../shared/format";
 import { toMoneyInput } from "../../../shared/money";
 import { type Body, viewOf } from "../../../shared/payload";
 import { PRICE_SCALE, readTerms, shownPrice, statedPrice } from "../../../shared/sales/terms";
@@ -109,6 +110,17 @@ export function recordValues(body: Body, hidden: Record<string, unknown>, label:
   });
 }
 
+/** A quotation answers a request by naming it as its reference. The seller puts its own products on the lines. */
+function requestValues({ buyer, terms }: TenderView, label: ProductLabel): FormValues {
+  const rows = terms.lines?.map(({ name, quantity }) => ({
+    name: localText(name, document.documentElement.lang.slice(0, 2)),
+    quantity: decimalToInput(quantity.value, quantity.scale),
+    unit: quantity.unit,
+  }));
+  const body = { buyer, delivery: terms.delivery } as unknown as Body;
+  return { ...recordValues(body, {}, label), reference: terms.number, rows };
+}
+
 /** The values that the subject on whose page the form was opened gives. */
 export function subjectValues(detail: Detail | null, purpose: OrderPurpose, me: string, label: ProductLabel) {
   const order = orderOf({ detail });
@@ -120,6 +132,8 @@ export function subjectValues(detail: Detail | null, purpose: OrderPurpose, me: 
     const hidden = { prices: pricesOf(detail, order), terms: termsOf(detail, order) };
     return recordValues(body, { ...hidden, partner_note: ours?.private?.partner_note }, label);
   }
+  const request = viewOf(detail, "tender");
+  if (request) return requestValues(request, label);
   const listing = viewOf(detail, "listing");
   const other = listing?.seller ?? viewOf(detail, "party")?.party ?? viewOf(detail, "partner")?.subject;
   const rows = listing ? [{ ...label(listing.product), subject: listing.product, unit: listing.unit }] : undefined;
