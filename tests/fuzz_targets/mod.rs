@@ -16,6 +16,7 @@ mod mailbox;
 mod messages;
 mod profiles;
 mod recalls;
+mod risk;
 pub mod seeds;
 mod stamps;
 
@@ -82,6 +83,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "temperatures", description: "a temperature logger's file: CSV, XLSX, EPCIS", max_len: 8 * KIB, max_memory: 512 * MIB, run: files::fuzz_temperatures },
     Target { name: "conformity", description: "plots of land, a pack of conformity rules", max_len: 16 * KIB, max_memory: 16 * MIB, run: files::fuzz_conformity },
     Target { name: "serials", description: "a list of serial numbers, or a product label", max_len: 4 * KIB, max_memory: 64 * MIB, run: files::fuzz_serials },
+    Target { name: "risk", description: "a table of declarations, a risk model", max_len: 8 * KIB, max_memory: 512 * MIB, run: risk::fuzz_risk },
     Target { name: "epcis", description: "an EPCIS document: XML, JSON", max_len: 16 * KIB, max_memory: 64 * MIB, run: epcis::fuzz_document },
     Target { name: "epcis-query", description: "the parameters of an EPCIS query", max_len: 2 * KIB, max_memory: 8 * MIB, run: epcis::fuzz_query },
     Target { name: "passport", description: "a request to the passport server, or a passport file", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_passport },

@@ -43,6 +43,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "application" => super::applications::seeds(),
         "profile" => super::profiles::seeds(),
         "recall" => super::recalls::seeds(),
+        "risk" => super::risk::seeds(),
         "lines" => order_line_seeds(),
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),

@@ -34,6 +34,7 @@ use crate::features::sightings;
 use crate::features::temperature;
 use crate::features::tracking;
 use crate::features::waybills;
+use crate::features::worklist;
 use crate::features::{
     detail, direct_exchange, home, import, ledger_pages, mailbox, messages, migrate, record_effects, review, search,
     trusted_networks,
@@ -627,6 +628,32 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             &filing,
             particulars.map(|given| *given),
         )?),
+        Call::Worklist { query, limit } => to_json(worklist::page(&*workspace()?, &query, limit)?),
+        Call::WorklistExport {
+            query,
+            format,
+            language,
+        } => to_json(worklist::export(&*workspace()?, &query, format, &language)?),
+        Call::OfficerCase { id } => to_json(worklist::case(&*workspace()?, &id)?),
+        Call::DeclarationsOpen { name, file } => to_json(worklist::tables::open(&*workspace()?, &name, &file)?),
+        Call::DeclarationsRemove { name } => to_json(worklist::tables::remove(&*workspace()?, &name)?),
+        Call::DeclarationDecide {
+            id,
+            decision,
+            at_fault,
+            note,
+        } => to_json(worklist::tables::decide(
+            &*workspace()?,
+            &id,
+            decision,
+            at_fault,
+            &note,
+        )?),
+        Call::FilingMrn { filing } => to_json(worklist::numbers::filing_mrn(&*workspace()?, &filing)?),
+        Call::MrnSave { id, mrn } => to_json(worklist::save_mrn(&*workspace()?, &id, &mrn)?),
+        Call::RiskModel {} => to_json(worklist::model::summary(&*workspace()?)?),
+        Call::RiskTrain { file, label } => to_json(worklist::model::train(&*workspace()?, file.as_deref(), label)?),
+        Call::RiskModelRemove {} => to_json(worklist::model::remove(&*workspace()?)?),
         Call::Feeds {} => to_json(feeds::page(&*workspace()?)?),
         Call::FeedsCheck {} => to_json(feeds::check(&*workspace()?)?),
         Call::Opinions { about } => to_json(buyers::opinions(&*workspace()?, &about)?),

@@ -74,6 +74,17 @@ pub fn parse_serials(bytes: &[u8]) -> Vec<(Option<String>, String)> {
     serials.into_iter().map(|serial| (first(&serial), serial)).collect()
 }
 
+/// Reads bytes as a risk model and as labelled declarations, and returns the file of the model trained on those.
+#[must_use]
+pub fn train_risk_model(bytes: &[u8]) -> Option<Vec<u8>> {
+    use crate::features::risk::{Declarations, Model, TrainOptions, train};
+    if let Ok(model) = Model::parse(bytes) {
+        let _scores = model.score(&Declarations::read(b"HS,Origin,Value,Net mass\n940521,CN,10,2\n").ok()?);
+    }
+    let model = train(&Declarations::read(bytes).ok()?, &TrainOptions::default());
+    model.ok()?.to_bytes().ok()
+}
+
 /// Reads a DCSA message; none if it is refused or something else.
 #[must_use]
 pub fn parse_dcsa(bytes: &[u8]) -> Option<Vec<crate::api::StatusEvent>> {

@@ -31,6 +31,7 @@ mod print_transport;
 mod recall;
 mod record_effects;
 mod repair;
+mod risk;
 mod serve;
 mod serve_epcis;
 mod story;
@@ -211,6 +212,11 @@ enum Command {
         #[command(subcommand)]
         command: customs::CustomsCommand,
     },
+    /// Train a model of customs risk on labelled declarations, and score others with it.
+    Risk {
+        #[command(subcommand)]
+        command: risk::RiskCommand,
+    },
     /// Work with documents in the format of China Customs.
     Ceb {
         #[command(subcommand)]
@@ -385,6 +391,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Grants { command } => grants::run(context, &command),
         Command::Credit { command } => credit::run(context, &command),
         Command::Customs { command } => customs::run(context, &command),
+        Command::Risk { command } => risk::run(context, command),
         Command::Ceb { command } => customs::run_ceb(context, &command),
         Command::Keys { command } => keys::run(context, command),
         Command::Validator {

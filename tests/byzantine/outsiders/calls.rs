@@ -25,6 +25,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     status-resolve \
     count-scan count-change count-sign \
     temperature-save \
+    declarations-open declarations-remove declaration-decide mrn-save risk-model risk-train risk-model-remove \
     bank-account-review save-draft drafts discard-draft sign verify set-usual-packing \
     pin-network unpin-network pinned import-preview import-template \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
@@ -108,6 +109,8 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         json!({ "call": "blocks", "below": null, "limit": 200 }),
         json!({ "call": "records", "from": null, "to": null, "height": null, "offset": 0, "limit": 500 }),
         json!({ "call": "customs-check", "typed": null, "filing": null }),
+        json!({ "call": "worklist", "query": {}, "limit": 200 }),
+        json!({ "call": "worklist-export", "query": { "closed": true }, "format": "csv", "language": "en" }),
     ]);
     calls
 }
@@ -212,6 +215,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         ],
         "filing" => vec![
             paper("customs-case"),
+            json!({ "call": "officer-case", "id": subject }),
+            json!({ "call": "filing-mrn", "filing": subject }),
             json!({ "call": "customs-check", "typed": null, "filing": subject }),
             json!({ "call": "declaration-file", "subject": subject, "input": null, "format": "xlsx" }),
             json!({ "call": "ceb-export", "filing": subject, "particulars": null }),

@@ -63,6 +63,9 @@ const LEDGER_CALLS = [
   "customer-account",
   "bank-accounts",
   "customs-check",
+  "worklist",
+  "officer-case",
+  "filing-mrn",
   "filing-draft",
   "declaration-draft",
 ];

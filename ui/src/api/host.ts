@@ -84,6 +84,17 @@ export interface Replies {
   "save-view": G.SavedView[];
   "delete-view": G.SavedView[];
   "edit-rows": G.RowEdits;
+  worklist: G.WorklistPage;
+  "worklist-export": G.GeneratedFile;
+  "officer-case": G.OfficerCase | null;
+  "declarations-open": G.OpenedDeclarations;
+  "declarations-remove": G.Done;
+  "declaration-decide": G.Done;
+  "filing-mrn": string | null;
+  "mrn-save": G.Done;
+  "risk-model": G.RiskModelSummary | null;
+  "risk-train": G.RiskModelSummary;
+  "risk-model-remove": G.Done;
   "export-list": G.GeneratedFile;
   "import-start": G.ImportProgress & { import?: string };
   "import-progress": G.ImportProgress;

@@ -1320,6 +1320,73 @@ pub enum Call {
         /// The shipment.
         shipment: String,
     },
+    /// An authority's open cases by risk, or its closed ones. → [`WorklistPage`]
+    Worklist {
+        /// Which cases.
+        query: WorklistQuery,
+        /// How many, at most 2,000.
+        limit: u32,
+    },
+    /// All of them as a file. → [`GeneratedFile`]
+    WorklistExport {
+        /// Which cases.
+        query: WorklistQuery,
+        /// The type of file.
+        format: ListFormat,
+        /// `en`, `zh` or `de`.
+        language: String,
+    },
+    /// One of them; null if it is not ours to decide. → [`OfficerCase`]
+    OfficerCase {
+        /// A filing, or the key of a declaration from a table.
+        id: String,
+    },
+    /// Add a table of declarations to the worklist. → [`OpenedDeclarations`]
+    DeclarationsOpen {
+        /// The file's name.
+        name: String,
+        /// Its content.
+        file: String,
+    },
+    /// Remove a table's undecided declarations. → [`Done`]
+    DeclarationsRemove {
+        /// The file's name.
+        name: String,
+    },
+    /// Note the decision on a declaration from a table. → [`Done`]
+    DeclarationDecide {
+        /// Its key.
+        id: String,
+        /// The outcome.
+        decision: systems::customs::records::Decision,
+        /// Whether it was found to be wrong.
+        at_fault: bool,
+        /// The officer's note.
+        note: String,
+    },
+    /// The MRN of a filing. → a string or null
+    FilingMrn {
+        /// The filing.
+        filing: String,
+    },
+    /// Record an MRN. → [`Done`]
+    MrnSave {
+        /// A filing, or the key of a declaration from a table.
+        id: String,
+        /// The number.
+        mrn: String,
+    },
+    /// The risk model in use, or null. → [`RiskModelSummary`]
+    RiskModel {},
+    /// Train a risk model and use it. → [`RiskModelSummary`]
+    RiskTrain {
+        /// A labelled table or a model's file; null for our closed cases.
+        file: Option<String>,
+        /// The header of the labels; null to find it.
+        label: Option<String>,
+    },
+    /// Stop using the risk model. → [`Done`]
+    RiskModelRemove {},
     /// The watched folder and the carriers' endpoints, with what last came of each. → [`FeedsPage`]
     Feeds {},
     /// Read the folder and poll every endpoint now. → [`FeedsPage`]

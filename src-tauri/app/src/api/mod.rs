@@ -56,6 +56,7 @@ mod trace;
 mod tracking;
 mod verify;
 mod waybills;
+mod worklist;
 
 pub use alliance::*;
 pub use attachments::*;
@@ -111,3 +112,4 @@ pub use trace::*;
 pub use tracking::*;
 pub use verify::*;
 pub use waybills::*;
+pub use worklist::*;

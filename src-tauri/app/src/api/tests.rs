@@ -67,6 +67,7 @@ fn render_bindings() -> String {
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
     visit!(ApplicationsPage, GrantsPage, MailboxPage);
     visit!(CreditProofCheck, CreditProofFile);
+    visit!(WorklistPage, OpenedDeclarations, RiskModelSummary);
     visit!(FilingDraft, CustomsCase, CebExport);
     visit!(DeclarationDraft, DeclarationReview, DeclarationDetails);
     visit!(BulkDraft, BulkPreview, BulkResult, Train);

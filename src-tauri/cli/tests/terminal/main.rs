@@ -12,6 +12,7 @@ mod labels;
 mod maintenance;
 mod passport_server;
 mod print;
+mod risk;
 mod tables;
 mod trace;
 mod verify;

@@ -35,7 +35,8 @@ const HOLD_WINDOW_MILLIS: i64 = 365 * 24 * 60 * 60 * 1000;
 const MAX_HOLDS: usize = 20;
 const MAX_ORIGINS: usize = 60;
 
-const fn risk_points(level: FindingLevel) -> u32 {
+/// The points of a finding of this level.
+pub(crate) const fn risk_points(level: FindingLevel) -> u32 {
     match level {
         FindingLevel::Contradiction => 20,
         FindingLevel::Missing => 8,
@@ -178,7 +179,12 @@ pub(super) fn trade_documents(
     Ok((cargo, TradeDocuments { earlier, ..documents }))
 }
 
-fn filing_case(workspace: &Workspace, view: &FilingView, all: &[FilingView], with_file: bool) -> Result<CustomsCase> {
+pub(super) fn filing_case(
+    workspace: &Workspace,
+    view: &FilingView,
+    all: &[FilingView],
+    with_file: bool,
+) -> Result<CustomsCase> {
     let (cargo, documents) = trade_documents(workspace, view, all)?;
     let findings = match view.owner == workspace.party().to_string() {
         true => declarant_findings(workspace, &cargo, &documents)?,

@@ -27,7 +27,7 @@ const OPEN_STATUSES: [FilingStatus; 5] = [
 /// Final statuses, which only an appeal reopens.
 const FINAL_STATUSES: [FilingStatus; 3] = [FilingStatus::Released, FilingStatus::Refused, FilingStatus::Withdrawn];
 /// Maximum cases listed per status.
-const MAX_CASES_PER_STATUS: usize = 100;
+const MAX_CASES_PER_STATUS: usize = 2_000;
 
 /// A page of filings, sorted by last change.
 fn query_filings(workspace: &Workspace, query: RowQuery) -> Result<Vec<Subject>> {
@@ -96,6 +96,34 @@ pub(super) fn undecided_filings(workspace: &Workspace, authority: &Party) -> Res
         }
     }
     Ok(found)
+}
+
+/// At most `limit` filings that an authority has done with, the most recently changed first.
+pub(super) fn closed_filings(workspace: &Workspace, authority: &Party, limit: usize) -> Result<Vec<FilingView>> {
+    let (mut found, mut offset) = (Vec::new(), 0);
+    loop {
+        let newest = RowQuery {
+            offset,
+            descending: true,
+            ..RowQuery::default()
+        };
+        let subjects = query_filings(workspace, newest)?;
+        for subject in &subjects {
+            let is_closed = workspace.state(subject).is_some_and(|state| match &*state {
+                State::Filing(filing) => {
+                    filing.authority == Some(*authority) && filing.ended_at().is_some() && !filing.is_appealed()
+                }
+                _ => false,
+            });
+            if is_closed && found.len() < limit {
+                found.extend(load_filing(workspace, subject)?);
+            }
+        }
+        if found.len() == limit || subjects.len() < PAGE_SIZE as usize {
+            return Ok(found);
+        }
+        offset += PAGE_SIZE;
+    }
 }
 
 /// Earlier declarations at the same border up to a time (RFC 3339) or now, newest first: those with the same transport

@@ -1,6 +1,7 @@
 //! Customs use cases: drafting and checking declarations, decisions and appeals, and exports for customs systems.
 
 mod actions;
+pub(crate) mod authority;
 mod case;
 mod ceb;
 mod codes;
@@ -19,10 +20,11 @@ mod tests;
 mod trade_documents;
 mod units;
 
-pub(crate) use case::check;
+pub(crate) use case::{check, risk_points};
 pub(crate) use ceb::{NAMESPACE as PARTICULARS_NAMESPACE, export as messages, save_particulars};
 pub(crate) use draft::draft_declaration;
 pub(crate) use eu_export::eu_data_elements;
+pub(crate) use filings::find_filing;
 
 use super::pdf_data::PdfData;
 use super::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};

@@ -51,6 +51,7 @@ pub mod template;
 pub(crate) mod terms;
 #[cfg(test)]
 pub(crate) mod tests;
+pub(crate) mod text_table;
 mod values;
 mod vocabulary;
 mod years;

@@ -94,7 +94,7 @@ fn write_cell(worksheet: &mut Worksheet, row: u32, column: u16, cell: &Cell) -> 
 
 /// CSV as Excel opens it in this language: UTF-8 with a byte order mark, and in German semicolons and decimal commas.
 /// Text that would start a formula gets an apostrophe, which the import removes.
-pub(super) fn csv(sheet: &Sheet, language: Language) -> Vec<u8> {
+pub(crate) fn csv(sheet: &Sheet, language: Language) -> Vec<u8> {
     let (separator, mark) = if language == Language::De {
         (";", ",")
     } else {

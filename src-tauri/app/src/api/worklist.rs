@@ -1,0 +1,169 @@
+//! Types of the officer's worklist and of the risk model.
+
+use serde::{Deserialize, Serialize};
+use systems::customs::records::Decision;
+use systems::customs::trade_documents::Decimal;
+use systems::shared::goods::LocalText;
+use systems::shared::money::Money;
+use systems::view::Row;
+use ts_rs::TS;
+
+/// Which cases to list.
+#[derive(Clone, Debug, Default, Deserialize, TS)]
+#[serde(default, deny_unknown_fields)]
+pub struct WorklistQuery {
+    /// Closed cases, newest first, instead of open ones by risk.
+    pub closed: bool,
+    /// Words that all occur in the case: an MRN, an EORI number, a name, goods.
+    pub text: String,
+}
+
+/// An authority's cases.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct WorklistPage {
+    /// The first of those asked for.
+    pub cases: Vec<OfficerCase>,
+    /// Open cases that match the words.
+    pub open: usize,
+    /// Closed cases that match them.
+    pub closed: usize,
+    /// The names of the tables that have undecided declarations.
+    pub tables: Vec<String>,
+}
+
+/// A declaration on the ledger or from a table, as its authority assesses it.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct OfficerCase {
+    /// The filing, or the key of a declaration from a table.
+    pub id: String,
+    /// The declarant's reference.
+    pub number: String,
+    /// Its master reference number.
+    pub mrn: Option<String>,
+    /// The importer, or else the declarant.
+    pub firm: String,
+    /// The importer's EORI number.
+    pub eori: Option<String>,
+    /// The descriptions or tariff codes of its first lines.
+    pub goods: String,
+    /// The value of all lines, if they have one currency.
+    pub value: Option<Money>,
+    /// The sum of the reasons' points.
+    pub points: u32,
+    /// Why it is worth opening, the weightiest first.
+    pub reasons: Vec<RiskReason>,
+    /// Each line's price against that of the same goods in other declarations.
+    pub prices: Vec<PriceComparison>,
+    /// The decisions, oldest first.
+    pub decisions: Vec<NotedDecision>,
+    /// The filing's row; null for a declaration from a table.
+    pub row: Option<Row>,
+    /// Minutes for which an open filing has waited.
+    pub waited: Option<i64>,
+    /// The grounds of unanswered appeals.
+    pub appeals: Vec<LocalText>,
+    /// For one declaration from a table: each header with its cell in every line.
+    pub cells: Vec<(String, Vec<String>)>,
+}
+
+/// A reason to open a case.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RiskReason {
+    /// Where it comes from.
+    pub source: RiskSource,
+    /// Its part of the case's points.
+    pub points: u32,
+    /// The reason in words.
+    pub text: LocalText,
+}
+
+/// Where a reason comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum RiskSource {
+    /// The comparison of the documents.
+    Finding,
+    /// The firm's earlier cases.
+    History,
+    /// The prices of the same goods.
+    Price,
+    /// A malformed MRN or EORI number.
+    Identifier,
+    /// A sanctions list.
+    Sanctions,
+    /// The trained model.
+    Model,
+}
+
+/// A line's price against the median of the same goods.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PriceComparison {
+    /// The line, from 1.
+    pub line: usize,
+    /// The leading digits of the tariff code that the compared lines share.
+    pub tariff: String,
+    /// ISO 4217 code; empty if the table names none.
+    pub currency: String,
+    /// Whether the prices are per kilogram rather than per unit.
+    pub per_kg: bool,
+    /// The declared price.
+    pub price: Decimal,
+    /// The median.
+    pub median: Decimal,
+    /// The number of compared lines.
+    pub count: usize,
+    /// The price in percent of the median.
+    pub percent: i64,
+}
+
+/// A decision on a case.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct NotedDecision {
+    /// The outcome.
+    pub decision: Decision,
+    /// Whether the declaration was found to be wrong.
+    pub at_fault: bool,
+    /// The officer's note, or the signed reason.
+    pub note: String,
+    /// RFC 3339.
+    pub at: String,
+}
+
+/// The result of opening a table of declarations.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct OpenedDeclarations {
+    /// Declarations that were added or updated.
+    pub added: usize,
+    /// Those left as they were, since they have a decision.
+    pub decided: usize,
+    /// The headers whose meaning is not known. Only a model can use them.
+    pub unknown: Vec<String>,
+}
+
+/// What a model was trained on, and how good it is.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RiskModelSummary {
+    /// The header of the labels.
+    pub label: String,
+    /// Labelled rows.
+    pub rows: usize,
+    /// Those with an offence.
+    pub offences: usize,
+    /// The names of its terms.
+    pub terms: Vec<String>,
+    /// The result of training without the newest fifth of the rows and ranking that.
+    pub held_out: RiskTrial,
+}
+
+/// How well a model ranks labelled rows.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
+pub struct RiskTrial {
+    /// The rows.
+    pub rows: usize,
+    /// The share of offences among all of them, in basis points.
+    pub base: usize,
+    /// The share among the 5 % with the highest scores.
+    pub top_5: usize,
+    /// The share among the highest 10 %.
+    pub top_10: usize,
+}

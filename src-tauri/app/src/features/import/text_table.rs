@@ -1,0 +1,79 @@
+//! Reads any table as text, for callers that give its columns their own meaning.
+
+use super::currencies;
+use super::table::{self, Cell, ReadOptions};
+use super::values::{DecimalMark, decimal_mark_of, parse_decimal, parse_machine_number, stored_decimal, to_half_width};
+use crate::error::Result;
+
+/// Cells of a column that decide its decimal mark.
+const SAMPLED_CELLS: usize = 2_000;
+
+/// A table whose rows are as wide as its header.
+pub(crate) struct TextTable {
+    pub(crate) headers: Vec<String>,
+    /// Each with its number in the sheet.
+    pub(crate) rows: Vec<(u32, Vec<String>)>,
+    /// For each column, the currency that its header or its amounts name.
+    pub(crate) currencies: Vec<Option<&'static str>>,
+}
+
+/// Reads a table. Numbers are rewritten with a decimal point and no grouping, except under headers that `is_code`.
+pub(crate) fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextTable> {
+    let mut table = table::read(bytes, &ReadOptions::default())?;
+    let width = table.headers.len();
+    for (_, cells) in &mut table.rows {
+        cells.resize(width, Cell::default());
+    }
+    let usual = match table.source.separator {
+        Some(';') => DecimalMark::Comma,
+        _ => DecimalMark::Dot,
+    };
+    let mut named = Vec::new();
+    for (column, header) in table.headers.iter().enumerate() {
+        let sample = table.rows.iter().take(SAMPLED_CELLS).map(|(_, cells)| &cells[column]);
+        let sample = sample.filter(|cell| !cell.is_numeric);
+        let sample: Vec<_> = sample.map(|cell| currencies::split(&cell.text)).collect();
+        let sign = sample.first().and_then(|(sign, _)| *sign);
+        let sign = sign.filter(|_| sample.iter().all(|(other, text)| *other == sign || text.is_empty()));
+        named.push(currencies::in_header(header).or(sign));
+        if is_code(header) {
+            continue;
+        }
+        let mark = sample.iter().find_map(|(_, text)| decimal_mark_of(text));
+        for (_, cells) in &mut table.rows {
+            if let Some(number) = plain_number(&cells[column], mark.unwrap_or(usual), sign.is_some()) {
+                cells[column].text = number;
+            }
+        }
+    }
+    let texts = |cells: Vec<Cell>| cells.into_iter().map(|cell| cell.text).collect::<Vec<_>>();
+    Ok(TextTable {
+        headers: table.headers,
+        rows: table.rows.into_iter().map(|(row, cells)| (row, texts(cells))).collect(),
+        currencies: named,
+    })
+}
+
+/// None for digits alone, which may be a code with leading zeros, and for anything that is no number.
+fn plain_number(cell: &Cell, mark: DecimalMark, has_sign: bool) -> Option<String> {
+    let text = match has_sign {
+        true => currencies::split(&cell.text).1,
+        false => cell.text.as_str(),
+    };
+    if !text.starts_with(char::is_numeric) || cell.text.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let text = to_half_width(text);
+    let number = match cell.is_numeric {
+        true => stored_decimal(&text),
+        false => {
+            parse_decimal(&text, mark).or_else(|| parse_machine_number(&text).filter(|_| text.contains(['.', ','])))
+        }
+    };
+    Some(number?.to_text())
+}
+
+/// The ISO 4217 code in a cell that holds only a currency.
+pub(crate) fn currency(text: &str) -> Option<String> {
+    currencies::parse(text)
+}

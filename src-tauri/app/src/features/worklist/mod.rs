@@ -1,0 +1,179 @@
+//! The officer's worklist: filings and declarations from tables, ranked with reasons, and the closed cases.
+
+mod assess;
+mod cases;
+pub(crate) mod model;
+pub(crate) mod numbers;
+pub(crate) mod tables;
+#[cfg(test)]
+mod tests;
+mod wording;
+
+use super::lists::file::{self, Cell, Sheet};
+use super::review;
+use crate::api::{Done, GeneratedFile, ListFormat, OfficerCase, WorklistPage, WorklistQuery};
+use crate::business::customs::find_filing;
+use crate::core::convert::{check_limit, in_language, parse_language, parse_subject};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result, UserError};
+use crate::i18n::{Language, translate};
+use crate::query::billing::days;
+use crate::records::details;
+use crate::reference::spelling::spelling_key;
+use assess::Assessor;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use systems::customs::trade_documents::Decimal;
+use systems::shared::money::minor_digits;
+
+/// Cases of one page.
+const MAX_PAGE_CASES: u32 = 2_000;
+/// The newest closed filings that open cases are compared with. A search reads all.
+const COMPARED_FILINGS: usize = 1_000;
+
+/// All cases that match, in order.
+fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> {
+    let words = query.text.split_whitespace().map(spelling_key);
+    let keys: Vec<String> = words.filter(|key| !key.is_empty()).collect();
+    let closed = if query.closed { usize::MAX } else { COMPARED_FILINGS };
+    let all = cases::load(workspace, closed, |_, is_open| is_open && !query.closed)?;
+    let model = model::load(workspace)?;
+    let assessor = Assessor::new(&all, model.as_deref());
+    let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
+    let tables: BTreeSet<String> = undecided.filter_map(|case| case.table.clone()).collect();
+    let mut page = WorklistPage {
+        cases: Vec::new(),
+        open: 0,
+        closed: 0,
+        tables: tables.into_iter().collect(),
+    };
+    for (at, mut case) in all.into_iter().enumerate().filter(|(_, case)| case.mentions(&keys)) {
+        page.open += usize::from(case.is_open);
+        page.closed += usize::from(!case.is_open);
+        if case.is_open == query.closed {
+            continue;
+        }
+        match case.is_open {
+            true => assessor.assess(at, &mut case),
+            false => case.shown.reasons.clear(),
+        }
+        page.cases.push(case.shown);
+    }
+    let changed = |case: &OfficerCase| {
+        let decided = case.decisions.last().map(|last| last.at.clone());
+        decided.or_else(|| Some(case.row.as_ref()?.at.clone()))
+    };
+    match query.closed {
+        true => page.cases.sort_by_cached_key(|case| Reverse(changed(case))),
+        false => (page.cases).sort_by_cached_key(|case| (Reverse((case.points, case.waited)), case.number.clone())),
+    }
+    Ok(page)
+}
+
+/// The first cases that match.
+pub(crate) fn page(workspace: &Workspace, query: &WorklistQuery, limit: u32) -> Result<WorklistPage> {
+    let limit = check_limit(limit, MAX_PAGE_CASES)?;
+    let mut page = select(workspace, query)?;
+    page.cases.truncate(limit as usize);
+    Ok(page)
+}
+
+/// One of our cases, assessed against the others as they are today; none if it is not ours.
+pub(crate) fn case(workspace: &Workspace, id: &str) -> Result<Option<OfficerCase>> {
+    let mut all = cases::load(workspace, COMPARED_FILINGS, |view, _| view.subject == id)?;
+    let Some(at) = all.iter().position(|case| case.shown.id == id) else {
+        return Ok(None);
+    };
+    let model = model::load(workspace)?;
+    let assessor = Assessor::new(&all, model.as_deref());
+    let mut case = all.swap_remove(at);
+    assessor.assess(at, &mut case);
+    if case.table.is_some() {
+        for (at, column) in case.lines.columns.iter().enumerate() {
+            let cells = (0..case.lines.rows.len()).map(|row| case.lines.cell(row, at).unwrap_or_default().to_owned());
+            case.shown.cells.push((column.name.clone(), cells.collect()));
+        }
+    }
+    Ok(Some(case.shown))
+}
+
+/// Records the MRN of a filing, of which we are the authority or the declarant, or of a declaration from a table.
+pub(crate) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Done> {
+    if !id.starts_with("filing:") {
+        return tables::save_mrn(workspace, id, mrn);
+    }
+    let (view, us) = (find_filing(workspace, id)?, workspace.party());
+    if view.declaration.authority != Some(us) && view.owner != us.to_string() {
+        return Err(ErrorCode::RiskUnknownCase.at("id"));
+    }
+    let mrn = numbers::parse_mrn(mrn)?;
+    let change = details::change(workspace, &parse_subject(id)?, &numbers::Acceptance { mrn })?;
+    review::sign_changes(workspace, vec![change])?;
+    Ok(Done {})
+}
+
+fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell> {
+    let text = |text: Option<&String>| text.map_or(Cell::Empty, |text| Cell::Text(text.clone()));
+    let (value, last) = (case.value.as_ref(), case.decisions.last());
+    let amount = value.map(|value| Decimal::from_minor(value.amount, minor_digits(&value.currency).into()));
+    let reasons: Vec<&str> = case
+        .reasons
+        .iter()
+        .map(|reason| in_language(&reason.text, language))
+        .collect();
+    let decision = last.map(|last| {
+        let name = serde_json::json!(last.decision);
+        translate(
+            language,
+            &format!("values.decision.{}", name.as_str().unwrap_or_default()),
+            &[],
+        )
+    });
+    let day = last.and_then(|last| last.at.get(..10)?.parse().ok());
+    vec![
+        Cell::Text(case.number.clone()),
+        text(case.mrn.as_ref()),
+        Cell::Text(case.firm.clone()),
+        text(case.eori.as_ref()),
+        Cell::Text(case.goods.clone()),
+        amount.map_or(Cell::Empty, |amount| Cell::Number(amount.to_string())),
+        text(value.map(|value| &value.currency)),
+        if is_open {
+            Cell::Number(case.points.to_string())
+        } else {
+            Cell::Empty
+        },
+        Cell::Text(reasons.join(" ")),
+        text(decision.as_ref()),
+        day.map_or(Cell::Empty, Cell::Day),
+        text(last.map(|last| &last.note)),
+    ]
+}
+
+/// All cases that match, as a file.
+pub(crate) fn export(
+    workspace: &Workspace,
+    query: &WorklistQuery,
+    format: ListFormat,
+    language: &str,
+) -> Result<GeneratedFile> {
+    let (language, page) = (parse_language(language)?, select(workspace, query)?);
+    let columns = "id mrn importer eori goods value currency points reasons decision date note".split(' ');
+    let sheet = Sheet {
+        title: translate(language, if query.closed { "risk.closed" } else { "risk.open" }, &[]),
+        headers: columns
+            .map(|name| translate(language, &format!("risk.columns.{name}"), &[]))
+            .collect(),
+        rows: page
+            .cases
+            .iter()
+            .map(|case| sheet_row(case, !query.closed, language))
+            .collect(),
+    };
+    let (bytes, ending) = match format {
+        ListFormat::Xlsx => (file::xlsx(&sheet).map_err(UserError::bad_reply)?, "xlsx"),
+        ListFormat::Csv => (file::csv(&sheet, language), "csv"),
+    };
+    let name = format!("{} {}.{ending}", sheet.title, days::today(workspace));
+    Ok(GeneratedFile::inline(name, &bytes))
+}
