@@ -8,7 +8,7 @@ import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
 import { translateCitation } from "./names";
 
-const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];
+export const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];
 /** Checks whose messages reveal nothing confidential, since a decision's reason is public. */
 const PUBLIC_CHECKS = ["certificate", "description", "identifiers", "mass", "origin", "packages", "quantity", "tariff"];
 

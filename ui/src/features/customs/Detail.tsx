@@ -1,5 +1,5 @@
 // The customs case page: status, risk findings, document comparison and origin of the goods. Declarant and officer see
-// the same.
+// the same, apart from the officer's assessment.
 
 import { useTranslation } from "react-i18next";
 import type { CaseFile, CustomsCase, Detail, FilingView, Prices } from "../../api/generated";
@@ -20,6 +20,8 @@ import { DocumentComparison } from "./DocumentComparison";
 import { CustomsFiles } from "./Files";
 import { AgreedAspects, RiskFindings } from "./Findings";
 import { LandedCostPanel } from "./Landed";
+import { FilingAssessment } from "./officer/Assessment";
+import { FilingNumbers } from "./officer/Numbers";
 import { ValuationSteps } from "./Valuation";
 
 /** The declared values, if they were disclosed to us. */
@@ -71,6 +73,8 @@ export function CustomsDetail({ detail }: DetailProps) {
   const one = caseQuery.data?.[0];
   const may = (kind: string) => actions.some((action) => action.kind === kind && action.refused === null);
   const decides = may("customs.decided") && !locked;
+  const isAuthority = view.declaration.authority === party;
+  const eori = view.declaration.regime.startsWith("eu-") ? one?.file?.papers.declaration?.consignee?.number : null;
   // Decisions have their own buttons, with their legal bases.
   const others = { ...detail, actions: actions.filter((action) => !decides || action.kind !== "customs.decided") };
   return (
@@ -88,9 +92,11 @@ export function CustomsDetail({ detail }: DetailProps) {
       {decides && one && <DecisionButtons customsCase={one} filing={view.subject} />}
       <Actions detail={others} pdfs={["customs-case"]} />
       <DetailTop>
+        <FilingNumbers id={view.subject} eori={eori} editable={!locked && (isAuthority || view.owner === party)} />
         <CaseStatus view={view} />
       </DetailTop>
       {view.owner === party && <CustomsFiles view={view} amendable={may("customs.amended") && !locked} />}
+      {isAuthority && <FilingAssessment filing={view.subject} />}
       <QueryStatus query={caseQuery} />
       {one && <RiskSections customsCase={one} />}
       <Section title={t("fields.lines")} id="customs-lines">

@@ -11,9 +11,11 @@ import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { StartDeclaration } from "./Declare";
 import { CustomsDetail } from "./Detail";
-import { Worklist } from "./Worklist";
+import { RiskModel } from "./officer/RiskModel";
+import { TableCase } from "./officer/TableCase";
+import { Worklist } from "./officer/Worklist";
 
-const TABS = ["filings", "desk"] as const;
+const TABS = ["filings", "desk", "model"] as const;
 const STATUS_FILTERS = ["all", "waiting", "requested", "inspected", "held", "released", "refused"] as const;
 const COLUMNS: readonly ColumnName[] = ["number", "name", "status", "code", "due", "quantity", "place", "at"];
 const LIST_PATH = ["customs", "filings"];
@@ -53,6 +55,7 @@ export function CustomsPage(props: { tab: string }) {
   const { party, party_view: partyView } = useSession();
   const alliance = useCall({ call: "network" });
   if (props.tab === "declare") return <StartDeclaration shipment={query.get("shipment")} side={query.get("side")} />;
+  if (props.tab === "case") return <TableCase id={query.get("id") ?? ""} />;
   // An authority starts on its queue.
   const membership = alliance.data?.members.find((one) => one.party === party);
   const authority = membership?.standing === "authority" || (partyView?.profile.roles.includes("authority") ?? false);
@@ -61,10 +64,12 @@ export function CustomsPage(props: { tab: string }) {
   return (
     <PageFrame layout="list">
       <PageHead title={t("customs.title")}>{tab === "filings" && <NewFilingButton />}</PageHead>
-      {(authority || tab === "desk") && (
+      {(authority || tab !== "filings") && (
         <PageTabs tabs={TABS} tab={tab} labelPrefix="customs.tabs" open={(next) => navigate(["customs", next])} />
       )}
-      {tab === "filings" ? <FilingList /> : <Worklist />}
+      {tab === "filings" && <FilingList />}
+      {tab === "desk" && <Worklist />}
+      {tab === "model" && <RiskModel />}
     </PageFrame>
   );
 }

@@ -1,4 +1,4 @@
-// Tests the customs pages: drafting a declaration from a shipment, live findings, and the officer's queue.
+// Tests the customs pages: drafting a declaration from a shipment, live findings, and the case page.
 
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
@@ -114,6 +114,8 @@ const OFFICER_SESSION = { ...READY_SESSION, party: OFFICE };
 function openCase({ as = OFFICER_SESSION, regime = "eu-h1" as "eu-h1" | "cn9710", more = {} } = {}) {
   return renderApp(as, `#/subject/${encodeURIComponent(FILING)}`, {
     open: () => filingDetail(regime),
+    "officer-case": () => null,
+    "filing-mrn": () => null,
     "customs-check": () => [customsCase()],
     ...more,
   });
@@ -129,30 +131,7 @@ describe("a declaration that no authority received", () => {
   });
 });
 
-describe("officer's queue", () => {
-  it("lists cases with their most severe finding", async () => {
-    const cases = { "customs-check": () => [customsCase()] };
-    renderApp(OFFICER_SESSION, "#/customs/desk", cases);
-    const line = within(await screen.findByTestId(`case-${FILING}`));
-    expect(line.getByText("33")).toBeTruthy();
-    expect(line.getByText(/441 kg were packed/)).toBeTruthy();
-    expect(line.getByText("3 hours")).toBeTruthy();
-    expect(await axeViolations()).toEqual([]);
-  });
-
-  it("shows an appeal and its grounds while goods are held", async () => {
-    const held = { ...customsCase(), appeals: [{ en: "The code is right." }] };
-    renderApp(OFFICER_SESSION, "#/customs/desk", { "customs-check": () => [held] });
-    const line = within(await screen.findByTestId(`case-${FILING}`));
-    expect(line.getByText("Answer the appeal")).toBeTruthy();
-    expect(line.getByText("The code is right.")).toBeTruthy();
-  });
-
-  it("shows the empty state", async () => {
-    renderApp(OFFICER_SESSION, "#/customs/desk", { "customs-check": () => [] });
-    expect(await screen.findByText(/No cases await/)).toBeTruthy();
-  });
-
+describe("the case page", () => {
   it("highlights mismatched cells and totals the risk points", async () => {
     openCase();
     const [declared, carried] = ["declaration.gross", "waybill.gross"].map((cell) => `cell-${cell}`);

@@ -1,0 +1,72 @@
+// What an authority alone sees of a case: the reasons that add up to its points, and its prices against other trade.
+
+import type { OfficerCase, PriceComparison } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { PlainList, Section, SoftParagraph, TableHead } from "../../../components/Blocks";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { formatTariffCode } from "../../../shared/Tariff";
+
+function PriceTable({ prices }: { prices: PriceComparison[] }) {
+  const { t, f } = useLocale();
+  const price = (line: PriceComparison, amount: string) => {
+    const [whole = "0", fraction = ""] = amount.split(".");
+    const scale = whole === "0" ? 4 : 2;
+    const digits = f.digits({ value: Number(whole + fraction.padEnd(scale, "0").slice(0, scale)), scale });
+    return t(line.per_kg ? "risk.prices.per-kg" : "risk.prices.per-unit", { price: `${digits} ${line.currency}` });
+  };
+  const [first, ...others] = ["line", "declared", "median", "percent", "count"].map((name) => t(`risk.prices.${name}`));
+  return (
+    <table className="sr-worklist" data-testid="price-comparison">
+      <TableHead columns={[first ?? null, t("risk.columns.tariff"), ...others]} />
+      <tbody>
+        {prices.map((line) => (
+          <tr key={line.line}>
+            <th scope="row">{line.line}</th>
+            <td>{formatTariffCode(line.tariff)}</td>
+            <td>{price(line, line.price)}</td>
+            <td>{price(line, line.median)}</td>
+            <td>{f.share(line.percent * 100)}</td>
+            <td>{f.number(line.count)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function Assessment({ one }: { one: OfficerCase }) {
+  const { t, f } = useLocale();
+  // A filing's page lists its findings and holds itself, with links to their documents.
+  const below = one.reasons.filter((reason) => one.row && ["finding", "history"].includes(reason.source));
+  const lines = one.reasons
+    .filter((reason) => !below.includes(reason))
+    .map((reason) => ({ points: reason.points, text: f.local(reason.text) }));
+  if (below.length)
+    lines.push({ points: below.reduce((sum, it) => sum + it.points, 0), text: t("risk.findings-below") });
+  return (
+    <>
+      <Section title={f.pair(t("risk.assessment"), t("customs.points", { count: one.points }))} id="assessment">
+        {!lines.length && <SoftParagraph>{t("customs.nothing-found")}</SoftParagraph>}
+        <PlainList>
+          {lines.map((line, n) => (
+            <li key={n} className="sr-case-reason">
+              <strong className="sr-num">{line.points}</strong>
+              {line.text}
+            </li>
+          ))}
+        </PlainList>
+      </Section>
+      {one.prices.length > 0 && (
+        <Section title={t("risk.prices.title")}>
+          <PriceTable prices={one.prices} />
+        </Section>
+      )}
+    </>
+  );
+}
+
+export function FilingAssessment({ filing }: { filing: string }) {
+  const query = useCall({ call: "officer-case", id: filing });
+  return query.data ? <Assessment one={query.data} /> : <QueryStatus query={query} lines={2} />;
+}

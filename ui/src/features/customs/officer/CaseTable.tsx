@@ -1,0 +1,77 @@
+// The table of an officer's cases.
+
+import type { OfficerCase } from "../../../api/generated";
+import { Link, Soft, Subline, TableHead } from "../../../components/Blocks";
+import { joinParts, useLocale } from "../../../shared/format";
+import { routeUrl, subjectUrl } from "../../../shared/route";
+import { RowStates } from "../../../shared/State";
+import { useFormatHours } from "../names";
+
+const SHOWN_REASONS = 2;
+
+function Reasons({ one }: { one: OfficerCase }) {
+  const { t, f } = useLocale();
+  const more = one.reasons.length - SHOWN_REASONS;
+  if (!one.reasons.length) return <Soft>{t("customs.nothing-found")}</Soft>;
+  return (
+    <>
+      {one.reasons.slice(0, SHOWN_REASONS).map((reason, n) => (
+        <span key={n} className={n ? "sr-block sr-soft" : "sr-block"}>
+          {f.local(reason.text)}
+        </span>
+      ))}
+      {more > 0 && <Subline>{t("risk.more-reasons", { number: more })}</Subline>}
+    </>
+  );
+}
+
+function Status({ one }: { one: OfficerCase }) {
+  const { t, f } = useLocale();
+  const hours = useFormatHours();
+  const last = one.decisions.at(-1);
+  const noted = last ? t(`values.decision.${last.decision}`) : t("risk.undecided");
+  return (
+    <>
+      <span className="sr-line">{one.row ? <RowStates row={one.row} brief /> : noted}</span>
+      <Subline>{one.waited === null ? f.day(last?.at) : hours(one.waited)}</Subline>
+      {one.row?.due && <Subline>{f.pair(t("columns.filings.due"), f.time(one.row.due))}</Subline>}
+      {one.appeals.length > 0 && <strong className="sr-block">{t("actions.customs.appeal-answered")}</strong>}
+      {one.appeals.map((grounds, n) => (
+        <Subline key={n}>{f.local(grounds)}</Subline>
+      ))}
+    </>
+  );
+}
+
+export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boolean }) {
+  const { t, f } = useLocale();
+  const columns = ["id", "goods", ...(closed ? ["note"] : ["points", "reasons"])];
+  return (
+    <div className="sr-trade-scroll">
+      <table className="sr-worklist" data-testid="worklist">
+        <TableHead columns={[...columns.map((name) => t(`risk.columns.${name}`)), t("columns.status")]} />
+        <tbody>
+          {cases.map((one) => (
+            <tr key={one.id} data-testid={`case-${one.id}`}>
+              <th scope="row">
+                <Link href={one.row ? subjectUrl(one.id) : routeUrl(["customs", "case"], { id: one.id })}>
+                  {one.number}
+                </Link>
+                <Subline>{joinParts(one.firm, one.eori, one.mrn)}</Subline>
+              </th>
+              <td>
+                {one.goods}
+                {one.value && <Subline>{f.money(one.value)}</Subline>}
+              </td>
+              {!closed && <td className="sr-case-points">{one.points}</td>}
+              <td className="sr-case-reasons">{closed ? one.decisions.at(-1)?.note : <Reasons one={one} />}</td>
+              <td className="sr-case-status">
+                <Status one={one} />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
