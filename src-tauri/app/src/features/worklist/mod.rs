@@ -35,7 +35,11 @@ const COMPARED_FILINGS: usize = 1_000;
 fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> {
     let words = query.text.split_whitespace().map(spelling_key);
     let keys: Vec<String> = words.filter(|key| !key.is_empty()).collect();
-    let closed = if query.closed { usize::MAX } else { COMPARED_FILINGS };
+    let closed = if query.closed || !keys.is_empty() {
+        usize::MAX
+    } else {
+        COMPARED_FILINGS
+    };
     let all = cases::load(workspace, closed, |_, is_open| is_open && !query.closed)?;
     let model = model::load(workspace)?;
     let assessor = Assessor::new(&all, model.as_deref());
