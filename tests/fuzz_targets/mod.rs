@@ -17,6 +17,7 @@ mod messages;
 mod profiles;
 mod recalls;
 mod risk;
+mod sanctions;
 pub mod seeds;
 mod stamps;
 
@@ -78,6 +79,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "credit-proof", description: "a credit proof, a request for its statement", max_len: 32 * KIB, max_memory: 16 * MIB, run: credit_proofs::fuzz_credit_proof },
     Target { name: "profile", description: "the private fields of a profile, a request to erase, its receipt", max_len: 16 * KIB, max_memory: 8 * MIB, run: profiles::fuzz_profile },
     Target { name: "recall", description: "a supplier's recall notice, a customer's answer", max_len: 16 * KIB, max_memory: 8 * MIB, run: recalls::fuzz_recall },
+    Target { name: "sanctions", description: "a sanctions list: CSV, XLSX, XML; the names in it", max_len: 8 * KIB, max_memory: 512 * MIB, run: sanctions::fuzz_sanctions },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "lines", description: "order lines pasted from a spreadsheet or a mail", max_len: 4 * KIB, max_memory: 16 * MIB, run: files::fuzz_order_lines },
     Target { name: "temperatures", description: "a temperature logger's file: CSV, XLSX, EPCIS", max_len: 8 * KIB, max_memory: 512 * MIB, run: files::fuzz_temperatures },

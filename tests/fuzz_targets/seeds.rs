@@ -44,6 +44,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "profile" => super::profiles::seeds(),
         "recall" => super::recalls::seeds(),
         "risk" => super::risk::seeds(),
+        "sanctions" => super::sanctions::seeds(),
         "lines" => order_line_seeds(),
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),

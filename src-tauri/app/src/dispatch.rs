@@ -29,6 +29,7 @@ use crate::features::passport;
 use crate::features::recall;
 use crate::features::receiving;
 use crate::features::sales;
+use crate::features::sanctions;
 use crate::features::sealed;
 use crate::features::sightings;
 use crate::features::temperature;
@@ -671,6 +672,24 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::SerialsMark { subject, serials, mark } => {
             to_json(sightings::warnings::mark(&*workspace()?, &subject, &serials, mark)?)
         }
+        Call::SanctionsImport {
+            file,
+            content,
+            list,
+            date,
+        } => to_json(sanctions::lists::import(
+            &*workspace()?,
+            &file,
+            &content,
+            list.as_deref(),
+            date.as_deref(),
+        )?),
+        Call::SanctionsRemove { list } => to_json(sanctions::lists::remove(&*workspace()?, &list)?),
+        Call::SanctionsScreen { names, subject } => {
+            to_json(sanctions::screen(&*workspace()?, names.as_deref(), subject.as_deref())?)
+        }
+        Call::SanctionsClear { hit, note } => to_json(sanctions::clear(&*workspace()?, &hit, note.as_deref())?),
+        Call::SanctionsExport { format, language } => to_json(sanctions::export(&*workspace()?, format, &language)?),
         Call::FeedFolder { folder } => update_feeds(app, |open| feeds::folder::choose(open, folder.as_deref())),
         Call::FeedSave { setting, token } => {
             update_feeds(app, |open| feeds::endpoints::save(open, &setting, token.as_deref()))

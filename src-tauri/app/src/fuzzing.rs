@@ -85,6 +85,18 @@ pub fn train_risk_model(bytes: &[u8]) -> Option<Vec<u8>> {
     model.ok()?.to_bytes().ok()
 }
 
+/// Reads a sanctions list, and returns its first names, each with its scores against all of them; none if it is refused.
+#[must_use]
+pub fn screen_sanctions_list(bytes: &[u8]) -> Vec<(String, Vec<u32>)> {
+    let entries = crate::features::sanctions::read::read(bytes)
+        .map(|file| file.entries)
+        .unwrap_or_default();
+    let names: Vec<String> = entries.into_iter().flat_map(|entry| entry.names).take(10).collect();
+    let index = crate::reference::sanctions::NameIndex::new(names.iter().map(String::as_str));
+    let scores = |name: &str| -> Vec<u32> { index.search(name).iter().map(|found| found.score).collect() };
+    names.iter().map(|name| (name.clone(), scores(name))).collect()
+}
+
 /// Reads a DCSA message; none if it is refused or something else.
 #[must_use]
 pub fn parse_dcsa(bytes: &[u8]) -> Option<Vec<crate::api::StatusEvent>> {

@@ -32,6 +32,7 @@ mod recall;
 mod record_effects;
 mod repair;
 mod risk;
+mod sanctions;
 mod serve;
 mod serve_epcis;
 mod story;
@@ -160,6 +161,8 @@ enum Command {
     Recall(recall::RecallArgs),
     /// Import the status of shipments unattended, from a watched folder and from carriers' DCSA endpoints.
     Feeds(feeds::FeedsArgs),
+    /// Import sanctions lists, and screen names and partners against them.
+    Sanctions(sanctions::SanctionsArgs),
     /// Check that goods have the certificates that a market requires; suppliers' claims.
     Conformity(conformity::ConformityArgs),
     /// Create or join a network, list its validators, and vote.
@@ -379,6 +382,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Labels(args) => labels::labels(context, &args),
         Command::Serials { command } => labels::serials(context, &command),
         Command::Feeds(args) => feeds::run(context, &args),
+        Command::Sanctions(args) => sanctions::run(context, &args),
         Command::Conformity(args) => conformity::run(context, &args),
         Command::Network { command } => network::run(context, command),
         Command::Documents { command } => documents::run(context, &command),

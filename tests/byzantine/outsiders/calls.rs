@@ -15,6 +15,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     letterhead-save \
     passport-save passport-journey passport-publish \
     feeds-check feed-folder feed-save feed-remove \
+    sanctions-import sanctions-remove sanctions-clear sanctions-export \
     sscc-save \
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \
@@ -66,6 +67,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         "credit-entries",
         "mailbox",
         "feeds",
+        "sanctions-screen",
         "erasures",
         "letterhead",
         "report-customers",

@@ -1443,6 +1443,43 @@ pub enum Call {
         /// The decision.
         mark: SerialMark,
     },
+    /// Import a sanctions list, or replace the one with its name. → [`SanctionsList`]
+    SanctionsImport {
+        /// The file's name.
+        file: String,
+        /// Its content, base64.
+        content: String,
+        /// The list's name; null for its publisher's, or that of the file.
+        list: Option<String>,
+        /// Its day if the file states none, `YYYY-MM-DD`; null for today.
+        date: Option<String>,
+    },
+    /// Remove a sanctions list. → `SanctionsList[]`
+    SanctionsRemove {
+        /// Its name.
+        list: String,
+    },
+    /// Screen names, else the parties of a subject, else all partners. → [`SanctionsScreening`]
+    SanctionsScreen {
+        /// Any names.
+        names: Option<Vec<String>>,
+        /// A party, partner, order, shipment, declaration, loan or financing.
+        subject: Option<String>,
+    },
+    /// Clear a false hit, or open it again. → [`Done`]
+    SanctionsClear {
+        /// The hit's id.
+        hit: String,
+        /// Why it is somebody else; null opens it again.
+        note: Option<String>,
+    },
+    /// The hits of all partners as a file. → [`GeneratedFile`]
+    SanctionsExport {
+        /// The type of file.
+        format: ListFormat,
+        /// `en`, `zh` or `de`.
+        language: String,
+    },
     /// Choose the watched folder. → [`FeedsPage`]
     FeedFolder {
         /// An absolute path; null to stop.

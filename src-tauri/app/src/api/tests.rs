@@ -78,6 +78,7 @@ fn render_bindings() -> String {
     visit!(PaperOptions, GeneratedFile);
     visit!(PassportStatus, PassportSite);
     visit!(ConformityReport, ConformityRules, SupplierClaims, ServiceTicketLine);
+    visit!(SanctionsScreening);
     visit!(FeedsPage);
     visit!(LoanSheet, LendingBook, LendingAssessment);
     visit!(EpcPage);

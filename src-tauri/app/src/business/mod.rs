@@ -14,6 +14,7 @@ pub(crate) mod logistics;
 pub(crate) mod marketplace;
 pub mod parties;
 pub(crate) mod pdf_data;
+mod sanctions_warnings;
 pub(crate) mod supply_chain;
 pub(crate) mod system;
 mod unread_amount;
@@ -132,6 +133,7 @@ pub(crate) fn sign_preview(
         payload,
         private,
     };
+    effects.extend(sanctions_warnings::sanctions_warnings(&signing)?);
     for system in SYSTEMS {
         effects.extend(system.sign_preview(&signing)?);
     }

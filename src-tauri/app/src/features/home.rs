@@ -27,6 +27,7 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
         thread: tour_entry(workspace)?,
     };
     let now = workspace.clock.now();
+    super::sanctions::add_home_entries(workspace, &mut home)?;
     logistics::home::add_entries(workspace, now, &mut home)?;
     logistics::outlook::add_home_entries(workspace, now, &mut home)?;
     add_answers(workspace, MAX_OPEN_SUBJECTS, &mut home)?;

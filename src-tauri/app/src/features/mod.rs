@@ -37,6 +37,7 @@ pub mod review;
 pub mod risk;
 pub(crate) mod sales;
 pub mod sample;
+pub(crate) mod sanctions;
 pub(crate) mod sealed;
 pub(crate) mod search;
 pub(crate) mod serials;

@@ -28,6 +28,7 @@ pub(crate) mod recalls;
 pub(crate) mod receiving;
 pub(crate) mod rows;
 pub(crate) mod sales;
+pub(crate) mod sanctions;
 pub(crate) mod serial_list;
 pub(crate) mod serial_warnings;
 pub(crate) mod serials;

@@ -4,6 +4,7 @@ pub(crate) mod epcis;
 pub(crate) mod gazetteer;
 pub(crate) mod gs1;
 pub(crate) mod incoterms;
+pub(crate) mod sanctions;
 pub(crate) mod serial_ranges;
 pub(crate) mod spelling;
 pub mod tariff;

@@ -13,6 +13,7 @@ mod maintenance;
 mod passport_server;
 mod print;
 mod risk;
+mod sanctions;
 mod tables;
 mod trace;
 mod verify;

@@ -46,7 +46,7 @@ mod status_layout;
 mod status_sheet;
 mod status_words;
 mod streets;
-mod table;
+pub(crate) mod table;
 pub mod template;
 pub(crate) mod terms;
 #[cfg(test)]

@@ -81,14 +81,15 @@ impl PersonalValues {
         }
     }
 
-    /// The drafts, saved views, remembered customs particulars and entries of the import history that mention the person: namespace,
-    /// key and value.
+    /// The drafts, saved views, remembered customs particulars, notes on sanctions hits and entries of the import history
+    /// that mention the person: namespace, key and value.
     pub(super) fn local_entries(&self, workspace: &Workspace) -> Result<Vec<(&'static str, String, Value)>> {
         let mut found = Vec::new();
         let namespaces = [
             drafts::NAMESPACE,
             customs::PARTICULARS_NAMESPACE,
             saved_views::NAMESPACE,
+            crate::query::sanctions::CLEARANCES_NAMESPACE,
         ]
         .into_iter();
         for namespace in namespaces.chain(import_history::NAMESPACES) {

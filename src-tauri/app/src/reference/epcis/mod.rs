@@ -8,7 +8,7 @@ mod members;
 pub(crate) mod tests;
 mod whole;
 mod xml_read;
-mod xml_tree;
+pub(crate) mod xml_tree;
 mod xml_write;
 
 pub(crate) use members::{object, text, to_text, values};

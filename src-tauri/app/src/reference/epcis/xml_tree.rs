@@ -21,25 +21,25 @@ const HAS_DTD: &str = "import.epcis.dtd";
 
 /// An element, or an attribute as its first children.
 #[derive(Debug, Default)]
-pub(super) struct Node {
+pub(crate) struct Node {
     /// Its index in [`Tree::namespaces`]; `None` for the standard's own names.
-    pub(super) namespace: Option<usize>,
-    pub(super) name: String,
-    pub(super) text: String,
-    pub(super) children: Vec<Node>,
+    pub(crate) namespace: Option<usize>,
+    pub(crate) name: String,
+    pub(crate) text: String,
+    pub(crate) children: Vec<Node>,
 }
 
 /// A parsed document.
 #[derive(Debug, Default)]
-pub(super) struct Tree {
-    pub(super) root: Node,
+pub(crate) struct Tree {
+    pub(crate) root: Node,
     /// The namespaces in use, each with its first prefix.
-    pub(super) namespaces: Vec<(String, String)>,
+    pub(crate) namespaces: Vec<(String, String)>,
     nodes: usize,
 }
 
 /// The encoding by the byte order mark, the first character or the XML declaration (XML 1.0, appendix F).
-pub(super) fn encoding_of(bytes: &[u8]) -> &'static Encoding {
+pub(crate) fn encoding_of(bytes: &[u8]) -> &'static Encoding {
     let declared = || {
         let start = String::from_utf8_lossy(bytes.get(..200).unwrap_or(bytes));
         let (declaration, _) = start.trim_start().strip_prefix("<?xml")?.split_once("?>")?;
@@ -56,7 +56,7 @@ pub(super) fn encoding_of(bytes: &[u8]) -> &'static Encoding {
 }
 
 /// The local name of the first element.
-pub(super) fn root_name(text: &str) -> Option<String> {
+pub(crate) fn root_name(text: &str) -> Option<String> {
     let mut reader = Reader::from_str(text.starts_with('<').then_some(text)?);
     loop {
         match reader.read_event().ok()? {
@@ -76,7 +76,7 @@ pub(super) fn position(text: &str, at: usize) -> String {
 }
 
 /// Parses a document.
-pub(super) fn parse(text: &str) -> Result<Tree, Finding> {
+pub(crate) fn parse(text: &str) -> Result<Tree, Finding> {
     let mut reader = NsReader::from_str(text);
     reader.config_mut().expand_empty_elements = true;
     // The current element and its ancestors; the first stands for the document.

@@ -8,7 +8,7 @@ mod html;
 mod layout;
 mod lines;
 mod ods;
-pub(super) mod raw;
+pub(crate) mod raw;
 mod workbook;
 mod xls;
 mod xlsx;

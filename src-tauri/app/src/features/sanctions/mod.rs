@@ -1,0 +1,132 @@
+//! Sanctions screening: the calls, the clearing of false hits, the export, and the entries on Home.
+
+pub(crate) mod lists;
+pub(crate) mod read;
+#[cfg(test)]
+mod tests;
+
+use crate::api::{Done, GeneratedFile, Home, ListFormat, SanctionsClearance, SanctionsHit, SanctionsScreening};
+use crate::business::home_entries::home_entry;
+use crate::core::convert::{parse_language, parse_subject};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result};
+use crate::features::lists::file::{Cell, Sheet};
+use crate::features::lists::sheet_file;
+use crate::i18n;
+use crate::query::names;
+use crate::query::sanctions::{CLEARANCES_NAMESPACE, screen_names, screen_partners, screen_subjects};
+use ledger::Hash;
+use serde_json::json;
+use std::collections::BTreeSet;
+
+/// Names in one call.
+const MAX_SCREENED: usize = 10_000;
+const MAX_NOTE_CHARS: usize = 500;
+/// Firms that Home lists one by one.
+const MAX_ON_HOME: usize = 5;
+const COLUMNS: [&str; 9] = [
+    "name",
+    "list",
+    "entry",
+    "reference",
+    "programme",
+    "score",
+    "details",
+    "cleared",
+    "note",
+];
+
+/// Screens the names, else the parties of the subject, else all partners.
+pub(crate) fn screen(
+    workspace: &Workspace,
+    texts: Option<&[String]>,
+    subject: Option<&str>,
+) -> Result<SanctionsScreening> {
+    match (texts, subject) {
+        (Some(texts), _) if texts.len() > MAX_SCREENED => {
+            let error = ErrorCode::BadLimit.at("names").with("value", texts.len());
+            Err(error.with("expected", MAX_SCREENED))
+        }
+        (Some(texts), _) => screen_names(workspace, &texts.iter().map(String::as_str).collect::<Vec<_>>()),
+        (None, Some(subject)) => {
+            let subject = parse_subject(subject)?;
+            if workspace.pending_state(&subject)?.is_none() {
+                return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
+            }
+            screen_subjects(workspace, &[subject])
+        }
+        (None, None) => screen_partners(workspace),
+    }
+}
+
+/// Clears a hit with a note, or opens it again.
+pub(crate) fn clear(workspace: &Workspace, hit: &str, note: Option<&str>) -> Result<Done> {
+    if hit.parse::<Hash>().is_err() {
+        return Err(ErrorCode::SanctionsUnknownHit.at("hit").with("value", hit));
+    }
+    match note.map(str::trim) {
+        None => workspace.local_store.delete(CLEARANCES_NAMESPACE, hit)?,
+        Some(note) if (1..=MAX_NOTE_CHARS).contains(&note.chars().count()) => {
+            let clearance = SanctionsClearance {
+                note: note.to_owned(),
+                at: workspace.clock.now().to_string(),
+            };
+            workspace
+                .local_store
+                .put(CLEARANCES_NAMESPACE, hit, &json!(clearance))?;
+        }
+        Some(_) => return Err(ErrorCode::SanctionsNote.at("note").with("most", MAX_NOTE_CHARS)),
+    }
+    workspace.listeners.emit_session_changed();
+    Ok(Done {})
+}
+
+/// The hits of all partners as a file, cleared ones included.
+pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) -> Result<GeneratedFile> {
+    let (language, screening) = (parse_language(language)?, screen_partners(workspace)?);
+    let row = |hit: &SanctionsHit| {
+        let list = screening.lists.iter().find(|list| list.name == hit.list);
+        let cleared = hit.cleared.as_ref();
+        let day = cleared.and_then(|cleared| cleared.at.get(..10)?.parse().ok());
+        vec![
+            Cell::Text(hit.name.clone()),
+            Cell::Text(format!("{} {}", hit.list, list.map_or("", |list| list.date.as_str()))),
+            Cell::Text(hit.entry.clone()),
+            Cell::Text(hit.reference.clone()),
+            Cell::Text(hit.programme.clone()),
+            Cell::Number(hit.score.to_string()),
+            Cell::Text(hit.details.clone()),
+            day.map_or(Cell::Empty, Cell::Day),
+            cleared.map_or(Cell::Empty, |cleared| Cell::Text(cleared.note.clone())),
+        ]
+    };
+    let header = |column: &str| i18n::translate(language, &format!("sanctions.columns.{column}"), &[]);
+    let sheet = Sheet {
+        title: i18n::translate(language, "sanctions.title", &[]),
+        headers: COLUMNS.map(header).to_vec(),
+        rows: screening.hits.iter().map(row).collect(),
+    };
+    sheet_file(workspace, &sheet, format, language)
+}
+
+/// Adds the partners with open hits, and the outdated lists.
+pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let screening = screen_partners(workspace)?;
+    for list in screening.lists.iter().filter(|list| list.outdated) {
+        let values = [("list", list.name.clone())];
+        home.watch.push(home_entry("sanctions-outdated", None, None, &values));
+    }
+    let (mut hits, mut seen) = (screening.open_hits(), BTreeSet::new());
+    hits.retain(|hit| seen.insert(hit.subject.clone()));
+    if hits.len() > MAX_ON_HOME {
+        let values = [("count", hits.len().to_string())];
+        home.now.push(home_entry("sanctions-hits", None, None, &values));
+        return Ok(());
+    }
+    for hit in hits {
+        let row = names::row(workspace, &parse_subject(&hit.subject.unwrap_or_default())?)?;
+        let values = [("list", hit.list), ("listed", hit.listed)];
+        home.now.push(home_entry("sanctions-hit", Some(row), None, &values));
+    }
+    Ok(())
+}
