@@ -35,6 +35,7 @@ const LEDGER_CALLS = [
   "tickets",
   "status-log",
   "sightings",
+  "sanctions-screen",
   "parties",
   "order-products",
   "customer-terms",
@@ -165,6 +166,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "recall-cases",
           "recall-case",
           "sightings",
+          "sanctions-screen",
         ]
       : LEDGER_CALLS;
   for (const name of names) client.invalidateQueries({ queryKey: [name] });

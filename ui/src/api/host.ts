@@ -151,6 +151,11 @@ export interface Replies {
   "tender-review": G.Review;
   "sighting-record": G.Done;
   "serials-mark": G.Done;
+  "sanctions-import": G.SanctionsList;
+  "sanctions-remove": G.SanctionsList[];
+  "sanctions-screen": G.SanctionsScreening;
+  "sanctions-clear": G.Done;
+  "sanctions-export": G.GeneratedFile;
   "feeds-check": G.FeedsPage;
   "feed-folder": G.FeedsPage;
   "feed-save": G.FeedsPage;

@@ -25,7 +25,7 @@ import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
 import { replaceRoute } from "./route";
 import { useSession } from "./session";
-import { SIGN_KEY_QUIET_MS, useSigning } from "./signing";
+import { SIGN_KEY_QUIET_MS, sanctionsWarnings, useSigning } from "./signing";
 import { titleKey } from "./versions";
 import "./form/footer.css";
 
@@ -241,6 +241,9 @@ export function ReviewScreen(props: ReviewProps) {
       />
       {review.problems.map((p) => (
         <Banner key={p.code + p.field} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
+      ))}
+      {sanctionsWarnings(review).map((effect, n) => (
+        <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
       ))}
       <ReviewedRecords {...props} />
       <div className="sr-fingerprint">

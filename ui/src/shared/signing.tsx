@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { SignResult } from "../api/generated";
+import type { Review, SignResult } from "../api/generated";
 import { call } from "../api/host";
 import { Link } from "../components/Blocks";
 import { recordUrl } from "./route";
@@ -13,6 +13,12 @@ import { recordUrl } from "./route";
 export const SIGN_KEY_QUIET_MS = 200;
 /** How long the confirmation stays visible, in milliseconds. */
 const CONFIRMATION_MS = 8_000;
+
+/** The open sanctions hits of a review. A form that signs in one step shows the review if there are any. */
+export const sanctionsWarnings = (review: Review) =>
+  review.records
+    .flatMap((record) => record.consequences)
+    .filter((effect) => effect.code === "consequence.sanctions-hit");
 
 export interface SignRequest {
   review: string;

@@ -277,6 +277,8 @@ function cannedKeysReply(request: Call): unknown {
     case "shipment-serials":
     case "status-log":
       return [];
+    case "sanctions-screen":
+      return { lists: [], screened: 0, hits: [] };
     case "daily-backup":
       return { folder: null, written: null, failed: null };
     case "keys":

@@ -27,6 +27,8 @@ const ENTRY_LINKS: Record<string, string> = {
   "tickets-open": routeUrl(["goods", "service"]),
   "mailbox-full": routeUrl(["network"]),
   "feeds-failed": routeUrl(["feeds"]),
+  "sanctions-hits": routeUrl(["parties", "sanctions"]),
+  "sanctions-outdated": routeUrl(["parties", "sanctions"]),
   "more-overdue": routeUrl(["orders", "invoices"], { chip: "late" }),
   "more-recalls": routeUrl(["goods", "lots"], { chip: "recalled" }),
   "recall-unknown": routeUrl(["goods", "lots"]),

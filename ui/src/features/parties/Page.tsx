@@ -19,6 +19,7 @@ import { ImportButton } from "../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { MandateList } from "../../shared/Mandates";
 import { navigate } from "../../shared/route";
+import { SanctionsHits } from "../../shared/SanctionsHits";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { CustomerTermsSection } from "../../shared/sales/TermsFacts";
@@ -43,6 +44,9 @@ export function PartiesPage() {
             {t("grants.title")}
           </SecondaryButton>
         )}
+        <SecondaryButton size="sm" onClick={() => navigate(["parties", "sanctions"])} data-testid="open-sanctions">
+          {t("sanctions.title")}
+        </SecondaryButton>
         <SecondaryButton size="sm" onClick={() => navigate(["parties", "erasures"])} data-testid="open-erasures">
           {t("erasure.title")}
         </SecondaryButton>
@@ -93,6 +97,7 @@ export function PartyDetail({ detail }: DetailProps) {
         {view.undisclosed && <Note>{t("parties.undisclosed")}</Note>}
         {!view.party && <Note>{t("parties.no-key")}</Note>}
       </DetailTop>
+      <SanctionsHits subject={detail.row.subject} />
       <CustomerAccountSection subject={detail.row.subject} />
       <CustomerTermsSection
         customer={view.party ? { party: view.party } : { partner: view.subject }}

@@ -8,9 +8,14 @@ import { forms } from "./forms";
 const PartiesPage = lazyComponent(async () => (await import("./Page")).PartiesPage);
 const PartyDetail = lazyComponent(async () => (await import("./Page")).PartyDetail);
 const ErasuresPage = lazyComponent(async () => (await import("./Erasures")).ErasuresPage);
+const SanctionsPage = lazyComponent(async () => (await import("./Sanctions")).SanctionsPage);
 
 export const parties = {
-  pages: { parties: () => createElement(PartiesPage), "parties/erasures": () => createElement(ErasuresPage) },
+  pages: {
+    parties: () => createElement(PartiesPage),
+    "parties/erasures": () => createElement(ErasuresPage),
+    "parties/sanctions": () => createElement(SanctionsPage),
+  },
   details: { party: PartyDetail, partner: PartyDetail },
   forms,
   nav: { name: "parties", path: ["parties"], icon: IconUsers, subpages: ["sharing"] },

@@ -18,7 +18,7 @@ import { RecordBody, RecordMember, useRecordMembers } from "../RecordBody";
 import { ReviewScreen } from "../ReviewScreen";
 import { parseRoute, type RouteTarget, replaceRoute } from "../route";
 import { useSession } from "../session";
-import { useSigning } from "../signing";
+import { sanctionsWarnings, useSigning } from "../signing";
 import { AttachmentsField } from "./Attachments";
 import { assembleBody, assemblePrivate } from "./assemble";
 import { type Draft, draftMetadata, type PrefillContext, type StoredDraft, useDraft } from "./draft";
@@ -159,7 +159,7 @@ function useReview(save: () => Promise<void>) {
     try {
       const result = (await call(request)) as Review;
       setFailed(sign ? (result.problems[0] ?? null) : null);
-      if (!sign) setReview(result);
+      if (!sign || sanctionsWarnings(result).length > 0) setReview(result);
       else if (result.problems.length === 0) await sign(result);
     } catch (problem) {
       setFailed(asUserError(problem));

@@ -10,6 +10,7 @@ import { useCallForm } from "../../../shared/form/useCallForm";
 import { useLocale } from "../../../shared/format";
 import { rememberCurrency } from "../../../shared/money";
 import { useSession } from "../../../shared/session";
+import { sanctionsWarnings } from "../../../shared/signing";
 import { orderOf } from "../prefill";
 import { isBlank, type LineContext, listPrices } from "./lines";
 import {
@@ -140,7 +141,7 @@ export function useOrderForm(props: OrderFormProps) {
       const reviewed = await call({ call: "order-review", input: { ...assembled.input, order: order?.subject } });
       if (reviewed.problems.length > 0) return reviewed.problems;
       if (purpose !== "enquiry") rememberCurrency(values.currency);
-      if (sign) await sign(reviewed);
+      if (sign && sanctionsWarnings(reviewed).length === 0) await sign(reviewed);
       else setReview(reviewed);
       return [];
     });
