@@ -303,6 +303,22 @@ function NonEvidenceFile({ known, file }: { known: KnownFileKind; file: File }) 
   );
 }
 
+/** A recognised file that is not evidence; `proof` is its base64 if it is a credit proof. */
+type OtherFile = { known: KnownFileKind; file: File; proof?: string };
+
+function OtherFileResult({ known, file, proof }: OtherFile) {
+  return (
+    <>
+      <p className="sr-checked-name">{file.name}</p>
+      {proof ? (
+        <CreditProofFile key={proof} file={proof} />
+      ) : (
+        <NonEvidenceFile key={file.name} known={known} file={file} />
+      )}
+    </>
+  );
+}
+
 /** Shows a verification error. An unknown item's lot or product may still be recalled, so recalls are shown too. */
 function VerificationError({ error, code }: { error: unknown; code: string }) {
   const isOfCode = /^unknown-(code|lot|serial)$/.test(asUserError(error).code);
@@ -320,7 +336,7 @@ export function VerifyPage(props: { code: string | null }) {
   const [code, setCode] = useState(props.code ?? "");
   const [name, setName] = useState("");
   const mutation = useCallMutation<"verify" | "verify-code">();
-  const [otherFile, setOtherFile] = useState<{ known: KnownFileKind; file: File; proof?: string } | null>(null);
+  const [otherFile, setOtherFile] = useState<OtherFile | null>(null);
   const [pdf, setPdf] = useState<PdfOutcome | null>(null);
   const verifyFile = async (file: File) => {
     setName(file.name);
@@ -365,16 +381,7 @@ export function VerifyPage(props: { code: string | null }) {
         </SubmitForm>
       </FileDrop>
       {pdf && <Banner tone={pdf === "found" ? "late" : "refused"} title={t(`check.pdf.${pdf}`)} id="verify-pdf" />}
-      {otherFile && (
-        <>
-          <p className="sr-checked-name">{name}</p>
-          {otherFile.proof ? (
-            <CreditProofFile key={otherFile.proof} file={otherFile.proof} />
-          ) : (
-            <NonEvidenceFile key={name} {...otherFile} />
-          )}
-        </>
-      )}
+      {otherFile && <OtherFileResult {...otherFile} />}
       {mutation.isPending && <LoadingSkeleton lines={4} label={t("check.working", { name })} />}
       {mutation.isError && !otherFile && <VerificationError error={mutation.error} code={name} />}
       {mutation.data && !otherFile && !mutation.isPending && (
