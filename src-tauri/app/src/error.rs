@@ -413,6 +413,7 @@ error_codes! {
     RecallNoteMissing = "recall.note-missing",
     RecallNothing = "recall.nothing",
     RecallPassedOn = "recall.passed-on",
+    RecallRepeated = "recall.repeated",
     RecallRecovered = "recall.recovered",
     RecallRuleSet = "recall.rule-set",
     RecallTextLong = "recall.text-long",

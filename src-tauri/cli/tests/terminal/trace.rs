@@ -93,6 +93,8 @@ fn letters_are_written_with_a_recall_and_again_without_signing_another() {
         number.ends_with("-01"),
         "the mistyped path signed a recall before {number}"
     );
+    let repeated = run(&["recall", "L7", "--risk=fire"], 2);
+    assert!(String::from_utf8_lossy(&repeated.stderr).contains(number));
     run(&["recall", "--case", number, "--letters", &again], 0);
     for path in [&letters, &again] {
         // The archive is not compressed.

@@ -92,6 +92,18 @@ fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
     }
 }
 
+/// Refuses a second recall of the same goods on the same terms, which would notify every customer again.
+fn refuse_repeat(workspace: &Workspace, scope: &RecallScope, terms: &RecallTerms) -> Result<()> {
+    let is_same = |case: &Case| {
+        let known = &case.details;
+        case.status() == RecallStatus::Open && known.scope == *scope && known.terms == *terms
+    };
+    match cases::all(workspace)?.into_iter().find(is_same) {
+        Some(case) => Err(ErrorCode::RecallRepeated.with("value", case.details.number)),
+        None => Ok(()),
+    }
+}
+
 /// Prepares a recall of the goods of a scope. With `notice`, it acknowledges a supplier's notice and passes it on.
 pub(crate) fn review(
     workspace: &Workspace,
@@ -122,6 +134,9 @@ pub(crate) fn review(
         remedies: Vec::from_iter(terms.remedies.iter().copied().collect::<BTreeSet<_>>()),
         ..terms.clone()
     };
+    if notice.is_none() {
+        refuse_repeat(workspace, &scope, &terms)?;
+    }
     let recalled = |about: &[Subject]| {
         Payload::Recalled(Recalled {
             about: about.to_vec(),
