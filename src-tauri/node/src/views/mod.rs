@@ -17,6 +17,7 @@ mod snapshots;
 mod terms;
 
 pub use names::OpenedName;
+pub use offers::complete_row;
 pub use outbox::Tables;
 pub use query::{RowPage, RowQuery};
 pub use shipments::{NumberKind, Run};

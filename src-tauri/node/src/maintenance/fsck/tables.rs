@@ -11,8 +11,8 @@ use serde_json::Value;
 use std::cell::Cell;
 use std::path::Path;
 use std::sync::Arc;
-use systems::State;
 use systems::view::Row;
+use systems::{Payload, State};
 
 const VIEWS_FILE: &str = "views.db";
 /// Marker file that makes the next start rebuild the views (see `views`).
@@ -125,6 +125,13 @@ fn row_matches(views: &Connection, store: &Store, subject: &Subject, written: &S
         views::names::named_state(views, other, entry.state).ok()
     };
     let mut expected = views::names::named_row(views, subject, &stored.entry, &last, &lookup)?;
+    // A listing's state holds only the id of the record with its picture and list price.
+    if let State::Listing(listing) = &*stored.entry.state
+        && let Some(number) = store.record_number(&listing.page)?
+    {
+        let page = store.stored_record(number)?.record;
+        views::complete_row(&mut expected, Payload::parse(page.kind(), page.body_json()).ok());
+    }
     let found = views
         .query_first(
             "SELECT row, type, number, name, status, at, due, code FROM rows WHERE subject = ?1",
