@@ -117,8 +117,7 @@ fn check_state_size(contract: &ContractState, lines: usize, shipments: usize) ->
     let later = contract.terms.iter().map(of_term).sum::<usize>()
         + contract.third_party.map_or(0, |_| THIRD_PARTY_BYTES)
         + contract.amendment.map_or(0, |_| AMENDMENT_BYTES);
-    let size = base_size(clauses_of(contract), lines, shipments) + later;
-    require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")
+    check_size(clauses_of(contract), lines, shipments, later)
 }
 
 /// Like [`check_state_size`], with the lines and shipments that the contract has.
@@ -126,19 +125,18 @@ pub(super) fn check_fits(contract: &ContractState) -> Result<()> {
     check_state_size(contract, count_lines(contract), count_seller_shipments(contract))
 }
 
-/// Like [`check_state_size`], for a contract without third party and amendments.
-#[cfg(test)]
-pub(super) fn check_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize, shipments: usize) -> Result<()> {
-    let size = base_size(clauses, lines, shipments);
-    require(size <= MAX_TERMS_BYTES, "contracts.full", "clauses")
-}
-
 fn count_lines(contract: &ContractState) -> usize {
     let goods = &contract.goods;
     goods.parts.as_ref().map_or(goods.ordered.len(), |_| LINES_FOR_PARTS)
 }
 
-fn base_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize, shipments: usize) -> usize {
+/// Checks that these clauses, lines and shipments fit in the state, with `reserved` bytes to spare.
+pub(super) fn check_size<'a>(
+    clauses: impl Iterator<Item = &'a Clause>,
+    lines: usize,
+    shipments: usize,
+    reserved: usize,
+) -> Result<()> {
     let bytes = |clause: &Clause| {
         let more = match clause.when {
             Condition::Uncertified { .. } => CERTIFICATE_OVERHEAD_BYTES,
@@ -147,7 +145,9 @@ fn base_size<'a>(clauses: impl Iterator<Item = &'a Clause>, lines: usize, shipme
         };
         ledger::canonical::to_bytes(clause).map_or(MAX_TERMS_BYTES, |bytes| bytes.len() + CLAIM_OVERHEAD_BYTES + more)
     };
-    clauses.map(bytes).sum::<usize>() + lines * MAX_LINE_BYTES + extra_bytes(shipments + MAX_BUYER_SHIPMENTS)
+    let size =
+        clauses.map(bytes).sum::<usize>() + lines * MAX_LINE_BYTES + extra_bytes(shipments + MAX_BUYER_SHIPMENTS);
+    require(size + reserved <= MAX_TERMS_BYTES, "contracts.full", "clauses")
 }
 
 /// Checks that a contract can have these lines. Eight certificates could not cover the products of every large order.

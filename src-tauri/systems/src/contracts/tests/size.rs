@@ -4,9 +4,9 @@ use super::harness::{ContractHarness, late_delivery_clause};
 use crate::contracts::holds::{Hold, hold_limit};
 use crate::contracts::invoices::{Invoice, Payment, invoice_limit};
 use crate::contracts::observations::{EventReport, FailedInspection, Goods, TrackedShipment, failure_limit};
-use crate::contracts::records::{Clause, Condition, Side};
-use crate::contracts::rules::check_size;
-use crate::contracts::state::{Claim, ContractState, SettlementProposal, Term};
+use crate::contracts::records::{Clause, Condition, Side, ThirdParty, ThirdPartyRole};
+use crate::contracts::rules::{check_fits, check_size};
+use crate::contracts::state::{Added, Claim, ContractState, OpenAmendment, SettlementProposal, Term};
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::money::Bps;
 use crate::shared::state_parts::StoredPlace;
@@ -150,7 +150,7 @@ fn largest_dense_contract_fits_state_limit() {
     ] {
         for many in 1..13 {
             let clauses: Vec<Clause> = vec![serde_json::from_value(clause.clone()).unwrap(); many];
-            let Some(lines) = (1..21).rfind(|lines| check_size(clauses.iter(), *lines, shipments).is_ok()) else {
+            let Some(lines) = (1..21).rfind(|lines| check_size(clauses.iter(), *lines, shipments, 0).is_ok()) else {
                 continue;
             };
             let mut contract = worst_case_contract(&clauses, lines, RuleSet::Two);
@@ -165,6 +165,44 @@ fn largest_dense_contract_fits_state_limit() {
             let bytes = state.to_canonical();
             assert_eq!(State::parse(&bytes).unwrap(), state);
             max_bytes = max_bytes.max(bytes.len());
+        }
+    }
+    assert!(
+        (15_000..=ledger::limits::STATE_BYTES).contains(&max_bytes),
+        "{max_bytes} bytes"
+    );
+}
+
+#[test]
+fn largest_amended_and_referred_contract_fits_state_limit() {
+    let (now, record) = (World::start_time(), Hash::of(b""));
+    let inspected = json!({"when": {"failed": {"inspector": party("T")}}, "owes": {"once": {"share": 10_000}}});
+    let mut max_bytes = 0;
+    for clause in [late_delivery_clause(60, false), inspected] {
+        let clause: Clause = serde_json::from_value(clause).unwrap();
+        for (many, lines) in (1..13).flat_map(|many| [1, 4, 8, 12, 16, 20].map(|lines| (many, lines))) {
+            let mut contract = worst_case_contract(&vec![clause.clone(); many], lines, RuleSet::Two);
+            contract.third_party = Some(ThirdParty {
+                party: party("T"),
+                role: ThirdPartyRole::Arbitrator,
+                days: 180,
+            });
+            contract.amendment = Some(OpenAmendment {
+                by: Side::Seller,
+                record,
+                terms: record,
+            });
+            for term in &mut contract.terms {
+                term.added = Some(Added {
+                    at: now,
+                    count: u32::MAX,
+                });
+                term.limit = Some(Bps::WHOLE);
+                term.claim.as_mut().unwrap().referred = Some(now);
+            }
+            if check_fits(&contract).is_ok() {
+                max_bytes = max_bytes.max(State::Contract(Box::new(contract)).to_canonical().len());
+            }
         }
     }
     assert!(
@@ -221,7 +259,7 @@ fn max_state_bytes(rules: RuleSet) -> usize {
         for many in 1..13 {
             let clauses = vec![clause(&when); many];
             let lines = (1..21)
-                .take_while(|lines| check_size(clauses.iter(), *lines, 0).is_ok())
+                .take_while(|lines| check_size(clauses.iter(), *lines, 0, 0).is_ok())
                 .last();
             let size = |lines| {
                 let state = State::Contract(Box::new(worst_case_contract(&clauses, lines, rules)));
