@@ -4,6 +4,7 @@ import { Tabs } from "@mantine/core";
 import { useEffect } from "react";
 import { useTranslation } from "react-i18next";
 import { navigate } from "./route";
+import { useSession } from "./session";
 
 /** The tab selected last. The tabs remount when another feature renders that tab, so focus has to be restored. */
 let lastSelectedTab: string | null = null;
@@ -44,10 +45,13 @@ export function PageTabs({
   );
 }
 
-const ORDER_TABS = ["orders", "contracts", "invoices", "price-lists"] as const;
+const ORDER_TABS = ["orders", "contracts", "disputes", "invoices", "price-lists"] as const;
 
 /** The tabs for orders, contracts, invoices and price lists, shared by two features. */
 export function OrderTabs(props: { tab: (typeof ORDER_TABS)[number] }) {
   const open = (tab: string) => navigate(tab === "orders" ? ["orders"] : ["orders", tab]);
-  return <PageTabs tabs={ORDER_TABS} tab={props.tab} labelPrefix="tables" open={open} />;
+  // A dispute needs another firm with a key.
+  const { shared } = useSession();
+  const tabs = ORDER_TABS.filter((tab) => tab !== "disputes" || shared || props.tab === tab);
+  return <PageTabs tabs={tabs} tab={props.tab} labelPrefix="tables" open={open} />;
 }

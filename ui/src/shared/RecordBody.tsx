@@ -97,7 +97,7 @@ function PlaceText({ place, f }: { place: Place; f: Formats }) {
 
 /** Members that reference a record by its id. */
 const RECORD_ID_MEMBERS = (
-  "offer record recall exception proposal quotation request payment claim decision appeal declaration" as const
+  "offer record recall exception proposal quotation request payment claim decision appeal declaration facts records" as const
 ).split(" ");
 const isRecordReference = (name: string, value: unknown) =>
   RECORD_ID_MEMBERS.includes(name) && /^[0-9a-f]{64}$/.test(String(value));
@@ -333,9 +333,10 @@ function MemberList(props: {
     .sort(([a], [b]) => position(a) - position(b));
   const path = (name: string) => (props.path ? `${props.path}.${name}` : name);
   // An omitted member can have a meaning of its own.
-  const omitted = fields.filter((one) => !(one.path in fullBody) && i18n.exists(`values.${one.path}.left-out`));
+  const leftOut = (one: Field) => [`values.${props.kind}.left-out`, `values.${one.path}.left-out`];
+  const omitted = fields.filter((one) => !(one.path in fullBody) && i18n.exists(leftOut(one)));
   const label = (name: string) => t([`fields.${props.kind}.${name}`, `fields.${path(name)}`, `fields.${name}`], name);
-  const omittedFacts = omitted.map((one): [string, ReactNode] => [label(one.path), t(`values.${one.path}.left-out`)]);
+  const omittedFacts = omitted.map((one): [string, ReactNode] => [label(one.path), t(leftOut(one))]);
   return (
     <Facts
       items={[
@@ -373,6 +374,8 @@ export function RecordBody(props: {
   const without = [
     ...(props.without ?? []),
     "former_codes",
+    // Packed bytes; the review says what follows from them.
+    ...(kind === "contracts.facts-stated" ? ["earlier"] : []),
     ...(props.payload.kind.startsWith("parties.partner") ? ["id"] : []),
     // A publication is named by its topic, and its content is shown on the page of its goods.
     ...(kind === "supply-chain.published" ? ["topic", "travels", "value"] : []),

@@ -29,6 +29,7 @@ export function viewOf<T extends View["type"]>(detail: Detail | null | undefined
 export function kindKeys(record: Payload): string[] {
   const key = `kinds.${kindOf(record)}`;
   if (record.kind === "credit.loan-updated.1") return [`${key}.${record.body.step}`, key];
+  if (record.kind === "contracts.dispute-answered.1") return [`values.answer.${record.body.answer}`, key];
   return record.kind === "supply-chain.published.1" ? [`${key}.${record.body.topic.split(/[/:]/)[0]}`, key] : [key];
 }
 

@@ -2,7 +2,7 @@
 
 import { Radio } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
-import type { ContractView, JsonValue } from "../../api/generated";
+import type { ContractView, JsonValue, Money } from "../../api/generated";
 import { Hint } from "../../components/Blocks";
 import { assembleBody } from "../../shared/form/assemble";
 import type { CustomField, CustomFieldProps, Field, FormContext, FormValues } from "../../shared/form/spec";
@@ -27,9 +27,12 @@ const SHARE_FIELD: Field = { path: "share", type: "share" };
 
 /** Shows the typed share as money, since people negotiate amounts. */
 export function ShareAmount(props: { values: FormValues; from: FormContext }) {
+  return <ShareOfValue values={props.values} value={useOrderValue(contractViewOf(props.from)?.order ?? "")} />;
+}
+
+export function ShareOfValue({ values, value }: { values: FormValues; value: Money | null }) {
   const { f } = useLocale();
-  const value = useOrderValue(contractViewOf(props.from)?.order ?? "");
-  const { share } = assembleBody([SHARE_FIELD], props.values).body;
+  const { share } = assembleBody([SHARE_FIELD], values).body;
   if (!value || typeof share !== "number") return null;
   return (
     <p data-testid="worth">

@@ -80,7 +80,11 @@ export function ClaimPanel({
         )}
         {claim.reason && claim.stage === "disputed" && ` · ${t(`values.reason.${claim.reason}`)}`}
       </Paragraph>
-      <ClaimChange claim={claim} amount={amount} />
+      {clause.referral?.awarded ? (
+        <Paragraph>{t("disputes.awarded-of", { share: amount(claim.share), before: amount(claim.claimed) })}</Paragraph>
+      ) : (
+        <ClaimChange claim={claim} amount={amount} />
+      )}
       {clause.earlier.map((earlier) => (
         <p key={earlier.record} className="sr-soft sr-tight">
           <Link href={recordUrl(earlier.record)}>

@@ -2,10 +2,11 @@
 
 import { Button } from "@mantine/core";
 import type { ClauseView, Money } from "../../api/generated";
-import { Paragraph } from "../../components/Blocks";
+import { Link, Paragraph } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
 import type { SubjectNames } from "../../shared/RecordBody";
+import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { type ClauseAction, isAwaited } from "./actions";
@@ -20,6 +21,7 @@ function maxShareOf({ clause }: ClauseView): number {
 }
 
 function clauseState(clause: ClauseView): string | null {
+  if (clause.claim?.stage === "disputed" && clause.referral?.pending) return "referred";
   if (clause.claim) return clause.claim.stage === "disputed" ? "disputed" : `claim-${clause.claim.stage}`;
   if (clause.met > 0) return "claim-met";
   return clause.now.outcome.share > 0 ? "running-up" : null;
@@ -69,12 +71,14 @@ export function ClauseItem({ clause, index: place, value, contract, bound, names
   const { now, without } = clause;
   // An unconditional payment shows no gauge before it is due.
   const showGauge = now.outcome.share > 0 || !("due" in clause.clause.when);
-  const certified = "uncertified" in clause.clause.when && !isAwaited(clause) && now.outcome.share === 0;
+  const certified =
+    "uncertified" in clause.clause.when && !clause.ended && !isAwaited(clause) && now.outcome.share === 0;
   return (
     <li className="sr-clause" data-testid={`clause-${place}`}>
       <div className="sr-clause-head">
         <strong>{`${place + 1}. ${f.local(clause.title)}`}</strong>
         {state && <StateChip state={state} />}
+        {clause.ended && <StateChip state="clause-ended" />}
       </div>
       <p className="sr-clause-text">{f.local(clause.text)}</p>
       {bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
@@ -83,6 +87,13 @@ export function ClauseItem({ clause, index: place, value, contract, bound, names
         <Paragraph data-testid="without">{t("contracts.without", { share: amount(without.outcome.share) })}</Paragraph>
       )}
       {clause.claim && <ClaimPanel clause={clause} claim={clause.claim} names={names} value={value} />}
+      {clause.referral && (
+        <Paragraph>
+          <Link href={subjectUrl(clause.referral.dispute)} data-testid="open-dispute">
+            {t("disputes.open-case")}
+          </Link>
+        </Paragraph>
+      )}
       {!clause.claim && bound && now.lines.length > 0 && (
         <PenaltyCalculation evaluation={now} share={now.outcome.share} value={value} />
       )}
@@ -112,6 +123,7 @@ export function ClauseItem({ clause, index: place, value, contract, bound, names
 /** The body member that references the record being answered, by kind. */
 const TARGET_MEMBER: Record<string, string> = {
   "contracts.disputed": "claim",
+  "contracts.referred": "claim",
   "contracts.settlement-offered": "claim",
   "contracts.settlement-accepted": "offer",
 };

@@ -19,6 +19,12 @@ import { DepositProposer } from "./Deposit";
 /** Clause types that may occur more than once, such as two certificates or two payments. */
 const REPEATABLE_CLAUSES = ["failed", "uncertified", "due"];
 
+/** The order of a form that offers a contract or amends one. */
+function orderOf(detail: Detail | null): string | null {
+  if (detail?.view.type === "contract") return detail.view.order;
+  return detail?.view.type === "order" ? detail.row.subject : null;
+}
+
 interface ClauseRowProps {
   row: ClauseDraft;
   path: string;
@@ -53,7 +59,7 @@ function ClauseParameters({ row, path, detail, problems, set }: ClauseRowProps) 
         me={session.party ?? ""}
         set={(next) => set({ ...row, values: next })}
       />
-      {row.when === "due" && detail && (
+      {row.when === "due" && detail?.view.type === "order" && (
         <DepositProposer
           order={detail}
           side={row.values.debtor === "seller" ? "seller" : "buyer"}
@@ -68,6 +74,7 @@ function ClauseParameters({ row, path, detail, problems, set }: ClauseRowProps) 
 function ClauseRow(props: ClauseRowProps) {
   const { t, f } = useLocale();
   const { row, path, detail } = props;
+  const order = orderOf(detail);
   const name = f.local(row.name) || t(`values.when.${row.when}`);
   return (
     <li className={row.chosen ? "sr-clause sr-clause-chosen" : "sr-clause"} data-testid={`clause-${path}`}>
@@ -87,14 +94,14 @@ function ClauseRow(props: ClauseRowProps) {
           </IconButton>
         )}
       </div>
-      {detail?.view.type === "order" && <ClauseText order={detail.row.subject} clause={buildClause(row).clause} />}
+      {order && <ClauseText order={order} clause={buildClause(row).clause} />}
       {row.chosen && <ClauseParameters {...props} />}
     </li>
   );
 }
 
 export function ClausesField({ detail, path, problems, value, set, label }: CustomFieldProps) {
-  const order = detail?.view.type === "order" ? detail.row.subject : null;
+  const order = orderOf(detail);
   const saved = value as ClauseDraft[] | undefined;
   const templates = useCall({ call: "contract-templates", order: order ?? "" }, { enabled: order !== null && !saved });
   const rows = saved ?? templates.data?.map(draftFromTemplate);

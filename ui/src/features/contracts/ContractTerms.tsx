@@ -6,10 +6,12 @@ import type { FormLayoutProps } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
 import { useOrderValue } from "../../shared/orderValue";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
+import { ThirdPartyName } from "./Amendment";
 
 export function ContractFacts({ view, names }: { view: ContractView; names: SubjectNames }) {
   const { t, f } = useLocale();
   const value = useOrderValue(view.order);
+  const third = view.third_party;
   return (
     <Facts
       items={[
@@ -19,6 +21,10 @@ export function ContractFacts({ view, names }: { view: ContractView; names: Subj
         [t("contracts.dispute"), t("orders.days", { count: view.dispute_days })],
         [t("fields.law"), f.country(view.law)],
         [t("fields.forum"), view.forum],
+        [
+          t(`disputes.role.${third?.role ?? "arbitrator"}`),
+          third && <ThirdPartyName key="t" third={third} names={names} />,
+        ],
       ]}
     />
   );

@@ -10,6 +10,7 @@ import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { TimelineSection } from "../../shared/Timeline";
+import { AmendmentList, OfferedAmendment } from "./Amendment";
 import { availableActions } from "./actions";
 import { ClauseItem } from "./Clause";
 import { ContractFacts } from "./ContractTerms";
@@ -33,10 +34,16 @@ export function ContractsDetail({ detail }: DetailProps) {
         {row.status !== view.stage && <StateChip state={view.stage} />}
       </StateRow>
       <AwaitingAction detail={detail} />
-      <Actions detail={detail} next={next[0]?.kind} pdfs={owing ? ["contract", "penalties"] : ["contract"]} />
+      <Actions
+        detail={detail}
+        next={next[0]?.kind}
+        later={["contracts.amendment-offered"]}
+        pdfs={owing ? ["contract", "penalties"] : ["contract"]}
+      />
       <DetailTop>
         <ContractFacts view={view} names={names} />
       </DetailTop>
+      <OfferedAmendment view={view} names={names} />
       <Section title={t("contracts.clauses")} id="clauses">
         <ol className="sr-plain">
           {view.clauses.map((clause, place) => (
@@ -53,6 +60,7 @@ export function ContractsDetail({ detail }: DetailProps) {
           ))}
         </ol>
       </Section>
+      <AmendmentList view={view} />
       <TimelineSection detail={detail} />
     </DetailPage>
   );

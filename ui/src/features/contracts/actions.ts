@@ -43,9 +43,10 @@ function creditorActions(clause: ClauseView, place: number): ClauseAction[] {
   const more = claimableEvaluation(clause);
   if (more) steps.push({ kind: "contracts.claimed", clauseIndex: place, target: place, share: more.outcome.share });
   const obligation = "due" in clause.clause.when && "once" in clause.clause.owes && met === 0;
+  const isLifted = clause.ended && clause.now.outcome.share === 0;
   if (claim && claim.stage !== "met")
     steps.push({ kind: "contracts.met", clauseIndex: place, target: place, share: claim.share - met });
-  else if (obligation && "once" in clause.clause.owes)
+  else if (obligation && !isLifted && "once" in clause.clause.owes)
     steps.push({ kind: "contracts.met", clauseIndex: place, target: place, share: clause.clause.owes.once.share });
   return steps;
 }
@@ -62,6 +63,8 @@ export function availableActions(view: ContractView, me: string): ClauseAction[]
       const { record, share } = claim.offer;
       found.unshift({ kind: "contracts.settlement-accepted", clauseIndex: place, target: record, share });
     }
+    if (view.third_party && claim.stage === "disputed" && !clause.referral?.pending)
+      found.push({ kind: "contracts.referred", clauseIndex: place, target: claim.record, share: claim.share });
     found.push({ kind: "contracts.settlement-offered", clauseIndex: place, target: claim.record, share: claim.share });
     return found;
   });

@@ -14,6 +14,7 @@ import { ClausesField } from "./ClausesField";
 import { ClauseTextList } from "./ClauseText";
 import { ContractTerms } from "./ContractTerms";
 import { buildClauses, draftsFromClauses } from "./clauses";
+import { disputeForms, GENERAL_TERMS, withThirdPartyDefaults } from "./disputeForms";
 
 const LIST_PATH = ["orders", "contracts"];
 
@@ -64,10 +65,9 @@ const offerContractForm: Form = {
       type: "custom",
       custom: { Input: ClausesField, parse: buildClauses, fill: draftsFromClauses, Display: ClauseTextList },
     },
-    { path: "dispute_days", type: "count" },
-    { path: "law", type: "country" },
-    { path: "forum", type: "text", wide: true },
+    ...GENERAL_TERMS,
   ],
+  deriveValues: withThirdPartyDefaults,
   private: [NOTE_FIELD],
   start: ({ detail }) => {
     const order = viewOf(detail, "order");
@@ -147,4 +147,5 @@ export const forms: Form[] = [
   settlementOfferForm,
   targetedForm("contracts.settlement-accepted", "offer"),
   targetedForm("contracts.met", "clause"),
+  ...disputeForms,
 ];

@@ -2,6 +2,17 @@
 
 import { B, type Bodies, C, CERTIFICATE, CONTRACT, HASH, LINES, M, ORDER, PLACE, TIME } from "../../test/record-values";
 
+const DISPUTE = `dispute:${B}:D1`;
+const ARBITRATOR = { party: C, role: "arbitrator", days: 30 } as const;
+const AMENDMENT = {
+  contract: CONTRACT,
+  ended: [0],
+  dispute_days: 14,
+  law: "DE",
+  forum: "Duisburg",
+  third_party: ARBITRATOR,
+};
+
 export const CONTRACTS_BODIES = {
   "contracts.offered.1": {
     number: "V1",
@@ -30,4 +41,11 @@ export const CONTRACTS_BODIES = {
   "contracts.settlement-offered.1": { contract: CONTRACT, claim: HASH, share: 100 },
   "contracts.settlement-accepted.1": { contract: CONTRACT, offer: HASH },
   "contracts.met.1": { contract: CONTRACT, clause: 3 },
+  "contracts.facts-stated.1": { contract: CONTRACT, order: ORDER },
+  "contracts.amendment-offered.1": AMENDMENT,
+  "contracts.amendment-answered.1": { contract: CONTRACT, offer: HASH, agreed: AMENDMENT },
+  "contracts.referred.1": { number: "D1", contract: CONTRACT, claim: HASH, against: M, third_party: ARBITRATOR },
+  "contracts.contested.1": { number: "D2", about: ORDER, against: B, fault: "paid-late", records: [HASH] },
+  "contracts.statement.1": { dispute: DISPUTE },
+  "contracts.dispute-answered.1": { dispute: DISPUTE, answer: "award", contract: CONTRACT, claim: HASH, share: 100 },
 } satisfies Partial<Bodies>;

@@ -14,6 +14,7 @@ import { subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { ConsentList } from "./Consent";
+import { AdverseEntries } from "./Entries";
 import { ProveButton } from "./Proof";
 
 /** Each partner counts for at most four obligations, so fewer partners than this limit the score. */
@@ -106,6 +107,7 @@ export function OwnCreditFile() {
     <div data-testid="own-file">
       <p className="sr-soft sr-lead">{t("credit.lead")}</p>
       {credit.isSuccess ? <OwnScore page={credit.data} file={file} /> : <QueryStatus query={credit} />}
+      <AdverseEntries />
       <ConsentList file={`credit:${me}:self`} />
       <Section title={t("credit.who-asked")} id="who-asked">
         {file ? (

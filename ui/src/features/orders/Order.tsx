@@ -58,7 +58,11 @@ function suggestedActions(
   const awaitsUs = detail.owed?.some((one) => idOf(one.by) === party);
   const shouldInvoice = packed && !awaitsUs && !view.invoices.length && idOf(view.seller) === party;
   if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
-  const later = [packed && "logistics.shipment-planned", view.complete && "marketplace.received"];
+  const later = [
+    packed && "logistics.shipment-planned",
+    view.complete && "marketplace.received",
+    view.shipments.length > 0 && "contracts.offered",
+  ];
   return {
     next: shouldInvoice ? "marketplace.invoiced" : undefined,
     later: ["marketplace.change-offered", ...later.filter((kind) => kind !== false)],
