@@ -21,6 +21,7 @@ use crate::features::credit_proof;
 use crate::features::export;
 use crate::features::export_declaration;
 use crate::features::feeds;
+use crate::features::filings;
 use crate::features::lending;
 use crate::features::lists;
 use crate::features::packing;
@@ -655,6 +656,25 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::RiskModel {} => to_json(worklist::model::summary(&*workspace()?)?),
         Call::RiskTrain { file, label } => to_json(worklist::model::train(&*workspace()?, file.as_deref(), label)?),
         Call::RiskModelRemove {} => to_json(worklist::model::remove(&*workspace()?)?),
+        Call::FilingData { typed, filing } => {
+            to_json(filings::data(&*workspace()?, typed.as_deref(), filing.as_deref())?)
+        }
+        Call::FilingFile {
+            filing,
+            format,
+            language,
+        } => to_json(filings::file(&*workspace()?, &filing, format, &language)?),
+        Call::CustomsReceipts { filing, handled } => to_json(customs::receipts::of_filing(
+            &*workspace()?,
+            &filing,
+            handled == Some(true),
+        )?),
+        Call::CustomsReceiptsImport { files } => to_json(customs::receipts::import(&*workspace()?, &files)?),
+        Call::CustomsRules {} => to_json(customs::rule_files::status(&*workspace()?)?),
+        Call::CustomsRulesChange { part, file } => {
+            to_json(filings::change_rules(&*workspace()?, part, file.as_deref())?)
+        }
+        Call::CustomsRulesFile { part, language } => to_json(filings::rules_file(&*workspace()?, part, &language)?),
         Call::Feeds {} => to_json(feeds::page(&*workspace()?)?),
         Call::FeedsCheck {} => to_json(feeds::check(&*workspace()?)?),
         Call::Opinions { about } => to_json(buyers::opinions(&*workspace()?, &about)?),

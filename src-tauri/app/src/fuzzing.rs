@@ -55,6 +55,19 @@ pub fn rewrite_plots(text: &str) -> Vec<String> {
     all.iter().map(|plot| plots::feature(plot, None, "CN")).collect()
 }
 
+/// Reads bytes as a customs declaration, as receipts, as a rule pack and as duty rates, and returns the rates' codes.
+#[must_use]
+pub fn parse_customs_file(bytes: &[u8]) -> Vec<String> {
+    use crate::reference::declaration::{CustomsFiles, receipts};
+    if let Ok(files) = CustomsFiles::read(&[("file", bytes)]) {
+        let _gaps = files.gaps(systems::customs::packs::Packs::bundled());
+    }
+    let _receipts = receipts::read(bytes);
+    let _pack = crate::features::filings::read_pack(bytes);
+    let rates = import::duty_rates::read(bytes).unwrap_or_default();
+    rates.into_iter().map(|rate| rate.code).collect()
+}
+
 /// Reads a pack of conformity rules; none if it is refused.
 #[must_use]
 pub fn parse_conformity_pack(bytes: &[u8]) -> Option<crate::api::ConformityPack> {

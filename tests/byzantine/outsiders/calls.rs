@@ -16,6 +16,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     passport-save passport-journey passport-publish \
     feeds-check feed-folder feed-save feed-remove \
     sanctions-import sanctions-remove sanctions-clear sanctions-export \
+    customs-receipts-import customs-rules customs-rules-change customs-rules-file \
     sscc-save \
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \
@@ -222,6 +223,9 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "customs-check", "typed": null, "filing": subject }),
             json!({ "call": "declaration-file", "subject": subject, "input": null, "format": "xlsx" }),
             json!({ "call": "ceb-export", "filing": subject, "particulars": null }),
+            json!({ "call": "filing-data", "filing": subject }),
+            json!({ "call": "filing-file", "filing": subject, "format": "wco", "language": "en" }),
+            json!({ "call": "customs-receipts", "filing": subject }),
         ],
         "invoice" => vec![paper("invoice")],
         "partner" => vec![json!({ "call": "erase-preview", "subject": subject })],

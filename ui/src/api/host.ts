@@ -223,6 +223,13 @@ export interface Replies {
   "credit-entries": G.ContestableEntry[];
   "filing-draft": G.FilingDraft;
   "customs-check": G.CustomsCase[];
+  "filing-data": G.FilingData;
+  "filing-file": G.GeneratedFile;
+  "customs-receipts": G.FilingReceipts;
+  "customs-receipts-import": G.CustomsReceiptsRead;
+  "customs-rules": G.CustomsRules;
+  "customs-rules-change": G.CustomsRules;
+  "customs-rules-file": G.GeneratedFile;
   "ceb-export": G.CebExport;
   "declaration-draft": G.DeclarationDraft;
   "declaration-review": G.DeclarationReview;

@@ -1256,6 +1256,56 @@ pub enum Call {
         /// Details that only that client needs; none: the last ones used.
         particulars: Option<Box<Particulars>>,
     },
+    /// What a declaration to the EU lacks for its data set and for the entry summary. → [`FilingData`]
+    FilingData {
+        /// A declaration that is being typed.
+        #[serde(default)]
+        #[ts(optional)]
+        typed: Option<Box<FilingInput>>,
+        /// Or a filing.
+        #[serde(default)]
+        #[ts(optional)]
+        filing: Option<String>,
+    },
+    /// A file of a declaration to the EU. → [`GeneratedFile`]
+    FilingFile {
+        /// The filing.
+        filing: String,
+        /// The file format.
+        format: FilingFormat,
+        /// The language of a sheet: `en`, `zh` or `de`.
+        language: String,
+    },
+    /// The receipts of China's system for a filing. → [`FilingReceipts`]
+    CustomsReceipts {
+        /// The filing.
+        filing: String,
+        /// Take its rejections and holds off Home.
+        #[serde(default)]
+        #[ts(optional)]
+        handled: Option<bool>,
+    },
+    /// Read receipts of China's system, and keep those of our filings. → [`CustomsReceiptsRead`]
+    CustomsReceiptsImport {
+        /// The files.
+        files: Vec<CustomsReceiptFile>,
+    },
+    /// The dates of the customs rules and duty rates in use. → [`CustomsRules`]
+    CustomsRules {},
+    /// Replace the rule pack or the duty rates. → [`CustomsRules`]
+    CustomsRulesChange {
+        /// Which of them.
+        part: CustomsRulesPart,
+        /// The file; null restores what is built in.
+        file: Option<String>,
+    },
+    /// The rule pack or the duty rates as a file. → [`GeneratedFile`]
+    CustomsRulesFile {
+        /// Which of them.
+        part: CustomsRulesPart,
+        /// The language of the headers: `en`, `zh` or `de`.
+        language: String,
+    },
     /// Whether goods have the certificates that a market requires. → [`ConformityReport`]
     Conformity {
         /// The goods, market and day.

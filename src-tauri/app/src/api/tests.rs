@@ -69,6 +69,7 @@ fn render_bindings() -> String {
     visit!(CreditProofCheck, CreditProofFile);
     visit!(WorklistPage, OpenedDeclarations, RiskModelSummary);
     visit!(FilingDraft, CustomsCase, CebExport);
+    visit!(FilingData, FilingReceipts, CustomsReceiptsRead, CustomsRules);
     visit!(DeclarationDraft, DeclarationReview, DeclarationDetails);
     visit!(BulkDraft, BulkPreview, BulkResult, Train);
     visit!(CountSheet, ScanAnswer, ReceiptPreview, ReceivingPage);

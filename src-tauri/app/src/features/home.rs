@@ -39,6 +39,7 @@ pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
     home.watch.extend(marketplace::home::warning_entries(workspace, now)?);
     business::alliance::decisions::add_home_entries(workspace, &mut home)?;
     super::conformity::add_home_entries(workspace, &mut home)?;
+    business::customs::receipts::add_home_entries(workspace, &mut home)?;
     business::grants::add_home_entries(workspace, &mut home)?;
     parties::home::add_expiring_keys(workspace, now, &mut home)?;
     parties::home::add_recovery_tasks(workspace, &mut home)?;

@@ -16,6 +16,7 @@ pub mod evidence_file;
 pub(crate) mod export;
 pub(crate) mod export_declaration;
 pub(crate) mod feeds;
+pub mod filings;
 pub(crate) mod home;
 pub mod import;
 pub(crate) mod labels;

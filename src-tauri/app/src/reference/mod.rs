@@ -1,5 +1,6 @@
 //! Reference data and code formats that need no ledger: places, Incoterms, the customs nomenclature and GS1 labels.
 
+pub mod declaration;
 pub(crate) mod epcis;
 pub(crate) mod gazetteer;
 pub(crate) mod gs1;

@@ -3,7 +3,7 @@
 use super::enclosed::EnclosedFields;
 use super::filings::{earlier_declarations, find_filing, newest_filings, undecided_filings};
 use super::trade_documents::{self, BorderSide, Cargo};
-use super::{actions, ceb};
+use super::{actions, ceb, rule_files};
 use crate::api::{
     CaseCertificate, CaseFile, CaseFinding, CaseHold, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions,
     SigningEffect, View,
@@ -20,7 +20,6 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::customs::checks::{self, FindingLevel};
 use systems::customs::duty::{self, Consignment, LandedCost};
-use systems::customs::packs::Packs;
 use systems::customs::records::{Decision, Regime};
 use systems::customs::trade_documents::{Day, DeclarationDocument, TradeDocuments};
 use systems::customs::valuation::Valuation;
@@ -74,7 +73,8 @@ fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<Cus
     Ok(cases)
 }
 
-fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase> {
+/// The trade documents of a declaration that is being typed, without earlier declarations.
+pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Result<(Cargo, TradeDocuments)> {
     let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
     let (values, persons) = (
         serde_json::from_value(member("values")).ok(),
@@ -83,19 +83,21 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase>
     let mut declared = DeclarationDocument::from_json(&input.declaration)
         .with_private_fields(values.as_ref(), persons.as_ref())
         .with_terms(serde_json::from_value(member("valuation")).ok());
-    let today = Day::from_time(workspace.clock.now());
     declared.number.clone_from(&input.number);
-    declared.date = Some(today);
+    declared.date = Some(Day::from_time(workspace.clock.now()));
     let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
-    let us = workspace.party().to_string();
-    let own_filings = newest_filings(workspace, &us)?;
-    let earlier = earlier_declarations(workspace, &declared, &own_filings, &us, None)?;
     let cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
     let cargo = cargo.with_details(serde_json::from_value(member(trade_documents::DETAILS_FIELD)).ok());
-    let documents = TradeDocuments {
-        earlier,
-        ..cargo.documents_with_declaration(workspace, declared)?
-    };
+    let documents = cargo.documents_with_declaration(workspace, declared)?;
+    Ok((cargo, documents))
+}
+
+fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase> {
+    let (cargo, mut documents) = draft_documents(workspace, input)?;
+    let (us, today) = (workspace.party().to_string(), Day::from_time(workspace.clock.now()));
+    if let Some(declared) = &documents.declaration {
+        documents.earlier = earlier_declarations(workspace, declared, &newest_filings(workspace, &us)?, &us, None)?;
+    }
     let findings = declarant_findings(workspace, &cargo, &documents)?;
     let options = input.landing.clone().unwrap_or_default();
     Ok(CustomsCase {
@@ -108,7 +110,7 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase>
         holds: Vec::new(),
         file: Some(Box::new(CaseFile {
             valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
-            landed: landed_cost(&documents, &options, today),
+            landed: landed_cost(workspace, &documents, &options, today)?,
             certificates: Vec::new(),
             origins: Vec::new(),
             serial_warnings: None,
@@ -188,7 +190,7 @@ pub(super) fn filing_case(
     let (cargo, documents) = trade_documents(workspace, view, all)?;
     let findings = match view.owner == workspace.party().to_string() {
         true => declarant_findings(workspace, &cargo, &documents)?,
-        false => weighted_findings(&documents),
+        false => weighted_findings(workspace, &documents)?,
     };
     let holds = declarant_holds(workspace, view, all);
     let found = findings.iter().map(|finding| finding.points);
@@ -210,12 +212,13 @@ pub(super) fn filing_case(
     })
 }
 
-pub(super) fn weighted_findings(documents: &TradeDocuments) -> Vec<CaseFinding> {
+pub(super) fn weighted_findings(workspace: &Workspace, documents: &TradeDocuments) -> Result<Vec<CaseFinding>> {
     let weighed = |finding: checks::Finding| CaseFinding {
         points: risk_points(finding.level),
         finding,
     };
-    checks::check_filing(documents).into_iter().map(weighed).collect()
+    let findings = checks::check_filing_with_packs(documents, &*rule_files::packs(workspace)?);
+    Ok(findings.into_iter().map(weighed).collect())
 }
 
 /// Adds, for the declarant, the problems that would stop the export. They have no points, since they do not concern the
@@ -225,7 +228,7 @@ pub(super) fn declarant_findings(
     cargo: &Cargo,
     documents: &TradeDocuments,
 ) -> Result<Vec<CaseFinding>> {
-    let mut found = weighted_findings(documents);
+    let mut found = weighted_findings(workspace, documents)?;
     let obstacles = ceb::export_obstacles(workspace, cargo, documents)?.into_iter();
     found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
     found.sort_by_key(|found| found.finding.level);
@@ -275,13 +278,19 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
             certificates.extend(certificate_validity(workspace, &subject, filed)?);
         }
     }
-    let bases = Packs::bundled().bases.iter();
+    let packs = rule_files::packs(workspace)?;
+    let bases = packs.bases.iter();
     let bases = bases.filter(|basis| basis.rule.is_in_force(today) && basis.regimes.contains(&view.declaration.regime));
     let origins = lot_origins(workspace, cargo)?;
     let warnings = serial_warnings::of_goods(workspace, cargo.goods.iter().flat_map(|line| &line.lots))?;
     Ok(CaseFile {
         valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
-        landed: landed_cost(&documents, &LandedCostOptions::default(), day.unwrap_or(today)),
+        landed: landed_cost(
+            workspace,
+            &documents,
+            &LandedCostOptions::default(),
+            day.unwrap_or(today),
+        )?,
         names: names::mentioned_rows(workspace, &[json!(documents), json!(certificates), json!(origins)])?,
         bases: bases.cloned().collect(),
         certificates,
@@ -291,8 +300,26 @@ fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents:
     })
 }
 
-/// The landed cost, with the user's overrides.
-fn landed_cost(documents: &TradeDocuments, options: &LandedCostOptions, day: Day) -> Option<LandedCost> {
+/// The landed cost, with the user's overrides and duty rates.
+fn landed_cost(
+    workspace: &Workspace,
+    documents: &TradeDocuments,
+    options: &LandedCostOptions,
+    day: Day,
+) -> Result<Option<LandedCost>> {
+    let packs = rule_files::packs(workspace)?;
+    let Some(mut consignment) = consignment_in_euros(documents, options).filter(|one| one.enters_eu(&packs)) else {
+        return Ok(None);
+    };
+    rule_files::fill_rates(workspace, &mut consignment.goods, day)?;
+    let mut landed = duty::landed_cost(&consignment, day, &packs);
+    let is_estimate =
+        |declared: &DeclarationDocument| declared.regime == Some(Regime::EuH1) && declared.customs_value.is_none();
+    landed.complete &= !documents.declaration.as_ref().is_some_and(is_estimate);
+    Ok(Some(landed))
+}
+
+fn consignment_in_euros(documents: &TradeDocuments, options: &LandedCostOptions) -> Option<Consignment> {
     let mut documents = documents.clone();
     let declaration = documents.declaration.as_mut()?;
     if let Some(rate) = declaration.in_euros(1.into()) {
@@ -309,7 +336,6 @@ fn landed_cost(documents: &TradeDocuments, options: &LandedCostOptions, day: Day
         }
         declaration.currency = Some("EUR".to_owned());
     }
-    let estimated = declaration.regime == Some(Regime::EuH1) && declaration.customs_value.is_none();
     let mut consignment = Consignment::from_documents(&documents)?;
     if let Some(vat) = &options.vat {
         consignment.vat.clone_from(vat);
@@ -320,12 +346,7 @@ fn landed_cost(documents: &TradeDocuments, options: &LandedCostOptions, day: Day
     for line in &mut consignment.goods {
         line.rate = options.rates.get(&line.tariff).copied();
     }
-    let packs = Packs::bundled();
-    let mut landed = consignment
-        .enters_eu(packs)
-        .then(|| duty::landed_cost(&consignment, day, packs))?;
-    landed.complete &= !estimated;
-    Some(landed)
+    Some(consignment)
 }
 
 /// The validity of a certificate on this ledger when the goods were declared, and now.

@@ -5,6 +5,7 @@ use super::enclosed::EnclosedFields;
 use super::filings::newest_filings;
 use super::goods::{Goods, creating_record_id};
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
+use super::{import_form, rule_files};
 use crate::api::{ExportModes, FilingDraft, PrefilledCell};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
@@ -20,6 +21,7 @@ use systems::customs::packs::{Buyer, Packs};
 use systems::customs::records::Regime;
 use systems::customs::trade_documents::{Certificate, Day, Decimal, NamedParty, Persons};
 use systems::customs::valuation::Basis;
+use systems::customs::view::FilingView;
 use systems::marketplace::records::Identifiers;
 use systems::parties::records::Role;
 use systems::shared::goods::{LocalText, PartyRef, Quantity};
@@ -64,9 +66,10 @@ pub(super) fn prefill(
 ) -> Result<(FilingDraft, Cargo)> {
     let us = workspace.party();
     let cargo = Cargo::find(workspace, shipment, side, &EnclosedFields::default())?;
+    let packs = rule_files::packs(workspace)?;
     let regime = match regime {
         Some(regime) => regime,
-        None => default_regime(workspace, &cargo, side, sold_to_consumers(workspace, &cargo)?),
+        None => default_regime(workspace, &packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
     };
     let decoded = timeline::history(workspace, &parse_subject(shipment)?)?;
     let packing = decoded
@@ -81,13 +84,17 @@ pub(super) fn prefill(
         cells: Vec::new(),
         missing: Vec::new(),
     };
-    let previous = builder.previous_persons(&us)?;
+    let own_filings = newest_filings(workspace, &us.to_string())?;
+    let previous = builder.previous_persons(&own_filings)?;
     let persons = builder.draft_persons(&previous)?;
     let values = builder.line_prices();
     let authorities = border_authorities(workspace, &us, side)?;
-    let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities);
+    let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities, &packs);
+    let entries = (side == BorderSide::Europe)
+        .then(|| import_form::propose(workspace, &builder.cargo, regime, &persons, &own_filings));
     let incoterm = Basis::for_regime(regime).and(builder.cargo.incoterm());
     let private = [
+        (import_form::FIELD, entries.transpose()?.map(|entries| json!(entries))),
         ("persons", Some(json!(persons))),
         ("valuation", incoterm.map(|incoterm| json!({ "incoterm": incoterm }))),
         ("values", values.map(|values| json!(values))),
@@ -99,7 +106,7 @@ pub(super) fn prefill(
         regime,
         body,
         private: private.collect(),
-        ways: export_modes(&builder.cargo, Day::from_time(workspace.clock.now())),
+        ways: export_modes(&builder.cargo, Day::from_time(workspace.clock.now()), &packs),
         cells: builder.cells,
         missing: builder.missing,
     };
@@ -129,12 +136,12 @@ fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     Ok(!cargo.shipment_orders.is_empty())
 }
 
-fn default_regime(workspace: &Workspace, cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
+fn default_regime(workspace: &Workspace, packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
     let orders = &cargo.documents.orders;
     let euros = orders.iter().all(|order| order.currency.as_deref() == Some("EUR"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
     let low = |worth: Decimal| {
-        let limits = Packs::bundled().eu.low_value.iter();
+        let limits = packs.eu.low_value.iter();
         limits
             .map(|limit| Decimal::from_minor(limit.cents, 2))
             .any(|max| worth <= max)
@@ -149,7 +156,7 @@ fn default_regime(workspace: &Workspace, cargo: &Cargo, side: BorderSide, consum
 }
 
 /// The export modes that fit each kind of sale. The declarant chooses, since no record states the kind.
-fn export_modes(cargo: &Cargo, day: Day) -> Vec<ExportModes> {
+fn export_modes(cargo: &Cargo, day: Day, packs: &Packs) -> Vec<ExportModes> {
     let orders = &cargo.documents.orders;
     let yuan = orders.iter().all(|order| order.currency.as_deref() == Some("CNY"));
     let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
@@ -161,7 +168,7 @@ fn export_modes(cargo: &Cargo, day: Day) -> Vec<ExportModes> {
         .flat_map(|buyer| [true, false].map(|online| Sale { buyer, online, fen }));
     let ways = |sale: Sale| ExportModes {
         sale,
-        ways: choose_export_modes(&sale, day, Packs::bundled()),
+        ways: choose_export_modes(&sale, day, packs),
     };
     sales.map(ways).collect()
 }
@@ -201,8 +208,7 @@ impl DraftBuilder<'_> {
     }
 
     /// The persons entered in our earlier filings, newest first.
-    fn previous_persons(&self, us: &Party) -> Result<Vec<Persons>> {
-        let own_filings = newest_filings(self.workspace, &us.to_string())?;
+    fn previous_persons(&self, own_filings: &[FilingView]) -> Result<Vec<Persons>> {
         let same = own_filings
             .iter()
             .filter(|filing| BorderSide::from_regime(filing.declaration.regime) == self.side);
@@ -298,7 +304,7 @@ impl DraftBuilder<'_> {
         })
     }
 
-    fn draft_body(&mut self, us: &Party, ioss: bool, authorities: &[Party]) -> Value {
+    fn draft_body(&mut self, us: &Party, ioss: bool, authorities: &[Party], packs: &Packs) -> Value {
         let waybill = self.cargo.documents.waybill.clone().unwrap_or_default();
         let lines: Vec<Value> = (0..self.cargo.goods.len())
             .map(|at| self.draft_line(at, ioss))
@@ -323,7 +329,7 @@ impl DraftBuilder<'_> {
                 "packages": waybill.packages,
                 "gross_grams": gross,
                 "lines": lines,
-                "rules": Packs::bundled().edition(self.regime, Day::from_time(self.workspace.clock.now())),
+                "rules": packs.edition(self.regime, Day::from_time(self.workspace.clock.now())),
             },
         })
     }

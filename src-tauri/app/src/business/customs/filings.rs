@@ -175,7 +175,7 @@ pub(super) fn earlier_declarations(
 }
 
 /// The newest filings under a transport document, however many others were made since.
-fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<FilingView>> {
+pub(super) fn by_transport_document(workspace: &Workspace, document: &str) -> Result<Vec<FilingView>> {
     let query = RowQuery {
         text: document.to_owned(),
         descending: true,

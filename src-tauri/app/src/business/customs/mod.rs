@@ -13,7 +13,10 @@ mod filings;
 mod fob;
 mod form_details;
 mod goods;
+pub(crate) mod import_form;
 pub(crate) mod pdf;
+pub(crate) mod receipts;
+pub(crate) mod rule_files;
 mod sign_preview;
 #[cfg(test)]
 mod tests;

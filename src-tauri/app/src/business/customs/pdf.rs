@@ -74,7 +74,7 @@ pub(crate) fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfDa
             shipment: consignment.shipment.number.clone(),
             values: values.transpose()?.flatten(),
             persons: persons.transpose()?.flatten(),
-            findings: weighted_findings(&documents)
+            findings: weighted_findings(workspace, &documents)?
                 .into_iter()
                 .map(|found| found.finding.reason)
                 .collect(),

@@ -11,6 +11,7 @@ mod currencies;
 mod dates;
 mod detect;
 mod documents;
+pub(crate) mod duty_rates;
 mod epcis;
 mod event_goods;
 mod existing;

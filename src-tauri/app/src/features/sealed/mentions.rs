@@ -92,7 +92,10 @@ impl PersonalValues {
             crate::query::sanctions::CLEARANCES_NAMESPACE,
         ]
         .into_iter();
-        for namespace in namespaces.chain(import_history::NAMESPACES) {
+        for namespace in namespaces
+            .chain(import_history::NAMESPACES)
+            .chain(customs::receipts::NAMESPACES)
+        {
             let entries = workspace.local_store.list(namespace)?.into_iter();
             let entries = entries.filter(|(_, value, _)| self.find(value).is_some());
             found.extend(entries.map(|(key, value, _)| (namespace, key, value)));

@@ -13,7 +13,7 @@ mod source;
 pub(crate) use prepare::prepare;
 
 use super::trade_documents::{BorderSide, Cargo};
-use super::{case, ceb, draft, filings};
+use super::{case, ceb, draft, filings, rule_files};
 use crate::api::{DeclarationDraft, DeclarationForm, DeclarationFormat, DeclarationInput, FilingDraft, GeneratedFile};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
@@ -25,7 +25,6 @@ use crate::records::details::{self, Change};
 use ledger::Subject;
 use systems::customs::checks;
 use systems::customs::formats::ceb::known_units;
-use systems::customs::packs::Packs;
 use systems::customs::records::{FilingAmended, FilingMade, Regime};
 use systems::customs::trade_documents::{Day, TradeDocuments};
 use systems::customs::valuation::Valuation;
@@ -61,11 +60,11 @@ pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationIn
     // While entries are missing, the obstacles to the messages would only repeat them.
     let findings = match issues.problems.is_empty() && issues.warnings.is_empty() {
         true => case::declarant_findings(workspace, &prepared.cargo, documents)?,
-        false => case::weighted_findings(documents),
+        false => case::weighted_findings(workspace, documents)?,
     };
     let agreed = checks::verified_aspects(documents, findings.iter().map(|found| &found.finding));
     let today = Day::from_time(workspace.clock.now());
-    let mut modes = Packs::bundled().cn.clone();
+    let mut modes = rule_files::packs(workspace)?.cn.clone();
     modes.retain(|mode| mode.rule.is_in_force(today) && mode.regime.is_some());
     modes.sort_by_key(|mode| (mode.online, mode.regime));
     let mut authorities = Vec::new();
