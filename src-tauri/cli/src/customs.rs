@@ -2,16 +2,20 @@
 //! tariff codes, and writes the form and the messages for China Customs.
 
 use super::governance::{list_field, text_field};
-use super::{CliContext, file_error, maintenance, print_json, read_file};
+use super::{CliContext, file_error, filings, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
+use app::api::{DataElement, FilingData};
 use app::core::convert::{decode_base64, in_language};
+use app::features::filings::{element_label, read_pack};
+use app::reference::declaration::CustomsFiles;
 use app::reference::tariff;
 use app::{Result, UserError};
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
-use systems::customs::formats::{self, FormatError};
+use systems::customs::formats::FormatError;
+use systems::customs::packs::Packs;
 use systems::customs::trade_documents::TradeDocuments;
 use systems::customs::{checks, checks::Finding};
 
@@ -29,7 +33,21 @@ pub(super) enum CustomsCommand {
         /// Print JSON.
         #[arg(long)]
         json: bool,
+        /// Also list the data elements that a declaration to the EU lacks.
+        #[arg(long)]
+        complete: bool,
+        /// Check files with this rule pack instead of the built-in one.
+        #[arg(long, value_name = "FILE")]
+        rules: Option<PathBuf>,
     },
+    /// Write a declaration to the EU as WCO XML or a sheet, or its entry summary data.
+    Data(filings::DataArgs),
+    /// Read the receipts of China's system: exit 0 all matched, 1 not, 2 unreadable.
+    Receipts(filings::ReceiptsArgs),
+    /// Show the date of the rule pack, write it to a file, or replace it.
+    Rules(filings::RulesArgs),
+    /// Show the date of the duty rates, write them to a sheet, or replace them.
+    Rates(filings::RulesArgs),
     /// Write the draft of China's export declaration, for a shipment or a filing.
     Form {
         /// `shipment:did:key:…:NUMBER` or `filing:did:key:…:NUMBER`.
@@ -86,20 +104,32 @@ pub(super) fn run(context: &CliContext, command: &CustomsCommand) -> Result<u8> 
         CustomsCommand::Check {
             papers: documents,
             json,
-        } => check(context, documents, *json),
+            complete,
+            rules,
+        } => check(context, documents, *json, *complete, rules.as_deref()),
+        CustomsCommand::Data(args) => filings::write_data(context, args),
+        CustomsCommand::Receipts(args) => filings::run_receipts(context, args),
+        CustomsCommand::Rules(args) => filings::run_rules(context, "pack", args),
+        CustomsCommand::Rates(args) => filings::run_rules(context, "rates", args),
         CustomsCommand::Form { id, out } => write_form(context, id, out),
         CustomsCommand::Tariff { words: query, json } => look_up_tariff(context, &query.join(" "), *json),
     }
 }
 
-fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u8> {
+fn check(
+    context: &CliContext,
+    documents: &[PathBuf],
+    as_json: bool,
+    complete: bool,
+    rules: Option<&Path>,
+) -> Result<u8> {
     let filing = match documents {
         [one] => one.to_str().filter(|id| id.starts_with("filing:")),
         _ => None,
     };
     let findings = match filing {
-        Some(id) => check_filing(context, id)?,
-        None => check_files(context, documents)?,
+        Some(id) => check_filing(context, id, complete)?,
+        None => check_files(context, documents, complete, rules)?,
     };
     if as_json {
         print_json(&json!({ "findings": findings }))?;
@@ -115,7 +145,7 @@ fn check(context: &CliContext, documents: &[PathBuf], as_json: bool) -> Result<u
 }
 
 /// The inconsistencies between a declaration and the ledger, as the officer's screen shows them.
-fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>> {
+fn check_filing(context: &CliContext, id: &str, complete: bool) -> Result<Vec<FindingOutput>> {
     let (client, _copy) = maintenance::open_existing(context)?;
     let cases: Vec<Value> = client.call_as(json!({ "call": "customs-check", "typed": null, "filing": id }))?;
     let findings = cases.iter().flat_map(|case| list_field(case, "findings"));
@@ -129,10 +159,44 @@ fn check_filing(context: &CliContext, id: &str) -> Result<Vec<FindingOutput>> {
         reason: text_field(&finding["reason"], context.language.tag()),
         of: id.to_owned(),
     });
-    Ok(found.collect())
+    let mut found: Vec<FindingOutput> = found.collect();
+    let regime = cases
+        .first()
+        .map(|case| text_field(&case["file"]["papers"]["declaration"], "regime"));
+    if complete && regime.is_some_and(|regime| regime.starts_with("eu")) {
+        let data: FilingData = client.call_as(json!({ "call": "filing-data", "filing": id }))?;
+        found.extend(
+            data.elements
+                .iter()
+                .filter_map(|element| gap_finding(context, id, element)),
+        );
+    }
+    Ok(found)
 }
 
-fn check_files(context: &CliContext, paths: &[PathBuf]) -> Result<Vec<FindingOutput>> {
+/// A finding for a data element that is missing or malformed.
+fn gap_finding(context: &CliContext, of: &str, element: &DataElement) -> Option<FindingOutput> {
+    let message = element.problem.as_ref()?.message(context.language);
+    Some(FindingOutput {
+        check: "form".to_owned(),
+        field: match element.item {
+            Some(item) => format!("items.{}.{}", item.saturating_sub(1), element.name),
+            None => format!("elements.{}", element.name),
+        },
+        records: Vec::new(),
+        reason: format!("{}: {message}", element_label(element, context.language)),
+        of: of.to_owned(),
+    })
+}
+
+fn check_files(
+    context: &CliContext,
+    paths: &[PathBuf],
+    complete: bool,
+    rules: Option<&Path>,
+) -> Result<Vec<FindingOutput>> {
+    let own = rules.map(|path| read_pack(&read_file(path)?)).transpose()?;
+    let packs = own.as_ref().unwrap_or(Packs::bundled());
     let files = paths
         .iter()
         .map(|path| Ok((path.display().to_string(), read_file(path)?)));
@@ -141,10 +205,18 @@ fn check_files(context: &CliContext, paths: &[PathBuf]) -> Result<Vec<FindingOut
         .iter()
         .map(|(name, bytes)| (name.as_str(), bytes.as_slice()))
         .collect();
-    let reading = formats::read(&named)?;
+    let read = CustomsFiles::read(&named)?;
     let mut found = Vec::new();
+    if complete {
+        let gaps = read.gaps(packs);
+        found.extend(
+            gaps.iter()
+                .filter_map(|(file, element)| gap_finding(context, file, element)),
+        );
+    }
+    let reading = read.parsed;
     for documents in &reading.consignments {
-        let findings = checks::check(documents).into_iter();
+        let findings = checks::check_with_packs(documents, packs).into_iter();
         found.extend(findings.map(|finding| contradiction_finding(context, documents, finding)));
     }
     for deviation in reading.deviations {

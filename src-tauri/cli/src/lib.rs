@@ -11,6 +11,7 @@ mod demo;
 mod documents;
 mod erasure;
 mod feeds;
+mod filings;
 mod governance;
 mod grants;
 mod import_export;
