@@ -68,6 +68,16 @@ pub fn fuzz_conformity(bytes: &[u8]) {
     }
 }
 
+/// Reads a customs declaration, receipts, a rule pack and duty rates.
+pub fn fuzz_customs_file(bytes: &[u8]) {
+    for code in fuzzing::parse_customs_file(bytes) {
+        assert!(
+            code.len().is_multiple_of(2) && code.bytes().all(|byte| byte.is_ascii_digit()),
+            "{code}"
+        );
+    }
+}
+
 /// Reads a DCSA message; its texts become single lines that fit a record.
 pub fn fuzz_dcsa(bytes: &[u8]) {
     for event in fuzzing::parse_dcsa(bytes).unwrap_or_default() {

@@ -83,6 +83,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "lines", description: "order lines pasted from a spreadsheet or a mail", max_len: 4 * KIB, max_memory: 16 * MIB, run: files::fuzz_order_lines },
     Target { name: "temperatures", description: "a temperature logger's file: CSV, XLSX, EPCIS", max_len: 8 * KIB, max_memory: 512 * MIB, run: files::fuzz_temperatures },
+    Target { name: "customs-file", description: "WCO XML, customs receipts, a customs rule pack, duty rates", max_len: 16 * KIB, max_memory: 64 * MIB, run: files::fuzz_customs_file },
     Target { name: "conformity", description: "plots of land, a pack of conformity rules", max_len: 16 * KIB, max_memory: 16 * MIB, run: files::fuzz_conformity },
     Target { name: "serials", description: "a list of serial numbers, or a product label", max_len: 4 * KIB, max_memory: 64 * MIB, run: files::fuzz_serials },
     Target { name: "risk", description: "a table of declarations, a risk model", max_len: 8 * KIB, max_memory: 512 * MIB, run: risk::fuzz_risk },

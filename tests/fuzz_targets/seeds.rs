@@ -48,6 +48,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "lines" => order_line_seeds(),
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),
+        "customs-file" => customs_file_seeds(),
         "conformity" => conformity_seeds(),
         "serials" => serial_seeds(),
         "epcis" => super::epcis::document_seeds(),
@@ -329,6 +330,19 @@ fn temperature_seeds() -> Vec<Vec<u8>> {
         "Zeitzone;UTC+01:00\nDatum;Uhrzeit;Temperatur [°F]\n04.03.2025;01:00;41,0\n05.03.2025;01:00;14,0",
         r#"{"eventTime":"2025-03-05T00:00:00Z","sensorElementList":[{"sensorReport":[{"type":"Temperature","value":5,"uom":"CEL"}]}]}"#,
         r#"<EPCIS><sensorMetadata time="2025-03-05T00:00:00Z"/><sensorReport type="Temperature" value="5" uom="CEL"/></EPCIS>"#,
+    ];
+    files.map(|file| file.as_bytes().to_vec()).to_vec()
+}
+
+fn customs_file_seeds() -> Vec<Vec<u8>> {
+    let files = [
+        "<Declaration xmlns=\"urn:wco:datamodel:WCO:DEC-DMS:2\"><TypeCode>IMA</TypeCode><GoodsShipment>\
+         <GovernmentAgencyGoodsItem><Commodity><Description>Lamp</Description></Commodity>\
+         </GovernmentAgencyGoodsItem></GoodsShipment></Declaration>",
+        "<CEB604Message><InventoryReturn><copNo>A</copNo><returnStatus>800</returnStatus>\
+         <returnTime>20261201090000000</returnTime></InventoryReturn></CEB604Message>",
+        r#"{"edition":"2027-01-01","eu":{"low_value":[]},"cn":[],"bases":[],"words":{}}"#,
+        "Code;Rate;Origin;From\n9405.21;2,7 %;CN;01.01.2027\n2204;13.1 EUR/hl;;\n",
     ];
     files.map(|file| file.as_bytes().to_vec()).to_vec()
 }
