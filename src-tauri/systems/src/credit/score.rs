@@ -4,7 +4,8 @@
 //! each with its promises and their outcomes. A party's own statement never counts in its favour: goods were on time if
 //! the buyer confirms it or counts them soon after, a payment if the payee confirms it; they were late if the debtor or
 //! a third party reports it. Anything else is a dispute. Refunds and penalties settled between the two count neither
-//! way, so that denying them never pays.
+//! way, so that denying them never pays. The default of a loan is the one fault that needs only the other side's word
+//! (`loan.rs`).
 //!
 //! **Partners.** Firms could trade with their own shells without limit. So a partner counts only if an *outsider*
 //! corroborates it: a path of settled trade leads from it, avoiding the scored firm, to a validator's operator

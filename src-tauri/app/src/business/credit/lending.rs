@@ -87,6 +87,8 @@ fn agreement_effects(
             Some(amount.clone()),
             Bps::WHOLE,
         )?);
+    } else if matches!(lender, PartyRef::Party(_)) {
+        effects.push(effect_message("consequence.loan-default-risk", []));
     }
     Ok(effects)
 }

@@ -215,7 +215,7 @@ impl Firms {
         seller.subject("finance", number)
     }
 
-    /// The seller borrows and falls behind; the bank declares a default, and withdraws it after a contest.
+    /// The seller borrows and pays late; the bank declares a default all the same, and withdraws it after a contest.
     fn lend(&self) {
         let (seller, bank) = (&self.seller, &self.bank);
         let loan = seller.subject("loan", "L-1");
@@ -224,7 +224,7 @@ impl Firms {
             (bank, "loan-asked-of-us", "accepted", None),
             (bank, "loan-pay-out", "paid-out", None),
             (seller, "loan-confirm-payout", "received", None),
-            (seller, "loan-instalment-overdue", "repayment-reported", Some(100_000)),
+            (seller, "loan-instalment-overdue", "repayment-reported", Some(318_000)),
             (bank, "loan-confirm-repayment", "defaulted", None),
             (seller, "loan-default-declared", "contested", None),
         ] {

@@ -167,16 +167,13 @@ impl Profile {
     pub(super) fn marks(&self, side: Side, now: Time) -> Vec<DealMark> {
         let marks = self.marks_by_subject(side, now).into_iter();
         let loans = self.loans.values().filter(|_| side == Side::Buyer);
-        let defaults = loans
-            .filter_map(|loan| loan.mark(now))
-            .filter(|mark| is_kept(mark, now));
+        let defaults = loans.filter_map(LoanHistory::mark).filter(|mark| is_kept(mark, now));
         marks.map(|(_, mark)| mark).chain(defaults).collect()
     }
 
     /// The records that contest entries of one side and are undecided; sorted.
     pub(super) fn undecided_contests(&self, side: Side, now: Time) -> Vec<Hash> {
-        let counts =
-            |loan: &&LoanHistory| side == Side::Buyer && loan.mark(now).is_some_and(|mark| is_kept(&mark, now));
+        let counts = |loan: &&LoanHistory| side == Side::Buyer && loan.mark().is_some_and(|mark| is_kept(&mark, now));
         let mut records: BTreeSet<Hash> = self
             .loans
             .values()

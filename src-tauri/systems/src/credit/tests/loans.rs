@@ -201,34 +201,47 @@ fn twenty_firms_gain_nothing_by_lending_among_themselves() {
     }
 }
 
+/// The borrower's faults, late payments, disputes and shown contests, given the steps before and after a default.
+fn standing_after_default(before: Vec<Step>, after: Vec<Step>) -> (u32, u32, u32, usize) {
+    let mut steps = paid_out_steps();
+    steps.extend(before);
+    steps.extend([advance_days(45), share_step("M", "defaulted", 5_000, "")]);
+    steps.extend(after);
+    let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a default", steps));
+    assert_eq!(report_of(&world, "M").buyer, report_of(&world, "C").buyer);
+    let buyer = report_of(&world, "B").buyer;
+    let contests = (world.history.iter()).filter(|(_, payload, _)| payload.body()["step"] == "contested");
+    let shown = contests.filter(|(record, ..)| buyer.score.parts.iter().any(|part| part.records == [record.id()]));
+    let shown = shown.count();
+    (buyer.score.faults, buyer.facts.late, buyer.facts.disputed, shown)
+}
+
 #[test]
-fn default_is_a_fault_only_if_the_borrower_admits_the_debt() {
-    // The borrower's late payments and disputes, after its steps before and after the default.
-    let facts = |before: Vec<Step>, after: Vec<Step>| {
-        let mut steps = paid_out_steps();
-        steps.extend(before);
-        steps.extend([advance_days(45), share_step("M", "defaulted", 5_000, "")]);
-        steps.extend(after);
-        let world = run_scenario_in(World::with_parties(&["M", "C", "B"]), Scenario("a default", steps));
-        assert_eq!(report_of(&world, "M").buyer, report_of(&world, "C").buyer);
-        let buyer = report_of(&world, "B").buyer;
-        let (last, payload, _) = world.history.last().unwrap();
-        if payload.body()["step"] == "contested" {
-            let mut parts = buyer.score.parts.iter().filter(|part| part.points == 0);
-            assert!(parts.any(|part| part.records == [last.id()]), "{buyer:?}");
-        }
-        (buyer.score.faults, buyer.facts.late, buyer.facts.disputed)
-    };
-    let received = || vec![step("B", "received", "")];
+fn borrowers_word_or_silence_does_not_lessen_a_default() {
     let reported = |share| share_step("B", "repayment-reported", share, "");
-    assert_eq!(facts(received(), vec![]), (1, 1, 0));
-    assert_eq!(facts(vec![reported(4_999)], vec![]), (1, 1, 0));
-    assert_eq!(facts(vec![reported(5_000)], vec![]), (0, 0, 1));
-    assert_eq!(facts(vec![], vec![]), (0, 0, 1));
-    assert_eq!(
-        facts(received(), vec![reported(5_000), step("B", "contested", "")]),
-        (1, 1, 0)
-    );
-    assert_eq!(facts(received(), vec![step("M", "settled", "")]), (1, 1, 0));
-    assert_eq!(facts(received(), vec![step("M", "default-withdrawn", "")]), (0, 0, 0));
+    for (before, after) in [
+        (vec![step("B", "received", "")], vec![]),
+        (vec![], vec![]),
+        (vec![reported(5_000)], vec![]),
+        (vec![reported(10_000)], vec![]),
+        (vec![], vec![reported(10_000)]),
+        (vec![], vec![step("M", "settled", "")]),
+    ] {
+        assert_eq!(standing_after_default(before, after), (1, 1, 0, 0));
+    }
+}
+
+#[test]
+fn contested_default_shows_as_contested_until_it_is_withdrawn_or_expires() {
+    let contested_then = |rest: Vec<Step>| {
+        let mut after = vec![step("B", "contested", "")];
+        after.extend(rest);
+        standing_after_default(vec![], after)
+    };
+    let withdrawn = || step("M", "default-withdrawn", "");
+    let anew = share_step("M", "defaulted", 5_000, "");
+    assert_eq!(contested_then(vec![]), (1, 1, 0, 1));
+    assert_eq!(contested_then(vec![withdrawn(), anew]), (1, 1, 0, 1));
+    assert_eq!(contested_then(vec![withdrawn()]), (0, 0, 0, 0));
+    assert_eq!(contested_then(vec![advance_days(1_826)]), (0, 0, 0, 0));
 }

@@ -29,7 +29,7 @@ pub(in super::super) enum Mark {
     PaidLate,
     /// The firm acknowledged an invoice and has not reported paying it.
     Overdue,
-    /// A lender declared the default of a loan that the firm had received.
+    /// A lender declared the default of a loan that the firm had agreed to.
     Defaulted,
     /// The two sides disagree.
     Disputed,
