@@ -7,16 +7,19 @@ use serde_json::Value;
 fn member_proves_a_threshold_and_a_stranger_checks_it_offline() {
     let mut alliance = Alliance::create(1);
     let party = alliance.join("jilin");
-    assert_eq!(alliance.admit(0, &party)["status"], "confirmed");
     let [firm, proof, own, anchor, absent] =
         ["jilin", "proof.json", "own.json", "anchor.json", "absent"].map(|name| alliance.folder.path_of(name));
-    let desktop = NodeProcess::start(&["serve", "--data", &firm]);
-    wait_for_status(&firm, "it has registered", |status| has_name(status, &party, "jilin"));
-    assert_eq!(desktop.terminate().0, Some(0));
     let prove = |at_least: &str, out: &str, data: &str| {
         let terms = ["credit", "prove", "--for", "Silk Bank", "--challenge", "tender 7"];
         sealroad(&[&terms[..], &["--at-least", at_least, "--out", out, "--data", data]].concat())
     };
+    let applicant = prove("200", &proof, &firm);
+    let message = String::from_utf8_lossy(&applicant.stderr);
+    assert!(message.contains("must be registered"), "{applicant:?}");
+    assert_eq!(alliance.admit(0, &party)["status"], "confirmed");
+    let desktop = NodeProcess::start(&["serve", "--data", &firm]);
+    wait_for_status(&firm, "it has registered", |status| has_name(status, &party, "jilin"));
+    assert_eq!(desktop.terminate().0, Some(0));
     let too_high = prove("201", &proof, &firm);
     assert_eq!(too_high.status.code(), Some(1), "{too_high:?}");
     assert!(!std::path::Path::new(&proof).exists());

@@ -14,9 +14,9 @@ use crate::api::{CreditProofCheck, CreditProofFile, CreditProofTerms, GeneratedF
 use crate::core::device;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use ledger::Hash;
 use ledger::credit_proof::{Binding, ScoreRole};
 use ledger::limits::{CREDIT_PROOF_TEXT, MAX_SCORE};
+use ledger::{Hash, Subject};
 use node::NodeError;
 use systems::RuleSet;
 use systems::credit::records::Purpose;
@@ -55,6 +55,10 @@ fn prove(workspace: &Workspace, terms: &CreditProofTerms) -> Result<(Vec<u8>, Cr
     };
     if binding.verifier.is_empty() {
         return Err(ErrorCode::ProofNoVerifier.at("verifier"));
+    }
+    // An applicant does not know the network's rule set yet.
+    if workspace.try_state(&Subject::party(&workspace.party()))?.is_none() {
+        return Err(ErrorCode::ProofRefused.into());
     }
     if workspace.node.rule_status().current < RuleSet::Two {
         return Err(UserError::relayed("shared.rule-set"));
