@@ -37,7 +37,7 @@ pub struct BenchArgs {
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
     pub records: usize,
-    /// network, desktop, flood: number of validators, each in its own process.
+    /// network, desktop, flood, credit-proof: number of validators, each in its own process.
     #[arg(long, default_value_t = 4)]
     pub validators: usize,
     /// network: seconds at full rate.
