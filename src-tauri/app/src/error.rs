@@ -210,6 +210,7 @@ error_codes! {
     FilingsRatesColumns = "filings.rates-columns",
     FilingsRatesLarge = "filings.rates-large",
     FilingsRatesTwice = "filings.rates-twice",
+    FilingsRepresentation = "filings.representation",
     FilingsStopWord = "filings.stop-word",
     FileError = "file-error",
     FileForbidden = "file-forbidden",

@@ -117,6 +117,15 @@ fn gaps_are_listed_until_entered_and_entries_are_remembered() {
     let expected = ["representative_number format.missing", "office filings.element-form"];
     assert_eq!(problems(&data["elements"]), expected);
     assert_eq!(problems(&data["summary"]), ["description filings.stop-word"]);
+    let mut indirect = draft.clone();
+    indirect["private"]["import_form"]["representative_status"] = json!("3");
+    indirect["private"]["import_form"]["consignee_city"] = json!("");
+    let data = border.typed_data(&indirect);
+    assert_eq!(
+        problems(&data["elements"]),
+        ["representative_status filings.representation"]
+    );
+    assert_eq!(problems(&data["summary"]), ["consignee_city format.missing"]);
 
     let filing = border.file(&draft);
     let data = border.call(json!({ "call": "filing-data", "filing": filing }));

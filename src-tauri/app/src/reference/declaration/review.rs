@@ -18,7 +18,16 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
     for row in elements::FILED.iter().chain(elements::ENTERED).chain(elements::DERIVED) {
         let (value, is_needed) = (header.get(row.0), is_needed(row.0, &header, column));
         let is_idle = matches!(row.0, "addition_code" | "deduction_code") && !is_needed && value.is_empty();
-        found.extend(assess(row, column, value, is_needed).filter(|_| !is_idle));
+        let Some(mut element) = assess(row, column, value, is_needed).filter(|_| !is_idle) else {
+            continue;
+        };
+        if value.is_empty() && is_identified(row.0, &header, column) {
+            (element.required, element.problem) = (false, None);
+        }
+        if row.0 == "representative_status" && represents_itself(&header) {
+            element.problem = Some(ErrorCode::FilingsRepresentation.into());
+        }
+        found.push(element);
     }
     let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
     let descriptions: Vec<&str> = items.iter().map(|item| item.get("description")).collect();
@@ -42,16 +51,37 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
     found
 }
 
+fn are_same(header: &Values, one: &str, other: &str) -> bool {
+    !header.get(one).is_empty() && header.get(one).to_lowercase() == header.get(other).to_lowercase()
+}
+
+fn is_importer_declarant(header: &Values) -> bool {
+    are_same(header, "declarant_name", "consignee.name") || are_same(header, "declarant_number", "consignee.number")
+}
+
+/// A direct representative declares in another's name, and an indirect one in its own.
+fn represents_itself(header: &Values) -> bool {
+    match header.get("representative_status") {
+        "2" => are_same(header, "declarant_number", "representative_number"),
+        "3" => is_importer_declarant(header),
+        _ => false,
+    }
+}
+
+/// In a customs declaration an EORI number stands for the name and address of declarant and importer.
+fn is_identified(name: &str, header: &Values, column: Column) -> bool {
+    let number = match name.split(['.', '_']).next() {
+        Some("declarant") => "declarant_number",
+        Some("consignee") => "consignee.number",
+        _ => return false,
+    };
+    column != Column::Ens && !header.get(number).is_empty()
+}
+
 /// Whether other values make an element necessary.
 fn is_needed(name: &str, header: &Values, column: Column) -> bool {
-    let same = |one: &str, other: &str| {
-        !header.get(one).is_empty() && header.get(one).to_lowercase() == header.get(other).to_lowercase()
-    };
     match name {
-        "representative_status" => {
-            let is_importer = same("declarant_name", "consignee.name") || same("declarant_number", "consignee.number");
-            !is_importer || !header.get("representative_number").is_empty()
-        }
+        "representative_status" => !is_importer_declarant(header) || !header.get("representative_number").is_empty(),
         "representative_number" => header.get("representative_status") == "2",
         "consignee.number" => column == Column::H1 && header.get("consumer") != "true",
         "addition_code" => has_adjustment(header, "additions"),

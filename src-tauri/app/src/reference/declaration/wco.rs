@@ -407,12 +407,17 @@ fn read_shipment(shipment: &Node, header: &mut Collector) {
         header.put_all(Some(shipment), paths);
     }
     header.put_all(find(shipment, "Consignment"), CONSIGNMENT);
-    for party in shipment.children_named("DomesticDutyTaxParty") {
+    read_references(shipment, header);
+}
+
+/// The IOSS number and the documents, which other systems state for the shipment or for each item.
+fn read_references(node: &Node, header: &mut Collector) {
+    for party in node.children_named("DomesticDutyTaxParty") {
         if text(party, "RoleCode") == "FR5" {
             header.put("ioss", json!(text(party, "ID")));
         }
     }
-    for document in shipment.children_named("PreviousDocument") {
+    for document in node.children_named("PreviousDocument") {
         // UN/EDIFACT numbers transport documents from 700.
         let name = match text(document, "TypeCode").chars().next() {
             None | Some('7') => "transport_document",
@@ -473,6 +478,7 @@ fn read_item(node: &Node, header: &mut Collector) -> Vec<Element> {
         header.put("consumer", json!(true));
     }
     item.put("procedures", json!(procedures));
+    read_references(node, header);
     header.put_all(commodity, DUTY);
     header.put_all(Some(node), METHOD);
     header.put_all(Some(node), INDICATORS);
