@@ -11,6 +11,8 @@ const MIN_SCORE: f32 = 85.0;
 const MAX_JOINED: usize = 3;
 /// A short list says little about how rare a word is, so it counts as one of this many names.
 const MIN_NAMES: usize = 5_000;
+/// With fewer consonants, one word in Arabic script and one in another agree by chance.
+const MIN_CONSONANTS: usize = 5;
 
 /// A word or adjacent words at their place in a name.
 struct Span {
@@ -66,7 +68,7 @@ impl Unit {
             return 0.0;
         }
         let same_consonants = self.consonants == other.consonants;
-        if is_in(Script::Arabic) && ours.script != theirs.script {
+        if is_by_consonants(ours, theirs) {
             return if same_consonants { 0.93 } else { 0.0 };
         }
         let length = ours.text.len().max(theirs.text.len());
@@ -83,6 +85,11 @@ impl Unit {
             _ => 0.0,
         }
     }
+}
+
+/// Whether only one of the words is written without vowels.
+fn is_by_consonants(one: &Word, other: &Word) -> bool {
+    (one.script == Script::Arabic) != (other.script == Script::Arabic)
 }
 
 fn hash(key: impl Hash) -> u64 {
@@ -124,6 +131,8 @@ struct Pair {
     similarity: f32,
     unit: usize,
     span: usize,
+    /// Whether either is a legal form, an article or a title.
+    has_filler: bool,
 }
 
 /// A listed name that resembles the screened one.
@@ -239,9 +248,9 @@ impl NameIndex {
         candidates.dedup();
         let mut found = Vec::new();
         for name in candidates {
-            let pairs = pair_words(&self.names[name], &spans, &similar);
+            let pairs = pair_words(&self.names[name], &self.units, &spans, &similar);
             let score = self.score(&pairs, &weights, &self.names[name]);
-            if score >= MIN_SCORE {
+            if score >= MIN_SCORE && !self.is_chance(&pairs, &spans) {
                 let texts = |pair: &Pair| {
                     (
                         spans[pair.span].word.text.clone(),
@@ -258,6 +267,16 @@ impl NameIndex {
         }
         found.sort_by_key(|one| std::cmp::Reverse(one.score));
         found
+    }
+
+    /// Whether all that two names share is a few consonants of one word.
+    fn is_chance(&self, pairs: &[Pair], spans: &[Span]) -> bool {
+        let mut telling = pairs.iter().filter(|pair| !pair.has_filler);
+        let (Some(only), None) = (telling.next(), telling.next()) else {
+            return false;
+        };
+        let unit = &self.units[only.unit];
+        is_by_consonants(&spans[only.span].word, &unit.word) && unit.consonants.len() < MIN_CONSONANTS
     }
 
     /// The share of both names' weight that is paired. One name may have more words than the other, such as a
@@ -285,8 +304,14 @@ impl NameIndex {
     }
 }
 
-/// Pairs each word at most once, the most similar first, in the order of the screened name.
-fn pair_words(listed: &Listed, spans: &[Span], similar: &BTreeMap<usize, Vec<(usize, f32)>>) -> Vec<Pair> {
+/// Pairs each word at most once, the most similar first, in the order of the screened name. Fillers come last, since
+/// one may be part of a word of the other name: the `al` of `Abd al-Karim`.
+fn pair_words(
+    listed: &Listed,
+    units: &[Unit],
+    spans: &[Span],
+    similar: &BTreeMap<usize, Vec<(usize, f32)>>,
+) -> Vec<Pair> {
     let mut pairs = Vec::new();
     for &(unit, theirs) in &listed.spans {
         for &(span, similarity) in similar.get(&unit).into_iter().flatten() {
@@ -298,12 +323,23 @@ fn pair_words(listed: &Listed, spans: &[Span], similar: &BTreeMap<usize, Vec<(us
                     similarity,
                     unit,
                     span,
+                    has_filler: [spans[span].word.class, units[unit].word.class].contains(&Class::Filler),
                 });
             }
         }
     }
-    let size = |pair: &Pair| pair.ours.count_ones() + pair.theirs.count_ones();
-    pairs.sort_by(|a, b| b.similarity.total_cmp(&a.similarity).then(size(b).cmp(&size(a))));
+    // Of equally similar pairs, those of two single words come first, then those that cover the most.
+    let tie = |pair: &Pair| {
+        let size = pair.ours.count_ones() + pair.theirs.count_ones();
+        (size > 2, std::cmp::Reverse(size))
+    };
+    pairs.sort_by(|a, b| {
+        let by_similarity = b.similarity.total_cmp(&a.similarity);
+        a.has_filler
+            .cmp(&b.has_filler)
+            .then(by_similarity)
+            .then(tie(a).cmp(&tie(b)))
+    });
     let (mut ours, mut theirs) = (0, 0);
     pairs.retain(|pair| {
         let is_free = ours & pair.ours == 0 && theirs & pair.theirs == 0;

@@ -12,6 +12,9 @@ fn names_meet_across_order_form_spelling_and_script() {
         "AL-DARWAZI, 'Abd al-Karim",
         "KOUTSOPETROS, Evangelos",
         "CHONGQING BAOLEI IMPORT & EXPORT",
+        "AYYUB ABDALLAH SIRAJUDDIN AL-ZUBAIDI",
+        "عمر تورک",
+        "تورک آغا",
         "ATLANTIC",
     ];
     let index = NameIndex::new(listed.into_iter());
@@ -23,6 +26,8 @@ fn names_meet_across_order_form_spelling_and_script() {
         &["عبد الكريم الدروازي", "Abdulkarim Darwazi"],
         &["Ευάγγελος Κουτσοπέτρος"],
         &["重庆宝雷进出口有限公司"],
+        &["ایوب عبد الله سراج الدين الزبيدي"],
+        &["Omar Turk"],
     ];
     for (number, names) in spellings.into_iter().enumerate() {
         for name in names {
@@ -30,7 +35,7 @@ fn names_meet_across_order_form_spelling_and_script() {
         }
     }
     let others = "Dandong Minghui Trade Co., Ltd.|深圳兰秀贸易有限公司|Weber Maschinen GmbH|Yuriy Petrovich Sokolov|\
-        Atlantic Zeiser GmbH|Trading Co., Ltd.|…|";
+        Atlantic Zeiser GmbH|Autark GmbH|Trading Co., Ltd.|…|";
     for name in others.split('|') {
         assert_eq!(best(name), None, "{name}");
     }
@@ -58,15 +63,15 @@ fn misspell(name: &str, seed: usize) -> String {
     words.join(" ")
 }
 
-fn corpus(file: &str) -> String {
-    let folder = std::path::PathBuf::from(std::env::var_os("SEALROAD_CORPUS").unwrap());
-    std::fs::read_to_string(folder.join("sanctions").join(file)).unwrap()
+fn without_comments(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().filter(|line| !line.starts_with('#'))
 }
 
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn listed_names_are_found_and_ordinary_firms_are_not() {
-    let (list, firms) = (corpus("sdn.csv"), corpus("ordinary-firms.txt"));
+    let corpus = std::path::PathBuf::from(std::env::var_os("SEALROAD_CORPUS").unwrap());
+    let list = std::fs::read_to_string(corpus.join("sanctions/sdn.csv")).unwrap();
     let entries = list.lines().filter_map(|line| {
         let (number, rest) = line.split_once(",\"")?;
         Some((number, rest.split_once("\",")?.0))
@@ -93,14 +98,11 @@ fn listed_names_are_found_and_ordinary_firms_are_not() {
             count("misspelt", &misspelt, Some(*number));
         }
     }
-    for line in include_str!("spellings.txt")
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-    {
+    for line in without_comments(include_str!("spellings.txt")) {
         let fields: Vec<&str> = line.splitn(3, ' ').collect();
         count(fields[0], fields[2], Some(fields[1]));
     }
-    firms.lines().for_each(|name| count("ordinary", name, None));
+    without_comments(include_str!("ordinary_firms.txt")).for_each(|name| count("ordinary", name, None));
     println!("{counts:?}");
     for (group, (hits, all)) in counts {
         match group {

@@ -17,13 +17,16 @@ const READINGS: &str = "ου=ou ού=ou αυ=av αύ=av ευ=ev εύ=ev μπ=b �
 const SOUNDS: &str = "schtsch=C shch=C tsch=C dsch=i dzh=i tch=C sch=C sh=C ch=C zh=C dj=i kh=h gh=g ph=f th=t dh=d ck=k \
     ts=s tz=s z=s ks=x ae=a oe=o ue=u ou=u oo=u ee=i ye=e je=e ie=e ff=v c=k q=k w=v y=i j=i";
 /// The consonants that Arabic script writes, longest first. Arabic `d` is often Persian `z`.
-const CONSONANTS: &str = "sch=C sh=C ch=C kh=h gh=k dj=j zh=j ph=f th=t dh=d x=ks c=k q=k g=j z=d \
+const CONSONANTS: &str = "sch=C sh=C ch=C kh=h gh=k dj=j zh=j ph=f th=t dh=d x=ks ce=s ci=s c=k q=k g=j z=d \
     a= e= i= o= u= y= w= v=";
+/// The `l` of the Arabic article is often not written before these consonants: `Sirajuddin`, `Abdurrahman`.
+const ARTICLES: &str = "ldn=dn bdlr=bdr bdls=bds";
 
 type Replacements = LazyLock<Vec<(&'static str, &'static str)>>;
 static READING_PAIRS: Replacements = LazyLock::new(|| pairs(READINGS));
 static SOUND_PAIRS: Replacements = LazyLock::new(|| pairs(SOUNDS));
 static CONSONANT_PAIRS: Replacements = LazyLock::new(|| pairs(CONSONANTS));
+static ARTICLE_PAIRS: Replacements = LazyLock::new(|| pairs(ARTICLES));
 
 /// How much a word says about who is meant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -102,7 +105,7 @@ pub(super) fn sound(text: &str) -> String {
 
 /// The consonants of a word, without a final `h`, which is mostly silent.
 pub(super) fn consonants(text: &str) -> String {
-    let all = without_doubles(&replace(text, &CONSONANT_PAIRS));
+    let all = without_doubles(&replace(&replace(text, &CONSONANT_PAIRS), &ARTICLE_PAIRS));
     all.trim_end_matches('h').to_owned()
 }
 
@@ -118,14 +121,15 @@ fn word(source: &str, script: Script) -> Word {
     let mut latin = String::new();
     for c in source.chars() {
         // Without a vowel, `s` and `h` would be read as `sh`.
-        if matches!(c, 'ه' | 'ح' | 'ة') && latin.ends_with(['s', 'k', 't', 'd', 'g', 'z', 'p']) {
+        if matches!(c, 'ه' | 'ھ' | 'ہ' | 'ح' | 'ة') && latin.ends_with(['s', 'k', 't', 'd', 'g', 'z', 'p']) {
             latin.push('a');
         }
         latin.push_str(any_ascii_char(c));
     }
     let letters = latin.chars().filter(char::is_ascii_alphanumeric).take(MAX_LETTERS);
     let text = letters.collect::<String>().to_ascii_lowercase();
-    let key = if script == Script::Han { source } else { &text };
+    // Without its vowels, an Arabic name may look like an abbreviation: Omar like `Mr`.
+    let key = if script == Script::Alphabet { &text } else { source };
     let class = VOCABULARY.get(key).copied().unwrap_or(Class::Name);
     Word { text, class, script }
 }
