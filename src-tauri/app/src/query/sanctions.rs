@@ -6,6 +6,7 @@ use crate::api::{SanctionsHit, SanctionsList, SanctionsScreening, View};
 use crate::core::convert::{parse_party, parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
+use crate::records::private::read_private_field;
 use crate::reference::sanctions::NameIndex;
 use crate::reference::spelling::spelling_key;
 use chrono::NaiveDate;
@@ -15,6 +16,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::{BTreeSet, HashMap};
+use systems::customs::trade_documents::Persons;
+use systems::customs::view::FilingView;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::Row;
 
@@ -151,6 +154,15 @@ impl From<Row> for Screened {
     }
 }
 
+impl From<&str> for Screened {
+    fn from(name: &str) -> Self {
+        Self {
+            subject: None,
+            name: LocalText::in_all_languages(name),
+        }
+    }
+}
+
 /// `who` is asked only if there is a list.
 fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) -> Result<SanctionsScreening> {
     let catalogue = catalogue(workspace)?;
@@ -184,11 +196,7 @@ fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) ->
 /// Screens any names.
 pub(crate) fn screen_names(workspace: &Workspace, texts: &[&str]) -> Result<SanctionsScreening> {
     let texts = texts.iter().map(|text| text.trim()).filter(|text| !text.is_empty());
-    let one = |text: &str| Screened {
-        subject: None,
-        name: LocalText::in_all_languages(text),
-    };
-    screen(workspace, || Ok(texts.map(one).collect()))
+    screen(workspace, || Ok(texts.map(Screened::from).collect()))
 }
 
 /// Screens our partners that are not archived, and the other firms of the network.
@@ -205,12 +213,23 @@ pub(crate) fn screen_partners(workspace: &Workspace) -> Result<SanctionsScreenin
     })
 }
 
-/// The parties and partners that a subject is between.
-fn parties_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>> {
+/// The names of exporter and consignee that a declaration states. They need not be those of its shipment.
+fn declared_names(workspace: &Workspace, filing: &FilingView) -> Result<Vec<String>> {
+    let Some(record) = filing.versions.last().and_then(|one| one.record.parse::<Hash>().ok()) else {
+        return Ok(Vec::new());
+    };
+    let persons: Option<Persons> = read_private_field(workspace, &record, "persons")?;
+    let stated = persons.into_iter().flat_map(|all| [all.exporter, all.consignee]);
+    Ok(stated.flatten().filter_map(|one| one.name).collect())
+}
+
+/// The parties and partners that a subject is between. Names that it merely states are added to `stated`.
+fn parties_of(workspace: &Workspace, subject: &Subject, stated: &mut Vec<String>) -> Result<Vec<Subject>> {
     let sides: Vec<PartyRef> = match views::view_with_pending(workspace, subject)? {
         Some(View::Party(_) | View::Partner(_)) => return Ok(vec![subject.clone()]),
         Some(View::Filing(filing)) => {
-            let mut all = parties_of(workspace, &parse_subject(&filing.shipment)?)?;
+            stated.extend(declared_names(workspace, &filing)?);
+            let mut all = parties_of(workspace, &parse_subject(&filing.shipment)?, stated)?;
             all.extend(parse_party(&filing.owner).as_ref().map(names::subject_of));
             return Ok(all);
         }
@@ -227,13 +246,22 @@ fn parties_of(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>> 
 /// firm is left out.
 pub(crate) fn screen_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<SanctionsScreening> {
     screen(workspace, || {
-        let mut parties = BTreeSet::new();
+        let (mut parties, mut stated) = (BTreeSet::new(), Vec::new());
         for subject in subjects {
-            parties.extend(parties_of(workspace, subject)?);
+            parties.extend(parties_of(workspace, subject, &mut stated)?);
         }
-        parties.remove(&Subject::party(&workspace.party()));
-        let one = |party: &Subject| names::row(workspace, party).map(Screened::from);
-        parties.iter().map(one).collect()
+        let us = Subject::party(&workspace.party());
+        let (mut all, mut known) = (Vec::new(), BTreeSet::new());
+        for party in &parties {
+            let row = names::row(workspace, party)?;
+            known.extend(row.name.texts().map(spelling_key));
+            if *party != us {
+                all.push(Screened::from(row));
+            }
+        }
+        stated.retain(|name| known.insert(spelling_key(name)));
+        all.extend(stated.iter().map(|name| Screened::from(name.as_str())));
+        Ok(all)
     })
 }
 
