@@ -19,6 +19,8 @@ pub fn seeds() -> Vec<Vec<u8>> {
         "编号;名称;别名\n1;重庆兰秀进出口有限公司;Ευάγγελος|كريم الدروازي\n",
         "<CONSOLIDATED_LIST dateGenerated=\"2020-03-04\"><ENTITIES><ENTITY><FIRST_NAME>A &amp; B</FIRST_NAME>\
          <ENTITY_ALIAS><ALIAS_NAME>C; D</ALIAS_NAME></ENTITY_ALIAS></ENTITY></ENTITIES></CONSOLIDATED_LIST>",
+        "<sdnList><sdnEntry><lastName>A</lastName><akaList><aka><lastName>B</lastName></aka></akaList>\
+         </sdnEntry></sdnList>",
         "<export><sanctionEntity logicalId=\"1\"><nameAlias wholeName=\"Müller\"/></sanctionEntity></export>",
     ];
     for seed in seeds {

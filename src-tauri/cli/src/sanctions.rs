@@ -23,8 +23,8 @@ pub(super) struct SanctionsArgs {
 
 #[derive(Debug, Subcommand)]
 enum SanctionsCommand {
-    /// Import lists, or replace earlier editions: OFAC's sdn.csv and then its alt.csv, the XML of the UN or the EU, or
-    /// any table with a column of names.
+    /// Import lists, or replace earlier editions: the XML of OFAC, the UN or the EU, OFAC's sdn.csv and then its
+    /// alt.csv, or any table with a column of names.
     Import {
         /// The files.
         #[arg(required = true)]

@@ -7,7 +7,7 @@ use ts_rs::TS;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum SanctionsFormat {
-    /// OFAC's CSV files.
+    /// OFAC's CSV files or XML.
     Ofac,
     /// The XML of the UN Security Council's consolidated list.
     Un,

@@ -85,7 +85,7 @@ use systems::Payload;
 use table::{ReadOptions, Table};
 
 /// Largest file: 64 MiB.
-const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
+pub(crate) const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
 /// Rows shown as a sample.
 const SAMPLE_ROWS: usize = 20;
 /// Maximum import jobs retained for later queries.

@@ -87,8 +87,8 @@ pub(crate) fn import(
             return Err(ErrorCode::SanctionsAliasesFirst.with("value", name));
         }
         date = before.as_ref().map_or(date, |before| before.date.clone());
-    } else if file.format == SanctionsFormat::Ofac {
-        // The aliases come in a file of their own, and stay until that is imported again.
+    } else if file.format == SanctionsFormat::Ofac && listed.iter().all(|entry| entry.names.len() == 1) {
+        // The aliases of the CSV come in a file of their own, and stay until that is imported again.
         set_aliases(&mut listed, &entries(workspace, &name)?, 1);
     }
     let aliases: usize = listed.iter().map(|entry| entry.names.len() - 1).sum();

@@ -1,12 +1,15 @@
-//! Reads a sanctions list: OFAC's CSV files, the XML of the UN and the EU, or any table with a column of names.
+//! Reads a sanctions list: OFAC's CSV files, the XML of OFAC, the UN and the EU, or any table with a column of names.
 
 use crate::api::SanctionsFormat;
 use crate::error::{ErrorCode, Result};
+use crate::features::import::MAX_FILE_BYTES;
 use crate::features::import::table::Cell;
 use crate::features::import::table::raw::read_sheets;
 use crate::query::sanctions::ListEntry;
 use crate::reference::epcis::xml_tree::{self, Node};
 use crate::reference::spelling::spelling_key;
+use chrono::NaiveDate;
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 /// Leading rows searched for the header.
@@ -16,10 +19,12 @@ const MAX_TEXT_CHARS: usize = 500;
 /// OFAC's mark for an empty field.
 const OFAC_EMPTY: &str = "-0-";
 
-// Headings by their spelling key. Of the names, every column that has one of these headings is read.
+// Headings by the spelling key of what precedes any bracket. Of the names, every column with such a heading is read.
 const NAME_HEADINGS: &str = "name names fullname wholename namealiaswholename sdnname primaryname entity entityname \
     company companyname firm party partyname organisation organization nameofindividualorentity firma firmenname \
-    unternehmen 名称 姓名 名字 企业名称 公司名称 实体名称 单位名称 中文名称 英文名称 中文名 英文名";
+    legalname businessname organisationname organizationname suppliername customername vesselname englishname \
+    chinesename nameen namezh namecn namede unternehmen unternehmensname 名称 姓名 名字 企业名称 公司名称 实体名称 \
+    单位名称 机构名称 供应商名称 客户名称 中文名称 英文名称 中文名 英文名";
 const NAME_PART_HEADINGS: &str = "firstname givenname middlename lastname surname familyname vorname nachname \
     name1 name2 name3 name4 name5 name6";
 const ALIAS_HEADINGS: &str = "alias aliases aka altnames alternatenames othernames namenonlatinscript aliasname \
@@ -45,15 +50,19 @@ pub(crate) struct ListFile {
 
 /// Reads a file in any of the formats. Aliases that their list calls weak are left out.
 pub(crate) fn read(bytes: &[u8]) -> Result<ListFile> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
+    }
     let (text, _, is_damaged) = xml_tree::encoding_of(bytes).decode(bytes);
     let mut file = match xml_tree::root_name(text.trim_start()).as_deref() {
-        Some(root @ ("CONSOLIDATED_LIST" | "export")) => {
+        Some(root @ ("CONSOLIDATED_LIST" | "export" | "sdnList")) => {
             if is_damaged {
                 return Err(ErrorCode::ImportEncoding.with("value", xml_tree::encoding_of(bytes).name()));
             }
             let tree = xml_tree::parse(&text).map_err(|found| ErrorCode::SanctionsXml.with("value", found.path))?;
             match root {
                 "export" => read_eu(&tree.root),
+                "sdnList" => read_ofac(&tree.root),
                 _ => read_un(&tree.root),
             }
         }
@@ -123,6 +132,29 @@ fn xml_file(format: SanctionsFormat, generated: &str, entries: Vec<ListEntry>) -
         date: generated.get(..10).map(str::to_owned),
         entries,
     }
+}
+
+fn read_ofac(root: &Node) -> ListFile {
+    // As in OFAC's CSV files, so that clearances hold for both.
+    let name = |node: &Node| join(["lastName", "firstName"].map(|part| text_of(node, part)), ", ");
+    let entry = |node: &Node| {
+        let items = |list: &'static str| children(node, list).flat_map(|list| &list.children);
+        let aliases = items("akaList").filter(|alias| text_of(alias, "category") != "weak");
+        let mut details = vec![text_of(node, "sdnType")];
+        details.extend(items("dateOfBirthList").map(|birth| text_of(birth, "dateOfBirth")));
+        details.extend(items("addressList").flat_map(|place| ["city", "country"].map(|part| text_of(place, part))));
+        details.push(text_of(node, "remarks"));
+        ListEntry {
+            reference: text_of(node, "uid").to_owned(),
+            names: [node].into_iter().chain(aliases).map(name).collect(),
+            programme: join_distinct(items("programList").map(|one| one.text.as_str())),
+            details: join_distinct(details),
+        }
+    };
+    let published = members(root, &[("publshInformation", "Publish_Date")]).concat();
+    let day = NaiveDate::parse_from_str(&published, "%m/%d/%Y").map(|day| day.to_string());
+    let entries = children(root, "sdnEntry").map(entry).collect();
+    xml_file(SanctionsFormat::Ofac, &day.unwrap_or_default(), entries)
 }
 
 fn read_un(root: &Node) -> ListFile {
@@ -198,7 +230,7 @@ fn read_table(sheets: &[Vec<Vec<Cell>>]) -> Result<ListFile> {
         entries: Vec::new(),
     };
     for rows in sheets {
-        let header = rows.iter().take(HEADER_SEARCH_ROWS).position(|row| has_names(row));
+        let header = find_header(rows);
         let first = rows.first().map_or(&[][..], Vec::as_slice);
         // OFAC's files have no header. That of addresses has a second number, like that of aliases.
         let is_number = |row: &[Cell], column: usize| cell(row, column).parse::<u32>().is_ok();
@@ -236,14 +268,20 @@ fn ofac_entry(row: &[Cell], is_alias: bool) -> ListEntry {
 /// The columns that have one of these headings.
 fn columns(header: &[Cell], headings: &str) -> Vec<usize> {
     let fits = |column: &usize| {
-        let key = spelling_key(&header[*column].text);
+        let key = spelling_key(header[*column].text.split(['(', '（', '[']).next().unwrap_or_default());
         headings.split_whitespace().any(|heading| heading == key)
     };
     (0..header.len()).filter(fits).collect()
 }
 
-fn has_names(header: &[Cell]) -> bool {
-    !columns(header, NAME_HEADINGS).is_empty() || !columns(header, NAME_PART_HEADINGS).is_empty()
+/// Of the rows with a heading of names, the one with the most known headings: a letterhead may have `Company:` too.
+fn find_header(rows: &[Vec<Cell>]) -> Option<usize> {
+    let count = |at: usize, kinds: &[&str]| kinds.iter().map(|kind| columns(&rows[at], kind).len()).sum::<usize>();
+    let names = |at: usize| count(at, &[NAME_HEADINGS, NAME_PART_HEADINGS]);
+    let others = [ALIAS_HEADINGS, REFERENCE_HEADINGS, PROGRAMME_HEADINGS, DETAIL_HEADINGS];
+    let is_label = |at: usize| rows[at].iter().any(|one| one.text.ends_with([':', '：']));
+    let candidates = (0..rows.len().min(HEADER_SEARCH_ROWS)).filter(|at| names(*at) > 0);
+    candidates.min_by_key(|at| (Reverse(names(*at) + count(*at, &others)), is_label(*at)))
 }
 
 fn cells<'a>(row: &'a [Cell], columns: &[usize]) -> Vec<&'a str> {

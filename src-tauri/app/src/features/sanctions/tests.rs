@@ -11,6 +11,11 @@ use serde_json::{Value, json};
 const SDN: &str = "36,\"DANDONG LANXIU TRADE CO., LTD.\",-0- ,\"DPRK3] [NPWMD\",-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,-0- \r\n\
     37,\"ZUBRILOV, Yuriy Petrovich\",\"individual\",\"UKRAINE\",-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,\"DOB 1961.\"\r\n\x1a";
 const ALT: &str = "36,12,\"aka\",\"BLUE ORCHID SHIPPING\",-0- \r\n99,13,\"fka\",\"NOBODY\",-0- \r\n\x1a";
+const OFAC_XML: &str = r#"<sdnList xmlns="http://tempuri.org/sdnList.xsd"><publshInformation>
+<Publish_Date>03/10/2021</Publish_Date></publshInformation><sdnEntry><uid>37</uid><firstName>Yuriy</firstName>
+<lastName>ZUBRILOV</lastName><programList><program>A</program><program>B</program></programList><akaList>
+<aka><category>weak</category><lastName>YZ</lastName></aka><aka><category>strong</category><lastName>Zubrex</lastName></aka>
+</akaList><addressList><address><city>Kerch</city></address></addressList></sdnEntry></sdnList>"#;
 const UN: &str = r#"<?xml version="1.0" encoding="UTF-8"?>
 <CONSOLIDATED_LIST dateGenerated="2020-03-04T23:00:02.141Z"><INDIVIDUALS><INDIVIDUAL><FIRST_NAME>KARIM</FIRST_NAME>
 <SECOND_NAME>AL-DARWAZI</SECOND_NAME><UN_LIST_TYPE>Libya</UN_LIST_TYPE><REFERENCE_NUMBER>LYi.900</REFERENCE_NUMBER>
@@ -73,6 +78,11 @@ fn every_format_is_read() {
         summary("黑名单\n\n编号,企业名称,别名,备注\n7,兰秀贸易,Lanxiu；LX,欠款\n7,蓝秀,,\n"),
         ["7|兰秀贸易/Lanxiu/LX/蓝秀||欠款"]
     );
+    assert_eq!(summary(OFAC_XML), ["37|ZUBRILOV, Yuriy/Zubrex|A; B|Kerch"]);
+    assert_eq!(
+        summary("Company:,Weber GmbH\nNo.,Name (English),名称（中文）\n1,Lanxiu,兰秀\n"),
+        ["|Lanxiu/兰秀||"]
+    );
     assert_eq!(summary("Name;Vorname\nSubrilow;Juri\n"), ["|Juri Subrilow||"]);
 }
 
@@ -97,8 +107,10 @@ fn a_refused_file_leaves_the_list_and_a_newer_one_replaces_it() {
     assert!(hits(&app, "Юрий Зубрилов").is_empty());
     let hit = &hits(&app, "Blue Orchid Shipping")[0];
     assert_eq!(hit["entry"], "DANDONG LANXIU TRADE CO., LTD.");
+    assert_eq!(call_ok(&app, import("sdn.xml", OFAC_XML))["date"], "2021-03-10");
+    assert_eq!(hits(&app, "Zubrex").len(), 1);
     let left = call_ok(&app, json!({ "call": "sanctions-remove", "list": "OFAC SDN" }));
-    assert_eq!((left, hits(&app, "Blue Orchid Shipping").len()), (json!([]), 0));
+    assert_eq!((left, hits(&app, "Zubrex").len()), (json!([]), 0));
 }
 
 #[test]
@@ -140,7 +152,7 @@ fn a_partner_is_flagged_everywhere_until_its_hit_is_cleared() {
 }
 
 #[test]
-fn a_light_desktop_screens_the_buyer_of_an_order() {
+fn a_light_desktop_screens_a_buyer_a_sealed_partner_and_the_names_in_a_declaration() {
     let network = TestNetwork::new(1);
     let seller = network.join("Minghui Lighting", "CN", "exporter");
     let buyer = network.join("Wolkenbrueck Maschinen AG", "DE", "buyer");
@@ -154,4 +166,33 @@ fn a_light_desktop_screens_the_buyer_of_an_order() {
     seller.wait_until(&screen, "the hit", |found| found["hits"][0]["reference"] == "EU.9.9");
     assert_eq!(on_home(&seller, "now", "sanctions-hit"), 1);
     assert_eq!(on_home(&buyer, "now", "sanctions-hit"), 0);
+
+    seller.call(import("sdn.csv", SDN));
+    let profile = json!({ "name": { "zh": "丹东兰秀贸易有限公司" }, "country": "CN", "identifiers": [],
+        "roles": ["buyer"], "visibility": "unlisted" });
+    let partner = json!({ "number": "C-1", "profile": profile });
+    seller.sign("parties.partner-named.1", partner, json!({}));
+    let count = |found: &Value| found["hits"].as_array().unwrap().len();
+    let all = json!({ "call": "sanctions-screen" });
+    seller.wait_until(&all, "the sealed partner's hit", |found| count(found) == 2);
+
+    let office = network.join("Zollamt", "DE", "authority");
+    network.vote(&office.party, "authority");
+    office.call(import("sdn.csv", SDN));
+    let plan = json!({ "number": "S", "consignor": { "party": seller.party }, "consignee": { "party": buyer.party },
+        "legs": [{ "from": place("Changchun", "CNCGC"), "to": place("Duisburg", "DEDUI"), "mode": "rail" }] });
+    seller.sign("logistics.shipment-planned.1", plan, json!({}));
+    let line = json!({ "product": seller.subject("product", "P"), "tariff": "6302310090", "origin": "CN",
+        "description": "Cotton bed linen", "quantity": pieces(100), "net_grams": 100_000, "gross_grams": 110_000,
+        "procedures": [], "identifiers": {}, "certificates": [] });
+    let filing = json!({ "number": "F", "shipment": seller.subject("shipment", "S"), "declaration": {
+        "regime": "eu-h1", "authority": office.party, "transport_document": "CIM-1", "packages": 5,
+        "gross_grams": 110_000, "lines": [line], "rules": "eu-2026-11-01" } });
+    let private = json!({ "values": { "currency": "EUR", "freight": 0, "lines": [200_000] },
+        "persons": { "consignee": { "name": "Juri Subrilow", "number": "DE1234567" } } });
+    seller.sign("customs.filed.1", filing, private);
+    let screen = json!({ "call": "sanctions-screen", "subject": seller.subject("filing", "F") });
+    office.wait_until(&screen, "the declared consignee's hit", |found| {
+        found["hits"][0]["reference"] == "37"
+    });
 }
