@@ -68,6 +68,7 @@ const LEDGER_CALLS = [
   "officer-case",
   "filing-mrn",
   "filing-draft",
+  "filing-data",
   "declaration-draft",
 ];
 

@@ -19,6 +19,8 @@ import { DecisionButtons } from "./Decide";
 import { DocumentComparison } from "./DocumentComparison";
 import { CustomsFiles } from "./Files";
 import { AgreedAspects, RiskFindings } from "./Findings";
+import { FilingReceipts } from "./filing/Receipts";
+import { RulesDate } from "./filing/Rules";
 import { LandedCostPanel } from "./Landed";
 import { FilingAssessment } from "./officer/Assessment";
 import { FilingNumbers } from "./officer/Numbers";
@@ -31,6 +33,9 @@ function declaredValues(detail: Detail, view: FilingView): Prices | undefined {
   return entry?.private?.values as Prices | undefined;
 }
 
+/** Only China's e-commerce system answers with receipts. */
+const hasReceipts = ({ declaration: { regime } }: FilingView) => regime.startsWith("cn") && regime !== "cn0110";
+
 /** The risk findings and the comparison of the documents behind them. */
 function RiskSections({ customsCase }: { customsCase: CustomsCase }) {
   const { t } = useTranslation();
@@ -40,6 +45,7 @@ function RiskSections({ customsCase }: { customsCase: CustomsCase }) {
       <Section title={t("customs.reasons")} id="customs-reasons">
         <RiskFindings customsCase={customsCase} />
         <AgreedAspects customsCase={customsCase} />
+        <RulesDate />
       </Section>
       {file && <CaseSerialWarnings file={file} />}
       {file && (
@@ -96,6 +102,7 @@ export function CustomsDetail({ detail }: DetailProps) {
         <CaseStatus view={view} />
       </DetailTop>
       {view.owner === party && <CustomsFiles view={view} amendable={may("customs.amended") && !locked} />}
+      {view.owner === party && hasReceipts(view) && <FilingReceipts key={view.subject} filing={view.subject} />}
       {isAuthority && <FilingAssessment filing={view.subject} />}
       <QueryStatus query={caseQuery} />
       {one && <RiskSections customsCase={one} />}

@@ -11,7 +11,6 @@ import { useCallMutation } from "../../api/hooks";
 import { FormFoot, Hint, QuietButton, SecondaryButton, Section } from "../../components/Blocks";
 import { saveFiles } from "../../components/FileDrop";
 import { ErrorBanner } from "../../shared/CallStatus";
-import { ExportResult } from "../../shared/ExportDialog";
 import { assembleBody } from "../../shared/form/assemble";
 import { Fields, problemAt } from "../../shared/form/Fields";
 import { toFormValues } from "../../shared/form/fill";
@@ -19,8 +18,8 @@ import type { Field } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
 import { navigate } from "../../shared/route";
 import { useSession } from "../../shared/session";
-import { useExport } from "../../shared/useExport";
 import { FormFiles } from "./export/FormFiles";
+import { DataSets } from "./filing/DataSets";
 import { useCellName } from "./names";
 import { formatUnitFactors, parseUnitFactors, StatutoryUnitFields } from "./Units";
 
@@ -223,26 +222,6 @@ function CebMessages({ view }: { view: FilingView }) {
   );
 }
 
-function DataElements({ subject }: { subject: string }) {
-  const { t } = useTranslation();
-  const file = useExport({ subject });
-  return (
-    <>
-      <Hint>{t("customs.data-why")}</Hint>
-      <SecondaryButton
-        size="sm"
-        leftSection={<IconDownload size={14} />}
-        loading={file.pending}
-        onClick={() => file.run("customs-data")}
-        data-testid="customs-data"
-      >
-        {t("customs.data")}
-      </SecondaryButton>
-      <ExportResult exporter={file} />
-    </>
-  );
-}
-
 export function CustomsFiles({ view, amendable }: { view: FilingView; amendable: boolean }) {
   const { t } = useTranslation();
   const { regime } = view.declaration;
@@ -261,7 +240,7 @@ export function CustomsFiles({ view, amendable }: { view: FilingView; amendable:
           )}
         </div>
       ) : (
-        <DataElements subject={view.subject} />
+        <DataSets subject={view.subject} />
       )}
     </Section>
   );

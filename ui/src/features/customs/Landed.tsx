@@ -2,10 +2,11 @@
 
 import { Select, TextInput } from "@mantine/core";
 import type { Charge, LandedCost, LandedCostOptions, Papers } from "../../api/generated";
-import { Section, Soft, SoftParagraph, Subline } from "../../components/Blocks";
+import { Section, Soft, SoftParagraph, Subline, Warning } from "../../components/Blocks";
 import { parseDecimal } from "../../shared/form/numbers";
 import { joinParts, useLocale } from "../../shared/format";
 import { formatTariffCode } from "../../shared/Tariff";
+import { RulesDate } from "./filing/Rules";
 import { translateCitation } from "./names";
 
 /** Procedure codes for paying VAT: at purchase, to the carrier, or at the border. */
@@ -148,6 +149,25 @@ function CostTable({
   );
 }
 
+/** Names the charges that the total lacks. */
+function Omissions({ cost }: { cost: LandedCost }) {
+  const { t, f } = useLocale();
+  const unknown = cost.charges.filter((charge) => charge.amount === null).map((charge) => f.local(charge.what));
+  const fees = (cost.unconfirmed ?? []).map((fee) => `${f.local(fee.what)} (${f.money(euros(fee.amount ?? 0))})`);
+  const lacking = f.text([
+    unknown.length > 0 && t("filings.lacks", { what: f.list(unknown) }),
+    cost.charges.some((charge) => charge.rule === TARIFF_RULE && charge.amount === null) && t("filings.lacks-vat"),
+    fees.length > 0 && t("filings.lacks-fees", { what: f.list(fees) }),
+  ]);
+  return (
+    <>
+      {lacking && <Warning data-testid="landed-lacks">{lacking}</Warning>}
+      <Subline>{t("filings.never-included")}</Subline>
+      <RulesDate withRates />
+    </>
+  );
+}
+
 /** The editable variant is part of a long form, so it shows the total and collapses the breakdown. */
 export function LandedCostPanel(props: LandedCostProps) {
   const { t, f } = useLocale();
@@ -167,6 +187,7 @@ export function LandedCostPanel(props: LandedCostProps) {
           <CostTable cost={cost} documents={props.documents} hasRateField />
         </details>
       )}
+      {cost && <Omissions cost={cost} />}
     </Section>
   );
 }

@@ -13,6 +13,8 @@ import { viewOf } from "../../shared/payload";
 import { recordUrl } from "../../shared/route";
 import { fieldForCell, valueAt } from "./cells";
 import { AgreedAspects, FieldFinding, FindingText, LEVELS, LevelChip } from "./Findings";
+import { FilingDataContext } from "./filing/importFormField";
+import { RulesDate } from "./filing/Rules";
 import { LandedCostPanel } from "./Landed";
 import { LiveCheckContext } from "./Valuation";
 
@@ -98,13 +100,20 @@ export function LiveChecks(props: FormLayoutProps) {
     { enabled: debouncedInput !== null, keepPrevious: true },
   );
   const customsCase = checkQuery.data?.[0];
+  const isImport = String(valueAt(debouncedInput, "declaration.regime")).startsWith("eu-");
+  const dataQuery = useCall(
+    { call: "filing-data", typed: debouncedInput ?? undefined },
+    { enabled: isImport, keepPrevious: true },
+  );
   const ledgerDraft = useLedgerDraft(debouncedInput?.shipment, props.body);
   const annotations = useFieldAnnotations(ledgerDraft, customsCase, props);
   const others = customsCase?.findings.filter((finding) => fieldForCell(finding.field) === null) ?? [];
   return (
     <>
       <LiveCheckContext.Provider value={customsCase?.file ?? null}>
-        <FieldHintsContext.Provider value={annotations}>{props.children}</FieldHintsContext.Provider>
+        <FilingDataContext.Provider value={(isImport && dataQuery.data) || null}>
+          <FieldHintsContext.Provider value={annotations}>{props.children}</FieldHintsContext.Provider>
+        </FilingDataContext.Provider>
       </LiveCheckContext.Provider>
       {customsCase && (
         <Section title={t("customs.look")} id="customs-look">
@@ -123,6 +132,7 @@ export function LiveChecks(props: FormLayoutProps) {
             ))}
           </PlainList>
           <AgreedAspects customsCase={customsCase} />
+          <RulesDate />
         </Section>
       )}
       {customsCase && (

@@ -3,7 +3,8 @@
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { useCall } from "../../api/hooks";
-import { PageFrame, PageHead } from "../../components/Blocks";
+import { PageFrame, PageHead, QuietButton } from "../../components/Blocks";
+import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../shared/CustomsReceipts";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
 import { navigate, useRoute } from "../../shared/route";
@@ -11,6 +12,7 @@ import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { StartDeclaration } from "./Declare";
 import { CustomsDetail } from "./Detail";
+import { RULES_PATH, RulesPage } from "./filing/Rules";
 import { RiskModel } from "./officer/RiskModel";
 import { TableCase } from "./officer/TableCase";
 import { Worklist } from "./officer/Worklist";
@@ -54,6 +56,8 @@ export function CustomsPage(props: { tab: string }) {
   const { query } = useRoute();
   const { party, party_view: partyView } = useSession();
   const alliance = useCall({ call: "network" });
+  const reader = useReceiptImport();
+  if (props.tab === "rules") return <RulesPage />;
   if (props.tab === "declare") return <StartDeclaration shipment={query.get("shipment")} side={query.get("side")} />;
   if (props.tab === "case") return <TableCase id={query.get("id") ?? ""} />;
   // An authority starts on its queue.
@@ -63,7 +67,14 @@ export function CustomsPage(props: { tab: string }) {
   const tab = TABS.find((name) => name === props.tab) ?? defaultTab;
   return (
     <PageFrame layout="list">
-      <PageHead title={t("customs.title")}>{tab === "filings" && <NewFilingButton />}</PageHead>
+      <PageHead title={t("customs.title")}>
+        <QuietButton size="sm" onClick={() => navigate(RULES_PATH)} data-testid="customs-rules">
+          {t("filings.rules.title")}
+        </QuietButton>
+        {tab === "filings" && partyView?.profile.country === "CN" && <ReceiptsButton reader={reader} />}
+        {tab === "filings" && <NewFilingButton />}
+      </PageHead>
+      <ReceiptsResult reader={reader} />
       {(authority || tab !== "filings") && (
         <PageTabs tabs={TABS} tab={tab} labelPrefix="customs.tabs" open={(next) => navigate(["customs", next])} />
       )}

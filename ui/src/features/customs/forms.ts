@@ -20,6 +20,7 @@ import {
   readOnlyField,
   recordChoiceField,
 } from "./fields";
+import { importFormField } from "./filing/importFormField";
 import { LiveChecks } from "./LiveChecks";
 import { valuationField } from "./Valuation";
 
@@ -85,6 +86,7 @@ const PRIVATE_FIELDS: Field[] = [
       { path: "euro", type: "custom", custom: exchangeRateField, optional: true, wide: false },
     ],
   },
+  { path: "import_form", type: "custom", custom: importFormField, optional: true },
   { path: "export_form", type: "custom", custom: detailsField, optional: true },
 ];
 

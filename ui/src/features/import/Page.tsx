@@ -9,6 +9,7 @@ import { useCallMutation } from "../../api/hooks";
 import { ButtonRow, PageHead } from "../../components/Blocks";
 import { FileDrop, saveFile } from "../../components/FileDrop";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
+import { isReceiptFile, ReceiptsResult, useReceiptImport } from "../../shared/CustomsReceipts";
 import { clearEndedImport } from "../../shared/importStore";
 import { navigate, useRoute } from "../../shared/route";
 import { LockedForm, WhenUnlocked } from "../../shared/Unlock";
@@ -57,8 +58,10 @@ function FilePicker({
   onFile(file: File): void;
 }) {
   const { t } = useTranslation();
+  const receipts = useReceiptImport();
   return (
     <>
+      <ReceiptsResult reader={receipts} />
       <SegmentedControl
         mb={16}
         aria-label={t("import.kind")}
@@ -71,7 +74,7 @@ function FilePicker({
         title={t("import.drop")}
         button={t("import.choose")}
         accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.htm,.html,.json,.jsonld,.xml"
-        onFile={onFile}
+        onFile={async (file) => ((await isReceiptFile(file)) ? receipts.read([file]) : onFile(file))}
       >
         <p className="sr-soft sr-drop-hint">{t(`import.hint.${as ?? "guess"}`)}</p>
       </FileDrop>

@@ -55,7 +55,7 @@ export function problemAt(problems: UserError[], path: string, nested: boolean):
   return problems.find((p) => p.field === path || (nested && p.field?.startsWith(`${path}.`)));
 }
 
-function CountryField(c: FieldControl) {
+export function CountryField(c: FieldControl) {
   const { f } = useLocale();
   return (
     <Select

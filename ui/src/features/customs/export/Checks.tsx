@@ -5,6 +5,7 @@ import type { DeclarationBox, DeclarationDraft, UserError } from "../../../api/g
 import { Banner, Hint, PlainList, Section } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format";
 import { AgreedAspects, FindingText, LevelChip } from "../Findings";
+import { RulesDate } from "../filing/Rules";
 
 const GAPS = ["missing", "for-messages", "cost", "brand-type"].map((code) => `declaration.${code}`);
 const isGap = ({ code }: UserError) => GAPS.includes(code);
@@ -78,6 +79,7 @@ export function Checks({ draft }: { draft: DeclarationDraft }) {
         ))}
       </PlainList>
       <AgreedAspects customsCase={draft} />
+      <RulesDate />
     </Section>
   );
 }

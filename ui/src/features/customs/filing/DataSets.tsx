@@ -1,0 +1,111 @@
+// A declaration to the EU and its entry summary data: what they lack, their elements, and their files.
+
+import { IconDownload } from "@tabler/icons-react";
+import type { DataElement, FilingFormat } from "../../../api/generated";
+import { useCall, useCallMutation } from "../../../api/hooks";
+import { Hint, SecondaryButton, Soft, TableHead } from "../../../components/Blocks";
+import { saveFile } from "../../../components/FileDrop";
+import { ErrorBanner, QueryError } from "../../../shared/CallStatus";
+import { ExportResult } from "../../../shared/ExportDialog";
+import { useLocale } from "../../../shared/format";
+import { useExport } from "../../../shared/useExport";
+import { Gaps, isFaulty, keyOf, useElementTexts } from "./elements";
+
+const ICON = <IconDownload size={14} />;
+
+function FileButtons({ filing, formats }: { filing: string; formats: FilingFormat[] }) {
+  const { t, f } = useLocale();
+  const save = useCallMutation<"filing-file">((file) => saveFile(file.name, file.content));
+  return (
+    <>
+      {formats.map((format) => (
+        <SecondaryButton
+          key={format}
+          size="sm"
+          leftSection={ICON}
+          loading={save.isPending && save.variables.format === format}
+          onClick={() => save.mutate({ call: "filing-file", filing, format, language: f.language })}
+          data-testid={`filing-${format}`}
+        >
+          {t(`filings.formats.${format}`)}
+        </SecondaryButton>
+      ))}
+      <ErrorBanner error={save.error} />
+    </>
+  );
+}
+
+function ElementTable({ elements }: { elements: DataElement[] }) {
+  const { t } = useLocale();
+  const texts = useElementTexts();
+  return (
+    <table className="sr-comparison">
+      <TableHead columns={["element", "number", "value", "annex"].map((name) => t(`filings.columns.${name}`))} />
+      <tbody>
+        {elements
+          .filter((one) => one.item === null && (one.value || one.required))
+          .map((one) => (
+            <tr key={keyOf(one)}>
+              <th scope="row">{texts.label(one)}</th>
+              <td>{one.number}</td>
+              <td>{texts.value(one.name, one.value) || "—"}</td>
+              <td>
+                <Soft>{t(one.compared ? "filings.compared" : "filings.unchecked")}</Soft>
+              </td>
+            </tr>
+          ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function DataSets({ subject }: { subject: string }) {
+  const { t } = useLocale();
+  const json = useExport({ subject });
+  const query = useCall({ call: "filing-data", filing: subject });
+  const { data } = query;
+  return (
+    <div className="sr-stack">
+      <QueryError query={query} />
+      {data && (
+        <Hint data-testid="data-set-state">
+          {t(data.elements.some(isFaulty) ? "filings.incomplete" : "filings.complete", { set: data.data_set })}
+        </Hint>
+      )}
+      {data && <Gaps elements={data.elements} id="data-gaps" />}
+      <div className="sr-customs-files">
+        <SecondaryButton
+          size="sm"
+          leftSection={ICON}
+          loading={json.pending}
+          onClick={() => json.run("customs-data")}
+          data-testid="customs-data"
+        >
+          {t("customs.data")}
+        </SecondaryButton>
+        <FileButtons filing={subject} formats={["sheet", "wco"]} />
+      </div>
+      <ExportResult exporter={json} />
+      {data && (
+        <>
+          <details className="sr-landed-more">
+            <summary>{t("filings.data")}</summary>
+            <Hint>{t("customs.data-why")}</Hint>
+            <ElementTable elements={data.elements} />
+          </details>
+          <details className="sr-landed-more" data-testid="entry-summary">
+            <summary>{t("filings.summary")}</summary>
+            <div className="sr-stack">
+              <Hint>{t("filings.summary-why")}</Hint>
+              <Gaps elements={data.summary} id="summary-gaps" />
+              <div className="sr-customs-files">
+                <FileButtons filing={subject} formats={["ens-sheet", "ens"]} />
+              </div>
+              <ElementTable elements={data.summary} />
+            </div>
+          </details>
+        </>
+      )}
+    </div>
+  );
+}
