@@ -156,3 +156,40 @@ fn finds_tariff_codes_by_keywords() {
     assert!(lines[0]["code"].as_str().unwrap().starts_with("6302"), "{lines:#}");
     assert_eq!(sealroad(&["customs", "tariff", "qqqqzzzz"]).status.code(), Some(1));
 }
+
+#[test]
+fn wco_file_receipts_and_rules_pass_through_the_commands() {
+    let folder = TempFolder::new();
+    let data = folder.path_of("data");
+    let filings = file_declaration(&data, "eu-h1", |_| ());
+    let run = |args: &[&str]| sealroad(&[&["customs"], args, &["--data", &data]].concat());
+    let succeeds = |args: &[&str]| {
+        let output = run(args);
+        assert_eq!(output.status.code(), Some(0), "{output:?}");
+        output
+    };
+    let (filing, xml, pack) = (
+        format!("{filings}:eu-h1"),
+        folder.path_of("h1.xml"),
+        folder.path_of("pack.json"),
+    );
+    succeeds(&["data", &filing, "--as", "wco", "--out", &xml]);
+    succeeds(&["rules", "--out", &pack]);
+    let lacks_office = |args: &[&str]| {
+        let report = stdout_json(&run(args));
+        (checked_findings(&report).iter()).any(|finding| finding["field"] == "elements.office")
+    };
+    assert!(lacks_office(&["check", &xml, "--json", "--complete", "--rules", &pack]));
+    assert!(lacks_office(&["check", &filing, "--json", "--complete"]));
+    assert!(!lacks_office(&["check", &xml, "--json"]));
+    assert_eq!(stdout_json(&succeeds(&["rules", "--import", &pack]))["custom"], true);
+    assert_eq!(stdout_json(&succeeds(&["rules", "--reset"]))["custom"], false);
+
+    let receipt = folder.path_of("receipt.xml");
+    let text = "<CEB604Message><InventoryReturn><copNo>XR-0117</copNo><returnStatus>100</returnStatus>\
+        <returnTime>20261201090000000</returnTime></InventoryReturn></CEB604Message>";
+    std::fs::write(&receipt, text).unwrap();
+    assert_eq!(stdout_json(&succeeds(&["receipts", &receipt, "--json"]))["added"], 1);
+    assert_eq!(run(&["receipts", &format!("{filings}:XR-0117")]).status.code(), Some(1));
+    assert_eq!(run(&["receipts", &pack]).status.code(), Some(2));
+}
