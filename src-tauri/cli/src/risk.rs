@@ -5,7 +5,7 @@ use crate::output::outln;
 use app::Result;
 use app::features::risk::{self, Declarations, Model, TrainOptions};
 use clap::{Args, Subcommand};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Risk subcommands.
 #[derive(Debug, Subcommand)]
@@ -62,13 +62,24 @@ pub(super) fn run(context: &CliContext, command: RiskCommand) -> Result<u8> {
     }
 }
 
+/// One mistyped amount should not stop a long file, so it is only a warning.
+fn read_table(context: &CliContext, path: &Path) -> Result<Declarations> {
+    let table = Declarations::read(&read_file(path)?)?;
+    if let Some((row, column, value)) = table.unreadable_amount() {
+        let row = row.to_string();
+        let values = [("row", row.as_str()), ("column", column), ("value", value)];
+        context.eprint("terminal.risk-unreadable", &values);
+    }
+    Ok(table)
+}
+
 fn train(context: &CliContext, args: TrainArgs) -> Result<u8> {
     let options = TrainOptions {
         label: args.label,
         ignore: args.ignore,
         without_unit_price: args.without_unit_price,
     };
-    let model = risk::train(&Declarations::read(&read_file(&args.file)?)?, &options)?;
+    let model = risk::train(&read_table(context, &args.file)?, &options)?;
     let (summary, trial) = (&model.summary, &model.summary.held_out);
     if args.json {
         write_file(&args.out, &model.to_bytes()?)?;
@@ -105,7 +116,7 @@ fn csv_field(text: &str) -> String {
 
 fn score(context: &CliContext, args: &ScoreArgs) -> Result<u8> {
     let model = Model::parse(&read_file(&args.model)?)?;
-    let table = Declarations::read(&read_file(&args.file)?)?;
+    let table = read_table(context, &args.file)?;
     let missing = model.missing_columns(&table)?;
     if !missing.is_empty() {
         context.eprint("terminal.risk-missing", &[("columns", &missing.join(", "))]);

@@ -75,5 +75,5 @@ fn plain_number(cell: &Cell, mark: DecimalMark, has_sign: bool) -> Option<String
 
 /// The ISO 4217 code in a cell that holds only a currency.
 pub(crate) fn currency(text: &str) -> Option<String> {
-    currencies::parse(text)
+    currencies::parse(to_half_width(text).trim_end_matches('.'))
 }

@@ -160,6 +160,19 @@ impl Declarations {
         Ok(self.rows.iter().map(id).collect())
     }
 
+    /// The first value or net mass that has digits but is no number, as its row in the sheet, header and text.
+    #[must_use]
+    pub fn unreadable_amount(&self) -> Option<(u32, &str, &str)> {
+        let columns = [Field::Value, Field::Net].map(|field| self.position(field));
+        columns.into_iter().flatten().find_map(|at| {
+            self.rows.iter().find_map(|(row, cells)| {
+                let text = cells.get(at)?.as_str();
+                let is_unreadable = text.contains(char::is_numeric) && Decimal::parse(text).is_err();
+                is_unreadable.then(|| (*row, self.columns[at].name.as_str(), text))
+            })
+        })
+    }
+
     pub(crate) fn position(&self, field: Field) -> Option<usize> {
         self.columns.iter().position(|column| column.field == Some(field))
     }

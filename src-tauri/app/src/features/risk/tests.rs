@@ -80,6 +80,10 @@ fn amounts_are_read_by_the_convention_of_their_column() {
     let cells: Vec<&str> = german.rows[0].1.iter().map(String::as_str).collect();
     assert_eq!(cells, ["007", "0901.11", "1250.5", "1000", "EUR"]);
     assert_eq!([german.tariff(0).unwrap(), german.tariff(1).unwrap()], ["090111"; 2]);
+    let typed = read("Ref,Value,Currency\nA,12,ＥＵＲ\nB,about 12,EUR.\nC,n/a,€\n");
+    assert!((0..3).all(|row| typed.text(row, table::Field::Currency) == Some("EUR")));
+    assert_eq!(typed.unreadable_amount(), Some((3, "Value", "about 12")));
+    assert_eq!(german.unreadable_amount(), None);
 }
 
 #[test]

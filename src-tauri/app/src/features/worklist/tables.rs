@@ -84,15 +84,9 @@ fn check_table(table: &Declarations) -> Result<()> {
     if table.position(Field::Tariff).or(table.position(Field::Goods)).is_none() {
         return Err(ErrorCode::RiskNoGoods.at("file").with("expected", table.headers()));
     }
-    for field in [Field::Value, Field::Net] {
-        let Some(at) = table.position(field) else { continue };
-        for (row, (number, _)) in table.rows.iter().enumerate() {
-            let text = table.cell(row, at).filter(|text| text.contains(char::is_numeric));
-            if let (Some(text), None) = (text, table.number(row, field)) {
-                let error = ErrorCode::RiskNumber.at("file").with("value", text).with("row", number);
-                return Err(error.with("column", &table.columns[at].name));
-            }
-        }
+    if let Some((row, column, text)) = table.unreadable_amount() {
+        let error = ErrorCode::RiskNumber.at("file").with("value", text).with("row", row);
+        return Err(error.with("column", column));
     }
     Ok(())
 }
