@@ -54,6 +54,8 @@ pub struct OfficerCase {
     pub reasons: Vec<RiskReason>,
     /// Each line's price against that of the same goods in other declarations.
     pub prices: Vec<PriceComparison>,
+    /// The names of its parties that have a hit on a sanctions list, cleared or not.
+    pub sanctions_names: Vec<String>,
     /// The decisions, oldest first.
     pub decisions: Vec<NotedDecision>,
     /// The filing's row; null for a declaration from a table.

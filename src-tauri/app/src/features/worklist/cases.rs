@@ -56,6 +56,7 @@ impl Case {
             points: 0,
             reasons: Vec::new(),
             prices: Vec::new(),
+            sanctions_names: Vec::new(),
             decisions,
             row: None,
             waited: None,

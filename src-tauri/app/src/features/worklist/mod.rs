@@ -4,6 +4,7 @@ mod assess;
 mod cases;
 pub(crate) mod model;
 pub(crate) mod numbers;
+mod sanctions;
 pub(crate) mod tables;
 #[cfg(test)]
 mod tests;
@@ -18,6 +19,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::i18n::{Language, translate};
 use crate::query::billing::days;
+use crate::query::sanctions::catalogue;
 use crate::records::details;
 use crate::reference::spelling::spelling_key;
 use assess::Assessor;
@@ -43,6 +45,7 @@ fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> 
     let all = cases::load(workspace, closed, |_, is_open| is_open && !query.closed)?;
     let model = model::load(workspace)?;
     let assessor = Assessor::new(&all, model.as_deref());
+    let has_lists = !catalogue(workspace)?.lists.is_empty();
     let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
     let tables: BTreeSet<String> = undecided.filter_map(|case| case.table.clone()).collect();
     let mut page = WorklistPage {
@@ -56,6 +59,9 @@ fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> 
         page.closed += usize::from(!case.is_open);
         if case.is_open == query.closed {
             continue;
+        }
+        if case.is_open && has_lists {
+            sanctions::screen(workspace, &mut case)?;
         }
         match case.is_open {
             true => assessor.assess(at, &mut case),
@@ -91,6 +97,7 @@ pub(crate) fn case(workspace: &Workspace, id: &str) -> Result<Option<OfficerCase
     let model = model::load(workspace)?;
     let assessor = Assessor::new(&all, model.as_deref());
     let mut case = all.swap_remove(at);
+    sanctions::screen(workspace, &mut case)?;
     assessor.assess(at, &mut case);
     if case.table.is_some() {
         for (at, column) in case.lines.columns.iter().enumerate() {

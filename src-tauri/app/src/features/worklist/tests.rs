@@ -28,6 +28,11 @@ fn open_table(app: &App, text: &str) -> Value {
     )
 }
 
+fn import_list_call() -> Value {
+    let list = encode_base64(b"Name,Programme\nWolkenbrueck Maschinen GmbH,BLR\nZarnitsa Optika LLC,RUS\n");
+    json!({ "call": "sanctions-import", "file": "list.csv", "content": list })
+}
+
 #[test]
 fn mrn_and_eori_are_checked() {
     // From the tests of HMRC's transit services.
@@ -97,6 +102,42 @@ fn table_is_ranked_decided_and_found_again() {
 }
 
 #[test]
+fn listed_party_is_a_reason_until_its_hit_is_cleared() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    open_table(
+        &app,
+        "Ref,Importer,Exporter,HS code\nA,Rhein Home,Ningbo Minghui,940521\nB,Rhein Home,Optika Zarnitsa,940521\n",
+    );
+    call_ok(&app, import_list_call());
+    let page = call_ok(&app, list_call(false, ""));
+    assert_eq!(numbers(&page), ["B", "A"], "{page:#}");
+    let listed = &page["cases"][0];
+    assert_eq!(
+        (&listed["points"], &page["cases"][1]["points"]),
+        (&json!(50), &json!(0))
+    );
+    let text = listed["reasons"][0]["text"]["en"].as_str().unwrap();
+    assert!(
+        text.starts_with("Optika Zarnitsa resembles “Zarnitsa Optika LLC”"),
+        "{text}"
+    );
+    let screening = call_ok(
+        &app,
+        json!({ "call": "sanctions-screen", "names": listed["sanctions_names"] }),
+    );
+    call_ok(
+        &app,
+        json!({ "call": "sanctions-clear", "hit": screening["hits"][0]["id"], "note": "Another firm" }),
+    );
+    let cleared = call_ok(&app, json!({ "call": "officer-case", "id": listed["id"] }));
+    assert_eq!(
+        (&cleared["points"], &cleared["sanctions_names"]),
+        (&json!(0), &json!(["Optika Zarnitsa"]))
+    );
+}
+
+#[test]
 fn model_from_a_file_or_from_closed_cases_orders_the_list() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
@@ -154,7 +195,8 @@ fn light_authority_finds_undervalued_filing_and_shares_its_mrn() {
             "regime": "eu-h1", "authority": office.party, "transport_document": format!("CIM-{number}"), "packages": 5,
             "gross_grams": 110_000, "lines": [line], "rules": "eu-2026-11-01" } });
         let private = json!({ "values": { "currency": "EUR", "freight": 0, "lines": [cents] },
-            "persons": { "consignee": { "name": "Rhein Home", "number": "DE1234567" } } });
+            "persons": { "consignee": { "name": "Rhein Home", "number": "DE1234567" },
+                "exporter": { "name": if number == "CHEAP" { "Zarnitsa Optika" } else { "Jilin" } } } });
         firm.sign("customs.filed.1", filing, private);
     }
     let page = office.wait_until(&list_call(false, ""), "all values are compared", |page| {
@@ -174,6 +216,12 @@ fn light_authority_finds_undervalued_filing_and_shares_its_mrn() {
         network.validators[0].call(list_call(false, ""))["open"],
         0,
         "not its cases"
+    );
+    office.call(import_list_call());
+    let screened = office.call(list_call(false, "CHEAP"));
+    assert_eq!(
+        screened["cases"][0]["reasons"][0]["source"], "sanctions",
+        "{screened:#}"
     );
     office.call(json!({ "call": "mrn-save", "id": id, "mrn": MRN }));
     let version = &office.call(json!({ "call": "open", "subject": id }))["view"]["versions"][0];
