@@ -246,7 +246,7 @@ pub struct AssessedFirm {
     pub payments: PaymentRecord,
     /// Our exposure to it, also in the request's currency if we have none in that.
     pub exposures: Vec<LendingExposure>,
-    /// Our newest inquiry that it answered with its report.
+    /// Our newest inquiry that it answered with its report or with a proof of a minimum score.
     pub inquiry: Option<String>,
 }
 

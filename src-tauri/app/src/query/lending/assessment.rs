@@ -118,17 +118,18 @@ fn add_lending_payments(pending: &PendingView<'_>, firms: &mut [AssessedFirm]) -
 }
 
 fn answered_inquiry(pending: &PendingView<'_>, about: &PartyRef) -> Result<Option<String>> {
+    use InquiryStage::{Consented, ProofRead, Proved, Read};
     let PartyRef::Party(party) = about else {
         return Ok(None);
     };
     let rows = rows::newest_created_by(pending.workspace, "inquiry", &pending.workspace.party())?;
-    let has_report = |subject: &String| {
+    let is_answered = |subject: &String| {
         let state = subject
             .parse::<Subject>()
             .ok()
             .and_then(|subject| pending.state(&subject));
         matches!(state.as_deref(), Some(State::Inquiry(inquiry))
-            if inquiry.file == credit_file(party) && matches!(inquiry.stage, InquiryStage::Consented | InquiryStage::Read))
+            if inquiry.file == credit_file(party) && matches!(inquiry.stage, Consented | Read | Proved | ProofRead))
     };
-    Ok(rows.into_iter().map(|row| row.subject).find(has_report))
+    Ok(rows.into_iter().map(|row| row.subject).find(is_answered))
 }

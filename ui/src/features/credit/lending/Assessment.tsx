@@ -1,14 +1,41 @@
 // What a lender decides on: for the borrower and the debtor, their score, payment history and our exposure.
 
-import type { AssessedFirm, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
+import type { AssessedFirm, CreditScore, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
 import { NoScore } from "../../../shared/CreditScore";
+import { formPageUrl } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
 import { AlertChips } from "./Figures";
 import { LimitButton } from "./LimitDialog";
+
+/** The minimum score that the firm has proved to us in place of a report, while that proof holds. */
+function ProvedScore({ inquiry }: { inquiry: string }) {
+  const { t, f } = useLocale();
+  const check = useCall({ call: "credit-proof", inquiry }).data;
+  if (!check?.holds || !check.claim) return null;
+  const { role, name, at_least } = check.claim;
+  return (
+    <Paragraph data-testid="proved-score">
+      <Link href={subjectUrl(inquiry)}>
+        {t(`credit-proof.proved.${role}`, { firm: f.local(name), points: f.number(at_least) })}
+      </Link>
+    </Paragraph>
+  );
+}
+
+/** A score has a floor and a contest has no points, so the number alone shows neither a default nor its contest. */
+function Faults({ score }: { score: CreditScore }) {
+  const { f } = useLocale();
+  const reasons = score.faults > 0 ? score.parts.filter((part) => part.points <= 0) : [];
+  return reasons.map(({ reason }) => (
+    <small key={reason.en} className="sr-lending-late sr-block" data-testid="fault">
+      {f.local(reason)}
+    </small>
+  ));
+}
 
 /** The current report if the firm consents, or else the one with which it last answered us. */
 function Score({ party, inquiry, sells }: { party: string; inquiry: string | null; sells: boolean }) {
@@ -16,7 +43,15 @@ function Score({ party, inquiry, sells }: { party: string; inquiry: string | nul
   const current = useCall({ call: "credit", about: party });
   const answered = useCall({ call: "credit", about: inquiry ?? "" }, { enabled: current.isError && inquiry !== null });
   const page = current.isError ? answered.data : current.data;
-  if (!page) return current.error ? <NoScore party={party} error={current.error} /> : <LoadingSkeleton lines={2} />;
+  if (!page)
+    return current.error && (!inquiry || answered.isError) ? (
+      <>
+        {inquiry && <ProvedScore inquiry={inquiry} />}
+        <NoScore party={party} error={current.error} />
+      </>
+    ) : (
+      <LoadingSkeleton lines={2} />
+    );
   const { merchant, buyer, time } = page.report;
   const isDated = current.isError || page.attested?.current === false;
   const scoreOf = (role: string, score: number): [string, React.ReactNode] => [
@@ -36,7 +71,14 @@ function Score({ party, inquiry, sells }: { party: string; inquiry: string | nul
           [t("lending.pays-all"), t("lending.pays-all-is", { paid, late, disputed })],
         ]}
       />
-      {isDated && <Hint>{t("lending.report-of", { day: f.day(time) })}</Hint>}
+      {sells && <Faults score={merchant.score} />}
+      <Faults score={buyer.score} />
+      {isDated && (
+        <Subline>
+          {t("lending.report-of", { day: f.day(time) })} ·{" "}
+          <Link href={formPageUrl("credit.inquired", `party:${party}:self`)}>{t("lending.report-anew")}</Link>
+        </Subline>
+      )}
       {page.missing > 0 && <Hint>{t("credit.missing", { count: page.missing })}</Hint>}
     </div>
   );
@@ -47,7 +89,7 @@ function OwnPayments({ payments }: { payments: PaymentRecord }) {
   const { on_time, late, overdue, worst_days } = payments;
   if (on_time + late + overdue === 0) return t("lending.pays-us-none");
   return (
-    <span className={overdue > 0 ? "sr-warn" : undefined}>
+    <span className={overdue > 0 ? "sr-lending-late" : undefined}>
       {t("lending.pays-us-is", { on_time, late, overdue })}
       {worst_days > 0 && <Subline>{t("lending.worst", { count: worst_days })}</Subline>}
     </span>

@@ -52,7 +52,7 @@ export function FigureTable({ columns, texts, rows, total }: FigureTableProps) {
 
 export function DaysLate({ days }: { days: number }) {
   const { t } = useLocale();
-  return days > 0 && <Subline className="sr-warn sr-block">{t("lending.days-late", { count: days })}</Subline>;
+  return days > 0 && <Subline className="sr-lending-late sr-block">{t("lending.days-late", { count: days })}</Subline>;
 }
 
 /** With `paid`, it also shows what is paid of each instalment. */

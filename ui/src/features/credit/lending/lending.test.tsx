@@ -29,16 +29,25 @@ describe("a request for financing", () => {
   const payments = { on_time: 4, late: 1, overdue: 0, worst_days: 12 };
   const firms: AssessedFirm[] = [
     { firm: seller, is_debtor: false, payments, exposures: [exposure], inquiry: null },
-    { firm: buyer, is_debtor: true, payments, exposures: [], inquiry: null },
+    { firm: buyer, is_debtor: true, payments, exposures: [], inquiry: `inquiry:${ME}:Q-1` },
   ];
-  const role = (score: number) => ({ score: { score }, facts: { settled: 9, late: 2, disputed: 0 } });
+  const parts = Object.entries({ Paid: 90, Defaulted: -40, Contested: 0 }).map(([en, points]) => ({
+    points,
+    reason: { en },
+  }));
+  const role = (score: number, faults = 0) => ({
+    score: { score, faults, parts },
+    facts: { settled: 9, late: 2, disputed: 0 },
+  });
+  const claim = { role: "buyer", name: buyer.name, at_least: 350 };
   const replies = {
     open: () => detailOf(FINANCE, view, ["credit.finance-offered", "credit.finance-declined"]),
     "lending-assessment": () => ({ firms, asked: euros(450_000), alerts: ["return"] }),
     credit: (request: Call) => {
-      if ("about" in request && request.about === BUYER) throw { code: "credit-no-consent", values: {} };
-      return { report: { merchant: role(640), buyer: role(410) }, missing: 0 };
+      if ("about" in request && request.about !== SELLER) throw { code: "credit-no-consent", values: {} };
+      return { report: { merchant: role(640), buyer: role(410, 1) }, missing: 0 };
     },
+    "credit-proof": () => ({ holds: true, refusal: null, claim }),
   };
 
   it("shows score, payment history, exposure and the invoice's proof on one page, and can be declined", async () => {
@@ -48,6 +57,8 @@ describe("a request for financing", () => {
     await waitFor(() => expect(borrower).toHaveTextContent(/640.*410.*9 paid, 2 late.*4 on time, 1 late.*12 days/));
     expect(borrower).toHaveTextContent(/EUR.9,000\.00.*EUR.13,500\.00Over limit.*EUR.10,000\.00/);
     expect(await within(screen.getByTestId("debtor")).findByTestId("no-consent")).toBeVisible();
+    expect(await screen.findByTestId("proved-score")).toHaveTextContent(/Rheinbett.*350/);
+    expect(screen.getAllByTestId("fault").map((line) => line.textContent)).toEqual(["Defaulted", "Contested"]);
     for (const id of ["owed-true", "alert-return", "action-credit.finance-offered"])
       expect(screen.getByTestId(id)).toBeVisible();
     expect(await axeViolations()).toEqual([]);
