@@ -273,4 +273,6 @@ fn tenders_and_listings_are_public_and_their_answers_are_not() {
     group_order(&seller, [&hansa, &rhine], &rival, &listing);
     list_lamp(&rival);
     request_for_quotation(&hansa, [&seller, &rival]);
+    let checked = network.validators[0].call(json!({ "call": "fsck" }));
+    assert_eq!(checked["faults"], json!([]));
 }
