@@ -161,7 +161,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
 /** Per-table column widths, for example for long serial numbers or a shipment with three status chips. */
 const WIDTH_OVERRIDES: Partial<Record<TableName, Partial<Record<ColumnName, string>>>> = {
   products: { status: "minmax(160px, 1.2fr)" },
-  listings: { name: "minmax(200px, 2.4fr)", status: "minmax(200px, 1.4fr)" },
+  listings: { name: "minmax(200px, 2.4fr)", owner: "minmax(120px, 1.8fr)", status: "minmax(200px, 1.4fr)" },
   items: { number: "minmax(190px, 1.3fr)" },
   shipments: {
     number: "minmax(84px, 1fr)",
@@ -192,6 +192,8 @@ const WIDTH_OVERRIDES: Partial<Record<TableName, Partial<Record<ColumnName, stri
 
 /** Widths of the three columns that fit beside an open detail panel. */
 const NARROW_WIDTHS = ["minmax(84px, 1fr)", "minmax(80px, 1.2fr)", "minmax(124px, 2fr)"] as const;
+/** A listing's name shares its column with a picture. */
+const NARROW_LISTING_WIDTHS = ["minmax(140px, 2fr)", "minmax(80px, 1.4fr)", "minmax(100px, 1fr)"] as const;
 
 const DEFAULT_WIDTHS: Record<ColumnName, string> = {
   number: "minmax(110px, 1fr)",
@@ -250,8 +252,9 @@ export function useColumns(
 ): Column<ListRow>[] {
   const { t, f } = useLocale();
   const visible = narrow ? [...names.filter((name) => name !== "status").slice(0, 2), "status" as const] : names;
+  const narrowWidths = table === "listings" ? NARROW_LISTING_WIDTHS : NARROW_WIDTHS;
   const track = (name: ColumnName, n: number) =>
-    narrow ? (NARROW_WIDTHS[n] ?? "1fr") : (WIDTH_OVERRIDES[table]?.[name] ?? DEFAULT_WIDTHS[name]);
+    narrow ? (narrowWidths[n] ?? "1fr") : (WIDTH_OVERRIDES[table]?.[name] ?? DEFAULT_WIDTHS[name]);
   return visible.map((name, n) => ({
     key: name,
     label: t([`columns.${table}.${name}`, `columns.${name}`]),
