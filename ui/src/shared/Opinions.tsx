@@ -7,6 +7,7 @@ import { ButtonRow, Hint, Link, Paragraph, PlainList, SecondaryButton, Section, 
 import { Chip } from "../components/Chip";
 import { openPrefilled } from "./form/open";
 import { useLocale } from "./format";
+import type { Body } from "./payload";
 import { subjectUrl } from "./route";
 import { useSession } from "./session";
 import "./market.css";
@@ -82,6 +83,13 @@ function openStances({ tally, own, order }: OpinionsPage, isSeller: boolean): Op
   return own ? [...offered, "withdraw"] : offered;
 }
 
+/** The text that we have already stated with this stance. */
+function statedText(tally: OpinionTally, stance: OpinionStance, us: string | null) {
+  if (stance === "withdraw") return null;
+  if (stance === "reply") return tally.reply?.text;
+  return STANCES[stance].of(tally).voices.find((voice) => voice.party === us)?.text;
+}
+
 /** Shown once somebody has spoken, or we can. */
 export function Opinions({ about }: { about: string }) {
   const { t, f } = useLocale();
@@ -96,8 +104,11 @@ export function Opinions({ about }: { about: string }) {
     const joins = stance in STANCES && tally && STANCES[stance as BuyersStance].of(tally).total > 0;
     return t(joins ? `buyers.${stance}.join` : `actions.${OPINION_KIND}.${stance}`);
   };
-  const state = (stance: OpinionStance) =>
-    openPrefilled(OPINION_KIND, { about, stance, ...(stance in STANCES && { order }) }, { about });
+  const state = (stance: OpinionStance) => {
+    const text = tally && statedText(tally, stance, party);
+    const body = { about, stance, ...(stance in STANCES && { order }), ...(text && { text }) };
+    openPrefilled(OPINION_KIND, body as Body, { about });
+  };
   return (
     <Section title={t("buyers.opinions")} id="opinions">
       <Hint>{tally ? t("buyers.opinions-why", { quorum: tally.quorum }) : t("buyers.not-current")}</Hint>
