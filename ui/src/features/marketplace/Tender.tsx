@@ -82,6 +82,7 @@ function Answers({ view, orders }: { view: TenderView; orders: TenderOrder[] }) 
   const seesAll = party === (view.seller ?? view.buyer);
   if (!orders.length && !seesAll) return null;
   const name = view.seller ? "pledges" : "quotations";
+  const Table = view.seller ? PledgeTable : Comparison;
   const exporter = orders.length > 0 && (
     <SecondaryButton
       loading={save.isPending}
@@ -95,7 +96,7 @@ function Answers({ view, orders }: { view: TenderView; orders: TenderOrder[] }) 
     <Section title={t(seesAll ? `buyers.${name}` : `buyers.our-${name}`)} actions={exporter} id="answers">
       <ErrorBanner error={save.error} />
       {!orders.length && <Hint>{t(`buyers.no-${name}`)}</Hint>}
-      {orders.length > 0 && (view.seller ? <PledgeTable orders={orders} /> : <Comparison {...{ orders, seesAll }} />)}
+      {orders.length > 0 && <Table orders={orders} seesAll={seesAll} />}
     </Section>
   );
 }

@@ -89,11 +89,14 @@ export function Comparison({ orders, seesAll }: { orders: TenderOrder[]; seesAll
   );
 }
 
-export function PledgeTable({ orders }: { orders: TenderOrder[] }) {
+/** `seesAll`: we are the seller. */
+export function PledgeTable({ orders, seesAll }: { orders: TenderOrder[]; seesAll: boolean }) {
   const { t, f } = useLocale();
+  const isPriced = orders.some((order) => order.sheet.total);
+  const columns = ["firm", "quantity", ...(isPriced ? ["total"] : []), "status"];
   return (
     <table className="sr-tender-table" data-testid="pledges">
-      <TableHead columns={["firm", "quantity", "total", "status"].map((name) => t(`buyers.column.${name}`))} />
+      <TableHead columns={columns.map((name) => t(`buyers.column.${name}`))} />
       <tbody>
         {orders.map((order) => (
           <tr key={order.subject}>
@@ -101,9 +104,12 @@ export function PledgeTable({ orders }: { orders: TenderOrder[] }) {
               <Link href={subjectUrl(order.subject)}>{joinParts(f.local(order.firm), order.number)}</Link>
             </td>
             <td>{f.quantity(order.sheet.lines[0]?.quantity)}</td>
-            <td>{order.sheet.total && f.money(order.sheet.total)}</td>
+            {isPriced && <td>{order.sheet.total && f.money(order.sheet.total)}</td>}
             <td>
-              <Stage order={order} />
+              <div className="sr-line">
+                <Stage order={order} />
+                {!seesAll && <OrderButton order={order} />}
+              </div>
             </td>
           </tr>
         ))}

@@ -1,7 +1,7 @@
 // The page on which a buyer pledges to a group order, or its seller names the price.
 
 import { useState } from "react";
-import type { Detail, Review, TenderStep } from "../../api/generated";
+import type { Detail, ListingView, Review, TenderStep } from "../../api/generated";
 import { useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
 import { PageHead } from "../../components/Blocks";
@@ -10,24 +10,32 @@ import { assembleBody, dateInputInDays } from "../../shared/form/assemble";
 import type { StoredDraft } from "../../shared/form/draft";
 import { Fields } from "../../shared/form/Fields";
 import { FormFooter } from "../../shared/form/Footer";
+import { toFormValues } from "../../shared/form/fill";
 import type { FormPageProps, FormValues } from "../../shared/form/spec";
 import { useCallForm } from "../../shared/form/useCallForm";
 import { useLocale } from "../../shared/format";
+import { type Body, viewOf } from "../../shared/payload";
 import { ReviewScreen } from "../../shared/ReviewScreen";
 import { replaceRoute } from "../../shared/route";
+import { PRICE_KIND } from "./buyerForms";
 
 /** The days that a price is proposed to be valid, and to pay. */
 const [VALID_DAYS, PAYMENT_DAYS] = [14, 30];
 
 export function TenderStepPage(props: FormPageProps) {
   const detail = useSubject(props.about ?? (props.savedDraft as StoredDraft | null)?.about ?? "");
-  return detail.data ? <StepForm {...props} detail={detail.data} /> : <QueryStatus query={detail} />;
+  const listing = useSubject(props.form.kind === PRICE_KIND ? viewOf(detail.data, "tender")?.terms.listing : null);
+  if (!detail.data) return <QueryStatus query={detail} />;
+  if (listing.isLoading) return <QueryStatus query={listing} />;
+  return <StepForm {...props} detail={detail.data} listed={viewOf(listing.data, "listing")?.page} />;
 }
 
-function StepForm({ detail, ...props }: FormPageProps & { detail: Detail }) {
+function StepForm({ detail, listed, ...props }: FormPageProps & { detail: Detail; listed?: ListingView["page"] }) {
   const { t, f } = useLocale();
   const [{ kind, fields }, subject] = [props.form, detail.row.subject];
   const fresh = (): FormValues => ({
+    // The buyers pledged in view of the list price, so the seller starts from it and its currency.
+    ...toFormValues(fields, { price: listed?.price, price_per: listed?.price_per } as Body),
     quantity: { unit: detail.row.quantity?.unit },
     days: String(PAYMENT_DAYS),
     until: dateInputInDays(VALID_DAYS),
@@ -51,7 +59,7 @@ function StepForm({ detail, ...props }: FormPageProps & { detail: Detail }) {
   return (
     <div className="sr-form" data-testid={`form-${kind}`}>
       <PageHead title={f.pair(t(`actions.${kind}`), f.local(detail.row.name))} subtitle={t(`forms.why.${kind}`)} />
-      <ErrorBanner error={form.refused[0]} />
+      <ErrorBanner error={form.refused.find((problem) => fields.every(({ path }) => path !== problem.field))} />
       <Fields
         {...{ kind, detail, fields }}
         values={form.values}
