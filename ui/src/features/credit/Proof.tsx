@@ -1,7 +1,7 @@
 // Credit proofs on the credit pages: entering a threshold, saving a proof as a file, and the proof that answers an
 // inquiry.
 
-import { Button, Select, TextInput } from "@mantine/core";
+import { Autocomplete, Button, Select, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { InquiryView, Purpose, UserError } from "../../api/generated";
@@ -11,13 +11,14 @@ import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { ProofOutcome } from "../../shared/CreditProof";
 import { Dialog } from "../../shared/controls";
-import { useLocale } from "../../shared/format";
+import { joinParts, shortId, useLocale } from "../../shared/format";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { useGrants } from "./Consent";
 import { NO_THRESHOLD, pointsOf, type ThresholdInput } from "./proofTerms";
 
 const ROLES = ["overall", "seller", "buyer"] as const;
+const MAX_SUGGESTIONS = 50;
 const PURPOSES: Purpose[] = ["trade", "finance", "guarantee"];
 
 export function ThresholdFields(props: { value: ThresholdInput; set(value: ThresholdInput): void; error?: string }) {
@@ -51,36 +52,27 @@ export function ThresholdFields(props: { value: ThresholdInput; set(value: Thres
   );
 }
 
-/** Selects a member, who is named by its key, or takes any other name as typed. */
-function VerifierField(props: { value: string | null; set(value: string | null): void; error?: string }) {
-  const { t, f } = useLocale();
+/** The verifier that a proof names for each listed firm: a member's key, else the name. Namesakes show their keys. */
+function useVerifiers(): Map<string, string> {
+  const { f } = useLocale();
   const me = useSession().party;
-  const [search, setSearch] = useState("");
   const firms = (useCall({ call: "parties" }).data ?? []).filter((one) => one.party !== me);
-  const names = new Map(firms.map((one) => [one.party ?? f.local(one.profile.name), f.local(one.profile.name)]));
-  for (const typed of [props.value, search.trim()])
-    if (typed && !names.has(typed) && ![...names.values()].includes(typed)) names.set(typed, typed);
-  return (
-    <Select
-      label={t("credit-proof.verifier")}
-      description={t("credit-proof.verifier-why")}
-      withAsterisk
-      searchable
-      autoSelectOnBlur
-      data={[...names].map(([value, label]) => ({ value, label }))}
-      value={props.value}
-      onSearchChange={setSearch}
-      onChange={props.set}
-      error={props.error}
-      data-testid="proof-verifier"
-    />
+  const named = firms.map(({ party, profile }) => ({ party, name: f.local(profile.name) }));
+  const counts = new Map<string, number>();
+  for (const { name } of named) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return new Map(
+    named.map(({ party, name }) => {
+      const isUnique = name !== "" && counts.get(name) === 1;
+      return [party && !isUnique ? joinParts(name, shortId(party)) : name, party ?? name];
+    }),
   );
 }
 
 function ProofForm() {
   const { t } = useLocale();
   const [threshold, setThreshold] = useState(NO_THRESHOLD);
-  const [verifier, setVerifier] = useState<string | null>(null);
+  const [verifier, setVerifier] = useState("");
+  const verifiers = useVerifiers();
   const [purpose, setPurpose] = useState<Purpose>("trade");
   const [challenge, setChallenge] = useState("");
   const prove = useCallMutation<"credit-prove">(({ file, check }) => check.holds && saveFile(file.name, file.content));
@@ -88,7 +80,7 @@ function ProofForm() {
   const errorAt = (field: string) => (failure?.field === field ? errorMessage(t, failure) : undefined);
   const submit = () => {
     const terms = { at_least: pointsOf(threshold) ?? undefined, role: threshold.role, purpose, challenge };
-    prove.mutate({ call: "credit-prove", terms: { ...terms, verifier: verifier ?? "" } });
+    prove.mutate({ call: "credit-prove", terms: { ...terms, verifier: verifiers.get(verifier.trim()) ?? verifier } });
   };
   if (prove.data)
     return (
@@ -100,7 +92,17 @@ function ProofForm() {
   return (
     <SubmitForm onSubmit={submit} className="sr-stack">
       <ErrorBanner error={failure?.field ? null : failure} />
-      <VerifierField value={verifier} set={setVerifier} error={errorAt("verifier")} />
+      <Autocomplete
+        label={t("credit-proof.verifier")}
+        description={t("credit-proof.verifier-why")}
+        withAsterisk
+        data={[...verifiers.keys()].filter(Boolean)}
+        limit={MAX_SUGGESTIONS}
+        value={verifier}
+        onChange={setVerifier}
+        error={errorAt("verifier")}
+        data-testid="proof-verifier"
+      />
       <ThresholdFields value={threshold} set={setThreshold} error={errorAt("at_least")} />
       <Select
         label={t("fields.purpose")}

@@ -167,6 +167,26 @@ describe("own credit file", () => {
     );
     expect(await screen.findByText("None in the last five years.")).toBeVisible();
   });
+
+  it.each([
+    ["Silk Bank", "Silk Bank"],
+    ["Rheinbett", OTHER_PARTY],
+  ])("makes a proof for %s, by its key if it is a member", async (typed, verifier) => {
+    const user = userEvent.setup();
+    const own = READY_SESSION.party_view;
+    const transport = renderApp(freshSession, "#/credit", {
+      credit: () => CREDIT_PAGE,
+      open: () => Promise.reject({ code: "unknown-subject", field: null, values: {}, retry: false }),
+      parties: () => [{ ...own, party: OTHER_PARTY, profile: { ...own?.profile, name: { en: "Rheinbett" } } }],
+      "credit-prove": () => Promise.reject({ code: "proof.below", field: "at_least", values: { score: "460" } }),
+    });
+    await user.click(await screen.findByTestId("prove-score"));
+    await user.type(await screen.findByTestId("proof-verifier"), typed);
+    await user.type(screen.getByTestId("proof-at-least"), "600");
+    await user.click(screen.getByTestId("proof-save"));
+    expect(await screen.findByText(/The score is 460/)).toBeVisible();
+    expect(requestsOf(transport, "credit-prove")).toMatchObject([{ terms: { at_least: 600, verifier } }]);
+  });
 });
 
 describe("credit inquiry", () => {
