@@ -3,6 +3,7 @@
 mod actions;
 mod attested;
 mod lending;
+mod open_inquiry;
 pub(crate) mod pdf;
 pub(crate) mod proof_field;
 pub mod report;
@@ -66,7 +67,10 @@ impl BusinessSystem for Credit {
     }
 
     fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
-        Ok(lending::unread_terms_error(workspace, payload))
+        match payload {
+            Payload::CreditInquired(asked) => open_inquiry::find_conflict(workspace, asked),
+            _ => Ok(lending::unread_terms_error(workspace, payload)),
+        }
     }
 
     fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {

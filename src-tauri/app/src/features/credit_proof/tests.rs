@@ -122,6 +122,9 @@ fn assert_file_holds_for_its_verifier_only(firm: &Machine, bank: &Machine, other
 
 fn assert_answer_is_bound_and_gives_no_consent(firm: &Machine, bank: &Machine, score: u64) {
     let inquiry = inquire(bank, firm, "Q-1");
+    let again = json!({ "number": "Q-9", "about": firm.party, "purpose": "trade", "until": FAR_FUTURE });
+    let again = json!({ "call": "check", "payload": { "kind": "credit.inquired.1", "body": again } });
+    assert_eq!(bank.call(again)["problems"][0]["code"], "credit.asked");
     let answer = json!({ "call": "credit-prove-review", "inquiry": inquiry, "at_least": score, "role": "buyer" });
     assert_eq!(call_error_code(bank.app(), answer.clone()), "credit.not-asked");
     let review = firm.wait_until(&answer, "the answer is valid", |review| review["problems"] == json!([]));

@@ -1,0 +1,24 @@
+//! Refuses a second inquiry about a firm while our first is open. The rule reads that firm's credit file, which a light
+//! desktop does not hold, so the record would wait in the outbox until it expires.
+
+use crate::core::workspace::Workspace;
+use crate::error::{Result, UserError};
+use crate::query::rows;
+use ledger::Subject;
+use systems::State;
+use systems::credit::records::CreditInquired;
+use systems::credit::state::InquiryStage;
+
+pub(super) fn find_conflict(workspace: &Workspace, asked: &CreditInquired) -> Result<Option<UserError>> {
+    let (about, now) = (Subject::party(&asked.about), workspace.clock.now());
+    rows::catch_up(workspace);
+    let ours = rows::newest_created_by(workspace, "inquiry", &workspace.party())?;
+    let mut states = ours
+        .iter()
+        .filter_map(|row| workspace.state(&row.subject.parse::<Subject>().ok()?));
+    let is_open = states.any(|state| {
+        matches!(&*state, State::Inquiry(inquiry)
+            if inquiry.stage == InquiryStage::Asked && now <= inquiry.until && inquiry.links.contains(&about))
+    });
+    Ok(is_open.then(|| UserError::relayed("credit.asked").at("about")))
+}
