@@ -110,7 +110,7 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
       </DetailTop>
       {hasDeclined && <SoftParagraph data-testid="declined">{t("lending.we-declined")}</SoftParagraph>}
       {(requested || view.stage === "pledged") && !hasDeclined && <InvoiceEligibility view={view} />}
-      {!["repaid", "ended"].includes(view.stage) && <Assessment subject={view.subject} />}
+      {!["repaid", "ended"].includes(view.stage) && !hasDeclined && <Assessment subject={view.subject} />}
       <Section title={t(requested ? "credit.offers" : "credit.loan")} id="offers">
         {view.offers.length > 0 ? (
           <PlainList>

@@ -1,6 +1,14 @@
 // What a lender decides on: for the borrower and the debtor, their score, payment history and our exposure.
 
-import type { AssessedFirm, CreditScore, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
+import { useState } from "react";
+import type {
+  AssessedFirm,
+  CreditScore,
+  LendingExposure,
+  Money,
+  PaymentRecord,
+  UserError,
+} from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
@@ -37,23 +45,31 @@ function Faults({ score }: { score: CreditScore }) {
   ));
 }
 
+/** A failed call is pending again at each new block; without its last error the card would flicker. */
+function useLastError({ error, isPending }: { error: UserError | null; isPending: boolean }): UserError | null {
+  const [last, setLast] = useState(error);
+  if (!isPending && last !== error) setLast(error);
+  return isPending ? last : error;
+}
+
 /** The current report if the firm consents, or else the one with which it last answered us. */
 function Score({ party, inquiry, sells }: { party: string; inquiry: string | null; sells: boolean }) {
   const { t, f } = useLocale();
   const current = useCall({ call: "credit", about: party });
-  const answered = useCall({ call: "credit", about: inquiry ?? "" }, { enabled: current.isError && inquiry !== null });
-  const page = current.isError ? answered.data : current.data;
-  if (!page)
-    return current.error && (!inquiry || answered.isError) ? (
+  const refusal = useLastError(current);
+  const answered = useCall({ call: "credit", about: inquiry ?? "" }, { enabled: refusal !== null && inquiry !== null });
+  const hasNoAnswer = useLastError(answered) !== null || inquiry === null;
+  const page = refusal ? answered.data : current.data;
+  if (!page && refusal && hasNoAnswer)
+    return (
       <>
         {inquiry && <ProvedScore inquiry={inquiry} />}
-        <NoScore party={party} error={current.error} />
+        <NoScore party={party} error={refusal} />
       </>
-    ) : (
-      <LoadingSkeleton lines={2} />
     );
+  if (!page) return <LoadingSkeleton lines={2} />;
   const { merchant, buyer, time } = page.report;
-  const isDated = current.isError || page.attested?.current === false;
+  const isDated = refusal !== null || page.attested?.current === false;
   const scoreOf = (role: string, score: number): [string, React.ReactNode] => [
     t("lending.score-as", { role }),
     <span key={role}>
