@@ -50,7 +50,10 @@ fn low_price(compared: &PriceComparison) -> Option<RiskReason> {
     Some(worded(RiskSource::Price, points, |language| {
         let money = |amount: Decimal| {
             let digits = if amount < Decimal::from_minor(1, 1) { 4 } else { 2 };
-            let text = format!("{} {}", figure(amount.rounded(digits), language), compared.currency);
+            let rounded = amount.rounded(digits).to_string();
+            let (whole, fraction) = rounded.split_once('.').unwrap_or((rounded.as_str(), ""));
+            let padded = figure(format!("{whole}.{fraction:0<2}"), language);
+            let text = format!("{padded} {}", compared.currency);
             text.trim_end().to_owned()
         };
         let values = [

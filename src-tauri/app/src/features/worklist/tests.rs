@@ -74,7 +74,7 @@ fn table_is_ranked_decided_and_found_again() {
     let (cheap, id) = (&page["cases"][0], &page["cases"][0]["id"]);
     assert_eq!(
         cheap["reasons"][0]["text"]["en"],
-        "2 EUR per kg is 10 % of the median for 630231, 20 EUR (lines compared: 22)."
+        "2.00 EUR per kg is 10 % of the median for 630231, 20.00 EUR (lines compared: 22)."
     );
     call_ok(&app, json!({ "call": "mrn-save", "id": id, "mrn": MRN }));
     let decide =
