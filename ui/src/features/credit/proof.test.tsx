@@ -89,7 +89,8 @@ describe("credit proof", () => {
     });
     const file = new File(['{"form":"sealroad-credit-proof.1"}'], "proof.json");
     await user.upload(await screen.findByTestId("verify-drop-file"), file);
-    expect(await screen.findByTestId("proof-verdict")).toHaveAttribute("data-verdict", "verifier");
+    expect(await screen.findByText("This proof was made for Silk Bank.")).toBeVisible();
+    expect(screen.queryByTestId("proof-verdict")).toBeNull();
     await user.click(screen.getByRole("button", { name: "We are Silk Bank" }));
     await waitFor(() => expect(screen.getByTestId("proof-verdict")).toHaveAttribute("data-verdict", "holds"));
     expect(requestsOf(transport, "verify")).toEqual([]);

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from "react";
 import { useCall, useCallMutation } from "../../api/hooks";
-import { ButtonRow, SecondaryButton } from "../../components/Blocks";
+import { Banner, Paragraph, SecondaryButton } from "../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
 import { ProofOutcome } from "../../shared/CreditProof";
 import { useLocale } from "../../shared/format";
@@ -22,16 +22,13 @@ export function CreditProofFile({ file }: { file: string }) {
   const { refusal, claim } = check.data;
   // A did:key that is not ours is another firm's, but only the user knows which names mean us.
   const name = refusal === "verifier" && claim && !claim.verifier.startsWith("did:") ? claim.verifier : null;
+  if (name === null) return <ProofOutcome check={check.data} />;
   return (
-    <>
-      <ProofOutcome check={check.data} />
-      {name !== null && (
-        <ButtonRow>
-          <SecondaryButton onClick={() => setVerifier(name)} data-testid="proof-is-ours">
-            {t("credit-proof.we-are", { name })}
-          </SecondaryButton>
-        </ButtonRow>
-      )}
-    </>
+    <Banner tone="late" title={t("credit-proof.made-for", { name })} id="proof-recipient">
+      <Paragraph>{t("credit-proof.made-for-why")}</Paragraph>
+      <SecondaryButton onClick={() => setVerifier(name)} data-testid="proof-is-ours">
+        {t("credit-proof.we-are", { name })}
+      </SecondaryButton>
+    </Banner>
   );
 }
