@@ -8,14 +8,28 @@ import { RowStates } from "../../../shared/State";
 import { useFormatHours } from "../names";
 
 const SHOWN_REASONS = 2;
+/** The points of a finding that only deserves a look. */
+const MINOR_POINTS = 3;
+/** In a shorter list, every reason is named. */
+const MIN_CASES = 10;
 
-function Reasons({ one }: { one: OfficerCase }) {
+/** The texts of minor reasons that most cases have. They do not help to choose one. */
+function commonReasons(cases: OfficerCase[]): Set<string | undefined> {
+  const counts = new Map<string | undefined, number>();
+  for (const reason of cases.flatMap((one) => one.reasons))
+    if (reason.points <= MINOR_POINTS) counts.set(reason.text.en, (counts.get(reason.text.en) ?? 0) + 1);
+  const common = [...counts].filter(([, count]) => cases.length >= MIN_CASES && count * 2 > cases.length);
+  return new Set(common.map(([text]) => text));
+}
+
+function Reasons({ one, common }: { one: OfficerCase; common: ReturnType<typeof commonReasons> }) {
   const { t, f } = useLocale();
-  const more = one.reasons.length - SHOWN_REASONS;
-  if (!one.reasons.length) return <Soft>{t("customs.nothing-found")}</Soft>;
+  const own = one.reasons.filter((reason) => !common.has(reason.text.en));
+  const more = own.length - SHOWN_REASONS;
+  if (!own.length) return <Soft>{t(one.reasons.length ? "risk.only-common" : "customs.nothing-found")}</Soft>;
   return (
     <>
-      {one.reasons.slice(0, SHOWN_REASONS).map((reason, n) => (
+      {own.slice(0, SHOWN_REASONS).map((reason, n) => (
         <span key={n} className={n ? "sr-block sr-soft" : "sr-block"}>
           {f.local(reason.text)}
         </span>
@@ -45,6 +59,7 @@ function Status({ one }: { one: OfficerCase }) {
 
 export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boolean }) {
   const { t, f } = useLocale();
+  const common = commonReasons(cases);
   const columns = ["id", "goods", ...(closed ? ["note"] : ["points", "reasons"])];
   return (
     <div className="sr-trade-scroll">
@@ -64,7 +79,9 @@ export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boo
                 {one.value && <Subline>{f.money(one.value)}</Subline>}
               </td>
               {!closed && <td className="sr-case-points">{one.points}</td>}
-              <td className="sr-case-reasons">{closed ? one.decisions.at(-1)?.note : <Reasons one={one} />}</td>
+              <td className="sr-case-reasons">
+                {closed ? one.decisions.at(-1)?.note : <Reasons one={one} common={common} />}
+              </td>
               <td className="sr-case-status">
                 <Status one={one} />
               </td>
