@@ -3,6 +3,7 @@
 import { Button, Menu } from "@mantine/core";
 import { IconChevronDown } from "@tabler/icons-react";
 import type { CustomsCase, Decision, DecisionBasis, JsonValue } from "../../api/generated";
+import { useCall } from "../../api/hooks";
 import { Subline } from "../../components/Blocks";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
@@ -11,6 +12,8 @@ import { translateCitation } from "./names";
 export const DECISIONS: Decision[] = ["release", "inspect", "hold", "detain", "refuse"];
 /** Checks whose messages reveal nothing confidential, since a decision's reason is public. */
 const PUBLIC_CHECKS = ["certificate", "description", "identifiers", "mass", "origin", "packages", "quantity", "tariff"];
+/** With a reason of this weight, such as a low price or a sanctions hit, release is not suggested. */
+const DOUBTFUL_POINTS = 10;
 
 export function DecisionButtons(props: { customsCase: CustomsCase; filing: string }) {
   const { t, f } = useLocale();
@@ -18,6 +21,8 @@ export function DecisionButtons(props: { customsCase: CustomsCase; filing: strin
   const contradiction = findings.find(
     (finding) => finding.level === "contradiction" && PUBLIC_CHECKS.includes(finding.check),
   );
+  const assessed = useCall({ call: "officer-case", id: props.filing });
+  const isDoubtful = assessed.isPending || assessed.data?.reasons.some((reason) => reason.points >= DOUBTFUL_POINTS);
   const decide = (decision: Decision, basis: DecisionBasis) => {
     const reason = decision === "release" ? basis.about : (contradiction?.reason ?? basis.about);
     const prefill = { decision, basis: basis.source, reason: reason as JsonValue };
@@ -32,7 +37,7 @@ export function DecisionButtons(props: { customsCase: CustomsCase; filing: strin
             <Menu.Target>
               <Button
                 size="sm"
-                variant={decision === "release" && !contradiction ? "filled" : "default"}
+                variant={decision === "release" && !contradiction && !isDoubtful ? "filled" : "default"}
                 rightSection={<IconChevronDown size={14} />}
                 disabled={!bases.length}
                 data-testid={`decide-${decision}`}
