@@ -20,7 +20,7 @@ function Mrn({ id, mrn, editable }: NumbersProps) {
   const save = useRefreshingMutation<"mrn-save">();
   if (typed === null)
     return (
-      <span className="sr-line">
+      <span className="sr-line sr-mrn-shown">
         {mrn && <Mono data-testid="mrn">{mrn}</Mono>}
         {editable && (
           <UnfoldButton onClick={() => setTyped(mrn ?? "")} data-testid="mrn-record">

@@ -34,27 +34,29 @@ function ModelInUse({ model }: { model: RiskModelSummary }) {
   );
   return (
     <Section title={t("risk.model.in-use")} id="risk-model" actions={removeButton}>
-      <Facts
-        items={[
-          [
-            t("risk.model.trained"),
-            t("risk.model.rows", { rows: f.number(model.rows), offences: f.number(model.offences) }),
-          ],
-          [t("risk.model.terms"), f.list(names.map((name) => t(`risk.columns.${name}`, name)))],
-        ]}
-      />
-      <SoftParagraph>{t("risk.model.trial", { rows: f.number(trial.rows) })}</SoftParagraph>
-      <Facts
-        items={[
-          [t("risk.model.top-5"), share(trial.top_5)],
-          [t("risk.model.top-10"), share(trial.top_10)],
-          [t("risk.model.base"), share(trial.base)],
-        ]}
-      />
-      {!names.length && <Warning>{t("risk.model.no-pattern")}</Warning>}
-      {names.length > 0 && trial.top_10 <= trial.base && <Warning>{t("risk.model.no-better")}</Warning>}
-      {trial.rows < FEW_ROWS && <Warning>{t("risk.model.few")}</Warning>}
-      <ErrorBanner error={remove.error} />
+      <div className="sr-stack">
+        <Facts
+          items={[
+            [
+              t("risk.model.trained"),
+              t("risk.model.rows", { rows: f.number(model.rows), offences: f.number(model.offences) }),
+            ],
+            [t("risk.model.terms"), f.list(names.map((name) => t(`risk.columns.${name}`, name)))],
+          ]}
+        />
+        <SoftParagraph>{t("risk.model.trial", { rows: f.number(trial.rows) })}</SoftParagraph>
+        <Facts
+          items={[
+            [t("risk.model.top-5"), share(trial.top_5)],
+            [t("risk.model.top-10"), share(trial.top_10)],
+            [t("risk.model.base"), share(trial.base)],
+          ]}
+        />
+        {!names.length && <Warning>{t("risk.model.no-pattern")}</Warning>}
+        {names.length > 0 && trial.top_10 <= trial.base && <Warning>{t("risk.model.no-better")}</Warning>}
+        {trial.rows < FEW_ROWS && <Warning>{t("risk.model.few")}</Warning>}
+        <ErrorBanner error={remove.error} />
+      </div>
     </Section>
   );
 }
