@@ -60,8 +60,8 @@ function ReferencedRecord(props: ReferencedRecordsProps & { id: string }) {
 }
 
 export function ReferencedRecords(props: ReferencedRecordsProps) {
-  // A customs declaration is too long to embed and has its own page.
-  const { declaration: _, ...body } = bodyOf(props.payload);
+  // A customs declaration is too long to embed and has its own page. A contract's facts are packed bytes.
+  const { declaration: _, facts: _facts, ...body } = bodyOf(props.payload);
   const implicit = IMPLICIT_REFERENCES[kindOf(props.payload)];
   const subject = String((implicit && body[implicit.on]) ?? "");
   const subjectQuery = useSubject(subject || null);

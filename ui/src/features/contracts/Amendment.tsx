@@ -1,6 +1,7 @@
 // Shows a contract's amendments, and the form fields that offer and answer one.
 
 import { Checkbox, Radio } from "@mantine/core";
+import type { ReactNode } from "react";
 import type { AmendmentOffered, ContractView, JsonValue, ThirdParty } from "../../api/generated";
 import { useSubject } from "../../api/hooks";
 import { Facts, Link, Section, Soft } from "../../components/Blocks";
@@ -37,10 +38,15 @@ export function AddedClauses({ value, body }: { value: JsonValue; body: Body }) 
   return order ? <ClauseTextList value={value} body={{ order }} /> : null;
 }
 
-function AmendmentTerms({ terms, names }: { terms: AmendmentOffered; names: SubjectNames }) {
+/** An amendment repeats the general terms. Given the `present` ones, those that stay are left out. */
+function AmendmentTerms(props: { terms: AmendmentOffered; present?: ContractView; names: SubjectNames }) {
   const { t, f } = useLocale();
+  const { terms, present, names } = props;
   const { ended, clauses, third_party: third } = terms;
   const body = { contract: terms.contract };
+  const ifChanged = (term: "dispute_days" | "law" | "forum" | "third_party", text: ReactNode) =>
+    present && JSON.stringify(present[term]) === JSON.stringify(terms[term]) ? null : text;
+  const thirdParty = third ? <ThirdPartyName third={third} names={names} /> : t("disputes.no-third-party");
   return (
     <Facts
       items={[
@@ -49,12 +55,10 @@ function AmendmentTerms({ terms, names }: { terms: AmendmentOffered; names: Subj
           t(`fields.${OFFER_KIND}.clauses`),
           clauses && <AddedClauses key="c" value={clauses as JsonValue} body={body} />,
         ],
-        [t("contracts.dispute"), t("orders.days", { count: terms.dispute_days })],
-        [t("fields.law"), f.country(terms.law)],
-        [t("fields.forum"), terms.forum],
-        third
-          ? [t(`disputes.role.${third.role}`), <ThirdPartyName key="t" third={third} names={names} />]
-          : [t("fields.third_party"), t("disputes.no-third-party")],
+        [t("contracts.dispute"), ifChanged("dispute_days", t("orders.days", { count: terms.dispute_days }))],
+        [t("fields.law"), ifChanged("law", f.country(terms.law))],
+        [t("fields.forum"), ifChanged("forum", terms.forum)],
+        [t(third ? `disputes.role.${third.role}` : "fields.third_party"), ifChanged("third_party", thirdParty)],
       ]}
     />
   );
@@ -67,7 +71,7 @@ export function OfferedAmendment({ view, names }: { view: ContractView; names: S
   const name = nameOf(view.amendment.by, names, f.language);
   return (
     <Section title={t("disputes.amendment-offered", { name })} id="amendment">
-      <AmendmentTerms terms={view.amendment.terms} names={names} />
+      <AmendmentTerms terms={view.amendment.terms} present={view} names={names} />
     </Section>
   );
 }

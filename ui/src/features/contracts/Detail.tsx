@@ -23,7 +23,9 @@ export function ContractsDetail({ detail }: DetailProps) {
   if (!view) return null;
   const { names, row } = detail;
   const sides = [view.seller, view.buyer].map((id) => nameOf(id, names, f.language));
-  const next = availableActions(view, me);
+  const steps = availableActions(view, me);
+  const mustAnswer = view.amendment && view.amendment.by !== me;
+  const next = mustAnswer ? "contracts.amendment-answered" : steps[0]?.kind;
   const bound = view.stage === "binding" || view.stage === "cancelled";
   const owing = bound && view.clauses.some((clause) => clause.claim || clause.now.outcome.share > 0);
   return (
@@ -36,7 +38,7 @@ export function ContractsDetail({ detail }: DetailProps) {
       <AwaitingAction detail={detail} />
       <Actions
         detail={detail}
-        next={next[0]?.kind}
+        next={next}
         later={["contracts.amendment-offered"]}
         pdfs={owing ? ["contract", "penalties"] : ["contract"]}
       />
@@ -55,7 +57,7 @@ export function ContractsDetail({ detail }: DetailProps) {
               bound={bound}
               names={names}
               value={value}
-              steps={next.filter((step) => step.clauseIndex === place)}
+              steps={steps.filter((step) => step.clauseIndex === place)}
             />
           ))}
         </ol>

@@ -95,6 +95,14 @@ describe("an amendment", () => {
     expect(await reviewed(transport)).toEqual({ kind: "contracts.amendment-offered.1", body: terms });
   });
 
+  it("shows only what it changes", async () => {
+    const amendment = { record: CLAIM, by: SELLER, at: "2026-11-20T03:00:00.000Z", terms, texts: [] };
+    open(pageOf(CONTRACT), ME, {}, { amendment, forum: "CIETAC" });
+    const section = await screen.findByTestId("amendment");
+    expect(section).toHaveTextContent("DIS");
+    expect(section).not.toHaveTextContent(/China|Arbitrator/);
+  });
+
   it.each([
     [ME, { agreed: terms }],
     [SELLER, {}],
