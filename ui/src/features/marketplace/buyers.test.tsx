@@ -3,6 +3,7 @@
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { BuyerVoice, Detail, OpinionsPage, TenderOrder, TenderView } from "../../api/generated";
+import { formPageUrl } from "../../shared/form/open";
 import { lotDetail, ME, READY_SESSION } from "../../test/mock-core";
 import { IDENTIFIERS } from "../../test/record-values";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
@@ -82,6 +83,18 @@ describe("tenders", () => {
     fireEvent.click(screen.getByTestId("review"));
     expect(await screen.findByTestId("problem")).toHaveTextContent("takes no more pledges");
     expect(requestsOf(transport, "tender-review")[0]?.step).toEqual({ pledge: { quantity: pieces(200) } });
+  });
+
+  it("propose the list price and its currency to the seller of a group order", async () => {
+    const page = { price: { amount: 1_250, currency: "GBP" }, price_per: 100 };
+    const group = tender(ME, { listing: LISTING, target: pieces(500) });
+    const transport = renderApp(SESSION, formPageUrl("buyers.price", TENDER), {
+      open: ({ subject }) => (subject === TENDER ? group : detailOf(LISTING, "on-offer", { page })),
+      "tender-review": () => ({ problems: [{ code: "tender.no-pledges", field: "", values: {} }] }),
+    });
+    fireEvent.click(await screen.findByTestId("review"));
+    expect(await screen.findByTestId("problem")).toHaveTextContent("No pledge is waiting");
+    expect(requestsOf(transport, "tender-review")[0]?.step).toMatchObject({ price: { ...page, days: 30 } });
   });
 
   it("compare quotations side by side, and offer to order only those that are valid", async () => {
