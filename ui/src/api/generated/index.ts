@@ -34,6 +34,36 @@ kind: string,
  */
 refused: string | null, };
 
+export type AdverseEntry = { 
+/**
+ * The order.
+ */
+about: string, 
+/**
+ * Its other side.
+ */
+against: string, 
+/**
+ * What the entry says.
+ */
+fault: CreditFault, 
+/**
+ * Its witnessed time.
+ */
+time: string, 
+/**
+ * The records behind it, as a contest names them.
+ */
+records: Array<string>, 
+/**
+ * Its contest, if any.
+ */
+dispute: string | null, 
+/**
+ * The stage of that contest.
+ */
+stage: ContestStage | null, };
+
 export type Amendment<T> = { 
 /**
  * 1 for the first amendment, then one more each time.
@@ -55,6 +85,50 @@ former_codes: Array<string>,
  * Why, 1–500 code points.
  */
 reason?: string, };
+
+export type AmendmentAnswered = { 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * The record that offered it.
+ */
+offer: string, 
+/**
+ * The body of that record, if it is accepted.
+ */
+agreed?: AmendmentOffered, };
+
+export type AmendmentOffered = { 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * Indices of the clauses that end; sorted. What has accrued under them stays.
+ */
+ended?: Array<number>, 
+/**
+ * Clauses that are added. They count what happens from the amendment on.
+ */
+clauses?: Array<Clause>, 
+/**
+ * Days in which a claim can be disputed, 1–60.
+ */
+dispute_days: number, 
+/**
+ * Law that applies, ISO 3166-1 alpha-2.
+ */
+law: string, 
+/**
+ * The court or arbitration body for disputes, 1–200 code points.
+ */
+forum: string, 
+/**
+ * The mediator or arbitrator from now on, if any.
+ */
+third_party?: ThirdParty, };
 
 export type AmountView = { 
 /**
@@ -162,6 +236,28 @@ mode: Mode,
  * `true` if the author passes on a carrier's report, which may skip events or come late; from rule set 2 on.
  */
 reported?: boolean, };
+
+export type AssessedFirm = { 
+/**
+ * The firm.
+ */
+firm: LendingFirm, 
+/**
+ * Whether it is the buyer of the invoice rather than the borrower.
+ */
+is_debtor: boolean, 
+/**
+ * Its payments to us.
+ */
+payments: PaymentRecord, 
+/**
+ * Our exposure to it, also in the request's currency if we have none in that.
+ */
+exposures: Array<LendingExposure>, 
+/**
+ * Our newest inquiry that it answered with its report.
+ */
+inquiry: string | null, };
 
 export type AttachedFile = { 
 /**
@@ -984,6 +1080,28 @@ time: string,
  */
 place: Place, } } | { "places": Array<Place> } | { "stage": Stage };
 
+export type BuyerVoice = { 
+/**
+ * The buyer.
+ */
+party: string, 
+/**
+ * Its public name.
+ */
+name: LocalText, 
+/**
+ * Its reason.
+ */
+text: LocalText | null, 
+/**
+ * Witnessed time.
+ */
+time: string, 
+/**
+ * Whether it counts.
+ */
+status: VoiceStatus, };
+
 export type Call = { "call": "session", } | { "call": "set-up", 
 /**
  * The firm.
@@ -1021,7 +1139,15 @@ passphrase: string | null,
 /**
  * Where others reach this machine, `host:port`.
  */
-address: string, } | { "call": "join-firm", 
+address: string, 
+/**
+ * Whether anybody may register and write without admission, paying with stamps. It cannot be changed.
+ */
+open?: boolean, 
+/**
+ * Of an open network: the first difficulty of its stamps, 8–24; none: 18.
+ */
+difficulty?: number, } | { "call": "join-firm", 
 /**
  * The network's invitation file, base64.
  */
@@ -2038,11 +2164,87 @@ contract: string,
 /**
  * As of this height; none: the newest.
  */
-height: number | null, } | { "call": "grants", } | { "call": "credit", 
+height: number | null, } | { "call": "credit-entries", } | { "call": "grants", } | { "call": "credit-prove", 
+/**
+ * What it is to say.
+ */
+terms: CreditProofTerms, } | { "call": "credit-prove-review", 
+/**
+ * The inquiry.
+ */
+inquiry: string, 
+/**
+ * The threshold, 0 to 1,000.
+ */
+at_least: number, 
+/**
+ * Which score; `overall` by default.
+ */
+role?: "overall" | "seller" | "buyer", } | { "call": "credit-proof", 
+/**
+ * The inquiry.
+ */
+inquiry: string, } | { "call": "credit-check", 
+/**
+ * The file, base64.
+ */
+file: string, 
+/**
+ * The required anchor, base64; none: any network pinned in this app, including our own.
+ */
+anchor?: string, 
+/**
+ * What we require of it.
+ */
+terms: CreditProofTerms, } | { "call": "credit", 
 /**
  * did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
  */
-about: string, } | { "call": "promise", 
+about: string, } | { "call": "loan-preview", 
+/**
+ * The principal.
+ */
+amount: Money, 
+/**
+ * Interest and repayment.
+ */
+terms: LoanTerms, } | { "call": "loan-review", 
+/**
+ * The loan.
+ */
+input: LoanInput, } | { "call": "loan-step-review", 
+/**
+ * The step.
+ */
+input: LoanStepInput, } | { "call": "loan", 
+/**
+ * The loan.
+ */
+subject: string, } | { "call": "lending-assessment", 
+/**
+ * A request for finance, or a loan.
+ */
+subject: string, } | { "call": "lending-book", } | { "call": "lending-export", 
+/**
+ * The type of the file.
+ */
+format: ListFormat, 
+/**
+ * The language of its headers.
+ */
+language: string, } | { "call": "lending-limit-save", 
+/**
+ * The firm.
+ */
+firm: PartyRef, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * In minor units; null removes the limit.
+ */
+amount: number | null, } | { "call": "promise", 
 /**
  * The parameters of the trade.
  */
@@ -2170,7 +2372,107 @@ resolution: StatusResolution, } | { "call": "status-log",
 /**
  * The shipment.
  */
-shipment: string, } | { "call": "feeds", } | { "call": "feeds-check", } | { "call": "sightings", 
+shipment: string, } | { "call": "worklist", 
+/**
+ * Which cases.
+ */
+query: WorklistQuery, 
+/**
+ * How many, at most 2,000.
+ */
+limit: number, } | { "call": "worklist-export", 
+/**
+ * Which cases.
+ */
+query: WorklistQuery, 
+/**
+ * The type of file.
+ */
+format: ListFormat, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, } | { "call": "officer-case", 
+/**
+ * A filing, or the key of a declaration from a table.
+ */
+id: string, } | { "call": "declarations-open", 
+/**
+ * The file's name.
+ */
+name: string, 
+/**
+ * Its content.
+ */
+file: string, } | { "call": "declarations-remove", 
+/**
+ * The file's name.
+ */
+name: string, } | { "call": "declaration-decide", 
+/**
+ * Its key.
+ */
+id: string, 
+/**
+ * The outcome.
+ */
+decision: Decision, 
+/**
+ * Whether it was found to be wrong.
+ */
+at_fault: boolean, 
+/**
+ * The officer's note.
+ */
+note: string, } | { "call": "filing-mrn", 
+/**
+ * The filing.
+ */
+filing: string, } | { "call": "mrn-save", 
+/**
+ * A filing, or the key of a declaration from a table.
+ */
+id: string, 
+/**
+ * The number.
+ */
+mrn: string, } | { "call": "risk-model", } | { "call": "risk-train", 
+/**
+ * A labelled table or a model's file; null for our closed cases.
+ */
+file: string | null, 
+/**
+ * The header of the labels; null to find it.
+ */
+label: string | null, } | { "call": "risk-model-remove", } | { "call": "feeds", } | { "call": "feeds-check", } | { "call": "opinions", 
+/**
+ * A party or a listing.
+ */
+about: string, } | { "call": "tender-orders", 
+/**
+ * The tender.
+ */
+subject: string, } | { "call": "tender-export", 
+/**
+ * The tender.
+ */
+subject: string, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, } | { "call": "pledge-totals", 
+/**
+ * The tender.
+ */
+subject: string, } | { "call": "tender-review", 
+/**
+ * The tender.
+ */
+subject: string, 
+/**
+ * What to do.
+ */
+step: TenderStep, } | { "call": "sightings", 
 /**
  * A lot or product.
  */
@@ -2198,7 +2500,51 @@ serials: Array<string>,
 /**
  * The decision.
  */
-mark: SerialMark, } | { "call": "feed-folder", 
+mark: SerialMark, } | { "call": "sanctions-import", 
+/**
+ * The file's name.
+ */
+file: string, 
+/**
+ * Its content, base64.
+ */
+content: string, 
+/**
+ * The list's name; null for its publisher's, or that of the file.
+ */
+list: string | null, 
+/**
+ * Its day if the file states none, `YYYY-MM-DD`; null for today.
+ */
+date: string | null, } | { "call": "sanctions-remove", 
+/**
+ * Its name.
+ */
+list: string, } | { "call": "sanctions-screen", 
+/**
+ * Any names.
+ */
+names: Array<string> | null, 
+/**
+ * A party, partner, order, shipment, declaration, loan or financing.
+ */
+subject: string | null, } | { "call": "sanctions-clear", 
+/**
+ * The hit's id.
+ */
+hit: string, 
+/**
+ * Why it is somebody else; null opens it again.
+ */
+note: string | null, } | { "call": "sanctions-export", 
+/**
+ * The type of file.
+ */
+format: ListFormat, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, } | { "call": "feed-folder", 
 /**
  * An absolute path; null to stop.
  */
@@ -2811,6 +3157,42 @@ name: LocalText,
  */
 sent: boolean, };
 
+export type ClaimReferralView = { 
+/**
+ * The dispute.
+ */
+dispute: string, 
+/**
+ * Whether the claim is before the third party now.
+ */
+pending: boolean, 
+/**
+ * Whether an award has settled the claim.
+ */
+awarded: boolean, };
+
+export type ClaimReferred = { 
+/**
+ * Our own number, 1–60 code points.
+ */
+number: string, 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * The claim.
+ */
+claim: string, 
+/**
+ * The other side.
+ */
+against: string, 
+/**
+ * The third party, as the contract names it.
+ */
+third_party: ThirdParty, };
+
 export type ClaimStage = "open" | "due" | "disputed" | "met";
 
 export type ClaimStatus = "backed" | "own-word" | "unbacked" | "not-covered" | "early" | "expired" | "revoked" | "contradicted";
@@ -2965,7 +3347,15 @@ makes: Bps, } } | { "cap": {
 /**
  * Of the contract's value.
  */
-share: Bps, } } | { "met": Record<symbol, never> };
+share: Bps, } } | { "met": Record<symbol, never> } | { "added": { 
+/**
+ * The time of the amendment.
+ */
+at: string, } } | { "ended": { 
+/**
+ * What had accrued by then.
+ */
+share: Bps, } };
 
 export type ClauseTemplate = { 
 /**
@@ -3013,7 +3403,15 @@ earlier: Array<EarlierClaim>,
 /**
  * The amount met so far.
  */
-met: Bps, };
+met: Bps, 
+/**
+ * Present if an amendment has ended it.
+ */
+ended?: boolean, 
+/**
+ * The newest referral of its claim.
+ */
+referral?: ClaimReferralView, };
 
 export type Condition = { "late": { 
 /**
@@ -3310,6 +3708,30 @@ quantity: Quantity,
  */
 received_in?: string, };
 
+export type ContestStage = "contested" | "dismissed" | "struck";
+
+export type ContestableEntry = { 
+/**
+ * The entry.
+ */
+entry: AdverseEntry, 
+/**
+ * The number of its order.
+ */
+number: string, 
+/**
+ * The name of the other side.
+ */
+other: LocalText, 
+/**
+ * The order's contract, if it names an arbitrator.
+ */
+contract: string | null, 
+/**
+ * That arbitrator.
+ */
+arbitrator: ThirdParty | null, };
+
 export type ContractAccepted = { 
 /**
  * The contract.
@@ -3318,7 +3740,33 @@ contract: string,
 /**
  * Its order, which propagates events to it from now on.
  */
-order: string, };
+order: string, 
+/**
+ * From rule set 2 on, once shipping has begun: the record that states what has happened so far.
+ */
+facts?: string, };
+
+export type ContractAmendmentView = { 
+/**
+ * The record that offers it, or that accepted it.
+ */
+record: string, 
+/**
+ * The author of that record.
+ */
+by: string, 
+/**
+ * Its witnessed time.
+ */
+at: string, 
+/**
+ * The terms.
+ */
+terms: AmendmentOffered, 
+/**
+ * The full text of each clause that it adds.
+ */
+texts: Array<LocalText>, };
 
 export type ContractAtRisk = { 
 /**
@@ -3465,7 +3913,11 @@ law: string,
 /**
  * The court or arbitration body for disputes, 1–200 code points.
  */
-forum: string, };
+forum: string, 
+/**
+ * From rule set 2 on: the mediator or arbitrator.
+ */
+third_party?: ThirdParty, };
 
 export type ContractReplay = { 
 /**
@@ -3551,7 +4003,23 @@ forum: string,
 /**
  * Clauses.
  */
-clauses: Array<ClauseView>, };
+clauses: Array<ClauseView>, 
+/**
+ * The mediator or arbitrator.
+ */
+third_party?: ThirdParty, 
+/**
+ * The amendments in force, oldest first.
+ */
+amendments?: Array<ContractAmendmentView>, 
+/**
+ * The amendment on offer.
+ */
+amendment?: ContractAmendmentView, 
+/**
+ * Present if it is offered, shipping has begun, and the offer lacks what has happened since.
+ */
+outdated?: boolean, };
 
 export type Conversation = { 
 /**
@@ -3759,7 +4227,11 @@ consent: boolean,
 /**
  * Height as of which the report was made, so that the inquirer can recompute it; only with consent.
  */
-as_of?: number, };
+as_of?: number, 
+/**
+ * True if the private field `proof` proves a minimum score in place of the report; only without consent.
+ */
+proved?: boolean, };
 
 export type CreditFacts = { 
 /**
@@ -3798,6 +4270,8 @@ disputed: number,
  * Different partners.
  */
 partners: number, };
+
+export type CreditFault = "late" | "paid-late" | "overdue" | "disputed";
 
 export type CreditFileView = { 
 /**
@@ -3889,6 +4363,118 @@ reason: LocalText,
  * The supporting records, sorted by hash.
  */
 records: Array<string>, };
+
+export type CreditProofCheck = { 
+/**
+ * Whether it holds.
+ */
+holds: boolean, 
+/**
+ * The first failed check, by its name in section 38 of the protocol.
+ */
+refusal: string | null, 
+/**
+ * What it says; null if it is unreadable, forged or of an unknown network.
+ */
+claim: CreditProofClaim | null, };
+
+export type CreditProofClaim = { 
+/**
+ * The firm's did:key.
+ */
+firm: string, 
+/**
+ * The name that the firm has published; empty if it is unlisted.
+ */
+name: LocalText, 
+/**
+ * The threshold.
+ */
+at_least: number, 
+/**
+ * Whether every firm has that score, even one without any history.
+ */
+trivial: boolean, 
+/**
+ * Which score.
+ */
+role: "overall" | "seller" | "buyer", 
+/**
+ * The name of the scoring model.
+ */
+model: string, 
+/**
+ * For whom it was made.
+ */
+verifier: string, 
+/**
+ * For what it was made.
+ */
+purpose: string, 
+/**
+ * The verifier's challenge; empty if there is none.
+ */
+challenge: string, 
+/**
+ * The network's name.
+ */
+network: string, 
+/**
+ * Whether the network's clock is set by hand, as in a demonstration.
+ */
+simulated: boolean, 
+/**
+ * The height as of which the score was computed.
+ */
+height: number, 
+/**
+ * The witnessed time of that block.
+ */
+time: string, 
+/**
+ * The last moment at which it holds.
+ */
+until: string, 
+/**
+ * The did:keys of the operators whose validators signed.
+ */
+signers: Array<string>, };
+
+export type CreditProofFile = { 
+/**
+ * The file for the verifier.
+ */
+file: GeneratedFile, 
+/**
+ * What the verifier will find.
+ */
+check: CreditProofCheck, };
+
+export type CreditProofTerms = { 
+/**
+ * The threshold, 0 to 1,000; needed to prove.
+ */
+at_least?: number, 
+/**
+ * The verifier's did:key, or a name that both sides use for it; needed to prove. In a check it defaults to ours.
+ */
+verifier?: string, 
+/**
+ * Which score; `overall` by default.
+ */
+role?: "overall" | "seller" | "buyer", 
+/**
+ * The purpose; `trade` by default.
+ */
+purpose?: Purpose, 
+/**
+ * A text that the verifier chose for this occasion.
+ */
+challenge?: string, 
+/**
+ * The firm's did:key; only in a check.
+ */
+firm?: string, };
 
 export type CreditRead = { 
 /**
@@ -4634,6 +5220,11 @@ threshold: number,
  */
 deposit: number, 
 /**
+ * The later trade that a breach puts at risk, in millionths of the value of one trade. A breach gains half of that
+ * value.
+ */
+at_risk: number, 
+/**
  * An explanation for the user.
  */
 explanation: LocalText, };
@@ -4687,6 +5278,26 @@ conversation?: Conversation,
  * Of a product, partner or shipment: its next amendment, with nothing changed yet.
  */
 amendment?: Payload, };
+
+export type DifficultyVoteLine = { 
+/**
+ * did:key of the operator.
+ */
+party: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * The difficulty voted for.
+ */
+difficulty: number, };
+
+export type DifficultyVoted = { 
+/**
+ * A stamp takes two to this power hashes for each KiB, 8–24.
+ */
+difficulty: number, };
 
 export type Dimensions = { 
 /**
@@ -4859,7 +5470,135 @@ shortage: boolean,
  */
 damage: boolean, };
 
+export type DisputeAnswer = "propose" | "award" | "uphold" | "dismiss" | "concede" | "decline" | "withdraw";
+
+export type DisputeAnswered = { 
+/**
+ * The dispute.
+ */
+dispute: string, 
+/**
+ * The answer.
+ */
+answer: DisputeAnswer, 
+/**
+ * The contract, if the dispute is about a claim.
+ */
+contract?: string, 
+/**
+ * That claim.
+ */
+claim?: string, 
+/**
+ * Of a proposal or an award: the share of the contract's value; 0 rejects the claim.
+ */
+share?: Bps, };
+
 export type DisputeReason = "facts" | "beyond" | "creditor" | "other";
+
+export type DisputeReferral = { 
+/**
+ * The mediator or arbitrator.
+ */
+party: string, 
+/**
+ * What it may do.
+ */
+role: ThirdPartyRole, 
+/**
+ * Last witnessed time at which it may decide.
+ */
+until: string, };
+
+export type DisputeStage = "referred" | "contested" | "settled" | "awarded" | "struck" | "dismissed" | "declined" | "withdrawn" | "expired";
+
+export type DisputeStatement = { 
+/**
+ * The dispute.
+ */
+dispute: string, };
+
+export type DisputeView = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * Own number.
+ */
+number: string, 
+/**
+ * The side that opened it.
+ */
+by: string, 
+/**
+ * The other side.
+ */
+against: string, 
+/**
+ * Its stage.
+ */
+stage: DisputeStage, 
+/**
+ * The contract of the claim, or the order of the entry.
+ */
+about: string, 
+/**
+ * The contract that names the third party.
+ */
+contract: string | null, 
+/**
+ * The order, if it is about one that we may read.
+ */
+order: string | null, 
+/**
+ * The order's value, if its prices are disclosed or forwarded to us. The application fills it in.
+ */
+value: Money | null, 
+/**
+ * The claim.
+ */
+claim: string | null, 
+/**
+ * Index of the claim's clause, from 0.
+ */
+clause: number | null, 
+/**
+ * What the contested entry says.
+ */
+fault: CreditFault | null, 
+/**
+ * The records behind that entry.
+ */
+records: Array<string>, 
+/**
+ * The third party, unless it has declined.
+ */
+referral: DisputeReferral | null, 
+/**
+ * Whether the third party may decide now.
+ */
+is_referred: boolean, 
+/**
+ * The newest proposal, or the award.
+ */
+share: Bps | null, 
+/**
+ * The side that has accepted the proposal, by offering it as a settlement.
+ */
+accepted_by: string | null, 
+/**
+ * The record of that offer.
+ */
+offer: string | null, 
+/**
+ * Whether the other side has made a statement.
+ */
+replied: boolean, 
+/**
+ * The answers that we may give now. The application fills them in.
+ */
+answers: Array<DisputeAnswer>, };
 
 export type DocumentLine = { 
 /**
@@ -5115,7 +5854,41 @@ lines: Array<Line>,
 /**
  * Requested delivery terms.
  */
-delivery: Delivery, };
+delivery: Delivery, 
+/**
+ * From rule set 2 on: the group order to which this is a pledge.
+ */
+group?: string, };
+
+export type EntryContested = { 
+/**
+ * Our own number, 1–60 code points.
+ */
+number: string, 
+/**
+ * The order of the entry.
+ */
+about: string, 
+/**
+ * Its other side.
+ */
+against: string, 
+/**
+ * What the entry says.
+ */
+fault: CreditFault, 
+/**
+ * The records behind the entry; sorted, 1–200.
+ */
+records: Array<string>, 
+/**
+ * The order's contract, if its arbitrator is to rule.
+ */
+contract?: string, 
+/**
+ * That arbitrator, as the contract names it.
+ */
+third_party?: ThirdParty, };
 
 export type EpcContent = { 
 /**
@@ -5727,6 +6500,16 @@ online: boolean,
  */
 fen?: number, };
 
+export type FactsStated = { 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * Its order.
+ */
+order: string, };
+
 export type Fault = { 
 /**
  * `ledger.db`, `views.db`, `votes.db`, `keys`, `documents`.
@@ -6191,6 +6974,12 @@ offer: string,
  */
 lender: string, };
 
+export type FinanceDeclined = { 
+/**
+ * The request.
+ */
+finance: string, };
+
 export type FinanceDrawn = { 
 /**
  * The request.
@@ -6322,6 +7111,10 @@ obstacle: string | null,
  * The lenders asked.
  */
 lenders: Array<string>, 
+/**
+ * Those that have declined.
+ */
+declined: Array<string>, 
 /**
  * Their newest offers; only the accepted one after acceptance.
  */
@@ -7472,7 +8265,7 @@ partners?: Array<[LocalText, string]>, };
 
 export type Incoterm = "EXW" | "FCA" | "CPT" | "CIP" | "DAP" | "DPU" | "DDP" | "FAS" | "FOB" | "CFR" | "CIF";
 
-export type InquiryStage = "asked" | "consented" | "refused" | "read";
+export type InquiryStage = "asked" | "consented" | "refused" | "read" | "proved" | "proof-read";
 
 export type InquiryView = { 
 /**
@@ -8176,7 +8969,11 @@ total: number,
 /**
  * Whether every amount is known; otherwise the total is a lower bound.
  */
-complete: boolean, };
+complete: boolean, 
+/**
+ * Fees that may be due but are switched off in the rule packs, if there are any. The total lacks them.
+ */
+unconfirmed?: Array<Charge>, };
 
 export type LandedCostOptions = { 
 /**
@@ -8213,6 +9010,124 @@ departs?: string,
  * Planned arrival.
  */
 arrives?: string, };
+
+export type LendingAgeing = { 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * In all.
+ */
+total: number, 
+/**
+ * The positions that are 0, 1–30, 31–60, 61–90 and more days in arrears.
+ */
+buckets: Array<number>, };
+
+export type LendingAlert = "arrears" | "limit" | "return" | "dispute" | "recall" | "called";
+
+export type LendingAssessment = { 
+/**
+ * The borrower, then the debtor; none if we are not the lender.
+ */
+firms: Array<AssessedFirm>, 
+/**
+ * While it is undecided: the amount of the invoice or loan.
+ */
+asked: Money | null, 
+/**
+ * Returns, disputes and recalls that concern the invoice.
+ */
+alerts: Array<LendingAlert>, };
+
+export type LendingBook = { 
+/**
+ * The longest in arrears first, then by due day.
+ */
+positions: Array<LendingPosition>, 
+/**
+ * For each firm and currency with a position or a limit.
+ */
+exposures: Array<LendingExposure>, 
+/**
+ * For each currency.
+ */
+ageing: Array<LendingAgeing>, };
+
+export type LendingExposure = { 
+/**
+ * The firm.
+ */
+firm: LendingFirm, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * In all.
+ */
+total: number, 
+/**
+ * The part that it owes as the buyer of financed invoices.
+ */
+as_debtor: number, 
+/**
+ * Our limit.
+ */
+limit: number | null, };
+
+export type LendingFirm = { 
+/**
+ * The firm.
+ */
+id: PartyRef, 
+/**
+ * Its name.
+ */
+name: LocalText, };
+
+export type LendingPosition = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * `finance`, `loan` or `guarantee`.
+ */
+type: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Its status, as in its table.
+ */
+status: string, 
+/**
+ * The firm that owes us, or that we guarantee for.
+ */
+borrower: LendingFirm, 
+/**
+ * The buyer who pays a financed invoice.
+ */
+debtor: LendingFirm | null, 
+/**
+ * What we have at risk: principal, advance, or what can be or was called. Null if the amount is not known here.
+ */
+outstanding: Money | null, 
+/**
+ * The next due day; for a guarantee its last day.
+ */
+due: string | null, 
+/**
+ * Days in arrears.
+ */
+days_late: number, 
+/**
+ * Its alerts.
+ */
+alerts: Array<LendingAlert>, };
 
 export type LetterheadSettings = { 
 /**
@@ -8486,6 +9401,267 @@ stars: Array<number>,
  * The newest reviews, newest first.
  */
 reviews: Array<ReviewView>, };
+
+export type LoanInput = { 
+/**
+ * The other side.
+ */
+other: PartyRef, 
+/**
+ * Whether we are the lender.
+ */
+lends: boolean, 
+/**
+ * The principal.
+ */
+amount: Money, 
+/**
+ * Interest and repayment.
+ */
+terms: LoanTerms, 
+/**
+ * Days after a due date before a default can be declared.
+ */
+grace_days: number, 
+/**
+ * Our number; by default the next one.
+ */
+number?: string, 
+/**
+ * A note for the other side.
+ */
+note?: string, 
+/**
+ * A proposal that this one answers with other terms, and that is declined with it.
+ */
+replaces?: string, };
+
+export type LoanInstalment = { 
+/**
+ * Last moment to pay it.
+ */
+due: string, 
+/**
+ * Its share of principal and interest together.
+ */
+share: Bps, };
+
+export type LoanLine = { 
+/**
+ * The due day.
+ */
+day: string, 
+/**
+ * Principal.
+ */
+principal: number, 
+/**
+ * Interest.
+ */
+interest: number, 
+/**
+ * How much of both is paid.
+ */
+paid: number, 
+/**
+ * Days from the due day to its full payment, or to today; 0 if not late.
+ */
+days_late: number, };
+
+export type LoanProposed = { 
+/**
+ * Our own number, 1–60 code points.
+ */
+number: string, 
+/**
+ * The lender.
+ */
+lender: PartyRef, 
+/**
+ * The borrower.
+ */
+borrower: PartyRef, 
+/**
+ * The schedule: 1–120 instalments in ascending order, whose shares total 10,000.
+ */
+instalments: Array<LoanInstalment>, 
+/**
+ * Days after a due date before a default can be declared, at most 365.
+ */
+grace_days: number, 
+/**
+ * Last moment to accept it; absent for a one-sided loan.
+ */
+until?: string, };
+
+export type LoanSchedule = { 
+/**
+ * The principal.
+ */
+amount: Money, 
+/**
+ * The terms.
+ */
+terms: LoanTerms, 
+/**
+ * The instalments.
+ */
+lines: Array<LoanLine>, 
+/**
+ * Principal and interest together.
+ */
+total: number, };
+
+export type LoanSheet = { 
+/**
+ * Null if the terms have not reached this device, or do not match the instalments on the ledger.
+ */
+schedule: LoanSchedule | null, 
+/**
+ * Repayments that the lender has confirmed.
+ */
+paid: number, 
+/**
+ * Repayments that only the borrower has reported.
+ */
+reported: number, 
+/**
+ * Principal and interest still to pay.
+ */
+open: number, 
+/**
+ * The principal in that.
+ */
+principal_open: number, 
+/**
+ * What is past its due day.
+ */
+overdue: number, 
+/**
+ * Days since the oldest such due day.
+ */
+days_late: number, 
+/**
+ * The steps that we can take now.
+ */
+steps: Array<LoanStep>, };
+
+export type LoanStage = "proposed" | "agreed" | "running" | "defaulted" | "repaid" | "settled" | "cancelled";
+
+export type LoanStep = "accepted" | "paid-out" | "received" | "repayment-reported" | "repayment-confirmed" | "defaulted" | "contested" | "default-withdrawn" | "settled" | "cancelled";
+
+export type LoanStepInput = { 
+/**
+ * The loan.
+ */
+loan: string, 
+/**
+ * The step.
+ */
+step: LoanStep, 
+/**
+ * The amount of a repayment or of a settlement's last payment. A negative one takes back our own report, or a
+ * repayment of a one-sided loan.
+ */
+amount?: number, 
+/**
+ * The day of a payment; by default today.
+ */
+day?: string, 
+/**
+ * A note for the other side.
+ */
+note?: string, };
+
+export type LoanTerms = { 
+/**
+ * Interest per year, by the day count 30E/360.
+ */
+rate: Bps, 
+/**
+ * How the principal is repaid.
+ */
+method: RepaymentMethod, 
+/**
+ * The day of the payout, from which interest runs.
+ */
+start: string, 
+/**
+ * The day of the last instalment.
+ */
+maturity: string, 
+/**
+ * Months between instalments, at most 12; 0 for a single payment at maturity.
+ */
+interval_months: number, };
+
+export type LoanUpdated = { 
+/**
+ * The loan.
+ */
+loan: string, 
+/**
+ * The step.
+ */
+step: LoanStep, 
+/**
+ * For a repayment, the share of the schedule that is paid in all; for a default, the share that should be.
+ */
+share?: Bps, 
+/**
+ * The time of a payment.
+ */
+at?: EventTime, };
+
+export type LoanView = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * Own number of the proposer.
+ */
+number: string, 
+/**
+ * The side that proposed it.
+ */
+proposer: string, 
+/**
+ * The lender.
+ */
+lender: PartyRef, 
+/**
+ * The borrower.
+ */
+borrower: PartyRef, 
+/**
+ * Its stage.
+ */
+stage: LoanStage, 
+/**
+ * Last moment to accept it; null for a one-sided loan.
+ */
+until: string | null, 
+/**
+ * It expired unanswered.
+ */
+over: boolean, 
+/**
+ * Days after a due date before a default can be declared.
+ */
+grace_days: number, 
+/**
+ * Whether the borrower has confirmed the payout, or has no need to.
+ */
+acknowledged: boolean, 
+/**
+ * The borrower reports more than the lender has confirmed.
+ */
+unconfirmed: boolean, 
+/**
+ * The borrower contests a default.
+ */
+contested: boolean, };
 
 export type LocalText = { 
 /**
@@ -9140,7 +10316,7 @@ address: string, };
 
 export type NetworkPage = { 
 /**
- * `solo`: operated by one firm; `alliance`: open to others.
+ * `solo`: operated by one firm; `alliance`: others write once admitted; `open`: anybody writes, with stamps.
  */
 profile: string, 
 /**
@@ -9238,7 +10414,11 @@ following: LightNodeStatus | null,
 /**
  * The current rule set and upgrade progress.
  */
-rules: RuleSetStatus, };
+rules: RuleSetStatus, 
+/**
+ * What an open network charges; absent in any other, and before the first sync.
+ */
+stamps?: StampStatus, };
 
 export type NextKey = { 
 /**
@@ -9279,6 +10459,24 @@ shared: boolean,
  * Its files.
  */
 documents: Array<DocumentLine>, };
+
+export type NotedDecision = { 
+/**
+ * The outcome.
+ */
+decision: Decision, 
+/**
+ * Whether the declaration was found to be wrong.
+ */
+at_fault: boolean, 
+/**
+ * The officer's note, or the signed reason.
+ */
+note: string, 
+/**
+ * RFC 3339.
+ */
+at: string, };
 
 export type NotesPage = { 
 /**
@@ -9370,6 +10568,68 @@ at: EventTime,
  */
 packages: number, };
 
+export type OfficerCase = { 
+/**
+ * The filing, or the key of a declaration from a table.
+ */
+id: string, 
+/**
+ * The declarant's reference.
+ */
+number: string, 
+/**
+ * Its master reference number.
+ */
+mrn: string | null, 
+/**
+ * The importer, or else the declarant.
+ */
+firm: string, 
+/**
+ * The importer's EORI number.
+ */
+eori: string | null, 
+/**
+ * The descriptions or tariff codes of its first lines.
+ */
+goods: string, 
+/**
+ * The value of all lines, if they have one currency.
+ */
+value: Money | null, 
+/**
+ * The sum of the reasons' points.
+ */
+points: number, 
+/**
+ * Why it is worth opening, the weightiest first.
+ */
+reasons: Array<RiskReason>, 
+/**
+ * Each line's price against that of the same goods in other declarations.
+ */
+prices: Array<PriceComparison>, 
+/**
+ * The decisions, oldest first.
+ */
+decisions: Array<NotedDecision>, 
+/**
+ * The filing's row; null for a declaration from a table.
+ */
+row: Row | null, 
+/**
+ * Minutes for which an open filing has waited.
+ */
+waited: number | null, 
+/**
+ * The grounds of unanswered appeals.
+ */
+appeals: Array<LocalText>, 
+/**
+ * For one declaration from a table: each header with its cell in every line.
+ */
+cells: Array<[string, Array<string>]>, };
+
 export type OpenChangeView = { 
 /**
  * RecordId.
@@ -9383,6 +10643,20 @@ by: string,
  * The proposed change.
  */
 change: Change, };
+
+export type OpenedDeclarations = { 
+/**
+ * Declarations that were added or updated.
+ */
+added: number, 
+/**
+ * Those left as they were, since they have a decision.
+ */
+decided: number, 
+/**
+ * The headers whose meaning is not known. Only a model can use them.
+ */
+unknown: Array<string>, };
 
 export type Operator = { 
 /**
@@ -9401,6 +10675,66 @@ country: string,
  * Electronic address: mail or web page, 3–200 code points.
  */
 contact: string, };
+
+export type OpinionStance = "flag" | "endorse" | "withdraw" | "reply";
+
+export type OpinionStated = { 
+/**
+ * The seller's `party` subject, or a listing.
+ */
+about: string, 
+/**
+ * What is stated.
+ */
+stance: OpinionStance, 
+/**
+ * With a flag or an endorsement: the order under which the author received the goods.
+ */
+order?: string, 
+/**
+ * Public text, at most 500 code points per language. A flag and a reply need one.
+ */
+text?: LocalText, };
+
+export type OpinionTally = { 
+/**
+ * The seller's party, or the listing.
+ */
+about: string, 
+/**
+ * The voices that must count for a joint statement.
+ */
+quorum: number, 
+/**
+ * The flags.
+ */
+flags: VoiceCount, 
+/**
+ * The endorsements.
+ */
+endorsements: VoiceCount, 
+/**
+ * The seller's reply.
+ */
+reply: SellerReply | null, };
+
+export type OpinionsPage = { 
+/**
+ * The flags and endorsements; null if the validators have not given them yet.
+ */
+tally: OpinionTally | null, 
+/**
+ * False if the validators do not answer now, so that the tally is an earlier one.
+ */
+current: boolean, 
+/**
+ * What we have stated, unless we have withdrawn it.
+ */
+own: OpinionStance | null, 
+/**
+ * An order under which we have received the goods; null if we have no voice.
+ */
+order: string | null, };
 
 export type OrderAccepted = { 
 /**
@@ -10398,7 +11732,15 @@ identifiers: Identifiers,
 /**
  * Claims, 0–12.
  */
-claims: Array<Claim>, };
+claims: Array<Claim>, 
+/**
+ * From rule set 2 on: the list price. It is public, and binds nobody.
+ */
+price?: Money, 
+/**
+ * From rule set 2 on: the units that the list price is for, 1–1,000,000; without it, one.
+ */
+price_per?: number, };
 
 export type Pallets = { 
 /**
@@ -11188,7 +12530,7 @@ currencies: Array<string>,
  */
 total: string | null, };
 
-export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted };
+export type Payload = { "kind": "parties.registered.1", "body": Registered } | { "kind": "parties.updated.1", "body": Updated } | { "kind": "parties.mandate-granted.1", "body": MandateGranted } | { "kind": "parties.mandate-revoked.1", "body": MandateRevoked } | { "kind": "parties.root-replaced.1", "body": RootReplaced } | { "kind": "parties.recovery-named.1", "body": RecoveryNamed } | { "kind": "parties.partner-named.1", "body": PartnerNamed } | { "kind": "parties.partner-linked.1", "body": PartnerLinked } | { "kind": "parties.partner-amended.1", "body": Amendment<PartnerNamed> } | { "kind": "parties.account-stated.1", "body": AccountStated } | { "kind": "supply-chain.product-amended.1", "body": Amendment<ProductDefined> } | { "kind": "supply-chain.product-defined.1", "body": ProductDefined } | { "kind": "supply-chain.lot-made.1", "body": LotMade } | { "kind": "supply-chain.serial-made.1", "body": SerialMade } | { "kind": "supply-chain.processed.1", "body": Processed } | { "kind": "supply-chain.reserved.1", "body": Reservation } | { "kind": "supply-chain.released.1", "body": Release } | { "kind": "supply-chain.event-captured.1", "body": EventCaptured } | { "kind": "supply-chain.inspected.1", "body": Inspected } | { "kind": "supply-chain.corrected.1", "body": GoodsCorrected } | { "kind": "supply-chain.recalled.1", "body": Recalled } | { "kind": "supply-chain.recall-ended.1", "body": RecallEnded } | { "kind": "supply-chain.confirmed.1", "body": GoodsConfirmed } | { "kind": "supply-chain.published.1", "body": Published } | { "kind": "supply-chain.series-made.1", "body": SeriesMade } | { "kind": "logistics.shipment-planned.1", "body": ShipmentPlanned } | { "kind": "logistics.shipment-amended.1", "body": Amendment<ShipmentPlanned> } | { "kind": "logistics.packed.1", "body": Packed } | { "kind": "logistics.reserved.1", "body": Reservation } | { "kind": "logistics.released.1", "body": Release } | { "kind": "logistics.departed.1", "body": Departed } | { "kind": "logistics.arrived.1", "body": Arrived } | { "kind": "logistics.delivered.1", "body": Delivered } | { "kind": "logistics.handover-offered.1", "body": HandoverOffered } | { "kind": "logistics.handover-accepted.1", "body": HandoverAccepted } | { "kind": "logistics.handover-ended.1", "body": HandoverEnded } | { "kind": "logistics.custody-stated.1", "body": CustodyStated } | { "kind": "logistics.exception-raised.1", "body": ExceptionRaised } | { "kind": "logistics.exception-resolved.1", "body": ExceptionResolved } | { "kind": "logistics.corrected.1", "body": ShipmentCorrected } | { "kind": "logistics.confirmed.1", "body": ShipmentConfirmed } | { "kind": "marketplace.listed.1", "body": Listed } | { "kind": "marketplace.listing-changed.1", "body": ListingChanged } | { "kind": "marketplace.listing-ended.1", "body": ListingEnded } | { "kind": "marketplace.certified.1", "body": Certified } | { "kind": "marketplace.certificate-revoked.1", "body": CertificateRevoked } | { "kind": "marketplace.enquired.1", "body": Enquired } | { "kind": "marketplace.quoted.1", "body": Quoted } | { "kind": "marketplace.quotation-issued.1", "body": QuotationIssued } | { "kind": "marketplace.ordered.1", "body": Ordered } | { "kind": "marketplace.accepted.1", "body": OrderAccepted } | { "kind": "marketplace.declined.1", "body": OrderDeclined } | { "kind": "marketplace.order-entered.1", "body": OrderEntered } | { "kind": "marketplace.change-offered.1", "body": ChangeOffered } | { "kind": "marketplace.change-answered.1", "body": ChangeAnswered } | { "kind": "marketplace.received.1", "body": GoodsReceived } | { "kind": "marketplace.invoiced.1", "body": Invoiced } | { "kind": "marketplace.invoice-answered.1", "body": InvoiceAnswered } | { "kind": "marketplace.paid.1", "body": InvoicePaid } | { "kind": "marketplace.payment-confirmed.1", "body": PaymentConfirmed } | { "kind": "marketplace.credited.1", "body": Credited } | { "kind": "marketplace.return-asked.1", "body": ReturnAsked } | { "kind": "marketplace.return-answered.1", "body": ReturnAnswered } | { "kind": "marketplace.return-closed.1", "body": ReturnClosed } | { "kind": "marketplace.refund-answered.1", "body": RefundAnswered } | { "kind": "marketplace.reviewed.1", "body": Reviewed } | { "kind": "marketplace.review-answered.1", "body": ReviewAnswered } | { "kind": "marketplace.confirmed.1", "body": OrderConfirmed } | { "kind": "marketplace.part.1", "body": OrderPart } | { "kind": "marketplace.opinion-stated.1", "body": OpinionStated } | { "kind": "marketplace.tender-opened.1", "body": TenderOpened } | { "kind": "marketplace.tender-closed.1", "body": TenderClosed } | { "kind": "contracts.offered.1", "body": ContractOffered } | { "kind": "contracts.accepted.1", "body": ContractAccepted } | { "kind": "contracts.declined.1", "body": ContractDeclined } | { "kind": "contracts.shown.1", "body": CertificateShown } | { "kind": "contracts.claimed.1", "body": ContractClaimed } | { "kind": "contracts.disputed.1", "body": ClaimDisputed } | { "kind": "contracts.settlement-offered.1", "body": SettlementOffered } | { "kind": "contracts.settlement-accepted.1", "body": SettlementAccepted } | { "kind": "contracts.met.1", "body": ObligationMet } | { "kind": "contracts.part.1", "body": OrderPart } | { "kind": "contracts.facts-stated.1", "body": FactsStated } | { "kind": "contracts.amendment-offered.1", "body": AmendmentOffered } | { "kind": "contracts.amendment-answered.1", "body": AmendmentAnswered } | { "kind": "contracts.referred.1", "body": ClaimReferred } | { "kind": "contracts.contested.1", "body": EntryContested } | { "kind": "contracts.statement.1", "body": DisputeStatement } | { "kind": "contracts.dispute-answered.1", "body": DisputeAnswered } | { "kind": "customs.filed.1", "body": FilingMade } | { "kind": "customs.amended.1", "body": FilingAmended } | { "kind": "customs.part.1", "body": DeclarationPart } | { "kind": "customs.withdrawn.1", "body": FilingWithdrawn } | { "kind": "customs.requested.1", "body": DocumentRequested } | { "kind": "customs.supplied.1", "body": DocumentSupplied } | { "kind": "customs.decided.1", "body": CustomsDecided } | { "kind": "customs.appealed.1", "body": DecisionAppealed } | { "kind": "customs.appeal-answered.1", "body": AppealAnswered } | { "kind": "credit.inquired.1", "body": CreditInquired } | { "kind": "credit.answered.1", "body": CreditAnswered } | { "kind": "credit.read.1", "body": CreditRead } | { "kind": "credit.guarantee-offered.1", "body": GuaranteeOffered } | { "kind": "credit.guarantee-accepted.1", "body": GuaranteeAccepted } | { "kind": "credit.guarantee-called.1", "body": GuaranteeCalled } | { "kind": "credit.guarantee-released.1", "body": GuaranteeReleased } | { "kind": "credit.finance-asked.1", "body": FinanceRequested } | { "kind": "credit.finance-offered.1", "body": FinanceOffered } | { "kind": "credit.finance-accepted.1", "body": FinanceAccepted } | { "kind": "credit.finance-drawn.1", "body": FinanceDrawn } | { "kind": "credit.finance-repaid.1", "body": FinanceRepaid } | { "kind": "credit.finance-ended.1", "body": FinanceEnded } | { "kind": "credit.finance-declined.1", "body": FinanceDeclined } | { "kind": "credit.loan-proposed.1", "body": LoanProposed } | { "kind": "credit.loan-updated.1", "body": LoanUpdated } | { "kind": "grants.given.1", "body": GrantGiven } | { "kind": "grants.ended.1", "body": GrantEnded } | { "kind": "parties.annotated.1", "body": Annotation } | { "kind": "supply-chain.annotated.1", "body": Annotation } | { "kind": "logistics.annotated.1", "body": Annotation } | { "kind": "marketplace.annotated.1", "body": Annotation } | { "kind": "customs.annotated.1", "body": Annotation } | { "kind": "alliance.member-voted.1", "body": MemberVoted } | { "kind": "alliance.validators-proposed.1", "body": ValidatorsProposed } | { "kind": "alliance.validators-voted.1", "body": ValidatorsVoted } | { "kind": "alliance.double-voted.1", "body": DoubleVoted } | { "kind": "alliance.difficulty-voted.1", "body": DifficultyVoted };
 
 export type PaymentConfirmed = { 
 /**
@@ -11273,6 +12615,24 @@ transfer: BankTransfer,
  * False while only the buyer has reported it.
  */
 confirmed: boolean, };
+
+export type PaymentRecord = { 
+/**
+ * Paid by the due day.
+ */
+on_time: number, 
+/**
+ * Paid later.
+ */
+late: number, 
+/**
+ * Past the due day and not paid.
+ */
+overdue: number, 
+/**
+ * The longest delay, in days.
+ */
+worst_days: number, };
 
 export type PaymentTrigger = "deposit" | "before-shipment" | "bl-copy" | "letter-of-credit" | "net";
 
@@ -11567,6 +12927,24 @@ text: string,
  */
 limit: number, };
 
+export type PledgeTotals = { 
+/**
+ * The group order.
+ */
+tender: string, 
+/**
+ * The number of firms that have pledged.
+ */
+buyers: number, 
+/**
+ * The sum of their pledges.
+ */
+quantity: Quantity, 
+/**
+ * Whether that reaches the target.
+ */
+reached: boolean, };
+
 export type PlotsClaim = { 
 /**
  * Who declared it, if not the owner of the goods.
@@ -11616,6 +12994,40 @@ code: string | null,
  * RecordId of its source.
  */
 record: string | null, };
+
+export type PriceComparison = { 
+/**
+ * The line, from 1.
+ */
+line: number, 
+/**
+ * The leading digits of the tariff code that the compared lines share.
+ */
+tariff: string, 
+/**
+ * ISO 4217 code; empty if the table names none.
+ */
+currency: string, 
+/**
+ * Whether the prices are per kilogram rather than per unit.
+ */
+per_kg: boolean, 
+/**
+ * The declared price.
+ */
+price: Decimal, 
+/**
+ * The median.
+ */
+median: Decimal, 
+/**
+ * The number of compared lines.
+ */
+count: number, 
+/**
+ * The price in percent of the median.
+ */
+percent: number, };
 
 export type PriceList = { 
 /**
@@ -12652,6 +14064,8 @@ unmended: UserError | null,
  */
 aside: string | null, };
 
+export type RepaymentMethod = "bullet" | "equal-principal" | "annuity";
+
 export type ReplayedRecord = { 
 /**
  * RecordId.
@@ -13008,6 +14422,44 @@ stars: number,
  */
 text: LocalText, };
 
+export type RiskModelSummary = { 
+/**
+ * The header of the labels.
+ */
+label: string, 
+/**
+ * Labelled rows.
+ */
+rows: number, 
+/**
+ * Those with an offence.
+ */
+offences: number, 
+/**
+ * The names of its terms.
+ */
+terms: Array<string>, 
+/**
+ * The result of training without the newest fifth of the rows and ranking that.
+ */
+held_out: RiskTrial, };
+
+export type RiskReason = { 
+/**
+ * Where it comes from.
+ */
+source: RiskSource, 
+/**
+ * Its part of the case's points.
+ */
+points: number, 
+/**
+ * The reason in words.
+ */
+text: LocalText, };
+
+export type RiskSource = "finding" | "history" | "price" | "identifier" | "sanctions" | "model";
+
 export type RiskTransfer = { 
 /**
  * The rule.
@@ -13021,6 +14473,24 @@ place: Place | null,
  * The time of the first movement which shows that it has passed.
  */
 passed: string | null, };
+
+export type RiskTrial = { 
+/**
+ * The rows.
+ */
+rows: number, 
+/**
+ * The share of offences among all of them, in basis points.
+ */
+base: number, 
+/**
+ * The share among the 5 % with the highest scores.
+ */
+top_5: number, 
+/**
+ * The share among the highest 10 %.
+ */
+top_10: number, };
 
 export type Role = "manufacturer" | "exporter" | "buyer" | "carrier" | "forwarder" | "warehouse" | "inspector" | "authority" | "lender";
 
@@ -13151,7 +14621,11 @@ pending?: boolean,
 /**
  * Shipments: parties, conveyance and dates.
  */
-transport?: RowTransport, };
+transport?: RowTransport, 
+/**
+ * Listings: picture and list price.
+ */
+offer?: RowOffer, };
 
 export type RowChange = { "hs": string } | { "origin": string } | { "country": string } | { "role": Role } | { "archived": boolean };
 
@@ -13196,6 +14670,20 @@ before: unknown,
  * After.
  */
 after: unknown, };
+
+export type RowOffer = { 
+/**
+ * SHA-256 of its first picture.
+ */
+picture: string | null, 
+/**
+ * The list price.
+ */
+price: Money | null, 
+/**
+ * The units that it is for.
+ */
+price_per: number, };
 
 export type RowProblem = { 
 /**
@@ -13337,6 +14825,112 @@ can_approve: boolean,
  */
 approving_weight: number | null, };
 
+export type SanctionsClearance = { 
+/**
+ * Why.
+ */
+note: string, 
+/**
+ * When.
+ */
+at: string, };
+
+export type SanctionsFormat = "ofac" | "un" | "eu" | "table";
+
+export type SanctionsHit = { 
+/**
+ * Identifies this name with this entry, also in later editions of the list.
+ */
+id: string, 
+/**
+ * The screened name.
+ */
+name: string, 
+/**
+ * The party or partner that has it, if any.
+ */
+subject: string | null, 
+/**
+ * The list's name.
+ */
+list: string, 
+/**
+ * The entry's number on the list; may be empty.
+ */
+reference: string, 
+/**
+ * The entry's main name.
+ */
+entry: string, 
+/**
+ * The entry's name that matched: the main one or an alias.
+ */
+listed: string, 
+/**
+ * The sanctions programmes; may be empty.
+ */
+programme: string, 
+/**
+ * What helps to tell it from a namesake, in the list's words: type, birth, places, remarks.
+ */
+details: string, 
+/**
+ * The similarity of the names, from 85 to 100. It is not a probability.
+ */
+score: number, 
+/**
+ * The words that were paired, in Latin letters: the screened name's, and the listed one's.
+ */
+words: Array<[string, string]>, 
+/**
+ * Null while the hit is open.
+ */
+cleared: SanctionsClearance | null, };
+
+export type SanctionsList = { 
+/**
+ * Its name. An import replaces the list with the same name.
+ */
+name: string, 
+/**
+ * The format of its file.
+ */
+format: SanctionsFormat, 
+/**
+ * The day of its file, `YYYY-MM-DD`.
+ */
+date: string, 
+/**
+ * Whether that is more than 30 days ago.
+ */
+outdated: boolean, 
+/**
+ * Persons, firms and vessels.
+ */
+entries: number, 
+/**
+ * Their other names.
+ */
+aliases: number, 
+/**
+ * The entries of the list that it replaced, if any.
+ */
+entries_before: number | null, };
+
+export type SanctionsScreening = { 
+/**
+ * The lists used. Without any, nothing was screened.
+ */
+lists: Array<SanctionsList>, 
+/**
+ * The number of names or firms screened.
+ */
+screened: number, 
+/**
+ * The open hits before the cleared ones, each the most similar first.
+ */
+hits: Array<SanctionsHit>, };
+
 export type SavedView = { 
 /**
  * Its name, 1–60 characters. It replaces a view of that name in the same table.
@@ -13424,6 +15018,16 @@ label?: LabelAnswer,
  * The SSCC on the label.
  */
 sscc?: string, };
+
+export type SellerReply = { 
+/**
+ * The text.
+ */
+text: LocalText, 
+/**
+ * Witnessed time.
+ */
+time: string, };
 
 export type SerialAlarm = "second-claim" | "sale-after-destruction" | "impossible-travel" | "never-made";
 
@@ -13779,6 +15383,10 @@ shared: boolean,
  * Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
  */
 unsent: number, 
+/**
+ * Present while records are being stamped for an open network.
+ */
+stamping?: StampingProgress, 
 /**
  * Drafts.
  */
@@ -14275,6 +15883,30 @@ next: number, };
 
 export type Stage = "planned" | "packed" | "under-way" | "at-place" | "delivered" | "cancelled";
 
+export type StampStatus = { 
+/**
+ * The difficulty in force; each step doubles the work.
+ */
+difficulty: number, 
+/**
+ * The average time that this machine takes to stamp a record of 1 KiB, in milliseconds.
+ */
+millis: number, 
+/**
+ * The operators' votes since the last change, sorted by party.
+ */
+votes: Array<DifficultyVoteLine>, };
+
+export type StampingProgress = { 
+/**
+ * The records without a stamp.
+ */
+records: number, 
+/**
+ * The expected time, in seconds.
+ */
+seconds: number, };
+
 export type StatusEvent = { 
 /**
  * Its row of the sheet, or its number in the document from 1.
@@ -14634,7 +16266,7 @@ is_proved: boolean,
  */
 sightings: Array<SightingLine>, };
 
-export type Table = "products" | "lots" | "items" | "shipments" | "parties" | "listings" | "certificates" | "orders" | "invoices" | "contracts" | "filings" | "inquiries" | "guarantees" | "finance";
+export type Table = "products" | "lots" | "items" | "shipments" | "parties" | "listings" | "certificates" | "tenders" | "orders" | "invoices" | "contracts" | "disputes" | "filings" | "inquiries" | "guarantees" | "finance" | "loans";
 
 export type TariffLine = { 
 /**
@@ -14751,6 +16383,150 @@ readings: Array<[number, number]>,
  * Oldest first.
  */
 excursions: Array<TemperatureExcursion>, };
+
+export type TenderClosed = { 
+/**
+ * The tender.
+ */
+tender: string, };
+
+export type TenderLine = { 
+/**
+ * What it is; at most 100 code points per language.
+ */
+name: LocalText, 
+/**
+ * How much.
+ */
+quantity: Quantity, };
+
+export type TenderOpened = { 
+/**
+ * Our own number, 1–60 code points. Quotations name it as their reference.
+ */
+number: string, 
+/**
+ * The goods asked for: 1–50 lines.
+ */
+lines?: Array<TenderLine>, 
+/**
+ * The listing to be ordered together.
+ */
+listing?: string, 
+/**
+ * The quantity that the group aims for, in the product's unit.
+ */
+target?: Quantity, 
+/**
+ * The delivery terms that prices are asked for.
+ */
+delivery: Delivery, 
+/**
+ * Witnessed time until which quotations or pledges are invited.
+ */
+until: string, 
+/**
+ * Further requirements; at most 1,000 code points per language.
+ */
+text?: LocalText, };
+
+export type TenderOrder = { 
+/**
+ * The subject of its order.
+ */
+subject: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The firm that quoted or pledged.
+ */
+firm: LocalText, 
+/**
+ * Its stage.
+ */
+stage: OrderStage, 
+/**
+ * Its delivery terms.
+ */
+delivery: Delivery | null, 
+/**
+ * When its open offer expires.
+ */
+until: string | null, 
+/**
+ * That offer has expired.
+ */
+over: boolean, 
+/**
+ * Its lines, prices and payment terms.
+ */
+sheet: OrderSheet, };
+
+export type TenderStep = { "pledge": { 
+/**
+ * How much, in the unit of the target.
+ */
+quantity: Quantity, } } | { "price": { 
+/**
+ * The price.
+ */
+price: Money, 
+/**
+ * The units that it is for; without it, one.
+ */
+price_per?: number, 
+/**
+ * Days to pay an invoice.
+ */
+days: number, 
+/**
+ * Until when the buyers can order.
+ */
+until: string, } } | { "close": Record<symbol, never> };
+
+export type TenderView = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * The buyer that opened it.
+ */
+buyer: string, 
+/**
+ * The seller, if it is a group order.
+ */
+seller: string | null, 
+/**
+ * What was published.
+ */
+terms: TenderOpened, 
+/**
+ * It was closed.
+ */
+closed: boolean, 
+/**
+ * It is neither closed nor past its deadline.
+ */
+open: boolean, };
+
+export type ThirdParty = { 
+/**
+ * Days from a referral in which it may decide, 7–180.
+ */
+days: number, 
+/**
+ * A registered firm that is neither side.
+ */
+party: string, 
+/**
+ * What it may do.
+ */
+role: ThirdPartyRole, };
+
+export type ThirdPartyRole = "mediator" | "arbitrator";
 
 export type TicketStatus = "open" | "repaired" | "replaced" | "refunded" | "rejected";
 
@@ -14911,11 +16687,11 @@ departed?: string,
  */
 planned?: string, 
 /**
- * The total of an order or invoice.
+ * The total of an order or invoice; the amount of a financed invoice, a loan or a guarantee.
  */
 amount?: Money, 
 /**
- * What is left to pay of an invoice.
+ * What is left to pay of an invoice, an advance or a loan's principal; what a guarantor has at risk.
  */
 balance?: Money, 
 /**
@@ -15310,7 +17086,51 @@ export type VerifyCheck = { name: string, passed: boolean, reason: string | null
 
 export type VerifyReport = { verdict: "accepted" | "consistent" | "refused" | "unreadable", network: string | null, as_of: { height: number, time: string } | null, first_failed: string | null, checks: Array<VerifyCheck>, not_proved: Array<string>, };
 
-export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "disclosed" } & DisclosedGoods | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView | { "type": "grant" } & GrantsView;
+export type View = { "type": "product" } & ProductView | { "type": "lot" } & LotView | { "type": "item" } & SerialView | { "type": "disclosed" } & DisclosedGoods | { "type": "event" } & EventView | { "type": "shipment" } & ShipmentView | { "type": "party" } & PartyView | { "type": "partner" } & PartyView | { "type": "listing" } & ListingView | { "type": "certificate" } & CertificateView | { "type": "review" } & ReviewView | { "type": "tender" } & TenderView | { "type": "order" } & OrderView | { "type": "invoice" } & InvoiceView | { "type": "contract" } & ContractView | { "type": "dispute" } & DisputeView | { "type": "filing" } & FilingView | { "type": "credit" } & CreditFileView | { "type": "inquiry" } & InquiryView | { "type": "guarantee" } & GuaranteeView | { "type": "finance" } & FinanceView | { "type": "loan" } & LoanView | { "type": "grant" } & GrantsView;
+
+export type VoiceCount = { 
+/**
+ * How many count.
+ */
+counted: number, 
+/**
+ * How many there are.
+ */
+total: number, 
+/**
+ * At most 50: those that count first, and among equals the newest.
+ */
+voices: Array<BuyerVoice>, };
+
+export type VoiceStatus = "counts" | "dependent" | "expired" | "suspended";
+
+export type WorklistPage = { 
+/**
+ * The first of those asked for.
+ */
+cases: Array<OfficerCase>, 
+/**
+ * Open cases that match the words.
+ */
+open: number, 
+/**
+ * Closed cases that match them.
+ */
+closed: number, 
+/**
+ * The names of the tables that have undecided declarations.
+ */
+tables: Array<string>, };
+
+export type WorklistQuery = { 
+/**
+ * Closed cases, newest first, instead of open ones by risk.
+ */
+closed: boolean, 
+/**
+ * Words that all occur in the case: an MRN, an EORI number, a name, goods.
+ */
+text: string, };
 
 export type Worksheet = { 
 /**
