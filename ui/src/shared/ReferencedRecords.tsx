@@ -17,6 +17,9 @@ interface ReferencedRecordsProps {
   shown: readonly string[];
 }
 
+/** References that are not embedded: a declaration is too long, facts are packed bytes, and a contest names many. */
+const LINKED_ONLY = ["declaration", "facts", "records"];
+
 /**
  * Answers that do not reference their target record: the member naming the subject whose timeline holds it, and its
  * kind.
@@ -60,8 +63,8 @@ function ReferencedRecord(props: ReferencedRecordsProps & { id: string }) {
 }
 
 export function ReferencedRecords(props: ReferencedRecordsProps) {
-  // A customs declaration is too long to embed and has its own page. A contract's facts are packed bytes.
-  const { declaration: _, facts: _facts, ...body } = bodyOf(props.payload);
+  const members = Object.entries(bodyOf(props.payload));
+  const body = Object.fromEntries(members.filter(([name]) => !LINKED_ONLY.includes(name)));
   const implicit = IMPLICIT_REFERENCES[kindOf(props.payload)];
   const subject = String((implicit && body[implicit.on]) ?? "");
   const subjectQuery = useSubject(subject || null);

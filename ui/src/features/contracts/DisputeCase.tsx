@@ -22,12 +22,14 @@ export function EntryFacts({ fault, records }: { fault: string; records: string[
     </div>
   ));
   return (
-    <Facts
-      items={[
-        [t("fields.fault"), t(`values.fault.${fault}`)],
-        [t("fields.contracts.contested.records"), links],
-      ]}
-    />
+    <div className="sr-above">
+      <Facts
+        items={[
+          [t("fields.fault"), t(`values.fault.${fault}`)],
+          [t("fields.contracts.contested.records"), links],
+        ]}
+      />
+    </div>
   );
 }
 
@@ -40,7 +42,9 @@ export function ClaimSection({ view }: { view: DisputeView }) {
     <Section title={t("disputes.claim")} id="case-claim">
       <strong>{`${(view.clause ?? 0) + 1}. ${f.local(clause.title)}`}</strong>
       <p className="sr-clause-text">{f.local(clause.text)}</p>
-      <ClaimPanel clause={clause} claim={clause.claim} names={contract.names} value={view.value} />
+      <div className="sr-above">
+        <ClaimPanel clause={clause} claim={clause.claim} names={contract.names} value={view.value} />
+      </div>
     </Section>
   );
 }
@@ -61,7 +65,9 @@ function TradeFacts({ order, names }: { order: OrderView; names: Detail["names"]
       {arrived ? t("disputes.arrived", { time: f.zoned(arrived) }) : t("disputes.not-arrived")}
     </div>
   ));
-  const invoices = order.invoices.length > 0 && <SubjectLinks ids={order.invoices} names={names} />;
+  const invoices = order.invoices.length > 0 && (
+    <SubjectLinks ids={order.invoices.map((one) => one.subject)} names={names} />
+  );
   return (
     <Facts
       items={[
