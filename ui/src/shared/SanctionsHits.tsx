@@ -7,11 +7,11 @@ import { useCall, useRefreshingMutation } from "../api/hooks";
 import {
   Banner,
   ButtonRow,
-  Facts,
   Hint,
   Link,
   QuietButton,
   SecondaryButton,
+  Soft,
   SubmitForm,
   UnfoldButton,
 } from "../components/Blocks";
@@ -53,17 +53,24 @@ function OpenHit({ hit, title, here }: { hit: SanctionsHit; title: string; here?
   const { t } = useLocale();
   const [isClearing, setClearing] = useState(false);
   const words = hit.words.map(([ours, theirs]) => (ours === theirs ? ours : `${ours} ≈ ${theirs}`));
+  const facts = [
+    [t("sanctions.alias"), hit.listed === hit.entry ? "" : hit.listed],
+    [t("sanctions.columns.programme"), hit.programme],
+    [t("sanctions.columns.reference"), hit.reference],
+    [t("sanctions.columns.score"), String(hit.score)],
+    [t("sanctions.words"), joinParts(...words)],
+  ];
   return (
     <Banner tone="late" title={title} id="sanctions-hit">
-      <Facts
-        items={[
-          [t("sanctions.alias"), hit.listed !== hit.entry && hit.listed],
-          [t("sanctions.columns.programme"), hit.programme],
-          [t("sanctions.columns.reference"), hit.reference],
-          [t("sanctions.columns.score"), hit.score],
-          [t("sanctions.words"), joinParts(...words)],
-        ]}
-      />
+      <div style={{ display: "flex", flexWrap: "wrap", gap: "4px 20px", margin: "4px 0" }}>
+        {facts
+          .filter(([, value]) => value)
+          .map(([label, value]) => (
+            <div key={label}>
+              <Soft>{label}</Soft> {value}
+            </div>
+          ))}
+      </div>
       {hit.details && <Hint>{hit.details}</Hint>}
       {isClearing ? (
         <ClearForm hit={hit} onClose={() => setClearing(false)} />
