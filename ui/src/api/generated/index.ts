@@ -159,6 +159,8 @@ about: string,
  */
 shared_with?: Array<string>, };
 
+export type AnsweredMessage = "order" | "payment" | "waybill" | "declaration" | "withdrawal" | "other";
+
 export type AppealAnswered = { 
 /**
  * The filing.
@@ -255,7 +257,7 @@ payments: PaymentRecord,
  */
 exposures: Array<LendingExposure>, 
 /**
- * Our newest inquiry that it answered with its report.
+ * Our newest inquiry that it answered with its report or with a proof of a minimum score.
  */
 inquiry: string | null, };
 
@@ -2312,7 +2314,55 @@ filing: string,
 /**
  * Details that only that client needs; none: the last ones used.
  */
-particulars: CebParticulars | null, } | { "call": "conformity", 
+particulars: CebParticulars | null, } | { "call": "filing-data", 
+/**
+ * A declaration that is being typed.
+ */
+typed?: FilingInput, 
+/**
+ * Or a filing.
+ */
+filing?: string, } | { "call": "filing-file", 
+/**
+ * The filing.
+ */
+filing: string, 
+/**
+ * The file format.
+ */
+format: FilingFormat, 
+/**
+ * The language of a sheet: `en`, `zh` or `de`.
+ */
+language: string, } | { "call": "customs-receipts", 
+/**
+ * The filing.
+ */
+filing: string, 
+/**
+ * Take its rejections and holds off Home.
+ */
+handled?: boolean, } | { "call": "customs-receipts-import", 
+/**
+ * The files.
+ */
+files: Array<CustomsReceiptFile>, } | { "call": "customs-rules", } | { "call": "customs-rules-change", 
+/**
+ * Which of them.
+ */
+part: CustomsRulesPart, 
+/**
+ * The file; null restores what is built in.
+ */
+file: string | null, } | { "call": "customs-rules-file", 
+/**
+ * Which of them.
+ */
+part: CustomsRulesPart, 
+/**
+ * The language of the headers: `en`, `zh` or `de`.
+ */
+language: string, } | { "call": "conformity", 
 /**
  * The goods, market and day.
  */
@@ -4769,6 +4819,90 @@ place?: Place,
  */
 at: EventTime, };
 
+export type CustomsOutcome = "pending" | "rejected" | "held" | "released";
+
+export type CustomsReceipt = { 
+/**
+ * The message that it answers.
+ */
+answers: AnsweredMessage, 
+/**
+ * The number in that message: of the order, the waybill or the declaration.
+ */
+number: string, 
+/**
+ * The status code: `800`. A negative one is an error.
+ */
+status: string, 
+/**
+ * Its meaning.
+ */
+outcome: CustomsOutcome, 
+/**
+ * When it was issued.
+ */
+at: string, 
+/**
+ * The system's remark, such as the reason for a rejection.
+ */
+info: string, 
+/**
+ * The number that customs gave the declaration list.
+ */
+list_number: string | null, };
+
+export type CustomsReceiptFile = { 
+/**
+ * Its name.
+ */
+name: string, 
+/**
+ * Its content, in base64.
+ */
+content: string, };
+
+export type CustomsReceiptsRead = { 
+/**
+ * Receipts that were new.
+ */
+added: number, 
+/**
+ * Receipts that had been read before.
+ */
+known: number, 
+/**
+ * The filings that they belong to: subject, number and newest receipt.
+ */
+filings: Array<[string, string, CustomsReceipt]>, 
+/**
+ * Receipts that belong to none of our filings; they are not kept.
+ */
+unmatched: Array<CustomsReceipt>, 
+/**
+ * The files that could not be read, each named in the value `file`.
+ */
+problems: Array<UserError>, };
+
+export type CustomsRules = { 
+/**
+ * The date of the rule pack in use.
+ */
+edition: Day, 
+/**
+ * Whether the user loaded it.
+ */
+custom: boolean, 
+/**
+ * The date of the built-in one.
+ */
+bundled: Day, 
+/**
+ * The user's duty rates; none are built in.
+ */
+rates: DutyRatesInfo | null, };
+
+export type CustomsRulesPart = "pack" | "rates";
+
 export type DailyBackup = { 
 /**
  * The folder that they go to; null if they are off.
@@ -4782,6 +4916,44 @@ written: string | null,
  * Why the last attempt failed.
  */
 failed: UserError | null, };
+
+export type DataElement = { 
+/**
+ * The item, from 1; null for the whole declaration.
+ */
+item: number | null, 
+/**
+ * Its name: `declarant_number`.
+ */
+name: string, 
+/**
+ * Its number in Annex B; empty if it has none.
+ */
+number: string, 
+/**
+ * Its value; empty if it has none.
+ */
+value: string, 
+/**
+ * Whether this declaration needs it.
+ */
+required: boolean, 
+/**
+ * Whether it is a member of the private field `import_form`.
+ */
+entered: boolean, 
+/**
+ * The codes to choose from; empty for text.
+ */
+codes: Array<string>, 
+/**
+ * Whether its number agrees with a national guide or customs software. None was checked against Annex B itself.
+ */
+compared: boolean, 
+/**
+ * What is missing or wrong.
+ */
+problem: UserError | null, };
 
 export type Day = string;
 
@@ -5742,6 +5914,20 @@ day: string,
  */
 basis: DepartureBasis, };
 
+export type DutyRatesInfo = { 
+/**
+ * The day on which it was loaded.
+ */
+loaded: Day, 
+/**
+ * Its rows.
+ */
+count: number, 
+/**
+ * Those of them whose duty is no plain percentage, and so is not calculated.
+ */
+specific: number, };
+
 export type DwellAlert = { 
 /**
  * The station.
@@ -6059,6 +6245,8 @@ retained: number,
 signed: unknown, };
 
 export type EstimateMethod = "transit" | "lane" | "country" | "mode" | "plan";
+
+export type EuDataSet = "H7" | "H1";
 
 export type EventCaptured = { 
 /**
@@ -6712,6 +6900,20 @@ waited: number,
  */
 held: number, };
 
+export type FilingData = { 
+/**
+ * The data set of the declaration.
+ */
+data_set: EuDataSet, 
+/**
+ * Its elements.
+ */
+elements: Array<DataElement>, 
+/**
+ * The elements of the entry summary declaration, at house level.
+ */
+summary: Array<DataElement>, };
+
 export type FilingDecisionView = { 
 /**
  * RecordId.
@@ -6779,6 +6981,8 @@ missing: Array<string>,
  * China export modes for each kind of sale.
  */
 ways: Array<ExportModes>, };
+
+export type FilingFormat = "wco" | "sheet" | "ens" | "ens-sheet";
 
 export type FilingInput = { 
 /**
@@ -6857,6 +7061,16 @@ shipment: string,
  * The declaration.
  */
 declaration: Declaration, };
+
+export type FilingReceipts = { 
+/**
+ * Oldest first.
+ */
+receipts: Array<CustomsReceipt>, 
+/**
+ * The rejections and holds that still stand.
+ */
+open: Array<CustomsReceipt>, };
 
 export type FilingRequestView = { 
 /**
@@ -10609,6 +10823,10 @@ reasons: Array<RiskReason>,
  * Each line's price against that of the same goods in other declarations.
  */
 prices: Array<PriceComparison>, 
+/**
+ * The names of its parties that have a hit on a sanctions list, cleared or not.
+ */
+sanctions_names: Array<string>, 
 /**
  * The decisions, oldest first.
  */
