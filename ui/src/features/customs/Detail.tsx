@@ -10,6 +10,7 @@ import { AwaitingAction } from "../../shared/AwaitingAction";
 import { QueryStatus } from "../../shared/CallStatus";
 import { viewOf } from "../../shared/payload";
 import { SubjectLink } from "../../shared/RecordBody";
+import { SanctionsHits } from "../../shared/SanctionsHits";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
@@ -103,7 +104,7 @@ export function CustomsDetail({ detail }: DetailProps) {
       </DetailTop>
       {view.owner === party && <CustomsFiles view={view} amendable={may("customs.amended") && !locked} />}
       {view.owner === party && hasReceipts(view) && <FilingReceipts key={view.subject} filing={view.subject} />}
-      {isAuthority && <FilingAssessment filing={view.subject} />}
+      {isAuthority ? <FilingAssessment filing={view.subject} /> : <SanctionsHits subject={view.subject} />}
       <QueryStatus query={caseQuery} />
       {one && <RiskSections customsCase={one} />}
       <Section title={t("fields.lines")} id="customs-lines">

@@ -5,6 +5,7 @@ import { useCall } from "../../../api/hooks";
 import { PlainList, Section, SoftParagraph, TableHead } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
+import { SanctionsHits } from "../../../shared/SanctionsHits";
 import { formatTariffCode } from "../../../shared/Tariff";
 
 function PriceTable({ prices }: { prices: PriceComparison[] }) {
@@ -12,7 +13,8 @@ function PriceTable({ prices }: { prices: PriceComparison[] }) {
   const price = (line: PriceComparison, amount: string) => {
     const [whole = "0", fraction = ""] = amount.split(".");
     const scale = whole === "0" ? 4 : 2;
-    const digits = f.digits({ value: Number(whole + fraction.padEnd(scale, "0").slice(0, scale)), scale });
+    const carry = fraction.charAt(scale) >= "5" ? 1 : 0;
+    const digits = f.digits({ value: Number(whole + fraction.padEnd(scale, "0").slice(0, scale)) + carry, scale });
     return t(line.per_kg ? "risk.prices.per-kg" : "risk.prices.per-unit", { price: `${digits} ${line.currency}` });
   };
   const [first, ...others] = ["line", "declared", "median", "percent", "count"].map((name) => t(`risk.prices.${name}`));
@@ -46,6 +48,7 @@ export function Assessment({ one }: { one: OfficerCase }) {
     lines.push({ points: below.reduce((sum, it) => sum + it.points, 0), text: t("risk.findings-below") });
   return (
     <>
+      {one.sanctions_names.length > 0 && <SanctionsHits names={one.sanctions_names} />}
       <Section title={f.pair(t("risk.assessment"), t("customs.points", { count: one.points }))} id="assessment">
         {!lines.length && <SoftParagraph>{t("customs.nothing-found")}</SoftParagraph>}
         <PlainList>

@@ -21,8 +21,18 @@ const CHEAP: OfficerCase = {
     { source: "price", points: 13, text: { en: "Far below the median." } },
   ],
   prices: [
-    { line: 1, tariff: "630231", currency: "EUR", per_kg: true, price: "2", median: "20.5", count: 22, percent: 10 },
+    {
+      line: 1,
+      tariff: "630231",
+      currency: "EUR",
+      per_kg: true,
+      price: "1.996",
+      median: "20.5",
+      count: 22,
+      percent: 10,
+    },
   ],
+  sanctions_names: [],
   decisions: [],
   row: null,
   waited: null,
@@ -39,6 +49,24 @@ it("lists a filing with its reasons, waiting time and appeal", async () => {
   for (const text of ["33", /441 kg were packed/, "Far below the median.", "3 hours", "Answer the appeal", /is right/])
     expect(line.getByText(text)).toBeTruthy();
   expect(await axeViolations()).toEqual([]);
+});
+
+it("leaves out minor reasons that most cases have", async () => {
+  const unpacked = { source: "finding", points: 3, text: { en: "No lots are packed." } } as const;
+  const usual = Array.from({ length: 10 }, (_, n) => ({ ...CHEAP, id: `u${n}`, points: 3, reasons: [unpacked] }));
+  const split = { ...CHEAP, reasons: [unpacked, { ...unpacked, text: { en: "It may be split." } }] };
+  renderApp(READY_SESSION, "#/customs/desk", { worklist: () => pageOf([split, ...usual]) });
+  expect(await screen.findByText("It may be split.")).toBeTruthy();
+  expect(screen.getAllByText(/Only minor findings/)).toHaveLength(10);
+  expect(screen.queryByText("No lots are packed.")).toBeNull();
+});
+
+it("screens the parties that have a sanctions hit on the case's page", async () => {
+  const transport = renderApp(READY_SESSION, "#/customs/case?id=ab12", {
+    "officer-case": () => ({ ...CHEAP, sanctions_names: ["Rhein Home"] }),
+  });
+  const asked = { call: "sanctions-screen", names: ["Rhein Home"], subject: null };
+  await waitFor(() => expect(requestsOf(transport, "sanctions-screen")).toEqual([asked]));
 });
 
 it("says when nothing waits, and searches the closed cases", async () => {
