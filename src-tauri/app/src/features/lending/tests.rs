@@ -200,6 +200,9 @@ impl Firms {
             json!({ "order": order, "offer": offer }),
             none(),
         );
+        // An answer to the invoice that is reviewed before the acceptance arrives would have to be reviewed again.
+        let open = json!({ "call": "open", "subject": order });
+        buyer.wait_until(&open, "the order is agreed", |page| page["view"]["stage"] == "agreed");
         let invoiced = json!({ "number": number, "order": order, "due": FAR_FUTURE });
         let id = confirm(
             seller,
