@@ -6,7 +6,7 @@ import { PlainList } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format";
 
 /** More faults than these are only counted. */
-const MAX_LISTED = 12;
+const MAX_LISTED = 20;
 
 export const isFaulty = (element: DataElement) => element.problem !== null;
 export const keyOf = (element: DataElement) => `${element.item}.${element.name}`;

@@ -20,6 +20,10 @@ export const FilingDataContext = createContext<FilingData | null>(null);
 const entriesOf = (value: unknown): Entries =>
   Object.fromEntries(Object.entries(value ?? {}).filter((entry) => typeof entry[1] === "string" && entry[1] !== ""));
 
+/** A record's members are sorted by name; its reader expects the parties and the procedure first. */
+const FIRST = ["declarant_name", "declarant", "representative", "exporter", "consignee", "requested", "previous_proc"];
+const rank = ([name]: [string, string]) => [...FIRST, ""].findIndex((start) => name.startsWith(start));
+
 function EntryFacts({ entries }: { entries: Array<[string, string]> }) {
   const texts = useElementTexts();
   return <Facts items={entries.map(([name, text]) => [texts.label({ name }), texts.value(name, text)])} />;
@@ -126,5 +130,5 @@ export const importFormField: CustomField = {
     return Object.keys(entries).length > 0 ? { value: entries } : {};
   },
   fill: entriesOf,
-  Display: ({ value }) => <EntryFacts entries={Object.entries(entriesOf(value))} />,
+  Display: ({ value }) => <EntryFacts entries={Object.entries(entriesOf(value)).sort((a, b) => rank(a) - rank(b))} />,
 };
