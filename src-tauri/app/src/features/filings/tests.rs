@@ -365,6 +365,8 @@ fn rates_are_read_as_spreadsheets_write_them() {
     for (text, code) in [
         ("Name,Price\nLamp,3\n", "filings.rates-columns"),
         ("Code,Rate\n9405,high\n", "filings.rates-cell"),
+        ("Code,Rate\n9405,n/a\n", "filings.rates-cell"),
+        ("Code,Rate\n9405,3.2E+00\n", "filings.rates-cell"),
         ("Code,Rate\n9405,-3\n", "filings.rates-cell"),
         ("Code,Rate\n9405,3\n9405,4\n", "filings.rates-twice"),
     ] {

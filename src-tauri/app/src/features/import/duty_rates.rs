@@ -86,7 +86,7 @@ fn read_rows(rows: &[Vec<Cell>], columns: [Option<usize>; 5]) -> Result<Vec<Duty
         };
         let percent = parse_rate(rate, are_fractions);
         // A duty by weight or number is kept as text, so that its goods do not get the rate of a shorter code.
-        if percent.is_none() && !["+", "/", "€", "EUR"].iter().any(|mark| rate.text.contains(mark)) {
+        if percent.is_none() && !is_specific(&rate.text) {
             return Err(wrong(rate));
         }
         let read = DutyRate {
@@ -125,6 +125,12 @@ fn parse_code(cell: &Cell) -> Option<String> {
         (_, false) => format!("0{digits}"),
     };
     ((2..=10).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit())).then_some(digits)
+}
+
+/// `13.1 EUR/hl` or `9 % + EA`, but not `n/a` or `#DIV/0!`.
+fn is_specific(text: &str) -> bool {
+    let has_mark = ["/", " +", "%+", "€", "EUR"].iter().any(|mark| text.contains(mark));
+    has_mark && text.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '€' | 'E'))
 }
 
 fn parse_rate(cell: &Cell, are_fractions: bool) -> Option<Bps> {
