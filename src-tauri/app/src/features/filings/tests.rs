@@ -214,6 +214,25 @@ fn files_of_a_declaration_are_read_back_alike() {
 }
 
 #[test]
+fn complete_h7_has_no_gaps_and_is_read_back_as_h7() {
+    let border = Border::as_role("buyer");
+    let gaps = problems(&border.typed_data(&border.draft("eu-h7"))["elements"]);
+    assert!(gaps.contains(&"location format.missing".to_owned()), "{gaps:?}");
+    let draft = border.completed("eu-h7");
+    assert_eq!(problems(&border.typed_data(&draft)["elements"]), [""; 0]);
+    let filing = border.file(&draft);
+    let xml = border.content(json!({ "call": "filing-file", "filing": filing, "format": "wco", "language": "en" }));
+    let files = CustomsFiles::read(&[("file", &xml)]).unwrap();
+    let gaps: Vec<String> = files.gaps(Packs::bundled()).into_iter().map(|gap| gap.1.name).collect();
+    assert_eq!(gaps, [""; 0]);
+    let read = json!(files.parsed.consignments[0].declaration);
+    assert_eq!(
+        [&read["regime"], &read["number"]],
+        ["eu-h7", draft["body"]["number"].as_str().unwrap()]
+    );
+}
+
+#[test]
 fn every_element_has_a_name() {
     let header = elements::FILED.iter().chain(elements::ENTERED).chain(elements::DERIVED);
     for row in header.chain(elements::FILED_ITEM).chain(elements::DERIVED_ITEM) {
