@@ -276,6 +276,11 @@ fn a_light_desktop_assesses_offers_declines_and_lends() {
     let first = firms.request("1");
     let offer = json!({ "finance": first, "advance": 8_000, "fee": 100, "until": FAR_FUTURE });
     let offer = confirm(bank, "credit.finance-offered", offer, json!({}));
+    let list = json!({ "call": "list", "table": "finance", "text": "", "chip": "all", "sort": "at",
+        "descending": true, "offset": 0, "limit": 1 });
+    for firm in [bank, seller] {
+        firm.wait_until(&list, "the offer shows", |page| page["rows"][0]["status"] == "offered");
+    }
     let invoice = seller.subject("invoice", "1");
     let accepted = json!({ "finance": first, "invoice": invoice, "offer": offer, "lender": bank.party });
     confirm(seller, "credit.finance-accepted", accepted, json!({}));

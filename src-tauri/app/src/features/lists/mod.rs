@@ -14,7 +14,7 @@ use crate::core::convert::{check_limit, encode_base64, parse_language, saturatin
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::billing::days;
-use crate::query::lending::figures::mark_declined;
+use crate::query::lending::figures::mark_answered;
 use crate::query::pending::PendingView;
 use chrono::{Datelike as _, NaiveDate};
 use node::{RowPage, RowQuery};
@@ -121,7 +121,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
 pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32, trade: bool) -> Result<Rows> {
     let pending = PendingView::new(workspace);
     let mut page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
-    page.rows.iter_mut().for_each(|row| mark_declined(&pending, row));
+    page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
     let facts = |row: &Row| -> TradeFacts { facts::read(&pending, row) };
     Ok(Rows {
         trade: trade.then(|| page.rows.iter().map(facts).collect()),
@@ -143,7 +143,7 @@ pub(crate) fn export(
     workspace.node.wait_for_views();
     let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS)?;
-    page.rows.iter_mut().for_each(|row| mark_declined(&pending, row));
+    page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
     if page.total > MAX_FILE_ROWS {
         return Err(too_long());
     }

@@ -127,12 +127,22 @@ impl Figures {
     }
 }
 
-/// Shows a request as declined to a lender that has declined it, whatever the other lenders do.
-pub(crate) fn mark_declined(pending: &PendingView<'_>, row: &mut Row) {
-    let subject = row.subject.parse::<Subject>().ok().filter(|_| row.r#type == "finance");
-    if let Some(State::Finance(finance)) = subject.and_then(|subject| pending.state(&subject)).as_deref()
-        && finance.declined.contains(&pending.workspace.party())
-    {
+/// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.
+pub(crate) fn mark_answered(pending: &PendingView<'_>, row: &mut Row) {
+    let Some(subject) = row.subject.parse::<Subject>().ok().filter(|_| row.r#type == "finance") else {
+        return;
+    };
+    let state = pending.state(&subject);
+    let Some(State::Finance(finance)) = state.as_deref() else {
+        return;
+    };
+    let (us, now) = (pending.workspace.party(), pending.workspace.clock.now());
+    let is_seller = subject.owner() == Some(us);
+    let mut offers = finance.offers.iter();
+    let is_offered = offers.any(|offer| now <= offer.until && (is_seller || offer.lender == us));
+    if finance.declined.contains(&us) {
         "declined".clone_into(&mut row.status);
+    } else if is_offered && finance.stage == FinanceStage::Asked {
+        "offered".clone_into(&mut row.status);
     }
 }
