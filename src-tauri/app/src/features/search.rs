@@ -1,7 +1,9 @@
 //! The global search field.
 
 use super::sightings;
+use super::worklist::numbers::filing_mrn;
 use crate::api::SearchResults;
+use crate::business::customs::newest_filings;
 use crate::core::convert::{check_limit, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -12,6 +14,9 @@ use crate::reference::gs1::{self, Label};
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
 use systems::view::Row;
+
+/// Characters of an MRN, and of China's number of a declaration.
+const MRN_LENGTH: usize = 18;
 
 /// Adds the container that only EPCIS events describe, and the lots in it, whose recalls a scan shows.
 fn add_container(
@@ -31,6 +36,20 @@ fn add_container(
         rows.insert(usize::from(!is_first), found.row);
     }
     Ok(())
+}
+
+/// Our newest filings with this MRN, which is sealed and so not in the index.
+fn filings_with_mrn(workspace: &Workspace, text: &str) -> Result<Vec<Row>> {
+    let (wanted, mut rows) = (text.replace([' ', '-'], "").to_ascii_uppercase(), Vec::new());
+    if wanted.len() != MRN_LENGTH || !wanted.starts_with(|first: char| first.is_ascii_digit()) {
+        return Ok(rows);
+    }
+    for view in newest_filings(workspace, &workspace.party().to_string())? {
+        if filing_mrn(workspace, &view.subject)?.is_some_and(|mrn| mrn == wanted) {
+            rows.push(names::row(workspace, &parse_subject(&view.subject)?)?);
+        }
+    }
+    Ok(rows)
 }
 
 /// Searches by free text, number, code, scanned label or record id.
@@ -72,6 +91,9 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     })?;
     found.sort_by_key(|row| !row.number.eq_ignore_ascii_case(text));
     rows.extend(found);
+    if rows.is_empty() {
+        rows = filings_with_mrn(workspace, text)?;
+    }
     let mut seen = BTreeSet::new();
     rows.retain(|row| {
         !matches!(
@@ -98,4 +120,25 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
         unknown: resolved.unknown,
         sscc: query.label.as_ref().and_then(Label::sscc).map(str::to_owned),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
+    use serde_json::json;
+
+    #[test]
+    fn declarant_finds_its_filing_by_mrn() {
+        let folder = TestFolder::new();
+        let app = app_with_sample(&folder);
+        let importer = party_with_role(&app, "buyer");
+        call_ok(&app, json!({ "call": "step-into", "party": importer }));
+        let search = |text: &str| call_ok(&app, json!({ "call": "search", "text": text, "limit": 20 }));
+        let (filing, mrn) = (format!("filing:{importer}:RB-0117"), "24GB1FR25DIMDJF1M4");
+        assert_eq!(search(mrn)["rows"], json!([]));
+        call_ok(&app, json!({ "call": "mrn-save", "id": filing, "mrn": mrn }));
+        for text in [mrn, "24gb 1fr25dimdjf1m4"] {
+            assert_eq!(search(text)["rows"][0]["subject"], json!(filing), "{text}");
+        }
+    }
 }

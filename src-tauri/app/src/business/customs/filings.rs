@@ -50,7 +50,7 @@ fn load_filing(workspace: &Workspace, subject: &Subject) -> Result<Option<Filing
 }
 
 /// The newest filings of a party (did:key), or of all where it is empty.
-pub(super) fn newest_filings(workspace: &Workspace, by: &str) -> Result<Vec<FilingView>> {
+pub(crate) fn newest_filings(workspace: &Workspace, by: &str) -> Result<Vec<FilingView>> {
     let newest = RowQuery {
         by: by.to_owned(),
         descending: true,

@@ -27,7 +27,7 @@ pub(crate) use case::{check, risk_points};
 pub(crate) use ceb::{NAMESPACE as PARTICULARS_NAMESPACE, export as messages, save_particulars};
 pub(crate) use draft::draft_declaration;
 pub(crate) use eu_export::eu_data_elements;
-pub(crate) use filings::find_filing;
+pub(crate) use filings::{find_filing, newest_filings};
 
 use super::pdf_data::PdfData;
 use super::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
