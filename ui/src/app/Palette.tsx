@@ -7,10 +7,11 @@ import type { Row } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Soft } from "../components/Blocks";
 import { GROUP_SEPARATOR, isSeparator } from "../components/scannerInput";
-import { ErrorBanner } from "../shared/CallStatus";
+import { useCasesByNumber } from "../shared/authority";
+import { ErrorBanner, LoadingSkeleton } from "../shared/CallStatus";
 import { ExportDialog } from "../shared/ExportDialog";
 import { displayNumber, joinParts, useLocale } from "../shared/format";
-import { recordUrl, subjectUrl } from "../shared/route";
+import { recordUrl, routeUrl, subjectUrl } from "../shared/route";
 import { ScanWarnings } from "../shared/ScanWarnings";
 import { RowStates } from "../shared/State";
 import { type Command, type CommandsProps, matchesQuery, useCommands } from "./commands";
@@ -33,6 +34,25 @@ const HIT_DEFAULTS = { number: "", details: "", row: null };
 /** Ranks commands that match by name above those that match only by synonym. */
 function nameMatchRank(command: Command, text: string): number {
   return Number(matchesQuery({ termKeys: command.termKeys.filter((word) => !word.startsWith("search.also.")) }, text));
+}
+
+/** An authority's cases by MRN or EORI number, apart from the rows that are `listed` already. */
+function useCaseHits(text: string, listed: Row[]) {
+  const { t } = useLocale();
+  const { cases, isPending } = useCasesByNumber(text);
+  const others = cases.filter((one) => !listed.some((row) => row.subject === one.id));
+  const hits = others.map(
+    (one): SearchHit => ({
+      key: one.id,
+      href: one.row ? subjectUrl(one.id) : routeUrl(["customs", "case"], { id: one.id }),
+      kind: t("types.filing"),
+      title: one.firm,
+      number: one.number,
+      details: joinParts(one.mrn !== one.number && one.mrn, one.eori, one.goods),
+      row: one.row,
+    }),
+  );
+  return { hits, isPending };
 }
 
 function useHits(text: string, commands: Command[]) {
@@ -66,6 +86,7 @@ function useHits(text: string, commands: Command[]) {
       row,
     }),
   );
+  const cases = useCaseHits(text, rows);
   const exact = found.data?.exact;
   if (debouncedText && found.data?.read_as === "record" && exact)
     hits.unshift({
@@ -76,7 +97,7 @@ function useHits(text: string, commands: Command[]) {
       title: exact.slice(0, 16),
     });
   // Commands come first, so that late search results do not move the entry about to be chosen.
-  return { hits: [...commandHits, ...hits], found, debouncedText };
+  return { hits: [...commandHits, ...hits, ...cases.hits], found, debouncedText, isPending: cases.isPending };
 }
 
 /** Confirmation entries for deleting the sample; the safe choice comes first. */
@@ -215,7 +236,7 @@ export function Palette(props: PaletteProps) {
     else return;
     event.preventDefault();
   };
-  const nothing = debouncedText && found.data && hits.length === 0;
+  const nothing = debouncedText && found.data && !search.isPending && hits.length === 0;
   return (
     <Modal
       opened={props.open}
@@ -232,6 +253,7 @@ export function Palette(props: PaletteProps) {
       <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />
       {nothing && <p className="sr-soft sr-read-as">{t("search.nothing", { text: debouncedText })}</p>}
       <HitList hits={hits} at={at} onEnter={enter} />
+      {search.isPending && <LoadingSkeleton lines={1} />}
     </Modal>
   );
 }

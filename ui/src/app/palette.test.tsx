@@ -37,11 +37,28 @@ describe("the command palette", () => {
       ["partner neu", ["new-parties.partner-named"]],
       ["sicherung", ["backup"]],
       ["bürgschaften", ["guarantees"]],
+      ["Sanktion", ["sanctions"]],
       ["rtner", []],
     ] as const) {
       await type(text);
       expect(found(), text).toEqual(keys);
     }
+  });
+
+  it("finds an authority's closed case by MRN or EORI number", async () => {
+    const session = structuredClone(READY_SESSION);
+    session.party_view?.profile.roles.push("authority");
+    const { user, transport, type, found } = await openPalette(session);
+    const one = { id: "ab12", number: "D-7", mrn: "24GB1FR25DIMDJF1M4", eori: "DE5102938", firm: "Rhein", row: null };
+    transport.overrides.worklist = ({ query }) => ({
+      cases: query.closed && [one.mrn, one.eori].includes(query.text) ? [one] : [],
+    });
+    for (const text of [one.mrn, "DE 5102938"]) {
+      await type(text);
+      await waitFor(() => expect(found(), text).toEqual(["ab12"]));
+    }
+    await user.keyboard("{Enter}");
+    expect(window.location.hash).toBe("#/customs/case?id=ab12");
   });
 
   it("navigates by keyboard", async () => {

@@ -2,8 +2,8 @@
 
 import { Button } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { useCall } from "../../api/hooks";
 import { PageFrame, PageHead, QuietButton } from "../../components/Blocks";
+import { useIsAuthority } from "../../shared/authority";
 import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../shared/CustomsReceipts";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
@@ -54,20 +54,21 @@ function FilingList() {
 export function CustomsPage(props: { tab: string }) {
   const { t } = useTranslation();
   const { query } = useRoute();
-  const { party, party_view: partyView } = useSession();
-  const alliance = useCall({ call: "network" });
+  const { party_view: partyView } = useSession();
+  const authority = useIsAuthority();
   const reader = useReceiptImport();
   if (props.tab === "rules") return <RulesPage />;
   if (props.tab === "declare") return <StartDeclaration shipment={query.get("shipment")} side={query.get("side")} />;
   if (props.tab === "case") return <TableCase id={query.get("id") ?? ""} />;
   // An authority starts on its queue.
-  const membership = alliance.data?.members.find((one) => one.party === party);
-  const authority = membership?.standing === "authority" || (partyView?.profile.roles.includes("authority") ?? false);
   const defaultTab = authority ? "desk" : "filings";
   const tab = TABS.find((name) => name === props.tab) ?? defaultTab;
   return (
     <PageFrame layout="list">
       <PageHead title={t("customs.title")}>
+        <QuietButton size="sm" onClick={() => navigate(["parties", "sanctions"])} data-testid="open-sanctions">
+          {t("sanctions.title")}
+        </QuietButton>
         <QuietButton size="sm" onClick={() => navigate(RULES_PATH)} data-testid="customs-rules">
           {t("filings.rules.title")}
         </QuietButton>

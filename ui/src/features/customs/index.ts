@@ -15,7 +15,10 @@ export const customs = {
   details: { filing: CustomsDetail },
   forms: [...forms, { kind: "customs.export", home: ["customs"], fields: [], Page: ExportDraft }],
   nav: { name: "customs", path: ["customs"], icon: IconBuildingBank },
-  tabs: [{ key: "filings", labelKey: "tables.filings", href: routeUrl(["customs", "filings"]) }],
+  tabs: [
+    { key: "filings", labelKey: "tables.filings", href: routeUrl(["customs", "filings"]) },
+    { key: "customs-rules", labelKey: "filings.rules.title", href: routeUrl(["customs", "rules"]) },
+  ],
   commands: (session) =>
     session.locked
       ? []

@@ -3,6 +3,7 @@
 import { IconUsers } from "@tabler/icons-react";
 import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../shared/feature";
+import { routeUrl } from "../../shared/route";
 import { forms } from "./forms";
 
 const PartiesPage = lazyComponent(async () => (await import("./Page")).PartiesPage);
@@ -19,4 +20,5 @@ export const parties = {
   details: { party: PartyDetail, partner: PartyDetail },
   forms,
   nav: { name: "parties", path: ["parties"], icon: IconUsers, subpages: ["sharing"] },
+  tabs: [{ key: "sanctions", labelKey: "sanctions.title", href: routeUrl(["parties", "sanctions"]) }],
 } satisfies Feature;

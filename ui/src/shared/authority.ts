@@ -1,0 +1,36 @@
+// Whether we act as an authority, and the search of an authority's cases by their numbers.
+
+import { useDebouncedValue } from "@mantine/hooks";
+import type { OfficerCase } from "../api/generated";
+import { useCall } from "../api/hooks";
+import { rolesOf } from "./roles";
+import { useSession } from "./session";
+
+/** The start of an MRN or an EORI number, or China's number of a declaration. */
+const CASE_NUMBER = /^(?=.*\d)(\d\d)?[a-z]{2}[a-z\d]{5,15}$|^\d{18}$/i;
+const MAX_HITS = 10;
+/** Searching cases reads all of them, so it waits for a pause in typing. */
+const PAUSE_MILLIS = 300;
+
+/** Whether we have the role or the standing of an authority. The network is asked only if `enabled`. */
+export function useIsAuthority(enabled = true): boolean {
+  const session = useSession();
+  const members = useCall({ call: "network" }, { enabled }).data?.members;
+  const standing = members?.find((one) => one.party === session.party)?.standing;
+  return standing === "authority" || rolesOf(session).includes("authority");
+}
+
+/** Our open and closed cases with this MRN or EORI number. Both are sealed, and so not in the search index. */
+export function useCasesByNumber(typed: string): { cases: OfficerCase[]; isPending: boolean } {
+  const wanted = typed.replace(/\s/g, "");
+  const [text] = useDebouncedValue(wanted, PAUSE_MILLIS);
+  const isNumber = CASE_NUMBER.test(wanted);
+  const applies = useIsAuthority(isNumber) && isNumber;
+  const enabled = applies && text === wanted;
+  const open = useCall({ call: "worklist", query: { closed: false, text }, limit: MAX_HITS }, { enabled });
+  const closed = useCall({ call: "worklist", query: { closed: true, text }, limit: MAX_HITS }, { enabled });
+  return {
+    cases: enabled ? [open, closed].flatMap((query) => query.data?.cases ?? []) : [],
+    isPending: applies && (!enabled || open.isPending || closed.isPending),
+  };
+}
