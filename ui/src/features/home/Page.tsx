@@ -20,6 +20,7 @@ import { BackupNotice, FirstSteps, RecentWork, UsualTasks } from "./Work";
 
 /** Link targets for entries that concern no single subject. */
 const ENTRY_LINKS: Record<string, string> = {
+  "customs-cases": routeUrl(["customs", "desk"]),
   unsent: routeUrl(["ledger"]),
   "status-problems": routeUrl(["status"]),
   "conformity-lost": routeUrl(["goods", "conformity"]),
@@ -55,6 +56,20 @@ const ORDER_KIND = "marketplace.ordered";
 /** Whether the entry is a quotation on which we can order. */
 const isQuotation = (entry: HomeEntry) => entry.code === "answer-owed" && entry.values.kind === ORDER_KIND;
 
+/** More cases than this are chosen by their risk, on the worklist. */
+const MAX_LISTED_CASES = 3;
+
+const isCase = (entry: HomeEntry) => entry.code === "answer-owed" && entry.values.kind?.startsWith("customs.decided");
+
+/** Replaces many cases that await our decision by one entry. */
+function groupCases(entries: HomeEntry[]): HomeEntry[] {
+  const count = entries.filter(isCase).length;
+  if (count <= MAX_LISTED_CASES) return entries;
+  const blank = { subject: null, row: null, draft: null, time: null, names: {} };
+  const group = { ...blank, code: "customs-cases", values: { cases: String(count) } };
+  return [group, ...entries.filter((entry) => !isCase(entry))];
+}
+
 function entryUrl(entry: HomeEntry): string | null {
   if (entry.draft) return routeUrl(["draft", entry.draft]);
   if (entry.values.recall) return routeUrl(["recall", entry.values.recall]);
@@ -84,7 +99,7 @@ function useEntryText(): (entry: HomeEntry) => string {
       ...(code === "conformity-ending" && { day: f.date(values.day) }),
       name,
       what,
-      action: kind ? t([`turn.${kind}`, `actions.${kind}`], kind) : "",
+      action: kind ? t([`turn.${kind}.${entry.row?.status}`, `turn.${kind}`, `actions.${kind}`], kind) : "",
       code: entry.code,
     });
   };
@@ -226,7 +241,7 @@ export function HomePage() {
       {home.data && isOutdated && <LoadingSkeleton lines={4} />}
       {home.data && !isOutdated && (
         <div className="sr-columns">
-          <EntryColumn id="now" entries={home.data.now} />
+          <EntryColumn id="now" entries={groupCases(home.data.now)} />
           <EntryColumn id="waiting" entries={home.data.waiting} />
           <EntryColumn id="watch" entries={home.data.watch} />
         </div>

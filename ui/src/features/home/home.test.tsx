@@ -23,3 +23,14 @@ it("names the place of a hold, and has no first steps once the list is filled", 
   await screen.findByTestId("home-recent");
   expect(screen.queryByTestId("home-begin")).toBeNull();
 });
+
+it("leads to the worklist instead of listing many cases, but keeps an appeal", async () => {
+  const owed = (kind: string) => {
+    return { code: "answer-owed", row: lotRow(0), time: null, values: { kind }, names: {}, draft: null };
+  };
+  const now = [...Array.from({ length: 100 }, () => owed("customs.decided.1")), owed("customs.appeal-answered.1")];
+  renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
+  const link = await screen.findByRole("link", { name: /^100 declarations await your decision/ });
+  expect(link).toHaveAttribute("href", "#/customs/desk");
+  expect(screen.getByTestId("home-answer-owed")).toHaveTextContent("Answer the appeal");
+});
