@@ -8,8 +8,8 @@ import { useSession } from "./session";
 
 export function AwaitingAction(props: { detail: Detail }) {
   const { t, f } = useLocale();
-  const { party } = useSession();
-  const { owed = [], names } = props.detail;
+  const { party, locked } = useSession();
+  const { owed = [], names, row } = props.detail;
   const isOwnAction = (one: (typeof owed)[number]) => idOf(one.by) === party;
   const sorted = [...owed].sort((a, b) => Number(isOwnAction(b)) - Number(isOwnAction(a)));
   if (!sorted.length) return null;
@@ -23,8 +23,9 @@ export function AwaitingAction(props: { detail: Detail }) {
             <StatusIcon size={16} aria-hidden="true" />
             <span>
               {isOwn ? t("turn.ours") : t("turn.theirs", { name: nameOf(idOf(one.by), names, f.language) })}{" "}
-              <strong>{t([`turn.${one.kind}`, `actions.${one.kind}`])}</strong>
+              <strong>{t([`turn.${one.kind}.${row.status}`, `turn.${one.kind}`, `actions.${one.kind}`])}</strong>
               {one.until && <Soft> · {t("turn.until", { time: f.zoned(one.until) })}</Soft>}
+              {isOwn && locked && <Soft> · {t("turn.locked")}</Soft>}
             </span>
           </li>
         );

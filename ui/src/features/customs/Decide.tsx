@@ -25,7 +25,12 @@ export function DecisionButtons(props: { customsCase: CustomsCase; filing: strin
   const isDoubtful = assessed.isPending || assessed.data?.reasons.some((reason) => reason.points >= DOUBTFUL_POINTS);
   const decide = (decision: Decision, basis: DecisionBasis) => {
     const reason = decision === "release" ? basis.about : (contradiction?.reason ?? basis.about);
-    const prefill = { decision, basis: basis.source, reason: reason as JsonValue };
+    const prefill = {
+      decision,
+      basis: basis.source,
+      reason: reason as JsonValue,
+      ...(decision === "release" && { at_fault: false }),
+    };
     openPrefilled("customs.decided", prefill, { about: props.filing });
   };
   return (

@@ -38,13 +38,13 @@ function declaredValues(detail: Detail, view: FilingView): Prices | undefined {
 const hasReceipts = ({ declaration: { regime } }: FilingView) => regime.startsWith("cn") && regime !== "cn0110";
 
 /** The risk findings and the comparison of the documents behind them. */
-function RiskSections({ customsCase }: { customsCase: CustomsCase }) {
+function RiskSections({ customsCase, isAuthority }: { customsCase: CustomsCase; isAuthority: boolean }) {
   const { t } = useTranslation();
   const { file, findings } = customsCase;
   return (
     <>
       <Section title={t("customs.reasons")} id="customs-reasons">
-        <RiskFindings customsCase={customsCase} />
+        <RiskFindings customsCase={customsCase} isPart={isAuthority} />
         <AgreedAspects customsCase={customsCase} />
         <RulesDate />
       </Section>
@@ -106,7 +106,7 @@ export function CustomsDetail({ detail }: DetailProps) {
       {view.owner === party && hasReceipts(view) && <FilingReceipts key={view.subject} filing={view.subject} />}
       {isAuthority ? <FilingAssessment filing={view.subject} /> : <SanctionsHits subject={view.subject} />}
       <QueryStatus query={caseQuery} />
-      {one && <RiskSections customsCase={one} />}
+      {one && <RiskSections customsCase={one} isAuthority={isAuthority} />}
       <Section title={t("fields.lines")} id="customs-lines">
         <DeclaredLines view={view} values={declaredValues(detail, view)} names={names} />
       </Section>

@@ -83,10 +83,11 @@ export function AgreedAspects({ customsCase }: { customsCase: Pick<CustomsCase, 
   );
 }
 
-/** All risk findings of a consignment. Their weights add up to its points. */
-export function RiskFindings(props: { customsCase: CustomsCase }) {
+/** All risk findings of a consignment. Their weights add up to its points, or to a part of an officer's. */
+export function RiskFindings(props: { customsCase: CustomsCase; isPart: boolean }) {
   const { t, f } = useLocale();
   const { findings, holds, points, file } = props.customsCase;
+  const sum = t("customs.points", { count: points });
   if (!findings.length && !holds.length) return <SoftParagraph>{t("customs.nothing-found")}</SoftParagraph>;
   return (
     <ul className="sr-plain sr-reasons" data-testid="reasons">
@@ -113,7 +114,7 @@ export function RiskFindings(props: { customsCase: CustomsCase }) {
       ))}
       <li className="sr-reasons-sum">
         <strong className="sr-num" data-testid="points">
-          {t("customs.points", { count: points })}
+          {props.isPart ? f.pair(t("customs.findings-alone"), sum) : sum}
         </strong>
       </li>
     </ul>

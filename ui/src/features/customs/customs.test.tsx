@@ -1,8 +1,9 @@
 // Tests the customs pages: drafting a declaration from a shipment, live findings, and the case page.
 
-import { fireEvent, screen, waitFor, within } from "@testing-library/react";
+import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { Call, CustomsCase } from "../../api/generated";
+import { i18next, loadLanguage } from "../../app/i18n";
 import { ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import {
@@ -138,7 +139,7 @@ describe("the case page", () => {
     expect((await screen.findByTestId(declared ?? "")).querySelector("mark")?.textContent).toBe("414");
     expect(screen.getByTestId(carried ?? "").querySelector("mark")?.textContent).toBe("441");
     expect(screen.getByTestId("cell-declaration.packages").querySelector("mark")).toBeNull();
-    expect(screen.getByTestId("points").textContent).toBe("33 points");
+    expect(screen.getByTestId("points").textContent).toBe("These findings alone: 33 points");
     expect(screen.getByText("valid when declared")).toBeTruthy();
     expect(screen.getByText("now revoked")).toBeTruthy();
     expect(screen.getByText("not named in the declaration")).toBeTruthy();
@@ -174,6 +175,47 @@ describe("the case page", () => {
       basis: "Regulation (EU) No 952/2013, Article 188",
       reason: GROSS_MASS_FINDING.reason,
     });
+  });
+});
+
+describe("the decision form", () => {
+  async function openDecision(decision: string, basis: string) {
+    const transport = openCase();
+    fireEvent.click(await screen.findByTestId(`decide-${decision}`));
+    fireEvent.click(await screen.findByTestId(`basis-${basis}`));
+    await screen.findByTestId("review");
+    return transport;
+  }
+
+  it("asks who is at fault, and signs a rewritten reason without the suggested translations", async () => {
+    const transport = await openDecision("hold", "eu-hold");
+    expect(screen.getByTestId("field-at_fault")).toHaveValue("");
+    expect(screen.getByTestId("field-reason.de")).not.toHaveValue("");
+    fireEvent.change(screen.getByTestId("field-reason"), { target: { value: "Undervalued" } });
+    fireEvent.change(screen.getByTestId("field-reason.zh"), { target: { value: "低报价格" } });
+    fireEvent.click(screen.getByTestId("field-at_fault"));
+    fireEvent.click(await screen.findByText("Yes"));
+    fireEvent.click(screen.getByTestId("review"));
+    await waitFor(() => expect(requestsOf(transport, "review")).toHaveLength(1));
+    const body = requestsOf(transport, "review")[0]?.payloads[0]?.body;
+    expect(body).toMatchObject({ at_fault: true, basis: "Regulation (EU) No 952/2013, Article 188" });
+    expect(body).toHaveProperty("reason", { en: "Undervalued", zh: "低报价格" });
+  });
+
+  it("shows the legal basis in the officer's language", async () => {
+    await openDecision("hold", "eu-hold");
+    await loadLanguage("de");
+    await act(() => i18next.changeLanguage("de"));
+    expect(screen.getByTestId("field-basis")).toHaveValue("Verordnung (EU) Nr. 952/2013, Artikel 188");
+    await act(() => i18next.changeLanguage("en"));
+  });
+
+  it("is announced by what is left to decide, and by the lock", async () => {
+    const detail = filingDetail("eu-h1");
+    const owed = [{ kind: "customs.decided", by: { party: OFFICE }, to: { party: ME }, until: null }];
+    const open = () => ({ ...detail, row: { ...detail.row, status: "held" }, owed });
+    openCase({ as: { ...OFFICER_SESSION, locked: true }, more: { open } });
+    expect(await screen.findByTestId("turn")).toHaveTextContent("Release or refuse the held goods · unlock first");
   });
 });
 

@@ -10,6 +10,7 @@ import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "..
 import { useLocale } from "../../shared/format";
 import { viewOf } from "../../shared/payload";
 import { MemberValue } from "../../shared/RecordBody";
+import { translateCitation } from "./names";
 
 export const filingViewOf = (from: Pick<FormContext, "detail">): FilingView | null => viewOf(from.detail, "filing");
 
@@ -64,6 +65,22 @@ export const exchangeRateField: CustomField = {
     const { f } = useLocale();
     const number = parseDecimal(String(value));
     return <Digits>{number ? f.digits(number) : String(value)}</Digits>;
+  },
+};
+
+/** A legal basis. A known citation is signed in English, and shown to each reader in their language. */
+export const citationField: CustomField = {
+  Input(props) {
+    const { f } = useLocale();
+    const common = useInputProps(props);
+    const shown = translateCitation(String(props.value ?? ""), f.language);
+    return <TextInput {...common} withAsterisk value={shown} onChange={(e) => props.set(e.currentTarget.value)} />;
+  },
+  parse: (value) => parseUnchanged(String(value ?? "").trim() || undefined),
+  fill: (value) => value,
+  Display({ value }) {
+    const { f } = useLocale();
+    return <>{translateCitation(String(value), f.language)}</>;
   },
 };
 

@@ -12,6 +12,7 @@ import { detailsField } from "./export/detailsField";
 import {
   appealableDecisions,
   authorityField,
+  citationField,
   exchangeRateField,
   filingViewOf,
   openAppeals,
@@ -166,18 +167,34 @@ const supplyDocumentForm: Form = {
   fixed: filingRef,
 };
 
+/** A release is never the declarant's fault. For any other decision, the officer has to choose. */
+function withFault(before: FormValues, next: FormValues): FormValues {
+  if (before.decision === next.decision) return next;
+  if (next.decision === "release") return { ...next, at_fault: "nobody" };
+  return before.decision === "release" ? { ...next, at_fault: undefined } : next;
+}
+
+/** The first change to the suggested reason drops its translations, which would now say something else. */
+function withOwnReason(before: FormValues, next: FormValues): FormValues {
+  if (before.isOwnReason) return next;
+  const suggested = (before.reason ?? {}) as FormValues;
+  const changed = Object.entries(next.reason ?? {}).filter(([language, text]) => text !== suggested[language]);
+  return changed.length ? { ...next, reason: Object.fromEntries(changed), isOwnReason: true } : next;
+}
+
 const decisionForm: Form = {
   kind: "customs.decided",
   home: LIST_PATH,
   fields: [
     { path: "decision", type: "select", options: ["inspect", "hold", "detain", "release", "refuse"] },
     AT,
-    { path: "basis", type: "text", wide: true },
+    { path: "basis", type: "custom", custom: citationField, wide: true },
     { path: "reason", type: "local", wide: true },
     { path: "at_fault", type: "yes-no", options: ["declarant", "nobody"] },
     { path: "place", type: "place", optional: true },
   ],
-  start: () => ({ at: nowInput(), at_fault: "nobody" }),
+  start: () => ({ at: nowInput() }),
+  deriveValues: (_, before, next) => withOwnReason(before, withFault(before, next)),
   fixed: (from) => ({ ...filingRef(from), declaration: filingViewOf(from)?.versions.at(-1)?.record }),
 };
 

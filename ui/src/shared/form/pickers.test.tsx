@@ -1,14 +1,15 @@
-// Tests picking a subject in a form.
+// Tests picking a subject and typing multilingual text in a form.
 
 import { MantineProvider } from "@mantine/core";
 import { QueryClientProvider } from "@tanstack/react-query";
 import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
+import { useState } from "react";
 import { expect, it } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { lotRow, mockTransport, READY_SESSION } from "../../test/mock-core";
-import { SubjectField } from "./pickers";
+import { LocalTextField, SubjectField } from "./pickers";
 
 it("leaves out subjects of other fields that do not match the search", async () => {
   const transport = mockTransport(READY_SESSION);
@@ -27,4 +28,21 @@ it("leaves out subjects of other fields that do not match the search", async () 
   await userEvent.type(screen.getByTestId("field-lot"), "22");
   expect(await screen.findByText(/^L.22/)).toBeInTheDocument();
   expect(screen.queryByText(/^L.11/)).toBeNull();
+});
+
+function Translated() {
+  const [value, set] = useState<unknown>({ en: "Towel", de: "Handtuch" });
+  return <LocalTextField label="Name" path="name" required error={undefined} value={value} set={set} />;
+}
+
+it("warns while a translation of a rewritten text is unchanged", async () => {
+  render(
+    <MantineProvider env="test">
+      <Translated />
+    </MantineProvider>,
+  );
+  await userEvent.type(screen.getByTestId("field-name"), " rail");
+  expect(screen.getByText(/^Unchanged: German\./)).toBeInTheDocument();
+  await userEvent.type(screen.getByTestId("field-name.de"), "halter");
+  expect(screen.queryByText(/^Unchanged/)).toBeNull();
 });

@@ -15,6 +15,7 @@ import { IconClock, IconX } from "@tabler/icons-react";
 import { useState } from "react";
 import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
+import { Warning } from "../../components/Blocks";
 import { displayNumber, joinParts, useLocale } from "../format";
 import { useLocalClock } from "./localClock";
 
@@ -292,7 +293,15 @@ export function LocalTextField(c: FieldControl & { long?: boolean; abroad?: bool
   const [expanded, setExpanded] = useState(c.abroad === true && f.language !== "en");
   // Expand if another language has text, so that nothing is signed unseen, even after a change of UI language.
   if (!expanded && others.some((tag) => current[tag])) setExpanded(true);
-  const setText = (tag: string, text: string) => c.set({ ...current, [tag]: text });
+  const [original, setOriginal] = useState<Record<string, string> | null>(null);
+  const setText = (tag: string, text: string) => {
+    setOriginal(original ?? current);
+    c.set({ ...current, [tag]: text });
+  };
+  // Some of the texts that were there have been rewritten, and others have not.
+  const kept = Object.entries(original ?? {}).filter(([tag, text]) => text && current[tag]);
+  const unchanged = kept.filter(([tag, text]) => text === current[tag]).map(([tag]) => t(`languages.${tag}`));
+  const isUneven = unchanged.length > 0 && unchanged.length < kept.length;
   return (
     <div className="sr-stack">
       <TextBox
@@ -320,6 +329,7 @@ export function LocalTextField(c: FieldControl & { long?: boolean; abroad?: bool
           {t("forms.other-languages")}
         </Button>
       )}
+      {isUneven && <Warning>{t("forms.translations-unchanged", { languages: f.list(unchanged) })}</Warning>}
     </div>
   );
 }
