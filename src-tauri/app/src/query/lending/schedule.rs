@@ -25,6 +25,16 @@ fn day_number(day: NaiveDate) -> i64 {
     i64::from(day.year()) * 360 + i64::from(day.month() * 30 + day.day().min(30))
 }
 
+/// Interest days from the start to a day. Whole months count 30 days each, also where February cuts the last one short.
+fn interest_days(start: NaiveDate, day: NaiveDate) -> i64 {
+    let months = i64::from(day.year() - start.year()) * 12 + i64::from(day.month()) - i64::from(start.month());
+    let whole = u32::try_from(months).ok().map(Months::new);
+    match whole.and_then(|whole| start.checked_add_months(whole)) == Some(day) {
+        true => 30 * months,
+        false => day_number(day) - day_number(start),
+    }
+}
+
 /// Each due day with the interest days since the one before.
 fn periods(terms: &LoanTerms) -> Result<Vec<(NaiveDate, i64)>> {
     let (start, maturity) = (
@@ -43,7 +53,7 @@ fn periods(terms: &LoanTerms) -> Result<Vec<(NaiveDate, i64)>> {
         return Err(error.with("most", MAX_LOAN_INSTALMENTS));
     }
     let from = std::iter::once(&start).chain(&days);
-    let period = |(from, to): (&NaiveDate, &NaiveDate)| (*to, day_number(*to) - day_number(*from));
+    let period = |(from, to): (&NaiveDate, &NaiveDate)| (*to, interest_days(start, *to) - interest_days(start, *from));
     Ok(from.zip(&days).map(period).collect())
 }
 
@@ -200,6 +210,26 @@ mod tests {
         // 75 days.
         assert_eq!(amounts(schedule(1_000_000, 720, Annuity, "2027-03-30", 0)), [1_015_000]);
         assert_eq!(amounts(schedule(500, 0, Bullet, "2028-01-15", 1)), [500]);
+    }
+
+    #[test]
+    fn a_whole_month_has_30_days_from_any_day() {
+        for (start, maturity) in [
+            ("2026-09-15", "2027-09-15"),
+            ("2026-09-29", "2027-09-29"),
+            ("2026-09-30", "2027-09-30"),
+            ("2027-08-31", "2028-08-31"),
+            ("2028-02-29", "2029-02-28"),
+        ] {
+            let mut like = schedule(12_000_000, 600, Annuity, "2028-01-15", 1).unwrap();
+            (like.terms.start, like.terms.maturity) = (start.to_owned(), maturity.to_owned());
+            let built = build(like.amount, like.terms).unwrap();
+            // A spreadsheet's PMT(0.5%, 12, -120000) is 10,327.97, and its CUMIPMT 3,935.66.
+            assert_eq!(built.total, 12_393_566, "{start}");
+            assert_eq!(amounts(Ok(built))[..11], [1_032_797; 11], "{start}");
+        }
+        let days = |day: &str| interest_days("2027-01-31".parse().unwrap(), day.parse().unwrap());
+        assert_eq!(["2027-02-27", "2027-02-28", "2027-03-01"].map(days), [27, 30, 31]);
     }
 
     #[test]
