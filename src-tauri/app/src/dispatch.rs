@@ -593,7 +593,9 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::Loan { subject } => to_json(crate::query::lending::loan_sheet(&*workspace()?, &subject)?),
         Call::LendingAssessment { subject } => to_json(crate::query::lending::assess(&*workspace()?, &subject)?),
         Call::LendingBook {} => to_json(crate::query::lending::book_page(&*workspace()?)?),
-        Call::LendingExport { format, language } => to_json(lending::export(&*workspace()?, format, &language)?),
+        Call::LendingExport { loan, format, language } => {
+            to_json(lending::export(&*workspace()?, loan.as_deref(), format, &language)?)
+        }
         Call::LendingLimitSave { firm, currency, amount } => {
             to_json(lending::save_limit(&*workspace()?, &firm, currency, amount)?)
         }

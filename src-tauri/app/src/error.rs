@@ -302,6 +302,7 @@ error_codes! {
     LabelsUsedUp = "labels.used-up",
     LabelsZplNeedsRoll = "labels.zpl-needs-roll",
     LedgerMissing = "ledger-missing",
+    LendingBeforePayout = "lending.before-payout",
     LendingInstalments = "lending.instalments",
     LendingMaturity = "lending.maturity",
     LendingRate = "lending.rate",

@@ -1182,8 +1182,12 @@ pub enum Call {
     },
     /// Our open financings, loans and guarantees, with exposure and ageing. → [`LendingBook`]
     LendingBook {},
-    /// The positions of the book as a file. → [`GeneratedFile`]
+    /// The positions of the book, or the schedule of a loan, as a file. → [`GeneratedFile`]
     LendingExport {
+        /// The loan whose schedule is wanted; without one, the book.
+        #[serde(default)]
+        #[ts(optional)]
+        loan: Option<String>,
         /// The type of the file.
         format: ListFormat,
         /// The language of its headers.

@@ -23,7 +23,7 @@ pub enum RepaymentMethod {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct LoanTerms {
-    /// Interest per year, by the day count 30E/360.
+    /// Interest per year, by the day count 30E/360; a whole month always has 30 days.
     pub rate: Bps,
     /// How the principal is repaid.
     pub method: RepaymentMethod,
@@ -169,6 +169,8 @@ pub struct LendingPosition {
     pub debtor: Option<LendingFirm>,
     /// What we have at risk: principal, advance, or what can be or was called. Null if the amount is not known here.
     pub outstanding: Option<Money>,
+    /// Whether it is a loan or an advance that is agreed and not yet paid out.
+    pub awaits_payout: bool,
     /// The next due day; for a guarantee its last day.
     pub due: Option<String>,
     /// Days in arrears.
@@ -207,7 +209,9 @@ pub struct LendingAgeing {
     pub currency: String,
     /// In all.
     pub total: i64,
-    /// The positions that are 0, 1–30, 31–60, 61–90 and more days in arrears.
+    /// The part that is agreed and not yet paid out.
+    pub awaiting_payout: i64,
+    /// The other positions that are 0, 1–30, 31–60, 61–90 and more days in arrears.
     pub buckets: Vec<i64>,
 }
 

@@ -131,7 +131,7 @@ fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Resul
     limit_effects(workspace, &firms, found.amount, offer.advance)
 }
 
-/// A warning for each of these firms whose limit a share of this value would exceed.
+/// A warning for each of these firms whose limit a share of this value would exceed, or is in another currency.
 fn limit_effects(
     workspace: &Workspace,
     firms: &[PartyRef],
@@ -142,17 +142,21 @@ fn limit_effects(
         return Ok(Vec::new());
     };
     more.amount = share.of(more.amount);
-    let exceeded = book::exceeded_by(workspace, firms, &more)?.into_iter();
-    let warnings = exceeded.map(|exposure| {
+    let mut warnings = Vec::new();
+    for exposure in book::limited(workspace, firms, &more.currency)? {
+        let (code, amount) = if exposure.currency != more.currency {
+            ("consequence.lending-limit-currency", more.amount)
+        } else if exposure.exceeds_with(more.amount) {
+            ("consequence.lending-limit", exposure.total.saturating_add(more.amount))
+        } else {
+            continue;
+        };
         let values = [
             ("party", exposure.firm.name),
-            (
-                "amount",
-                money(exposure.total.saturating_add(more.amount), &more.currency),
-            ),
-            ("limit", money(exposure.limit.unwrap_or_default(), &more.currency)),
+            ("amount", money(amount, &more.currency)),
+            ("limit", money(exposure.limit.unwrap_or_default(), &exposure.currency)),
         ];
-        effect_message("consequence.lending-limit", values)
-    });
-    Ok(warnings.collect())
+        warnings.push(effect_message(code, values));
+    }
+    Ok(warnings)
 }

@@ -1,17 +1,20 @@
-//! Writes the positions of the lender's book as a workbook or CSV file.
+//! Writes the positions of the lender's book, or the schedule of a loan, as a workbook or CSV file.
 
-use crate::api::{GeneratedFile, ImportValue, LendingFirm, LendingPosition, ListFormat};
-use crate::core::convert::{in_language, parse_language};
+use crate::api::{GeneratedFile, ImportValue, LendingFirm, LendingPosition, ListFormat, LoanLine};
+use crate::core::convert::{in_language, parse_language, parse_subject};
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{ErrorCode, Result};
 use crate::features::import::field_values::money_value;
 use crate::features::lists::file::{Cell, Sheet};
 use crate::features::lists::sheet_file;
 use crate::i18n::{self, Language};
-use crate::query::lending::book_page;
+use crate::query::lending::{book_page, loan};
+use crate::query::names;
+use crate::query::pending::PendingView;
 use serde_json::json;
+use systems::view::Row;
 
-const COLUMNS: [&str; 10] = [
+const COLUMNS: [&str; 11] = [
     "type",
     "number",
     "borrower",
@@ -22,6 +25,21 @@ const COLUMNS: [&str; 10] = [
     "due",
     "days-late",
     "alerts",
+    "awaiting-payout",
+];
+
+const SCHEDULE_COLUMNS: [&str; 11] = [
+    "number",
+    "lender",
+    "borrower",
+    "day",
+    "currency",
+    "principal",
+    "interest",
+    "instalment",
+    "principal-after",
+    "paid",
+    "days-late",
 ];
 
 /// An amount as digits with a decimal point.
@@ -63,23 +81,73 @@ fn cells(position: &LendingPosition, limit: Option<i64>, language: Language) -> 
         } else {
             Cell::Text(alerts.join(", "))
         },
+        number(money.filter(|_| position.awaits_payout).map(|money| money.amount)),
     ]
 }
 
-/// The book as a file, a row for each position.
-pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) -> Result<GeneratedFile> {
-    let (language, book) = (parse_language(language)?, book_page(workspace)?);
+fn headers(columns: &[&str], language: Language) -> Vec<String> {
+    let header = |column: &&str| i18n::translate(language, &format!("lending.columns.{column}"), &[]);
+    columns.iter().map(header).collect()
+}
+
+/// A row for each position.
+fn book_sheet(workspace: &Workspace, language: Language) -> Result<Sheet> {
+    let book = book_page(workspace)?;
     let row = |position: &LendingPosition| {
         let currency = position.outstanding.as_ref().map(|money| &money.currency);
         let mut exposures = book.exposures.iter();
         let exposure = exposures.find(|one| one.firm.id == position.borrower.id && Some(&one.currency) == currency);
         cells(position, exposure.and_then(|exposure| exposure.limit), language)
     };
-    let header = |column: &str| i18n::translate(language, &format!("lending.columns.{column}"), &[]);
-    let sheet = Sheet {
+    Ok(Sheet {
         title: i18n::translate(language, "credit.tabs.book", &[]),
-        headers: COLUMNS.map(header).to_vec(),
+        headers: headers(&COLUMNS, language),
         rows: book.positions.iter().map(row).collect(),
+    })
+}
+
+/// A row for each instalment.
+fn schedule_sheet(workspace: &Workspace, subject: &str, language: Language) -> Result<Sheet> {
+    let subject = parse_subject(subject)?;
+    let loan = loan::read(&PendingView::new(workspace), &subject)?;
+    let schedule = loan.sheet.schedule.ok_or(ErrorCode::LendingTermsUnread)?;
+    let number = Row::from_subject(&subject).number;
+    let mut head = vec![Cell::Text(number.clone())];
+    for side in [&loan.state.lender, &loan.state.borrower] {
+        let name = names::display_name(workspace, side)?;
+        head.push(Cell::Text(in_language(&name, language).to_owned()));
+    }
+    let (currency, mut left) = (&schedule.amount.currency, schedule.amount.amount);
+    let row = |line: &LoanLine| {
+        left -= line.principal;
+        let amounts = [line.principal, line.interest, line.amount(), left, line.paid];
+        let mut row = head.clone();
+        row.push(line.day.parse().map_or(Cell::Empty, Cell::Day));
+        row.push(Cell::Text(currency.clone()));
+        row.extend(amounts.map(|amount| Cell::Number(decimal(amount, currency))));
+        row.push(Cell::Number(line.days_late.to_string()));
+        row
+    };
+    // The title names the file and its sheet, which allow few signs.
+    let number = number.replace(|sign: char| !sign.is_alphanumeric(), "-");
+    Ok(Sheet {
+        title: format!("{} {number}", i18n::translate(language, "lending.schedule", &[])),
+        headers: headers(&SCHEDULE_COLUMNS, language),
+        rows: schedule.lines.iter().map(row).collect(),
+    })
+}
+
+/// The schedule of a loan as a file, or without a loan the book.
+pub(crate) fn export(
+    workspace: &Workspace,
+    loan: Option<&str>,
+    format: ListFormat,
+    language: &str,
+) -> Result<GeneratedFile> {
+    let language = parse_language(language)?;
+    let sheet = match loan {
+        Some(loan) => schedule_sheet(workspace, loan, language)?,
+        None => book_sheet(workspace, language)?,
     };
     sheet_file(workspace, &sheet, format, language)
 }

@@ -136,6 +136,10 @@ pub(crate) fn review_step(workspace: &Workspace, input: &LoanStepInput) -> Resul
         if day > today {
             return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));
         }
+        if let Some(paid_out) = loan.paid_out.filter(|paid_out| is_repayment && day < *paid_out) {
+            let error = ErrorCode::LendingBeforePayout.at("day").with("value", day);
+            return Err(error.with("expected", paid_out));
+        }
         record.at = Some(days::start_of(day)?);
     }
     if input.step == Defaulted {

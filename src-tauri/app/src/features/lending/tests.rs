@@ -131,12 +131,77 @@ fn a_firm_alone_keeps_a_loan_to_a_customer() {
         &app,
         json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" }),
     );
-    assert!(file.contains(r#""EUR",12000.00,9000.00"#), "{file}");
+    assert!(file.contains(r#""EUR",12000.00,9000.00,0.00,6.00,20"#), "{file}");
+    assert_eq!(file.matches("Rhine").count(), 1, "{file}");
 
     sign_review(&app, &call(step(loan, "settled", Some(900_000))));
     assert_eq!(balance(), [1_218_000, 0, 0]);
     call(limit(&rhine, None));
     assert_eq!(call(json!({ "call": "lending-book" }))["exposures"], json!([]));
+}
+
+#[test]
+fn a_loan_exports_its_schedule_and_takes_no_repayment_before_its_payout() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let request = proposal(&app, &customer(&app), true);
+    sign_review(&app, &call_ok(&app, request.clone()));
+    let book = call_ok(&app, json!({ "call": "lending-book" }));
+    let loan = book["positions"][0]["subject"].as_str().unwrap();
+    let export = |format: &str| json!({ "call": "lending-export", "loan": loan, "format": format, "language": "en" });
+    let file = csv_of(&app, export("csv"));
+    assert_eq!(file.matches("Rhine").count(), 4, "{file}");
+    assert!(
+        file.contains(r#""EUR",3000.00,135.00,3135.00,6000.00,0.00,0"#),
+        "{file}"
+    );
+    let workbook = call_ok(&app, export("xlsx"));
+    assert!(
+        workbook["name"]
+            .as_str()
+            .unwrap()
+            .starts_with("Repayment schedule L-1 ")
+    );
+
+    let start = request["input"]["terms"]["start"].as_str().unwrap();
+    let before = start.parse::<chrono::NaiveDate>().unwrap().pred_opt().unwrap();
+    for name in ["repayment-confirmed", "settled"] {
+        let mut repayment = step(loan, name, Some(100));
+        repayment["input"]["day"] = json!(before.to_string());
+        assert_eq!(call_error_code(&app, repayment.clone()), "lending.before-payout");
+        repayment["input"]["day"] = json!(start);
+        assert_eq!(call_ok(&app, repayment)["problems"], json!([]));
+    }
+}
+
+#[test]
+fn a_later_loan_in_another_currency_is_warned_of_and_not_aged() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let rhine = customer(&app);
+    call_ok(&app, limit(&rhine, Some(1_000_000)));
+    let mut request = proposal(&app, &rhine, true);
+    let start = days::today(&app.workspace().unwrap()) + Months::new(1);
+    request["input"]["terms"]["start"] = json!(start.to_string());
+    request["input"]["amount"]["currency"] = json!("CNY");
+    let effects = |review: &Value| effect_sentences(review).join(" ").replace('\u{a0}', " ");
+    let warned = effects(&call_ok(&app, request.clone()));
+    assert!(
+        warned.contains("limit of EUR 10,000.00 for Rhine does not cover CNY 12,000.00"),
+        "{warned}"
+    );
+    let mut in_yuan = limit(&rhine, Some(1_200_000));
+    in_yuan["currency"] = json!("CNY");
+    call_ok(&app, in_yuan);
+    let review = call_ok(&app, request);
+    assert!(!effects(&review).contains("limit"), "{review:#}");
+    sign_review(&app, &review);
+    let book = call_ok(&app, json!({ "call": "lending-book" }));
+    assert_eq!(book["positions"][0]["awaits_payout"], true);
+    assert_eq!(
+        book["ageing"],
+        json!([{ "currency": "CNY", "total": 1_200_000, "awaiting_payout": 1_200_000, "buckets": [0, 0, 0, 0, 0] }])
+    );
 }
 
 #[test]

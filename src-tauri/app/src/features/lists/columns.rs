@@ -10,6 +10,7 @@ use crate::features::import::field_values::{self, FieldEntries, FieldValues, mon
 use crate::features::import::terms;
 use crate::i18n::{self, Language};
 use crate::query::billing::{days, read_invoice};
+use crate::query::lending::loan;
 use crate::query::pending::PendingView;
 use crate::query::{amendment, names, sales};
 use crate::records::details::DetailsReader;
@@ -28,7 +29,15 @@ const PLAIN_COLUMNS: [&str; 10] = [
 const MARKET_COLUMNS: [&str; 5] = ["list_price", "list_currency", "price_per", "wanted", "wanted_unit"];
 
 /// The further columns of financings, loans and guarantees.
-const LENDING_COLUMNS: [&str; 4] = ["currency", "amount", "balance", "days_late"];
+const LENDING_COLUMNS: [&str; 7] = [
+    "currency",
+    "amount",
+    "balance",
+    "overdue",
+    "days_late",
+    "rate",
+    "maturity",
+];
 
 /// The first of these messages that exists.
 fn message(language: Language, keys: [String; 2]) -> String {
@@ -224,7 +233,16 @@ impl Reader<'_> {
             "lot" => self.lot(&subject)?,
             "listing" | "tender" => market_entries(row),
             "invoice" => self.invoice(&subject),
-            "finance" | "loan" | "guarantee" => amounts(facts.amount, facts.balance),
+            "finance" | "loan" | "guarantee" => {
+                // These have no name of their own, and go by that of a side.
+                if ["other", "owner"]
+                    .into_iter()
+                    .any(|side| line.get(side) == line.get("name"))
+                {
+                    line.remove("name");
+                }
+                [amounts(facts.amount, facts.balance), self.loan(&subject)].concat()
+            }
             _ => Vec::new(),
         };
         line.extend(field_values::collect(entries));
@@ -303,6 +321,25 @@ impl Reader<'_> {
             ("origin", lot.origin.and_then(text)),
             ("maker", maker.and_then(|maker| self.local(&maker.name))),
         ])
+    }
+
+    /// The terms and arrears of a loan; nothing for another subject.
+    fn loan(&self, subject: &Subject) -> FieldEntries {
+        let sheet = loan::read(self.pending, subject)
+            .map(|loan| loan.sheet)
+            .unwrap_or_default();
+        let Some(schedule) = sheet.schedule else {
+            return Vec::new();
+        };
+        let rate = schedule.terms.rate.0;
+        vec![
+            ("overdue", Some(money_value(sheet.overdue, &schedule.amount.currency))),
+            (
+                "rate",
+                Some(ImportValue::Number(format!("{}.{:02}", rate / 100, rate % 100))),
+            ),
+            ("maturity", Some(ImportValue::Day(schedule.terms.maturity))),
+        ]
     }
 
     fn invoice(&self, subject: &Subject) -> FieldEntries {

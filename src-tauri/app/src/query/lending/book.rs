@@ -76,6 +76,7 @@ fn positions(pending: &PendingView<'_>) -> Result<Vec<LendingPosition>> {
             borrower: firm(workspace, &borrower)?,
             debtor: debtor.map(|debtor| firm(workspace, &debtor)).transpose()?,
             outstanding: figures.outstanding,
+            awaits_payout: figures.awaits_payout,
             due: row.due.map(|due| days::day_of_text(&due).to_string()),
             days_late: figures.days_late,
             alerts,
@@ -133,11 +134,16 @@ fn ageing(positions: &[LendingPosition]) -> Vec<LendingAgeing> {
         let line = found.entry(&money.currency).or_insert_with(|| LendingAgeing {
             currency: money.currency.clone(),
             total: 0,
+            awaiting_payout: 0,
             buckets: vec![0; BUCKET_DAYS.len() + 1],
         });
         let bucket = BUCKET_DAYS.partition_point(|days| *days < position.days_late);
         line.total = line.total.saturating_add(money.amount);
-        line.buckets[bucket] = line.buckets[bucket].saturating_add(money.amount);
+        let part = match position.awaits_payout {
+            true => &mut line.awaiting_payout,
+            false => &mut line.buckets[bucket],
+        };
+        *part = part.saturating_add(money.amount);
     }
     found.into_values().collect()
 }
@@ -162,12 +168,16 @@ pub(crate) fn read(pending: &PendingView<'_>, limits: &Limits) -> Result<Lending
     })
 }
 
-/// The exposures to these firms that a further amount would take above our limits.
-pub(crate) fn exceeded_by(workspace: &Workspace, firms: &[PartyRef], more: &Money) -> Result<Vec<LendingExposure>> {
+/// The exposures to these firms against which a further amount in this currency is judged: the one in that currency if
+/// it has a limit, and otherwise those with a limit in another.
+pub(crate) fn limited(workspace: &Workspace, firms: &[PartyRef], currency: &str) -> Result<Vec<LendingExposure>> {
     // A device that may not read the limits can still sign.
     let limits = read_limits(workspace).unwrap_or_default();
     let firms: Vec<PartyRef> = firms.iter().map(|who| resolve(workspace, who)).collect();
     let mut found = read(&PendingView::new(workspace), &limits)?.exposures;
-    found.retain(|one| firms.contains(&one.firm.id) && one.currency == more.currency && one.exceeds_with(more.amount));
+    found.retain(|one| firms.contains(&one.firm.id) && one.limit.is_some());
+    let same = found.iter().filter(|one| one.currency == currency);
+    let covered: Vec<PartyRef> = same.map(|one| one.firm.id.clone()).collect();
+    found.retain(|one| one.currency == currency || !covered.contains(&one.firm.id));
     Ok(found)
 }

@@ -23,6 +23,8 @@ pub(crate) struct Figures {
     pub(crate) amount: Option<Money>,
     /// Whether the lender or guarantor is bound and not yet released.
     pub(crate) is_open: bool,
+    /// Whether the lender has yet to pay out what is agreed.
+    pub(crate) awaits_payout: bool,
     /// What it has at risk while that is so.
     pub(crate) outstanding: Option<Money>,
     pub(crate) days_late: u32,
@@ -51,6 +53,7 @@ pub(crate) fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Optio
         view: view.clone(),
         amount: stated,
         is_open: false,
+        awaits_payout: false,
         outstanding: None,
         days_late: 0,
         payments: Vec::new(),
@@ -68,7 +71,8 @@ pub(crate) fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Optio
 impl Figures {
     fn add_finance(&mut self, workspace: &Workspace, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
         let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
-        self.is_open = is_paid_out || view.stage == FinanceStage::Pledged;
+        self.awaits_payout = view.stage == FinanceStage::Pledged;
+        self.is_open = is_paid_out || self.awaits_payout;
         let (mut received, mut repaid_on, mut seen) = (0_i64, None, BTreeSet::new());
         for decoded in records.iter().filter(|decoded| seen.insert(decoded.stored.record.id())) {
             match &decoded.payload {
@@ -113,7 +117,8 @@ impl Figures {
     }
 
     fn add_loan(&mut self, loan: &loan::Loan) {
-        self.is_open = loan.state.is_outstanding() || loan.state.stage == LoanStage::Agreed;
+        self.awaits_payout = loan.state.stage == LoanStage::Agreed;
+        self.is_open = loan.state.is_outstanding() || self.awaits_payout;
         self.days_late = loan.sheet.days_late;
         let Some(schedule) = &loan.sheet.schedule else { return };
         self.outstanding = with_amount(Some(&schedule.amount), |_| loan.sheet.principal_open);

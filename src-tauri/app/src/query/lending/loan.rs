@@ -22,6 +22,8 @@ pub(crate) const TERMS_FIELD: &str = "loan_terms";
 pub(crate) struct Loan {
     pub(crate) state: LoanState,
     pub(crate) sheet: LoanSheet,
+    /// The earliest day of the payout that the terms or a side state.
+    pub(crate) paid_out: Option<NaiveDate>,
 }
 
 pub(crate) fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Loan> {
@@ -47,7 +49,18 @@ pub(crate) fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Loan>
         sheet.schedule = Some(schedule);
     }
     let state = LoanState::clone(state);
-    Ok(Loan { state, sheet })
+    let agreed: Option<NaiveDate> = sheet.schedule.as_ref().and_then(|one| one.terms.start.parse().ok());
+    let paid_out = found.records.iter().filter_map(payout_day).chain(agreed).min();
+    Ok(Loan { state, sheet, paid_out })
+}
+
+fn payout_day(decoded: &DecodedRecord) -> Option<NaiveDate> {
+    match &decoded.payload {
+        Payload::LoanUpdated(record) if matches!(record.step, LoanStep::PaidOut | LoanStep::Received) => {
+            record.at.as_ref().map(days::day_of_event)
+        }
+        _ => None,
+    }
 }
 
 /// The schedule of the private terms, if the ledger has the same: the rules judge a default by that.
