@@ -67,7 +67,7 @@ fn render_bindings() -> String {
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);
     visit!(ApplicationsPage, GrantsPage, MailboxPage);
     visit!(CreditProofCheck, CreditProofFile);
-    visit!(WorklistPage, OpenedDeclarations, RiskModelSummary);
+    visit!(WorklistPage, OpenedDeclarations, RemovedDeclarations, RiskModelSummary);
     visit!(FilingDraft, CustomsCase, CebExport);
     visit!(FilingData, FilingReceipts, CustomsReceiptsRead, CustomsRules);
     visit!(DeclarationDraft, DeclarationReview, DeclarationDetails);

@@ -16,6 +16,19 @@ pub struct WorklistQuery {
     pub closed: bool,
     /// Words that all occur in the case: an MRN, an EORI number, a name, goods.
     pub text: String,
+    /// Only the cases from this source.
+    #[ts(optional)]
+    pub source: Option<OfficerCaseSource>,
+}
+
+/// Where a case comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum OfficerCaseSource {
+    /// A filing on the ledger.
+    Ledger,
+    /// A table that was opened here.
+    Table,
 }
 
 /// An authority's cases.
@@ -29,6 +42,8 @@ pub struct WorklistPage {
     pub closed: usize,
     /// The names of the tables that have undecided declarations.
     pub tables: Vec<String>,
+    /// Whether there are cases from both sources, matching or not.
+    pub is_mixed: bool,
 }
 
 /// A declaration on the ledger or from a table, as its authority assesses it.
@@ -60,6 +75,8 @@ pub struct OfficerCase {
     pub decisions: Vec<NotedDecision>,
     /// The filing's row; null for a declaration from a table.
     pub row: Option<Row>,
+    /// The name of the table that first had it; null for a filing.
+    pub table: Option<String>,
     /// Minutes for which an open filing has waited.
     pub waited: Option<i64>,
     /// The grounds of unanswered appeals.
@@ -136,10 +153,23 @@ pub struct NotedDecision {
 pub struct OpenedDeclarations {
     /// Declarations that were added or updated.
     pub added: usize,
+    /// Those of them that an earlier table had.
+    pub known: usize,
+    /// The numbers of the known ones for which this table states something else.
+    pub changed: Vec<String>,
     /// Those left as they were, since they have a decision.
     pub decided: usize,
     /// The headers whose meaning is not known. Only a model can use them.
     pub unknown: Vec<String>,
+}
+
+/// The result of removing a table of declarations.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct RemovedDeclarations {
+    /// Declarations that no other table had.
+    pub removed: usize,
+    /// Those that stay, since they have a decision or are in another table.
+    pub kept: usize,
 }
 
 /// What a model was trained on, and how good it is.

@@ -1,9 +1,9 @@
 //! Reads any table as text, for callers that give its columns their own meaning.
 
-use super::currencies;
 use super::table::{self, Cell, ReadOptions};
 use super::values::{DecimalMark, decimal_mark_of, parse_decimal, parse_machine_number, stored_decimal, to_half_width};
-use crate::error::Result;
+use super::{currencies, dates, vocabulary};
+use crate::error::{ErrorCode, Result};
 
 /// Cells of a column that decide its decimal mark.
 const SAMPLED_CELLS: usize = 2_000;
@@ -19,6 +19,9 @@ pub(crate) struct TextTable {
 
 /// Reads a table. Numbers are rewritten with a decimal point and no grouping, except under headers that `is_code`.
 pub(crate) fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextTable> {
+    if table::is_binary(bytes) && !table::is_workbook(bytes) {
+        return Err(ErrorCode::RiskNoTable.at("file"));
+    }
     let mut table = table::read(bytes, &ReadOptions::default())?;
     let width = table.headers.len();
     for (_, cells) in &mut table.rows {
@@ -76,4 +79,16 @@ fn plain_number(cell: &Cell, mark: DecimalMark, has_sign: bool) -> Option<String
 /// The ISO 4217 code in a cell that holds only a currency.
 pub(crate) fn currency(text: &str) -> Option<String> {
     currencies::parse(to_half_width(text).trim_end_matches('.'))
+}
+
+/// The day in a cell as `2026-03-01`, or the text itself if it may mean several days; none if it is no date.
+pub(crate) fn day(text: &str) -> Option<String> {
+    let date = dates::parse_cell(&Cell::from_text(text))?;
+    let day = date.day(&[]).filter(|_| date.has_year);
+    Some(day.map_or_else(|| text.to_owned(), |day| day.to_string()))
+}
+
+/// Whether a cell is empty or a placeholder such as `n/a`. A spreadsheet's `#N/A` is an error instead, and `NA` is Namibia.
+pub(crate) fn says_nothing(text: &str) -> bool {
+    !text.starts_with('#') && text != "NA" && vocabulary::is_placeholder(text)
 }

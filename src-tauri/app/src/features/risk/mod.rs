@@ -9,6 +9,7 @@ pub(crate) mod table;
 pub(crate) mod tests;
 mod train;
 
+pub(crate) use model::Pattern;
 pub use model::{Model, Score};
 pub use table::Declarations;
 pub use train::{TrainOptions, train};

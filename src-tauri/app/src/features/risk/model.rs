@@ -77,6 +77,25 @@ impl Feature {
 pub(super) struct Term {
     pub(super) features: Vec<Feature>,
     pub(super) points: BTreeMap<String, i32>,
+    /// For each value with points above zero: the history's offences with it, and its rows. No score reads them.
+    #[serde(default)]
+    pub(super) counts: BTreeMap<String, (u32, u32)>,
+}
+
+/// A row's value of one feature.
+pub(crate) struct FeatureValue {
+    pub(crate) name: String,
+    pub(crate) text: String,
+    /// For a band of numbers, its unit, which may be empty.
+    pub(crate) unit: Option<String>,
+}
+
+/// The values of one term in a row, with which the history had clearly more offences than usual.
+pub(crate) struct Pattern {
+    pub(crate) values: Vec<FeatureValue>,
+    pub(crate) points: i32,
+    pub(crate) offences: u32,
+    pub(crate) rows: u32,
 }
 
 impl Term {
@@ -155,20 +174,64 @@ impl Model {
         Ok(names)
     }
 
-    /// The names and values of a term's features in a row.
-    pub(crate) fn values(&self, term: usize, table: &Declarations, row: usize) -> Vec<(String, String)> {
-        let features = self.terms.get(term).into_iter().flat_map(|term| &term.features);
-        let value = |feature: &Feature| Some((feature.name(), feature.value(table, row, self.currency.as_deref())?));
-        features.filter_map(value).collect()
+    /// Whether these offences exceed those expected of so many rows by twice the standard deviation of such a count.
+    fn is_above_chance(&self, offences: u32, rows: u32) -> bool {
+        let [all, found] = [self.summary.rows, self.summary.offences].map(|count| count as u128);
+        // Both are multiplied by the number of all rows.
+        let expected = u128::from(rows) * found;
+        let excess = (u128::from(offences) * all).saturating_sub(expected);
+        offences > 1 && excess > 0 && excess.saturating_mul(excess) >= (4 * expected).saturating_mul(all)
+    }
+
+    fn feature_value(&self, feature: &Feature, table: &Declarations, row: usize) -> Option<FeatureValue> {
+        let currency = self.currency.as_deref();
+        let unit = match feature {
+            Feature::Text { .. } | Feature::Tariff { .. } => None,
+            Feature::UnitPrice { .. } => Some(currency.unwrap_or_default()),
+            Feature::Band { column, .. } => Some(match column.field {
+                Some(Field::Value) => currency.unwrap_or_default(),
+                Some(Field::Net | Field::Gross) => "kg",
+                _ => "",
+            }),
+        };
+        let text = match feature {
+            Feature::Text { column } => table.cell(row, table.matching(column)?)?.to_owned(),
+            _ => feature.value(table, row, currency)?,
+        };
+        Some(FeatureValue {
+            name: feature.name(),
+            text,
+            unit: unit.map(str::to_owned),
+        })
+    }
+
+    /// A row's patterns, most points first. A term that has points only to offset another is none.
+    pub(crate) fn patterns(&self, table: &Declarations, row: usize) -> Vec<Pattern> {
+        let pattern = |term: &Term| {
+            let key = self.key(term, table, row)?;
+            let (points, (offences, rows)) = (*term.points.get(&key)?, *term.counts.get(&key)?);
+            let values = term.features.iter().map(|one| self.feature_value(one, table, row));
+            let values = values.collect::<Option<Vec<_>>>()?;
+            (points > 0 && self.is_above_chance(offences, rows)).then_some(Pattern {
+                values,
+                points,
+                offences,
+                rows,
+            })
+        };
+        let mut found: Vec<Pattern> = self.terms.iter().filter_map(pattern).collect();
+        found.sort_by_key(|pattern| std::cmp::Reverse(pattern.points));
+        found
+    }
+
+    /// What a term lists a row's points under.
+    fn key(&self, term: &Term, table: &Declarations, row: usize) -> Option<String> {
+        let values = (term.features.iter()).map(|feature| feature.value(table, row, self.currency.as_deref()));
+        Some(values.collect::<Option<Vec<_>>>()?.join(JOINER))
     }
 
     pub(super) fn score_row(&self, table: &Declarations, row: usize) -> Score {
-        let points = |term: &Term| {
-            let values = (term.features.iter()).map(|feature| feature.value(table, row, self.currency.as_deref()));
-            term.points
-                .get(&values.collect::<Option<Vec<_>>>()?.join(JOINER))
-                .copied()
-        };
+        let points = |term: &Term| term.points.get(&self.key(term, table, row)?).copied();
         let contributions: Vec<i32> = self.terms.iter().map(|term| points(term).unwrap_or(0)).collect();
         Score {
             total: contributions

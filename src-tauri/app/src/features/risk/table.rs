@@ -94,7 +94,7 @@ impl From<Field> for Column {
 }
 
 /// Lines of declarations, as text.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Declarations {
     pub(crate) columns: Vec<Column>,
     /// Each with its number in the sheet.

@@ -179,18 +179,25 @@ fn fit_terms(model: &mut Model, table: &Declarations, rows: &[Labelled], candida
     let (baseline, fitted) = fit(&encoded, &rows.iter().map(|(_, label)| *label).collect::<Vec<_>>());
     let term = |term: &Fitted| {
         let mut found = BTreeMap::new();
+        let mut counts: BTreeMap<String, (u32, u32)> = BTreeMap::new();
         for (row, level) in term.levels.of_row.iter().enumerate() {
             if points(term.weights[*level]) != 0 {
                 let values = term
                     .features
                     .iter()
                     .map(|at| names[*at][encoded[*at].of_row[row]].as_str());
-                found.insert(values.collect::<Vec<_>>().join(JOINER), points(term.weights[*level]));
+                let (key, given) = (values.collect::<Vec<_>>().join(JOINER), points(term.weights[*level]));
+                if given > 0 {
+                    let count = counts.entry(key.clone()).or_default();
+                    *count = (count.0 + u32::from(rows[row].1), count.1 + 1);
+                }
+                found.insert(key, given);
             }
         }
         Term {
             features: term.features.iter().map(|at| features[*at].clone()).collect(),
             points: found,
+            counts,
         }
     };
     model.terms = fitted.iter().map(term).collect();

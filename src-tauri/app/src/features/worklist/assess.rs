@@ -4,12 +4,12 @@ use super::cases::Case;
 use super::numbers::{is_eori, parse_mrn};
 use super::wording::{figure, history, reason, worded};
 use crate::api::{PriceComparison, RiskReason, RiskSource};
-use crate::features::risk::Model;
 use crate::features::risk::prices::Prices;
 use crate::features::risk::table::{Declarations, Field};
+use crate::features::risk::{Model, Pattern};
 use crate::i18n::{Language, catalog, translate};
 use crate::reference::spelling::spelling_key;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::customs::trade_documents::Decimal;
 
 /// A price below this percentage of the median is a reason.
@@ -25,6 +25,8 @@ const OFFENCE_POINTS: u32 = 10;
 const MAX_OFFENCES: u32 = 3;
 /// The model's points that make one of the worklist's, so that a contradiction weighs like seven times the odds.
 const MODEL_POINTS_PER_POINT: i64 = 10;
+/// The points of an MRN that two declarations have, as of a contradiction.
+const SHARED_MRN_POINTS: u32 = 20;
 const NAMED_TERMS: usize = 3;
 
 /// What cases are compared with.
@@ -33,6 +35,8 @@ pub(super) struct Assessor<'a> {
     prices: Prices,
     /// By firm, of declarations from tables. A filing has its declarant's holds instead.
     offences: BTreeMap<String, u32>,
+    /// By MRN, the position and firm of each case that has it.
+    mrns: BTreeMap<String, Vec<(usize, String)>>,
 }
 
 fn firm_key(case: &Case) -> String {
@@ -50,9 +54,7 @@ fn low_price(compared: &PriceComparison) -> Option<RiskReason> {
     Some(worded(RiskSource::Price, points, |language| {
         let money = |amount: Decimal| {
             let digits = if amount < Decimal::from_minor(1, 1) { 4 } else { 2 };
-            let rounded = amount.rounded(digits).to_string();
-            let (whole, fraction) = rounded.split_once('.').unwrap_or((rounded.as_str(), ""));
-            let padded = figure(format!("{whole}.{fraction:0<2}"), language);
+            let padded = figure(&amount.rounded(digits).to_string(), 2, language);
             let text = format!("{padded} {}", compared.currency);
             text.trim_end().to_owned()
         };
@@ -71,45 +73,65 @@ fn low_price(compared: &PriceComparison) -> Option<RiskReason> {
     }))
 }
 
-/// The model's points above its baseline for the riskiest line, with the terms that gave the most.
-fn model_reason(model: &Model, lines: &Declarations) -> Option<RiskReason> {
-    let (row, score) = model
-        .score(lines)
-        .into_iter()
-        .enumerate()
-        .max_by_key(|(_, score)| score.total)?;
-    let points = (score.total - i64::from(model.baseline)) / MODEL_POINTS_PER_POINT;
-    let points = u32::try_from(points).ok().filter(|points| *points > 0)?;
-    let mut terms: Vec<(usize, i32)> = score.contributions.into_iter().enumerate().collect();
-    terms.sort_by_key(|(_, points)| std::cmp::Reverse(*points));
-    let mut traits: Vec<(String, String)> = Vec::new();
-    for (term, _) in terms.into_iter().take(NAMED_TERMS).filter(|(_, points)| *points > 0) {
-        for (name, value) in model.values(term, lines, row) {
-            let is_code = |name: &str| matches!(name, "HS2" | "HS4" | "HS6");
-            if !traits
-                .iter()
-                .any(|(known, _)| *known == name || (is_code(known) && is_code(&name)))
-            {
-                traits.push((name, value));
-            }
-        }
+/// A band such as `1250.5–1300` or `≥ 4`, with its unit.
+fn band_text(band: &str, unit: &str, language: Language) -> String {
+    let places = if band.contains('.') { 2 } else { 0 };
+    let (sign, edges) = band.split_once(' ').unwrap_or(("", band));
+    let edges: Vec<String> = edges.split('–').map(|edge| figure(edge, places, language)).collect();
+    format!("{sign} {} {unit}", edges.join("–")).trim().to_owned()
+}
+
+fn counted(language: Language, key: &str, what: &str, [offences, rows]: [usize; 2]) -> String {
+    let [offences, rows] = [offences, rows].map(|count| figure(&count.to_string(), 0, language));
+    let values = [("what", what), ("offences", offences.as_str()), ("rows", rows.as_str())];
+    translate(language, key, &values)
+}
+
+fn pattern_text(pattern: &Pattern, language: Language) -> String {
+    let mut named = Vec::new();
+    for value in &pattern.values {
+        let name = catalog(language).get(&format!("risk.columns.{}", value.name));
+        let text = match &value.unit {
+            Some(unit) => band_text(&value.text, unit, language),
+            None => value.text.clone(),
+        };
+        named.push(format!("{} {text}", name.unwrap_or(&value.name)));
     }
+    let what = match named.as_slice() {
+        [one, other] => translate(
+            language,
+            "risk.reasons.pair",
+            &[("one", one.as_str()), ("other", other.as_str())],
+        ),
+        _ => named.concat(),
+    };
+    let counts = [pattern.offences as usize, pattern.rows as usize];
+    counted(language, "risk.reasons.pattern", &what, counts)
+}
+
+/// The model's points above its baseline for the riskiest line, as far as the history's counts bear them out.
+fn model_reason(model: &Model, lines: &Declarations) -> Option<RiskReason> {
+    let scored = model.score(lines).into_iter().enumerate().map(|(row, score)| {
+        let patterns = model.patterns(lines, row);
+        let borne_out: i64 = patterns.iter().map(|pattern| i64::from(pattern.points)).sum();
+        (borne_out.min(score.total - i64::from(model.baseline)), patterns)
+    });
+    let (points, mut patterns) = scored.max_by_key(|(points, _)| *points)?;
+    let points = u32::try_from(points / MODEL_POINTS_PER_POINT).ok();
+    let points = points.filter(|points| *points > 0)?;
+    // Equal counts are the same rows again, as of a firm's name and its EORI number.
+    let mut seen = BTreeSet::new();
+    patterns.retain(|pattern| seen.insert((pattern.offences, pattern.rows)));
+    patterns.truncate(NAMED_TERMS);
     Some(worded(RiskSource::Model, points, |language: Language| {
-        let named = traits.iter().map(|(name, value)| {
-            let name = catalog(language).get(&format!("risk.columns.{name}")).unwrap_or(name);
-            let is_band = value.contains(['–', '≥', '<']);
-            format!(
-                "{name} {}",
-                if is_band {
-                    figure(value, language)
-                } else {
-                    value.clone()
-                }
-            )
-        });
-        let named = named.collect::<Vec<_>>().join(" · ");
-        translate(language, "risk.reasons.model", &[("what", &named)])
+        let named: Vec<String> = patterns.iter().map(|one| pattern_text(one, language)).collect();
+        let all = [model.summary.offences, model.summary.rows];
+        counted(language, "risk.reasons.model", &named.join(" · "), all)
     }))
+}
+
+fn valid_mrn(case: &Case) -> Option<String> {
+    parse_mrn(case.shown.mrn.as_deref()?).ok()
 }
 
 impl<'a> Assessor<'a> {
@@ -122,26 +144,51 @@ impl<'a> Assessor<'a> {
         let mut offences = BTreeMap::new();
         for case in cases
             .iter()
-            .filter(|case| case.offence == Some(true) && case.table.is_some())
+            .filter(|case| case.offence == Some(true) && case.shown.table.is_some())
         {
             *offences.entry(firm_key(case)).or_insert(0) += 1;
         }
         offences.remove("");
+        let mut mrns: BTreeMap<String, Vec<(usize, String)>> = BTreeMap::new();
+        for (at, case) in cases.iter().enumerate() {
+            if let Some(mrn) = valid_mrn(case) {
+                mrns.entry(mrn).or_default().push((at, case.shown.firm.clone()));
+            }
+        }
         Self {
             model,
             prices: Prices::collect(lines),
             offences,
+            mrns,
         }
+    }
+
+    fn shared_mrn(&self, at: usize, case: &Case) -> Option<RiskReason> {
+        let mut others = self
+            .mrns
+            .get(&valid_mrn(case)?)?
+            .iter()
+            .filter(|(other, _)| *other != at);
+        let (_, firm) = others.next()?;
+        // A table may list a filing again.
+        let is_same_firm = spelling_key(firm) == spelling_key(&case.shown.firm);
+        let (key, points) = match is_same_firm {
+            true => ("risk.reasons.mrn-twice", 0),
+            false => ("risk.reasons.mrn-shared", SHARED_MRN_POINTS),
+        };
+        Some(reason(RiskSource::Identifier, points, key, &[("firm", firm.as_str())]))
     }
 
     /// Completes the reasons and points of the case that was at position `at`.
     pub(super) fn assess(&self, at: usize, case: &mut Case) {
-        let own = u32::from(case.offence == Some(true) && case.table.is_some());
+        let own = u32::from(case.offence == Some(true) && case.shown.table.is_some());
         let offences = self
             .offences
             .get(&firm_key(case))
             .map_or(0, |count| count.saturating_sub(own));
+        let shared = self.shared_mrn(at, case);
         let (shown, lines) = (&mut case.shown, &case.lines);
+        shown.reasons.extend(shared);
         let compare = |row: usize| {
             self.prices
                 .compare((at, lines, row), self.model.map(|model| &model.prices))

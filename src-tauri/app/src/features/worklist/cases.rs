@@ -12,7 +12,6 @@ use crate::features::risk::table::{Column, Declarations, Field};
 use crate::i18n::Language;
 use crate::query::names;
 use crate::records::details::DetailsReader;
-use crate::reference::spelling::spelling_key;
 use systems::customs::records::Decision;
 use systems::customs::trade_documents::{Decimal, DeclarationDocument, DeclaredLine};
 use systems::customs::view::{FilingDecisionView, FilingView};
@@ -28,8 +27,8 @@ pub(super) struct Case {
     pub(super) is_open: bool,
     /// Whether it was found to be wrong; none while it is open, or if it was withdrawn.
     pub(super) offence: Option<bool>,
-    /// The file that it came in.
-    pub(super) table: Option<String>,
+    /// The files that it came in.
+    pub(super) tables: Vec<String>,
 }
 
 impl Case {
@@ -59,6 +58,7 @@ impl Case {
             sanctions_names: Vec::new(),
             decisions,
             row: None,
+            table: None,
             waited: None,
             appeals: Vec::new(),
             cells: Vec::new(),
@@ -68,28 +68,8 @@ impl Case {
             lines,
             is_open: offence.is_none(),
             offence,
-            table: None,
+            tables: Vec::new(),
         }
-    }
-
-    /// Whether it has all these spelling keys.
-    pub(super) fn mentions(&self, keys: &[String]) -> bool {
-        if keys.is_empty() {
-            return true;
-        }
-        let own = [&self.shown.number].into_iter().chain(&self.shown.mrn);
-        let notes = self.shown.decisions.iter().map(|decision| &decision.note);
-        let cells = self.lines.rows.iter().flat_map(|(_, cells)| cells);
-        let mut texts: Vec<String> = own.chain(notes).chain(cells).map(|text| spelling_key(text)).collect();
-        texts.extend(
-            self.shown
-                .row
-                .iter()
-                .flat_map(|row| &row.code)
-                .map(|code| spelling_key(code)),
-        );
-        keys.iter()
-            .all(|key| texts.iter().any(|text| text.contains(key.as_str())))
     }
 }
 
@@ -193,11 +173,15 @@ fn from_filing(workspace: &Workspace, filing: AssignedFiling, language: Language
     Ok(case)
 }
 
-fn from_table((key, stored): (String, Stored)) -> Case {
-    let mut case = Case::new(key, stored.number, stored.lines, stored.decisions);
-    case.shown.mrn = stored.mrn;
+pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
+    let (lines, changes) = stored.merged();
+    let mrn = stored.mrn.or_else(|| lines.text(0, Field::Mrn).map(str::to_owned));
+    let mut case = Case::new(key, stored.number, lines, stored.decisions);
+    case.shown.mrn = mrn;
     case.shown.reasons = stored.findings;
-    case.table = Some(stored.table);
+    case.shown.reasons.extend(changes);
+    case.tables = stored.tables.into_iter().map(|(name, _)| name).collect();
+    case.shown.table = case.tables.first().cloned();
     case
 }
 

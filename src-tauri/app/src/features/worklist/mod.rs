@@ -2,9 +2,14 @@
 
 mod assess;
 mod cases;
+mod merge;
 pub(crate) mod model;
 pub(crate) mod numbers;
 mod sanctions;
+mod search;
+mod table_check;
+#[cfg(test)]
+mod table_tests;
 pub(crate) mod tables;
 #[cfg(test)]
 mod tests;
@@ -12,17 +17,19 @@ mod wording;
 
 use super::lists::file::{self, Cell, Sheet};
 use super::review;
-use crate::api::{Done, GeneratedFile, ListFormat, OfficerCase, WorklistPage, WorklistQuery};
+use crate::api::{Done, GeneratedFile, ListFormat, OfficerCase, OfficerCaseSource, WorklistPage, WorklistQuery};
 use crate::business::customs::find_filing;
 use crate::core::convert::{check_limit, in_language, parse_language, parse_subject};
+use crate::core::settings;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::i18n::{Language, translate};
 use crate::query::billing::days;
 use crate::query::sanctions::catalogue;
 use crate::records::details;
-use crate::reference::spelling::spelling_key;
 use assess::Assessor;
+use cases::Case;
+use search::Search;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use systems::customs::trade_documents::Decimal;
@@ -33,28 +40,59 @@ const MAX_PAGE_CASES: u32 = 2_000;
 /// The newest closed filings that open cases are compared with. A search reads all.
 const COMPARED_FILINGS: usize = 1_000;
 
-/// All cases that match, in order.
-fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> {
-    let words = query.text.split_whitespace().map(spelling_key);
-    let keys: Vec<String> = words.filter(|key| !key.is_empty()).collect();
-    let closed = if query.closed || !keys.is_empty() {
+fn source(case: &Case) -> OfficerCaseSource {
+    match case.shown.table {
+        Some(_) => OfficerCaseSource::Table,
+        None => OfficerCaseSource::Ledger,
+    }
+}
+
+/// Our cases, and the ids of those that match. Findings are costly, so only the filings to be listed get them.
+fn load_matching(workspace: &Workspace, query: &WorklistQuery) -> Result<(Vec<Case>, BTreeSet<String>)> {
+    let mut search = Search::new(&query.text);
+    let closed = if query.closed || !search.is_empty() {
         usize::MAX
     } else {
         COMPARED_FILINGS
     };
-    let all = cases::load(workspace, closed, |_, is_open| is_open && !query.closed)?;
+    let lists_filings = !query.closed && query.source != Some(OfficerCaseSource::Table);
+    let lists_all = lists_filings && search.is_empty();
+    let mut all = cases::load(workspace, closed, |_, is_open| is_open && lists_all)?;
+    let (mut matching, mut has_filing) = (BTreeSet::new(), false);
+    for case in &all {
+        if query.source.is_none_or(|wanted| wanted == source(case)) && search.matches(case) {
+            matching.insert(case.shown.id.clone());
+            has_filing |= case.is_open && source(case) == OfficerCaseSource::Ledger;
+        }
+    }
+    if lists_filings && !lists_all && has_filing {
+        all = cases::load(workspace, closed, |view, is_open| {
+            is_open && matching.contains(&view.subject)
+        })?;
+    }
+    Ok((all, matching))
+}
+
+/// All cases that match, in order.
+fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> {
+    let (all, matching) = load_matching(workspace, query)?;
     let model = model::load(workspace)?;
     let assessor = Assessor::new(&all, model.as_deref());
     let has_lists = !catalogue(workspace)?.lists.is_empty();
     let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
-    let tables: BTreeSet<String> = undecided.filter_map(|case| case.table.clone()).collect();
+    let tables: BTreeSet<String> = undecided.flat_map(|case| case.tables.clone()).collect();
     let mut page = WorklistPage {
         cases: Vec::new(),
         open: 0,
         closed: 0,
         tables: tables.into_iter().collect(),
+        is_mixed: all.windows(2).any(|pair| source(&pair[0]) != source(&pair[1])),
     };
-    for (at, mut case) in all.into_iter().enumerate().filter(|(_, case)| case.mentions(&keys)) {
+    for (at, mut case) in all
+        .into_iter()
+        .enumerate()
+        .filter(|(_, case)| matching.contains(&case.shown.id))
+    {
         page.open += usize::from(case.is_open);
         page.closed += usize::from(!case.is_open);
         if case.is_open == query.closed {
@@ -75,7 +113,10 @@ fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> 
     };
     match query.closed {
         true => page.cases.sort_by_cached_key(|case| Reverse(changed(case))),
-        false => (page.cases).sort_by_cached_key(|case| (Reverse((case.points, case.waited)), case.number.clone())),
+        false => (page.cases).sort_by_cached_key(|case| {
+            let rank = (sanctions::has_open_hit(case), case.points, case.waited);
+            (Reverse(rank), case.number.clone())
+        }),
     }
     Ok(page)
 }
@@ -99,9 +140,11 @@ pub(crate) fn case(workspace: &Workspace, id: &str) -> Result<Option<OfficerCase
     let mut case = all.swap_remove(at);
     sanctions::screen(workspace, &mut case)?;
     assessor.assess(at, &mut case);
-    if case.table.is_some() {
+    if case.shown.table.is_some() {
+        let language = settings::language(&workspace.local_store)?;
         for (at, column) in case.lines.columns.iter().enumerate() {
-            let cells = (0..case.lines.rows.len()).map(|row| case.lines.cell(row, at).unwrap_or_default().to_owned());
+            let cells = (0..case.lines.rows.len()).map(|row| case.lines.cell(row, at).unwrap_or_default());
+            let cells = cells.map(|text| wording::cell_text(column, text, language));
             case.shown.cells.push((column.name.clone(), cells.collect()));
         }
     }
@@ -136,7 +179,7 @@ fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell>
         let name = serde_json::json!(last.decision);
         translate(
             language,
-            &format!("values.decision.{}", name.as_str().unwrap_or_default()),
+            &format!("risk.decided.{}", name.as_str().unwrap_or_default()),
             &[],
         )
     });

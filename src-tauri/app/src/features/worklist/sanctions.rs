@@ -2,7 +2,7 @@
 
 use super::cases::Case;
 use super::wording::reason;
-use crate::api::RiskSource;
+use crate::api::{OfficerCase, RiskSource};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -11,13 +11,13 @@ use crate::query::sanctions::{screen_names, screen_subjects};
 use crate::reference::spelling::spelling_key;
 use std::collections::BTreeSet;
 
-/// More than any other single reason, since releasing such goods may be an offence itself.
-const POINTS: u32 = 50;
+/// Such a case is listed first whatever the others have, since releasing such goods may be an offence itself.
+const POINTS: u32 = 100;
 
 /// Notes the parties that resemble a listed name, and gives a reason for the closest hit that is not cleared.
 pub(super) fn screen(workspace: &Workspace, case: &mut Case) -> Result<()> {
     // A declaration may name other firms than its shipment does.
-    let of_shipment = match case.table {
+    let of_shipment = match case.shown.table {
         None => screen_subjects(workspace, &[parse_subject(&case.shown.id)?])?.hits,
         Some(_) => Vec::new(),
     };
@@ -38,4 +38,9 @@ pub(super) fn screen(workspace: &Workspace, case: &mut Case) -> Result<()> {
         case.shown.reasons.push(found);
     }
     Ok(())
+}
+
+/// Whether a screened case has a hit that is not cleared.
+pub(super) fn has_open_hit(case: &OfficerCase) -> bool {
+    case.reasons.iter().any(|one| one.source == RiskSource::Sanctions)
 }

@@ -4,18 +4,18 @@ use super::numbers::{is_eori, parse_mrn};
 use crate::App;
 use crate::core::convert::{decode_base64, encode_base64};
 use crate::features::risk::tests::history;
-use crate::testing::network::TestNetwork;
+use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use serde_json::{Value, json};
 
-const MRN: &str = "24GB1FR25DIMDJF1M4";
+pub(super) const MRN: &str = "24GB1FR25DIMDJF1M4";
 
-fn list_call(closed: bool, text: &str) -> Value {
+pub(super) fn list_call(closed: bool, text: &str) -> Value {
     json!({ "call": "worklist", "query": { "closed": closed, "text": text }, "limit": 200 })
 }
 
-fn numbers(page: &Value) -> Vec<&str> {
+pub(super) fn numbers(page: &Value) -> Vec<&str> {
     let cases = page["cases"].as_array().unwrap().iter();
     cases.map(|case| case["number"].as_str().unwrap()).collect()
 }
@@ -115,13 +115,16 @@ fn listed_party_is_a_reason_until_its_hit_is_cleared() {
     let listed = &page["cases"][0];
     assert_eq!(
         (&listed["points"], &page["cases"][1]["points"]),
-        (&json!(50), &json!(0))
+        (&json!(100), &json!(0))
     );
     let text = listed["reasons"][0]["text"]["en"].as_str().unwrap();
     assert!(
         text.starts_with("Optika Zarnitsa resembles “Zarnitsa Optika LLC”"),
         "{text}"
     );
+    let release = |note: &str| json!({ "call": "declaration-decide", "id": listed["id"], "decision": "release", "at_fault": false, "note": note });
+    assert_eq!(call_error_code(&app, release(" ")), "risk.sanctions");
+    call_ok(&app, release("Licence 12/26"));
     let screening = call_ok(
         &app,
         json!({ "call": "sanctions-screen", "names": listed["sanctions_names"] }),
@@ -135,6 +138,7 @@ fn listed_party_is_a_reason_until_its_hit_is_cleared() {
         (&cleared["points"], &cleared["sanctions_names"]),
         (&json!(0), &json!(["Optika Zarnitsa"]))
     );
+    call_ok(&app, release(""));
 }
 
 #[test]
@@ -164,7 +168,26 @@ fn model_from_a_file_or_from_closed_cases_orders_the_list() {
     assert_eq!(call_ok(&app, json!({ "call": "risk-train" }))["offences"], 10);
     let page = call_ok(&app, list_call(false, ""));
     assert_eq!(page["cases"][0]["number"], "A");
-    assert_eq!(page["cases"][0]["reasons"][0]["source"], "model", "{page:#}");
+    assert_eq!(
+        page["cases"][0]["reasons"][0]["text"]["en"],
+        "Offences in the history: 10 of 10 with Origin XB. Overall: 10 of 40.",
+        "{page:#}"
+    );
+}
+
+/// Searches the four filings of an authority, and tells them from a table.
+fn check_filters(office: &Machine, cheap: &Value) {
+    let found = office.call(list_call(false, "CHEAP"));
+    assert_eq!(
+        found["cases"][0]["reasons"], cheap["reasons"],
+        "a search has the same findings"
+    );
+    let table = encode_base64(b"Ref,HS code\nT,940521\n");
+    office.call(json!({ "call": "declarations-open", "name": "week.csv", "file": table }));
+    for (source, open) in [("ledger", 4), ("table", 1)] {
+        let page = office.call(json!({ "call": "worklist", "query": { "source": source }, "limit": 9 }));
+        assert_eq!((numbers(&page).len(), &page["is_mixed"]), (open, &json!(true)));
+    }
 }
 
 #[test]
@@ -217,6 +240,7 @@ fn light_authority_finds_undervalued_filing_and_shares_its_mrn() {
         0,
         "not its cases"
     );
+    check_filters(&office, cheap);
     office.call(import_list_call());
     let screened = office.call(list_call(false, "CHEAP"));
     assert_eq!(

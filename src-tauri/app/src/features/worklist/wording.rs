@@ -1,7 +1,9 @@
 //! Puts reasons into words, in all languages.
 
 use crate::api::{RiskReason, RiskSource};
+use crate::features::risk::table::{Column, Field};
 use crate::i18n::{Language, translate};
+use systems::customs::trade_documents::Decimal;
 use systems::shared::goods::LocalText;
 
 /// A reason whose text `words` gives for each language.
@@ -29,10 +31,32 @@ pub(super) fn history(count: usize, points: u32) -> Option<RiskReason> {
     })
 }
 
-/// German gets a decimal comma, since 1.250 would read as more than a thousand.
-pub(super) fn figure(number: impl ToString, language: Language) -> String {
-    match language {
-        Language::De => number.to_string().replace('.', ","),
-        Language::En | Language::Zh => number.to_string(),
+/// A plain number with the language's decimal mark and groups of thousands, and at least `places` decimals.
+pub(super) fn figure(number: &str, places: usize, language: Language) -> String {
+    let (mark, group) = match language {
+        Language::De => (',', '.'),
+        Language::En | Language::Zh => ('.', ','),
+    };
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let mut text = String::new();
+    for (at, digit) in whole.char_indices() {
+        if text.ends_with(|c: char| c.is_ascii_digit()) && (whole.len() - at).is_multiple_of(3) {
+            text.push(group);
+        }
+        text.push(digit);
+    }
+    match places == 0 && fraction.is_empty() {
+        true => text,
+        false => format!("{text}{mark}{fraction:0<places$}"),
+    }
+}
+
+/// A table's cell for display. Its numbers were stored with a decimal point, whatever the file had.
+pub(super) fn cell_text(column: &Column, text: &str, language: Language) -> String {
+    let is_number = column.field.map_or(text.contains('.'), Field::is_amount) && Decimal::parse(text).is_ok();
+    let is_money = column.field == Some(Field::Value) && text.contains('.');
+    match is_number {
+        true => figure(text, if is_money { 2 } else { 0 }, language),
+        false => text.to_owned(),
     }
 }
