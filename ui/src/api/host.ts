@@ -88,7 +88,7 @@ export interface Replies {
   "worklist-export": G.GeneratedFile;
   "officer-case": G.OfficerCase | null;
   "declarations-open": G.OpenedDeclarations;
-  "declarations-remove": G.Done;
+  "declarations-remove": G.RemovedDeclarations;
   "declaration-decide": G.Done;
   "filing-mrn": string | null;
   "mrn-save": G.Done;

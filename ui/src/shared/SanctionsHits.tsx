@@ -59,6 +59,7 @@ function OpenHit({ hit, title, here }: { hit: SanctionsHit; title: string; here?
     [t("sanctions.columns.reference"), hit.reference],
     [t("sanctions.columns.score"), String(hit.score)],
     [t("sanctions.words"), joinParts(...words)],
+    [t("sanctions.details"), hit.details],
   ];
   return (
     <Banner tone="late" title={title} id="sanctions-hit">
@@ -71,7 +72,6 @@ function OpenHit({ hit, title, here }: { hit: SanctionsHit; title: string; here?
             </div>
           ))}
       </div>
-      {hit.details && <Hint>{hit.details}</Hint>}
       {isClearing ? (
         <ClearForm hit={hit} onClose={() => setClearing(false)} />
       ) : (

@@ -43,7 +43,7 @@ function Status({ one }: { one: OfficerCase }) {
   const { t, f } = useLocale();
   const hours = useFormatHours();
   const last = one.decisions.at(-1);
-  const noted = last ? t(`values.decision.${last.decision}`) : t("risk.undecided");
+  const noted = last ? t(`risk.decided.${last.decision}`) : t("risk.undecided");
   return (
     <>
       <span className="sr-line">{one.row ? <RowStates row={one.row} brief /> : noted}</span>
@@ -59,7 +59,9 @@ function Status({ one }: { one: OfficerCase }) {
 
 export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boolean }) {
   const { t, f } = useLocale();
-  const common = commonReasons(cases);
+  // Filings and tables are checked differently, so each has its own common reasons.
+  const ofFilings = commonReasons(cases.filter((one) => one.row));
+  const ofTables = commonReasons(cases.filter((one) => !one.row));
   const columns = ["id", "goods", ...(closed ? ["note"] : ["points", "reasons"])];
   return (
     <div className="sr-trade-scroll">
@@ -72,7 +74,7 @@ export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boo
                 <Link href={one.row ? subjectUrl(one.id) : routeUrl(["customs", "case"], { id: one.id })}>
                   {one.number}
                 </Link>
-                <Subline>{joinParts(one.firm, one.eori, one.mrn)}</Subline>
+                <Subline>{joinParts(one.firm, one.eori, one.mrn !== one.number && one.mrn, one.table)}</Subline>
               </th>
               <td>
                 {one.goods}
@@ -80,7 +82,7 @@ export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boo
               </td>
               {!closed && <td className="sr-case-points">{one.points}</td>}
               <td className="sr-case-reasons">
-                {closed ? one.decisions.at(-1)?.note : <Reasons one={one} common={common} />}
+                {closed ? one.decisions.at(-1)?.note : <Reasons one={one} common={one.row ? ofFilings : ofTables} />}
               </td>
               <td className="sr-case-status">
                 <Status one={one} />

@@ -15,6 +15,7 @@ import {
   PageHead,
   PlainList,
   Section,
+  Warning,
 } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
@@ -39,11 +40,12 @@ function Decisions({ one }: { one: OfficerCase }) {
         <PlainList aria-live="polite">
           {one.decisions.map((noted, n) => (
             <li key={n}>
-              <strong>{t(`values.decision.${noted.decision}`)}</strong>
+              <strong>{t(`risk.decided.${noted.decision}`)}</strong>
               {` · ${joinParts(f.time(noted.at), noted.at_fault && t("risk.decide.at-fault"), noted.note)}`}
             </li>
           ))}
         </PlainList>
+        {one.reasons.some((reason) => reason.source === "sanctions") && <Warning>{t("risk.decide.sanctions")}</Warning>}
         <TextInput
           label={t("risk.columns.note")}
           value={note}
@@ -86,7 +88,7 @@ export function TableCase({ id }: { id: string }) {
   const distinct = (cells: string[]) => (new Set(cells).size === 1 ? cells[0] : cells.join(" | "));
   return (
     <PageFrame layout="wide">
-      <PageHead title={`${t("types.filing")} ${one.number}`} subtitle={joinParts(one.firm, one.goods)}>
+      <PageHead title={`${t("types.filing")} ${one.number}`} subtitle={joinParts(one.firm, one.goods, one.table)}>
         <Link href={routeUrl(["customs", "desk"])}>{t("risk.open")}</Link>
       </PageHead>
       <DetailTop>

@@ -35,12 +35,13 @@ const CHEAP: OfficerCase = {
   sanctions_names: [],
   decisions: [],
   row: null,
+  table: "week.csv",
   waited: null,
   appeals: [],
   cells: [["Office", ["Duisburg"]]],
 };
 
-const pageOf = (cases: OfficerCase[]) => ({ cases, open: cases.length, closed: 0, tables: [] });
+const pageOf = (cases: OfficerCase[]) => ({ cases, open: cases.length, closed: 0, tables: [], is_mixed: false });
 
 it("lists a filing with its reasons, waiting time and appeal", async () => {
   const filing = { ...CHEAP, id: FILING, row: customsCase().row, waited: 180, appeals: [{ en: "The code is right." }] };
@@ -77,6 +78,43 @@ it("says when nothing waits, and searches the closed cases", async () => {
   fireEvent.click(screen.getByTestId("chip-closed"));
   fireEvent.change(screen.getByTestId("case-search"), { target: { value: "DE777" } });
   expect((await screen.findByRole("link", { name: "D-7" })).getAttribute("href")).toBe("#/customs/case?id=ab12");
+});
+
+it("leads from a search of the open cases to the closed one that matches", async () => {
+  const mrn = "24GB1FR25DIMDJF1M4";
+  const decisions = [{ decision: "refuse" as const, at_fault: true, note: "", at: "2026-12-22T10:00:00Z" }];
+  const worklist = ({ query }: Extract<Call, { call: "worklist" }>) => ({
+    ...pageOf(query.closed ? [{ ...CHEAP, number: mrn, mrn, decisions }] : []),
+    closed: 1,
+    tables: ["week.csv"],
+  });
+  renderApp(READY_SESSION, "#/customs/desk", { worklist });
+  await screen.findByText("Remove the table week.csv");
+  fireEvent.change(screen.getByTestId("case-search"), { target: { value: mrn } });
+  expect(screen.getByText("Updating the list…")).toBeTruthy();
+  expect(screen.queryByText("Remove the table week.csv")).toBeNull();
+  fireEvent.click(await screen.findByText("Show them"));
+  const line = (await screen.findByTestId("case-ab12")).textContent ?? "";
+  expect(line).toContain("Entry refused");
+  expect(line.split(mrn)).toHaveLength(2);
+});
+
+it("filters by source, and asks before it removes a table", async () => {
+  const unpacked = { source: "finding", points: 3, text: { en: "No lots are packed." } } as const;
+  const filing = { ...CHEAP, row: customsCase().row, table: null, reasons: [unpacked] };
+  const cases = Array.from({ length: 20 }, (_, n) => ({ ...(n % 2 ? filing : CHEAP), id: `u${n}` }));
+  const transport = renderApp(READY_SESSION, "#/customs/desk", {
+    worklist: () => ({ ...pageOf(cases), tables: ["week.csv"], is_mixed: true }),
+    "declarations-remove": () => ({ removed: 2, kept: 6 }),
+  });
+  fireEvent.click(await screen.findByTestId("chip-table"));
+  await waitFor(() => expect(requestsOf(transport, "worklist").at(-1)).toMatchObject({ query: { source: "table" } }));
+  expect(screen.queryByText("No lots are packed.")).toBeNull();
+  fireEvent.click(screen.getByText("Remove the table week.csv"));
+  const confirm = await screen.findByTestId("remove-table");
+  expect(requestsOf(transport, "declarations-remove")).toEqual([]);
+  fireEvent.click(confirm);
+  expect(await screen.findByText(/Declarations removed: 2\. Kept.*: 6\./)).toBeTruthy();
 });
 
 it("compares the price of a declaration from a table and notes a decision", async () => {
