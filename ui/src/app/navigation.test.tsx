@@ -32,3 +32,13 @@ it("puts a forwarder's shipments first", async () => {
   renderFirm("forwarder");
   expect(await railTexts()).toEqual(["Home", "Shipments", "Customs", "Partners", "Settings"]);
 });
+
+it("gives a lender a loan as its task, and opens Credit on its portfolio", async () => {
+  renderFirm("lender");
+  expect(await railTexts()).toEqual(["Home", "Credit", "Orders", "Partners", "Settings"]);
+  expect(await screen.findByTestId("home-new-loan")).toBeVisible();
+  await userEvent.click(screen.getByTestId("nav-credit"));
+  expect(await screen.findByTestId("tab-book")).toHaveAttribute("aria-selected", "true");
+  await userEvent.click(screen.getByTestId("tab-file"));
+  expect(await screen.findByRole("tab", { name: "My credit file", selected: true })).toBeVisible();
+});

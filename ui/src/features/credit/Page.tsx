@@ -6,7 +6,9 @@ import { PageHead } from "../../components/Blocks";
 import { CreateButton } from "../../shared/CreateButton";
 import { type ColumnName, SubjectList } from "../../shared/List";
 import { PageTabs } from "../../shared/PageTabs";
+import { mainPages } from "../../shared/roles";
 import { navigate } from "../../shared/route";
+import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { DepositCalculator } from "./DepositCalculator";
 import { CreditDetail } from "./Detail";
@@ -60,9 +62,11 @@ function CreditList({ list }: { list: ListName }) {
 
 export function CreditPage(props: { tab: string }) {
   const { t } = useTranslation();
-  const tab = TABS.find((name) => name === props.tab) ?? "file";
+  // A lender comes here for its portfolio, not for its own score.
+  const first = mainPages(useSession())[0] === "credit" ? "book" : "file";
+  const tab = TABS.find((name) => name === props.tab) ?? first;
   const list = LIST_TABS.find((name) => name === tab);
-  const open = (next: string) => navigate(next === "file" ? ["credit"] : ["credit", next]);
+  const open = (next: string) => navigate(next === first ? ["credit"] : ["credit", next]);
   return (
     <div className={list ? "sr-page sr-page-list" : "sr-page"}>
       <PageHead title={t("nav.credit")}>

@@ -24,7 +24,7 @@ const FIELDS: Field[] = [
   {
     path: "roles",
     type: "many",
-    options: ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector"],
+    options: ["manufacturer", "exporter", "buyer", "carrier", "forwarder", "warehouse", "inspector", "lender"],
   },
 ];
 

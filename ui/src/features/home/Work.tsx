@@ -1,4 +1,4 @@
-// The part of Home that follows the firm's roles: its usual tasks, its newest orders or shipments, and its first steps.
+// The part of Home that follows the firm's roles: its usual tasks, its newest work, and its first steps.
 
 import { Button } from "@mantine/core";
 import type { Session } from "../../api/generated";
@@ -30,15 +30,20 @@ const LOT = { why: "lot", label: "actions.supply-chain.lot-made", href: formUrl(
 const RECALL = { why: "recall", label: "actions.supply-chain.recalled", href: formUrl("supply-chain.recalled") };
 const PARTNER = { why: "partner", label: "actions.parties.partner-named", href: formUrl("parties.partner-named") };
 const LETTERHEAD = { why: "letterhead", label: "home.letterhead", href: routeUrl(["settings"]) };
+const LOAN = { why: "loan", label: "actions.credit.loan-proposed", href: formUrl("credit.loan-proposed") };
+const LIMIT = { why: "limit", label: "lending.set-limit", href: routeUrl(["credit", "book"]) };
+const BORROWER = { ...PARTNER, why: "borrower" };
 
 const WORK = {
   orders: { tasks: [ORDER, LOT, RECALL], firstSteps: [PRODUCT, LETTERHEAD, ORDER, LOT] },
   shipments: { tasks: [SHIPMENT], firstSteps: [PARTNER, SHIPMENT] },
+  loans: { tasks: [LOAN], firstSteps: [BORROWER, LIMIT, LOAN] },
 };
 
 /** The list that the firm works on; none for roles that only answer others. */
 function mainTable(session: Session): keyof typeof WORK | null {
   const [first] = mainPages(session);
+  if (first === "credit") return "loans";
   return first === "orders" || first === "shipments" ? first : null;
 }
 
@@ -101,7 +106,7 @@ export function RecentWork() {
             <Link href={subjectUrl(row.subject)}>{row.number}</Link>
             <span>{f.local(row.other ?? row.name)}</span>
             <Soft>{joinParts(row.code, row.due && f.day(row.due))}</Soft>
-            <StateChip state={row.status} />
+            <StateChip state={row.status} subjectType={row.type} />
           </li>
         ))}
       </PlainList>
