@@ -1,7 +1,7 @@
 // React Query hooks for calls to the core, and cache invalidation on core events.
 
 import { QueryClient, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { useEffect } from "react";
+import { useEffect, useState } from "react";
 import type { Call, UserError } from "./generated";
 import { type CoreEvent, call, listen, type ReplyOf } from "./host";
 
@@ -108,6 +108,26 @@ export function useCall<C extends Call>(
 /** Loads a subject, if there is one to load. */
 export function useSubject(subject: string | null | undefined) {
   return useCall({ call: "open", subject: subject ?? "" }, { enabled: typeof subject === "string" });
+}
+
+/**
+ * A query's error, also while it is asked again. A failed query is pending anew at each new block, so what is shown
+ * because of its error would flicker, and a form would lose its input.
+ */
+export function useLastError({ error, isPending }: { error: UserError | null; isPending: boolean }): UserError | null {
+  const [last, setLast] = useState(error);
+  if (!isPending && last !== error) setLast(error);
+  return isPending ? last : error;
+}
+
+/**
+ * Whether a query has had a current reply, from which a form can start. It stays true: saving a draft refetches
+ * queries, and must not unmount the form.
+ */
+export function useHasLoaded({ data, isFetching }: { data: unknown; isFetching: boolean }): boolean {
+  const [hasLoaded, setLoaded] = useState(false);
+  if (data !== undefined && !isFetching && !hasLoaded) setLoaded(true);
+  return hasLoaded;
 }
 
 type CallNamed<N extends Call["call"]> = Extract<Call, { call: N }>;

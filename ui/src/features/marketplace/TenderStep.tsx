@@ -2,7 +2,7 @@
 
 import { useState } from "react";
 import type { Detail, ListingView, Review, TenderStep } from "../../api/generated";
-import { useSubject } from "../../api/hooks";
+import { useLastError, useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
 import { PageHead } from "../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
@@ -25,8 +25,9 @@ const [VALID_DAYS, PAYMENT_DAYS] = [14, 30];
 export function TenderStepPage(props: FormPageProps) {
   const detail = useSubject(props.about ?? (props.savedDraft as StoredDraft | null)?.about ?? "");
   const listing = useSubject(props.form.kind === PRICE_KIND ? viewOf(detail.data, "tender")?.terms.listing : null);
+  const isUnreadable = useLastError(listing) !== null;
   if (!detail.data) return <QueryStatus query={detail} />;
-  if (listing.isLoading) return <QueryStatus query={listing} />;
+  if (listing.isLoading && !isUnreadable) return <QueryStatus query={listing} />;
   return <StepForm {...props} detail={detail.data} listed={viewOf(listing.data, "listing")?.page} />;
 }
 

@@ -5,7 +5,7 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useEffect, useMemo, useRef, useState } from "react";
 import { asUserError, errorMessage } from "../../api/errors";
 import type { AttachedFile, Call, CheckResult, Payload, Review, Row, UserError } from "../../api/generated";
-import { useCall, useSubject } from "../../api/hooks";
+import { useCall, useLastError, useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
 import { Banner, Facts, PageHead, Section } from "../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../components/focus";
@@ -58,7 +58,7 @@ export function DeclaredFormPage(props: FormPageProps) {
   const detail = useSubject(about);
   const related = useRelatedSubject(props.form, detail.data, !savedDraft && !origin.again);
   // A record received from a peer may concern a subject that is not on the ledger yet.
-  const unknown = detail.error?.code === "unknown-subject" && origin.fixed !== undefined;
+  const unknown = useLastError(detail)?.code === "unknown-subject" && origin.fixed !== undefined;
   if (about && detail.isError && !unknown) return <QueryError query={detail} />;
   if ((about && !detail.data && !unknown) || related === undefined) return <LoadingSkeleton />;
   const country = session.party_view?.profile.country;

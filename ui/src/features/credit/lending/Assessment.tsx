@@ -1,15 +1,13 @@
 // What a lender decides on: for the borrower and the debtor, their score, payment history and our exposure.
 
-import { useState } from "react";
 import type {
   AssessedFirm,
   CreditScore,
   LendingExposure,
   Money,
   PaymentRecord,
-  UserError,
 } from "../../../api/generated";
-import { useCall } from "../../../api/hooks";
+import { useCall, useLastError } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
 import { NoScore } from "../../../shared/CreditScore";
@@ -43,13 +41,6 @@ function Faults({ score }: { score: CreditScore }) {
       {f.local(reason)}
     </small>
   ));
-}
-
-/** A failed call is pending again at each new block; without its last error the card would flicker. */
-function useLastError({ error, isPending }: { error: UserError | null; isPending: boolean }): UserError | null {
-  const [last, setLast] = useState(error);
-  if (!isPending && last !== error) setLast(error);
-  return isPending ? last : error;
 }
 
 /** The current report if the firm consents, or else the one with which it last answered us. */

@@ -1,7 +1,7 @@
 // The form of one step of a loan: a payout, a repayment, a default, a settlement or an answer.
 
 import type { Call, Money } from "../../../api/generated";
-import { useCall, useSubject } from "../../../api/hooks";
+import { useCall, useHasLoaded, useSubject } from "../../../api/hooks";
 import { LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import type { StoredDraft } from "../../../shared/form/draft";
@@ -36,9 +36,10 @@ export function StepForm(page: FormPageProps) {
   const loan = saved?.about ?? page.about ?? String(prefill.loan ?? "");
   const step = (saved?.values.step ?? prefill.step ?? "repayment-confirmed") as PageStep;
   const [detail, query] = [useSubject(loan), useCall({ call: "loan", subject: loan })];
-  if (detail.isError || query.isError) return <QueryError query={detail.isError ? detail : query} />;
   // The proposed amount must not come from before the last repayment.
-  if (!detail.data || !query.data || (query.isFetching && !query.isFetchedAfterMount)) return <LoadingSkeleton />;
+  const hasLoaded = useHasLoaded(query);
+  if (detail.isLoadingError || query.isLoadingError) return <QueryError query={detail.isError ? detail : query} />;
+  if (!detail.data || !query.data || !hasLoaded) return <LoadingSkeleton />;
   const [{ row }, sheet] = [detail.data, query.data];
   const currency = sheet.schedule?.amount.currency ?? "";
   const proposed = (prefill.amount as Money | undefined)?.amount ?? proposedAmount(step, sheet);

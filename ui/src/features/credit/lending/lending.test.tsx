@@ -1,6 +1,6 @@
 // Tests the lender's pages: the assessment of a request, the forms of a loan, and the book.
 
-import { screen, waitFor, within } from "@testing-library/react";
+import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { AssessedFirm, Call, Detail, LendingBook, LendingExposure, LoanSheet, View } from "../../../api/generated";
@@ -114,6 +114,25 @@ describe("a loan", () => {
     expect(await screen.findByText(/At most EUR 5\.00/)).toBeVisible();
     const input = { loan: LOAN, step: "repayment-confirmed", amount: 103_000 };
     expect(requestsOf(transport, "loan-step-review")[0]?.input).toMatchObject(input);
+  });
+
+  it("keeps a typed repayment while the saved draft makes the loan load again", async () => {
+    const user = userEvent.setup();
+    const replies = { open: () => detailOf(LOAN, view), loan: () => sheet, "loan-step-review": refuse };
+    const transport = renderApp(session, subjectUrl(LOAN), replies);
+    await user.click(await screen.findByTestId("loan-repayment-confirmed"));
+    await user.clear(await screen.findByTestId("field-amount"));
+    await user.type(screen.getByTestId("field-amount"), "300");
+    await waitFor(() => expect(window.location.hash).toContain("draft=d1"));
+    const reply = Promise.withResolvers<LoanSheet>();
+    transport.overrides.loan = () => reply.promise;
+    act(() => transport.emit({ event: "session" }));
+    await waitFor(() => expect(requestsOf(transport, "loan")).toHaveLength(2));
+    await user.click(screen.getByTestId("field-amount"));
+    await act(async () => reply.resolve(sheet));
+    await user.click(await screen.findByTestId("review"));
+    await waitFor(() => expect(requestsOf(transport, "loan-step-review")[0]?.input.amount).toBe(30_000));
+    expect(requestsOf(transport, "save-draft").filter((request) => request.id === null)).toHaveLength(1);
   });
 
   it("is answered with other terms, which start from the proposed ones", async () => {

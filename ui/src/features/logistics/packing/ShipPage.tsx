@@ -5,12 +5,12 @@ import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { asUserError } from "../../../api/errors";
 import type { PackingDraft, PackingInput, PackingReview, UserError } from "../../../api/generated";
-import { useCall } from "../../../api/hooks";
+import { useCall, useLastError } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Link, PageHead, Section, UnfoldButton } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
-import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
+import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/CallStatus";
 import type { StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { FormFooter } from "../../../shared/form/Footer";
@@ -212,8 +212,9 @@ export function ShipPage(props: FormPageProps) {
     // The form starts from the reply, so an earlier one must not be reused.
     gcTime: 0,
   });
+  const error = useLastError(proposal);
   if (applies && proposal.data) return <ShipForm {...props} proposal={proposal.data} />;
-  if (applies && !proposal.isError) return <LoadingSkeleton />;
-  const mustApply = applies && (saved || proposal.error?.code === "details-not-here");
-  return mustApply ? <QueryError query={proposal} /> : <DeclaredFormPage {...props} />;
+  if (applies && !error) return <LoadingSkeleton />;
+  const mustApply = applies && (saved || error?.code === "details-not-here");
+  return mustApply ? <QueryStatus query={proposal} /> : <DeclaredFormPage {...props} />;
 }

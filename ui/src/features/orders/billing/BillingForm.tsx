@@ -4,7 +4,7 @@ import { Checkbox, Select, Textarea } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { BillingDraft, Review, Row, UserError } from "../../../api/generated";
-import { useCall } from "../../../api/hooks";
+import { useCall, useLastError } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Banner, Hint, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
@@ -223,8 +223,9 @@ function BillingForm(props: FormPageProps & { about: string }) {
       return [];
     });
   useShortcuts({ "ctrl+enter": submit }, !review);
+  const error = useLastError(query);
   // Without the order's prices an invoice can only name an amount.
-  if (!draft && query.error?.code === "billing.no-prices" && !isCredit(about)) return <DeclaredFormPage {...props} />;
+  if (!draft && error?.code === "billing.no-prices" && !isCredit(about)) return <DeclaredFormPage {...props} />;
   if (!draft) return <QueryStatus query={query} />;
   if (review) {
     const invoice = review.records[0]?.subjects.find((row) => row.type === "invoice")?.subject ?? about;

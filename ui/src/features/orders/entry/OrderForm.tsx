@@ -3,7 +3,7 @@
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { Review, Row } from "../../../api/generated";
-import { useCall, useSubject } from "../../../api/hooks";
+import { useCall, useLastError, useSubject } from "../../../api/hooks";
 import { Banner, ButtonRow, Hint, PageHead, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
@@ -45,7 +45,7 @@ export function OrderFormPage(props: FormPageProps) {
   const { refetch } = proposed;
   const [number, setNumber] = useState<string>();
   useEffect(() => void refetch().then(({ data }) => setNumber(data?.number ?? "")), [refetch]);
-  const isAbsent = detail.error?.code === "unknown-subject" && Boolean(props.prefill || saved);
+  const isAbsent = useLastError(detail)?.code === "unknown-subject" && Boolean(props.prefill || saved);
   if (detail.isError && !isAbsent) return <QueryError query={detail} />;
   if ((about && !detail.data && !isAbsent) || number === undefined) return <LoadingSkeleton />;
   const order = orderOf({ detail: detail.data ?? null });

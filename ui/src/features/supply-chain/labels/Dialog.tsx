@@ -4,7 +4,7 @@ import { Button } from "@mantine/core";
 import { IconQrcode } from "@tabler/icons-react";
 import { useState } from "react";
 import type { LabelDrawing, SerialsPage } from "../../../api/generated";
-import { useCall } from "../../../api/hooks";
+import { useCall, useHasLoaded } from "../../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
@@ -94,9 +94,7 @@ function LabelsForm({ page, series }: { page: SerialsPage; series?: string }) {
 export function LabelsDialog({ subject, series, onClose }: { subject: string; series?: string; onClose(): void }) {
   const { t } = useLocale();
   const { data, error, isFetching } = useCall({ call: "serials", subject, draft: true });
-  // The form starts from a fresh reply, and then stays through the refetches that it causes.
-  const [isReady, setReady] = useState(false);
-  if (data && !isFetching && !isReady) setReady(true);
+  const isReady = useHasLoaded({ data, isFetching });
   return (
     <Dialog opened onClose={onClose} title={t("labels.title")} size={900} closeOnClickOutside={false}>
       {data && isReady ? <LabelsForm page={data} series={series} /> : <ErrorBanner error={error} />}
