@@ -47,8 +47,9 @@ export function placeOfTime(name: string, siblings: object | undefined): Place |
   return typeof places[name]?.name === "string" ? places[name] : undefined;
 }
 
-export function LocalTime({ time, place }: { time: string | EventTime; place: Place | undefined }) {
+export function LocalTime(props: { time: string | EventTime; place: Place | undefined; fullDate?: boolean }) {
+  const { time, place, fullDate } = props;
   const f = useFormats();
   const zone = useTimeZone(place);
-  return <>{typeof time === "string" ? f.zoned(time, zone) : f.when(time, zone)}</>;
+  return <>{typeof time === "string" ? f.zoned(time, zone, fullDate) : f.when(time, zone, fullDate)}</>;
 }

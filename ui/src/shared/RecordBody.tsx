@@ -158,7 +158,7 @@ function TextValue({
   if (/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/.test(text))
     return (
       <time dateTime={text} title={text}>
-        {day ? f.date(text) : <LocalTime time={text} place={place} />}
+        {day ? f.date(text) : <LocalTime time={text} place={place} fullDate />}
       </time>
     );
   const pack = name === "rules" && /^([a-z]{2})-(\d{4}-\d\d-\d\d)$/.exec(text);
@@ -238,7 +238,7 @@ export function MemberValue(props: MemberValueProps): ReactNode {
   if (hasKeys(value, "time", "zone"))
     return (
       <time title={(value as unknown as EventTime).time}>
-        <LocalTime time={value as unknown as EventTime} place={place} />
+        <LocalTime time={value as unknown as EventTime} place={place} fullDate />
       </time>
     );
   if (name === "brought") return <MigrationProvenance provenance={value as unknown as Provenance} />;

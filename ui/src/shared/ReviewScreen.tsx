@@ -52,7 +52,9 @@ const TIMESTAMP_VALUES = ["by", "until"];
 function SigningEffects(props: { record: ReviewRecord }) {
   const { t, f } = useLocale();
   const formatTimestamps = ({ values }: SigningEffect) =>
-    Object.fromEntries(TIMESTAMP_VALUES.filter((name) => values[name]).map((name) => [name, f.zoned(values[name])]));
+    Object.fromEntries(
+      TIMESTAMP_VALUES.filter((name) => values[name]).map((name) => [name, f.zoned(values[name], undefined, true)]),
+    );
   return (
     <ul className="sr-follows" data-testid="consequences">
       {props.record.consequences.map((c, n) => (

@@ -3,6 +3,7 @@
 import { renderHook } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { i18next } from "../app/i18n";
+import { setSimulatedTime } from "./clock";
 import { useFormats } from "./format";
 import { utcOffset } from "./zones";
 
@@ -41,6 +42,20 @@ describe("times", () => {
     expect(f.zoned(iso)).toBe(`${f.time(iso)} (${own})`);
     // In the reader's own zone both formats agree.
     expect(f.zoned(iso)).toBe(f.when({ time: iso, zone: own }));
+  });
+
+  it("count a due day in calendar days, and give a date its year on request", async () => {
+    await i18next.changeLanguage("en");
+    const f = renderHook(() => useFormats()).result.current;
+    for (const hour of [0, 7, 23]) {
+      setSimulatedTime(new Date(2026, 11, 27, hour).toISOString());
+      const distances = ["2026-11-01", "2026-12-27"].map((day) => f.ago(`${day}T23:59:59.999Z`));
+      setSimulatedTime(null);
+      expect(distances).toEqual(["56 days ago", "today"]);
+    }
+    const year = new Date().getFullYear();
+    const paid = { time: `${year}-01-01T00:00:00.000Z`, zone: "+00:00" };
+    expect([f.when(paid), f.when(paid, undefined, true)]).toEqual(["1 Jan", `1 Jan ${year}`]);
   });
 });
 

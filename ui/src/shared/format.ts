@@ -105,7 +105,7 @@ export interface Formats {
   /** The time of day if it is today, otherwise with the date. */
   recent(iso: string): string;
   /** A time with its offset, in the given IANA zone or else the user's. A date-only value gives only the date. */
-  zoned(iso: string | null | undefined, timeZone?: string): string;
+  zoned(iso: string | null | undefined, timeZone?: string, fullDate?: boolean): string;
   /** A time with year and offset, in the user's zone. */
   stamp(iso: string | null | undefined): string;
   day(iso: string | null | undefined): string;
@@ -113,8 +113,11 @@ export interface Formats {
   date(iso: string | null | undefined): string;
   /** Like `date`, without the present year. */
   shortDate(iso: string): string;
-  /** An event's local time: in the given IANA zone, or else at its stated offset. */
-  when(when: EventTime, timeZone?: string): string;
+  /**
+   * An event's local time: in the given IANA zone, or else at its stated offset. With `fullDate`, a date without a time
+   * has its year even if that is the present one.
+   */
+  when(when: EventTime, timeZone?: string, fullDate?: boolean): string;
   /** A place's localised name if known, with its code and the name given in the record. */
   place(place: Place): string;
   /** The part of a Latin and Chinese double name that suits the user's language. */
@@ -128,8 +131,25 @@ export interface Formats {
   list(names: readonly string[]): string;
   /** Joins sentences with a space, or with none in Chinese. */
   text(sentences: ReadonlyArray<string | false>): string;
+  /** The distance from now; for a date-only value in calendar days, as arrears are counted. */
   ago(iso: string): string;
   bytes(size: number): string;
+}
+
+function distanceFromNow(iso: string, relative: Intl.RelativeTimeFormat): string {
+  const [now, whole] = [currentTime(), asDateOnly(iso)];
+  const today = Date.UTC(now.getFullYear(), now.getMonth(), now.getDate());
+  if (whole) return relative.format((Date.parse(whole.day) - today) / 86_400_000, "day");
+  const seconds = (new Date(iso).getTime() - now.getTime()) / 1000;
+  const steps: Array<[Intl.RelativeTimeFormatUnit, number]> = [
+    ["day", 86_400],
+    ["hour", 3_600],
+    ["minute", 60],
+  ];
+  for (const [unit, size] of steps) {
+    if (Math.abs(seconds) >= size) return relative.format(Math.round(seconds / size), unit);
+  }
+  return relative.format(0, "second");
 }
 
 function timeFormats(tag: string) {
@@ -143,10 +163,11 @@ function timeFormats(tag: string) {
     const [date, whole] = [new Date(iso), asDateOnly(iso)];
     return whole ? dayOf(new Date(whole.day)) : dateTimeFormat(tag, { ...options, ...withYear(date) }).format(date);
   };
-  const when = (stated: EventTime, timeZone?: string) => {
-    if (asDateOnly(stated.time)) return time(stated.time);
+  const when = (stated: EventTime, timeZone?: string, fullDate = false) => {
+    const [whole, year] = [asDateOnly(stated.time), fullDate ? ({ year: "numeric" } as const) : undefined];
+    if (whole) return dayOf(new Date(whole.day), year);
     // An event with only a date is stored at local midnight.
-    if (shiftToLocal(stated).getTime() % 86_400_000 === 0) return dayOf(shiftToLocal(stated));
+    if (shiftToLocal(stated).getTime() % 86_400_000 === 0) return dayOf(shiftToLocal(stated), year);
     const zone = timeZone ? utcOffset(new Date(stated.time), timeZone) : stated.zone;
     const date = shiftToLocal({ time: stated.time, zone });
     return `${dateTimeFormat(tag, { ...options, ...withYear(date), timeZone: "UTC" }).format(date)} (${zone})`;
@@ -159,8 +180,8 @@ function timeFormats(tag: string) {
       return dateTimeFormat(tag, { hour: "2-digit", minute: "2-digit" }).format(date);
     },
     when,
-    zoned: (iso: string | null | undefined, timeZone?: string) =>
-      iso ? when({ time: iso, zone: utcOffset(new Date(iso), timeZone) }) : "",
+    zoned: (iso: string | null | undefined, timeZone?: string, fullDate?: boolean) =>
+      iso ? when({ time: iso, zone: utcOffset(new Date(iso), timeZone) }, undefined, fullDate) : "",
     stamp(iso: string | null | undefined) {
       if (!iso) return "";
       const date = new Date(iso);
@@ -178,19 +199,7 @@ function timeFormats(tag: string) {
       return iso ? dateTimeFormat(tag, options).format(new Date(iso)) : "";
     },
     shortDate: (iso: string) => dayOf(new Date(iso)),
-    ago(iso: string) {
-      const seconds = (new Date(iso).getTime() - currentTime().getTime()) / 1000;
-      const relative = relativeTimeFormat(tag);
-      const steps: Array<[Intl.RelativeTimeFormatUnit, number]> = [
-        ["day", 86_400],
-        ["hour", 3_600],
-        ["minute", 60],
-      ];
-      for (const [unit, size] of steps) {
-        if (Math.abs(seconds) >= size) return relative.format(Math.round(seconds / size), unit);
-      }
-      return relative.format(0, "second");
-    },
+    ago: (iso: string) => distanceFromNow(iso, relativeTimeFormat(tag)),
   };
 }
 

@@ -1,12 +1,6 @@
 // What a lender decides on: for the borrower and the debtor, their score, payment history and our exposure.
 
-import type {
-  AssessedFirm,
-  CreditScore,
-  LendingExposure,
-  Money,
-  PaymentRecord,
-} from "../../../api/generated";
+import type { AssessedFirm, CreditScore, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
 import { useCall, useLastError } from "../../../api/hooks";
 import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
@@ -15,7 +9,7 @@ import { formPageUrl } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
 import { AlertChips } from "./Figures";
-import { LimitButton } from "./LimitDialog";
+import { LimitButton, UncoveredChip } from "./LimitDialog";
 
 /** The minimum score that the firm has proved to us in place of a report, while that proof holds. */
 function ProvedScore({ inquiry }: { inquiry: string }) {
@@ -78,6 +72,7 @@ function Score({ party, inquiry, sells }: { party: string; inquiry: string | nul
           [t("lending.pays-all"), t("lending.pays-all-is", { paid, late, disputed })],
         ]}
       />
+      <Subline className="sr-block">{t("lending.loans-left-out")}</Subline>
       {sells && <Faults score={merchant.score} />}
       <Faults score={buyer.score} />
       {isDated && (
@@ -103,7 +98,8 @@ function OwnPayments({ payments }: { payments: PaymentRecord }) {
   );
 }
 
-function Exposure({ exposure, asked }: { exposure: LendingExposure; asked: Money | null }) {
+function Exposure(props: { exposure: LendingExposure; all: LendingExposure[]; asked: Money | null }) {
+  const { exposure, all, asked } = props;
   const { t, f } = useLocale();
   const { currency, total, limit } = exposure;
   const against = (amount: number) => (
@@ -112,13 +108,19 @@ function Exposure({ exposure, asked }: { exposure: LendingExposure; asked: Money
       {limit !== null && amount > limit && <AlertChips alerts={["limit"]} />}
     </span>
   );
+  const limitButton = (
+    <span className="sr-line">
+      <LimitButton exposure={exposure} />
+      <UncoveredChip exposure={exposure} all={all} />
+    </span>
+  );
   return (
     <div data-testid="exposure">
       <Facts
         items={[
           [t("lending.exposure"), against(total)],
           [t("lending.with-request"), asked?.currency === currency && against(total + asked.amount)],
-          [t("lending.columns.limit"), <LimitButton key="l" exposure={exposure} />],
+          [t("lending.columns.limit"), limitButton],
         ]}
       />
     </div>
@@ -142,7 +144,7 @@ function FirmCard({ assessed, asked }: { assessed: AssessedFirm; asked: Money | 
       )}
       <Facts items={[[t("lending.pays-us"), <OwnPayments key="p" payments={assessed.payments} />]]} />
       {assessed.exposures.map((exposure) => (
-        <Exposure key={exposure.currency} exposure={exposure} asked={asked} />
+        <Exposure key={exposure.currency} exposure={exposure} all={assessed.exposures} asked={asked} />
       ))}
     </section>
   );

@@ -1,26 +1,15 @@
 // The lender's book: ageing, open positions with their alerts, and the exposure to each firm against our limit.
 
-import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { LendingAgeing, LendingExposure, LendingPosition } from "../../../api/generated";
-import { useCall, useCallMutation } from "../../../api/hooks";
-import {
-  ButtonRow,
-  EmptyState,
-  Link,
-  SecondaryButton,
-  Section,
-  Soft,
-  Subline,
-  Warning,
-} from "../../../components/Blocks";
-import { saveFile } from "../../../components/FileDrop";
-import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { idOf, useLocale } from "../../../shared/format";
+import { useCall } from "../../../api/hooks";
+import { EmptyState, Link, SecondaryButton, Section, Subline, Warning } from "../../../components/Blocks";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import { AlertChips, DaysLate, FigureTable } from "./Figures";
-import { LimitButton, LimitDialog } from "./LimitDialog";
+import { AlertChips, DaysLate, Export, FigureTable } from "./Figures";
+import { LimitButton, LimitDialog, UncoveredChip } from "./LimitDialog";
 
 function useColumns(...names: string[]): string[] {
   const { t } = useLocale();
@@ -30,36 +19,18 @@ function useColumns(...names: string[]): string[] {
 function Ageing({ ageing }: { ageing: LendingAgeing[] }) {
   const { t, f } = useLocale();
   const buckets = [0, 1, 2, 3, 4].map((bucket) => t(`lending.bucket.${bucket}`));
-  const rows = ageing.map(({ currency, total, buckets }) => ({
-    key: currency,
-    cells: [currency, ...[...buckets, total].map((amount) => (amount > 0 ? f.money({ amount, currency }) : "–"))],
-  }));
-  const columns = [t("lending.columns.currency"), ...buckets, t("lending.columns.total")];
+  const isAnyAwaited = ageing.some((line) => line.awaiting_payout > 0);
+  const rows = ageing.map(({ currency, total, awaiting_payout, buckets }) => {
+    const amounts = [...(isAnyAwaited ? [awaiting_payout] : []), ...buckets, total];
+    const cells = amounts.map((amount) => (amount > 0 ? f.money({ amount, currency }) : "–"));
+    return { key: currency, cells: [currency, ...cells] };
+  });
+  const awaited = isAnyAwaited ? [t("lending.columns.awaiting-payout")] : [];
+  const columns = [t("lending.columns.currency"), ...awaited, ...buckets, t("lending.columns.total")];
   return (
     <Section title={t("lending.ageing")} id="ageing">
       <FigureTable columns={columns} texts={1} rows={rows} />
     </Section>
-  );
-}
-
-function Export() {
-  const { t, f } = useLocale();
-  const save = useCallMutation<"lending-export">((file) => saveFile(file.name, file.content));
-  return (
-    <ButtonRow>
-      {save.data && <Soft role="status">{t("lists.export.saved", { name: save.data.name })}</Soft>}
-      <ErrorBanner error={save.error} />
-      {(["xlsx", "csv"] as const).map((format) => (
-        <SecondaryButton
-          key={format}
-          leftSection={format === "xlsx" && <IconDownload size={14} />}
-          onClick={() => save.mutate({ call: "lending-export", format, language: f.language })}
-          data-testid={`export-${format}`}
-        >
-          {t(`lists.export.${format}`)}
-        </SecondaryButton>
-      ))}
-    </ButtonRow>
   );
 }
 
@@ -72,7 +43,12 @@ function Positions({ positions }: { positions: LendingPosition[] }) {
     cells: [
       <span key="number">
         <Link href={subjectUrl(position.subject)}>{position.number}</Link>
-        <Subline>{t(`lending.types.${position.type}`)}</Subline>
+        <Subline>
+          {joinParts(
+            t(`lending.types.${position.type}`),
+            position.awaits_payout && t("lending.columns.awaiting-payout"),
+          )}
+        </Subline>
       </span>,
       f.local(position.borrower.name),
       f.local(position.debtor?.name),
@@ -101,8 +77,8 @@ function Exposures({ exposures }: { exposures: LendingExposure[] }) {
   const rows = exposures.map((exposure) => {
     const { firm, currency, total, as_debtor, limit } = exposure;
     const money = (amount: number) => f.money({ amount, currency });
-    const available =
-      limit !== null && (total > limit ? <AlertChips key="a" alerts={["limit"]} /> : money(limit - total));
+    const left = limit !== null && (total > limit ? <AlertChips key="a" alerts={["limit"]} /> : money(limit - total));
+    const available = left || <UncoveredChip key="u" exposure={exposure} all={exposures} />;
     const change = <LimitButton key="l" exposure={exposure} />;
     return {
       key: `${idOf(firm.id)} ${currency}`,

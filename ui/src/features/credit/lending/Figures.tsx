@@ -1,10 +1,13 @@
-// The tables and chips that the pages of loans and of the book share.
+// The tables, chips and buttons that the pages of loans and of the book share.
 
-import { IconAlertTriangle } from "@tabler/icons-react";
+import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { LendingAlert, LoanSchedule } from "../../../api/generated";
-import { Subline } from "../../../components/Blocks";
+import { useCallMutation } from "../../../api/hooks";
+import { ButtonRow, SecondaryButton, Soft, Subline } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
+import { saveFile } from "../../../components/FileDrop";
+import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 
 interface FigureTableProps {
@@ -50,8 +53,9 @@ export function FigureTable({ columns, texts, rows, total }: FigureTableProps) {
   );
 }
 
-export function DaysLate({ days }: { days: number }) {
+export function DaysLate({ days, isPaid }: { days: number; isPaid?: boolean }) {
   const { t } = useLocale();
+  if (days > 0 && isPaid) return <Subline className="sr-block">{t("lending.paid-late", { count: days })}</Subline>;
   return days > 0 && <Subline className="sr-lending-late sr-block">{t("lending.days-late", { count: days })}</Subline>;
 }
 
@@ -66,7 +70,7 @@ export function ScheduleTable({ schedule, paid }: { schedule: LoanSchedule; paid
     cells: [
       <span key="day">
         {f.date(line.day)}
-        <DaysLate days={line.days_late} />
+        <DaysLate days={line.days_late} isPaid={line.paid === line.principal + line.interest} />
       </span>,
       ...[line.principal, line.interest, line.principal + line.interest].map(money),
       line.paid > 0 && money(line.paid),
@@ -84,4 +88,26 @@ export function AlertChips({ alerts }: { alerts: LendingAlert[] }) {
       {t(`lending.alerts.${alert}`)}
     </Chip>
   ));
+}
+
+/** Saves the schedule of `loan`, or without one the book. */
+export function Export({ loan }: { loan?: string }) {
+  const { t, f } = useLocale();
+  const save = useCallMutation<"lending-export">((file) => saveFile(file.name, file.content));
+  return (
+    <ButtonRow>
+      {save.data && <Soft role="status">{t("lists.export.saved", { name: save.data.name })}</Soft>}
+      <ErrorBanner error={save.error} />
+      {(["xlsx", "csv"] as const).map((format) => (
+        <SecondaryButton
+          key={format}
+          leftSection={format === "xlsx" && <IconDownload size={14} />}
+          onClick={() => save.mutate({ call: "lending-export", loan, format, language: f.language })}
+          data-testid={`export-${format}`}
+        >
+          {t(`lists.export.${format}`)}
+        </SecondaryButton>
+      ))}
+    </ButtonRow>
+  );
 }

@@ -1,10 +1,12 @@
 // The dialog that sets or removes our limit for a firm.
 
 import { Button } from "@mantine/core";
+import { IconAlertTriangle } from "@tabler/icons-react";
 import { useState } from "react";
 import type { LendingExposure, Money, PartyRef, UserError } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
 import { Hint, SubmitForm, UnfoldButton } from "../../../components/Blocks";
+import { Chip } from "../../../components/Chip";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { assembleBody } from "../../../shared/form/assemble";
@@ -52,6 +54,18 @@ export function LimitDialog({ exposure, onClose }: { exposure?: LendingExposure;
         </Button>
       </SubmitForm>
     </Dialog>
+  );
+}
+
+/** Warns of an exposure without a limit to a firm that has one in another currency, since nothing is converted. */
+export function UncoveredChip({ exposure, all }: { exposure: LendingExposure; all: LendingExposure[] }) {
+  const { t, f } = useLocale();
+  const limited = all.filter((one) => one.limit !== null && idOf(one.firm.id) === idOf(exposure.firm.id));
+  if (exposure.limit !== null || limited.length === 0) return null;
+  return (
+    <Chip tone="late" icon={IconAlertTriangle} id="uncovered">
+      {t("lending.uncovered", { currencies: f.list(limited.map((one) => one.currency)) })}
+    </Chip>
   );
 }
 

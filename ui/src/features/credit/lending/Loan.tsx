@@ -23,7 +23,7 @@ import { StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { Assessment } from "./Assessment";
-import { ScheduleTable } from "./Figures";
+import { Export, ScheduleTable } from "./Figures";
 import { LOAN_KIND, STEP_KIND } from "./forms";
 import { type PageStep, pageSteps } from "./steps";
 import { TermsText } from "./Terms";
@@ -118,7 +118,7 @@ export function LoanDetail({ detail, view }: DetailProps & { view: LoanView }) {
       </DetailTop>
       {view.stage === "proposed" && <Assessment subject={view.subject} />}
       {sheet?.schedule && (
-        <Section title={t("lending.schedule")} id="schedule">
+        <Section title={t("lending.schedule")} actions={<Export loan={view.subject} />} id="schedule">
           <ScheduleTable schedule={sheet.schedule} paid={sheet.paid || undefined} />
         </Section>
       )}

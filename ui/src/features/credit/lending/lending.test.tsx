@@ -27,9 +27,13 @@ describe("a request for financing", () => {
   const state = { payer: { party: BUYER }, received: true, paid: false, obstacle: null, arrears: 0, offers: [] };
   const view: View = { type: "finance", stage: "asked", lenders: [ME], declined: [], ...terms, ...state };
   const payments = { on_time: 4, late: 1, overdue: 0, worst_days: 12 };
+  const inTwoCurrencies = [
+    { ...exposure, firm: buyer, limit: null },
+    { ...exposure, firm: buyer, currency: "CNY" },
+  ];
   const firms: AssessedFirm[] = [
     { firm: seller, is_debtor: false, payments, exposures: [exposure], inquiry: null },
-    { firm: buyer, is_debtor: true, payments, exposures: [], inquiry: `inquiry:${ME}:Q-1` },
+    { firm: buyer, is_debtor: true, payments, exposures: inTwoCurrencies, inquiry: `inquiry:${ME}:Q-1` },
   ];
   const parts = Object.entries({ Paid: 90, Defaulted: -40, Contested: 0 }).map(([en, points]) => ({
     points,
@@ -57,6 +61,8 @@ describe("a request for financing", () => {
     await waitFor(() => expect(borrower).toHaveTextContent(/640.*410.*9 paid, 2 late.*4 on time, 1 late.*12 days/));
     expect(borrower).toHaveTextContent(/EUR.9,000\.00.*EUR.13,500\.00Over limit.*EUR.10,000\.00/);
     expect(await within(screen.getByTestId("debtor")).findByTestId("no-consent")).toBeVisible();
+    expect(borrower).toHaveTextContent(/Trade payments to all.*Arrears on loans are in neither.*loans included/);
+    expect(screen.getByTestId("uncovered")).toHaveTextContent("Not covered by the limit in CNY");
     expect(await screen.findByTestId("proved-score")).toHaveTextContent(/Rheinbett.*350/);
     expect(screen.getAllByTestId("fault").map((line) => line.textContent)).toEqual(["Defaulted", "Contested"]);
     for (const id of ["owed-true", "alert-return", "action-credit.finance-offered"])
@@ -116,6 +122,20 @@ describe("a loan", () => {
     expect(requestsOf(transport, "loan-step-review")[0]?.input).toMatchObject(input);
   });
 
+  it("tells an instalment that was paid late from an open one, and saves its schedule", async () => {
+    const user = userEvent.setup();
+    const paid = { day: "2026-04-01", principal: 0, interest: 1_500, paid: 1_500, days_late: 18 };
+    const transport = renderApp(session, subjectUrl(LOAN), {
+      open: () => detailOf(LOAN, view),
+      loan: () => ({ ...sheet, schedule: { ...sheet.schedule, lines: [paid, ...lines] } }),
+      "lending-export": refuse,
+    });
+    const schedule = await screen.findByTestId("schedule");
+    expect(schedule).toHaveTextContent(/Apr 2026Paid 18 days late.*Jul 202612 days late/);
+    await user.click(within(schedule).getByTestId("export-xlsx"));
+    expect(requestsOf(transport, "lending-export")).toMatchObject([{ loan: LOAN, format: "xlsx" }]);
+  });
+
   it("keeps a typed repayment while the saved draft makes the loan load again", async () => {
     const user = userEvent.setup();
     const replies = { open: () => detailOf(LOAN, view), loan: () => sheet, "loan-step-review": refuse };
@@ -124,12 +144,15 @@ describe("a loan", () => {
     await user.clear(await screen.findByTestId("field-amount"));
     await user.type(screen.getByTestId("field-amount"), "300");
     await waitFor(() => expect(window.location.hash).toContain("draft=d1"));
-    const reply = Promise.withResolvers<LoanSheet>();
-    transport.overrides.loan = () => reply.promise;
+    let answer = (_sheet: LoanSheet) => {};
+    transport.overrides.loan = () =>
+      new Promise((resolve) => {
+        answer = resolve;
+      });
     act(() => transport.emit({ event: "session" }));
     await waitFor(() => expect(requestsOf(transport, "loan")).toHaveLength(2));
     await user.click(screen.getByTestId("field-amount"));
-    await act(async () => reply.resolve(sheet));
+    await act(async () => answer(sheet));
     await user.click(await screen.findByTestId("review"));
     await waitFor(() => expect(requestsOf(transport, "loan-step-review")[0]?.input.amount).toBe(30_000));
     expect(requestsOf(transport, "save-draft").filter((request) => request.id === null)).toHaveLength(1);
@@ -159,11 +182,18 @@ describe("the book", () => {
   const position = { subject: LOAN, type: "loan", number: "L-1", status: "running", borrower: seller, debtor: null };
   const book: LendingBook = {
     positions: [
-      { ...position, outstanding: euros(900_000), due: "2026-07-01", days_late: 40, alerts: ["arrears"] },
-      { ...position, subject: FINANCE, outstanding: null, due: null, days_late: 0, alerts: [] },
+      {
+        ...position,
+        outstanding: euros(900_000),
+        due: "2026-07-01",
+        days_late: 40,
+        alerts: ["arrears"],
+        awaits_payout: false,
+      },
+      { ...position, subject: FINANCE, outstanding: null, due: null, days_late: 0, alerts: [], awaits_payout: true },
     ],
     exposures: [exposure],
-    ageing: [{ currency: "EUR", total: 900_000, buckets: [0, 0, 900_000, 0, 0] }],
+    ageing: [{ currency: "EUR", total: 950_000, awaiting_payout: 50_000, buckets: [0, 0, 900_000, 0, 0] }],
   };
 
   it("says what its totals lack, and removes a limit that is emptied", async () => {
@@ -173,8 +203,9 @@ describe("the book", () => {
       "lending-limit-save": () => ({}),
     });
     expect(await screen.findByTestId("positions")).toHaveTextContent(
-      /one position is not known.*In arrears.*40 days late/,
+      /one position is not known.*In arrears.*40 days late.*Not paid out/,
     );
+    expect(screen.getByTestId("ageing")).toHaveTextContent(/Not paid outNot overdue.*EUR.500\.00––EUR.9,000\.00/);
     expect(screen.getByTestId("exposures")).toHaveTextContent(/EUR.9,000\.00EUR.10,000\.00EUR.1,000\.00/);
     expect(await axeViolations()).toEqual([]);
     await user.click(screen.getByTestId("limit"));
