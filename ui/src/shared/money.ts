@@ -1,7 +1,7 @@
 // Currency data and conversion between typed amounts and the integer minor units that records store.
 
 import type { Money } from "../api/generated";
-import { decimalToInput, parseAmount } from "./form/numbers";
+import { decimalToInput, parseAmount, ungrouped } from "./form/numbers";
 
 const splitCodes = (text: string) => text.split(" ");
 
@@ -49,15 +49,25 @@ export const toMoneyInput = (money: Money): MoneyInput => ({
   currency: money.currency,
 });
 
+/** The powers of ten in which Chinese counts money: `12万`. */
+const MYRIADS: Record<string, number> = { 万: 4, 亿: 8 };
+
 /** Parses a typed amount into digits and scale, or returns an error code. */
 export function parseMoneyAmount(text: string): { value: number; scale: number } | "not-money" | "unclear-sum" {
-  const sum = parseAmount(text);
-  return sum === "ambiguous" ? "unclear-sum" : (sum ?? "not-money");
+  const plain = text.normalize("NFKC").trim();
+  const power = MYRIADS[plain.slice(-1)] ?? 0;
+  const sum = parseAmount(power ? plain.slice(0, -1) : plain);
+  if (sum === "ambiguous") return "unclear-sum";
+  if (!sum) return "not-money";
+  const value = sum.value * 10 ** Math.max(power - sum.scale, 0);
+  return Number.isSafeInteger(value) ? { value, scale: Math.max(sum.scale - power, 0) } : "not-money";
 }
 
-/** Parses a typed amount into minor units of the currency, or returns an error code. */
+/** Parses an amount, typed or as the app prints it, into minor units of the currency, or returns an error code. */
 export function parseMinorUnits(text: string, currency: string): number | "not-money" | "unclear-sum" | "too-fine" {
-  const sum = parseMoneyAmount(text);
+  const plain = text.normalize("NFKC").replace(/^[A-Z]{3}|[A-Z]{3}$/, (code) => (code === currency ? "" : code)).trim();
+  // Three digits after the separator can be decimals only in a currency that has as many.
+  const sum = parseMoneyAmount(minorDigits(currency) < 3 ? ungrouped(plain) : plain);
   if (typeof sum === "string") return sum;
   const missingDigits = minorDigits(currency) - sum.scale;
   if (missingDigits < 0) return "too-fine";

@@ -2,8 +2,10 @@
 
 import i18next from "i18next";
 import { afterAll, describe, expect, it } from "vitest";
+import { parseMinorUnits, parseMoneyAmount } from "../money";
 import { assembleBody } from "./assemble";
 import { toFormValues } from "./fill";
+import { parseWholeNumber } from "./numbers";
 import type { Field } from "./spec";
 
 const QUANTITY_FIELDS: Field[] = [{ path: "quantity", type: "quantity" }];
@@ -53,4 +55,38 @@ describe.each(["en", "zh", "de"])("quantity input in %s", (language) => {
     const fields = [...QUANTITY_FIELDS, ...MASS_FIELDS];
     expect(assembleBody(fields, toFormValues(fields, body))).toEqual({ body, problems: [] });
   });
+});
+
+describe.each([
+  ["en", "120,000", "120.000"],
+  ["zh", "120,000", "120.000"],
+  ["de", "120.000", "120,000"],
+])("money input in %s", (language, printed, foreign) => {
+  it("takes the language's own grouping only where it cannot be decimals", async () => {
+    await i18next.changeLanguage(language);
+    expect(parseMinorUnits(printed, "CNY")).toBe(12_000_000);
+    expect(parseMinorUnits(`JPY\u00a0${printed}`, "JPY")).toBe(120_000);
+    expect(parseWholeNumber(printed)).toBe(120_000);
+    expect(parseMinorUnits(`USD ${printed}`, "CNY")).toBe("not-money");
+    expect(parseMinorUnits(foreign, "CNY")).toBe("unclear-sum");
+    expect(parseMinorUnits(printed, "KWD")).toBe("unclear-sum");
+    expect(parseWholeNumber(foreign)).toBeNull();
+    // A unit price has up to four decimals.
+    expect(parseMoneyAmount(printed)).toBe("unclear-sum");
+  });
+});
+
+it.each([
+  ["12万", 12_000_000],
+  ["1.5 万", 1_500_000],
+  ["0.123456万", 123_456],
+  ["2亿", 20_000_000_000],
+  ["１２０，０００", 12_000_000],
+  ["1,200万", "unclear-sum"],
+  ["1万2", "not-money"],
+  ["万", "not-money"],
+  ["999999999999亿", "not-money"],
+])("reads the Chinese amount %s as %s", async (text, expected) => {
+  await i18next.changeLanguage("zh");
+  expect(parseMinorUnits(text, "CNY")).toBe(expected);
 });

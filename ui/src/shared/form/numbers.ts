@@ -26,7 +26,7 @@ export function parseDecimal(text: string): { value: number; scale: number } | n
 /** `1,250,000`: the same separator between groups of three, more than once. */
 const GROUPED_THOUSANDS = /^\d{1,3}([.,])\d{3}(?:\1\d{3})+$/;
 /** `1,250`: either 1250 or 1.25, depending on the convention. */
-const AMBIGUOUS_SEPARATOR = /^[1-9]\d{0,2}[.,]\d{3}$/;
+const AMBIGUOUS_SEPARATOR = /^[1-9]\d{0,2}([.,])\d{3}$/;
 /** With both separators, the first must delimit groups of three: `1.2,5` is a typo, not 12.5. */
 const MIXED_SEPARATORS = /^\d{1,3}(?:(?:,\d{3})+\.|(?:\.\d{3})+,)\d+$/;
 
@@ -41,6 +41,12 @@ export function parseAmount(text: string): { value: number; scale: number } | "a
   return parseDecimal(GROUPED_THOUSANDS.test(stripped) ? stripped.replace(/[.,]/g, "") : stripped);
 }
 
+/** `120,000` without its separator, if the UI language groups digits so. For values that cannot have three decimals. */
+export function ungrouped(text: string): string {
+  const [, separator] = GROUPED_THOUSANDS.exec(text) ?? AMBIGUOUS_SEPARATOR.exec(text) ?? [];
+  return separator === (i18next.language === "de" ? "." : ",") ? text.replaceAll(separator, "") : text;
+}
+
 /** The error for an ambiguous number, with an unambiguous spelling of each reading. */
 export function ambiguousNumberError(text: string): { problem: string; values: Record<string, string> } {
   const digits = Number(text.replace(/\D/g, ""));
@@ -52,7 +58,7 @@ export function ambiguousNumberError(text: string): { problem: string; values: R
 
 /** Parses a whole number; null if invalid. */
 export function parseWholeNumber(text: string): number | null {
-  const normalised = text.replace(GROUP_SEPARATORS, "");
+  const normalised = ungrouped(text.replace(GROUP_SEPARATORS, ""));
   return /^\d{1,9}$/.test(normalised) ? Number(normalised) : null;
 }
 

@@ -105,7 +105,7 @@ export function parsePrice(text: string | undefined, field: string, problems: Us
 }
 
 export function parseMoney(text: string | undefined, currency: string, field: string, problems: UserError[]) {
-  const amount = text?.trim() ? parseMinorUnits(text.normalize("NFKC"), currency) : undefined;
+  const amount = text?.trim() ? parseMinorUnits(text, currency) : undefined;
   if (typeof amount !== "string") return amount;
   problems.push(problem(amount, field));
   return undefined;
