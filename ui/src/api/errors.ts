@@ -1,7 +1,7 @@
 // Normalises thrown values to `UserError` and translates them. The message is chosen by error code; no code inspects
 // message text.
 
-import type { TFunction } from "i18next";
+import i18next, { type TFunction } from "i18next";
 import type { UserError } from "./generated";
 
 /**
@@ -20,9 +20,16 @@ export function asUserError(problem: unknown): UserError {
   return { code: "unexpected", field: null, values: { what: String(problem) }, retry: true };
 }
 
+const percentOf = (basisPoints: unknown): string =>
+  (Number(basisPoints) / 10_000).toLocaleString(i18next.language, { style: "percent", maximumFractionDigits: 2 });
+
 /** The translated message for an error. */
 export function errorMessage(t: TFunction, problem: unknown): string {
   const error = asUserError(problem);
+  const { least, most } = error.values;
+  // The rule states its bounds in basis points, but users type percent.
+  if (error.code === "shared.share" && most !== undefined)
+    return t("forms.share-range", { least: percentOf(least), most: percentOf(most) });
   const values = { ...error.values, code: error.code };
   return t([`rules.${error.code}`, `errors.${error.code}`, "errors.other"], values);
 }

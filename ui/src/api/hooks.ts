@@ -1,6 +1,6 @@
 // React Query hooks for calls to the core, and cache invalidation on core events.
 
-import { QueryClient, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { QueryClient, useMutation, useQueries, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { Call, UserError } from "./generated";
 import { type CoreEvent, call, listen, type ReplyOf } from "./host";
@@ -128,6 +128,14 @@ export function useHasLoaded({ data, isFetching }: { data: unknown; isFetching: 
   const [hasLoaded, setLoaded] = useState(false);
   if (data !== undefined && !isFetching && !hasLoaded) setLoaded(true);
   return hasLoaded;
+}
+
+/** Loads several subjects, sharing the cache of `useSubject`. */
+export function useSubjects(subjects: string[]) {
+  const requests = subjects.map((subject) => ({ call: "open", subject }) as const);
+  return useQueries({
+    queries: requests.map((request) => ({ queryKey: [request.call, request], queryFn: () => call(request) })),
+  });
 }
 
 type CallNamed<N extends Call["call"]> = Extract<Call, { call: N }>;

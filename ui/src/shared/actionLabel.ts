@@ -14,12 +14,19 @@ const ACCEPTING_KINDS = [
   "contracts.accepted",
 ];
 
+/** The stage by which actions are worded: an order's own, or `offered` once we have an offer open on a financing. */
+function stageOf({ view }: Detail, party: string | null): string {
+  if (view.type === "order") return view.stage;
+  const hasOffered = view.type === "finance" && view.offers.some((offer) => offer.lender === party && !offer.over);
+  return hasOffered ? "offered" : "";
+}
+
 export function useActionLabel(detail: Detail | null): (kind: string) => string {
   const { t } = useTranslation();
   const { party } = useSession();
   if (!detail) return (kind) => t(`actions.${kind}`);
   const awaitsOurAnswer = detail.owed?.some((one) => ACCEPTING_KINDS.includes(one.kind) && idOf(one.by) === party);
-  const stage = detail.view.type === "order" ? detail.view.stage : "";
+  const stage = stageOf(detail, party);
   return (kind) =>
     t([`actions.${kind}.${stage}`, `actions.${kind}.${awaitsOurAnswer ? "asked" : "own"}`, `actions.${kind}`]);
 }

@@ -195,6 +195,16 @@ const NARROW_WIDTHS = ["minmax(84px, 1fr)", "minmax(80px, 1.2fr)", "minmax(124px
 /** A listing's name shares its column with a picture. */
 const NARROW_LISTING_WIDTHS = ["minmax(140px, 2fr)", "minmax(80px, 1.4fr)", "minmax(100px, 1fr)"] as const;
 
+/** Credit has short statuses, and its rows are told apart by the other company. */
+const NARROW_CREDIT_WIDTHS = ["minmax(84px, 0.7fr)", "minmax(80px, 1.8fr)", "minmax(124px, 1.4fr)"] as const;
+const NARROW_OVERRIDES: Partial<Record<TableName, readonly string[]>> = {
+  listings: NARROW_LISTING_WIDTHS,
+  inquiries: NARROW_CREDIT_WIDTHS,
+  guarantees: NARROW_CREDIT_WIDTHS,
+  finance: NARROW_CREDIT_WIDTHS,
+  loans: NARROW_CREDIT_WIDTHS,
+};
+
 const DEFAULT_WIDTHS: Record<ColumnName, string> = {
   number: "minmax(110px, 1fr)",
   name: "minmax(150px, 2fr)",
@@ -252,7 +262,7 @@ export function useColumns(
 ): Column<ListRow>[] {
   const { t, f } = useLocale();
   const visible = narrow ? [...names.filter((name) => name !== "status").slice(0, 2), "status" as const] : names;
-  const narrowWidths = table === "listings" ? NARROW_LISTING_WIDTHS : NARROW_WIDTHS;
+  const narrowWidths = NARROW_OVERRIDES[table] ?? NARROW_WIDTHS;
   const track = (name: ColumnName, n: number) =>
     narrow ? (narrowWidths[n] ?? "1fr") : (WIDTH_OVERRIDES[table]?.[name] ?? DEFAULT_WIDTHS[name]);
   return visible.map((name, n) => ({

@@ -65,7 +65,10 @@ export function parseMoneyAmount(text: string): { value: number; scale: number }
 
 /** Parses an amount, typed or as the app prints it, into minor units of the currency, or returns an error code. */
 export function parseMinorUnits(text: string, currency: string): number | "not-money" | "unclear-sum" | "too-fine" {
-  const plain = text.normalize("NFKC").replace(/^[A-Z]{3}|[A-Z]{3}$/, (code) => (code === currency ? "" : code)).trim();
+  const plain = text
+    .normalize("NFKC")
+    .replace(/^[A-Z]{3}|[A-Z]{3}$/, (code) => (code === currency ? "" : code))
+    .trim();
   // Three digits after the separator can be decimals only in a currency that has as many.
   const sum = parseMoneyAmount(minorDigits(currency) < 3 ? ungrouped(plain) : plain);
   if (typeof sum === "string") return sum;

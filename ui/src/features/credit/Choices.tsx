@@ -5,14 +5,14 @@ import { Radio } from "@mantine/core";
 import type { ReactNode } from "react";
 import { errorMessage } from "../../api/errors";
 import type { GuaranteeView } from "../../api/generated";
-import { useCall, useSubject } from "../../api/hooks";
-import { Facts, Hint, Paragraph, Warning } from "../../components/Blocks";
+import { useCall } from "../../api/hooks";
+import { Hint, Paragraph, Warning } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { CreditReportView } from "../../shared/CreditReport";
-import type { CustomFieldProps, FormContext } from "../../shared/form/spec";
+import type { CustomFieldProps } from "../../shared/form/spec";
 import { nameOf, useLocale } from "../../shared/format";
 import { viewOf } from "../../shared/payload";
-import { invoiceAmountOf, useContract, useInvoiceShareFormatter } from "./amounts";
+import { useContract, useInvoiceShareFormatter } from "./amounts";
 import { useGrants } from "./Consent";
 import type { CallableShare } from "./forms";
 import { ThresholdFields } from "./Proof";
@@ -98,23 +98,6 @@ export function Answer(props: CustomFieldProps) {
         {threshold && <ThresholdFields value={threshold} set={props.set} />}
       </RadioChoice>
     </>
-  );
-}
-
-/** Shows the invoice amount. It may be disclosed after the form opens, so it is queried here. */
-export function InvoiceAmount({ from }: { from: FormContext }) {
-  const { t, f } = useLocale();
-  const subject = from.detail?.row.subject;
-  const detail = useSubject(subject);
-  const amount = invoiceAmountOf(detail.data ?? from.detail);
-  return (
-    <div className="sr-card" style={{ marginTop: 16 }} role="status" data-testid="finance-amount">
-      {amount ? (
-        <Facts items={[[t("credit.invoiced"), f.money(amount)]]} />
-      ) : (
-        <p className="sr-warn sr-tight">{t("consequences.loan-unknown")}</p>
-      )}
-    </div>
   );
 }
 

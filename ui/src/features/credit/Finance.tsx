@@ -15,6 +15,7 @@ import {
 } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { idOf, nameOf, useLocale } from "../../shared/format";
+import { kindOf } from "../../shared/payload";
 import { SubjectLink, SubjectLinks } from "../../shared/RecordBody";
 import { StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
@@ -68,6 +69,20 @@ function OfferCard({ offer, detail, taken }: { offer: FinanceOfferView; detail: 
   );
 }
 
+/** The reasons that lenders gave for declining. */
+function DeclineReasons({ detail }: { detail: Detail }) {
+  const { t, f } = useLocale();
+  const declines = detail.timeline.filter((entry) => kindOf(entry.payload) === "credit.finance-declined");
+  return declines.map(
+    ({ id, party_name, private: fields }) =>
+      typeof fields?.note === "string" && (
+        <Banner key={id} tone="late" title={t("credit.declined-by", { name: f.local(party_name) })} id="decline-reason">
+          {fields.note}
+        </Banner>
+      ),
+  );
+}
+
 export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceView }) {
   const { t, f } = useLocale();
   const amount = invoiceAmountOf(detail);
@@ -75,6 +90,8 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
   const { party } = useSession();
   const hasDeclined = view.declined.includes(party ?? "");
   const isDeclined = hasDeclined || (requested && view.declined.length === view.lenders.length);
+  const isSeller = view.seller === party;
+  const isOffered = requested && view.offers.some((offer) => !offer.over && (isSeller || offer.lender === party));
   const closed = requested && view.obstacle !== null && !hasDeclined;
   const lendersOf = (ids: string[]) => requested && ids.length > 0 && <SubjectLinks ids={ids} names={detail.names} />;
   const asked = view.lenders.filter((lender) => !view.declined.includes(lender));
@@ -85,10 +102,10 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
         subtitle={view.payer && t("credit.owed-by", { name: nameOf(idOf(view.payer), detail.names, f.language) })}
       />
       <StateRow>
-        <StateChip state={isDeclined ? "declined" : view.stage} subjectType="finance" />
+        <StateChip state={isDeclined ? "declined" : isOffered ? "offered" : view.stage} subjectType="finance" />
         {view.arrears > 0 && <StateChip state="late" subjectType="finance" />}
       </StateRow>
-      <Actions detail={detail} />
+      <Actions detail={detail} later={isOffered ? ["credit.finance-declined"] : []} />
       <DetailTop>
         {view.arrears > 0 && (
           <Banner tone="late" title={t("credit.arrears", { count: view.arrears })} id="arrears">
@@ -96,6 +113,8 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
           </Banner>
         )}
         {closed && <Banner tone="late" title={t(`rules.${view.obstacle}`)} id="obstacle" />}
+        {isOffered && !isSeller && !closed && <p data-testid="offer-made">{t("credit.offer-made")}</p>}
+        {requested && isSeller && <DeclineReasons detail={detail} />}
         <Facts
           items={[
             [t("fields.amount"), amount ? f.money(amount) : t("credit.amount-closed")],

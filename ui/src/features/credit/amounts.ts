@@ -2,9 +2,16 @@
 
 import type { ContractView, Detail, Money } from "../../api/generated";
 import { useSubject } from "../../api/hooks";
+import type { Field } from "../../shared/form/spec";
 import { useFormats } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { kindOf, viewOf } from "../../shared/payload";
+
+/** The shares of the invoice that a lender offers. */
+export const OFFER_SHARES: Field[] = [
+  { path: "advance", type: "share" },
+  { path: "fee", type: "share" },
+];
 
 /** The amount of the invoice to be financed, if it was disclosed to us. */
 export function invoiceAmountOf(detail: Detail | null): Money | undefined {

@@ -10,6 +10,7 @@ import type {
   CreditRole,
   DepositModelPage,
   Detail,
+  FinanceView,
   JsonValue,
   TimelineEntry,
   View,
@@ -284,12 +285,70 @@ describe("invoice financing", () => {
     expect(await axeViolations()).toEqual([]);
   });
 
-  it("accepts one lender's offer together with the invoice", async () => {
+  const financing = (more: Partial<FinanceView>, kinds: string[] = []): Detail => ({
+    ...creditDetail(FINANCE, { ...financeView, ...more } as View, { payload, private: { amount } }),
+    actions: kinds.map((kind) => ({ kind, refused: null })),
+  });
+  const ownOffer = { record: RECORD, lender: ME, advance: 8_000, fee: 150, until: NEXT_MONTH, over: false };
+  const offered = { seller: BANK, lenders: [ME], offers: [ownOffer] };
+
+  it("shows a lender that it has offered, and lets it change the offer in money", async () => {
     const user = userEvent.setup();
+    const problem = { code: "shared.share", field: "advance", values: { least: "1", most: "10000" }, retry: false };
+    renderApp(freshSession, subjectUrl(FINANCE), {
+      open: () => financing(offered, ["credit.finance-offered", "credit.finance-declined"]),
+      check: (request: Call) => ({ problems: JSON.stringify(request).includes('"advance":12000') ? [problem] : [] }),
+    });
+    expect(await screen.findByTestId("state-offered")).toHaveTextContent("Offer made");
+    expect(screen.queryByTestId("action-credit.finance-declined")).toBeNull();
+    await user.click(screen.getByRole("button", { name: "Change the offer" }));
+    const amounts = await screen.findByTestId("finance-amount");
+    expect(amounts).toHaveTextContent(/45,000\.00Advance.*36,000\.00Fee.*675\.00Balance to seller.*8,325\.00/);
+    fireEvent.change(screen.getByTestId("field-advance"), { target: { value: "120" } });
+    expect(await screen.findByText("Enter a percentage from 0.01% to 100%.")).toBeVisible();
+    expect(amounts).not.toHaveTextContent("Advance");
+  });
+
+  it("shows the advance on the form that records its payout", async () => {
+    const open = () => financing({ ...offered, stage: "pledged" });
+    renderApp(freshSession, formUrl("credit.finance-drawn", FINANCE), { open });
+    expect(await screen.findByTestId("finance-amount")).toHaveTextContent(/AdvanceEUR.36,000\.00/);
+  });
+
+  it("shows the seller why a lender has declined", async () => {
+    const declined = { kind: "credit.finance-declined.1", body: { finance: FINANCE } } as const;
+    const entry = { ...ENTRY, payload: declined, party_name: { en: "Silk Bank" }, private: { note: "Over limit" } };
+    const open = () => ({ ...financing({ offers: [], declined: [BANK] }), timeline: [entry] });
+    renderApp(freshSession, subjectUrl(FINANCE), { open });
+    expect(await screen.findByTestId("decline-reason")).toHaveTextContent("Silk Bank has declinedOver limit");
+  });
+
+  it("offers only invoices that can be financed, with their amounts", async () => {
+    const user = userEvent.setup();
+    const rowOf = (number: string) => ({ ...lotRow(0), type: "invoice", subject: `invoice:${ME}:${number}`, number });
+    const rows = ["R0", "R1"].map(rowOf);
+    const transport = renderApp(freshSession, "#/form/credit.finance-asked", {
+      list: () => ({ rows, trade: [{ amount }, { amount }], total: 2, chips: {} }),
+      open: (request: Call) => {
+        const isFree = "subject" in request && request.subject === INVOICE;
+        const actions = [{ kind: "credit.finance-asked", refused: isFree ? null : "credit.invoice-pledged" }];
+        return { ...lotDetail(INVOICE), row: rows[Number(isFree)], actions };
+      },
+    });
+    await user.click(await screen.findByTestId("field-invoice"));
+    const option = await screen.findByText(/^R1 .*EUR.45,000\.00/);
+    expect(screen.queryByText(/^R0 /)).toBeNull();
+    await user.click(option);
+    expect(screen.getByTestId<HTMLInputElement>("field-invoice").value).toMatch(/^R1 .*45,000/);
+    expect(screen.getByTestId<HTMLInputElement>("field-number").value).toMatch(/^FIN-\d{6}-\d{4}$/);
+    expect(requestsOf(transport, "list")[0]).toMatchObject({ table: "invoices", by: ME, chip: "owed" });
+  });
+
+  it("accepts the only offer, preselected, together with the invoice", async () => {
     const transport = renderApp(freshSession, formUrl("credit.finance-accepted", FINANCE), {
       open: () => creditDetail(FINANCE, financeView, { payload }),
     });
-    await user.click(await screen.findByRole("radio", { name: /Silk Bank/ }));
+    expect(await screen.findByRole("radio", { name: /Silk Bank/ })).toBeChecked();
     const body = { finance: FINANCE, invoice: INVOICE, offer: RECORD, lender: BANK };
     expect(await reviewedBody(transport)).toEqual(body);
   });

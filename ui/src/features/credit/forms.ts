@@ -2,9 +2,10 @@
 
 import { type ComponentType, lazy } from "react";
 import type { JsonValue, Payload } from "../../api/generated";
-import { assembleBody, dateInputInDays, localMinuteDigits, nowInput } from "../../shared/form/assemble";
+import { assembleBody, dateInputInDays, generateNumber, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER, UNTIL } from "../../shared/form/commonFields";
 import { NOTE_FIELD } from "../../shared/form/notes";
+import { decimalToTrimmedInput } from "../../shared/form/numbers";
 import {
   asStandalone,
   type CustomField,
@@ -16,6 +17,7 @@ import {
   type FormValues,
 } from "../../shared/form/spec";
 import { buildPayload, viewOf } from "../../shared/payload";
+import { OFFER_SHARES } from "./amounts";
 import { AnswerText, isThreshold, pointsOf, SealedProof } from "./proofTerms";
 
 /** The share that can be called on a guarantee for a clause, beyond the part already met. */
@@ -35,6 +37,7 @@ const stringField = (Draw: ComponentType<CustomFieldProps>): CustomField => ({
   fill: (value) => value,
 });
 const OFFER_FIELD = stringField(lazyField("Offers"));
+const INVOICE_FIELD = stringField(lazy(async () => ({ default: (await import("./InvoiceChoice")).InvoiceChoice })));
 const SIDE_FIELD = stringField(lazyField("Sides"));
 const ANSWER_FIELD: CustomField = {
   Input: lazyField("Answer"),
@@ -77,9 +80,6 @@ function consentsTo(readers: string[], from: FormContext, values: FormValues): P
   return readers.map((reader) => buildPayload("grants.given", { subject: `credit:${from.me}:self`, reader, until }));
 }
 
-/** The default number of a record: the current time. */
-const defaultNumber = localMinuteDigits;
-
 const subjectOf = (from: FormContext): string | undefined => from.detail?.row.subject;
 const contractOf = (from: FormContext) => viewOf(from.detail, "contract");
 
@@ -98,7 +98,12 @@ const inquiryForm: Form = {
     UNTIL,
     NUMBER,
   ],
-  start: (from) => ({ number: defaultNumber(), about: originParty(from), purpose: "trade", until: dateInputInDays(7) }),
+  start: (from) => ({
+    number: generateNumber("INQ"),
+    about: originParty(from),
+    purpose: "trade",
+    until: dateInputInDays(7),
+  }),
 };
 
 const answerInquiryForm: Form = {
@@ -142,7 +147,7 @@ const offerGuaranteeForm: Form = {
   fields: [customField("debtor", SIDE_FIELD), { path: "cap", type: "share" }, UNTIL, NUMBER],
   // A guarantor does not read the order's prices.
   private: [{ path: "amount", type: "money", optional: true }],
-  start: (from) => ({ number: defaultNumber(), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
+  start: (from) => ({ number: generateNumber("GUA"), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
   fixed: (from, values) => {
     const contract = contractOf(from);
     const creditor = values.debtor === contract?.seller ? contract?.buyer : contract?.seller;
@@ -182,28 +187,29 @@ const releaseGuaranteeForm: Form = {
 const requestFinanceForm: Form = {
   kind: "credit.finance-asked",
   home: ["credit", "finance"],
-  fields: [
-    { path: "invoice", type: "subject", from: ["invoices"] },
-    NUMBER,
-    { path: "lenders", type: "parties" },
-    SHARE_SCORE,
-  ],
+  fields: [customField("invoice", INVOICE_FIELD), NUMBER, { path: "lenders", type: "parties" }, SHARE_SCORE],
   companions: (from, values) => consentsTo((values.lenders as string[] | undefined) ?? [], from, values),
   start: (from) => ({
-    number: defaultNumber(),
+    number: generateNumber("FIN"),
     invoice: from.detail?.view.type === "invoice" ? subjectOf(from) : undefined,
   }),
 };
 
 const financeReference = (from: FormContext) => ({ finance: subjectOf(from) });
+const offersOf = (from: FormContext) => viewOf(from.detail, "finance")?.offers ?? [];
+const FinanceAmounts = lazy(async () => ({ default: (await import("./FinanceAmounts")).FinanceAmounts }));
 
 const offerFinanceForm: Form = {
   kind: "credit.finance-offered",
   home: ["credit", "finance"],
-  fields: [{ path: "advance", type: "share" }, { path: "fee", type: "share" }, UNTIL],
-  start: () => ({ until: dateInputInDays(7) }),
+  fields: [...OFFER_SHARES, UNTIL],
+  start: (from) => {
+    const own = offersOf(from).find((offer) => offer.lender === from.me);
+    const shares = own && { advance: decimalToTrimmedInput(own.advance, 2), fee: decimalToTrimmedInput(own.fee, 2) };
+    return { ...shares, until: dateInputInDays(7) };
+  },
   fixed: financeReference,
-  Extra: lazy(async () => ({ default: (await import("./Choices")).InvoiceAmount })),
+  Extra: FinanceAmounts,
 };
 
 const declineFinanceForm: Form = {
@@ -218,6 +224,10 @@ const acceptFinanceForm: Form = {
   kind: "credit.finance-accepted",
   home: ["credit", "finance"],
   fields: [customField("offer", OFFER_FIELD)],
+  start: (from) => {
+    const open = offersOf(from).filter((offer) => !offer.over);
+    return { offer: open.length === 1 ? open[0]?.record : undefined };
+  },
   fixed: (from, values) => {
     const view = viewOf(from.detail, "finance");
     const offer = view?.offers.find((one) => one.record === values.offer);
@@ -232,6 +242,7 @@ const paymentForm = (kind: string): Form => ({
   fields: [AT],
   start: () => ({ at: nowInput() }),
   fixed: financeReference,
+  Extra: FinanceAmounts,
 });
 
 const endFinanceForm: Form = {

@@ -10,7 +10,6 @@ import type {
   Quantity,
   TimelineEntry,
 } from "../../api/generated";
-import { localMinuteDigits } from "../../shared/form/assemble";
 import type { FormContext } from "../../shared/form/spec";
 import { viewOf } from "../../shared/payload";
 import { readTerms } from "../../shared/sales/terms";
@@ -57,12 +56,6 @@ export function proRataPrice(
   const line = (sum: number, orderLine: OrderView["lines"][number], n: number) =>
     sum + Math.round((prices.lines[n] ?? 0) * (part(orderLine) / quantityToNumber(orderLine.ordered)));
   return view.lines.reduce(line, 0);
-}
-
-/** Generates a document number from the local date and minute. Users with their own numbering overwrite it. */
-export function generateNumber(prefix: string): string {
-  const minute = localMinuteDigits();
-  return `${prefix}-${minute.slice(2, 8)}-${minute.slice(8)}`;
 }
 
 export const partyKeyOf = (who: PartyRef): string | undefined => ("party" in who ? who.party : undefined);

@@ -3,7 +3,7 @@
 import type { Detail, Money, OrderView, ReturnView } from "../../api/generated";
 import { currentTime } from "../../shared/clock";
 import { lazyComponent } from "../../shared/feature";
-import { assembleBody, dateInputInDays, formatTimeInput, nowInput } from "../../shared/form/assemble";
+import { assembleBody, dateInputInDays, formatTimeInput, generateNumber, nowInput } from "../../shared/form/assemble";
 import { AT, NUMBER } from "../../shared/form/commonFields";
 import { NOTE_FIELD, PRINTED_NOTE_FIELD } from "../../shared/form/notes";
 import { subtractQuantity } from "../../shared/form/numbers";
@@ -14,16 +14,7 @@ import type { Body } from "../../shared/payload";
 import { viewOf } from "../../shared/payload";
 import { DEPOSIT_KIND, REFUND_KIND } from "./billing/kinds";
 import { amountText, type LineQuantities, returnField } from "./LineQuantities";
-import {
-  fieldCommitment,
-  generateNumber,
-  invoiceOf,
-  orderOf,
-  partyKeyOf,
-  pricesOf,
-  proRataPrice,
-  quantityToNumber,
-} from "./prefill";
+import { fieldCommitment, invoiceOf, orderOf, partyKeyOf, pricesOf, proRataPrice, quantityToNumber } from "./prefill";
 import { InvoiceFormLayout, ReturnFormLayout } from "./Terms";
 
 const ORDERS_PATH = ["orders"];

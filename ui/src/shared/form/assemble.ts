@@ -40,6 +40,12 @@ export const formatTimeInput = (iso: string, zone: string): string => localiseDa
 export const localMinuteDigits = (): string =>
   localTimeAt(currentTime().toISOString(), utcOffset(new Date())).replace(/\D/g, "");
 
+/** Generates a document number from the local date and minute. Users with their own numbering overwrite it. */
+export function generateNumber(prefix: string): string {
+  const minute = localMinuteDigits();
+  return `${prefix}-${minute.slice(2, 8)}-${minute.slice(8)}`;
+}
+
 export function nowInput(): { text: string; zone: string } {
   const zone = utcOffset(new Date());
   return { text: formatTimeInput(currentTime().toISOString(), zone), zone };
