@@ -12,7 +12,7 @@ function useNameOf(): (id: string) => string {
   return (id) => f.local(parties?.find((one) => one.party === id)?.profile.name) || id;
 }
 
-function ClaimFacts({ claim, inInquiry }: { claim: CreditProofClaim; inInquiry: boolean }) {
+function ClaimFacts({ claim, inInquiry, own }: { claim: CreditProofClaim; inInquiry: boolean; own: boolean }) {
   const { t, f } = useLocale();
   const nameOf = useNameOf();
   const firm = (
@@ -26,7 +26,7 @@ function ClaimFacts({ claim, inInquiry }: { claim: CreditProofClaim; inInquiry: 
       {claim.simulated && <Warning role="status">{t("credit-proof.simulated")}</Warning>}
       <Facts
         items={[
-          [t("credit-proof.firm"), !inInquiry && firm],
+          [t("credit-proof.firm"), !inInquiry && !own && firm],
           [t(`credit-proof.role.${claim.role}`), t("credit-proof.points", { points: f.number(claim.at_least) })],
           [t("credit-proof.verifier"), !inInquiry && nameOf(claim.verifier)],
           [t("fields.purpose"), !inInquiry && t(`values.purpose.${claim.purpose}`, claim.purpose)],
@@ -40,13 +40,20 @@ function ClaimFacts({ claim, inInquiry }: { claim: CreditProofClaim; inInquiry: 
           [t("credit-proof.signers"), f.list(claim.signers.map(nameOf))],
         ]}
       />
-      <Hint>{t("credit-proof.not-proved")}</Hint>
+      {!own && <Hint>{t("credit-proof.not-proved")}</Hint>}
     </>
   );
 }
 
-/** With `inInquiry`, a proof that holds omits what the inquiry's page shows already. */
-export function ProofOutcome({ check, inInquiry = false }: { check: CreditProofCheck; inInquiry?: boolean }) {
+interface ProofOutcomeProps {
+  check: CreditProofCheck;
+  /** A proof that holds omits what the inquiry's page shows already. */
+  inInquiry?: boolean;
+  /** We have just made it, so the prover's key and the cautions for a recipient are left out. */
+  own?: boolean;
+}
+
+export function ProofOutcome({ check, inInquiry = false, own = false }: ProofOutcomeProps) {
   const { t, f } = useLocale();
   const nameOf = useNameOf();
   const { holds, refusal, claim } = check;
@@ -69,7 +76,7 @@ export function ProofOutcome({ check, inInquiry = false }: { check: CreditProofC
         </p>
         {refusal && <span>{t(`errors.proof.refusal.${refusal}`)}</span>}
       </div>
-      {claim && <ClaimFacts claim={claim} inInquiry={inInquiry && holds} />}
+      {claim && <ClaimFacts claim={claim} inInquiry={inInquiry && holds} own={own} />}
     </div>
   );
 }

@@ -152,6 +152,7 @@ export function CreditReportView({ report, own = false }: { report: CreditReport
         <RoleScore name="merchant" role={report.merchant} own={own} />
         <RoleScore name="buyer" role={report.buyer} own={own} />
       </div>
+      <SoftParagraph data-testid="score-scale">{t("report.scale")}</SoftParagraph>
       <SoftParagraph>
         {f.text([
           t("report.as-of", { height: f.number(report.height), time: f.stamp(report.time) }),

@@ -138,7 +138,7 @@ function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
           </text>
         </g>
       ))}
-      {[from, (from + to) / 2, to].map((at, n) => (
+      {[from, Math.floor((from + to) / 2), to].map((at, n) => (
         <text key={at} x={x(at)} y={CHART_BOX.height - 22} textAnchor={(["start", "middle", "end"] as const)[n]}>
           {percent(at, f)}
         </text>
@@ -165,16 +165,19 @@ function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
 }
 
 /** The deposit to ask for, and what the partner stands to gain and lose. */
-function DepositOutcome({ page, worth }: { page: DepositModelPage; worth: Money | undefined }) {
+function DepositOutcome({ page, worth, detection }: { page: DepositModelPage; worth?: Money; detection: number }) {
   const { t, f } = useLocale();
   const share = depositShare(page);
-  const loss = Math.round(Math.max(page.proposal.at_risk, 0) / 10_000) * 100;
+  const gain = ofOrder(WHOLE / 2, worth, f);
+  const loss = ofOrder(Math.round(Math.max(page.proposal.at_risk, 0) / 100), worth, f);
+  const sum = { gain, loss, chance: percent(detection, f), result: ofOrder(page.proposal.deposit, worth, f) };
   const needed = t("promise.deposit", { deposit: ofOrder(share, worth, f), share: f.share(share) });
   return (
     <div className="sr-explain" role="status" data-testid="promise-outcome">
       <strong>{share === 0 ? t("promise.keeps") : share > WHOLE ? t("promise.too-risky") : needed}</strong>{" "}
       {f.text([
-        t("promise.stakes", { gain: ofOrder(WHOLE / 2, worth, f), loss: ofOrder(loss, worth, f) }),
+        t("promise.stakes", { gain, loss }),
+        ...(share > 0 ? [t("promise.sum", sum)] : []),
         t("promise.estimate"),
       ])}
     </div>
@@ -197,7 +200,6 @@ function Derivation({ page }: { page: DepositModelPage }) {
           threshold > 0 ? t("promise.threshold", { rate: f.share(Math.floor(threshold / 100)) }) : t("promise.never"),
         ])}
       </p>
-      <p className="sr-soft">{f.pair(t("promise.paper"), f.local(page.note))}</p>
     </details>
   );
 }
@@ -223,7 +225,7 @@ export function DepositCalculator() {
       <ErrorBanner error={page.error} />
       {page.data ? (
         <>
-          <DepositOutcome page={page.data} worth={body.worth as Money | undefined} />
+          <DepositOutcome page={page.data} worth={body.worth as Money | undefined} detection={numbers.detection} />
           <div className="sr-promise-both">
             <div className="sr-sliders">
               <Fields {...{ values, problems }} kind="" fields={WORTH_FIELDS} detail={null} me="" set={setValues} />

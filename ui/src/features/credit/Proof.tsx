@@ -85,12 +85,13 @@ function ProofForm() {
   if (prove.data)
     return (
       <>
-        <ProofOutcome check={prove.data.check} />
+        <ProofOutcome check={prove.data.check} own />
         {prove.data.check.holds && <p role="status">{t("credit-proof.saved", { name: prove.data.file.name })}</p>}
       </>
     );
   return (
     <SubmitForm onSubmit={submit} className="sr-stack">
+      <Hint>{t("credit-proof.ways")}</Hint>
       <ErrorBanner error={failure?.field ? null : failure} />
       <Autocomplete
         label={t("credit-proof.verifier")}

@@ -135,6 +135,7 @@ describe("own credit file", () => {
     const seller = within(await screen.findByTestId("score-merchant"));
     expect(seller.getByText("460")).toBeVisible();
     expect(within(screen.getByTestId("score-buyer")).getByText("200")).toBeVisible();
+    expect(screen.getByTestId("score-scale")).toHaveTextContent(/starts at 200.*428 with two/);
     expect(seller.queryByTestId("dispute")).toBeNull();
     await user.click(seller.getByRole("button", { name: /Late: 1/ }));
     expect(await seller.findByTestId("dispute")).toHaveAttribute("href", subjectUrl(order.subject));
@@ -182,6 +183,7 @@ describe("own credit file", () => {
       "credit-prove": () => Promise.reject({ code: "proof.below", field: "at_least", values: { score: "460" } }),
     });
     await user.click(await screen.findByTestId("prove-score"));
+    expect(await screen.findByText(/A member can also ask you/)).toBeVisible();
     await user.type(await screen.findByTestId("proof-verifier"), typed);
     await user.type(screen.getByTestId("proof-at-least"), "600");
     await user.click(screen.getByTestId("proof-save"));
@@ -398,7 +400,7 @@ describe("deposit calculator", () => {
   const curve = [0, 1, 2].map((n) => ({ at: 100_000 + n * 450_000, deposit: 3_000 - n * 1_000 }));
   const promise = (request: Call): DepositModelPage => {
     const trade = request.call === "promise" ? request.trade : null;
-    const deposit = (trade?.discount ?? 0) > 500_000 ? 1_200 : 0;
+    const deposit = (trade?.discount ?? 0) > 500_000 ? 2_223 : 0;
     const proposal = {
       keeps: deposit === 0,
       threshold: 280_000,
@@ -419,13 +421,18 @@ describe("deposit calculator", () => {
     fireEvent.change(screen.getByTestId("field-worth"), { target: { value: "20000" } });
     await waitFor(() =>
       expect(screen.getByTestId("promise-outcome")).toHaveTextContent(
-        /Ask for a deposit of .{4}2,400\.00 \(12% of the order\)/,
+        /Ask for a deposit of .{4}4,600\.00 \(23% of the order\)/,
       ),
     );
+    expect(screen.getByTestId("promise-outcome")).toHaveTextContent(
+      /\(.{4}10,000\.00 − .{4}6,000\.00\) ÷ 90% ≈ .{4}4,446\.00/,
+    );
+    expect(screen.getByTestId("promise-chart")).not.toHaveTextContent("50.5");
+    expect(screen.getByTestId("promise-derivation")).not.toHaveTextContent("paper");
     const last = requestsOf(transport, "promise").at(-1);
     expect([last?.dragged, last?.trade.discount, last?.trade.cost]).toEqual(["discount", 1_000_000, 8_000]);
     expect(screen.getByRole("slider", { name: /Chance of another order/ })).toHaveAttribute("aria-valuetext", "80%");
-    expect(screen.getByRole("img", { name: /A deposit of 12%/ })).toBeVisible();
+    expect(screen.getByRole("img", { name: /A deposit of 23%/ })).toBeVisible();
     expect(await axeViolations()).toEqual([]);
   });
 });

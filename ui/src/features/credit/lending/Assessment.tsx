@@ -152,6 +152,7 @@ function FirmCard({ assessed, asked }: { assessed: AssessedFirm; asked: Money | 
 
 /** Shows nothing to a firm that is not the lender. */
 export function Assessment({ subject }: { subject: string }) {
+  const { t } = useLocale();
   const { data, error } = useCall({ call: "lending-assessment", subject });
   if (!data?.firms.length) return <ErrorBanner error={error} />;
   return (
@@ -166,6 +167,7 @@ export function Assessment({ subject }: { subject: string }) {
           <FirmCard key={String(assessed.is_debtor)} assessed={assessed} asked={data.asked} />
         ))}
       </div>
+      {data.firms.some(({ firm }) => "party" in firm.id) && <Hint>{t("report.scale")}</Hint>}
     </div>
   );
 }
