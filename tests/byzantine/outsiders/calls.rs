@@ -141,6 +141,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "sightings", "subject": subject }),
         json!({ "call": "loan", "subject": subject }),
         json!({ "call": "lending-assessment", "subject": subject }),
+        json!({ "call": "lending-export", "loan": subject, "format": "csv", "language": "en" }),
         json!({ "call": "loan-step-review", "input": { "loan": subject, "step": "accepted" } }),
         json!({ "call": "edit-rows", "subjects": [subject], "change": { "archived": true } }),
     ];
