@@ -2228,6 +2228,10 @@ subject: string, } | { "call": "lending-assessment",
  */
 subject: string, } | { "call": "lending-book", } | { "call": "lending-export", 
 /**
+ * The loan whose schedule is wanted; without one, the book.
+ */
+loan?: string, 
+/**
  * The type of the file.
  */
 format: ListFormat, 
@@ -9235,7 +9239,11 @@ currency: string,
  */
 total: number, 
 /**
- * The positions that are 0, 1–30, 31–60, 61–90 and more days in arrears.
+ * The part that is agreed and not yet paid out.
+ */
+awaiting_payout: number, 
+/**
+ * The other positions that are 0, 1–30, 31–60, 61–90 and more days in arrears.
  */
 buckets: Array<number>, };
 
@@ -9330,6 +9338,10 @@ debtor: LendingFirm | null,
  * What we have at risk: principal, advance, or what can be or was called. Null if the amount is not known here.
  */
 outstanding: Money | null, 
+/**
+ * Whether it is a loan or an advance that is agreed and not yet paid out.
+ */
+awaits_payout: boolean, 
 /**
  * The next due day; for a guarantee its last day.
  */
@@ -9789,7 +9801,7 @@ note?: string, };
 
 export type LoanTerms = { 
 /**
- * Interest per year, by the day count 30E/360.
+ * Interest per year, by the day count 30E/360; a whole month always has 30 days.
  */
 rate: Bps, 
 /**
@@ -10836,6 +10848,10 @@ decisions: Array<NotedDecision>,
  */
 row: Row | null, 
 /**
+ * The name of the table that first had it; null for a filing.
+ */
+table: string | null, 
+/**
  * Minutes for which an open filing has waited.
  */
 waited: number | null, 
@@ -10847,6 +10863,8 @@ appeals: Array<LocalText>,
  * For one declaration from a table: each header with its cell in every line.
  */
 cells: Array<[string, Array<string>]>, };
+
+export type OfficerCaseSource = "ledger" | "table";
 
 export type OpenChangeView = { 
 /**
@@ -10867,6 +10885,14 @@ export type OpenedDeclarations = {
  * Declarations that were added or updated.
  */
 added: number, 
+/**
+ * Those of them that an earlier table had.
+ */
+known: number, 
+/**
+ * The numbers of the known ones for which this table states something else.
+ */
+changed: Array<string>, 
 /**
  * Those left as they were, since they have a decision.
  */
@@ -14230,6 +14256,16 @@ private?: Record<string, unknown>, };
 
 export type Release = Reservation;
 
+export type RemovedDeclarations = { 
+/**
+ * Declarations that no other table had.
+ */
+removed: number, 
+/**
+ * Those that stay, since they have a decision or are in another table.
+ */
+kept: number, };
+
 export type RepackedPallet = { 
 /**
  * Its number in the shipment, from 1. It is never used for another pallet.
@@ -17338,7 +17374,11 @@ closed: number,
 /**
  * The names of the tables that have undecided declarations.
  */
-tables: Array<string>, };
+tables: Array<string>, 
+/**
+ * Whether there are cases from both sources, matching or not.
+ */
+is_mixed: boolean, };
 
 export type WorklistQuery = { 
 /**
@@ -17348,7 +17388,11 @@ closed: boolean,
 /**
  * Words that all occur in the case: an MRN, an EORI number, a name, goods.
  */
-text: string, };
+text: string, 
+/**
+ * Only the cases from this source.
+ */
+source?: OfficerCaseSource, };
 
 export type Worksheet = { 
 /**
