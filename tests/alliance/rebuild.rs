@@ -116,8 +116,9 @@ fn sync_progress_reaches_peer_height() {
     let node = Arc::clone(&alliance.validators[3].as_ref().unwrap().node);
     let started = std::time::Instant::now();
     loop {
-        let others = node.peer_heights().unwrap().unwrap();
+        // In this order, or the peers' heights could be older than our own.
         let here = node.head().map_or(0, |head| head.height);
+        let others = node.peer_heights().unwrap().unwrap();
         if here >= height && others.reporting > 0 {
             assert!(others.highest >= height, "{others:?}");
             break;
