@@ -218,7 +218,10 @@ fn complete_h7_has_no_gaps_and_is_read_back_as_h7() {
     let border = Border::as_role("buyer");
     let gaps = problems(&border.typed_data(&border.draft("eu-h7"))["elements"]);
     assert!(gaps.contains(&"location format.missing".to_owned()), "{gaps:?}");
-    let draft = border.completed("eu-h7");
+    let mut draft = border.completed("eu-h7");
+    for line in draft["body"]["declaration"]["lines"].as_array_mut().unwrap() {
+        line["procedures"] = json!(["F49"]);
+    }
     assert_eq!(problems(&border.typed_data(&draft)["elements"]), [""; 0]);
     let filing = border.file(&draft);
     let xml = border.content(json!({ "call": "filing-file", "filing": filing, "format": "wco", "language": "en" }));
