@@ -8,6 +8,9 @@ mod desktop;
 mod idle;
 mod journey;
 mod keyboard;
+#[expect(dead_code, reason = "the tests of nodes need more of it")]
+#[path = "../../tests/ports.rs"]
+mod ports;
 mod processes;
 mod scanner;
 mod scenario;

@@ -7,6 +7,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use super::ports::reserve_range;
 use fantoccini::elements::Element;
 use fantoccini::{Client, ClientBuilder, Locator};
 use serde_json::{Value, json};
@@ -52,15 +53,17 @@ impl Chromium {
 
     async fn open_with(file: &Path, profile: &Path, mut options: Value) -> Result<Self> {
         fs::create_dir_all(profile)?;
+        // With `--port=0` the driver picks a port that is free for IPv6, and exits if a socket has it for IPv4.
+        let port = reserve_range(1);
         let mut driver = ProcessGroup::start(
             Command::new("chromedriver")
-                .arg("--port=0")
+                .arg(format!("--port={port}"))
                 .env("XDG_CONFIG_HOME", profile)
                 .env("XDG_CACHE_HOME", profile)
                 .stdout(Stdio::piped())
                 .stderr(Stdio::null()),
         )?;
-        let port = read_port(&mut driver)?;
+        wait_until_listening(&mut driver)?;
         let own = format!("--user-data-dir={}", profile.join("browser").display());
         let mut flags: Vec<&str> = CHROMIUM_FLAGS.to_vec();
         flags.push(&own);
@@ -138,13 +141,14 @@ impl Chromium {
     }
 }
 
-/// Parses the port that the driver chose from its output: `ChromeDriver was started successfully on port 38123.`
-fn read_port(driver: &mut ProcessGroup) -> Result<u16> {
+/// Reads the driver's output up to `ChromeDriver was started successfully on port 38123.`
+fn wait_until_listening(driver: &mut ProcessGroup) -> Result<()> {
+    let mut last_line = String::new();
     for line in BufReader::new(driver.take_stdout()?).lines() {
-        let line = line?;
-        if let Some((_, port)) = line.split_once("successfully on port ") {
-            return Ok(port.trim_end_matches('.').parse()?);
+        last_line = line?;
+        if last_line.contains("successfully on port ") {
+            return Ok(());
         }
     }
-    Err("chromedriver ended without naming its port".into())
+    Err(format!("chromedriver did not start: {last_line}").into())
 }

@@ -17,6 +17,7 @@ mod processes;
 mod trade;
 mod verify_page;
 
+use sealroad_tests::ports;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::path::{Path, PathBuf};
