@@ -5,6 +5,7 @@
 
 use super::{CliContext, monitoring, print_json};
 use crate::output::errln;
+use app::core::assets;
 use app::{App, ErrorCode, Options, Result, UserError};
 use axum::Router;
 use axum::body::to_bytes;
@@ -18,7 +19,6 @@ use futures_core::Stream;
 use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::service::TowerToHyperService;
-use rust_embed::Embed;
 use serde_json::{Value, json};
 use std::convert::Infallible;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -55,12 +55,6 @@ const VERIFIER_POLICY: &str = "frame-ancestors 'none'";
 const VERIFIER_PAGE: &str = "verify.html";
 /// The icon that browsers request by default.
 const FAVICON: &str = "favicon.ico";
-
-/// The embedded UI build. Empty if the UI was not built; the CLI commands still work.
-#[derive(Embed)]
-#[folder = "../../ui/dist"]
-#[allow_missing = true]
-struct UiAssets;
 
 #[derive(Clone)]
 pub(super) struct ServerState {
@@ -328,17 +322,17 @@ async fn serve_asset(uri: Uri) -> Response {
         let icon: &'static [u8] = include_bytes!("../../../icons/icon.ico");
         return ([(header::CONTENT_TYPE, media_type(path))], icon).into_response();
     }
-    let found = UiAssets::get(path).map(|file| (path, file));
+    let found = assets::ui_file(path).map(|file| (path, file));
     let asks_for_file = path.rsplit('/').next().is_some_and(|last| last.contains('.'));
     let found = found.or_else(|| {
         if asks_for_file {
             None
         } else {
-            UiAssets::get("index.html").map(|file| ("index.html", file))
+            assets::ui_file("index.html").map(|file| ("index.html", file))
         }
     });
     match found {
-        Some((name, file)) => ([(header::CONTENT_TYPE, media_type(name))], file.data.into_owned()).into_response(),
+        Some((name, file)) => ([(header::CONTENT_TYPE, media_type(name))], file).into_response(),
         None => (StatusCode::NOT_FOUND, "not built: npm run build in ui").into_response(),
     }
 }

@@ -99,6 +99,7 @@ impl Fuzzer {
         let host = Cmd::new("rustc --print host-tuple", 1).read()?;
         let (host, work_dir) = (host.trim(), paths::repo(WORK_DIR));
         Cmd::new(&format!("cargo build --release --target {host} --manifest-path"), 120)
+            .env(setup::WITHOUT_UI, "1")
             .arg(repository.join("tests/fuzz/Cargo.toml"))
             .env("CARGO_TARGET_DIR", work_dir.join("built"))
             .env("RUSTFLAGS", RUSTFLAGS)

@@ -52,6 +52,9 @@ const PACKAGES: &[(Level, Package)] = &[
     (Level::Tests, (&["iproute2"], Program(&["ip"]))),
 ];
 
+/// Lets `src-tauri/app/build.rs` leave out a UI that is not built, so that Node.js is not needed.
+pub const WITHOUT_UI: &str = "SEALROAD_WITHOUT_UI";
+
 /// The oldest Node.js that the UI's tools support.
 const MIN_NODE: [u32; 2] = [20, 19];
 

@@ -18,7 +18,7 @@ pub fn run(args: &[&str]) -> Result<i32> {
         setup::prepare(Level::Cli)?;
         println!("No display (DISPLAY and WAYLAND_DISPLAY are not set): playing the demo in the terminal.");
         command = cargo_run("sealroad");
-        command.args(["demo", "--play"]);
+        command.env(setup::WITHOUT_UI, "1").args(["demo", "--play"]);
         if !args.iter().any(|arg| *arg == "--out" || arg.starts_with("--out=")) {
             command.arg("--out").arg(paths::repo("target/journey"));
         }

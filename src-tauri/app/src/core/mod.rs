@@ -1,5 +1,6 @@
 //! The open ledger and the services that all higher layers use: keys, settings, contacts, drafts and files.
 
+pub mod assets;
 pub(crate) mod background;
 pub(crate) mod backup;
 pub(crate) mod contacts;

@@ -1,27 +1,20 @@
 //! Fonts, shaping and line breaking (UAX #14) for PDFs. Two fonts together cover our three languages; only
 //! left-to-right text is supported.
 
+use crate::core::assets;
 use krilla::geom::Point;
 use krilla::surface::Surface;
 use krilla::text::{Font, GlyphId, KrillaGlyph};
-use rust_embed::Embed;
 use rustybuzz::ttf_parser::OutlineBuilder;
 use rustybuzz::{Direction, Script, ShapePlan, UnicodeBuffer, script};
 use std::borrow::Cow;
 use std::sync::LazyLock;
 use unicode_linebreak::{BreakOpportunity, linebreaks};
 
-/// The font files, from the UI's packages. Empty if the program was built before those were installed.
-#[derive(Embed)]
-#[folder = "../../ui/node_modules/@embedpdf"]
-#[include = "fonts-latin/fonts/NotoSans-Regular.ttf"]
-#[include = "fonts-sc/fonts/NotoSansHans-Regular.otf"]
-#[allow_missing = true]
-struct FontFiles;
-
 static FONTS: LazyLock<Option<FontSet>> = LazyLock::new(|| {
-    let latin = LoadedFont::new("fonts-latin/fonts/NotoSans-Regular.ttf", script::LATIN)?;
-    let han = LoadedFont::new("fonts-sc/fonts/NotoSansHans-Regular.otf", script::HAN)?;
+    let [latin, han] = assets::fonts();
+    let latin = LoadedFont::new(latin?, script::LATIN)?;
+    let han = LoadedFont::new(han?, script::HAN)?;
     Some(FontSet([latin, han]))
 });
 
@@ -34,8 +27,8 @@ struct LoadedFont {
 }
 
 impl LoadedFont {
-    fn new(name: &str, script: Script) -> Option<Self> {
-        let file: &'static [u8] = match FontFiles::get(name)?.data {
+    fn new(file: Cow<'static, [u8]>, script: Script) -> Option<Self> {
+        let file: &'static [u8] = match file {
             Cow::Borrowed(file) => file,
             Cow::Owned(file) => file.leak(),
         };

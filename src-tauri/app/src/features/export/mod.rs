@@ -16,6 +16,7 @@ pub(crate) use disclosure::DisclosureScan;
 use crate::api::{ExportReply, GeneratedFile};
 use crate::business::customs;
 use crate::business::supply_chain::epcis;
+use crate::core::assets;
 use crate::core::convert::{encode_base64, parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
@@ -27,13 +28,6 @@ use crate::records::subjects::display_subject;
 use ledger::{Hash, Opening, Subject};
 use node::BlobStore;
 use std::collections::BTreeSet;
-
-/// The standalone page with which a buyer verifies evidence; missing if the UI was not built.
-#[derive(rust_embed::Embed)]
-#[folder = "../../ui/dist"]
-#[include = "verify.html"]
-#[allow_missing = true]
-struct VerifierAssets;
 
 /// Exports a subject or record, for an audience or else in full, and reports what the file discloses.
 pub(crate) fn export(
@@ -130,8 +124,8 @@ fn build_file(
         ("anchor", None, None) => ("anchor.json".to_owned(), workspace.node.anchor().to_bytes()),
         ("anchor", ..) => return Err(UserError::new(ErrorCode::ExportAnchorAlone)),
         ("verifier", ..) => {
-            let page = VerifierAssets::get("verify.html").ok_or(ErrorCode::ExportNoVerifier)?;
-            ("verify.html".to_owned(), page.data.into_owned())
+            let page = assets::page("verify.html").ok_or(ErrorCode::ExportNoVerifier)?;
+            ("verify.html".to_owned(), page.into_owned())
         }
         ("evidence", Some(subject), None) => {
             let subject = parse_subject(&subject)?;

@@ -1,6 +1,7 @@
 //! Puts the public evidence of goods and the data that goes with it into the passport page.
 
 use super::{content, journey, own_product};
+use crate::core::assets;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::serial_list::LeafProof;
@@ -16,13 +17,6 @@ use systems::projection::AttestedFacts;
 use systems::shared::goods::{LocalText, Point};
 use systems::shared::places::localised_name;
 use systems::shared::state_parts::StoredPlace;
-
-/// The page without data; missing if the UI was not built.
-#[derive(rust_embed::Embed)]
-#[folder = "../../ui/dist"]
-#[include = "passport.html"]
-#[allow_missing = true]
-struct PassportAssets;
 
 /// What precedes the data in the page, which is built with `{}` there.
 const DATA_START: &str = r#"id="passport-data">"#;
@@ -149,8 +143,8 @@ fn heading(hs: &str) -> Option<LocalText> {
 /// The page as HTML.
 pub(crate) fn render(data: &PageData) -> Result<String> {
     let missing = || UserError::new(ErrorCode::PassportNoPage);
-    let page = PassportAssets::get("passport.html").ok_or_else(missing)?;
-    let page = String::from_utf8_lossy(&page.data);
+    let page = assets::page("passport.html").ok_or_else(missing)?;
+    let page = String::from_utf8_lossy(&page);
     let (before, after) = page.split_once(&format!("{DATA_START}{{}}")).ok_or_else(missing)?;
     // Without `<`, no text can end the script element.
     let json = serde_json::to_string(data).map_err(UserError::bad_reply)?;
