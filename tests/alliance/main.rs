@@ -151,19 +151,23 @@ fn two_of_four_stall_without_losing_records() {
     assert_ledgers_consistent(alliance);
 }
 
-/// A record is submitted before its dependency, with no caller waiting for the receipt. It is skipped until it stops
-/// triggering blocks, and is still confirmed once the dependency arrives.
+/// A record is submitted before its dependency, with no caller waiting for the receipt. It is evicted from the
+/// mempool, and is still confirmed once the dependency arrives.
 #[test]
 fn record_is_confirmed_after_its_dependency_arrives() {
     let mut alliance = start_alliance("early");
     let records = alliance.traffic.shipment_records(0).unwrap();
     let (first, rest) = records.split_at(1);
     let (first, rest) = (first.to_vec(), rest.to_vec());
-    let height = alliance.wait_for_same_height(1);
+    alliance.wait_for_same_height(1);
     let node = Arc::clone(&alliance.validators[2].as_ref().unwrap().node);
     drop(node.submit_batch(rest.clone()).unwrap());
-    // Each of the four proposes five blocks without it before giving up.
-    alliance.wait_for_same_height(height + 4 * 5);
+    // They enter the mempool and leave it after a few dry runs, again with each retry.
+    for is_empty in [false, true] {
+        while (node.metrics().mempool_len == 0) != is_empty {
+            std::thread::park_timeout(POLL_INTERVAL);
+        }
+    }
     assert!(!node.outbox().unwrap().is_empty(), "everything is already confirmed");
     alliance.submit_and_confirm(0, first);
     while rest

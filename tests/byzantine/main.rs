@@ -16,6 +16,7 @@ mod outsiders;
 mod pages;
 mod processes;
 mod proxy;
+mod refusals;
 mod regressions;
 mod set_changes;
 mod testnet;

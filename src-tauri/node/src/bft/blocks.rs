@@ -68,7 +68,7 @@ impl BftNode {
     /// Evicts candidates that are already in a block or were refused too often. A refused record is retried because its
     /// dependencies may still arrive.
     pub(super) fn evict_unincluded(&mut self, chain: &Chain, candidates: &[Arc<Candidate>], outcomes: Vec<Outcome>) {
-        let mut settled = Vec::new();
+        let (mut settled, mut refused) = (Vec::new(), Vec::new());
         for (candidate, outcome) in candidates.iter().zip(outcomes) {
             let (id, leaf) = (candidate.record.id(), candidate.record.leaf());
             let done = match &outcome {
@@ -85,7 +85,7 @@ impl BftNode {
             if done {
                 self.mempool.remove(&leaf);
                 if let Outcome::Refused(violation) = &outcome {
-                    self.refused.add(RefusedByRule {
+                    refused.push(RefusedByRule {
                         record: candidate.record.clone(),
                         violation: violation.clone(),
                         height: chain.height(),
@@ -95,6 +95,7 @@ impl BftNode {
             }
         }
         if !settled.is_empty() {
+            self.refused.add(refused);
             self.actions.push(BftAction::Settled(settled));
         }
     }
@@ -205,6 +206,7 @@ impl BftNode {
         self.preproposals.on_committed(height);
         self.deferred_round = None;
         self.last_commit_millis = now.millis;
+        self.dry_runs.note_change();
         let mut settled = Vec::with_capacity(records.len());
         for (index, record) in (0..).zip(records) {
             self.mempool.remove(&record.leaf());

@@ -23,6 +23,7 @@ use bodies::BodyCache;
 use consensus::{Effect, Engine, Input, Mempool, MempoolLimits, Message, Timeouts, Timer, WalEntry};
 use ledger::{CommitCertificate, DoubleVote, Hash, Header, Party, PublicKey, Record, SecretKey, Time};
 use message::PeerMessage;
+use pacing::DryRuns;
 use preproposal::Preproposals;
 use refused::RecentRefusals;
 use std::collections::{BTreeMap, VecDeque};
@@ -33,7 +34,8 @@ pub use refused::RefusedByRule;
 
 /// Maximum skew between a proposer's clock and ours, in milliseconds; beyond it a fresh proposal gets no vote.
 const MAX_CLOCK_SKEW_MILLIS: i64 = 10_000;
-/// A record refused by this many block builds is dropped from the mempool; its author still has it and may resubmit it.
+/// A record refused by this many block builds or dry runs is dropped from the mempool; its author still has it and may
+/// resubmit it.
 const MAX_BUILD_ATTEMPTS: u8 = 5;
 
 /// The current time: the wall clock, which goes into headers, and a monotonic clock in milliseconds.
@@ -113,7 +115,7 @@ pub enum HaltReason {
 /// A record in the mempool.
 struct MempoolEntry {
     candidate: Arc<Candidate>,
-    /// The number of block builds that refused it.
+    /// The number of block builds and dry runs that refused it.
     attempts: u8,
 }
 
@@ -133,6 +135,7 @@ pub struct BftNode {
     pub block_sync: BlockSync,
     /// When the newest block was committed here.
     last_commit_millis: u64,
+    dry_runs: DryRuns,
     /// The highest height that another validator is known to have started.
     peer_started_height: u64,
     /// Nothing is signed at or below this height: it is below the vote floor, or was voted on before a shutdown, ahead
@@ -181,6 +184,7 @@ impl BftNode {
             saved_height: saved,
             block_sync: BlockSync::default(),
             last_commit_millis: now.millis,
+            dry_runs: DryRuns::default(),
             peer_started_height: 0,
             deferred_round: None,
             halted: None,
@@ -292,8 +296,11 @@ impl BftNode {
                 attempts: 0,
             };
             match self.mempool.add(leaf, party, bytes, entry) {
-                Ok(true) if from.is_none() => fresh.push(record.clone()),
-                Ok(_) => {}
+                Ok(true) => {
+                    self.dry_runs.note_change();
+                    fresh.extend(from.is_none().then(|| record.clone()));
+                }
+                Ok(false) => {}
                 // A full mempool refuses the record and its author retries. Records requested from a validator are
                 // needed for a block, so they are stored anyway.
                 Err(_) if from.is_some() => self.bodies.store_overflow(candidate),

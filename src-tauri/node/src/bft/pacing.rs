@@ -1,9 +1,10 @@
 //! Decides when consensus starts the next height.
 
 use super::{BftNode, Now};
-use crate::chain::{Chain, MAX_BLOCK_RECORDS};
+use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS};
 use crate::error::Result;
 use consensus::Input;
+use std::sync::Arc;
 
 /// With this many records in the mempool the next block starts at once; with fewer, they are batched for
 /// [`BATCH_DELAY_MILLIS`].
@@ -15,6 +16,36 @@ const BATCH_DELAY_MILLIS: u64 = 40;
 pub const HEARTBEAT_MILLIS: u64 = 60_000;
 /// Delay before an approved rule-set switch is proposed or retried; it does not wait for the heartbeat.
 const RULE_SWITCH_DELAY_MILLIS: u64 = 2_000;
+/// Interval between the dry runs that count towards evicting a refused record, whose dependencies may still arrive.
+const ATTEMPT_INTERVAL_MILLIS: u64 = 200;
+
+/// Paces the dry runs of a mempool that holds nothing for a block.
+#[derive(Default)]
+pub struct DryRuns {
+    /// When the last one found nothing.
+    last_millis: u64,
+    /// The earliest time of the next one.
+    next_millis: u64,
+    /// The earliest time of the next one that counts as an attempt.
+    attempt_millis: u64,
+}
+
+impl DryRuns {
+    /// A new record or block may change the result.
+    pub fn note_change(&mut self) {
+        self.next_millis = self.next_millis.min(self.last_millis + BATCH_DELAY_MILLIS);
+    }
+
+    /// Notes a dry run that found nothing, and returns whether it counts as an attempt.
+    fn note_nothing_found(&mut self, millis: u64) -> bool {
+        let counts = millis >= self.attempt_millis;
+        if counts {
+            self.attempt_millis = millis + ATTEMPT_INTERVAL_MILLIS;
+        }
+        (self.last_millis, self.next_millis) = (millis, self.attempt_millis);
+        counts
+    }
+}
 
 impl BftNode {
     /// The monotonic time of the next timer-driven work.
@@ -49,19 +80,39 @@ impl BftNode {
     }
 
     fn next_height_at(&self, chain: &Chain, now: Now) -> u64 {
+        let for_records = match self.mempool.len() {
+            0 => u64::MAX,
+            FULL_BATCH_RECORDS.. => now.millis,
+            _ => self.last_commit_millis + BATCH_DELAY_MILLIS,
+        };
+        for_records
+            .max(self.dry_runs.next_millis)
+            .min(self.empty_block_at(chain, now))
+    }
+
+    /// When the next height starts even without records.
+    fn empty_block_at(&self, chain: &Chain, now: Now) -> u64 {
         // A decided validator set change needs the next two blocks to take effect.
-        if self.peer_started_height > chain.height()
-            || self.mempool.len() >= FULL_BATCH_RECORDS
-            || chain.is_set_change_pending()
-        {
+        if self.peer_started_height > chain.height() || chain.is_set_change_pending() {
             now.millis
-        } else if self.mempool.is_empty() && self.approvals.ready_rule_set(chain).is_some() {
+        } else if self.approvals.ready_rule_set(chain).is_some() {
             self.last_commit_millis + RULE_SWITCH_DELAY_MILLIS
-        } else if self.mempool.is_empty() {
-            self.last_commit_millis + HEARTBEAT_MILLIS
         } else {
-            self.last_commit_millis + BATCH_DELAY_MILLIS
+            self.last_commit_millis + HEARTBEAT_MILLIS
         }
+    }
+
+    /// Whether the next block would hold a record. If not, the records are refused here without a block.
+    fn has_includable_record(&mut self, chain: &mut Chain, now: Now) -> Result<bool> {
+        let waiting = self.mempool.select(MAX_BLOCK_RECORDS, MAX_BLOCK_BYTES);
+        let candidates: Vec<_> = waiting.iter().map(|one| Arc::clone(&one.candidate)).collect();
+        let Some(outcomes) = chain.outcomes_if_all_excluded(now.time, &candidates)? else {
+            return Ok(true);
+        };
+        if self.dry_runs.note_nothing_found(now.millis) {
+            self.evict_unincluded(chain, &candidates, outcomes);
+        }
+        Ok(false)
     }
 
     /// Starts the next height when there are records to confirm, another validator has started it, or the heartbeat is
@@ -72,6 +123,7 @@ impl BftNode {
             || self.halted.is_some()
             || self.next_height_at(chain, now) > now.millis
             || !self.may_vote(chain, height)?
+            || (self.empty_block_at(chain, now) > now.millis && !self.has_includable_record(chain, now)?)
         {
             return Ok(());
         }

@@ -1,7 +1,7 @@
 //! Remembers the records that this validator evicted because a rule refused them, so that their authors can learn it.
 
-use ledger::{Party, Record};
-use std::collections::VecDeque;
+use ledger::{Hash, Party, Record};
+use std::collections::BTreeSet;
 use systems::Violation;
 
 /// Maximum records remembered. An author resubmits a record that was forgotten, and it is refused again.
@@ -16,17 +16,18 @@ pub struct RefusedByRule {
     pub height: u64,
 }
 
-/// The newest refusals, oldest first.
+/// The newest refusals. Later ones come first, so that those which an author has dealt with never crowd them out of a
+/// page; those of one build keep their order, because an author accepts a refusal only after those it depends on.
 #[derive(Default)]
-pub struct RecentRefusals(VecDeque<RefusedByRule>);
+pub struct RecentRefusals(Vec<RefusedByRule>);
 
 impl RecentRefusals {
-    pub fn add(&mut self, refused: RefusedByRule) {
-        self.0.retain(|known| known.record.id() != refused.record.id());
-        if self.0.len() >= CAPACITY {
-            self.0.pop_front();
-        }
-        self.0.push_back(refused);
+    /// Adds the refusals of one build.
+    pub fn add(&mut self, mut refused: Vec<RefusedByRule>) {
+        let ids: BTreeSet<Hash> = refused.iter().map(|one| one.record.id()).collect();
+        refused.extend(self.0.drain(..).filter(|known| !ids.contains(&known.record.id())));
+        refused.truncate(CAPACITY);
+        self.0 = refused;
     }
 
     /// The refusals of a party's records.

@@ -1,6 +1,7 @@
 //! The stored chain and its current state: builds blocks, validates those of other nodes and commits decided ones. It
 //! is independent of how blocks are decided.
 
+mod dry_run;
 pub mod evidence;
 pub mod execute;
 mod hashing;

@@ -58,7 +58,7 @@ pub struct RefusedRecord {
 /// The notices that come with a page from rule set 2 on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReadingNotices {
-    /// The reader's recently refused records that name a subject which it may not read.
+    /// The reader's recently refused records.
     pub refused: Vec<RefusedRecord>,
     /// What the validator takes the requester for.
     pub standing: Standing,

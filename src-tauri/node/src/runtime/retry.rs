@@ -38,7 +38,7 @@ struct Backoff {
 #[derive(Default)]
 pub struct RetryQueue {
     last_scan: u64,
-    /// Each attempt costs all validators a few empty blocks, so the delay doubles each time. A record thus never waits
+    /// Each attempt costs all validators a few dry runs, so the delay doubles each time. A record thus never waits
     /// longer after its dependency arrives than it had waited before.
     backoffs: HashMap<Hash, Backoff>,
     refused: HashMap<Hash, Violation>,

@@ -44,15 +44,20 @@ pub fn withhold(gate: &Gate<'_>, subject: Subject, exists: bool) -> Result<Withh
     })
 }
 
-/// The refusals that the reader cannot foresee, because the records name subjects that it may not read.
+/// The final refusals of the reader's records. It cannot foresee them: it may lack a state, or the state has changed.
 pub fn refused_records(store: &Store, gate: &Gate<'_>, refused: &[RefusedByRule]) -> Result<Vec<RefusedRecord>> {
     let mut notices = Vec::new();
     for one in refused {
-        if notices.len() < MAX_REFUSED && is_current(store, one)? {
-            notices.extend(notice(gate, one)?);
+        if notices.len() < MAX_REFUSED && is_final(one) && is_current(store, one)? {
+            notices.push(notice(gate, one)?);
         }
     }
     Ok(notices)
+}
+
+/// An applicant's records wait for its admission, and a light node sees expiry itself, by the ledger's time.
+fn is_final(refused: &RefusedByRule) -> bool {
+    !matches!(refused.violation.rule, "alliance.not-a-member" | "node.too-late")
 }
 
 /// Whether nothing that the rules read has changed since the refusal.
@@ -68,13 +73,12 @@ fn is_current(store: &Store, refused: &RefusedByRule) -> Result<bool> {
     Ok(store.record_number(&record.id())?.is_none())
 }
 
-fn notice(gate: &Gate<'_>, RefusedByRule { record, violation, .. }: &RefusedByRule) -> Result<Option<RefusedRecord>> {
+fn notice(gate: &Gate<'_>, RefusedByRule { record, violation, .. }: &RefusedByRule) -> Result<RefusedRecord> {
     let quoted = access::named_subjects(record);
-    let (mut is_foreseeable, mut may_explain) = (true, true);
+    let mut may_explain = true;
     let named = record.subjects().iter().chain(record.reads());
     for subject in named.filter(|subject| subject.owner().is_some() && !systems::is_sink(subject)) {
         let reading = gate.reading(subject)?;
-        is_foreseeable &= reading == Reading::Whole;
         may_explain &= match quoted.contains(subject) {
             true => reading >= Reading::Disclosure,
             false => reading >= Reading::Routing,
@@ -86,7 +90,7 @@ fn notice(gate: &Gate<'_>, RefusedByRule { record, violation, .. }: &RefusedByRu
         rule: "node.refused".to_owned(),
         values: std::collections::BTreeMap::new(),
     };
-    Ok((!is_foreseeable).then(|| match may_explain {
+    Ok(match may_explain {
         true => RefusedRecord {
             field: violation.field.clone(),
             rule: violation.rule.to_owned(),
@@ -94,5 +98,5 @@ fn notice(gate: &Gate<'_>, RefusedByRule { record, violation, .. }: &RefusedByRu
             ..unexplained
         },
         false => unexplained,
-    }))
+    })
 }

@@ -31,6 +31,9 @@ const MAX_ALWAYS_WATCHED: u64 = 64;
 /// With more, that scan runs at this interval, in milliseconds, because the request lists all their keys. It resumes
 /// where the last one ended.
 const FULL_SCAN_INTERVAL_MILLIS: u64 = 60_000;
+/// While records wait, each peer is asked about them at this interval, in milliseconds, even without a new block: a
+/// refusal makes none.
+const OUTBOX_INTERVAL_MILLIS: u64 = 2_000;
 
 /// Access to the driver, either directly or through a node's threads.
 pub trait DriverAccess {
@@ -152,6 +155,8 @@ pub struct SyncRound {
     cursors: BTreeMap<PublicKey, (u64, bool, Subject)>,
     /// When each peer last completed a scan for all followed subjects.
     last_full_scan: BTreeMap<PublicKey, u64>,
+    /// When each peer was last asked about the outbox.
+    last_outbox_request: BTreeMap<PublicKey, u64>,
     /// Peers that were already asked for the governance subjects.
     governance_requested: BTreeSet<PublicKey>,
     /// Each peer's progress in listing marketplace offers.
@@ -176,6 +181,7 @@ impl SyncRound {
             fully_scanned: BTreeMap::new(),
             cursors: BTreeMap::new(),
             last_full_scan: BTreeMap::new(),
+            last_outbox_request: BTreeMap::new(),
             governance_requested: BTreeSet::new(),
             offer_progress: OfferProgress::new(),
             listings: Listings::new(),
@@ -247,7 +253,14 @@ impl SyncRound {
                 let question = self.request_headers(access, peer, waiting, true)?;
                 Ok(SyncStep::request(question))
             }
-            Ok(advanced) => self.request_page(access, millis, peer, waiting && (further || advanced), 0),
+            Ok(advanced) => {
+                let last = self.last_outbox_request.entry(peer).or_insert(millis);
+                let outbox = waiting && (further || advanced || millis >= *last + OUTBOX_INTERVAL_MILLIS);
+                if outbox {
+                    *last = millis;
+                }
+                self.request_page(access, millis, peer, outbox, 0)
+            }
             // A peer with nothing newer sends no head. An old head is harmless, but was not requested.
             Err(LightError::NotAbove { offered, .. }) if offered < from => Ok(SyncStep::penalise("light.old-head", 0)),
             Err(error) => Ok(misbehaviour_code(&error).map_or_else(SyncStep::default, |code| {
@@ -300,7 +313,7 @@ impl SyncRound {
                 request.keys = access.with_driver(|driver| driver.watched_keys(KEYS))?;
             }
         }
-        if head == 0 || (followers.is_empty() && !wants_hints(&request)) {
+        if head == 0 || (followers.is_empty() && !outbox && !wants_hints(&request)) {
             return Ok(SyncStep::default());
         }
         let pending = PendingPage {
