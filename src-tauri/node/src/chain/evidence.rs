@@ -1,10 +1,11 @@
 //! Builds evidence files: everything a third party needs to verify a subject against the newest header.
 
-use crate::chain::Chain;
+use crate::chain::Snapshot;
 use crate::error::{Halt, NodeError, Result};
 use crate::store::{LEDGER_FILE, Store, StoredRecord, SubjectRow};
 use ledger::evidence::{ShownBlock, ShownRecord, ShownSubject};
-use ledger::{Evidence, Hash, InclusionProof, IndexValue, Opening, State, Subject, merkle};
+use ledger::light::Certified;
+use ledger::{Evidence, Genesis, Hash, InclusionProof, IndexValue, Opening, State, Subject, merkle};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// More records than this would not fit in the largest evidence file.
@@ -18,67 +19,76 @@ struct EvidenceContents {
     records: BTreeMap<u64, StoredRecord>,
 }
 
-/// Builds the evidence about a subject, as canonical bytes.
-pub fn build(chain: &Chain, halt: Option<Halt>, about: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
-    let contents = collect_contents(&chain.store, about)?;
-    attach_proofs(chain, halt, about, contents, openings)
+/// The part of an evidence file that needs a snapshot. The rest is read from append-only tables.
+pub struct EvidenceDraft {
+    about: Subject,
+    head: Certified,
+    subjects: Vec<ShownSubject>,
+    records: BTreeMap<u64, StoredRecord>,
 }
 
-/// Builds evidence of a subject's state without its records: enough for validation, and small however long its history
-/// is.
-pub fn build_state_proof(chain: &Chain, halt: Option<Halt>, about: &Subject) -> Result<Vec<u8>> {
-    let (row, state) = load_subject(&chain.store, about)?.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
-    let mut contents = EvidenceContents::default();
-    let present = (row.index_value(state.hash()), state);
-    contents.subjects.insert(about.clone(), Some(present));
-    attach_proofs(chain, halt, about, contents, Vec::new())
-}
+impl EvidenceDraft {
+    /// Evidence of a subject's whole history.
+    pub fn of_history(snapshot: &Snapshot<'_>, halt: Option<Halt>, about: &Subject) -> Result<Self> {
+        Self::prove(snapshot, halt, about, collect_contents(snapshot.store, about)?)
+    }
 
-/// Adds the proofs that tie the collected data to the newest header.
-fn attach_proofs(
-    chain: &Chain,
-    halt: Option<Halt>,
-    about: &Subject,
-    contents: EvidenceContents,
-    openings: Vec<Opening>,
-) -> Result<Vec<u8>> {
-    let head = chain.head.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
-    let block = chain
-        .store
-        .block(head.height)?
-        .ok_or_else(|| NodeError::damaged(LEDGER_FILE, "the newest block is missing"))?;
-    // There is no proof without a certificate; it is missing only while the node may not vote.
-    let commit = block
-        .certificate
-        .ok_or(NodeError::Halted(halt.unwrap_or(Halt::NoVoteKey)))?;
-    let subjects = contents
-        .subjects
-        .into_iter()
-        .map(|(subject, found)| {
-            let proof = chain.tree.prove(&chain.store, &subject.index_key())?.proof;
+    /// Evidence of a subject's state without its records: enough for validation, and small however long its history is.
+    pub fn of_state(snapshot: &Snapshot<'_>, halt: Option<Halt>, about: &Subject) -> Result<Self> {
+        let (row, state) = load_subject(snapshot.store, about)?.ok_or_else(|| NodeError::Unknown(about.to_string()))?;
+        let mut contents = EvidenceContents::default();
+        let present = (row.index_value(state.hash()), state);
+        contents.subjects.insert(about.clone(), Some(present));
+        Self::prove(snapshot, halt, about, contents)
+    }
+
+    /// Ties the subjects to the snapshot's header.
+    fn prove(snapshot: &Snapshot<'_>, halt: Option<Halt>, about: &Subject, contents: EvidenceContents) -> Result<Self> {
+        if snapshot.height == 0 {
+            return Err(NodeError::Unknown(about.to_string()));
+        }
+        let block = snapshot.store.block(snapshot.height)?;
+        let block = block.ok_or_else(|| NodeError::damaged(LEDGER_FILE, "the newest block is missing"))?;
+        // There is no proof without a certificate; it is missing only while the node may not vote.
+        let commit = block
+            .certificate
+            .ok_or(NodeError::Halted(halt.unwrap_or(Halt::NoVoteKey)))?;
+        let subjects = contents.subjects.into_iter().map(|(subject, present)| {
             Ok(ShownSubject {
+                proof: snapshot.prove(&subject)?,
                 subject,
-                present: found,
-                proof,
+                present,
             })
+        });
+        Ok(Self {
+            about: about.clone(),
+            head: Certified {
+                commit,
+                header: block.header,
+            },
+            subjects: subjects.collect::<Result<_>>()?,
+            records: contents.records,
         })
-        .collect::<Result<Vec<_>>>()?;
-    let records = prove_records(&chain.store, &contents.records)?;
-    let blocks = prove_blocks(&chain.store, head.height, &contents.records)?;
-    let evidence = Evidence {
-        about: about.clone(),
-        blocks,
-        commit,
-        genesis: chain.genesis.clone(),
-        head: block.header,
-        openings,
-        records,
-        sets: chain.store.set_changes(0, head.height, u32::MAX)?,
-        subjects,
-    };
-    evidence
-        .to_bytes()
-        .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("evidence about {about}: {error}")))
+    }
+
+    /// Proves the records and their blocks, and returns the file's canonical bytes.
+    pub fn finish(self, store: &Store, genesis: &Genesis, openings: Vec<Opening>) -> Result<Vec<u8>> {
+        let (about, height) = (self.about, self.head.header.height);
+        let evidence = Evidence {
+            about: about.clone(),
+            blocks: prove_blocks(store, height, &self.records)?,
+            commit: self.head.commit,
+            genesis: genesis.clone(),
+            head: self.head.header,
+            openings,
+            records: prove_records(store, &self.records)?,
+            sets: store.set_changes(0, height, u32::MAX)?,
+            subjects: self.subjects,
+        };
+        evidence
+            .to_bytes()
+            .map_err(|error| NodeError::damaged(LEDGER_FILE, format!("evidence about {about}: {error}")))
+    }
 }
 
 /// Loads a subject's row and state; `None` if it has no records.

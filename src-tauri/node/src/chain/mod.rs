@@ -10,12 +10,14 @@ mod light_import;
 mod members;
 mod pending_state;
 mod rule_sets;
+mod snapshot;
 mod validation;
 mod voted;
 
 pub use invalidation::InvalidatedRecords;
 pub use pending_state::{AwaitedConfirmation, PeerRecordVerdict, encode_violation};
 pub use rule_sets::{RuleStatus, begin_with_newest};
+pub use snapshot::Snapshot;
 
 use crate::error::{NodeError, Result};
 use crate::failpoint::{Failpoint, SavePoint};

@@ -17,6 +17,7 @@ mod queries;
 pub mod reading;
 pub mod receipt;
 mod retry;
+mod snapshot;
 mod solo;
 mod upgrade;
 mod waiters;

@@ -161,8 +161,8 @@ impl Node {
                 }
             })?,
             spawn_named("checkpointer", {
-                let folder = path.clone();
-                move || checkpoint_loop(&folder, &checkpoint_requests)
+                let (folder, shared) = (path.clone(), Arc::clone(&shared));
+                move || checkpoint_loop(&folder, &checkpoint_requests, &shared.snapshots)
             })?,
         ];
         if has_views {
@@ -303,8 +303,8 @@ impl Node {
         Ok(receiver)
     }
 
-    /// Runs a closure on the writer thread, which holds state that readers cannot see: the in-memory index tree and the
-    /// votes.
+    /// Runs a closure on the writer thread, which holds state that readers cannot see: the votes, the mempool and the
+    /// outbox's states. No block is written meanwhile, so long reads use [`Node::with_snapshot`].
     pub(crate) fn with_driver<T: Send + 'static>(
         &self,
         operation: impl FnOnce(&mut Driver) -> Result<T> + Send + 'static,
@@ -321,11 +321,19 @@ impl Node {
 
     /// Runs a closure on a pooled read connection.
     pub(crate) fn read<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
-        let store = self.readers.lock().pop();
-        let store = store.map_or_else(|| Store::open_read_only(&self.folder), Ok)?;
+        let store = self.take_reader()?;
         let answer = operation(&store);
-        self.readers.lock().push(store);
+        self.return_reader(store);
         answer
+    }
+
+    pub(super) fn take_reader(&self) -> Result<Store> {
+        let store = self.readers.lock().pop();
+        store.map_or_else(|| Store::open_read_only(&self.folder), Ok)
+    }
+
+    pub(super) fn return_reader(&self, store: Store) {
+        self.readers.lock().push(store);
     }
 
     /// The newest block with a certificate; none before the first.

@@ -1,6 +1,7 @@
 //! The read-only queries of [`Node`], which run concurrently with writes.
 
 use crate::chain::AwaitedConfirmation;
+use crate::chain::evidence::EvidenceDraft;
 use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
 use crate::runtime::node::Node;
@@ -289,8 +290,11 @@ impl Node {
                 Some(answered) => answered,
             };
         }
-        let subject = subject.clone();
-        self.with_driver(move |driver| crate::chain::evidence::build(&driver.chain, driver.halt, &subject, openings))
+        let draft = self.with_snapshot(
+            |driver| driver.halt,
+            |snapshot, halt| EvidenceDraft::of_history(snapshot, halt, subject),
+        )?;
+        self.read(|store| draft.finish(store, self.genesis(), openings))
     }
 
     /// A record's inclusion proof, with its block's header and certificate.

@@ -1,6 +1,6 @@
 //! The reading rules on a running node: what a party may read of a full node, and what is withheld from a light node.
 
-use crate::chain::evidence;
+use crate::chain::evidence::EvidenceDraft;
 use crate::error::{NodeError, Result};
 use crate::reading::Gate;
 use crate::runtime::driver::Driver;
@@ -36,9 +36,15 @@ impl Driver {
         self.checks_reading().then(|| keys.collect())
     }
 
-    /// The time at which grants are judged, so that they expire on an idle ledger too.
-    pub(crate) fn reading_time(&self) -> Time {
-        self.chain.next_block_time(self.wall_time())
+    /// The reader's party and the time at which its grants are judged, so that they expire on an idle ledger too; `None`
+    /// if the reading rules do not apply.
+    pub(crate) fn checked_reader(&self, asking: Asking) -> Option<(Option<Party>, Time)> {
+        match asking {
+            Asking::Reader(party) if self.checks_reading() => {
+                Some((party, self.chain.next_block_time(self.wall_time())))
+            }
+            Asking::Reader(_) | Asking::Validator => None,
+        }
     }
 }
 
@@ -120,22 +126,22 @@ impl Node {
     /// # Errors
     /// [`NodeError::Withheld`] if the subject does not exist or the file would hold one that the peer may not read.
     pub(crate) fn evidence_for(&self, asking: Asking, subject: &Subject, state_only: bool) -> Result<Vec<u8>> {
-        // First, so that the writer does not wait for a long update.
+        // First, so that the snapshot is not open during a long update.
         self.update_reader_index()?;
-        let subject = subject.clone();
-        self.with_driver(move |driver| {
-            if let (Asking::Reader(party), true) = (asking, driver.checks_reading()) {
-                let (store, reader) = (&driver.chain.store, (party, driver.reading_time()));
-                let is_readable = |gate: &Gate<'_>| is_closure_readable(gate, &subject, state_only);
-                if !driver.reader_index.with_gate(store, reader, is_readable)? {
-                    return Err(NodeError::Withheld(subject.to_string()));
-                }
+        let take = move |driver: &Driver| (driver.checked_reader(asking), driver.halt);
+        let draft = self.with_snapshot(take, |snapshot, (reader, halt)| {
+            let is_readable = |gate: &Gate<'_>| is_closure_readable(gate, subject, state_only);
+            if let Some(reader) = reader
+                && !self.reader_index.with_gate(snapshot.store, reader, is_readable)?
+            {
+                return Err(NodeError::Withheld(subject.to_string()));
             }
             match state_only {
-                true => evidence::build_state_proof(&driver.chain, driver.halt, &subject),
-                false => evidence::build(&driver.chain, driver.halt, &subject, Vec::new()),
+                true => EvidenceDraft::of_state(snapshot, halt, subject),
+                false => EvidenceDraft::of_history(snapshot, halt, subject),
             }
-        })
+        })?;
+        self.read(|store| draft.finish(store, self.genesis(), Vec::new()))
     }
 
     /// The first height from `from` on at which a key was not a validator's, looking no further than one response.

@@ -124,6 +124,8 @@ pub struct SharedState {
     pub rules: RwLock<crate::RuleStatus>,
     pub gauges: RwLock<Gauges>,
     pub seated: SeatedKeys,
+    /// Each open snapshot holds a read lock.
+    pub snapshots: RwLock<()>,
     /// What a full node of an open network demands of stamps; here, because checking one must not wait for the disk.
     pub stamp_terms: Arc<RwLock<Option<StampTerms>>>,
     /// The records that were queued for signature verification since the start.
@@ -278,7 +280,7 @@ fn publish_changes(driver: &mut Driver, shared: &SharedState, views: Option<&Vie
 ///
 /// Failures are only logged: the writer's own checkpoint, which starts once the log has grown further, retries or reports
 /// them.
-pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>) {
+pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>, snapshots: &RwLock<()>) {
     let opened = Connection::open(folder.join(LEDGER_FILE));
     let Ok(connection) = opened.inspect_err(|error| warn!(%error, "background checkpoints are off")) else {
         return;
@@ -289,11 +291,20 @@ pub fn checkpoint_loop(folder: &Path, requests: &Receiver<()>) {
         warn!(%error, "background checkpoints are off");
         return;
     }
-    while requests.recv().is_ok() {
+    let checkpoint = || {
         warn_on_error(
             "checkpoint the ledger",
             connection.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |_| Ok(())),
         );
+    };
+    while requests.recv().is_ok() {
+        let is_held_back = snapshots.is_locked();
+        checkpoint();
+        if is_held_back {
+            // Snapshots that overlap without a gap would let the log grow for ever, so new ones wait for the open ones.
+            let _closed = snapshots.write();
+            checkpoint();
+        }
     }
 }
 

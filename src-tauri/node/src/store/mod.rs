@@ -27,7 +27,7 @@ pub use exchange::{ConflictingRecord, RejectedRecord};
 pub use light::RecordPosition;
 pub(crate) use sql::Sql;
 pub use subjects::{HashedSubject, SubjectRow};
-pub use tree::TreeCache;
+pub use tree::{TreeCache, UnflushedNodes};
 pub use votes::{Vote, VoteStore};
 pub use withheld::WithheldMark;
 

@@ -12,7 +12,9 @@ use lru::LruCache;
 use rusqlite::params;
 use std::cell::RefCell;
 use std::collections::HashMap;
+use std::hash::BuildHasher;
 use std::num::NonZeroUsize;
+use std::sync::Arc;
 
 /// Capacity of the cache of clean nodes; one takes about 500 bytes of memory.
 const MAX_CLEAN_NODES: NonZeroUsize = match NonZeroUsize::new(49_152) {
@@ -25,11 +27,75 @@ const MAX_DIRTY_BYTES: usize = 32 << 20;
 /// touches nearly all pages: rarer flushes cost less per record.
 const MAX_UNFLUSHED_RECORDS: u64 = 131_072;
 
+/// With this many shards, a write after a snapshot copies at most a few hundred pointers for each node.
+const SHARDS: usize = 256;
+
+type Shard = HashMap<NibblePath, Arc<Node>, lru::DefaultHasher>;
+
+/// The nodes that are newer than the file. A clone shares each shard until it is next written.
+#[derive(Clone, Debug)]
+pub struct UnflushedNodes {
+    shards: Vec<Arc<Shard>>,
+    hasher: lru::DefaultHasher,
+}
+
+impl UnflushedNodes {
+    fn new() -> Self {
+        Self {
+            shards: std::iter::repeat_with(Arc::default).take(SHARDS).collect(),
+            hasher: lru::DefaultHasher::default(),
+        }
+    }
+
+    fn shard_of(&self, path: &NibblePath) -> usize {
+        (self.hasher.hash_one(path) >> 32) as usize % SHARDS
+    }
+
+    fn get(&self, path: &NibblePath) -> Option<Node> {
+        self.shards[self.shard_of(path)].get(path).map(|node| Node::clone(node))
+    }
+
+    /// Returns the size of the node that it replaces.
+    fn insert(&mut self, path: NibblePath, node: Node) -> Option<usize> {
+        let shard = self.shard_of(&path);
+        let shard = Arc::make_mut(&mut self.shards[shard]);
+        match shard.get_mut(&path).and_then(Arc::get_mut) {
+            Some(unshared) => Some(std::mem::replace(unshared, node).size()),
+            None => shard.insert(path, Arc::new(node)).map(|before| before.size()),
+        }
+    }
+
+    /// Looks a key up and proves the answer. `store` must see the file as it was when these nodes were cloned.
+    ///
+    /// # Errors
+    /// A stored node cannot be read.
+    pub fn prove(&self, store: &Store, key: &Hash) -> Result<ledger::index::Lookup> {
+        ledger::index::prove(&SnapshotTree { nodes: self, store }, key)
+    }
+}
+
+/// Presents unflushed nodes and store as one [`IndexStore`].
+struct SnapshotTree<'a> {
+    nodes: &'a UnflushedNodes,
+    store: &'a Store,
+}
+
+impl IndexStore for SnapshotTree<'_> {
+    type Error = NodeError;
+
+    fn get(&self, path: &NibblePath) -> Result<Option<Node>> {
+        match self.nodes.get(path) {
+            Some(node) => Ok(Some(node)),
+            None => self.store.tree_node(path),
+        }
+    }
+}
+
 /// Tree nodes in memory: clean ones that were read, and dirty ones not yet flushed.
 #[derive(Debug)]
 pub struct TreeCache {
     clean: RefCell<LruCache<NibblePath, Node>>,
-    dirty: HashMap<NibblePath, Box<Node>, lru::DefaultHasher>,
+    dirty: UnflushedNodes,
     dirty_bytes: usize,
     records: u64,
 }
@@ -45,15 +111,14 @@ impl IndexStore for CachedTree<'_> {
 
     fn get(&self, path: &NibblePath) -> Result<Option<Node>> {
         if let Some(node) = self.cache.dirty.get(path) {
-            return Ok(Some(Node::clone(node)));
+            return Ok(Some(node));
         }
         if let Some(node) = self.cache.clean.borrow_mut().get(path) {
             return Ok(Some(node.clone()));
         }
-        let Some(bytes) = self.store.tree_bytes(&path.to_bytes())? else {
+        let Some(node) = self.store.tree_node(path)? else {
             return Ok(None);
         };
-        let node = Node::from_bytes(&bytes).map_err(|error| NodeError::damaged(LEDGER_FILE, error))?;
         self.cache.clean.borrow_mut().put(*path, node.clone());
         Ok(Some(node))
     }
@@ -64,7 +129,7 @@ impl TreeCache {
     pub fn new() -> Self {
         Self {
             clean: RefCell::new(LruCache::new(MAX_CLEAN_NODES)),
-            dirty: HashMap::default(),
+            dirty: UnflushedNodes::new(),
             dirty_bytes: 0,
             records: 0,
         }
@@ -83,11 +148,10 @@ impl TreeCache {
         let clean = self.clean.get_mut();
         for (path, node) in batch.nodes {
             self.dirty_bytes += node.size();
-            if let Some(before) = self.dirty.get_mut(&path) {
-                self.dirty_bytes -= std::mem::replace(&mut **before, node).size();
+            if let Some(replaced) = self.dirty.insert(path, node) {
+                self.dirty_bytes -= replaced;
             } else {
                 clean.pop(&path);
-                self.dirty.insert(path, Box::new(node));
             }
         }
         self.records += records;
@@ -101,12 +165,9 @@ impl TreeCache {
         ledger::index::root(&CachedTree { cache: self, store })
     }
 
-    /// Looks a key up and proves the answer.
-    ///
-    /// # Errors
-    /// A stored node cannot be read.
-    pub fn prove(&self, store: &Store, key: &Hash) -> Result<ledger::index::Lookup> {
-        ledger::index::prove(&CachedTree { cache: self, store }, key)
+    /// The unflushed nodes as they are now; later blocks do not change them.
+    pub fn unflushed(&self) -> UnflushedNodes {
+        self.dirty.clone()
     }
 
     /// Whether a flush is due.
@@ -116,7 +177,7 @@ impl TreeCache {
 
     /// Whether there are unflushed nodes.
     pub fn is_dirty(&self) -> bool {
-        !self.dirty.is_empty()
+        self.dirty_bytes > 0
     }
 
     /// Writes the dirty nodes within the caller's transaction; [`TreeCache::mark_flushed`] then marks them clean.
@@ -127,7 +188,7 @@ impl TreeCache {
         let mut insert = store
             .connection
             .prepare_cached("INSERT OR REPLACE INTO tree VALUES(?1, ?2)")?;
-        let mut nodes: Vec<_> = self.dirty.iter().collect();
+        let mut nodes: Vec<_> = self.dirty.shards.iter().flat_map(|shard| shard.iter()).collect();
         nodes.sort_unstable_by_key(|(path, _)| *path); // neighbours share pages
         for (path, node) in nodes {
             insert.execute(params![path.to_bytes(), node.to_bytes()])?;
@@ -138,14 +199,21 @@ impl TreeCache {
     /// Marks the dirty nodes clean, after the transaction that wrote them has committed.
     pub fn mark_flushed(&mut self) {
         let clean = self.clean.get_mut();
-        for (path, node) in self.dirty.drain() {
-            clean.put(path, *node);
+        for shard in &mut self.dirty.shards {
+            for (path, node) in Arc::make_mut(shard).drain() {
+                clean.put(path, Arc::unwrap_or_clone(node));
+            }
         }
         (self.records, self.dirty_bytes) = (0, 0);
     }
 }
 
 impl Store {
+    fn tree_node(&self, path: &NibblePath) -> Result<Option<Node>> {
+        let node = self.tree_bytes(&path.to_bytes())?.map(|bytes| Node::from_bytes(&bytes));
+        node.transpose().map_err(|error| NodeError::damaged(LEDGER_FILE, error))
+    }
+
     pub(crate) fn tree_bytes(&self, key: &[u8]) -> Result<Option<Box<[u8]>>> {
         Ok(self
             .connection

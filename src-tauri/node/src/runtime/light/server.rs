@@ -3,6 +3,7 @@
 use super::hints::Scan;
 use super::restricted::{readable_offers, refused_records, withhold};
 use crate::bft::RefusedByRule;
+use crate::chain::Snapshot;
 use crate::error::{NodeError, Result};
 use crate::reading::{Gate, ReaderIndex, ReaderPage, ReadingNotices};
 use crate::runtime::driver::Driver;
@@ -64,7 +65,11 @@ impl Driver {
     /// # Errors
     /// On storage errors.
     pub fn page_for(&mut self, request: &PageRequest) -> Result<Option<Page>> {
-        match prove_subjects(self, request.subjects.clone(), Asking::Validator)? {
+        match prove_subjects(
+            &self.chain.snapshot(),
+            &request.subjects,
+            self.requester(Asking::Validator),
+        )? {
             Some(proofs) => Ok(Some(
                 build_page(&self.chain.store, &self.reader_index, proofs, request)?.page,
             )),
@@ -77,19 +82,34 @@ impl Driver {
     /// # Errors
     /// On storage errors.
     pub fn page_for_reader(&mut self, reader: Option<&Party>, request: &PageRequest) -> Result<Option<ReaderPage>> {
-        let proofs = prove_subjects(self, request.subjects.clone(), Asking::Reader(reader.copied()))?;
+        let requester = self.requester(Asking::Reader(reader.copied()));
+        let proofs = prove_subjects(&self.chain.snapshot(), &request.subjects, requester)?;
         let build = |proofs| build_page(&self.chain.store, &self.reader_index, proofs, request);
         proofs.map(build).transpose()
+    }
+
+    fn requester(&self, asking: Asking) -> Requester {
+        let reader = self.checked_reader(asking);
+        let author = reader.and_then(|(party, _)| party).zip(self.bft());
+        Requester {
+            reader,
+            refused: author.map_or_else(Vec::new, |(party, bft)| bft.refused.of(&party)),
+        }
     }
 }
 
 /// What the driver contributes to a page.
-struct Proofs {
-    head: Certified,
-    subjects: Vec<ProvedSubject>,
+struct Requester {
     /// The reader's party and the time, if the reading rules apply.
     reader: Option<(Option<Party>, Time)>,
     refused: Vec<RefusedByRule>,
+}
+
+/// The part of a page that needs a snapshot.
+struct Proofs {
+    head: Certified,
+    subjects: Vec<ProvedSubject>,
+    requester: Requester,
 }
 
 /// A requested subject with its index proof and the first record wanted.
@@ -106,20 +126,21 @@ struct ProvedSubject {
 /// # Errors
 /// On storage errors.
 pub fn serve_page(node: &Node, asking: Asking, request: PageRequest) -> Result<Option<ReaderPage>> {
-    let known = request.subjects.clone();
-    let Some(proofs) = node.with_driver(move |driver| prove_subjects(driver, known, asking))? else {
+    let prove = |snapshot: &Snapshot<'_>, requester| prove_subjects(snapshot, &request.subjects, requester);
+    let Some(proofs) = node.with_snapshot(move |driver| driver.requester(asking), prove)? else {
         return Ok(None);
     };
     node.read(|store| build_page(store, &node.reader_index, proofs, &request).map(Some))
 }
 
 fn build_page(store: &Store, index: &ReaderIndex, mut proofs: Proofs, request: &PageRequest) -> Result<ReaderPage> {
-    let (height, party) = (proofs.head.header.height, proofs.reader.and_then(|(party, _)| party));
+    let reader = proofs.requester.reader;
+    let (height, party) = (proofs.head.header.height, reader.and_then(|(party, _)| party));
     let scan = request
         .from
         .map(|from| Scan::run(store, request, (from, height), party));
     let mut scan = scan.transpose()?;
-    let extras = match proofs.reader {
+    let extras = match reader {
         // The index is brought up to the stored ledger, which is not behind the head.
         Some(reader) => index.with_gate(store, reader, |gate| {
             restrict(store, gate, &mut proofs, scan.as_mut(), request)
@@ -189,53 +210,42 @@ fn restrict(
         },
         loose: scan.map_or(Ok(Vec::new()), |scan| scan.restrict(store, gate))?,
         notices: Some(ReadingNotices {
-            refused: refused_records(store, gate, &proofs.refused)?,
+            refused: refused_records(store, gate, &proofs.requester.refused)?,
             standing: gate.standing(),
             withheld,
         }),
     })
 }
 
-/// Proves the subjects' states against the newest header. Runs on the driver, which alone has the index tree as of that
-/// header.
-fn prove_subjects(driver: &mut Driver, known: Vec<Known>, asking: Asking) -> Result<Option<Proofs>> {
-    let chain = &driver.chain;
-    let Some(head) = chain
-        .store
-        .certified_header(chain.height())?
-        .filter(|_| !chain.store.light)
-    else {
+/// Proves the subjects' states against the snapshot's header.
+fn prove_subjects(snapshot: &Snapshot<'_>, known: &[Known], requester: Requester) -> Result<Option<Proofs>> {
+    let store = snapshot.store;
+    let Some(head) = store.certified_header(snapshot.height)?.filter(|_| !store.light) else {
         return Ok(None);
     };
-    let proved = known.into_iter().map(|known| {
-        let row = chain.store.subject(&known.subject)?;
-        let proof = chain.tree.prove(&chain.store, &known.subject.index_key())?.proof;
+    let proved = known.iter().map(|known| {
+        let row = store.subject(&known.subject)?;
+        let proof = snapshot.prove(&known.subject)?;
         let present = match &row {
             None => None,
             Some(row) => {
                 let damaged =
                     || NodeError::damaged(crate::store::LEDGER_FILE, format!("the state of {}", known.subject));
-                let bytes = chain.store.state_bytes(&known.subject)?.ok_or_else(damaged)?;
+                let bytes = store.state_bytes(&known.subject)?.ok_or_else(damaged)?;
                 let state = ledger::State::parse(&bytes).map_err(|_| damaged())?;
                 Some((row.index_value(state.hash()), state))
             }
         };
         Ok(ProvedSubject {
             number: row.map(|row| row.number),
-            known,
+            known: known.clone(),
             proved: Proved { present, proof },
         })
     });
-    let reader = match asking {
-        Asking::Reader(party) if driver.checks_reading() => Some((party, driver.reading_time())),
-        Asking::Reader(_) | Asking::Validator => None,
-    };
-    let author = reader.and_then(|(party, _)| party).zip(driver.bft());
     Ok(Some(Proofs {
         head,
         subjects: proved.collect::<Result<_>>()?,
-        reader,
-        refused: author.map_or_else(Vec::new, |(party, bft)| bft.refused.of(&party)),
+        requester,
     }))
 }
 
