@@ -18,7 +18,9 @@ const MIGRATIONS: [&str; 6] = [
 type SchemaObject = (String, Option<String>);
 
 fn read_schema(file: &Connection) -> rusqlite::Result<BTreeSet<SchemaObject>> {
-    let mut statement = file.prepare("SELECT type || ' ' || name || ' of ' || tbl_name, sql FROM sqlite_schema")?;
+    // A build from a checkout with CRLF line ends stores them in the statements.
+    let mut statement = file
+        .prepare("SELECT type || ' ' || name || ' of ' || tbl_name, replace(sql, char(13), '') FROM sqlite_schema")?;
     let rows = statement.query_map([], |row| row.try_into())?;
     rows.collect()
 }
@@ -74,6 +76,15 @@ impl Checker {
 mod tests {
     use super::*;
     use crate::store::Store;
+
+    #[test]
+    fn line_ends_are_no_difference() {
+        let file = Connection::open_in_memory().unwrap();
+        for step in MIGRATIONS {
+            file.execute_batch(&step.replace('\n', "\r\n")).unwrap();
+        }
+        assert_eq!(read_schema(&file).unwrap(), expected_schema().unwrap());
+    }
 
     #[test]
     fn expected_schema_matches_new_ledger() {

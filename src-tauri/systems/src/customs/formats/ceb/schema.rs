@@ -36,18 +36,22 @@ enum ContentRule {
 }
 
 /// The schemas for exports and for imports, which use the same names for different things.
-static SCHEMAS: LazyLock<[Schema; 2]> = LazyLock::new(|| {
-    let mut forms = include_str!("202205.txt").split("\n\n").skip(1).map(parse_schema);
-    [(); 2].map(|()| forms.next().unwrap_or_default())
-});
+static SCHEMAS: LazyLock<[Schema; 2]> = LazyLock::new(|| parse_schemas(include_str!("202205.txt")));
 
 /// The schema for exports.
 pub(super) fn export_schema() -> &'static Schema {
     &SCHEMAS[0]
 }
 
-fn parse_schema(text: &'static str) -> Schema {
-    let elements = text.lines().filter_map(|line| line.split_once(' '));
+/// Empty lines separate the comment and the two schemas.
+fn parse_schemas(text: &'static str) -> [Schema; 2] {
+    let lines: Vec<&'static str> = text.lines().collect();
+    let mut forms = lines.split(|line| line.is_empty()).skip(1).map(parse_schema);
+    [(); 2].map(|()| forms.next().unwrap_or_default())
+}
+
+fn parse_schema(lines: &[&'static str]) -> Schema {
+    let elements = lines.iter().copied().filter_map(|line| line.split_once(' '));
     elements
         .map(|(name, parts)| (name, parts.split(' ').map(parse_child_rule).collect()))
         .collect()
@@ -179,5 +183,17 @@ fn validate_children(form: &Schema, name: &str, element: &Element, path: &str, f
             found.extend(part.validate_text(&inner.text, &field));
             validate_children(form, part.name, inner, &format!("{field}/"), found);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn schemas_are_read_with_either_line_end() {
+        let crlf = parse_schemas(include_str!("202205.txt").replace('\n', "\r\n").leak());
+        assert!(crlf.iter().all(|schema| !schema.is_empty()));
+        assert_eq!(format!("{crlf:?}"), format!("{:?}", *SCHEMAS));
     }
 }
