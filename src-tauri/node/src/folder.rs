@@ -2,6 +2,7 @@
 //! and the last step of a restore, which opening the folder completes.
 
 use crate::error::{NodeError, Result};
+use crate::fs;
 use crate::membership::INVITATION_FILE;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -11,6 +12,8 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 const LOCK_FILE: &str = "lock";
+/// Describes the lock's holder. Windows lets no other process read a locked file; elsewhere 0.1.0 looks into the lock.
+const HOLDER_FILE: &str = if cfg!(windows) { "lock-holder" } else { LOCK_FILE };
 const LEDGER_FILE: &str = "ledger.db";
 /// Staging folder of a restore in progress, inside the data folder.
 pub(crate) const RESTORING_DIR: &str = "restoring";
@@ -29,10 +32,11 @@ const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(20);
 #[derive(Debug)]
 pub struct DataFolder {
     path: PathBuf,
-    lock: Mutex<File>,
+    holder: Mutex<File>,
+    _lock: File,
 }
 
-/// The lock file's content, read by people and by the CLI to find a running instance.
+/// The content of [`HOLDER_FILE`], read by people and by the CLI to find a running instance.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct LockHolder {
     pid: u32,
@@ -61,15 +65,9 @@ impl DataFolder {
         let path = path.into();
         std::fs::create_dir_all(&path).map_err(NodeError::io_at("make", &path))?;
         let file = path.join(LOCK_FILE);
-        let mut options = OpenOptions::new();
-        options.read(true).write(true).create(true).truncate(false);
-        #[cfg(unix)]
-        {
-            // The file may hold the token of a running instance.
-            use std::os::unix::fs::OpenOptionsExt;
-            options.mode(0o600);
-        }
-        let lock = options.open(&file).map_err(NodeError::io_at("open", &file))?;
+        // The file may hold the token of a running instance.
+        let lock = fs::private().read(true).create(true).truncate(false).open(&file);
+        let lock = lock.map_err(NodeError::io_at("open", &file))?;
         let (mut started, mut has_asked) = (Instant::now(), false);
         while let Err(error) = lock.try_lock() {
             if let TryLockError::Error(error) = error {
@@ -86,9 +84,14 @@ impl DataFolder {
             }
             std::thread::sleep(LOCK_POLL_INTERVAL);
         }
+        let holder = match HOLDER_FILE {
+            LOCK_FILE => lock.try_clone(),
+            other => fs::private().create(true).truncate(true).open(path.join(other)),
+        };
         let folder = Self {
             path,
-            lock: Mutex::new(lock),
+            holder: Mutex::new(holder.map_err(NodeError::io_at("open", &file))?),
+            _lock: lock,
         };
         folder.write_holder(&LockHolder {
             pid: std::process::id(),
@@ -144,7 +147,7 @@ impl DataFolder {
 
     fn write_holder(&self, holder: &LockHolder) -> Result<()> {
         let text = serde_json::to_vec(holder).unwrap_or_default();
-        let mut file = self.lock.lock();
+        let mut file = self.holder.lock();
         file.set_len(0)
             .and_then(|()| file.rewind())
             .and_then(|()| file.write_all(&text))
@@ -155,7 +158,7 @@ impl DataFolder {
 
 fn read_holder(path: &Path) -> Option<LockHolder> {
     let mut text = String::new();
-    File::open(path.join(LOCK_FILE))
+    File::open(path.join(HOLDER_FILE))
         .ok()?
         .take(4096)
         .read_to_string(&mut text)
@@ -171,15 +174,13 @@ fn read_holder(path: &Path) -> Option<LockHolder> {
 pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<()> {
     let temp = path.with_extension("new");
     let failed = || NodeError::io_at("write", path);
-    let mut options = OpenOptions::new();
-    options.write(true).create(true).truncate(true);
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::OpenOptionsExt;
-        options.mode(0o600);
-    }
-    let mut file = options.open(&temp).map_err(failed())?;
-    file.write_all(bytes).and_then(|()| file.sync_all()).map_err(failed())?;
+    let mut file = fs::private()
+        .create(true)
+        .truncate(true)
+        .open(&temp)
+        .map_err(failed())?;
+    file.write_all(bytes).and_then(|()| fs::sync(&file)).map_err(failed())?;
+    drop(file);
     rename_durably(&temp, path)
 }
 
@@ -188,14 +189,9 @@ pub fn write_atomic(path: &Path, bytes: &[u8]) -> Result<()> {
 /// # Errors
 /// If the rename or the folder sync fails.
 pub fn rename_durably(temp: &Path, path: &Path) -> Result<()> {
-    std::fs::rename(temp, path).map_err(NodeError::io_at("name", path))?;
-    // Where folders cannot be opened (Windows), names are saved with the file.
-    if let Some(folder) = path.parent().and_then(|folder| File::open(folder).ok()) {
-        folder
-            .sync_all()
-            .map_err(NodeError::io_at("save the names beside", path))?;
-    }
-    Ok(())
+    fs::rename(temp, path).map_err(NodeError::io_at("name", path))?;
+    let synced = path.parent().map_or(Ok(()), fs::sync_folder);
+    synced.map_err(NodeError::io_at("save the names beside", path))
 }
 
 /// Runs the last steps of a restore, which a crash may have interrupted.
@@ -217,7 +213,7 @@ pub fn finish_restore(folder: &Path) -> Result<()> {
     }
     // Once any ledger is in place, the staging folders are obsolete.
     for left_over in [restored, folder.join(RESTORING_DIR)] {
-        let _absent = std::fs::remove_dir_all(left_over);
+        let _absent = fs::remove_folder(&left_over);
     }
     Ok(())
 }
@@ -237,8 +233,5 @@ pub fn remove_database(folder: &Path, name: &str) -> Result<()> {
 }
 
 fn remove_if_exists(path: &Path) -> Result<()> {
-    match std::fs::remove_file(path) {
-        Err(error) if error.kind() != std::io::ErrorKind::NotFound => Err(NodeError::io_at("remove", path)(error)),
-        _ => Ok(()),
-    }
+    fs::remove_file(path).map_err(NodeError::io_at("remove", path))
 }

@@ -5,7 +5,7 @@
 
 use crate::error::{NodeError, Result};
 use serde::{Deserialize, Serialize};
-use std::fs::{File, OpenOptions, TryLockError};
+use std::fs::{File, TryLockError};
 use std::io::{self, BufRead as _, BufReader, ErrorKind, Read as _, Write as _};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::Path;
@@ -132,14 +132,8 @@ impl FolderGuest {
     /// [`NodeError::InUse`] if the folder has a guest; [`NodeError::Io`] if it cannot be written.
     pub fn announce(folder: &Path) -> Result<Self> {
         let path = folder.join(GUEST_FILE);
-        let mut options = OpenOptions::new();
-        options.read(true).write(true).create(true).truncate(false);
-        #[cfg(unix)]
-        {
-            use std::os::unix::fs::OpenOptionsExt as _;
-            options.mode(0o600);
-        }
-        let mut file = options.open(&path).map_err(NodeError::io_at("open", &path))?;
+        let file = crate::fs::private().read(true).create(true).truncate(false).open(&path);
+        let mut file = file.map_err(NodeError::io_at("open", &path))?;
         let is_locked = (0..LOCK_ATTEMPTS).any(|_| {
             let attempt = file.try_lock();
             attempt.inspect_err(|_| std::thread::sleep(LOCK_PAUSE)).is_ok()

@@ -17,6 +17,7 @@ mod exchange;
 mod failpoint;
 mod folder;
 mod folder_link;
+pub mod fs;
 mod keystore;
 mod light;
 mod maintenance;

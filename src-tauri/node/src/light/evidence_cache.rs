@@ -60,12 +60,7 @@ impl EvidenceCache {
 
     /// Deletes the whole cache; after a fork it may belong to the abandoned branch.
     pub fn clear(&self) -> Result<()> {
-        match std::fs::remove_dir_all(&self.folder) {
-            Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
-                Err(NodeError::io("remove the folder carried")(error))
-            }
-            _ => Ok(()),
-        }
+        crate::fs::remove_folder(&self.folder).map_err(NodeError::io("remove the folder carried"))
     }
 
     /// Replaces the list of subjects to cache; they are fetched in this order.

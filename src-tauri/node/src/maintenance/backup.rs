@@ -2,6 +2,7 @@
 
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
+use crate::fs;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::LocalStore;
@@ -25,7 +26,7 @@ pub fn write(folder: &Path, to: &Path) -> Result<()> {
     }
     // Written under a temporary name, so that an interrupted backup is never mistaken for a complete one.
     let draft = temp_path(to);
-    let _absent = std::fs::remove_dir_all(&draft);
+    let _absent = fs::remove_folder(&draft);
     std::fs::create_dir_all(&draft).map_err(NodeError::io_at("make", &draft))?;
     copy_database(&folder.join(LEDGER_FILE), &draft.join(LEDGER_FILE))?;
     for name in COMPANION_FILES {
@@ -33,7 +34,7 @@ pub fn write(folder: &Path, to: &Path) -> Result<()> {
         match name {
             _ if !from.exists() => {}
             "desk.db" => copy_database(&from, &draft.join(name))?,
-            _ => drop(std::fs::copy(&from, draft.join(name)).map_err(NodeError::io(format!("copy {name}")))?),
+            _ => fs::copy(&from, &draft.join(name)).map_err(NodeError::io(format!("copy {name}")))?,
         }
     }
     copy_documents(folder, &draft)?;
@@ -44,6 +45,7 @@ pub fn write(folder: &Path, to: &Path) -> Result<()> {
             format!("the backup does not read back: {}", fault.description),
         ));
     }
+    fs::sync_folder(&draft).map_err(NodeError::io_at("save", &draft))?;
     rename_durably(&draft, to)?;
     info!(to = %to.display(), "backup written");
     Ok(())
@@ -97,16 +99,16 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
         ));
     }
     let staged = folder.join(RESTORING_DIR);
-    let _left_over = std::fs::remove_dir_all(&staged);
+    let _left_over = fs::remove_folder(&staged);
     if folder.join(RESTORED_DIR).exists() {
         // An earlier restore was interrupted in its last step and is replaced. Rename it first, so that a half-deleted
         // copy never passes for a complete one.
         rename_durably(&folder.join(RESTORED_DIR), &staged)?;
-        let _left_over = std::fs::remove_dir_all(&staged);
+        let _left_over = fs::remove_folder(&staged);
     }
     if let Err(error) = stage_restore(backup, folder, &staged, local_store) {
         // Clean up, so that the user can fetch the ledger from peers instead.
-        let _left_over = std::fs::remove_dir_all(&staged);
+        let _left_over = fs::remove_folder(&staged);
         return Err(error);
     }
     rename_durably(&staged, &folder.join(RESTORED_DIR))?;
@@ -134,12 +136,9 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
     crate::store::local_store::note_restored(folder)?;
     copy_documents(backup, folder)?;
     // Views of another ledger would be wrong; they are rebuilt.
-    let _absent = std::fs::remove_file(folder.join("views.db"));
+    let _absent = fs::remove_file(&folder.join("views.db"));
     let draft = staged.join("ledger.part");
-    std::fs::copy(backup.join(LEDGER_FILE), &draft).map_err(NodeError::io("copy the ledger"))?;
-    std::fs::File::open(&draft)
-        .and_then(|file| file.sync_all())
-        .map_err(NodeError::io("save the ledger"))?;
+    fs::copy(&backup.join(LEDGER_FILE), &draft).map_err(NodeError::io("copy the ledger"))?;
     rename_durably(&draft, &staged.join(LEDGER_FILE))
 }
 

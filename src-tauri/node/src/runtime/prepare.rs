@@ -113,7 +113,7 @@ fn replace_ledger(folder: &Path, store: Store, create: impl FnOnce(&Path) -> Res
     // Built in a subfolder and then swapped in, so that a crash loses no signed record.
     let staging = folder.join("whole");
     let failed = |path: &Path| NodeError::io_at("write", path);
-    let _left_over = std::fs::remove_dir_all(&staging);
+    let _left_over = crate::fs::remove_folder(&staging);
     std::fs::create_dir_all(&staging).map_err(failed(&staging))?;
     create(&staging)?;
     let new_store = Store::open(&staging)?;
@@ -125,9 +125,7 @@ fn replace_ledger(folder: &Path, store: Store, create: impl FnOnce(&Path) -> Res
     crate::store::checkpoint(&staging.join(LEDGER_FILE))?;
     // The views count blocks on a full node and responses on a light one.
     crate::folder::remove_database(folder, "views.db")?;
-    for log_file in ["ledger.db-wal", "ledger.db-shm"] {
-        let _none = std::fs::remove_file(folder.join(log_file));
-    }
+    crate::folder::remove_logs(folder, LEDGER_FILE)?;
     crate::folder::rename_durably(&staging.join(LEDGER_FILE), &folder.join(LEDGER_FILE))?;
-    std::fs::remove_dir_all(&staging).map_err(failed(&staging))
+    crate::fs::remove_folder(&staging).map_err(failed(&staging))
 }

@@ -8,7 +8,7 @@ use ledger::sealing::{self, SealError};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
 use sha2::{Digest as _, Sha256};
-use std::fs::{File, OpenOptions};
+use std::fs::File;
 use std::io::{ErrorKind, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
 use transport::MAX_CHUNK_BYTES;
@@ -169,15 +169,11 @@ impl BlobStore {
         let path = self.partial_path(hash);
         let failed = || NodeError::io(format!("write document {hash}"));
         std::fs::create_dir_all(path.parent().unwrap_or(&self.0)).map_err(failed())?;
-        let mut options = OpenOptions::new();
-        options.append(true).create(true);
-        #[cfg(unix)]
-        {
-            use std::os::unix::fs::OpenOptionsExt as _;
-            options.mode(0o600);
-        }
-        let mut file = options.open(&path).map_err(failed())?;
-        file.write_all(chunk).and_then(|()| file.sync_data()).map_err(failed())
+        let file = crate::fs::private().append(true).create(true).open(&path);
+        let mut file = file.map_err(failed())?;
+        file.write_all(chunk)
+            .and_then(|()| crate::fs::sync(&file))
+            .map_err(failed())
     }
 
     /// Completes a download if its content matches the hash; otherwise deletes it and returns false.
@@ -230,12 +226,7 @@ impl BlobStore {
 }
 
 fn remove_if_exists(path: &Path, hash: &Hash) -> Result<()> {
-    match std::fs::remove_file(path) {
-        Err(error) if error.kind() != ErrorKind::NotFound => {
-            Err(NodeError::io(format!("delete document {hash}"))(error))
-        }
-        _ => Ok(()),
-    }
+    crate::fs::remove_file(path).map_err(NodeError::io(format!("delete document {hash}")))
 }
 
 /// SHA-256 of a file, read in chunks.

@@ -29,6 +29,7 @@ pub fn note_restored(folder: &Path) -> Result<()> {
     }
     let now = SystemClock.now();
     let connection = Connection::open(file)?;
+    crate::store::flush_drive_cache(&connection)?;
     connection.execute("DELETE FROM desk WHERE key = ?1", [FRESH_VOTE_MARKER])?;
     connection.execute(
         "INSERT OR REPLACE INTO desk VALUES(?1, ?2, ?3, ?4)",

@@ -173,7 +173,7 @@ pub fn resync_wal(log: &Path) -> Result<()> {
     let Ok(bytes) = std::fs::read(log) else { return Ok(()) };
     let mut file = std::fs::OpenOptions::new().write(true).open(log).map_err(failed())?;
     file.write_all(&bytes).map_err(failed())?;
-    file.sync_all().map_err(failed())
+    crate::fs::sync(&file).map_err(failed())
 }
 
 fn schema_version(connection: &Connection) -> Result<i64, rusqlite::Error> {

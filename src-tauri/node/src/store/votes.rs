@@ -54,6 +54,8 @@ fn has_no_signatures(connection: &Connection) -> rusqlite::Result<bool> {
 /// Whether the file has no tables, or neither a network id nor votes. An unreadable file is an error, not unfinished.
 fn is_unfinished(path: &Path) -> rusqlite::Result<bool> {
     let connection = Connection::open(path)?;
+    // Closing it may checkpoint the log.
+    super::flush_drive_cache(&connection)?;
     let has = |sql: &str| connection.query_row(sql, [], |row| row.get::<_, bool>(0));
     if has("SELECT NOT EXISTS(SELECT 1 FROM sqlite_schema)")? {
         return Ok(true);

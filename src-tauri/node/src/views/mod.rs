@@ -428,17 +428,9 @@ fn stored_height(folder: &Path, network: &Hash) -> Option<u64> {
 }
 
 fn recreate(folder: &Path, network: &Hash) -> Result<()> {
-    for name in [
-        VIEWS_FILE.to_owned(),
-        format!("{VIEWS_FILE}-wal"),
-        format!("{VIEWS_FILE}-shm"),
-        DAMAGED_MARKER.to_owned(),
-    ] {
-        let path = folder.join(&name);
-        if path.exists() {
-            std::fs::remove_file(&path).map_err(NodeError::io(format!("remove {name}")))?;
-        }
-    }
+    crate::folder::remove_database(folder, VIEWS_FILE)?;
+    let marker = folder.join(DAMAGED_MARKER);
+    crate::fs::remove_file(&marker).map_err(NodeError::io_at("remove", &marker))?;
     let views = open_database(&folder.join(VIEWS_FILE), VIEWS_FILE, 1, &[SCHEMA])?;
     views.execute(
         "INSERT INTO progress VALUES(0, ?1, ?2)",

@@ -2,6 +2,7 @@
 
 use crate::error::{NodeError, Result};
 use crate::folder::{LOG_SUFFIXES, remove_logs};
+use crate::fs;
 use crate::store::LEDGER_FILE;
 use std::path::{Path, PathBuf};
 
@@ -9,12 +10,6 @@ use std::path::{Path, PathBuf};
 const STAGING_DIR: &str = "repair.part";
 /// The folder that holds the damaged files until the repair is verified.
 const QUARANTINE_DIR: &str = "damaged";
-
-fn sync_file(path: &Path) -> Result<()> {
-    std::fs::File::open(path)
-        .and_then(|file| file.sync_all())
-        .map_err(NodeError::io_at("save", path))
-}
 
 /// The staging folder of a ledger being rebuilt; deleted on drop.
 pub struct StagedLedger(PathBuf);
@@ -34,7 +29,7 @@ impl StagedLedger {
 
     fn clear(&self) {
         // A leftover only wastes space, and the next repair removes it.
-        let _ignored = std::fs::remove_dir_all(&self.0);
+        let _ignored = fs::remove_folder(&self.0);
     }
 
     /// Runs fsck on the staged ledger.
@@ -53,7 +48,7 @@ impl StagedLedger {
     pub fn replace(&self, folder: &Path, quarantine: &Quarantine) -> Result<()> {
         quarantine.preserve(folder, LEDGER_FILE)?;
         let staged = self.0.join(LEDGER_FILE);
-        sync_file(&staged)?;
+        fs::sync_file(&staged).map_err(NodeError::io_at("save", &staged))?;
         // The damaged file's WAL would be applied to the new file.
         remove_logs(folder, LEDGER_FILE)?;
         crate::folder::rename_durably(&staged, &folder.join(LEDGER_FILE))
@@ -90,8 +85,7 @@ impl Quarantine {
             if !from.exists() || std::fs::hard_link(&from, &to).is_ok() {
                 continue;
             }
-            std::fs::copy(&from, &to).map_err(NodeError::io(format!("copy {name}")))?;
-            sync_file(&to)?;
+            fs::copy(&from, &to).map_err(NodeError::io(format!("copy {name}")))?;
         }
         Ok(())
     }
@@ -104,7 +98,7 @@ impl Quarantine {
         if !verified {
             return Ok(Some(self.0));
         }
-        std::fs::remove_dir_all(&self.0).map_err(NodeError::io_at("remove", &self.0))?;
+        fs::remove_folder(&self.0).map_err(NodeError::io_at("remove", &self.0))?;
         Ok(None)
     }
 }
