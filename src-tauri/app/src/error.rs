@@ -214,7 +214,9 @@ error_codes! {
     FilingsStopWord = "filings.stop-word",
     FileError = "file-error",
     FileForbidden = "file-forbidden",
+    FileInUse = "file-in-use",
     FileLarge = "file-large",
+    FileNameReserved = "file-name-reserved",
     FileNotFound = "file-not-found",
     FirstEvidenceElsewhere = "first-evidence-elsewhere",
     FirstRun = "first-run",
@@ -630,6 +632,7 @@ impl UserError {
     #[must_use]
     pub fn file(path: &std::path::Path, error: &std::io::Error) -> Self {
         let code = match error.kind() {
+            _ if node::fs::is_in_use(error) => ErrorCode::FileInUse,
             std::io::ErrorKind::NotFound => ErrorCode::FileNotFound,
             std::io::ErrorKind::PermissionDenied => ErrorCode::FileForbidden,
             std::io::ErrorKind::StorageFull => ErrorCode::DiskFull,

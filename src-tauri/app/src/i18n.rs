@@ -47,13 +47,15 @@ impl Language {
         LANGUAGE_OVERRIDE.get().copied()
     }
 
-    /// Reads the language from the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set.
+    /// Reads the language from the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set, or else from the
+    /// system's settings.
     #[must_use]
     pub fn from_environment() -> Self {
         let set = ["LC_ALL", "LC_MESSAGES", "LANG"]
             .into_iter()
             .find_map(|name| std::env::var(name).ok().filter(|value| !value.is_empty()));
-        set.map_or(Self::En, |locale| Self::from_locale(&locale))
+        set.or_else(sys_locale::get_locale)
+            .map_or(Self::En, |locale| Self::from_locale(&locale))
     }
 }
 

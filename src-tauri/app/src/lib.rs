@@ -27,6 +27,7 @@ mod testing;
 mod tests;
 
 pub use crate::core::listeners::Listener;
+pub use crate::core::platform::default_folder;
 pub use error::{ErrorCode, Result, UserError};
 pub use i18n::Language;
-pub use lifecycle::app::{App, Options, default_folder};
+pub use lifecycle::app::{App, Options};

@@ -7,6 +7,7 @@ use crate::api::{DocumentLine, DocumentsPage, DownloadStatus, GeneratedFile};
 use crate::core::contacts::{self, ContactCard};
 use crate::core::convert::saturating_u32;
 use crate::core::files::{self, write_new_file};
+use crate::core::platform;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
@@ -18,8 +19,6 @@ use systems::shared::goods::LocalText;
 
 /// Maximum documents listed, newest first.
 const MAX_LISTED: usize = 200;
-/// Maximum numbered file names tried before reporting that the file exists.
-const MAX_NAME_ATTEMPTS: u32 = 1_000;
 
 /// The public key that peers encrypt documents to; `None` while the keystore is locked.
 pub(crate) fn encryption_key(workspace: &Workspace) -> Option<Hash> {
@@ -165,12 +164,5 @@ fn output_path(workspace: &Workspace, to: Option<&str>, name: &str) -> Result<Pa
     if !place.is_dir() {
         return Ok(place);
     }
-    let (stem, extension) = match name.rsplit_once('.') {
-        Some((stem, extension)) if !stem.is_empty() => (stem, format!(".{extension}")),
-        _ => (name, String::new()),
-    };
-    let numbered = (2..MAX_NAME_ATTEMPTS).map(|number| format!("{stem} ({number}){extension}"));
-    let mut names = std::iter::once(name.to_owned()).chain(numbered);
-    let free = names.find(|name| !place.join(name).exists());
-    Ok(place.join(free.unwrap_or_else(|| name.to_owned())))
+    Ok(platform::unused_path(&place, name))
 }

@@ -100,7 +100,7 @@ fn write_for_day(workspace: &Workspace, folder: &Path, now: Time) -> Result<bool
     run_logged("daily backup", || Ok(workspace.node.backup(&folder.join(&name))?))?;
     earlier.sort();
     for old in earlier.iter().rev().skip(KEPT - 1).map(|old| folder.join(old)) {
-        std::fs::remove_dir_all(&old).map_err(|error| UserError::file(&old, &error))?;
+        node::fs::remove_folder(&old).map_err(|error| UserError::file(&old, &error))?;
     }
     Ok(true)
 }

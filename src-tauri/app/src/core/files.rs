@@ -1,9 +1,11 @@
 //! Reads and writes files that the user names, with size limits and errors that name the path.
 
 use super::convert::{encode_base64, saturating_u32};
+use super::platform;
 use super::workspace::Workspace;
 use crate::api::GeneratedFile;
 use crate::error::{ErrorCode, Result, UserError};
+use encoding_rs::{Encoding, UTF_8};
 use std::io::{Read as _, Write as _};
 use std::path::{Path, PathBuf};
 
@@ -30,6 +32,17 @@ pub fn read_up_to(path: &Path, max_bytes: u64) -> Result<Vec<u8>> {
     Ok(bytes)
 }
 
+/// Reads a text in UTF-8, or in the UTF-16 that Windows PowerShell writes with `>`.
+pub fn read_text(path: &Path) -> Result<String> {
+    let bytes = read_file(path)?;
+    // Elsewhere 0.1.0 took the byte order mark of UTF-8 for a part of a passphrase, and keys may be sealed with it.
+    let marked = Encoding::for_bom(&bytes).filter(|(encoding, _)| cfg!(windows) || *encoding != UTF_8);
+    let (encoding, start) = marked.unwrap_or((UTF_8, 0));
+    let text = encoding.decode_without_bom_handling_and_without_replacement(&bytes[start..]);
+    let invalid = || std::io::Error::new(std::io::ErrorKind::InvalidData, "neither UTF-8 nor UTF-16");
+    Ok(text.ok_or_else(|| UserError::file(path, &invalid()))?.into_owned())
+}
+
 /// Writes a file atomically. A pipe or device is written to directly.
 pub fn write_file(path: &Path, bytes: &[u8]) -> Result<()> {
     let failed = |error: std::io::Error| UserError::file(path, &error);
@@ -40,8 +53,8 @@ pub fn write_file(path: &Path, bytes: &[u8]) -> Result<()> {
     name.push(".part");
     let draft = path.with_file_name(name);
     let written = std::fs::File::create(&draft)
-        .and_then(|mut file| file.write_all(bytes).and_then(|()| file.sync_all()))
-        .and_then(|()| std::fs::rename(&draft, path));
+        .and_then(|mut file| file.write_all(bytes).and_then(|()| node::fs::sync(&file)))
+        .and_then(|()| node::fs::rename(&draft, path));
     written.map_err(|error| {
         // Remove the partial file; if that fails, its `.part` suffix identifies it.
         remove_partial(&draft);
@@ -63,9 +76,7 @@ impl TempFolder {
 impl Drop for TempFolder {
     fn drop(&mut self) {
         // On failure the operating system cleans up its temporary folder.
-        if let Err(error) = std::fs::remove_dir_all(&self.0)
-            && error.kind() != std::io::ErrorKind::NotFound
-        {
+        if let Err(error) = node::fs::remove_folder(&self.0) {
             tracing::warn!(kind = ?error.kind(), "a temporary folder could not be removed");
         }
     }
@@ -73,32 +84,17 @@ impl Drop for TempFolder {
 
 /// The default output folder: the user's downloads, or else the data folder.
 pub(crate) fn download_folder(workspace: &Workspace) -> PathBuf {
-    let set = |name: &str| {
-        std::env::var_os(name)
-            .filter(|value| !value.is_empty())
-            .map(PathBuf::from)
-    };
-    let home = set(if cfg!(windows) { "USERPROFILE" } else { "HOME" });
-    let downloads = set("XDG_DOWNLOAD_DIR").or_else(|| home.map(|home| home.join("Downloads")));
-    downloads
-        .filter(|path| path.is_dir())
-        .unwrap_or_else(|| workspace.data_path().to_path_buf())
+    platform::download_folder().unwrap_or_else(|| workspace.data_path().to_path_buf())
 }
 
 /// Writes a new file that only the user can read. Never overwrites, and removes a partial file on failure.
 pub(crate) fn write_new_file(path: &Path, bytes: &[u8]) -> Result<()> {
-    let mut options = std::fs::OpenOptions::new();
-    options.write(true).create_new(true);
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::OpenOptionsExt as _;
-        options.mode(0o600);
-    }
-    let mut file = options.open(path).map_err(|error| match error.kind() {
+    let file = node::fs::private().create_new(true).open(path);
+    let mut file = file.map_err(|error| match error.kind() {
         std::io::ErrorKind::AlreadyExists => ErrorCode::KeysFileExists.at("to").with("path", path.display()),
         _ => UserError::file(path, &error).at("to"),
     })?;
-    let written = file.write_all(bytes).and_then(|()| file.sync_all());
+    let written = file.write_all(bytes).and_then(|()| node::fs::sync(&file));
     written.map_err(|error| {
         // If removal fails too, the write error still reports the incomplete file.
         remove_partial(path);
@@ -117,9 +113,7 @@ pub(crate) fn resolve_destination(workspace: &Workspace, to: Option<&str>) -> Re
 }
 
 fn remove_partial(path: &Path) {
-    if let Err(error) = std::fs::remove_file(path)
-        && error.kind() != std::io::ErrorKind::NotFound
-    {
+    if let Err(error) = node::fs::remove_file(path) {
         tracing::warn!(kind = ?error.kind(), "a partly written file could not be removed");
     }
 }
@@ -128,7 +122,7 @@ impl GeneratedFile {
     /// A file whose content travels in the reply.
     pub(crate) fn inline(name: String, content: &[u8]) -> Self {
         Self {
-            name,
+            name: platform::portable_name(&name),
             content: encode_base64(content),
             path: None,
             size: saturating_u32(content.len() as u64),

@@ -5,6 +5,7 @@ use crate::business::alliance::connect::NodeOptions;
 use crate::core::background::BackgroundTask;
 use crate::core::listeners::{Listener, Listeners};
 use crate::core::logging::run_logged;
+use crate::core::platform::default_folder;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::trusted_networks::TrustStore;
@@ -16,7 +17,7 @@ use std::sync::Arc;
 /// Options for opening the application.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// The data folder; `None` means `Sealroad` in the system's application data folder.
+    /// The data folder; `None` means [`default_folder`].
     pub data: Option<PathBuf>,
 }
 
@@ -151,19 +152,4 @@ impl App {
             Stage::Damaged(error) => Err(error.clone()),
         }
     }
-}
-
-/// The default data folder, under `XDG_DATA_HOME` or `~/.local/share` on Linux, `~/Library/Application Support` on
-/// macOS, `APPDATA` on Windows.
-///
-/// # Errors
-/// The user has no home folder.
-pub fn default_folder() -> Result<PathBuf> {
-    // `dirs` asks Windows and ignores the variable, under which existing ledgers were created.
-    let app_data = std::env::var_os("APPDATA").filter(|path| cfg!(windows) && !path.is_empty());
-    app_data
-        .map(PathBuf::from)
-        .or_else(dirs::data_dir)
-        .map(|base| base.join("Sealroad"))
-        .ok_or_else(|| UserError::new(ErrorCode::NoHome))
 }

@@ -252,7 +252,6 @@ pub(crate) fn leave_sample(app: &App) -> Result<Session> {
         let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };
-        // A concurrent call can finish reading the deleted files.
         workspace.close();
         drop(workspace);
         remove_folder(&path)?;
@@ -260,12 +259,15 @@ pub(crate) fn leave_sample(app: &App) -> Result<Session> {
     notify_session_changed(app)
 }
 
+/// Renames it first, which Windows refuses while a file in it is open, so that half a ledger is never left.
 fn remove_folder(path: &Path) -> Result<()> {
-    match std::fs::remove_dir_all(path) {
-        Ok(()) => Ok(()),
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(UserError::file(path, &error)),
+    let removed = path.with_extension("removed");
+    let failed = |error: std::io::Error| UserError::file(path, &error);
+    node::fs::remove_folder(&removed).map_err(failed)?;
+    if path.exists() {
+        node::fs::rename(path, &removed).map_err(failed)?;
     }
+    node::fs::remove_folder(&removed).map_err(failed)
 }
 
 /// Acts as another party of the sample.

@@ -75,3 +75,31 @@ fn unopenable_ledger_is_repaired_only_in_an_alliance() {
     );
     assert_eq!(call_error_code(&app, json!({ "call": "session" })), "node.damaged");
 }
+
+/// Windows replaces and deletes no open database, so a leaked handle would break repair and promotion there.
+#[cfg(target_os = "linux")]
+#[test]
+fn closed_ledgers_leave_no_file_open() {
+    use crate::testing::{app_with_sample, list_table, network::TestNetwork};
+    let assert_closed = |folder: &std::path::Path| {
+        let handles = std::fs::read_dir("/proc/self/fd").unwrap().flatten();
+        let files = handles.filter_map(|handle| std::fs::read_link(handle.path()).ok());
+        let open: Vec<_> = files
+            .filter(|file| file.to_string_lossy().starts_with(folder.to_str().unwrap()))
+            .collect();
+        assert!(open.is_empty(), "{open:?}");
+    };
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    list_table(&app, "products", "all");
+    call_ok(&app, json!({ "call": "leave-sample" }));
+    assert_closed(&folder.0.join(super::startup::SAMPLE_FOLDER));
+
+    let mut network = TestNetwork::new(1);
+    let mut member = network.join("Jinling", "CN", "exporter");
+    for machine in [&mut member, &mut network.validators[0]] {
+        list_table(machine.app(), "products", "all");
+        machine.stop();
+        assert_closed(&machine.folder.0);
+    }
+}

@@ -4,6 +4,7 @@ use super::build::{self, require_known, shipment_kinds, type_of};
 use super::{file_name, language, plain_name};
 use crate::api::{GeneratedFile, PdfKind};
 use crate::core::convert::parse_subject;
+use crate::core::platform::portable_name;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::notes::shared_files;
@@ -54,7 +55,7 @@ pub(crate) fn whole_set(workspace: &Workspace, shipment: &str, language: Option<
         trade::to_xlsx(&documents, languages)?,
     ));
     for (name, content) in shared_files(workspace, &shipment)? {
-        let name = plain_name(name.trim_matches(['.', ' ']), "-._ ()");
+        let name = portable_name(&plain_name(name.trim_matches(['.', ' ']), "-._ ()"));
         files.push((format!("attachments/{name}"), content));
     }
     let archive = zip_files(files).map_err(|error| ErrorCode::ProgramFault.with("what", error))?;

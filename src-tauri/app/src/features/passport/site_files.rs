@@ -2,6 +2,7 @@
 
 use crate::api::GeneratedFile;
 use crate::core::files::write_file;
+use crate::core::platform::portable_name;
 use crate::error::{ErrorCode, Result, UserError};
 use std::collections::BTreeSet;
 use std::io::{Cursor, Write as _};
@@ -46,6 +47,10 @@ impl SiteFiles {
         match &mut self.target {
             Target::Folder(folder) => {
                 let file = folder.join(path);
+                // The address on the label fixes the name, so it cannot be changed.
+                if cfg!(windows) && path.split('/').any(|name| portable_name(name) != name) {
+                    return Err(ErrorCode::FileNameReserved.at("out").with("path", file.display()));
+                }
                 let failed = |error: std::io::Error| UserError::file(&file, &error).at("out");
                 std::fs::create_dir_all(file.parent().unwrap_or(folder.as_path())).map_err(failed)?;
                 match is_small {
