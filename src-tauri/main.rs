@@ -12,9 +12,9 @@ use std::{
     sync::Arc,
 };
 
-use app::{App, ErrorCode, Options, UserError};
+use app::{App, ErrorCode, Options, UserError, core::platform};
 use serde_json::{Value, json};
-use tauri::{AppHandle, Builder, Emitter, Manager, State};
+use tauri::{AppHandle, Builder, Emitter, Manager, State, WebviewWindowBuilder, webview::DownloadEvent};
 
 /// The Tauri event that notifies the page of changes.
 const CHANGE_EVENT: &str = "sealroad";
@@ -123,26 +123,46 @@ fn open_window(data: Option<PathBuf>) -> tauri::Result<()> {
         // With `--data`, each folder may have its own window; the folder lock prevents two on the same one.
         Some(_) => builder,
     };
+    let mut context = tauri::generate_context!();
+    // Only a window that we create ourselves takes a download handler.
+    for window in &mut context.config_mut().app.windows {
+        window.create = false;
+    }
     builder
         .plugin(tauri_plugin_window_state::Builder::new().build())
         .plugin(tauri_plugin_dialog::init())
         .plugin(tauri_plugin_opener::init())
         .invoke_handler(tauri::generate_handler![call])
         .setup(move |window| {
+            create_windows(window.handle())?;
             let state = open_app(data.as_deref(), window.handle());
             window.manage(state);
             Ok(())
         })
-        .run(tauri::generate_context!())
+        .run(context)
+}
+
+fn create_windows(handle: &AppHandle) -> tauri::Result<()> {
+    for config in &handle.config().app.windows {
+        let window = WebviewWindowBuilder::from_config(handle, config)?.on_download(|_, event| {
+            if let DownloadEvent::Requested { destination, .. } = event {
+                *destination = platform::download_path(destination);
+            }
+            true
+        });
+        window.build()?;
+    }
+    Ok(())
 }
 
 /// Opens the ledger and forwards its events to the page.
 fn open_app(data: Option<&Path>, handle: &AppHandle) -> AppState {
     let folder = data.map(Path::to_path_buf).or_else(|| app::default_folder().ok());
     app::core::log_file::init(None, folder.as_deref());
-    let opened = App::open_repairable(Options {
+    let options = Options {
         data: data.map(Path::to_path_buf),
-    });
+    };
+    let opened = platform::with_large_stack(|| App::open_repairable(options)).flatten();
     AppState(match opened {
         Ok(app) => {
             let page = handle.clone();

@@ -60,11 +60,9 @@ pub struct Driver {
 impl Driver {
     /// Starts the driver. `home` isolates the window's settings from those of the user running the test.
     pub fn start(display: &Display, home: &Path, renderer: Renderer) -> io::Result<Self> {
-        let (config, downloads) = (home.join("config"), home.join("downloads"));
+        let (config, downloads) = (home.join("config"), home.join("Downloads"));
         fs::create_dir_all(&config)?;
         fs::create_dir_all(&downloads)?;
-        let user_dirs = format!("XDG_DOWNLOAD_DIR=\"{}\"\n", downloads.display());
-        fs::write(config.join("user-dirs.dirs"), user_dirs)?;
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
         let disable_dmabuf = if renderer == Renderer::Production { "1" } else { "0" };
         let driver = ProcessGroup::start(
@@ -77,6 +75,9 @@ impl Driver {
                 .env("GDK_BACKEND", "x11")
                 .env("LANG", LOCALE)
                 .env("LANGUAGE", LOCALE)
+                // No download folder is configured, so the window must find the usual one.
+                .env("HOME", home)
+                .env_remove("XDG_DOWNLOAD_DIR")
                 .env("XDG_CONFIG_HOME", config)
                 .env("XDG_DATA_HOME", home.join("share"))
                 .env("XDG_CACHE_HOME", home.join("cache"))
