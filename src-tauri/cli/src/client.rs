@@ -166,7 +166,7 @@ pub(super) fn supplied_passphrase(context: &CliContext) -> Result<Option<String>
     let Some(path) = &context.passphrase_file else {
         return Ok(std::env::var(PASSPHRASE_ENV).ok());
     };
-    let text = std::fs::read_to_string(path).map_err(|error| UserError::file(path, &error))?;
+    let text = app::core::files::read_text(path)?;
     Ok(Some(text.trim_end_matches(['\r', '\n']).to_owned()))
 }
 
@@ -205,9 +205,7 @@ fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String> {
     let _ignored = write!(std::io::stderr(), "{} ", context.translate("terminal.passphrase", &[]));
     let failed = |error: std::io::Error| file_error("stdin", error);
     std::io::stderr().flush().map_err(failed)?;
-    let mut line = String::new();
-    std::io::stdin().read_line(&mut line).map_err(failed)?;
-    Ok(line.trim_end_matches(['\r', '\n']).to_owned())
+    rpassword::read_password().map_err(failed)
 }
 
 /// Reads the passphrase file left by an interrupted set-up, or generates and stores a new passphrase.
@@ -221,16 +219,9 @@ fn load_or_generate_passphrase(path: &Path) -> Result<String> {
         Err(error) => return Err(failed(error)),
     }
     let passphrase = hex::encode(node::random::<16>()?);
-    let mut options = std::fs::OpenOptions::new();
-    options.write(true).create_new(true);
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::OpenOptionsExt as _;
-        options.mode(0o600);
-    }
-    let written = options.open(path).and_then(|mut file| {
+    let written = node::fs::private().create_new(true).open(path).and_then(|mut file| {
         file.write_all(passphrase.as_bytes())?;
-        file.sync_all()
+        node::fs::sync(&file)
     });
     written.map_err(failed)?;
     Ok(passphrase)

@@ -331,6 +331,13 @@ impl CliContext {
 /// Runs the command line of this process.
 #[must_use]
 pub fn run() -> ExitCode {
+    app::core::platform::with_large_stack(parse_and_execute).unwrap_or_else(|error| {
+        errln!("sealroad: {}", error.message(Language::from_environment()));
+        ExitCode::from(2)
+    })
+}
+
+fn parse_and_execute() -> ExitCode {
     let arguments = Arguments::parse();
     let chosen = arguments.lang.map(Language::from);
     if let Some(language) = chosen {

@@ -121,14 +121,10 @@ impl FolderCopy {
     fn create(context: &CliContext, folder: &Path) -> Result<Self> {
         let name = format!("sealroad-{}", hex::encode(node::random::<8>()?));
         let copy = Self(std::env::temp_dir().join(name));
-        let mut builder = std::fs::DirBuilder::new();
-        #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-        builder
-            .create(&copy.0)
-            .map_err(|error| UserError::file(&copy.0, &error))?;
+        node::fs::create_private_folder(&copy.0).map_err(|error| UserError::file(&copy.0, &error))?;
         context.eprint("terminal.read-only", &[("folder", &folder.display().to_string())]);
-        copy_all(folder, &copy.0)?;
+        let unneeded = ["lock", "backups", app::core::log_file::LOG_FOLDER, PASSPHRASE_FILE];
+        node::fs::copy_folder(folder, &copy.0, &unneeded).map_err(|error| UserError::file(folder, &error))?;
         Ok(copy)
     }
 }
@@ -136,33 +132,8 @@ impl FolderCopy {
 impl Drop for FolderCopy {
     fn drop(&mut self) {
         // On failure the operating system cleans up its temporary folder.
-        let _left = std::fs::remove_dir_all(&self.0);
+        let _left = node::fs::remove_folder(&self.0);
     }
-}
-
-/// Recursively copies the files needed to read a ledger.
-fn copy_all(from: &Path, to: &Path) -> Result<()> {
-    let failed = |error: std::io::Error| UserError::file(from, &error);
-    for entry in std::fs::read_dir(from).map_err(failed)? {
-        let entry = entry.map_err(failed)?;
-        let (name, path) = (entry.file_name(), entry.path());
-        if ["lock", "backups", app::core::log_file::LOG_FOLDER, PASSPHRASE_FILE]
-            .iter()
-            .any(|other| name == *other)
-        {
-            continue;
-        }
-        let target = to.join(&name);
-        if path.is_dir() {
-            std::fs::create_dir(&target).map_err(|error| UserError::file(&target, &error))?;
-            copy_all(&path, &target)?;
-        } else {
-            let bytes = std::fs::File::open(&path).map_err(|error| UserError::file(&path, &error))?;
-            let copied = std::fs::File::create(&target).and_then(|mut file| std::io::copy(&mut &bytes, &mut file));
-            copied.map_err(|error| UserError::file(&target, &error))?;
-        }
-    }
-    Ok(())
 }
 
 fn print_fsck_report(context: &CliContext, report: &Value, clean: bool) {
@@ -216,18 +187,14 @@ pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8> {
     Ok(0)
 }
 
-/// Moves a folder of files; across disks by copying.
+/// Moves a folder; to another disk or into an existing folder by copying.
 fn move_folder(from: &Path, to: &Path) -> Result<()> {
-    if std::fs::rename(from, to).is_ok() {
+    // Windows would replace a file with the folder.
+    if !to.exists() && node::fs::rename(from, to).is_ok() {
         return Ok(());
     }
-    let failed = |error: std::io::Error| UserError::file(to, &error);
-    std::fs::create_dir_all(to).map_err(failed)?;
-    for entry in std::fs::read_dir(from).map_err(failed)? {
-        let entry = entry.map_err(failed)?;
-        std::fs::copy(entry.path(), to.join(entry.file_name())).map_err(failed)?;
-    }
-    std::fs::remove_dir_all(from).map_err(failed)
+    node::fs::copy_folder(from, to, &[]).map_err(|error| UserError::file(to, &error))?;
+    node::fs::remove_folder(from).map_err(|error| UserError::file(from, &error))
 }
 
 /// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing

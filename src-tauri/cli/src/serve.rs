@@ -183,9 +183,18 @@ pub(super) fn termination_signal() -> std::io::Result<impl Future<Output = ()>> 
     })
 }
 
-#[cfg(not(unix))]
+/// Resolves on Ctrl-Break, when the console is closed, and when Windows shuts down.
+#[cfg(windows)]
 pub(super) fn termination_signal() -> std::io::Result<impl Future<Output = ()>> {
-    Ok(std::future::pending())
+    use tokio::signal::windows::{ctrl_break, ctrl_close, ctrl_shutdown};
+    let (mut interrupted, mut closed, mut shut_down) = (ctrl_break()?, ctrl_close()?, ctrl_shutdown()?);
+    Ok(async move {
+        tokio::select! {
+            _ = interrupted.recv() => {}
+            _ = closed.recv() => {}
+            _ = shut_down.recv() => {}
+        }
+    })
 }
 
 /// Rejects requests whose `Host` or `Origin` is not our loopback address, and adds the security headers.

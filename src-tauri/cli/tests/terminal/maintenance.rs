@@ -107,6 +107,44 @@ fn restored_ledger_confirms_only_with_nothing_later_flag() {
 }
 
 #[test]
+fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
+    let folder = TempFolder::new();
+    let (data, out) = (create_ledger(&folder), folder.path_of("U 盘"));
+    let hash = node::BlobStore::in_folder(Path::new(&data))
+        .put(b"a bill of lading")
+        .unwrap();
+    std::fs::create_dir(&out).unwrap();
+    std::fs::write(Path::new(&out).join("other.txt"), "").unwrap();
+    let written = run(&["backup", "--data", &data, "--out", &out]);
+    assert!(written.status.success(), "{written:?}");
+    assert!(node::BlobStore::in_folder(Path::new(&out)).is_intact(&hash).unwrap());
+}
+
+#[test]
+fn passphrase_file_may_be_utf16() {
+    let folder = TempFolder::new();
+    let (data, file) = (create_ledger(&folder), folder.path_of("passphrase.txt"));
+    let text = format!("\u{feff}{PASSPHRASE}\r\n");
+    std::fs::write(
+        &file,
+        text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>(),
+    )
+    .unwrap();
+    let csv = product_csv(&folder, "002");
+    let imported = run(&[
+        "import",
+        &csv,
+        "--as",
+        "products",
+        "--data",
+        &data,
+        "--passphrase-file",
+        &file,
+    ]);
+    assert!(imported.status.success(), "{imported:?}");
+}
+
+#[test]
 fn corrupt_backup_is_reported_and_not_restored() {
     let folder = TempFolder::new();
     let data = create_ledger(&folder);
