@@ -7,6 +7,7 @@ mod empty_receipts;
 mod cases;
 mod disjoint_paths;
 mod market;
+mod overdue;
 mod propagation;
 mod quorum;
 

@@ -1,14 +1,12 @@
 //! Finds the open disputes of a deal, and the problems that its two sides have remedied.
 
 use super::super::{DAY_MILLIS, Side};
-use super::invoice::InvoiceHistory;
+use super::invoice::{CONFIRMATION_TIMEOUT, InvoiceHistory};
 use super::verdict::SupportingRecords;
 use super::{Deal, DealEvent, DealEventKind, Reporter};
 use ledger::Time;
 use std::collections::BTreeMap;
 
-/// How long an unconfirmed payment or delivery may stay so before it counts as a dispute.
-const CONFIRMATION_TIMEOUT: i64 = 30 * DAY_MILLIS;
 /// The longest dispute period that a contract allows; a refund may take as long.
 const MAX_DISPUTE_PERIOD: i64 = 60 * DAY_MILLIS;
 

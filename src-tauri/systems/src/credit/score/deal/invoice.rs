@@ -8,6 +8,8 @@ use std::collections::BTreeMap;
 
 /// The time allowed for a bank transfer.
 const TRANSFER_GRACE: i64 = 5 * DAY_MILLIS;
+/// How long an unconfirmed payment or delivery may stay so before it counts.
+pub(super) const CONFIRMATION_TIMEOUT: i64 = 30 * DAY_MILLIS;
 
 /// The events of one invoice, aggregated.
 #[derive(Default)]
@@ -93,8 +95,14 @@ impl InvoiceHistory {
     fn into_marks(self, with: Party, now: Time) -> Vec<DealMark> {
         let late = self.due.map_or(now, |due| due.plus_millis(TRANSFER_GRACE));
         if self.is_open() {
+            // Every defaulter could report a payment, so a report only gives the payee time to confirm it, and only if
+            // it came before the invoice was overdue.
+            let deadline = match self.paid.time {
+                Some(reported) if reported <= late => late.plus_millis(CONFIRMATION_TIMEOUT),
+                _ => late,
+            };
             // The buyer acknowledged the debt. It stays overdue until paid, so the mark does not age.
-            let overdue = self.acknowledged.time.is_some() && self.paid.time.is_none() && now > late;
+            let overdue = self.acknowledged.time.is_some() && now > deadline;
             let (time, records) = (overdue.then_some(now), self.acknowledged.records);
             return SupportingRecords { time, records }
                 .into_mark(Mark::Overdue, with)
