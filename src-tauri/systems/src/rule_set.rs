@@ -98,6 +98,7 @@ fn has_later_members(payload: &Payload) -> bool {
         Payload::ContractOffered(offered) => offered.third_party.is_some(),
         Payload::ContractAccepted(accepted) => accepted.facts.is_some(),
         Payload::Ordered(ordered) => ordered.order.is_some(),
+        Payload::Invoiced(invoiced) => invoiced.after_departure.is_some(),
         Payload::Enquired(enquired) => enquired.group.is_some(),
         Payload::Listed(listed) => listed.page.needs_set_2(),
         Payload::ListingChanged(changed) => changed.page.needs_set_2(),

@@ -27,12 +27,12 @@ use chrono::{Days, NaiveDate};
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::Payload;
-use systems::marketplace::records::Invoiced;
+use systems::marketplace::records::{AfterDeparture, Invoiced};
 use systems::marketplace::state::OrderStage;
 use systems::shared::context::type_of;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::Row;
+use systems::{Payload, RuleSet};
 
 /// Days from an invoice to a departure that has no date yet. The form and the guide state this number.
 const DAYS_TO_DEPARTURE: u16 = 14;
@@ -315,6 +315,17 @@ impl Basis {
         Ok((proposed.max(plus(leaves, period)), earliest, Some(departure)))
     }
 
+    /// The period after the shipment's departure, so that credit scores follow a departure that is later than expected.
+    fn after_departure(&self, pending: &PendingView<'_>) -> Option<AfterDeparture> {
+        let has_member = pending.workspace.node.rule_status().current >= RuleSet::Two;
+        let days = due::days_after_departure(&self.sheet).filter(|_| has_member)?;
+        let shipment = self.shipment.clone()?;
+        let view = packing::shipment_view(pending, &shipment).ok()?;
+        let has_left = matches!(due::departure(&view), Some((_, DepartureBasis::Recorded)));
+        let mode = due::main_mode(&view).filter(|_| !has_left)?;
+        Some(AfterDeparture { shipment, mode, days })
+    }
+
     fn billable_lines(&self) -> Vec<BillableLine> {
         let lines = self.sheet.lines.iter().zip(&self.earlier);
         let billable = lines.map(|(line, earlier)| BillableLine {
@@ -413,6 +424,7 @@ pub(super) fn prepare(workspace: &Workspace, about: &Subject, input: &BillingInp
         order: order.clone(),
         buyer: (order.owner().map(PartyRef::Party).as_ref() != Some(&view.buyer)).then(|| view.buyer.clone()),
         due: days::end_of(due)?,
+        after_departure: basis.after_departure(&pending),
     };
     let draft = BillingDraft {
         target: names::row(workspace, &parse_subject(&view.subject)?)?,

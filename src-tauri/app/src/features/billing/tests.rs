@@ -202,7 +202,9 @@ fn balance_against_documents_is_not_due_or_late_before_the_departure() {
     let planned = ship(&firm, (&order, &customer), "S2", [1_000, 2], Some(20));
     assert_eq!(proposal(&planned), json!([day(20), "planned"]));
 
-    sign(&firm, bill(json!({ "about": planned, "number": "R1", "due": day(2) })));
+    let review = sign(&firm, bill(json!({ "about": planned, "number": "R1", "due": day(2) })));
+    let period = &review["records"][0]["payload"]["body"]["after_departure"];
+    assert_eq!(json!([period["shipment"], period["days"]]), json!([planned, 0]));
     let invoice = firm.subject("invoice", "R1").parse().unwrap();
     let pending = crate::query::pending::PendingView::new(&workspace);
     let sheet = crate::query::billing::read_invoice(&pending, &invoice).unwrap();

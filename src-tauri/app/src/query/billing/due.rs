@@ -16,11 +16,17 @@ pub(crate) fn days_after_departure(order: &OrderSheet) -> Option<u16> {
     waiting.map(|one| one.days).max()
 }
 
-/// The recorded or else the planned departure of the main carriage. The lorry to the port gives no bill of lading.
-pub(crate) fn departure(view: &ShipmentView) -> Option<(NaiveDate, DepartureBasis)> {
+/// The mode of the main carriage. The lorry to the port gives no bill of lading.
+pub(crate) fn main_mode(view: &ShipmentView) -> Option<Mode> {
     let mut modes = [Mode::Vessel, Mode::Air, Mode::Rail].into_iter();
-    let main = modes.find_map(|mode| view.legs.iter().find(|leg| leg.mode == mode));
-    let main = main.or_else(|| view.legs.first())?;
+    let main = modes.find(|mode| view.legs.iter().any(|leg| leg.mode == *mode));
+    main.or_else(|| view.legs.first().map(|leg| leg.mode))
+}
+
+/// The recorded or else the planned departure of the main carriage.
+pub(crate) fn departure(view: &ShipmentView) -> Option<(NaiveDate, DepartureBasis)> {
+    let mode = main_mode(view)?;
+    let main = view.legs.iter().find(|leg| leg.mode == mode)?;
     let mut movements = view.movements.iter();
     let departed = movements.find(|one| one.event == "departed" && one.mode.is_none_or(|mode| mode == main.mode));
     let recorded = departed.map(|one| (day_of_event(&one.at), DepartureBasis::Recorded));

@@ -5,9 +5,9 @@ use crate::Payload;
 use crate::contracts::records::ContractClaimed;
 use crate::customs::records::Decision;
 use crate::logistics::records::{Corrected, CorrectionReason, ShipmentPlanned};
-use crate::marketplace::records::{Change, Delivery, ReturnReason};
+use crate::marketplace::records::{AfterDeparture, Change, Delivery, ReturnReason};
 use crate::shared::context::CommittedRecord;
-use crate::shared::goods::{PartyRef, Place};
+use crate::shared::goods::{Mode, PartyRef, Place};
 use crate::shared::order_terms::Incoterm;
 use crate::shared::record_body::own_subject;
 use crate::shared::state_parts::StoredPlace;
@@ -43,6 +43,17 @@ pub(super) struct Deal {
     entered: bool,
     /// Later events by RecordId, so that records that commute on the ledger commute here.
     said: BTreeMap<Hash, DealEvent>,
+    /// Departures by RecordId, except those that the buyer reports, who gains time by a late one.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    departures: BTreeMap<Hash, Departure>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Departure {
+    at: Time,
+    mode: Mode,
+    shipment: Subject,
 }
 
 /// An event of a deal, with its time and reporter.
@@ -82,7 +93,12 @@ enum DealEventKind {
         taken: bool,
     },
     /// The seller issued an invoice.
-    Billed { invoice: Subject, due: Time },
+    Billed {
+        invoice: Subject,
+        due: Time,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        after_departure: Option<AfterDeparture>,
+    },
     /// The buyer acknowledged or denied an invoice.
     Owed { invoice: Subject, owed: bool },
     /// The buyer reported payment.
@@ -149,6 +165,7 @@ impl Deal {
             cancelled: false,
             entered: matches!(agreed, Payload::OrderEntered(_)),
             said: BTreeMap::new(),
+            departures: BTreeMap::new(),
         })
     }
 
@@ -184,6 +201,13 @@ impl Deal {
 
     /// Applies one more record about the order; `answered` is the record it answers, for kinds that do not repeat it.
     pub(super) fn apply(&mut self, committed: &CommittedRecord<'_>, answered: Option<&Payload>) {
+        if let Payload::Departed(record) = committed.payload
+            && *committed.record.party() != self.buyer
+        {
+            let (at, mode, shipment) = (record.at.time, record.mode, record.shipment.clone());
+            self.departures
+                .insert(committed.record.id(), Departure { at, mode, shipment });
+        }
         match committed.payload {
             Payload::ChangeAnswered(record) => match &record.agreed {
                 Some(Change::Delivery(delivery)) => self.change_delivery(delivery),
@@ -244,6 +268,7 @@ impl Deal {
             Payload::Invoiced(record) => DealEventKind::Billed {
                 invoice: own_subject("invoice", committed.record.party(), &record.number).ok()?,
                 due: record.due,
+                after_departure: record.after_departure.clone(),
             },
             Payload::InvoiceAnswered(record) => DealEventKind::Owed {
                 invoice: record.invoice.clone(),
@@ -315,8 +340,13 @@ impl Deal {
             .then_some(DealEventKind::There { shipment, at })
     }
 
-    /// Corrects the place or time of an arrival, or removes it.
+    /// Corrects the place or time of an arrival or departure, or removes it.
     fn apply_correction(&mut self, record: &Corrected) {
+        if record.reason == CorrectionReason::DidNotOccur {
+            self.departures.remove(&record.record);
+        } else if let (Some(departure), Some(right)) = (self.departures.get_mut(&record.record), &record.at) {
+            departure.at = right.time;
+        }
         let elsewhere = record
             .place
             .as_ref()

@@ -9,7 +9,7 @@ use crate::rule_set::deserialize_later_member;
 use crate::shared::check::MAX_MILLIONTHS;
 use crate::shared::context::{AccessSet, Lookup, Result, require};
 use crate::shared::disclosure::order_counterparty;
-use crate::shared::goods::{EventTime, LocalText, PartyRef, Quantity};
+use crate::shared::goods::{EventTime, LocalText, Mode, PartyRef, Quantity};
 use crate::shared::money::Bps;
 use crate::shared::order_parts::{Closing, Counted, check_length};
 use crate::shared::record_body::{RecordBody, own_subject};
@@ -173,12 +173,36 @@ pub struct Invoiced {
     /// Payment deadline.
     #[ts(type = "string")]
     pub due: Time,
+    /// The departure that the payment terms count from, if it is still to come; from rule set 2 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub after_departure: Option<AfterDeparture>,
+}
+
+/// A payment period that begins when a shipment departs. It can only postpone an invoice's deadline.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct AfterDeparture {
+    /// The shipment.
+    #[ts(type = "string")]
+    pub shipment: Subject,
+    /// The mode of its main carriage, whose first departure counts.
+    pub mode: Mode,
+    /// The length of the period.
+    pub days: u16,
 }
 
 impl RecordBody for Invoiced {
     fn validate(&self) -> Result<()> {
         check::text(&self.number, 1, 60, "number")?;
         check_order(&self.order)?;
+        if let Some(period) = &self.after_departure {
+            check::subject(&period.shipment, &["shipment"], "after_departure.shipment")?;
+        }
         self.buyer
             .as_ref()
             .map_or(Ok(()), |buyer| check::party_ref(buyer, "buyer"))

@@ -283,6 +283,17 @@ fn rule_set_1_has_no_credit_notes_or_bank_accounts() {
     }
 }
 
+#[test]
+fn period_after_departure_needs_rule_set_2() {
+    let mut body = invoice_body();
+    body["after_departure"] = json!({"shipment": "shipment:@M:S", "mode": "rail", "days": 30});
+    for (rules, expected) in [(RuleSet::One, "shared.rule-set"), (RuleSet::Two, "")] {
+        let more = vec![step("", "M", "invoiced", body.clone(), expected)];
+        let steps = scenario("payable after departure", trade::agreed_steps(), more);
+        crate::testing::run_scenario_in(crate::testing::World::with_rule_set(rules), steps);
+    }
+}
+
 fn invoice_for_cancelled_order() -> Scenario {
     let more = vec![
         step("", "B", "declined", json!({"order": ORDER}), ""),

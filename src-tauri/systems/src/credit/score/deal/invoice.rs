@@ -3,6 +3,7 @@
 use super::super::DAY_MILLIS;
 use super::verdict::{DealMark, Mark, SupportingRecords};
 use super::{Deal, DealEventKind};
+use crate::marketplace::records::AfterDeparture;
 use ledger::{Party, Subject, Time};
 use std::collections::BTreeMap;
 
@@ -14,6 +15,7 @@ pub(super) const CONFIRMATION_TIMEOUT: i64 = 30 * DAY_MILLIS;
 /// The events of one invoice, aggregated.
 #[derive(Default)]
 pub(super) struct InvoiceHistory {
+    /// `None` while it waits for a departure.
     pub(super) due: Option<Time>,
     /// The seller issued it.
     pub(super) issued: SupportingRecords,
@@ -35,10 +37,16 @@ impl Deal {
         let mut invoices: BTreeMap<&Subject, InvoiceHistory> = BTreeMap::new();
         for (record, event) in &self.said {
             match &event.word {
-                DealEventKind::Billed { invoice, due } => {
+                DealEventKind::Billed {
+                    invoice,
+                    due,
+                    after_departure,
+                } => {
                     let history = invoices.entry(invoice).or_default();
                     history.issued.add(record, event);
-                    history.due = Some(*due);
+                    history.due = after_departure
+                        .as_ref()
+                        .map_or(Some(*due), |period| self.due_after(period, *due));
                 }
                 DealEventKind::Owed { invoice, owed: true } => {
                     invoices.entry(invoice).or_default().acknowledged.add(record, event)
@@ -61,6 +69,25 @@ impl Deal {
             }
         }
         invoices
+    }
+
+    /// The signed deadline, or the later one that the departure gives. Goods that arrived without a reported departure
+    /// keep the signed one.
+    fn due_after(&self, period: &AfterDeparture, signed: Time) -> Option<Time> {
+        let main = self
+            .departures
+            .values()
+            .filter(|one| one.shipment == period.shipment && one.mode == period.mode);
+        if let Some(departed) = main.map(|one| one.at).min() {
+            return Some(signed.max(departed.plus_millis(i64::from(period.days) * DAY_MILLIS)));
+        }
+        let has_arrived = self.said.values().any(|event| match &event.word {
+            DealEventKind::There { shipment, .. } | DealEventKind::Counted { shipment, .. } => {
+                *shipment == period.shipment
+            }
+            _ => false,
+        });
+        has_arrived.then_some(signed)
     }
 
     /// The marks for the buyer's promises to pay, and to pay on time.

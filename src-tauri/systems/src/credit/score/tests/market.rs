@@ -185,6 +185,21 @@ impl Market {
         );
     }
 
+    /// Like [`Market::issue_invoice`], payable `days` after the order's shipment leaves by rail.
+    pub(super) fn issue_invoice_after_departure(&mut self, order: &Order, on: i64, due: i64, days: u16) {
+        let number = crate::shared::state_parts::subject_number(&order.subject);
+        let period = json!({"shipment": order.shipment(), "mode": "rail", "days": days});
+        let body = json!({"number": number, "order": order.subject, "due": day(due), "after_departure": period});
+        self.submit(
+            &order.seller,
+            on,
+            "marketplace.invoiced",
+            &[&order.invoice()],
+            order,
+            body,
+        );
+    }
+
     pub(super) fn answer_invoice(&mut self, order: &Order, on: i64, owed: bool) {
         let body = json!({"invoice": order.invoice(), "owed": owed});
         self.submit(

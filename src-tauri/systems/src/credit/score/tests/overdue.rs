@@ -39,3 +39,39 @@ fn timely_report_gives_the_payee_thirty_days() {
     market.report_payment(&order, 60);
     assert_eq!([65, 66].map(|on| is_overdue(&market, on)), [false, true]);
 }
+
+/// As [`acknowledged`], but payable ten days after the departure.
+fn payable_after_departure() -> (Market, Order) {
+    let mut market = Market::with_known(&["B", "K", "R"]);
+    let order = market.place_order("B", "R", 10);
+    market.issue_invoice_after_departure(&order, 20, 30, 10);
+    market.answer_invoice(&order, 21, true);
+    (market, order)
+}
+
+#[test]
+fn due_date_follows_a_later_departure() {
+    let (mut market, order) = payable_after_departure();
+    assert!(!is_overdue(&market, 39), "the goods have not left");
+    let departure = market.report_movement(&order, "C", 40, ("departed", "CNXIA"));
+    assert_eq!([55, 56].map(|on| is_overdue(&market, on)), [false, true]);
+    market.correct_arrival(&order, "C", departure, Some(15));
+    assert_eq!([35, 36].map(|on| is_overdue(&market, on)), [false, true]);
+}
+
+#[test]
+fn payment_within_the_period_after_departure_is_in_time() {
+    let (mut market, order) = payable_after_departure();
+    market.report_movement(&order, "C", 40, ("departed", "CNXIA"));
+    let payment = market.report_payment(&order, 50);
+    market.confirm_payment(&order, 51, Some(payment));
+    assert!(has_reason(&market, 51, "Paid in time") && !has_reason(&market, 51, "Invoices paid late"));
+}
+
+#[test]
+fn buyer_cannot_postpone_the_departure() {
+    let (mut market, order) = payable_after_departure();
+    market.report_movement(&order, "B", 40, ("departed", "CNXIA"));
+    market.receive_goods(&order, 41, true);
+    assert!(is_overdue(&market, 42));
+}
