@@ -5,6 +5,7 @@
 use crate::Payload;
 use crate::customs::parts::declaration_of;
 use crate::marketplace::records::{check_inline_lines, closing_of};
+use crate::parties::records::Role;
 use crate::parties::sealed::profile_of;
 use crate::shared::context::{Result, require};
 use ledger::{Hash, Kind};
@@ -75,6 +76,8 @@ impl RuleSet {
                     require(!partner.profile.country.is_empty(), "shared.country", "profile.country")?;
                 }
                 require(!has_later_regime(payload), "shared.rule-set", "declaration.regime")?;
+                let borrows = profile_of(payload).is_some_and(|profile| profile.roles.contains(&Role::Borrower));
+                require(!borrows, "shared.rule-set", "profile.roles")?;
                 require(!has_later_members(payload), "shared.rule-set", "")
             }
             Self::Two => Ok(()),

@@ -13,6 +13,7 @@ const MAIN_PAGES: Record<string, string[]> = {
   inspector: ["goods", "verify", "parties"],
   authority: ["customs", "shipments", "verify"],
   lender: ["credit", "orders", "parties"],
+  borrower: ["credit", "parties"],
 };
 
 export const rolesOf = (session: Session): string[] => session.party_view?.profile.roles ?? [];

@@ -67,6 +67,8 @@ pub enum Role {
     Authority,
     /// Lends money or gives guarantees.
     Lender,
+    /// Borrows money; from rule set 2 on.
+    Borrower,
 }
 
 /// How much of a profile stands on the ledger in clear. The rest is in private fields.
@@ -194,7 +196,7 @@ impl Profile {
             let good = is_valid_identifier(identifier.scheme, &identifier.value);
             require(good, "parties.identifier", &format!("profile.identifiers.{i}.value"))?;
         }
-        check::list(&self.roles, 1, 9, "profile.roles")?;
+        check::list(&self.roles, 1, 10, "profile.roles")?;
         check::sorted(&self.roles, "profile.roles")
     }
 }

@@ -14746,7 +14746,7 @@ top_5: number,
  */
 top_10: number, };
 
-export type Role = "manufacturer" | "exporter" | "buyer" | "carrier" | "forwarder" | "warehouse" | "inspector" | "authority" | "lender";
+export type Role = "manufacturer" | "exporter" | "buyer" | "carrier" | "forwarder" | "warehouse" | "inspector" | "authority" | "lender" | "borrower";
 
 export type RootReplaced = { 
 /**

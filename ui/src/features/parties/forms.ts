@@ -7,9 +7,7 @@ import { asStandalone, type Field, type Form, type FormContext } from "../../sha
 import type { Body } from "../../shared/payload";
 
 const IDENTIFIER_SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
-const ROLES = ("manufacturer exporter buyer carrier forwarder warehouse inspector authority lender" as const).split(
-  " ",
-);
+const ROLES = "manufacturer exporter buyer carrier forwarder warehouse inspector authority lender borrower".split(" ");
 
 const PROFILE_FIELDS: Field[] = [
   { path: "name", type: "local", abroad: true },

@@ -22,7 +22,17 @@ const TABLES = {
 type EditableTable = keyof typeof TABLES;
 type Field = (typeof TABLES)[EditableTable]["fields"][number];
 
-const ROLES: Role[] = ["buyer", "manufacturer", "exporter", "forwarder", "carrier", "warehouse", "inspector", "lender"];
+const ROLES: Role[] = [
+  "buyer",
+  "manufacturer",
+  "exporter",
+  "forwarder",
+  "carrier",
+  "warehouse",
+  "inspector",
+  "lender",
+  "borrower",
+];
 const HS_DIGITS = 6;
 
 /** The change, once its value is complete. */

@@ -141,6 +141,18 @@ pub(super) fn scenarios() -> Vec<Scenario> {
 }
 
 #[test]
+fn borrower_role_needs_rule_set_2() {
+    let mut profile = profile("Z");
+    profile["roles"] = json!(["borrower"]);
+    let verdicts = [RuleSet::One, RuleSet::Two].map(|rules| {
+        let body = json!({"number": "Z", "profile": profile});
+        let outcome = World::with_rule_set(rules).submit("", "M", "parties.partner-named", body);
+        outcome.map_err(|violation| violation.rule)
+    });
+    assert_eq!(verdicts, [Err("shared.rule-set"), Ok(())]);
+}
+
+#[test]
 fn rule_set_1_has_no_loans() {
     let steps = vec![credit_step("M", "loan-proposed", proposal(), "shared.rule-set")];
     run_scenario_in(
