@@ -101,7 +101,7 @@ const fn mark_heading(mark: Mark) -> [&'static str; 3] {
         ],
         Mark::Defaulted => [
             "Loans that the lender declared in default",
-            "被贷款方宣布违约的借款",
+            "被出资方宣布违约的借款",
             "Darlehen, deren Ausfall der Darlehensgeber erklärt hat",
         ],
         Mark::Disputed => [
