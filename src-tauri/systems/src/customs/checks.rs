@@ -10,6 +10,7 @@ mod compare;
 mod coverage;
 mod descriptions;
 mod earlier;
+mod figures;
 mod goods;
 mod law;
 mod lexicon;
@@ -25,7 +26,7 @@ pub use coverage::verified_aspects;
 
 use super::packs::Packs;
 use super::records::Regime;
-use super::trade_documents::{Day, DeclarationDocument, TradeDocuments};
+use super::trade_documents::{Day, Decimal, DeclarationDocument, TradeDocuments};
 use crate::shared::goods::LocalText;
 use crate::shared::places;
 use ledger::Hash;
@@ -251,11 +252,14 @@ impl FindingDraft {
         self.with_arg("line", pairs::line_number(number, at))
     }
 
-    /// Adds an amount, mass or quantity. German gets a decimal comma, since 1.250 kg would read as more than a tonne.
-    fn with_figure(&mut self, name: &'static str, value: impl ToString) -> &mut Self {
-        let mut text = LocalText::in_all_languages(&value.to_string());
-        text.de = text.de.map(|figure| figure.replace('.', ","));
-        self.with_text(name, text)
+    /// Adds a mass, a quantity or a number whose unit the message names.
+    fn with_figure(&mut self, name: &'static str, value: Decimal) -> &mut Self {
+        self.with_text(name, figures::number(value, 0))
+    }
+
+    /// Adds an amount of money, with its currency if the document names one.
+    fn with_money(&mut self, name: &'static str, value: Decimal, currency: Option<&str>) -> &mut Self {
+        self.with_text(name, figures::money(value, currency))
     }
 
     /// Adds a country, by name if the code is known.

@@ -99,7 +99,7 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
             .against(format!("earlier.{at}.euros"))
             .rule_id(&limit.rule.id)
             .with_arg("count", near.len() + 1)
-            .with_figure("sum", sum)
+            .with_text("sum", super::figures::number(sum, 2))
             .with_figure("most", threshold)
             .with_arg("days", limit.days);
     }

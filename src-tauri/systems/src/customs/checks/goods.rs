@@ -225,7 +225,7 @@ fn check_measures(checker: &mut Checker<'_>, declaration: &DeclarationDocument) 
                     )
                     .against(format!("declaration.lines.{at}.quantity"))
                     .with_line(line.number, at)
-                    .with_figure("one", one)
+                    .with_figure("one", *one)
                     .with_figure("other", other)
                     .with_arg("unit", unit);
             }

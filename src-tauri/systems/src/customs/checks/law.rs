@@ -164,7 +164,7 @@ fn check_low_value(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
             .against("declaration.goods");
         draft
             .rule_id(&limit.rule.id)
-            .with_figure("value", euros)
+            .with_text("value", super::figures::number(euros, 2))
             .with_figure("most", max);
     }
 }

@@ -72,8 +72,8 @@ fn check_payment(checker: &mut Checker<'_>) {
     };
     draft
         .against("orders.0.total")
-        .with_figure("paid", paid)
-        .with_figure("due", due);
+        .with_money("paid", paid, paid_currency.as_deref().or(ordered.as_deref()))
+        .with_money("due", due, ordered.as_deref().or(paid_currency.as_deref()));
 }
 
 /// The amount payable, if the order states it.
@@ -101,7 +101,9 @@ fn check_without_order(checker: &mut Checker<'_>) {
         let draft = checker
             .report_contradiction("amount.declared", "declaration.goods")
             .against("payments.0.amount");
-        draft.with_figure("paid", paid).with_figure("declared", all);
+        draft
+            .with_money("paid", paid, currency.as_deref())
+            .with_money("declared", all, currency.as_deref());
     }
 }
 
@@ -130,7 +132,9 @@ fn check_carriage(checker: &mut Checker<'_>) {
                 checker.report_warning("amount.carriage", field)
             };
             let draft = draft.against(format!("waybill.{name}"));
-            draft.with_figure("waybill", carried).with_figure("declared", declared);
+            draft
+                .with_money("waybill", carried, waybill.currency.as_deref())
+                .with_money("declared", declared, waybill.currency.as_deref());
         }
     }
 }
@@ -200,6 +204,7 @@ fn report_currency_mismatch<'a>(
 fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocument, rate: Decimal) {
     let documents = checker.documents;
     let bounds = ValueBounds::new(documents, declaration, rate);
+    let currency = declared_currency(declaration);
     let mut compared = false;
     for pair in checker.pairs {
         let (Some(at), Some((order, line))) = (pair.declared.first(), pair.ordered.first()) else {
@@ -214,8 +219,8 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
                 .report_contradiction("amount.line", format!("declaration.lines.{at}.total"))
                 .against(format!("orders.{order}.lines.{line}.total"))
                 .with_arg("line", line_number(declaration.lines[*at].number, *at))
-                .with_figure("declared", declared)
-                .with_figure("ordered", ordered.times(rate));
+                .with_money("declared", declared, currency.as_deref())
+                .with_money("ordered", ordered.times(rate), currency.as_deref());
         }
     }
     let ordered = documents
@@ -230,9 +235,11 @@ fn check_declared_value(checker: &mut Checker<'_>, declaration: &DeclarationDocu
         let draft = checker
             .report_contradiction("amount.goods", "declaration.goods")
             .against("orders.0.goods");
-        draft
-            .with_figure("declared", declared)
-            .with_figure("ordered", ordered.times(rate));
+        draft.with_money("declared", declared, currency.as_deref()).with_money(
+            "ordered",
+            ordered.times(rate),
+            currency.as_deref(),
+        );
     }
 }
 

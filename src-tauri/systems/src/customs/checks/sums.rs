@@ -44,8 +44,8 @@ pub(super) fn check(checker: &mut Checker<'_>) {
         if !sums.iter().any(near) {
             checker
                 .report_contradiction("arithmetic.paid", format!("orders.{at}.total"))
-                .with_figure("sum", sums[0])
-                .with_figure("total", total);
+                .with_money("sum", sums[0], order.currency.as_deref())
+                .with_money("total", total, order.currency.as_deref());
         }
     }
     check_positive(checker);
@@ -141,9 +141,9 @@ fn check_line(checker: &mut Checker<'_>, priced: &PricedDocument<'_>, at: usize,
                 .against(format!("{path}.price"))
                 .with_arg("line", number)
                 .with_figure("quantity", quantity)
-                .with_figure("price", price)
-                .with_figure("right", right)
-                .with_figure("total", total);
+                .with_money("price", price, currency)
+                .with_money("right", right, currency)
+                .with_money("total", total, currency);
         }
     }
 }
@@ -163,8 +163,8 @@ fn check_total(checker: &mut Checker<'_>, priced: &PricedDocument<'_>) {
     if !sums.into_iter().flatten().any(near) {
         checker
             .report_contradiction("arithmetic.sum", format!("{}.goods", priced.path))
-            .with_figure("sum", sum)
-            .with_figure("total", goods);
+            .with_money("sum", sum, priced.currency)
+            .with_money("total", goods, priced.currency);
     }
 }
 

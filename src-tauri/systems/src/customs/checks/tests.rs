@@ -187,6 +187,15 @@ fn messages_show_country_names() {
 }
 
 #[test]
+fn amounts_in_findings_name_their_currency() {
+    let findings = check(&load_fixture("parcel", &[("payments.0.amount", json!("1250.5"))]));
+    let reason = &findings.iter().find(|one| one.check == "amount").unwrap().reason;
+    let expected = "EUR 1,250.50 was paid, but the order comes to EUR 106.00.";
+    assert_eq!(reason.en.as_deref(), Some(expected));
+    assert!(reason.de.as_ref().unwrap().contains("1.250,50 EUR"), "{reason:?}");
+}
+
+#[test]
 fn long_filings_are_checked_line_by_line() {
     let mut documents = load_fixture("parcel", &[]);
     let grow = |documents: &mut TradeDocuments| {

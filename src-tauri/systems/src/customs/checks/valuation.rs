@@ -35,7 +35,7 @@ fn check_costs(checker: &mut Checker<'_>, declaration: &DeclarationDocument, val
         if let Some(amount) = declaration.costs.as_ref().and_then(|costs| costs.get(&cost)) {
             checker
                 .report_contradiction("valuation.amount", cost.field_path())
-                .with_figure("amount", amount)
+                .with_figure("amount", *amount)
                 .with_arg("currency", &valuation.currency);
         } else if let Some(message_key) = missing_cost_key(cost) {
             checker
@@ -56,8 +56,8 @@ fn check_costs(checker: &mut Checker<'_>, declaration: &DeclarationDocument, val
     {
         checker
             .report_warning("valuation.invoiced", Cost::Freight.field_path())
-            .with_figure("invoiced", invoiced)
-            .with_figure("added", added);
+            .with_money("invoiced", invoiced, Some(valuation.currency.as_str()))
+            .with_money("added", added, Some(valuation.currency.as_str()));
     }
 }
 
