@@ -19,14 +19,29 @@ use std::sync::LazyLock;
 pub enum RuleSet {
     /// The rules of the first release. Frozen, in behaviour too: every block made under them must stay valid.
     One,
-    /// Set 1 with everything added since.
+    /// Set 1 with the additions that `rule_set_2.json` lists. Frozen too.
     Two,
 }
 
 static DOCUMENT_HASHES: LazyLock<[Hash; 2]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
 
-static SET_1_KINDS: LazyLock<BTreeSet<String>> =
-    LazyLock::new(|| serde_json::from_value(RuleSet::One.document()["kinds"].take()).unwrap_or_default());
+static CONTENTS: LazyLock<[Contents; 2]> = LazyLock::new(|| {
+    let mut all = Contents::default();
+    [include_str!("rule_set_1.json"), include_str!("rule_set_2.json")].map(|text| {
+        // Both files are constants, and a test pins their hashes.
+        let added: Contents = serde_json::from_str(text).unwrap_or_default();
+        all.kinds.extend(added.kinds);
+        all.rules.extend(added.rules);
+        all.clone()
+    })
+});
+
+/// The record kinds and rule codes of a set.
+#[derive(Clone, Debug, Default, Deserialize)]
+struct Contents {
+    kinds: BTreeSet<String>,
+    rules: BTreeSet<String>,
+}
 
 fn hash_of(document: &Value) -> Hash {
     // Both documents are constants, and a test pins their hashes.
@@ -66,12 +81,24 @@ impl RuleSet {
         Self::ALL.into_iter().find(|set| set.hash() == *hash)
     }
 
+    /// Its record kinds, with those of the sets before it.
+    #[must_use]
+    pub fn kinds(self) -> &'static BTreeSet<String> {
+        &CONTENTS[self as usize].kinds
+    }
+
+    /// Its rule codes, with those of the sets before it.
+    #[must_use]
+    pub fn rule_codes(self) -> &'static BTreeSet<String> {
+        &CONTENTS[self as usize].rules
+    }
+
     /// Rejects a payload that a node with only this rule set could not parse.
     pub(crate) fn check_payload(self, payload: &Payload) -> Result<()> {
         check_inline_lines(payload)?;
+        check_known_kinds(self.kinds(), payload)?;
         match self {
             Self::One => {
-                check_known_kinds(&SET_1_KINDS, payload)?;
                 if let Payload::PartnerNamed(partner) = payload {
                     require(!partner.profile.country.is_empty(), "shared.country", "profile.country")?;
                 }
@@ -158,12 +185,29 @@ mod tests {
     }
 
     #[test]
-    fn every_kind_and_rule_of_set_1_still_exists() {
-        assert_eq!(SET_1_KINDS.len(), 90);
-        assert!(SET_1_KINDS.iter().all(|kind| crate::KINDS.contains(&kind.as_str())));
-        for code in RuleSet::One.document()["rules"].as_array().unwrap() {
-            assert!(crate::rules().any(|rule| code == rule.code), "{code}");
-        }
+    fn additions_of_set_2_are_pinned() {
+        let additions = serde_json::from_str(include_str!("rule_set_2.json")).unwrap();
+        assert_eq!(
+            hash_of(&additions).to_string(),
+            "af1c40586b12c1336cf808940542b395c453d72e17ef8939f0ad8beded0523bf"
+        );
+        assert_eq!([RuleSet::One, RuleSet::Two].map(|set| set.kinds().len()), [90, 126]);
+    }
+
+    /// A set includes those before it, so nothing is removed, and nothing is added without a new set.
+    #[test]
+    fn newest_set_lists_exactly_the_kinds_and_rules() {
+        let listed = RuleSet::NEWEST;
+        let kinds: BTreeSet<String> = crate::KINDS.iter().map(|kind| (*kind).to_owned()).collect();
+        let rules: BTreeSet<String> = crate::rules().map(|rule| rule.code.to_owned()).collect();
+        let differing = kinds
+            .symmetric_difference(listed.kinds())
+            .chain(rules.symmetric_difference(listed.rule_codes()));
+        assert_eq!(
+            differing.collect::<Vec<_>>(),
+            Vec::<&String>::new(),
+            "see the rule-set gate in CONTRIBUTING.md"
+        );
     }
 
     #[test]
@@ -177,7 +221,7 @@ mod tests {
             "parties.mandate-granted.1",
             json!({"key": party("K"), "label": "Clerk", "holder": "clerk", "kinds": ["parties.*", "parties.mandate-revoked"]}),
         );
-        let mut kinds = SET_1_KINDS.clone();
+        let mut kinds = RuleSet::One.kinds().clone();
         assert_eq!(
             (check_known_kinds(&kinds, &revoked), check_known_kinds(&kinds, &granted)),
             (Ok(()), Ok(()))
