@@ -1,13 +1,14 @@
 //! Test harness: an in-memory ledger that signs, validates and applies the steps of a scenario.
 
 pub(crate) mod trade;
+mod vectors;
 
 use crate::shared::claims::CodeState;
 use crate::{
     AccessSet, Alliance, BlockContext, Context, Entry, Payload, State, ValidatedPayload, Violation, apply, check,
 };
 use ledger::{
-    Commitment, Hash, Party, Profile, Record, RecordDraft, SecretKey, Subject, Time, Validator, ValidatorSet,
+    Commitment, Hash, Kind, Party, Profile, Record, RecordDraft, SecretKey, Subject, Time, Validator, ValidatorSet,
 };
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -179,12 +180,51 @@ impl World {
     }
 
     pub(crate) fn payload(&self, kind: &str, body: &Value) -> Result<Payload, Violation> {
-        Payload::parse(&format!("{kind}.1").parse().unwrap(), &self.expand(body).to_string())
+        let (kind, body): (Kind, Value) = (format!("{kind}.1").parse().unwrap(), self.expand(body));
+        let parsed = Payload::parse(&kind, &body.to_string());
+        if parsed.is_err() && vectors::folder().is_some() {
+            self.write_malformed_vector(party("M"), kind, body);
+        }
+        parsed
+    }
+
+    /// Writes the vector of a body that is refused whatever its signer and subjects.
+    fn write_malformed_vector(&self, author: Party, kind: Kind, body: Value) {
+        let draft = RecordDraft {
+            network: Hash::of(b"world"),
+            kind,
+            party: author,
+            subjects: vec![Subject::party(&author)],
+            reads: Vec::new(),
+            seen: BTreeMap::new(),
+            refers: Vec::new(),
+            claimed: self.time,
+            until: self.time.plus_millis(1000),
+            nonce: [0; 16],
+            body,
+            commits: Vec::new(),
+        };
+        if let Ok(record) = draft.sign(&secret_key("M")) {
+            vectors::write(&record, &self.context(&BTreeMap::new()));
+        }
+    }
+
+    /// The context of the next block.
+    const fn context<'a>(&'a self, entries: &'a BTreeMap<Subject, Entry>) -> Context<'a> {
+        Context {
+            height: self.height + 1,
+            time: self.time,
+            alliance: &self.alliance,
+            entries,
+        }
     }
 
     /// The payload's access set, including subscribers.
     pub(crate) fn access_set(&self, payload: &Payload, author: &Party) -> Result<AccessSet, Violation> {
         let subscribers_of = |subject: &Subject| Some(self.entries.get(subject)?.state.subscribers().to_vec());
+        if vectors::folder().is_some() && payload.access_set(author).is_err() {
+            self.write_malformed_vector(*author, payload.kind(), payload.body());
+        }
         payload.access_set_with_subscribers(author, subscribers_of)
     }
 
@@ -229,17 +269,16 @@ impl World {
     pub(crate) fn validate(&self, record: &Record, payload: &Payload, access: &AccessSet) -> Result<(), Violation> {
         let mut seen = access.subjects();
         seen.extend(access.reads.clone());
-        let validated = ValidatedPayload::from_payload(record, payload.clone())?;
         seen.extend(crate::authority_subjects(record.party()));
         let known = |subject: Subject| self.entries.get(&subject).map(|entry| (subject.clone(), entry.clone()));
         let entries: BTreeMap<Subject, Entry> = seen.into_iter().filter_map(known).collect();
-        let context = Context {
-            height: self.height + 1,
-            time: self.time,
-            alliance: &self.alliance,
-            entries: &entries,
-        };
-        check(record, &validated, &context)
+        let context = self.context(&entries);
+        vectors::write(record, &context);
+        check(
+            record,
+            &ValidatedPayload::from_payload(record, payload.clone())?,
+            &context,
+        )
     }
 
     /// Runs a step that is a directive rather than a record, and returns whether it was one:

@@ -93,3 +93,28 @@ impl SubjectState for NotesState {
         &self.links
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::RuleSet;
+    use crate::testing::World;
+    use serde_json::json;
+
+    #[test]
+    fn every_system_annotates_any_subject_from_set_2_on() {
+        for system in ["parties", "supply-chain", "logistics", "marketplace", "customs"] {
+            let verdict = |rules, readers: Option<[&str; 1]>| {
+                let mut body = json!({"about": "lot:@C:UNKNOWN"});
+                if let Some(readers) = readers {
+                    body["shared_with"] = json!(readers);
+                }
+                let outcome = World::with_rule_set(rules).submit("", "M", &format!("{system}.annotated"), body);
+                outcome.map_err(|violation| violation.rule)
+            };
+            assert_eq!(verdict(RuleSet::One, None), Err("shared.rule-set"));
+            assert_eq!(verdict(RuleSet::Two, None), Ok(()));
+            assert_eq!(verdict(RuleSet::Two, Some(["@B"])), Ok(()));
+            assert_eq!(verdict(RuleSet::Two, Some(["@M"])), Err("marketplace.same-sides"));
+        }
+    }
+}
