@@ -4,7 +4,7 @@
 //! link, usually weakened ([`Role::passed_on`]): the carrier of a shipment gets the ids of its order and no more.
 //! [`reading`] decides from a reader's stakes in one subject. Storing the stakes is left to the caller.
 
-pub use crate::stake_facts::{Fact, Stakeholder, facts, named_subjects};
+pub use crate::stake_facts::{Fact, Stakeholder, facts, facts_of, named_subjects};
 pub use crate::stakes::{Basis, Role, Stake};
 
 use crate::State;

@@ -11,7 +11,6 @@ use crate::shared::context::{Access, AccessSet, type_of};
 use crate::shared::reservation::bound_by;
 use crate::stakes::{Basis, Role, Stake};
 use ledger::{Party, Record, Subject};
-use std::fmt;
 
 /// Who has a stake.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,16 +21,6 @@ pub enum Stakeholder {
     Party(Party),
     /// Whichever party a partner is or will be linked to.
     Partner(Subject),
-}
-
-impl fmt::Display for Stakeholder {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Anybody => f.write_str("*"),
-            Self::Party(party) => write!(f, "{party}"),
-            Self::Partner(partner) => write!(f, "{partner}"),
-        }
-    }
 }
 
 /// What a record adds to who may read what. Nothing is ever taken back; a stake ends only with its [`Basis`].
@@ -71,7 +60,14 @@ pub fn named_subjects(record: &Record) -> Vec<Subject> {
 /// The facts of a valid record.
 #[must_use]
 pub fn facts(record: &Record) -> Vec<Fact> {
-    let Some((payload, access)) = parse(record) else {
+    let payload = Payload::parse(record.kind(), record.body_json());
+    payload.map_or_else(|_| Vec::new(), |payload| facts_of(record, &payload))
+}
+
+/// Like [`facts`], for a record whose body is already parsed.
+#[must_use]
+pub fn facts_of(record: &Record, payload: &Payload) -> Vec<Fact> {
+    let Ok(access) = payload.access_set_unchecked(record.party()) else {
         return Vec::new();
     };
     let mut found = Facts(Vec::new());
@@ -84,10 +80,10 @@ pub fn facts(record: &Record) -> Vec<Fact> {
     for stock in record.subjects().iter().filter(|subject| type_of(subject) == "stock") {
         found.stake(stock, Stakeholder::Party(*record.party()), Role::Party);
     }
-    if let Payload::Processed(processed) = &payload {
+    if let Payload::Processed(processed) = payload {
         for output in &processed.outputs {
             if let Ok(lot) = Subject::owned("lot", record.party(), &output.number) {
-                bound_by(&payload).iter().for_each(|part| found.link(&lot, part));
+                bound_by(payload).iter().for_each(|part| found.link(&lot, part));
                 found.0.push(Fact::Reference(lot, output.product.clone()));
             }
         }
@@ -97,11 +93,11 @@ pub fn facts(record: &Record) -> Vec<Fact> {
             let contents = reserved.packages.iter().flat_map(|package| &package.contents);
             contents.for_each(|content| found.link(&subject, &content.subject));
         }
-    } else if let Some(main) = main_subject(&payload, &access).filter(|_| payload.release().is_none()) {
+    } else if let Some(main) = main_subject(payload, &access).filter(|_| payload.release().is_none()) {
         access.reads.iter().for_each(|read| found.add_read(main, read));
-        found.add_goods(main, &payload, &access);
-        found.add_trade(main, record.party(), &payload);
-        for part in crate::parts::own_parts(&payload, record.party()) {
+        found.add_goods(main, payload, &access);
+        found.add_trade(main, record.party(), payload);
+        for part in crate::parts::own_parts(payload, record.party()) {
             found.link(main, &part);
         }
     }

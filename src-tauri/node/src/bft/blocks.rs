@@ -6,6 +6,7 @@ use super::{BftAction, BftNode, MAX_BUILD_ATTEMPTS, MAX_CLOCK_SKEW_MILLIS, Now, 
 use crate::chain::execute::Candidate;
 use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS, PreparedBlock};
 use crate::error::Result;
+use crate::reading::FactBatch;
 use crate::types::Outcome;
 use consensus::{Input, ValidationRequest};
 use ledger::{CommitCertificate, Header, Record, Time};
@@ -208,9 +209,14 @@ impl BftNode {
         self.last_commit_millis = now.millis;
         self.dry_runs.note_change();
         let mut settled = Vec::with_capacity(records.len());
+        let mut candidates = Vec::with_capacity(records.len());
         for (index, record) in (0..).zip(records) {
-            self.mempool.remove(&record.leaf());
+            candidates.extend(self.mempool.remove(&record.leaf()).map(|entry| entry.candidate));
             settled.push((record.id(), Outcome::Confirmed { height, index }));
+        }
+        if candidates.len() == records.len() && !records.is_empty() && chain.rule_status().current >= RuleSet::Two {
+            let first = chain.record_count() - records.len() as u64;
+            self.new_facts.push(FactBatch::of_block(height, first, &candidates));
         }
         self.actions.push(BftAction::Settled(settled));
     }

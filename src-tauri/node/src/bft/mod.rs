@@ -16,6 +16,7 @@ mod refused;
 use crate::chain::Chain;
 use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
+use crate::reading::FactBatch;
 use crate::store::VoteStore;
 use crate::types::Outcome;
 use approvals::{APPROVAL_HEIGHT, Approvals};
@@ -153,6 +154,8 @@ pub struct BftNode {
     pub invalid_block_reasons: VecDeque<String>,
     pub approvals: Approvals,
     pub refused: RecentRefusals,
+    /// For the index of readers: the facts of committed blocks that came from the mempool, until they are taken.
+    pub new_facts: Vec<FactBatch>,
     /// A quorum has certified the next block under a rule set that this program lacks.
     pub outdated: bool,
 }
@@ -169,6 +172,7 @@ impl BftNode {
             key: key.public(),
             approvals: Approvals::new(Arc::clone(&key)),
             refused: RecentRefusals::default(),
+            new_facts: Vec::new(),
             outdated: false,
             signing_floor,
             recovering,

@@ -165,6 +165,11 @@ impl Chain {
         self.head.map_or(0, |head| head.height)
     }
 
+    /// The number of stored records.
+    pub const fn record_count(&self) -> u64 {
+        self.next_record
+    }
+
     /// Replays committed blocks that are not yet in the stored subject index.
     fn recover_tree(&mut self) -> Result<()> {
         let Some(head) = self.head else { return Ok(()) };

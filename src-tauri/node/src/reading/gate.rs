@@ -1,7 +1,8 @@
 //! Decides what one reader gets of a stored ledger.
 
-use super::index::{ReaderIndex, Stakes};
+use super::index::ReaderIndex;
 use super::notices::Standing;
+use super::stakes::Stakes;
 use crate::error::Result;
 use crate::store::Store;
 use ledger::light::page::{Offer, OffersRequest};
@@ -20,8 +21,6 @@ pub struct Gate<'a> {
     /// States that replace the stored ones.
     pending: &'a BTreeMap<Subject, Entry>,
     reader: Option<Reader>,
-    /// The reader as the index names it.
-    holder: String,
     now: Time,
     decided: RefCell<BTreeMap<Subject, Reading>>,
 }
@@ -34,7 +33,7 @@ impl ReaderIndex {
         (party, now): (Option<Party>, Time),
         read: impl FnOnce(&Gate<'_>) -> Result<T>,
     ) -> Result<T> {
-        self.query(store, |stakes| {
+        self.query(store, &[], |stakes| {
             read(&Gate::new(stakes, store, &BTreeMap::new(), party, now)?)
         })
     }
@@ -47,7 +46,7 @@ impl ReaderIndex {
         (outbox, pending): (&[Record], &BTreeMap<Subject, Entry>),
         read: impl FnOnce(&Gate<'_>) -> Result<T>,
     ) -> Result<T> {
-        self.query_with_outbox(store, outbox, |stakes| {
+        self.query(store, outbox, |stakes| {
             read(&Gate::new(stakes, store, pending, Some(party), now)?)
         })
     }
@@ -88,7 +87,6 @@ impl<'a> Gate<'a> {
             store,
             pending,
             reader,
-            holder: party.map(|party| party.to_string()).unwrap_or_default(),
             now,
             decided: RefCell::default(),
         })
@@ -121,7 +119,7 @@ impl<'a> Gate<'a> {
         if let Some(reading) = self.decided.borrow().get(subject) {
             return Ok(*reading);
         }
-        let stakes = || self.stakes.of(subject, &self.holder);
+        let stakes = || self.stakes.of(subject, self.party().as_ref());
         let lookup = |subject: &Subject| self.state(subject);
         let reading = access::reading(self.reader.as_ref(), subject, stakes, self.now, &lookup)?;
         self.decided.borrow_mut().insert(subject.clone(), reading);
@@ -152,7 +150,8 @@ impl<'a> Gate<'a> {
     /// The subjects about which the reader should ask again because of the block at this height.
     pub fn gained_at(&self, height: u64) -> Result<Vec<Subject>> {
         let mut gained = Vec::new();
-        for subject in self.stakes.gained_at(&self.holder, height)? {
+        let Some(party) = self.party() else { return Ok(gained) };
+        for subject in self.stakes.gained_at(&party, height)? {
             if self.reading(&subject)? > Reading::None {
                 gained.push(subject);
             }
@@ -168,11 +167,10 @@ impl<'a> Gate<'a> {
     /// The first `limit` subjects above `after` in which the reader has a stake and that it may read whole.
     pub fn held_after(&self, after: Option<&Subject>, limit: usize) -> Result<Vec<Subject>> {
         let (mut held, mut after) = (Vec::new(), after.cloned());
+        let Some(party) = self.party() else { return Ok(held) };
         while held.len() < limit {
             let cursor = after.as_ref().map_or("", Subject::as_str);
-            let next = self
-                .stakes
-                .held_after(&self.holder, cursor, u32::try_from(limit).unwrap_or(u32::MAX))?;
+            let next = self.stakes.held_after(&party, cursor, limit)?;
             held.extend(self.whole_among(&next)?);
             if next.len() < limit {
                 break;

@@ -1,10 +1,16 @@
 //! Need-to-know reading (protocol section 23): applies `systems::access` to a stored ledger, and defines what a
 //! validator tells a light node about the subjects and records that it does not serve.
 
+mod entry;
 mod gate;
 mod index;
 mod notices;
+mod recent;
+mod stakes;
+#[cfg(test)]
+mod tests;
 
 pub use gate::Gate;
 pub use index::ReaderIndex;
 pub use notices::{MAX_REFUSED, ReaderPage, ReadingNotices, RefusedRecord, Standing, WithheldSubject};
+pub use recent::FactBatch;

@@ -276,6 +276,9 @@ impl Driver {
             return Vec::new();
         };
         let outcome = bft.handle(&mut self.chain, now, event);
+        for facts in bft.new_facts.drain(..) {
+            self.reader_index.note_block(facts);
+        }
         self.halt = match (&outcome, &bft.halted) {
             (Err(NodeError::DiskFull), _) => Some(Halt::DiskFull),
             (Err(_), _) | (_, Some(_)) => Some(Halt::Damaged),

@@ -73,6 +73,12 @@ impl Node {
         }
     }
 
+    /// How many records the index of readers has taken in. A request waits for the rest.
+    #[must_use]
+    pub fn records_indexed_for_readers(&self) -> u64 {
+        self.reader_index.indexed_records()
+    }
+
     /// What a party, or anybody, may read of a subject on this full node; nothing if it does not exist. Under rule set 1
     /// all subjects are read whole.
     ///
