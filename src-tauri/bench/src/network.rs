@@ -27,8 +27,11 @@ const MAX_IN_FLIGHT: u64 = 16_000;
 const THROTTLE_SLEEP: Duration = Duration::from_millis(4);
 /// The first part of the run is not counted: connections, caches, the first blocks.
 const WARM_UP: Duration = Duration::from_secs(2);
-/// The highest rate, in records per second, for which records are signed in advance.
-const MAX_RECORDS_PER_S: usize = 14_000;
+/// Records are signed in advance for this share of the baseline. A run that uses them up ends early.
+const MAX_BOUND_RATIO: f64 = 0.9;
+/// The target is this rate, in records per second, or [`TARGET_BOUND_RATIO`] of the baseline if that is less.
+const TARGET_PER_S: f64 = 10_000.0;
+const TARGET_BOUND_RATIO: f64 = 0.8;
 /// Number of records used to measure the baseline.
 const BASELINE_RECORDS: usize = 50_000;
 /// Number of single records whose latency is measured afterwards.
@@ -66,11 +69,18 @@ pub(super) fn bench_error(what: impl std::fmt::Display) -> UserError {
     UserError::new(ErrorCode::BenchBroken).with("what", what)
 }
 
-/// A validator's process and its last reported record count.
+/// A validator's process and its last reported record counts.
 struct ValidatorProcess {
     child: Child,
     input: Option<ChildStdin>,
-    records: Arc<AtomicU64>,
+    counts: Arc<RecordCounts>,
+}
+
+#[derive(Default)]
+struct RecordCounts {
+    committed: AtomicU64,
+    /// Those in the index of readers.
+    indexed: AtomicU64,
 }
 
 impl ValidatorProcess {
@@ -84,20 +94,18 @@ impl ValidatorProcess {
             .spawn()
             .map_err(bench_error)?;
         let (input, output) = (child.stdin.take(), child.stdout.take());
-        let records = Arc::new(AtomicU64::new(u64::MAX));
-        let reported = Arc::clone(&records);
+        let counts = Arc::new(RecordCounts::default());
+        let reported = Arc::clone(&counts);
         std::thread::spawn(move || {
             let lines = output.into_iter().flat_map(|output| BufReader::new(output).lines());
             for line in lines.map_while(Result::ok) {
-                let count: Option<u64> = serde_json::from_str::<Value>(&line)
-                    .ok()
-                    .and_then(|line| line.get("records")?.as_u64());
-                if let Some(count) = count {
-                    reported.store(count, Ordering::Relaxed);
+                let line: Value = serde_json::from_str(&line).unwrap_or_default();
+                for (name, count) in [("records", &reported.committed), ("indexed", &reported.indexed)] {
+                    count.fetch_max(line[name].as_u64().unwrap_or(0), Ordering::Relaxed);
                 }
             }
         });
-        Ok(Self { child, input, records })
+        Ok(Self { child, input, counts })
     }
 
     /// Closes its input, and waits until it has closed its ledger.
@@ -237,11 +245,12 @@ impl BenchNetwork {
 
     /// Records that all validators have committed.
     fn committed_records(&self) -> u64 {
-        let reported = self.processes.iter().map(|one| one.records.load(Ordering::Relaxed));
-        reported
-            .map(|records| if records == u64::MAX { 0 } else { records })
-            .min()
-            .unwrap_or(0)
+        self.lowest_count(|counts| &counts.committed)
+    }
+
+    fn lowest_count(&self, count: fn(&RecordCounts) -> &AtomicU64) -> u64 {
+        let reported = self.processes.iter().map(|one| count(&one.counts));
+        reported.map(|count| count.load(Ordering::Relaxed)).min().unwrap_or(0)
     }
 
     fn cpu_ms(&self) -> f64 {
@@ -322,6 +331,28 @@ struct Throughput {
     per_s: f64,
     cpu_ms: f64,
     records: u64,
+    seconds: f64,
+    /// How far the slowest index of readers was behind at the end. Work that is only put off would show here.
+    index_lag_s: f64,
+}
+
+/// Counts the records committed after the warm-up, for `time` or while the clients have records left.
+fn count_records(network: &BenchNetwork, time: Duration, has_records: impl Fn() -> bool) -> Throughput {
+    std::thread::sleep(WARM_UP);
+    let (start, cpu, before) = (Instant::now(), network.cpu_ms(), network.committed_records());
+    while start.elapsed() < time && has_records() {
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    let (seconds, committed) = (start.elapsed().as_secs_f64(), network.committed_records());
+    let per_s = (committed - before) as f64 / seconds;
+    let unindexed = committed.saturating_sub(network.lowest_count(|counts| &counts.indexed));
+    Throughput {
+        per_s,
+        cpu_ms: network.cpu_ms() - cpu,
+        records: committed - before,
+        seconds,
+        index_lag_s: unindexed as f64 / per_s,
+    }
 }
 
 /// Runs one client per validator for `time`; `rate` limits their combined rate.
@@ -356,14 +387,7 @@ fn generate_load(
                 }
             });
         }
-        std::thread::sleep(WARM_UP);
-        let (start, cpu, at) = (Instant::now(), network.cpu_ms(), network.committed_records());
-        std::thread::sleep(time);
-        let counted = Throughput {
-            per_s: (network.committed_records() - at) as f64 / start.elapsed().as_secs_f64(),
-            cpu_ms: network.cpu_ms() - cpu,
-            records: network.committed_records() - at,
-        };
+        let counted = count_records(network, time, || from.load(Ordering::Relaxed) < batches.len());
         over.store(true, Ordering::Relaxed);
         counted
     });
@@ -388,7 +412,7 @@ fn run_client(
             continue;
         }
         let Some(batch) = batches.get(from.fetch_add(1, Ordering::Relaxed)) else {
-            return Err(bench_error("fewer records were signed beforehand than are committed"));
+            break;
         };
         network.submit(&net, index, batch)?;
     }
@@ -451,10 +475,10 @@ fn measure(
     let mut founding = traffic.alliance_setup_records(validators)?;
     founding.extend(workload.setup_records(&mut traffic, validators)?);
     let expected = network.submit_sequentially(&founding, 0)?;
-    let whole = usize::try_from(seconds + soak / 2 + 2).unwrap_or(usize::MAX);
-    let batches = workload.sign(&traffic, MAX_RECORDS_PER_S.saturating_mul(whole), encode_request)?;
-    let sample = split_requests(&batches[..batches.len().min(BASELINE_RECORDS.div_ceil(RECORDS_PER_REQUEST))]);
+    let sample = split_requests(&workload.sign(&traffic, BASELINE_RECORDS, encode_request)?);
     let bound = node::measure_baseline(&path.join("bound"), &sample)?;
+    let most = MAX_BOUND_RATIO * bound.per_s / validators as f64 * (seconds + soak / 2 + WARM_UP.as_secs()) as f64;
+    let batches = workload.sign(&traffic, most as usize, encode_request)?;
     let next = AtomicUsize::new(0);
     let full = generate_load(&network, &batches, &next, Duration::from_secs(seconds), None)?;
     let soaked = match soak {
@@ -476,17 +500,21 @@ fn measure(
     let latencies = measure_latency(&network, &traffic, singles)?;
     let again = node::measure_baseline(&path.join("bound-after"), &sample)?;
     let bound_per_s = bound.per_s.max(again.per_s) / validators as f64;
+    let target_per_s = TARGET_PER_S.min(TARGET_BOUND_RATIO * bound_per_s);
     let committed = (sent * RECORDS_PER_REQUEST).min(sample.len());
     let checked = stop_and_check(network, &sample[..committed])?;
     Ok(json!({
         "validators": validators,
         "seconds": seconds,
+        "measured_seconds": round_to_thousandths(full.seconds),
         "mix": workload.name(),
         "kinds": count_kinds(&sample),
         "records": full.records,
         "committed_per_s": round_to_thousandths(full.per_s),
         "bound_per_s": round_to_thousandths(bound_per_s),
         "bound_ratio": round_to_thousandths(full.per_s / bound_per_s),
+        "target_ratio": round_to_thousandths(full.records as f64 / full.seconds.max(seconds as f64) / target_per_s),
+        "reader_index_lag_s": round_to_thousandths(full.index_lag_s),
         "bound_parts": {
             "verify_per_s": round_to_thousandths(bound.verify_per_s.max(again.verify_per_s)),
             "insert_per_s": round_to_thousandths(bound.insert_per_s.max(again.insert_per_s)),
@@ -507,7 +535,7 @@ fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, Us
         running.stop()?;
     }
     let (mut clean, mut roots, mut heights) = (true, Vec::new(), Vec::new());
-    let mut verified = 0;
+    let (mut verified, mut rule_set) = (0, 0);
     for index in 0..count {
         let folder = path.join(format!("validator-{index}"));
         let report = node::fsck(&folder)?;
@@ -520,6 +548,7 @@ fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, Us
             };
             let node = Node::open_with(&folder, options)?;
             verified = verify_sample(&node, sample)?;
+            rule_set = node.rule_status().current.number();
         }
         heights.push(report.height);
         roots.push(report.root);
@@ -528,6 +557,7 @@ fn stop_and_check(network: BenchNetwork, sample: &[Vec<u8>]) -> Result<Value, Us
     Ok(json!({
         "fsck_clean": clean,
         "heights": heights,
+        "rule_set": rule_set,
         "roots_equal": roots.windows(2).all(|pair| pair[0] == pair[1]) && low == heights.iter().max(),
         "verified_by_evidence": verified,
     }))

@@ -49,7 +49,7 @@ pub fn run(folder: &Path, index: usize) -> Result<(), UserError> {
     Ok(())
 }
 
-/// Prints the height and the total record count whenever they change.
+/// Prints the height, the total record count and the records in the index of readers whenever they change.
 fn report_progress(node: &Node, stopped: &AtomicBool) -> Result<(), UserError> {
     let (mut height, mut records, mut reported) = (0, 0, None);
     while !stopped.load(Ordering::Relaxed) {
@@ -58,11 +58,13 @@ fn report_progress(node: &Node, stopped: &AtomicBool) -> Result<(), UserError> {
             height += 1;
             records += node.block(height)?.map_or(0, |block| block.header.records_count);
         }
-        if reported != Some(height) {
-            reported = Some(height);
+        let indexed = node.records_indexed_for_readers();
+        if reported != Some((height, indexed)) {
+            reported = Some((height, indexed));
+            let line = json!({"height": height, "records": records, "indexed": indexed});
             let mut out = std::io::stdout().lock();
             // If the parent has exited, our input closes too.
-            let _ignored = writeln!(out, "{}", json!({"height": height, "records": records}));
+            let _ignored = writeln!(out, "{line}");
             let _ignored = out.flush();
         }
         std::thread::sleep(REPORT_INTERVAL);

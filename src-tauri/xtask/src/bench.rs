@@ -70,8 +70,11 @@ const BENCHMARKS: &[Benchmark] = &[
         at_least("/bound_ratio", 0.0),
         at_least("/cpu_ms_per_record", 0.0),
     ]),
+    // The target is 10,000 records a second, or 0.80 of the baseline where that is under 12,500.
     ("network-mixed", Release("network --validators 4 --seconds 120 --rooms"), &[
-        at_least("/committed_per_s", 8_000.0),
+        at_least("/target_ratio", 1.0),
+        at_least("/checked/rule_set", 2.0),
+        at_most("/reader_index_lag_s", 5.0),
         at_least("/kinds", 20.0),
         at_least("/checked/fsck_clean", 1.0),
         at_least("/checked/roots_equal", 1.0),
