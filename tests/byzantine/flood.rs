@@ -17,9 +17,7 @@ const MAX_SENT_MIB: usize = 64;
 
 /// The process's resident memory in KiB.
 pub fn resident_kib() -> u64 {
-    let status = std::fs::read_to_string("/proc/self/status").unwrap();
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).unwrap();
-    line.trim().trim_end_matches(" kB").trim().parse().unwrap()
+    memory_stats::memory_stats().unwrap().physical_mem as u64 / 1024
 }
 
 fn assert_oversized_refused(path: Path, name: &str) {

@@ -2,13 +2,17 @@
 
 use std::path::Path;
 
-/// Processor time of this process so far, in milliseconds (Linux; 0 elsewhere). The kernel counts in hundredths of a second.
+/// Processor time of this process so far, in milliseconds. Linux counts in hundredths of a second; elsewhere it is
+/// NaN, which reports show as `null`.
 pub fn cpu_ms() -> f64 {
     process_cpu_ms(std::process::id())
 }
 
 /// As [`cpu_ms`], of another process.
 pub fn process_cpu_ms(process: u32) -> f64 {
+    if !cfg!(target_os = "linux") {
+        return f64::NAN;
+    }
     let text = std::fs::read_to_string(format!("/proc/{process}/stat")).unwrap_or_default();
     // The second field is a name in brackets that may hold spaces; utime and stime are the 14th and 15th.
     let fields: Vec<&str> = text.rsplit(')').next().unwrap_or("").split_whitespace().collect();
@@ -16,14 +20,9 @@ pub fn process_cpu_ms(process: u32) -> f64 {
     (ticks(11) + ticks(12)) * 10.0
 }
 
-/// Resident memory of this process in bytes (Linux; 0 elsewhere).
+/// Resident memory of this process in bytes.
 pub fn resident_bytes() -> f64 {
-    let text = std::fs::read_to_string("/proc/self/statm").unwrap_or_default();
-    text.split_whitespace()
-        .nth(1)
-        .and_then(|pages| pages.parse::<f64>().ok())
-        .unwrap_or(0.0)
-        * 4096.0
+    memory_stats::memory_stats().map_or(f64::NAN, |memory| memory.physical_mem as f64)
 }
 
 /// The size of a file in bytes, 0 if it is not there.
