@@ -2,34 +2,33 @@
 
 use std::{
     env, fs, io,
-    os::unix::process::CommandExt,
     path::{Path, PathBuf},
     process::{self, Child, ChildStdout, Command, Stdio},
     sync::atomic::{AtomicU32, Ordering},
 };
 
 /// A child in its own process group. A watchdog shell kills the group when its standard input closes: on drop, and also
-/// when the test process is killed.
+/// when the test process is killed. On Windows the child's tree is killed on drop only.
 pub struct ProcessGroup {
     child: Child,
-    watchdog: Child,
+    watchdog: Option<Child>,
 }
 
 impl ProcessGroup {
     /// Spawns the command without standard input.
     pub fn start(command: &mut Command) -> io::Result<Self> {
         let program = command.get_program().to_string_lossy().into_owned();
-        let child = command.stdin(Stdio::null()).process_group(0).spawn();
+        let child = own_group(command).stdin(Stdio::null()).spawn();
         let child =
             child.map_err(|error| io::Error::new(error.kind(), format!("{program} does not start: {error}")))?;
         let script = "read -r _; kill -KILL -$0 2>/dev/null";
         let mut shell = Command::new("sh");
-        shell.args(["-c", script, &child.id().to_string()]).process_group(0);
-        let watchdog = shell
+        shell.args(["-c", script, &child.id().to_string()]);
+        own_group(&mut shell)
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .spawn()?;
+            .stderr(Stdio::null());
+        let watchdog = cfg!(unix).then(|| shell.spawn()).transpose()?;
         Ok(Self { child, watchdog })
     }
 
@@ -45,11 +44,22 @@ impl ProcessGroup {
     }
 }
 
+fn own_group(command: &mut Command) -> &mut Command {
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(command, 0);
+    command
+}
+
 impl Drop for ProcessGroup {
     fn drop(&mut self) {
-        drop(self.watchdog.stdin.take());
-        // Either call fails only if the process was already reaped.
-        let _watched = self.watchdog.wait();
+        // These calls fail only if the process has ended already.
+        let _killed = match &mut self.watchdog {
+            // `wait` closes its standard input.
+            Some(watchdog) => watchdog.wait(),
+            None => Command::new("taskkill")
+                .args(["/T", "/F", "/PID", &self.pid().to_string()])
+                .status(),
+        };
         let _ended = self.child.wait();
     }
 }

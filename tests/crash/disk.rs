@@ -16,7 +16,6 @@ fn summarize_output(output: &Output) -> String {
 
 /// Runs a script on a 6 MiB tmpfs in its own namespace, where an unprivileged user can mount and no mount is left
 /// behind.
-#[cfg(target_os = "linux")]
 fn run_on_small_disk(script: &str, scratch: &ScratchDir) -> Output {
     Command::new("unshare")
         .args(["--user", "--map-root-user", "--mount", "sh", "-c"])
@@ -28,7 +27,6 @@ fn run_on_small_disk(script: &str, scratch: &ScratchDir) -> Output {
         .unwrap()
 }
 
-#[cfg(target_os = "linux")]
 #[test]
 #[ignore = "needs mount namespaces"]
 fn recovers_from_full_disk_without_loss() {
@@ -41,8 +39,8 @@ fn recovers_from_full_disk_without_loss() {
 }
 
 /// A file size limit simulates a full disk where none can be mounted: writes fail partway.
-#[cfg(unix)]
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn failed_writes_lose_no_acknowledged_record() {
     let scratch = ScratchDir::new("limit");
     let ledger = scratch.join("ledger");

@@ -11,7 +11,6 @@ mod demo;
 mod forgeries;
 mod migrated;
 mod passport_page;
-#[expect(dead_code, reason = "the window's own tests need more of it")]
 #[path = "../../src-tauri/e2e/processes.rs"]
 mod processes;
 mod trade;

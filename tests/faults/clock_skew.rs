@@ -87,18 +87,21 @@ fn check_one_skewed_clock(name: &str, offset: &str) {
 
 /// One of four is 400 days ahead: the others continue at the correct time, and it stays in sync.
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: faketime")]
 fn one_clock_400_days_ahead_does_not_stall() {
     check_one_skewed_clock("ahead", "+400d");
 }
 
 /// One of four is 400 days behind: it never votes, but stores the blocks that the others certify.
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: faketime")]
 fn one_clock_400_days_behind_does_not_stall() {
     check_one_skewed_clock("behind", "-400d");
 }
 
 /// With two of four clocks far behind, no block time reaches a quorum and nothing is confirmed.
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: faketime")]
 fn two_clocks_400_days_behind_stall_consensus() {
     let (scratch, _running) = start_skewed_alliance("two-behind", &[(2, "-400d"), (3, "-400d")]);
     let dir_of = |at: usize| validator_dir(scratch.path(), at);
@@ -113,6 +116,7 @@ fn two_clocks_400_days_behind_stall_consensus() {
 
 /// The clock is still shifted for a process that reuses the PID of a killed one.
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: faketime")]
 fn stale_faketime_semaphore_is_removed() {
     require_faketime();
     // Each stage `exec`s the next, so the PID stays the same.

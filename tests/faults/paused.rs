@@ -5,8 +5,8 @@ use crate::processes::{
 };
 use crate::support::ScratchDir;
 
-#[cfg(target_os = "linux")]
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /proc")]
 fn paused_validator_does_not_stall_others_and_catches_up() {
     let scratch = ScratchDir::new("paused");
     create_network(scratch.path(), None);

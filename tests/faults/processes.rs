@@ -3,7 +3,6 @@
 use sealroad_tests::ports::reserve_range;
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
-use std::os::unix::process::CommandExt as _;
 use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
@@ -68,7 +67,9 @@ impl ValidatorProcess {
 
     fn spawn(mut command: Command) -> Self {
         // A wrapper may run the program as its own child; one process group lets both be killed together.
-        let command = command.process_group(0).stdout(Stdio::piped()).stderr(Stdio::null());
+        #[cfg(unix)]
+        std::os::unix::process::CommandExt::process_group(&mut command, 0);
+        let command = command.stdout(Stdio::piped()).stderr(Stdio::null());
         let mut child = command.spawn().unwrap();
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap())
@@ -94,7 +95,10 @@ impl ValidatorProcess {
 impl Drop for ValidatorProcess {
     fn drop(&mut self) {
         let group = format!("-{}", self.0.id());
-        let _ended_already = Command::new("kill").args(["-KILL", "--", &group]).status();
+        let _ended_already = match cfg!(unix) {
+            true => Command::new("kill").args(["-KILL", "--", &group]).status().map(drop),
+            false => self.0.kill(),
+        };
         let _ended = self.0.wait();
     }
 }

@@ -64,6 +64,7 @@ fn assert_recovered(ledger: &Path, logged: &[Hash], before: &[Vec<Value>]) {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: strace")]
 fn kill_at_any_write_or_sync_loses_nothing_acknowledged() {
     let mut rng = SeededRng::new("system calls");
     let kills = if is_long_run() { 200 } else { 6 };
@@ -89,6 +90,7 @@ fn kill_at_any_write_or_sync_loses_nothing_acknowledged() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: strace")]
 fn failed_sync_is_reported_and_confirms_nothing() {
     // All syncs fail from this one on, because the driver's first may be a directory sync, whose failure SQLite
     // ignores.

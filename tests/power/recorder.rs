@@ -6,8 +6,7 @@ use crate::log::{ExternalEvent, Step};
 use sqlite_vfs::{DatabaseHandle, LockKind, OpenAccess, OpenKind, OpenOptions, Vfs};
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::{BufWriter, Error, ErrorKind, Result, Write};
-use std::os::unix::fs::FileExt;
+use std::io::{BufWriter, Error, ErrorKind, Read, Result, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
@@ -192,8 +191,9 @@ impl DatabaseHandle for RecordedFile {
 
     fn read_exact_at(&mut self, buffer: &mut [u8], offset: u64) -> Result<()> {
         let mut read = 0;
+        self.file.seek(SeekFrom::Start(offset))?;
         while read < buffer.len() {
-            match self.file.read_at(&mut buffer[read..], offset + read as u64)? {
+            match self.file.read(&mut buffer[read..])? {
                 0 => {
                     buffer[read..].fill(0);
                     return Err(ErrorKind::UnexpectedEof.into());
@@ -211,7 +211,8 @@ impl DatabaseHandle for RecordedFile {
             at: offset,
             bytes,
         };
-        self.log.perform(step, || self.file.write_all_at(buffer, offset))
+        self.file.seek(SeekFrom::Start(offset))?;
+        self.log.perform(step, || (&self.file).write_all(buffer))
     }
 
     /// Records the sync without performing it; only the recording is used afterwards.

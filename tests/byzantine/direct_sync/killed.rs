@@ -91,6 +91,7 @@ fn assert_stored_prefix(state: &DesktopSnapshot, ids: &[Hash], acknowledged: &[H
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: strace")]
 fn kill_during_message_loses_no_acknowledged_record() {
     let mut ends = BTreeMap::<String, u64>::new();
     for (calls, nth) in [

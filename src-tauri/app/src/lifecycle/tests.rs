@@ -77,8 +77,8 @@ fn unopenable_ledger_is_repaired_only_in_an_alliance() {
 }
 
 /// Windows replaces and deletes no open database, so a leaked handle would break repair and promotion there.
-#[cfg(target_os = "linux")]
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /proc")]
 fn closed_ledgers_leave_no_file_open() {
     use crate::testing::{app_with_sample, list_table, network::TestNetwork};
     let assert_closed = |folder: &std::path::Path| {

@@ -4,6 +4,7 @@ use crate::common::{Alliance, NodeProcess, has_name, sealroad, wait_for_status};
 use serde_json::Value;
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn member_proves_a_threshold_and_a_stranger_checks_it_offline() {
     let mut alliance = Alliance::create(1);
     let party = alliance.join("jilin");

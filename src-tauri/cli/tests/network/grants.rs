@@ -11,6 +11,7 @@ fn refusal(arguments: &[&str]) -> String {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn score_needs_a_grant_and_keeps_its_json() {
     let mut alliance = Alliance::create(1);
     let [(party, firm), (bank_party, bank)] = ["jilin", "bank"].map(|name| {

@@ -7,6 +7,7 @@ mod credit_proof;
 mod documents;
 mod founding;
 mod grants;
+#[cfg(unix)]
 mod guide;
 mod https_port;
 mod keys;
@@ -23,6 +24,7 @@ use common::{
 use serde_json::{Value, json};
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn desktop_joins_is_admitted_and_gets_records_confirmed() {
     let alliance = Alliance::create(4);
     let ready = &alliance.validators[0].as_ref().unwrap().ready;
@@ -92,6 +94,7 @@ fn tolerates_one_outage_and_loses_nothing_with_two() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn founds_network_from_validator_files_and_stops_cleanly() {
     let folder = TempFolder::new();
     let mut validator_files = Vec::new();

@@ -32,6 +32,7 @@ fn read_logs(data: &str) -> String {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn validator_reports_health_and_metrics() {
     let mut alliance = Alliance::create(1);
     let data = alliance.data_dir(0);
@@ -73,6 +74,7 @@ fn validator_reports_health_and_metrics() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn log_is_pruned_and_holds_no_secret_at_any_level() {
     let folder = TempFolder::new();
     let data = folder.path_of("data");

@@ -441,6 +441,7 @@ fn interrupted_ledger_creation_resumes() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: /dev/zero")]
 fn rejects_endless_input_and_failed_write_keeps_old_file() {
     let folder = TempFolder::new();
     let (out, data) = (folder.path_of("out"), folder.path_of("data"));
@@ -489,8 +490,8 @@ fn serve_sends_security_headers_on_every_response() {
     );
 }
 
-#[cfg(unix)]
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn serve_exits_cleanly_on_sigterm() {
     let folder = TempFolder::new();
     let mut server = Server::start(&folder.path_of("data"));
@@ -503,7 +504,7 @@ fn serve_exits_cleanly_on_sigterm() {
 }
 
 #[test]
-#[cfg(target_os = "linux")]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /dev/full")]
 fn broken_pipe_succeeds_but_failed_output_is_an_error() {
     let folder = TempFolder::new();
     let out = folder.path_of("out");

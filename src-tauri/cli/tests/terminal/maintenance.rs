@@ -467,7 +467,6 @@ fn export_rejects_conflicting_or_incomplete_options() {
 
 /// Runs a script in its own mount namespace, as `tests/crash/disk.rs` does.
 /// `$1` is the data folder, `$2` a mount point.
-#[cfg(target_os = "linux")]
 fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Output {
     std::fs::create_dir_all(point).unwrap();
     std::process::Command::new("unshare")
@@ -487,7 +486,6 @@ fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Output {
         .unwrap()
 }
 
-#[cfg(target_os = "linux")]
 #[test]
 #[ignore = "needs mount namespaces"]
 fn reads_from_read_only_folder() {
@@ -504,7 +502,6 @@ fn reads_from_read_only_folder() {
     assert!(Path::new(&out).exists());
 }
 
-#[cfg(target_os = "linux")]
 #[test]
 #[ignore = "needs mount namespaces"]
 fn full_disk_is_not_reported_as_damage() {
