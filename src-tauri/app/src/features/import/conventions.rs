@@ -79,11 +79,11 @@ impl Conventions {
                         .extend(fields::mass_unit(&table.headers[i]).map(|unit| (field.name, unit)));
                 }
                 CellType::Date => {
-                    dates.insert(field.name, cells.map(|cell| dates::parse_cell(cell?)).collect());
+                    dates.insert(field.name, cells.map(|cell| dates::parse_cell(&cell?)).collect());
                     date_columns.push((field.name, i));
                 }
                 CellType::Text if matches!(field.name, "from" | "via" | "to" | "place") => {
-                    let texts: Vec<&str> = cells.flatten().map(|cell| cell.text.as_str()).collect();
+                    let texts: Vec<&str> = table.rows.iter().map(|(_, cells)| cells.text(i)).collect();
                     conventions
                         .locode_fields
                         .extend(places::holds_codes(&texts).then_some(field.name));
@@ -168,7 +168,7 @@ impl Conventions {
             let mut orders = candidate_orders(cells, separator, dates, self.language);
             let open = table.rows.iter().zip(cells).find_map(|((number, row), date)| {
                 let date = date.as_ref().filter(|date| date.separator == Some(separator))?;
-                let text = row.get(column)?.text.as_str();
+                let text = row.text(column);
                 date.day(&orders)
                     .is_none()
                     .then(|| (text, self.years.fill_in_year(*number, date)))

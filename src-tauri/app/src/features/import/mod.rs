@@ -389,7 +389,7 @@ fn build_preview(
                 .iter()
                 .map(|field| (field.name.to_owned(), field.required))
                 .collect();
-            let texts = |cells: &Vec<table::Cell>| cells.iter().map(|cell| cell.text.clone()).collect();
+            let texts = |cells: &table::Row| cells.texts().map(str::to_owned).collect();
             let sample = table
                 .rows
                 .iter()

@@ -54,7 +54,7 @@ pub(super) fn add_file_notes(
         let code = "import.formula-no-value";
         report.doubtful.push(RowProblem {
             row: *row,
-            id: id.map(|cell| cell.text.clone()).unwrap_or_default(),
+            id: id.map(|cell| cell.text).unwrap_or_default(),
             field: field.clone(),
             value: String::new(),
             code: code.to_owned(),
@@ -125,6 +125,5 @@ pub(super) fn import_note(code: &str, value: &str, language: Language) -> Import
 }
 
 fn has_values(table: &Table, column: usize) -> bool {
-    let mut cells = table.rows.iter().filter_map(|(_, cells)| cells.get(column));
-    cells.any(|cell| !cell.text.is_empty())
+    table.rows.iter().any(|(_, cells)| !cells.text(column).is_empty())
 }

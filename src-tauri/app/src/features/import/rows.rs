@@ -4,7 +4,7 @@ use super::conventions::Conventions;
 use super::fields::{CellType, Field, SheetKind, lacks_agreed_date};
 use super::groups::RowGroup;
 use super::partners::PartnerCountries;
-use super::table::{self, Cell, Table};
+use super::table::{self, Cell, Row, Table};
 use super::values::{self, Decimal};
 use super::{currencies, product, shipment, streets, terms, vocabulary};
 use crate::api::{CorrectedCell, ImportOptions, ImportQuestion, Mapping};
@@ -152,13 +152,13 @@ impl<'a> SheetReader<'a> {
     }
 
     /// The cells of a row by field.
-    pub(super) fn row(&self, number: u32, cells: &[Cell]) -> RowParser<'_> {
+    pub(super) fn row(&self, number: u32, cells: &Row) -> RowParser<'_> {
         let mut row = RowParser::new(self.sheet, number, &self.conventions);
         for (field, value) in &self.mapping.defaults {
             row.put_cell(self.sheet.public_field(field), Cell::from_text(value));
         }
-        for (field, cell) in self.columns.iter().zip(cells).filter(|(field, _)| field.is_some()) {
-            row.put_cell(*field, cell.clone());
+        for (column, field) in self.columns.iter().enumerate().filter(|(_, field)| field.is_some()) {
+            row.put_cell(*field, cells.get(column).unwrap_or_default());
         }
         // A separator inside a text puts every cell after it into the wrong column, and the last under no header.
         for cell in self.nameless.iter().filter_map(|i| cells.get(*i)) {

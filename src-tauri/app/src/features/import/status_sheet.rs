@@ -4,7 +4,7 @@ use super::fields::{self, SheetKind};
 use super::rows::{Importer, Remark, RowParser, SheetReader};
 use super::status_layout::{self as layout, NUMBER_FIELDS};
 use super::status_words::{self as words, Phrase};
-use super::table::{Cell, Table};
+use super::table::{Cell, Row, Table};
 use super::{container, dates, notes, places, vocabulary};
 use crate::api::{CorrectedCell, ImportOptions, ImportQuestion, Mapping, StatusEvent, StatusKind};
 use crate::error::{ErrorCode, Result};
@@ -53,7 +53,7 @@ pub(super) fn milestone_columns(table: &Table, mapping: &Mapping) -> Vec<(usize,
     let mut columns = layout::milestones(&table.headers, mapping);
     columns.retain(|(column, _)| {
         let cells = || table.rows.iter().filter_map(|(_, cells)| cells.get(*column));
-        cells().all(|cell| cell.text.is_empty()) || cells().any(|cell| dates::parse_cell(cell).is_some())
+        cells().all(|cell| cell.text.is_empty()) || cells().any(|cell| dates::parse_cell(&cell).is_some())
     });
     columns
 }
@@ -64,13 +64,13 @@ impl Source<'_> {
         self.table.headers.iter().position(is_mapped)
     }
 
-    fn cell(&self, (row, cells): &(u32, Vec<Cell>), field: &str) -> Cell {
+    fn cell(&self, (row, cells): &(u32, Row), field: &str) -> Cell {
         let corrected = self
             .corrections
             .iter()
             .find(|cell| cell.row == *row && cell.field == field);
         let own = self.column(field).and_then(|column| cells.get(column));
-        let own = own.filter(|cell| !cell.text.is_empty()).cloned();
+        let own = own.filter(|cell| !cell.text.is_empty());
         let default = || self.mapping.defaults.get(field).map(|text| Cell::from_text(text));
         corrected
             .map(|cell| Cell::from_text(&cell.value))
@@ -80,7 +80,7 @@ impl Source<'_> {
     }
 
     /// The date of a row, joined with a time of day that has its own column.
-    fn time(&self, row: &(u32, Vec<Cell>)) -> Cell {
+    fn time(&self, row: &(u32, Row)) -> Cell {
         let (date, clock) = (self.cell(row, "time"), self.cell(row, "clock"));
         // A spreadsheet gives a time of day the date of its epoch.
         let text = clock
@@ -100,16 +100,15 @@ impl Source<'_> {
         let milestones = milestone_columns(self.table, self.mapping);
         let has_own_event = self.column("time").is_some() || milestones.is_empty();
         let (mut rows, mut meanings) = (Vec::new(), Vec::new());
-        let is_shown = |row: &&(u32, Vec<Cell>)| {
-            self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(&row.0)
-        };
+        let is_shown =
+            |row: &&(u32, Row)| self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(&row.0);
         for row in self.table.rows.iter().filter(is_shown) {
             let shared: Vec<Cell> = EVENT_COLUMNS[..SHARED_COLUMNS]
                 .iter()
                 .map(|field| self.cell(row, field))
                 .collect();
             let mut add = |own: [Cell; 3], phrase: Phrase, column: &str| {
-                rows.push((row.0, shared.iter().cloned().chain(own).collect::<Vec<Cell>>()));
+                rows.push((row.0, shared.iter().cloned().chain(own).collect::<Row>()));
                 meanings.push((phrase, column.to_owned()));
             };
             let (event, place, time) = (self.cell(row, "event"), self.cell(row, "place"), self.time(row));
@@ -143,7 +142,7 @@ impl Source<'_> {
                     ..phrase.clone()
                 };
                 let header = &self.table.headers[*column];
-                add([Cell::from_text(header), place, time.clone()], phrase, header.as_str());
+                add([Cell::from_text(header), place, time], phrase, header.as_str());
             }
             if rows.len() > MAX_EVENTS {
                 return Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS));

@@ -1,6 +1,6 @@
 //! Reads any table as text, for callers that give its columns their own meaning.
 
-use super::table::{self, Cell, ReadOptions};
+use super::table::{self, Cell, ReadOptions, Row};
 use super::values::{DecimalMark, decimal_mark_of, parse_decimal, parse_machine_number, stored_decimal, to_half_width};
 use super::{currencies, dates, vocabulary};
 use crate::error::{ErrorCode, Result};
@@ -22,18 +22,18 @@ pub(crate) fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextT
     if table::is_binary(bytes) && !table::is_workbook(bytes) {
         return Err(ErrorCode::RiskNoTable.at("file"));
     }
-    let mut table = table::read(bytes, &ReadOptions::default())?;
+    let table = table::read(bytes, &ReadOptions::default())?;
     let width = table.headers.len();
-    for (_, cells) in &mut table.rows {
-        cells.resize(width, Cell::default());
-    }
+    let all_cells = |row: &Row| (0..width).map(|column| row.get(column).unwrap_or_default()).collect();
+    let rows = table.rows.into_iter().map(|(number, row)| (number, all_cells(&row)));
+    let mut rows: Vec<(u32, Vec<Cell>)> = rows.collect();
     let usual = match table.source.separator {
         Some(';') => DecimalMark::Comma,
         _ => DecimalMark::Dot,
     };
     let mut named = Vec::new();
     for (column, header) in table.headers.iter().enumerate() {
-        let sample = table.rows.iter().take(SAMPLED_CELLS).map(|(_, cells)| &cells[column]);
+        let sample = rows.iter().take(SAMPLED_CELLS).map(|(_, cells)| &cells[column]);
         let sample = sample.filter(|cell| !cell.is_numeric);
         let sample: Vec<_> = sample.map(|cell| currencies::split(&cell.text)).collect();
         let sign = sample.first().and_then(|(sign, _)| *sign);
@@ -43,7 +43,7 @@ pub(crate) fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextT
             continue;
         }
         let mark = sample.iter().find_map(|(_, text)| decimal_mark_of(text));
-        for (_, cells) in &mut table.rows {
+        for (_, cells) in &mut rows {
             if let Some(number) = plain_number(&cells[column], mark.unwrap_or(usual), sign.is_some()) {
                 cells[column].text = number;
             }
@@ -52,7 +52,7 @@ pub(crate) fn read(bytes: &[u8], is_code: impl Fn(&str) -> bool) -> Result<TextT
     let texts = |cells: Vec<Cell>| cells.into_iter().map(|cell| cell.text).collect::<Vec<_>>();
     Ok(TextTable {
         headers: table.headers,
-        rows: table.rows.into_iter().map(|(row, cells)| (row, texts(cells))).collect(),
+        rows: rows.into_iter().map(|(row, cells)| (row, texts(cells))).collect(),
         currencies: named,
     })
 }

@@ -10,7 +10,11 @@ const MAX_EXACT: f64 = 1e15;
 /// A text cell: on one line, without invisible characters or the markers that force a spreadsheet to treat it as text.
 /// A character that records forbid marks the cell as unreadable now, instead of failing the import later.
 pub(super) fn text_cell(raw: &str) -> Cell {
-    if raw.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+    // Records allow all of these, and normalisation leaves them as they are.
+    if raw
+        .chars()
+        .all(|c| matches!(c, ' '..='~' | '\u{c0}'..='\u{17f}' | '\u{4e00}'..='\u{9fff}'))
+    {
         return Cell::from_text(strip_text_marker(raw.trim()));
     }
     let visible = raw.chars().filter(|c| !is_invisible(*c));

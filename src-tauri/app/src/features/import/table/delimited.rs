@@ -89,9 +89,9 @@ impl CsvParser<'_> {
 
     /// Reads one record, numbered by the line it starts on.
     fn read_record(&mut self, separator: char) -> Result<()> {
-        let (row, mut column) = (self.line, 0);
+        let (row, mut column, mut text) = (self.line, 0, String::with_capacity(128));
         loop {
-            let mut text = String::new();
+            text.clear();
             if self.rest.next_if_eq(&'"').is_some() {
                 self.read_quoted(separator, &mut text)?;
             }

@@ -1,6 +1,6 @@
 //! Removes signature and remark lines below a table.
 
-use super::Cell;
+use super::Row;
 use crate::features::import::vocabulary::{self, is_han, spelling_key};
 use std::collections::BTreeMap;
 
@@ -13,8 +13,8 @@ const MIN_DATA_CELLS: usize = 3;
 
 /// Removes the lines under the last row of data that are prose or signatures, and returns their numbers. A row that may
 /// be incomplete data stays, to be refused for what it lacks. In a list `of_firms`, a few words alone are a name.
-pub(super) fn remove(rows: &mut BTreeMap<u32, Vec<Cell>>, of_firms: bool) -> Vec<u32> {
-    let is_data = |cells: &[Cell]| filled_texts(cells).len() >= MIN_DATA_CELLS && !is_labelled(&filled_texts(cells));
+pub(super) fn remove(rows: &mut BTreeMap<u32, Row>, of_firms: bool) -> Vec<u32> {
+    let is_data = |cells: &Row| filled_texts(cells).len() >= MIN_DATA_CELLS && !is_labelled(&filled_texts(cells));
     let Some((&last, _)) = rows.iter().rev().find(|(_, cells)| is_data(cells)) else {
         return Vec::new();
     };
@@ -32,12 +32,8 @@ pub(super) fn remove(rows: &mut BTreeMap<u32, Vec<Cell>>, of_firms: bool) -> Vec
     removed
 }
 
-fn filled_texts(cells: &[Cell]) -> Vec<&str> {
-    cells
-        .iter()
-        .map(|cell| cell.text.as_str())
-        .filter(|text| !text.is_empty())
-        .collect()
+fn filled_texts(cells: &Row) -> Vec<&str> {
+    cells.texts().filter(|text| !text.is_empty()).collect()
 }
 
 fn has_digit(text: &str) -> bool {

@@ -2,7 +2,7 @@
 //! data.
 
 use super::lines::{MergedCells, RawSheet};
-use super::{Cell, FileNote, MAX_CELLS, ReadOptions, Table, TableSource, deduplicate, footer, join_names};
+use super::{Cell, FileNote, MAX_CELLS, ReadOptions, Row, Table, TableSource, deduplicate, footer, join_names};
 use crate::error::{ErrorCode, Result};
 use crate::features::import::fields::SheetKind;
 use crate::features::import::{status_layout, vocabulary};
@@ -22,15 +22,16 @@ pub(super) fn locate_table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Re
     let found = find_header_row(&lines, choices)?;
     let (top, bottom) = header_row_range(&lines, found, choices);
     let mut headers = if top == bottom {
-        cell_texts(lines.row(top))
+        cell_texts(&lines.row(top))
     } else {
         join_header_rows(&lines, top, bottom)
     };
-    let repeated = [lines.row(top).to_vec(), lines.row(bottom).to_vec()];
+    let repeated = [lines.row(top), lines.row(bottom)];
     let titles = join_names(lines.rows.range(..top).map(|(row, _)| row.to_string()));
     lines.rows.retain(|row, _| *row > bottom);
     let mut skipped = Vec::new();
     lines.rows.retain(|row, cells| {
+        let cells = &cells.cells();
         let skip = is_total(cells) || is_divider(cells) || repeated.contains(cells);
         skipped.extend(skip.then(|| row.to_string()));
         !skip
@@ -46,7 +47,7 @@ pub(super) fn locate_table(mut lines: RawSheet, choices: &ReadOptions<'_>) -> Re
             cell_name(merge.rows.1, column)
         )
     }));
-    let width = lines.rows.values().map(Vec::len).max();
+    let width = lines.rows.values().map(Row::width).max();
     let width = width.ok_or(ErrorCode::ImportEmpty)?;
     headers.resize(width.max(headers.len()), String::new());
     let notes = [
@@ -115,7 +116,9 @@ fn find_header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32> {
         let empty = || ErrorCode::ImportNoSuchRow.at("header_row").with("value", row);
         return lines.rows.contains_key(&row).then_some(row).ok_or_else(empty);
     }
-    let top = || lines.rows.iter().take(HEADER_SEARCH_ROWS);
+    let leading = lines.rows.iter().take(HEADER_SEARCH_ROWS);
+    let leading: Vec<(u32, Vec<Cell>)> = leading.map(|(row, cells)| (*row, cells.cells())).collect();
+    let top = || leading.iter().map(|(row, cells)| (row, cells));
     let widest = top().map(|(_, cells)| filled_cells(cells).count()).max().unwrap_or(0);
     let wide = top().find(|(_, cells)| filled_cells(cells).count() * 2 > widest);
     let (wide, _) = wide.ok_or(ErrorCode::ImportEmpty)?;
@@ -147,7 +150,7 @@ fn header_row_range(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u
     ];
     // A mapping that names the columns by one row alone keeps its meaning.
     let preserves_mapping = |(top, bottom): &(u32, u32)| {
-        !choices.mapping_applies(&deduplicate(cell_texts(lines.row(row))))
+        !choices.mapping_applies(&deduplicate(cell_texts(&lines.row(row))))
             || choices.mapping_applies(&deduplicate(join_header_rows(lines, *top, *bottom)))
     };
     let mut pairs = pairs.into_iter().flatten();
@@ -158,7 +161,8 @@ fn header_row_range(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u
 
 /// Whether two rows are one header: in two languages, or with units or subheadings below.
 fn is_two_row_header(lines: &RawSheet, top: u32, bottom: u32) -> bool {
-    let (upper, lower) = (lines.row(top), lines.row(bottom));
+    let rows = [lines.row(top), lines.row(bottom)];
+    let (upper, lower) = (rows[0].as_slice(), rows[1].as_slice());
     let is_label = |cell: &Cell| !cell.is_numeric && !cell.text.starts_with(|c: char| c.is_ascii_digit());
     if filled_cells(upper).count() < 2
         || lower.is_empty()
@@ -193,7 +197,7 @@ fn is_two_row_header(lines: &RawSheet, top: u32, bottom: u32) -> bool {
 
 /// One name for each column of a header of two rows: the first way to put them together that is known, else both.
 fn join_header_rows(lines: &RawSheet, top: u32, bottom: u32) -> Vec<String> {
-    let text = |row: u32, column: usize| lines.row(row).get(column).map_or("", |cell| cell.text.as_str());
+    let text = |row: u32, column: usize| lines.rows.get(&row).map_or("", |cells| cells.text(column));
     let mut group = "";
     let name = |column: usize| {
         let (own, lower) = (text(top, column), text(bottom, column));
@@ -260,7 +264,8 @@ fn fill_down(lines: &mut RawSheet) -> Result<Vec<MergedCells>> {
     let (mut used, mut count) = (Vec::new(), 0_usize);
     for merge in std::mem::take(&mut lines.merges) {
         let ((top, bottom), column) = (merge.rows, merge.column);
-        let Some(cell) = lines.row(top).get(column).filter(|cell| !cell.text.is_empty()).cloned() else {
+        let cell = lines.rows.get(&top).and_then(|cells| cells.get(column));
+        let Some(cell) = cell.filter(|cell| !cell.text.is_empty()) else {
             continue;
         };
         let below = lines.rows.range(top..=bottom).skip(1);

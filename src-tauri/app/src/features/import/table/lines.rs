@@ -1,14 +1,17 @@
 //! Sparse storage for a sheet's raw rows, with size limits enforced while reading.
 
-use super::{Cell, MAX_CELLS, MAX_COLUMNS, MAX_ROWS, MAX_TEXT_BYTES};
+use super::{Cell, MAX_CELLS, MAX_COLUMNS, MAX_ROWS, MAX_TEXT_BYTES, Row};
 use crate::error::{ErrorCode, Result};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// Bounds the work for cells that come out of order or are merged, each of which rewrites its row.
+const MAX_REWRITTEN_BYTES: usize = 16 * MAX_TEXT_BYTES;
 
 /// The raw rows of a sheet.
 #[derive(Default)]
 pub(super) struct RawSheet {
     /// Line or row of the sheet, from 1 → cells from the first column.
-    pub(super) rows: BTreeMap<u32, Vec<Cell>>,
+    pub(super) rows: BTreeMap<u32, Row>,
     /// Merged cells.
     pub(super) merges: Vec<MergedCells>,
     /// Row and column of formulas that were saved without a value.
@@ -19,6 +22,7 @@ pub(super) struct RawSheet {
     pub(super) separator: Option<char>,
     cells: usize,
     text: usize,
+    rewritten: usize,
 }
 
 /// Merged cells: the first and last row, from 1, and the first column, from 0.
@@ -50,25 +54,28 @@ impl RawSheet {
             let error = ErrorCode::ImportTooWide.with("expected", MAX_COLUMNS);
             return Err(error.with("value", column.saturating_add(1)));
         }
+        if let Some(mut last) = self.rows.last_entry().filter(|last| *last.key() < row) {
+            // A copy has no spare capacity.
+            last.insert(last.get().clone());
+        }
         let rows = self.rows.len();
         let line = self.rows.entry(row).or_default();
-        if line.is_empty() && rows > MAX_ROWS {
+        if line.width() == 0 && rows > MAX_ROWS {
             return Err(ErrorCode::ImportTooLong.with("expected", MAX_ROWS));
         }
-        if line.len() <= column {
-            self.cells = self.cells.saturating_add(column + 1 - line.len());
-            line.resize(column + 1, Cell::default());
+        if column < line.width() {
+            let bytes = line.text_bytes() + line.width() * size_of::<Cell>();
+            self.rewritten = self.rewritten.saturating_add(bytes);
         }
+        self.cells = self.cells.saturating_add((column + 1).saturating_sub(line.width()));
         self.text = self.text.saturating_add(cell.text.len());
-        if let Some(place) = line.get_mut(column) {
-            *place = cell;
-        }
         if self.cells > MAX_CELLS {
             return Err(ErrorCode::ImportTooManyCells.with("expected", MAX_CELLS));
         }
-        if self.text > MAX_TEXT_BYTES {
+        if self.text > MAX_TEXT_BYTES || self.rewritten > MAX_REWRITTEN_BYTES {
             return Err(ErrorCode::ImportTooMuchText.with("expected", MAX_TEXT_BYTES));
         }
+        line.put(column, &cell);
         Ok(())
     }
 
@@ -87,16 +94,16 @@ impl RawSheet {
     }
 
     /// The cells of a row; none of an empty one.
-    pub(super) fn row(&self, row: u32) -> &[Cell] {
-        self.rows.get(&row).map_or(&[], Vec::as_slice)
+    pub(super) fn row(&self, row: u32) -> Vec<Cell> {
+        self.rows.get(&row).map(Row::cells).unwrap_or_default()
     }
 
     /// Removes the columns in front that are empty in every row, and returns how many they were.
     pub(super) fn trim_margin(&mut self) -> usize {
-        let first = |cells: &Vec<Cell>| cells.iter().position(|cell| !cell.text.is_empty());
+        let first = |cells: &Row| cells.texts().position(|text| !text.is_empty());
         let margin = self.rows.values().filter_map(first).min().unwrap_or(0);
         for cells in self.rows.values_mut() {
-            cells.drain(..margin.min(cells.len()));
+            cells.remove_margin(margin);
         }
         self.merges.retain(|merge| merge.column >= margin);
         self.merges.iter_mut().for_each(|merge| merge.column -= margin);

@@ -9,6 +9,7 @@ mod layout;
 mod lines;
 mod ods;
 pub(crate) mod raw;
+mod row;
 mod workbook;
 mod xls;
 mod xlsx;
@@ -16,6 +17,7 @@ mod xlsx_hidden;
 
 pub(super) use encoding::is_binary;
 pub(super) use ods::{attribute, xml_reader};
+pub(crate) use row::Row;
 pub(super) use workbook::is_workbook;
 
 use super::fields::SheetKind;
@@ -42,7 +44,7 @@ pub(crate) struct Table {
     /// Headers, made unique: a second `Name` is `Name (2)`.
     pub(crate) headers: Vec<String>,
     /// Rows that are not empty, with their number in the sheet: the row of a spreadsheet, the line of a text.
-    pub(crate) rows: Vec<(u32, Vec<Cell>)>,
+    pub(crate) rows: Vec<(u32, Row)>,
     /// How it was located in its file.
     pub(crate) source: TableSource,
 }
@@ -163,9 +165,9 @@ pub(crate) fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
     let mut table = layout::locate_table(lines, choices)?;
     table.source.encoding = Some(decoded.encoding.name());
     if decoded.guessed {
-        let mut cells = table.rows.iter().flat_map(|(_, cells)| cells);
-        let example = cells.find(|cell| !cell.text.is_ascii());
-        let example = example.map(|cell| format!(" (“{}”)", cell.text.chars().take(60).collect::<String>()));
+        let mut texts = table.rows.iter().flat_map(|(_, cells)| cells.texts());
+        let example = texts.find(|text| !text.is_ascii());
+        let example = example.map(|text| format!(" (“{}”)", text.chars().take(60).collect::<String>()));
         table.source.notes.push(FileNote {
             code: "import.encoding-guessed",
             value: format!("{}{}", decoded.encoding.name(), example.unwrap_or_default()),
@@ -230,11 +232,7 @@ mod tests {
     }
 
     fn cell_texts(table: &Table) -> Vec<Vec<&str>> {
-        table
-            .rows
-            .iter()
-            .map(|(_, cells)| cells.iter().map(|cell| cell.text.as_str()).collect())
-            .collect()
+        table.rows.iter().map(|(_, cells)| cells.texts().collect()).collect()
     }
 
     #[test]
@@ -264,7 +262,7 @@ mod tests {
         for text in ["编号,名称\n1,被套\n2,枕?套\n", "Nr;Größe\n1;groß\n2;klein?\n"] {
             let table = broken(text);
             assert!(table.headers[1].ends_with(['称', 'e']), "{text}");
-            let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells[1].broken).collect();
+            let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells.cells()[1].broken).collect();
             assert_eq!(marks, [false, true], "{text}");
         }
         // Damaged GB 18030 text cannot be decoded.

@@ -36,5 +36,5 @@ pub(crate) fn clean_cell(text: &str) -> Cell {
 
 fn rows_of(mut sheet: RawSheet) -> Vec<Vec<Cell>> {
     sheet.trim_margin();
-    sheet.rows.into_values().collect()
+    sheet.rows.into_values().map(|row| row.cells()).collect()
 }

@@ -161,28 +161,25 @@ impl ArchiveSummary {
     }
 
     fn scan_element(&mut self, element: &BytesStart<'_>) -> Result<()> {
-        let attribute = |name: &str| {
-            element
-                .attributes()
-                .with_checks(false)
-                .flatten()
-                .filter(|one| one.key.as_ref() == name)
-                .map(|one| one.value.to_string())
-                .collect::<Vec<_>>()
+        let attribute = |name: &'static str| {
+            let mut all = element.attributes();
+            all.with_checks(false);
+            all.flatten()
+                .filter(move |one| one.key.as_ref() == name)
+                .map(|one| one.value)
         };
         self.formulas |= element.local_name().as_ref() == "f";
         self.merges |= element.local_name().as_ref() == "mergeCell";
-        self.hidden_rows |= element.local_name().as_ref() == "row"
-            && attribute("hidden").iter().any(|flag| flag == "1" || flag == "true");
+        self.hidden_rows |=
+            element.local_name().as_ref() == "row" && attribute("hidden").any(|flag| flag == "1" || flag == "true");
         match element.local_name().as_ref() {
-            "row" | "c" => attribute("r").iter().try_for_each(|text| check_reference(text)),
-            "dimension" | "mergeCell" => attribute("ref")
-                .iter()
-                .flat_map(|text| text.split(':'))
-                .try_for_each(check_reference),
+            "row" | "c" => attribute("r").try_for_each(|text| check_reference(&text)),
+            "dimension" | "mergeCell" => {
+                attribute("ref").try_for_each(|text| text.split(':').try_for_each(check_reference))
+            }
             "sst" => {
                 let declared = attribute("uniqueCount");
-                let limit = declared.iter().filter_map(|text| text.parse().ok()).max().unwrap_or(0);
+                let limit = declared.filter_map(|text| text.parse().ok()).max().unwrap_or(0);
                 check_limit(limit, MAX_SHARED_STRINGS)
             }
             "si" => {

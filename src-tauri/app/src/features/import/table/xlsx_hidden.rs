@@ -1,11 +1,12 @@
 //! Finds the hidden rows of an XLSX sheet (ECMA-376 part 1, 18.3.1.73), which calamine does not expose.
 
-use super::ods::{attribute, xml_reader};
+use super::ods::attribute;
 use super::workbook::damaged_error;
 use crate::error::Result;
+use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use std::collections::BTreeSet;
-use std::io::{Cursor, Read as _};
+use std::io::{BufReader, Cursor};
 use zip::ZipArchive;
 
 /// The rows, from 1, that are hidden or filtered out in a sheet of an archive whose size was checked.
@@ -42,15 +43,13 @@ fn for_each_element(
     tag: &str,
     mut visit: impl FnMut(&BytesStart<'_>),
 ) -> Result<()> {
-    let mut content = String::new();
-    zip.by_name(part)
-        .map_err(damaged_error)?
-        .read_to_string(&mut content)
-        .map_err(damaged_error)?;
-    let mut xml = xml_reader(&content);
+    let mut xml = Reader::from_reader(BufReader::new(zip.by_name(part).map_err(damaged_error)?));
+    xml.config_mut().allow_unmatched_ends = true;
+    let mut buffer = Vec::new();
     loop {
-        match xml.read_event().map_err(damaged_error)? {
-            Event::Start(element) if element.local_name().as_ref() == tag => visit(&element),
+        buffer.clear();
+        match xml.read_event_into(&mut buffer).map_err(damaged_error)? {
+            Event::Start(element) | Event::Empty(element) if element.local_name().as_ref() == tag => visit(&element),
             Event::Eof => return Ok(()),
             _ => {}
         }
