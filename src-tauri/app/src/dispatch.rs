@@ -379,7 +379,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             &*workspace()?,
             &app.local_store,
             name,
-            &file,
+            file,
             r#as.as_deref(),
             mapping,
             options.unwrap_or_default(),

@@ -93,6 +93,8 @@ impl ImportArgs {
             hidden_rows: Some(self.hidden_rows),
             overwrite_all: Some(self.overwrite),
             events_only: Some(self.events_only),
+            // All problems, but not with every report of progress.
+            max_problems: Some(u32::MAX),
             ..ImportOptions::default()
         }
     }
@@ -195,19 +197,23 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
         .file_name()
         .map(|name| name.to_string_lossy().into_owned())
         .unwrap_or_default();
-    let preview = client.call(json!({
+    let mut request = json!({
         "call": "import-preview",
         "name": name,
-        "file": encode_base64(&bytes),
         "as": import.kind,
         "mapping": mapping,
         "options": import.options(),
-    }))?;
-    let mut report = preview["report"].clone();
-    if !import.dry_run {
-        let id = preview["import"].as_str().unwrap_or_default();
-        report = run_import(&client, id)?;
-    }
+    });
+    request["file"] = Value::String(encode_base64(&bytes));
+    drop(bytes);
+    let mut preview = client.call(request)?;
+    let report = if import.dry_run {
+        preview["report"].take()
+    } else {
+        let id = text_field(&preview, "import");
+        drop(preview);
+        run_import(&client, &id)?
+    };
     if import.json {
         print_json(&report)?;
     } else {
@@ -238,14 +244,14 @@ fn ensure_not_halted(client: &Client) -> Result<()> {
 fn run_import(client: &Client, id: &str) -> Result<Value> {
     client.call(json!({ "call": "import-start", "import": id, "mapping": null, "mended": [] }))?;
     loop {
-        let progress = client.call(json!({ "call": "import-progress", "import": id }))?;
+        let mut progress = client.call(json!({ "call": "import-progress", "import": id }))?;
         match progress["state"].as_str() {
             Some("running") => std::thread::sleep(POLL_INTERVAL),
             Some("failed") => {
                 let error = progress["error"].clone();
                 return Err(serde_json::from_value(error).unwrap_or_else(|_| UserError::new(ErrorCode::ImportFailed)));
             }
-            _ => return Ok(progress["report"].clone()),
+            _ => return Ok(progress["report"].take()),
         }
     }
 }

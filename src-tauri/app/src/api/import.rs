@@ -7,7 +7,7 @@ use systems::shared::goods::{LocalText, Mode, Place, Unit};
 use ts_rs::TS;
 
 /// Maps column headers to field names, with optional defaults per field.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct Mapping {
     /// Column header → field.
@@ -18,7 +18,7 @@ pub struct Mapping {
 }
 
 /// A cell that the user corrected.
-#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct CorrectedCell {
     /// Row of the sheet: 2 is the first below the header.
@@ -60,6 +60,9 @@ pub struct ImportOptions {
     pub events_only: Option<bool>,
     /// Language of the report; none: that of the settings.
     pub language: Option<String>,
+    /// List each code of a problem for this many rows, and none while the import runs; the other rows are counted.
+    /// None: list all.
+    pub max_problems: Option<u32>,
 }
 
 /// A column that can be read in more than one way, or a field such as `mode` or `currency` that rows leave out.
@@ -238,6 +241,14 @@ pub struct ImportReport {
     pub refused: Vec<RowProblem>,
     /// Warnings about accepted ones.
     pub doubtful: Vec<RowProblem>,
+    /// The rejected rows that `max_problems` leaves out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<UnlistedRows>>", optional)]
+    pub unlisted_refused: Vec<UnlistedRows>,
+    /// The rows with warnings that `max_problems` leaves out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<UnlistedRows>>", optional)]
+    pub unlisted_doubtful: Vec<UnlistedRows>,
     /// When this exact file was imported before, if it was.
     pub already_imported: Option<String>,
     /// Notes on the file as a whole; absent if there are none.
@@ -252,6 +263,15 @@ pub struct ImportReport {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub goods: Option<Box<super::EventGoodsReport>>,
+}
+
+/// Rows whose problems are counted but not listed.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct UnlistedRows {
+    /// The codes that each of them has.
+    pub codes: Vec<String>,
+    /// Their number.
+    pub rows: u32,
 }
 
 /// A problem with a row.

@@ -65,7 +65,7 @@ impl<'a> Composer<'a> {
     }
 
     /// A subject's entry once the outbox is confirmed.
-    fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
+    pub(crate) fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         let pending = match self.pending.get() {
             Some(pending) => pending,
             None => {

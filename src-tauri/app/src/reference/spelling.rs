@@ -29,5 +29,13 @@ pub(crate) fn tokenize(text: &str) -> Vec<String> {
 
 /// A key shared by all spellings of a term: `HS-Code`, `HSCode` and `hs code` have the same one.
 pub(crate) fn spelling_key(text: &str) -> String {
+    // Most texts need no normalisation.
+    if text
+        .chars()
+        .all(|c| c.is_ascii() || matches!(c, '\u{4e00}'..='\u{9fff}'))
+    {
+        let letters = text.chars().filter(|c| !c.is_ascii() || c.is_ascii_alphanumeric());
+        return letters.map(|c| c.to_ascii_lowercase()).collect();
+    }
     tokenize(text).concat()
 }

@@ -1,7 +1,7 @@
 //! Imports an EPCIS document that another system has sent, without a preview.
 
-use super::run::{self, ImportJob};
-use super::{ImportContent, ImportFile};
+use super::job::ImportJob;
+use super::{ImportContent, ImportFile, run};
 use crate::api::{EventGoodsState, ImportOptions, ImportReport, Mapping, RowProblem};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};

@@ -3,6 +3,7 @@
 
 use super::dates::{self, DateOrder, ParsedDate};
 use super::fields::{self, CellType, Field, SheetKind};
+use super::places::{Memo, ParsedPlace};
 use super::table::Table;
 use super::values::{self, DecimalMark};
 use super::years::YearInference;
@@ -35,6 +36,10 @@ pub(super) struct Conventions {
     pub(super) mass_units: BTreeMap<&'static str, i128>,
     /// Fields whose places are UN/LOCODEs.
     pub(super) locode_fields: BTreeSet<&'static str>,
+    /// The places read in columns without and with codes.
+    places: [Memo<ParsedPlace>; 2],
+    /// The names in each list of stops.
+    pub(super) stops: Memo<Option<Vec<String>>>,
     /// Questions about the columns that remain ambiguous.
     pub(super) questions: Vec<ImportQuestion>,
 }
@@ -56,6 +61,8 @@ impl Conventions {
             mode: questions::chosen_mode(options),
             mass_units: BTreeMap::new(),
             locode_fields: BTreeSet::new(),
+            places: Default::default(),
+            stops: Memo::default(),
             questions: Vec::new(),
         };
         let (mut dates, mut numbers, mut date_columns) = (DatesByField::new(), Vec::new(), Vec::new());
@@ -106,6 +113,11 @@ impl Conventions {
         }
         conventions.collect_years(table, &dates);
         conventions
+    }
+
+    /// Like [`places::parse`].
+    pub(super) fn place(&self, text: &str, codes: bool) -> ParsedPlace {
+        self.places[usize::from(codes)].get(text, || places::parse(text, codes))
     }
 
     /// Resolves a parsed date with the date order of its column.

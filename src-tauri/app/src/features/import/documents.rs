@@ -28,7 +28,7 @@ const BATCH_ROWS: usize = 100;
 const REFUSED_WHOLE: &str = "import.refused-whole";
 
 /// Builds a document's records. It runs again just before signing, because a packing depends on the stock of the moment.
-pub(super) type Build = Box<dyn Fn(&Workspace) -> Result<Vec<Change>>>;
+pub(super) type Build = Box<dyn Fn(&Workspace) -> Result<Vec<Change>> + Send>;
 
 /// What the rows of one partner, lot, order or packing list come to.
 #[derive(Default)]
@@ -121,7 +121,7 @@ pub(super) fn plan(
     let (mut values, mut unchecked, mut remarks) = (ImportValues::default(), Vec::new(), Vec::new());
     let (mut rows, hidden) = (Vec::new(), Remark::new("", "", "import.row-hidden"));
     for (number, cells) in &reader.table.rows {
-        match context.file.options.hidden_rows != Some(true) && reader.table.source.hidden.contains(number) {
+        match reader.skips(*number) {
             true => report.doubtful.push(row_problem(*number, "", &hidden, language)),
             false => rows.push(reader.row(*number, cells)),
         }

@@ -16,6 +16,8 @@ use crate::query::amendment;
 use crate::query::pending::{PendingSubject, PendingView};
 use crate::records::subjects::created_subjects;
 use ledger::Subject;
+use parking_lot::Mutex;
+use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::logistics::plan::plan_of;
 use systems::logistics::state::Stage;
@@ -41,14 +43,11 @@ pub(super) fn reconcile(
     workspace: &Workspace,
     file: &ImportFile,
     rows: Vec<ValidRow>,
+    directory: &Mutex<PartnerDirectory>,
     language: Language,
     report: &mut ImportReport,
-) -> Result<(Vec<ValidRow>, Vec<ExistingRow>)> {
+) -> Result<(Vec<ValidRow>, Vec<ExistingRow>, ReconcileSummary)> {
     let (party, pending) = (workspace.party(), PendingView::new(workspace));
-    let mut directory = match rows.iter().any(|row| !row.partners.is_empty()) {
-        true => PartnerDirectory::load(workspace, language)?,
-        false => PartnerDirectory::default(),
-    };
     let mut reconciler = Reconciler {
         workspace,
         file,
@@ -66,7 +65,9 @@ pub(super) fn reconcile(
         let current = found
             .as_ref()
             .and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
-        let ambiguous = directory.resolve(&mut row, current.as_ref().and_then(plan_of), language)?;
+        let ambiguous = directory
+            .lock()
+            .resolve(&mut row, current.as_ref().and_then(plan_of), language)?;
         report.doubtful.extend(ambiguous);
         // For scripts, the first ETA is the date promised to the customer; later ones do not change it.
         if let Payload::ShipmentPlanned(plan) = &mut row.payload
@@ -96,8 +97,7 @@ pub(super) fn reconcile(
     }
     let has_cargo = |row: &ValidRow| plan_of(&row.payload).is_some_and(|plan| plan.cargo.is_some());
     reconciler.summary.cargo_is_public = workspace.is_alliance() && remaining.iter().any(has_cargo);
-    report.notes.extend(reconciler.summary.notes(language));
-    Ok((remaining, reconciler.existing))
+    Ok((remaining, reconciler.existing, reconciler.summary))
 }
 
 /// One pass over the rows of a file.
@@ -131,19 +131,24 @@ impl Reconciler<'_> {
             row.warnings.clear();
             return Ok(false);
         }
-        let history = FieldHistory::load(self.workspace, found, &amendment)?;
+        let mut history = FieldHistory::load_private(self.workspace, found)?;
         let mut incoming = field_values::private_values(&row.private);
         incoming.extend(field_values::public_values(&row.payload));
         let mut stored = field_values::private_values(&history.current_private);
         stored.extend(field_values::public_values(&amendment));
         self.note_emptied_columns(row, &incoming, &stored);
         let delivered = matches!(&*found.entry.state, State::Shipment(state) if state.stage == Stage::Delivered);
-        existing.changes = apply_and_diff(&history, &mut amendment, row, &self.file.options, delivered);
+        let is_stored = |(field, value): (&String, &Value)| history.current_private.get(field) == Some(value);
+        if !row.private.iter().all(is_stored) || !amend::apply(row, &mut amendment.clone(), &[]).is_empty() {
+            history.load_public(self.workspace, found, &amendment)?;
+            existing.changes = apply_and_diff(&history, &mut amendment, row, &self.file.options, delivered);
+        }
         let [applied, conflicts] =
             [true, false].map(|applied| change_labels(&existing.changes, applied, self.language));
         self.summary.unchanged += u32::from(existing.changes.is_empty());
-        let conflicts = conflicts.map(|labels| format!("{} ({labels})", row.id));
-        self.summary.edited.extend(conflicts);
+        if let Some(labels) = conflicts {
+            self.summary.edited.push(format!("{} ({labels})", row.id));
+        }
         self.existing.push(existing);
         let Some(labels) = applied else {
             row.warnings.retain(|warning| {
@@ -205,37 +210,72 @@ fn change_labels(changes: &[ImportChange], applied: bool, language: Language) ->
     (!labels.is_empty()).then(|| labels.join(", "))
 }
 
+/// The first entries of a list, and the number of the others.
+#[derive(Default)]
+struct ShortList {
+    first: Vec<String>,
+    more: usize,
+}
+
+impl ShortList {
+    fn push(&mut self, entry: String) {
+        match self.first.len() < MAX_LISTED {
+            true => self.first.push(entry),
+            false => self.more += 1,
+        }
+    }
+
+    fn append(&mut self, later: Self) {
+        later.first.into_iter().for_each(|entry| self.push(entry));
+        self.more += later.more;
+    }
+
+    fn join(&self, separator: &str) -> Option<String> {
+        let more = (self.more > 0).then(|| format!("… +{}", self.more));
+        let listed: Vec<String> = self.first.iter().cloned().chain(more).collect();
+        (!listed.is_empty()).then(|| listed.join(separator))
+    }
+}
+
 /// Data for the notes that cover the whole file.
 #[derive(Default)]
-struct ReconcileSummary {
+pub(super) struct ReconcileSummary {
     unchanged: u32,
     /// Each row's number with its fields that differ.
-    amended: Vec<String>,
-    edited: Vec<String>,
+    amended: ShortList,
+    edited: ShortList,
     /// The numbers of cancelled shipments and archived products.
-    inactive: Vec<String>,
+    inactive: ShortList,
     /// Field → the numbers of the rows in which it is empty although a value is stored.
-    emptied: BTreeMap<String, Vec<String>>,
+    emptied: BTreeMap<String, ShortList>,
     reduced: bool,
     cargo_is_public: bool,
 }
 
 impl ReconcileSummary {
-    fn notes(&self, language: Language) -> impl Iterator<Item = ImportNote> {
-        let list = |rows: &[String], separator: &str| {
-            let more = (rows.len() > MAX_LISTED).then(|| format!("… +{}", rows.len() - MAX_LISTED));
-            let listed: Vec<String> = rows.iter().take(MAX_LISTED).cloned().chain(more).collect();
-            (!rows.is_empty()).then(|| listed.join(separator))
-        };
-        let emptied = self.emptied.iter();
-        let emptied: Vec<String> = emptied
-            .filter_map(|(field, rows)| Some(format!("{} ({})", field_label(field, language), list(rows, ", ")?)))
-            .collect();
+    pub(super) fn append(&mut self, later: Self) {
+        self.unchanged += later.unchanged;
+        self.amended.append(later.amended);
+        self.edited.append(later.edited);
+        self.inactive.append(later.inactive);
+        for (field, rows) in later.emptied {
+            self.emptied.entry(field).or_default().append(rows);
+        }
+        self.reduced |= later.reduced;
+        self.cargo_is_public |= later.cargo_is_public;
+    }
+
+    pub(super) fn notes(&self, language: Language) -> impl Iterator<Item = ImportNote> {
+        let mut emptied = ShortList::default();
+        for (field, rows) in &self.emptied {
+            let rows = rows.join(", ").unwrap_or_default();
+            emptied.push(format!("{} ({rows})", field_label(field, language)));
+        }
         let notes = [
-            ("import.rows-amended", list(&self.amended, "; ")),
-            ("import.rows-edited", list(&self.edited, "; ")),
-            ("import.rows-inactive", list(&self.inactive, ", ")),
-            ("import.cells-emptied", list(&emptied, "; ")),
+            ("import.rows-amended", self.amended.join("; ")),
+            ("import.rows-edited", self.edited.join("; ")),
+            ("import.rows-inactive", self.inactive.join(", ")),
+            ("import.cells-emptied", emptied.join("; ")),
             (
                 "import.rows-unchanged",
                 (self.unchanged > 0).then(|| self.unchanged.to_string()),

@@ -26,23 +26,40 @@ pub(super) struct FieldHistory {
 impl FieldHistory {
     /// Loads the history. `current` holds the present details, including an ETA that an exception may have set.
     pub(super) fn load(workspace: &Workspace, found: &PendingSubject, current: &Payload) -> Result<Self> {
+        let mut history = Self::load_private(workspace, found)?;
+        history.load_public(workspace, found, current)?;
+        Ok(history)
+    }
+
+    /// Loads the private fields alone, which is enough to tell that a row changes nothing.
+    pub(super) fn load_private(workspace: &Workspace, found: &PendingSubject) -> Result<Self> {
         let mut history = Self::default();
         for record in &found.records {
-            let is_plan = plan_of(&record.payload).is_some();
-            if is_plan || record.payload.product().is_some() || record.payload.partner().is_some() {
-                let by_hand = source_file(workspace, Some(record))?.is_none();
-                history
-                    .public
-                    .push((field_values::public_values(&record.payload), by_hand));
-            }
-            if is_plan || record.payload.product().is_some() {
+            if plan_of(&record.payload).is_some() || record.payload.product().is_some() {
                 let fields = private::readable_fields(workspace, &record.stored.record.id())?;
                 history.private.push(field_values::private_values(&fields));
                 history.current_private.extend(fields);
             }
         }
-        history.public.push((field_values::public_values(current), true));
         Ok(history)
+    }
+
+    /// Loads the rest.
+    pub(super) fn load_public(
+        &mut self,
+        workspace: &Workspace,
+        found: &PendingSubject,
+        current: &Payload,
+    ) -> Result<()> {
+        for record in &found.records {
+            let payload = &record.payload;
+            if plan_of(payload).is_some() || payload.product().is_some() || payload.partner().is_some() {
+                let by_hand = source_file(workspace, Some(record))?.is_none();
+                self.public.push((field_values::public_values(payload), by_hand));
+            }
+        }
+        self.public.push((field_values::public_values(current), true));
+        Ok(())
     }
 
     /// The fields whose last change did not come from a file.

@@ -3,6 +3,7 @@
 mod amend;
 pub(crate) mod capture;
 mod cells;
+mod check;
 mod container;
 mod context;
 mod conventions;
@@ -20,6 +21,7 @@ mod fields;
 mod groups;
 mod history;
 mod immutable_fields;
+mod job;
 mod legs;
 pub(crate) mod logger;
 mod lot;
@@ -32,10 +34,13 @@ mod packing_rows;
 mod partners;
 pub(crate) mod pasted;
 mod places;
+mod plan;
 mod preview;
+mod problems;
 mod product;
 mod profile;
 mod questions;
+mod ready;
 mod route;
 mod rows;
 mod run;
@@ -47,6 +52,7 @@ mod status_layout;
 mod status_sheet;
 mod status_words;
 mod streets;
+mod survey;
 pub(crate) mod table;
 pub mod template;
 pub(crate) mod terms;
@@ -58,9 +64,10 @@ mod vocabulary;
 mod years;
 mod zones;
 
+pub(crate) use job::stop_all;
+
 use crate::api::{
-    CorrectedCell, ImportOptions, ImportPreview, ImportProgress, ImportValues, Mapping, RowProblem, SourceFile,
-    StatusEvent,
+    CorrectedCell, ImportOptions, ImportPreview, ImportProgress, Mapping, RowProblem, SourceFile, StatusEvent,
 };
 use crate::core::convert::decode_base64;
 use crate::core::import_history::{IMPORTED_NAMESPACE, MAPPINGS_NAMESPACE, SOURCES_NAMESPACE};
@@ -73,11 +80,10 @@ use crate::query::views;
 use chrono::{DateTime, NaiveDate};
 use detect::DetectedFile;
 use fields::SheetKind;
+use job::{ImportJob, PlanBasis};
 use ledger::{Hash, Party, Subject};
 use node::LocalStore;
-use parking_lot::Mutex;
 use rows::{Importer, Remark};
-use run::ImportJob;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -88,11 +94,6 @@ use table::{ReadOptions, Table};
 pub(crate) const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
 /// Rows shown as a sample.
 const SAMPLE_ROWS: usize = 20;
-/// Maximum import jobs retained for later queries.
-const MAX_JOBS: usize = 8;
-
-/// Previewed or started import jobs, oldest first.
-type ImportJobs = Mutex<Vec<(String, Arc<ImportJob>)>>;
 
 /// A parsed import file.
 #[derive(Clone)]
@@ -150,12 +151,13 @@ pub(crate) fn preview(
     workspace: &Workspace,
     settings_store: &LocalStore,
     name: String,
-    file: &str,
+    file: String,
     kind: Option<&str>,
     mapping: Option<Mapping>,
     options: ImportOptions,
 ) -> Result<ImportPreview> {
-    let bytes = decode_base64(file, "file")?;
+    let bytes = decode_base64(&file, "file")?;
+    drop(file);
     if bytes.len() > MAX_FILE_BYTES {
         return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
     }
@@ -168,32 +170,27 @@ pub(crate) fn preview(
         encoding: options.encoding.as_deref(),
         header_row: options.header_row,
     };
-    let file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
+    let mut file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
+    job::make_room(workspace, &mut file);
     let language = match &options.language {
         Some(tag) => Language::from_locale(tag),
         None => language(settings_store)?,
     };
-    let corrections = options.corrections.as_deref().filter(|_| file.content.is_status());
-    let plan = run::plan_import(workspace, &file, corrections.unwrap_or_default(), language)?;
-    let values = match (&file.content, options.corrections.as_deref()) {
-        (ImportContent::Epcis(_), _) => None,
-        (content, _) if content.is_status() => None,
-        (_, None | Some([])) => Some(preview::preview_values(workspace, &plan)?),
-        (_, Some(cells)) => Some(preview::preview_values(
-            workspace,
-            &run::plan_import(workspace, &file, cells, language)?,
-        )?),
+    let corrections = options.corrections.as_deref().unwrap_or_default();
+    let basis = PlanBasis::now(workspace, &file, corrections)?;
+    let mut plan = plan::plan_import(workspace, &file, corrections, language)?;
+    let values = plan.values.take();
+    // The report of a table is that of the file itself, so that a corrected cell can be corrected again.
+    let uncorrected = match values.is_some() && !corrections.is_empty() {
+        true => Some(plan::plan_import(workspace, &file, &[], language)?),
+        false => None,
     };
-    let id = hex::encode(node::random::<8>()?);
-    let job = Arc::new(ImportJob::new(file.clone(), language, plan.ready_count()));
-    let imports = workspace.extension::<ImportJobs>();
-    let mut imports = imports.lock();
-    if imports.len() >= MAX_JOBS {
-        let done = imports.iter().position(|(_, job)| !job.is_running()).unwrap_or(0);
-        imports.remove(done);
-    }
-    imports.push((id.clone(), job));
-    Ok(build_preview(id, &file, plan, values))
+    let reported = uncorrected.as_ref().unwrap_or(&plan);
+    let mut preview = build_preview(&file, reported);
+    let job = ImportJob::new(file, language, reported.ready_count());
+    *job.plan.lock() = basis.map(|basis| (basis, plan));
+    (preview.import, preview.values) = (job::add(workspace, job)?, values);
+    Ok(preview)
 }
 
 /// Parses a file with a detected type and mapping, without validating it against a ledger. Rows that mean nothing
@@ -235,12 +232,18 @@ pub(crate) fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImpor
         status::read_standalone(&table, &mapping, &importer)?;
     }
     let reader = rows::SheetReader::new(sheet, &table, &mapping, &[], &options, &importer);
-    let read = rows::read(&reader, &options, &importer);
-    Ok(ParsedImport {
+    let survey = survey::Survey::of(&reader);
+    let mut parsed = ParsedImport {
         lines: table.rows.len(),
-        valid: read.valid.into_iter().map(|valid| valid.payload).collect(),
-        errors: read.invalid.len(),
-    })
+        valid: Vec::new(),
+        errors: 0,
+    };
+    for section in &survey.sections {
+        let read = rows::read(&reader, &survey, section, &importer);
+        parsed.valid.extend(read.valid.into_iter().map(|valid| valid.payload));
+        parsed.errors += read.invalid.len();
+    }
+    Ok(parsed)
 }
 
 fn parse_file(
@@ -375,12 +378,8 @@ fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option
     Ok(stored.and_then(|value| value.get("when")?.as_str().map(str::to_owned)))
 }
 
-fn build_preview(
-    import: String,
-    file: &ImportFile,
-    plan: run::ImportPlan,
-    values: Option<ImportValues>,
-) -> ImportPreview {
+/// The preview without its id and values.
+fn build_preview(file: &ImportFile, plan: &plan::ImportPlan) -> ImportPreview {
     let (columns, fields, sample) = match &file.content {
         ImportContent::Epcis(_) | ImportContent::Events(_) => (Vec::new(), Vec::new(), Vec::new()),
         ImportContent::Sheet(sheet, table) => {
@@ -409,15 +408,15 @@ fn build_preview(
         sheet: source.and_then(|source| source.sheet.clone()),
         encoding: source.and_then(|source| source.encoding).map(str::to_owned),
         header_row: source.map(|source| source.header_row),
-        import,
+        import: String::new(),
         r#as: file.content.name().to_owned(),
         columns,
         fields,
         mapping: file.mapping.clone(),
         sample,
-        report: plan.report,
-        values,
-        questions: plan.questions,
+        report: problems::limited(&plan.report, file.options.max_problems),
+        values: None,
+        questions: plan.questions.clone(),
     }
 }
 
@@ -428,7 +427,7 @@ pub(crate) fn start(
     mapping: Option<Mapping>,
     corrections: Vec<CorrectedCell>,
 ) -> Result<ImportProgress> {
-    let job = find_job(workspace, import)?;
+    let job = job::find(workspace, import)?;
     let mapping = mapping.map(table::normalize_mapping);
     if let (Some(mapping), ImportContent::Sheet(sheet, table)) = (&mapping, &job.file().content) {
         check_mapping(*sheet, &table.headers, mapping)?;
@@ -446,33 +445,15 @@ pub(crate) fn start(
 
 /// The progress of an import.
 pub(crate) fn progress(workspace: &Workspace, import: &str) -> Result<ImportProgress> {
-    Ok(find_job(workspace, import)?.progress())
+    Ok(job::find(workspace, import)?.progress())
 }
 
 /// Cancels an import after the current batch and waits for it to stop.
 pub(crate) fn cancel(workspace: &Workspace, import: &str) -> Result<ImportProgress> {
-    let job = find_job(workspace, import)?;
+    let job = job::find(workspace, import)?;
     job.cancel();
     job.join();
     Ok(job.progress())
-}
-
-/// Stops all imports before the ledger is closed.
-pub(crate) fn stop_all(workspace: &Workspace) {
-    let jobs = std::mem::take(&mut *workspace.extension::<ImportJobs>().lock());
-    for (_, job) in jobs {
-        job.cancel();
-        job.join();
-    }
-}
-
-fn find_job(workspace: &Workspace, import: &str) -> Result<Arc<ImportJob>> {
-    let imports = workspace.extension::<ImportJobs>();
-    let imports = imports.lock();
-    let found = imports.iter().find(|(id, _)| id == import);
-    found
-        .map(|(_, job)| Arc::clone(job))
-        .ok_or_else(|| ErrorCode::ImportGone.at("import"))
 }
 
 /// The importing party, which must be registered, and today's date.

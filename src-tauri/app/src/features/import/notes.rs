@@ -1,7 +1,8 @@
 //! Builds the report's notes on how a file was read, so that nothing is skipped silently.
 
+use super::check::{ALREADY_EXISTS, CheckedRows};
+use super::existing::ExistingRow;
 use super::rows::Remark;
-use super::run::{ALREADY_EXISTS, ImportPlan};
 use super::table::{self, Table};
 use super::{ImportContent, ImportFile};
 use crate::api::{CorrectedCell, ImportNote, ImportReport, Mapping, RowProblem};
@@ -93,13 +94,12 @@ pub(super) fn from_cell_remarks(remarks: &[Remark], mapping: &Mapping, language:
 }
 
 /// Makes each duplicate-number error name the earlier row with that number.
-pub(super) fn explain_duplicates(plan: &mut ImportPlan, language: Language) {
-    let ready = plan.ready.iter().map(|row| (row.id.as_str(), row.row));
+pub(super) fn explain_duplicates(checked: &mut CheckedRows, existing: &[ExistingRow], language: Language) {
+    let ready = checked.ready.iter().map(|row| (row.id.as_str(), row.row));
     let first: BTreeMap<&str, u32> = ready
-        .chain(plan.existing.iter().map(|row| (row.id.as_str(), row.row)))
+        .chain(existing.iter().map(|row| (row.id.as_str(), row.row)))
         .collect();
-    for problem in plan
-        .report
+    for problem in checked
         .refused
         .iter_mut()
         .filter(|problem| problem.code == ALREADY_EXISTS)

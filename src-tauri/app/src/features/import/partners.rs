@@ -1,9 +1,9 @@
 //! Turns a shipment's firms into partners, each with the country given in the file, or else that of its place or
 //! its legal form.
 
+use super::countries;
 use super::rows::{Importer, RowParser};
 use super::vocabulary::{countries_of_legal_form, is_han};
-use super::{countries, places};
 use crate::reference::spelling;
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -92,7 +92,8 @@ impl RowParser<'_> {
     }
 
     fn country_at(&self, field: &str) -> Option<String> {
-        places::parse(&self.text(field)?, self.conventions.locode_fields.contains(field))
+        self.conventions
+            .place(&self.text(field)?, self.conventions.locode_fields.contains(field))
             .0
             .country
     }

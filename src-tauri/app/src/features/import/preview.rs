@@ -1,28 +1,24 @@
 //! Builds the preview of an import plan's rows from the payloads that will be signed.
 
+use super::existing::ExistingRow;
 use super::field_values;
-use super::run::ImportPlan;
+use super::ready::ReadyRow;
 use crate::api::{ImportRow, ImportValue, ImportValues};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::State;
 use systems::shared::amendment::Amendable as _;
 use systems::shared::goods::LocalText;
+use systems::{Payload, State};
 
 /// Maximum rows shown per group.
 pub(super) const MAX_PREVIEW_ROWS: u32 = 500;
 
-/// Sorts the rows that are not refused into new, changed and unchanged.
-pub(super) fn preview_values(workspace: &Workspace, plan: &ImportPlan) -> Result<ImportValues> {
-    if let Some(documents) = &plan.documents {
-        return Ok(documents.values.clone());
-    }
-    let mut all = ImportValues::default();
-    let ready: BTreeSet<u32> = plan.ready.iter().map(|row| row.row).collect();
-    let existing: BTreeSet<u32> = plan.existing.iter().map(|row| row.row).collect();
-    for row in plan.ready.iter().filter(|row| !existing.contains(&row.row)) {
+/// Sorts the rows of a section that are not refused into new, changed and unchanged.
+pub(super) fn add_rows(all: &mut ImportValues, ready: &[ReadyRow], existing: Vec<ExistingRow>) {
+    let stored: BTreeSet<u32> = existing.iter().map(|row| row.row).collect();
+    for row in ready.iter().filter(|row| !stored.contains(&row.row)) {
         all.new += 1;
         if all.new <= MAX_PREVIEW_ROWS {
             let mut values = field_values::private_values(&row.private);
@@ -36,7 +32,8 @@ pub(super) fn preview_values(workspace: &Workspace, plan: &ImportPlan) -> Result
             });
         }
     }
-    for row in &plan.existing {
+    let ready: BTreeSet<u32> = ready.iter().map(|row| row.row).collect();
+    for row in existing {
         let (state, count) = match (
             row.changes.iter().any(|change| change.applied),
             ready.contains(&row.row),
@@ -52,26 +49,31 @@ pub(super) fn preview_values(workspace: &Workspace, plan: &ImportPlan) -> Result
         if *count <= MAX_PREVIEW_ROWS || (has_conflict && all.conflicts <= MAX_PREVIEW_ROWS) {
             all.rows.push(ImportRow {
                 row: row.row,
-                id: row.id.clone(),
+                id: row.id,
                 state: state.to_owned(),
                 values: BTreeMap::new(),
-                changes: row.changes.clone(),
+                changes: row.changes,
             });
         }
     }
-    fill_party_names(workspace, plan, &mut all.rows)?;
-    let partners = plan.partners.iter().filter_map(systems::Payload::partner);
+}
+
+/// Puts the new rows first, and adds the firms. `partners` are those that the import creates.
+pub(super) fn finish(workspace: &Workspace, all: &mut ImportValues, partners: &[Payload]) -> Result<()> {
+    all.rows.sort_by_key(|row| row.state != "new");
+    fill_party_names(workspace, partners, &mut all.rows)?;
+    let partners = partners.iter().filter_map(Payload::partner);
     all.partners = partners
         .map(|partner| (partner.profile.name.clone(), partner.profile.country.clone()))
         .collect();
-    Ok(all)
+    Ok(())
 }
 
 /// Gives each firm its name and country: as stored, or as this import will store them.
-fn fill_party_names(workspace: &Workspace, plan: &ImportPlan, rows: &mut [ImportRow]) -> Result<()> {
+fn fill_party_names(workspace: &Workspace, partners: &[Payload], rows: &mut [ImportRow]) -> Result<()> {
     let party = workspace.party();
     let mut known: BTreeMap<String, (LocalText, String)> = BTreeMap::new();
-    for partner in plan.partners.iter().filter_map(systems::Payload::partner) {
+    for partner in partners.iter().filter_map(Payload::partner) {
         if let Ok(subject) = Subject::owned("partner", &party, partner.number()) {
             known.insert(
                 subject.to_string(),

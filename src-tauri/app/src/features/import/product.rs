@@ -17,15 +17,7 @@ impl RowParser<'_> {
         let name = self.parse_names();
         let unit = self.parse_unit();
         let net_grams = self.net_grams(unit);
-        let gtin = self.given_code("gtin");
-        let gtin = gtin.map(|code| code.replace([' ', '\u{a0}', '-', ',', '.'], ""));
-        let gtin = gtin.filter(|code| {
-            let is_valid = Gtin::parse(code).is_ok();
-            if !is_valid {
-                self.add_error("gtin", code, "supply-chain.gtin");
-            }
-            is_valid
-        });
+        let gtin = self.parse_gtin();
         let digits = self.parse_hs_code();
         Payload::ProductDefined(ProductDefined {
             number: self.parse_code("number").unwrap_or_else(|| "-".to_owned()),
@@ -37,6 +29,18 @@ impl RowParser<'_> {
             hs: digits.as_ref().map(|digits| digits[..6].to_owned()),
             tariff: digits.filter(|digits| digits.len() > 6),
             brought: None,
+        })
+    }
+
+    pub(super) fn parse_gtin(&mut self) -> Option<String> {
+        let gtin = self.given_code("gtin");
+        let gtin = gtin.map(|code| code.replace([' ', '\u{a0}', '-', ',', '.'], ""));
+        gtin.filter(|code| {
+            let is_valid = Gtin::parse(code).is_ok();
+            if !is_valid {
+                self.add_error("gtin", code, "supply-chain.gtin");
+            }
+            is_valid
         })
     }
 

@@ -23,19 +23,20 @@ impl RowParser<'_> {
     /// The places of the field `via`, without those that repeat their neighbour on the route.
     pub(super) fn parse_stops(&mut self, from: &Place, to: &Place, is_by_land: bool) -> Vec<Place> {
         let text = self.text("via").unwrap_or_default();
-        let Some(names) = split_names(&text) else {
+        let Some(names) = self.conventions.stops.get(&text, || split_names(&text)) else {
             self.discard_cell("via", &text, "import.too-many-stops");
             return Vec::new();
         };
         let mut stops: Vec<Place> = Vec::new();
         for (at, name) in names.iter().enumerate() {
-            let found = (is_by_land && places::parse(name, false).1 == Some(places::PLACE_AMBIGUOUS)).then(|| {
-                let before = stops.iter().rev().find_map(|stop| stop.point).or(from.point)?;
-                let after = names[at + 1..]
-                    .iter()
-                    .find_map(|name| places::parse(name, false).0.point);
-                namesake_between(name, before, after.or(to.point)?)
-            });
+            let found =
+                (is_by_land && self.conventions.place(name, false).1 == Some(places::PLACE_AMBIGUOUS)).then(|| {
+                    let before = stops.iter().rev().find_map(|stop| stop.point).or(from.point)?;
+                    let after = names[at + 1..]
+                        .iter()
+                        .find_map(|name| self.conventions.place(name, false).0.point);
+                    namesake_between(name, before, after.or(to.point)?)
+                });
             stops.push(found.flatten().unwrap_or_else(|| self.parse_place_text("via", name)));
         }
         stops.dedup_by(|a, b| same_place(a, b));

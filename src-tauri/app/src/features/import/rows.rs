@@ -3,11 +3,11 @@
 use super::conventions::Conventions;
 use super::fields::{CellType, Field, SheetKind, lacks_agreed_date};
 use super::groups::RowGroup;
-use super::partners::PartnerCountries;
+use super::survey::{Survey, VariantGroups};
 use super::table::{self, Cell, Row, Table};
 use super::values::{self, Decimal};
 use super::{currencies, product, shipment, streets, terms, vocabulary};
-use crate::api::{CorrectedCell, ImportOptions, ImportQuestion, Mapping};
+use crate::api::{CorrectedCell, ImportOptions, Mapping};
 use crate::records::compose::PrivateValues;
 use chrono::NaiveDate;
 use ledger::Party;
@@ -15,7 +15,6 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
-use systems::shared::codes::Gtin;
 use systems::shared::goods::Unit;
 
 /// Maximum rule violations collected per row.
@@ -81,8 +80,6 @@ pub(crate) struct ParsedSheet {
     pub(crate) skipped: Vec<(u32, String, Remark)>,
     /// Remarks on cells that the report gives once for the file.
     pub(crate) notes: Vec<Remark>,
-    /// Columns that can be read in more than one way.
-    pub(crate) questions: Vec<ImportQuestion>,
 }
 
 /// The importing party and the import date.
@@ -123,6 +120,7 @@ pub(super) struct SheetReader<'a> {
     nameless: Vec<usize>,
     eta_is_due: bool,
     seals_addresses: bool,
+    reads_hidden: bool,
 }
 
 impl<'a> SheetReader<'a> {
@@ -148,7 +146,13 @@ impl<'a> SheetReader<'a> {
             columns,
             eta_is_due: is_shipments && options.eta_only != Some(true) && lacks_agreed_date(mapping),
             seals_addresses: is_shipments && importer.seals_addresses,
+            reads_hidden: options.hidden_rows == Some(true),
         }
+    }
+
+    /// Whether a row is left out because it is hidden.
+    pub(super) fn skips(&self, row: u32) -> bool {
+        !self.reads_hidden && self.table.source.hidden.contains(&row)
     }
 
     /// The cells of a row by field.
@@ -193,34 +197,24 @@ impl<'a> SheetReader<'a> {
     }
 }
 
-/// Reads all rows of a sheet of products or shipments.
-pub(super) fn read(reader: &SheetReader<'_>, options: &ImportOptions, importer: &Importer) -> ParsedSheet {
-    let (sheet, table, mapping) = (reader.sheet, reader.table, reader.mapping);
-    let mut countries = PartnerCountries::new();
-    if sheet == SheetKind::Shipments {
-        for (number, cells) in &table.rows {
-            reader.row(*number, cells).collect_countries(&mut countries);
-        }
-    }
+/// Reads a section of a sheet of products or shipments.
+pub(super) fn read(reader: &SheetReader<'_>, survey: &Survey, section: &[usize], importer: &Importer) -> ParsedSheet {
     let mut parsed = ParsedSheet::default();
-    let (mut gtins, mut groups) = (RowsByGtin::new(), VariantGroups::new());
-    for (number, cells) in &table.rows {
+    for (number, cells) in section.iter().filter_map(|position| reader.table.rows.get(*position)) {
         let mut row = reader.row(*number, cells);
-        if options.hidden_rows != Some(true) && table.source.hidden.contains(number) {
+        if reader.skips(*number) {
             let id = row.text("number").unwrap_or_default();
             parsed
                 .skipped
                 .push((*number, id, Remark::new("", "", "import.row-hidden")));
-        } else if row.join_group(&mut groups, mapping) {
-            row.finish(*number, importer, &countries, &mut parsed, &mut gtins);
+        } else if row.join_group(&survey.groups, reader.mapping) {
+            row.finish(*number, importer, survey, &mut parsed);
         }
     }
-    warn_duplicate_gtins(&gtins, &mut parsed);
     shipment::merge_container_lines(&mut parsed);
     if reader.eta_is_due {
         report_eta_as_due(&mut parsed);
     }
-    parsed.questions.clone_from(&reader.conventions.questions);
     parsed
 }
 
@@ -239,28 +233,6 @@ fn report_eta_as_due(parsed: &mut ParsedSheet) {
         .flat_map(|row| row.errors.iter_mut().chain(&mut row.warnings));
     for remark in valid.chain(invalid).filter(|remark| remark.field == "eta") {
         "due".clone_into(&mut remark.field);
-    }
-}
-
-/// The names and description in the first row of each group of variants.
-type VariantGroups = BTreeMap<String, BTreeMap<&'static str, Cell>>;
-
-/// The rows of one file that claim a GTIN, by its fourteen digits.
-type RowsByGtin = BTreeMap<String, BTreeSet<u32>>;
-
-/// Warns about products that share a GTIN, which makes scans ambiguous. The ledger accepts both claims.
-fn warn_duplicate_gtins(gtins: &RowsByGtin, parsed: &mut ParsedSheet) {
-    let of_row: BTreeMap<u32, &String> = gtins
-        .iter()
-        .filter(|(_, rows)| rows.len() > 1)
-        .flat_map(|(gtin, rows)| rows.iter().map(move |row| (*row, gtin)))
-        .collect();
-    let valid = parsed.valid.iter_mut().map(|row| (row.row, &mut row.warnings));
-    let invalid = parsed.invalid.iter_mut().map(|row| (row.row, &mut row.warnings));
-    for (row, warnings) in valid.chain(invalid) {
-        if let Some(gtin) = of_row.get(&row) {
-            warnings.push(Remark::new("gtin", gtin, "import.gtin-twice"));
-        }
     }
 }
 
@@ -304,7 +276,7 @@ impl<'a> RowParser<'a> {
         let Some(field) = field.filter(|_| !cell.text.is_empty()) else {
             return;
         };
-        if field.cell_type != CellType::Text {
+        if field.cell_type != CellType::Text && !cell.text.is_ascii() {
             // A code with Chinese characters keeps its full-width brackets.
             let narrow = values::to_half_width(&cell.text);
             if narrow.is_ascii() || field.cell_type != CellType::Code {
@@ -316,20 +288,29 @@ impl<'a> RowParser<'a> {
             self.currencies.extend(currency.map(|currency| (field.name, currency)));
             cell.text = amount.to_owned();
         }
-        if let Some(digits) = values::whole_digits(&cell.text).filter(|_| matches!(field.name, "gtin" | "hs")) {
+        if matches!(field.name, "gtin" | "hs")
+            && let Some(digits) = values::whole_digits(&cell.text)
+        {
             (cell.text, cell.is_numeric) = (digits, true);
         }
         self.cells.insert(field.name, cell);
     }
 
-    /// Shops name a product only in the row of its first variant. `false` for a further row that holds no variant, such as
-    /// that of a picture.
-    fn join_group(&mut self, groups: &mut VariantGroups, mapping: &Mapping) -> bool {
-        let Some(group) = self.text("group") else { return true };
-        let Some(shared) = groups.get(&group) else {
+    /// Shops name a product only in the row of its first variant.
+    pub(super) fn open_group(&self, groups: &mut VariantGroups) {
+        let Some(group) = self.text("group") else { return };
+        groups.entry(group).or_insert_with(|| {
             let mut shared = self.cells.clone();
             shared.retain(|field, _| field.starts_with("name") || matches!(*field, "description" | "material"));
-            groups.insert(group, shared);
+            (self.line, shared)
+        });
+    }
+
+    /// Takes the names of the group's first row. `false` for a further row that holds no variant, such as that of a
+    /// picture.
+    fn join_group(&mut self, groups: &VariantGroups, mapping: &Mapping) -> bool {
+        let group = self.cell("group").and_then(|group| groups.get(&group.text));
+        let Some((_, shared)) = group.filter(|(first, _)| *first != self.line) else {
             return true;
         };
         let own = |field: &&str| *field != "group" && !mapping.defaults.contains_key(*field);
@@ -365,21 +346,14 @@ impl<'a> RowParser<'a> {
         self.put_cell(Some(field), Cell::from_text(value));
     }
 
-    fn finish(
-        mut self,
-        number: u32,
-        importer: &Importer,
-        countries: &PartnerCountries,
-        parsed: &mut ParsedSheet,
-        gtins: &mut RowsByGtin,
-    ) {
+    fn finish(mut self, number: u32, importer: &Importer, survey: &Survey, parsed: &mut ParsedSheet) {
         let id = self.text("number").unwrap_or_default();
         self.remove_unreadable();
         for field in self.sheet.fields().iter().filter(|field| field.required) {
             self.require(field.name);
         }
         let mut parsed_row = match self.sheet {
-            SheetKind::Shipments => self.parse_shipment(importer, countries),
+            SheetKind::Shipments => self.parse_shipment(importer, &survey.countries),
             SheetKind::Products => Some((self.parse_product(), Vec::new())),
             _ => return parsed.invalid.push(self.parse_without_ledger(id)),
         };
@@ -388,12 +362,11 @@ impl<'a> RowParser<'a> {
             plan.cargo = self.parse_cargo(&private);
         }
         if let Some((payload, _)) = &mut parsed_row {
-            if let Payload::ProductDefined(product) = payload
-                && let Some(Ok(gtin)) = product.gtin.as_deref().map(Gtin::parse)
-            {
-                gtins.entry(gtin.as_str().to_owned()).or_default().insert(number);
-            }
             self.validate(payload, importer);
+        }
+        // The ledger accepts both claims, but scans are then ambiguous.
+        if let Some(gtin) = survey.shared_gtins.get(&number) {
+            self.warn("gtin", gtin, "import.gtin-twice");
         }
         parsed.notes.append(&mut self.notes);
         match parsed_row {
@@ -434,9 +407,7 @@ impl<'a> RowParser<'a> {
 
     /// Removes and reports cells with a spreadsheet error such as `#N/A`, or with undecodable bytes.
     pub(super) fn remove_unreadable(&mut self) {
-        let cells = std::mem::take(&mut self.cells);
-        let (broken, cells): (BTreeMap<_, _>, BTreeMap<_, _>) = cells.into_iter().partition(|(_, cell)| cell.broken);
-        self.cells = cells;
+        let broken: Vec<_> = self.cells.extract_if(.., |_, cell| cell.broken).collect();
         for (field, cell) in broken {
             if cell.text.contains(char::REPLACEMENT_CHARACTER) {
                 self.add_error(field, &cell.text, "import.cell-unreadable");

@@ -114,7 +114,9 @@ impl RowParser<'_> {
         if text.chars().count() > places::MAX_NAME_CHARS {
             self.warn(field, text, "import.cut-short");
         }
-        let (place, warning) = places::parse(text, self.conventions.locode_fields.contains(field));
+        let (place, warning) = self
+            .conventions
+            .place(text, self.conventions.locode_fields.contains(field));
         if let Some(code) = warning {
             self.warn(field, text, code);
         } else if place.locode.is_none() && place.point.is_none() && countries::parse_exact(text).is_none() {
