@@ -134,6 +134,7 @@ fn has_later_members(payload: &Payload) -> bool {
         Payload::ListingChanged(changed) => changed.page.needs_set_2(),
         Payload::CreditAnswered(answer) => answer.proved.is_some(),
         Payload::OrderEntered(entered) => entered.quotation.is_some(),
+        Payload::Recalled(recall) => recall.remedies.is_some() || recall.contact.is_some(),
         Payload::EventCaptured(event) => event.retracts.is_some(),
         Payload::ShipmentPlanned(plan) => plan.needs_set_2(),
         Payload::Packed(packed) => {

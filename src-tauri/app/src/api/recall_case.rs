@@ -5,19 +5,8 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::supply_chain::records::Hazard;
+pub use systems::supply_chain::records::RecallRemedy;
 use ts_rs::TS;
-
-/// What a consumer is offered (Regulation (EU) 2023/988, Article 37).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
-#[serde(rename_all = "kebab-case")]
-pub enum RecallRemedy {
-    /// Repair.
-    Repair,
-    /// Replacement by a safe product.
-    Replacement,
-    /// Refund.
-    Refund,
-}
 
 /// What a recall tells the holders of the goods.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -28,10 +17,10 @@ pub struct RecallTerms {
     pub reason: LocalText,
     /// What holders are to do, likewise.
     pub instruction: LocalText,
-    /// The remedies on offer.
+    /// The remedies on offer. They become public.
     #[serde(default)]
     pub remedies: Vec<RecallRemedy>,
-    /// A free telephone number or a web address for questions, at most 300 code points.
+    /// A free telephone number or a web address for questions, at most 300 code points. It becomes public.
     #[serde(default)]
     pub contact: String,
 }

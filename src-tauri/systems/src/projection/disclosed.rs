@@ -90,10 +90,12 @@ fn narrowed(notice: &AttestedNotice, goods: &AttestedGoods) -> AttestedNotice {
     AttestedNotice {
         affects: vec![goods.subject.clone()],
         names: nearest.into_iter().cloned().collect(),
+        contact: notice.contact.clone(),
         corrects: notice.corrects.clone(),
         instruction: notice.instruction.clone(),
         material: notice.material.clone(),
         reason: notice.reason.clone(),
+        remedies: notice.remedies.clone(),
         standard: notice.standard.clone(),
         ..*notice
     }

@@ -3,7 +3,7 @@
 use crate::logistics::records::ExceptionCode;
 use crate::logistics::state::Stage;
 use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Quantity, Unit};
-use crate::supply_chain::records::{CertificateReference, Hazard, SerialSeries};
+use crate::supply_chain::records::{CertificateReference, Hazard, RecallRemedy, SerialSeries};
 use ledger::disclosure::Statement;
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -210,6 +210,9 @@ pub struct AttestedNotice {
     /// The shown subjects that it concerns, directly or through what is behind them; sorted.
     #[ts(type = "Array<string>")]
     pub affects: Vec<Subject>,
+    /// Where consumers can ask about a recall, unless hidden.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact: Option<String>,
     /// What a correction changed: `production`, `inspection` or `movement`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub corrects: Option<String>,
@@ -236,6 +239,9 @@ pub struct AttestedNotice {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub record: Option<Hash>,
+    /// What a recall offers consumers, unless hidden.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub remedies: Option<Vec<RecallRemedy>>,
     /// Witnessed time; if hidden, the beginning of that day in UTC.
     #[ts(type = "string")]
     pub since: Time,

@@ -16,6 +16,7 @@ const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 pub(super) fn notice_of(kind: NoticeKind, committed: &Committed) -> AttestedNotice {
     AttestedNotice {
         affects: Vec::new(),
+        contact: None,
         corrects: None,
         hazard: None,
         hidden: false,
@@ -25,6 +26,7 @@ pub(super) fn notice_of(kind: NoticeKind, committed: &Committed) -> AttestedNoti
         names: Vec::new(),
         reason: None,
         record: Some(committed.record.id()),
+        remedies: None,
         since: committed.time,
         standard: None,
     }
@@ -39,10 +41,12 @@ fn conceal(notice: AttestedNotice) -> AttestedNotice {
         };
     }
     AttestedNotice {
+        contact: None,
         hidden: true,
         instruction: None,
         reason: None,
         record: None,
+        remedies: None,
         since: notice.since.plus_millis(-(notice.since.millis() % DAY_MILLIS)),
         ..notice
     }
@@ -114,9 +118,11 @@ impl Projector<'_> {
             Payload::Recalled(recall) => {
                 let mut open = history.status().into_iter().flat_map(|status| &status.recalls);
                 open.any(|open| open.record == one.record.id()).then(|| AttestedNotice {
+                    contact: recall.contact.clone(),
                     hazard: Some(recall.hazard),
                     instruction: Some(recall.instruction.clone()),
                     reason: Some(recall.reason.clone()),
+                    remedies: recall.remedies.clone(),
                     ..notice_of(NoticeKind::Recall, one)
                 })
             }

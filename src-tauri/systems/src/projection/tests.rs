@@ -228,6 +228,36 @@ fn own_recall_has_its_text_and_its_record_unless_that_names_other_lots() {
 }
 
 #[test]
+fn remedies_and_contact_are_stated_for_own_recalls_under_set_2() {
+    let recall = |about: &str| {
+        let text = json!({"en": "Dye"});
+        json!({"about": [about], "hazard": "serious", "reason": text, "instruction": text,
+            "remedies": ["repair", "refund"], "contact": "0800 123"})
+    };
+    let mut world = sewn();
+    world.must("", "S", "supply-chain.recalled", recall("lot:@S:BALE"));
+    let inherited = world.text(LOT, "public");
+    assert!(
+        !inherited.contains("0800 123") && !inherited.contains("refund"),
+        "{inherited}"
+    );
+    world.must("", "M", "supply-chain.recalled", recall(LOT));
+    let own = world
+        .facts(LOT, "public")
+        .notices
+        .into_iter()
+        .find(|one| !one.hidden)
+        .unwrap();
+    assert_eq!(
+        json!([own.remedies, own.contact]),
+        json!([["repair", "refund"], "0800 123"])
+    );
+    world.alliance.rules = crate::RuleSet::One;
+    let refused = world.submit("", "M", "supply-chain.recalled", recall(LOT));
+    assert_eq!(refused.unwrap_err().rule, "shared.rule-set");
+}
+
+#[test]
 fn bought_in_lot_and_inspections_name_no_supplier_or_customer() {
     let mut world = sewn();
     let made = with_field(

@@ -83,12 +83,16 @@ export function recallView(view: View, recall: Json): HTMLElement {
   const cause = isHidden
     ? translator.text("recall.material", { material: materialName(view, material) })
     : translator.local(reason);
+  const offered = listAt(recall, "remedies").map((one) => translator.text(`remedy.${one}`));
+  const [remedies, contact] = [offered.filter(Boolean).join(translator.text("list-comma")), textAt(recall, "contact")];
   return element(
     "section",
     { class: "card recall" },
     element("h2", {}, icon("recalled"), joined(translator.text("recall"), heading)),
     paragraph(translator.local(instruction) ?? translator.text("recall.stop"), "instruction"),
     paragraph(cause),
+    paragraph(remedies && translator.text("recall.remedies", { remedies })),
+    paragraph(contact && translator.text("recall.contact", { contact })),
     paragraph(instruction && !instruction[translator.language] && translator.text("recall.untranslated"), "soft"),
   );
 }

@@ -31,3 +31,12 @@ test("the recall of a withheld material tells the reader what to do", () => {
     "Stop using it, and do not sell it. Contact the seller or the maker.",
   ]);
 });
+
+test("a recall names its remedies and its contact", () => {
+  const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
+  if (goods === null) throw new Error("the evidence is refused");
+  const recall = new Map(Object.entries({ hazard: "serious", remedies: ["repair", "refund"], contact: "0800 123" }));
+  const { textContent } = recallView({ translator, goods, data: {} }, recall);
+  expect(textContent).toContain("You are offered: Repair, Refund");
+  expect(textContent).toContain("Contact: 0800 123");
+});

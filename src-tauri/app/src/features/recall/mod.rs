@@ -143,6 +143,8 @@ pub(crate) fn review(
             hazard: terms.hazard,
             reason: terms.reason.clone(),
             instruction: terms.instruction.clone(),
+            remedies: (!terms.remedies.is_empty()).then(|| terms.remedies.clone()),
+            contact: (!terms.contact.is_empty()).then(|| terms.contact.clone()),
         })
     };
     // A dealer has no goods of its own to name, and its texts must meet the same rules.

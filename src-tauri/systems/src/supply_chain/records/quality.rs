@@ -1,5 +1,6 @@
 //! Record bodies for inspections, corrections, recalls and confirmations.
 
+use crate::rule_set::deserialize_later_member;
 use crate::shared::check;
 use crate::shared::context::{AccessSet, Result, require};
 use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Place, Quantity};
@@ -207,12 +208,45 @@ pub struct Recalled {
     pub reason: LocalText,
     /// Instructions for holders of the goods.
     pub instruction: LocalText,
+    /// What consumers are offered; sorted, 1–3; from rule set 2 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub remedies: Option<Vec<RecallRemedy>>,
+    /// Where consumers can ask, 1–300 code points; from rule set 2 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub contact: Option<String>,
+}
+
+/// What a consumer is offered (Regulation (EU) 2023/988, Article 37).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum RecallRemedy {
+    /// Repair.
+    Repair,
+    /// Replacement by a safe product.
+    Replacement,
+    /// Refund.
+    Refund,
 }
 
 impl RecordBody for Recalled {
     fn validate(&self) -> Result<()> {
         check_goods_list(&self.about)?;
         check::local_text(&self.reason, 1000, "reason")?;
+        if let Some(remedies) = &self.remedies {
+            check::list(remedies, 1, 3, "remedies")?;
+            check::sorted(remedies, "remedies")?;
+        }
+        check::optional_text(self.contact.as_ref(), 1, 300, "contact")?;
         check::local_text(&self.instruction, 1000, "instruction")
     }
 
