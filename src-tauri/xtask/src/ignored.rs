@@ -51,9 +51,11 @@ fn list_tests(cmd: Cmd) -> Result<Vec<String>> {
 
 /// Evaluates the condition that a reason starts with; a colon and an explanation may follow. `None` if it is unknown.
 fn can_run(reason: &str, long: bool) -> Option<bool> {
-    let succeeds = |line| Cmd::new(line, 1).read().is_ok();
+    let succeeds = |line| cfg!(target_os = "linux") && Cmd::new(line, 1).read().is_ok();
     Some(match reason.split(':').next()? {
         "long" => long,
+        "needs Linux" => cfg!(target_os = "linux"),
+        "needs Unix" => cfg!(unix),
         "needs mount namespaces" => succeeds("unshare --user --map-root-user --mount mount -t tmpfs probe /tmp"),
         "needs network namespaces" => succeeds("unshare --net ip link add type veth"),
         condition => {

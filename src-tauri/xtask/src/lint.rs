@@ -1,6 +1,6 @@
 //! `cargo xtask lint`: static checks of the sources and of the dependencies' licences.
 
-use std::time::Instant;
+use std::{env::consts::EXE_SUFFIX, time::Instant};
 
 use serde_json::Value;
 
@@ -16,8 +16,11 @@ const NPM_LICENCES: [&str; 2] = ["0BSD", "OFL-1.1"];
 
 /// The checks that `cargo xtask test` runs too.
 pub fn source_steps() -> Vec<Step> {
+    // Some test suites compile on Linux only.
+    let targets = if cfg!(target_os = "linux") { "--all-targets" } else { "" };
+    let clippy = format!("cargo clippy --workspace {targets} -- --deny warnings");
     let checks = [
-        ("clippy", "cargo clippy --workspace --all-targets -- --deny warnings"),
+        ("clippy", clippy.as_str()),
         ("TypeScript types", "npm --prefix ui run typecheck"),
         ("biome", "npm --prefix ui run lint"),
         ("rustfmt", "cargo fmt --all -- --check"),
@@ -45,7 +48,7 @@ fn cargo_deny() -> Result<Cmd> {
     if paths::is_installed("cargo-deny") {
         return Ok(Cmd::new("cargo deny", 10));
     }
-    let program = paths::repo("target/tools/bin/cargo-deny");
+    let program = paths::repo(format!("target/tools/bin/cargo-deny{EXE_SUFFIX}"));
     if !program.is_file() {
         Cmd::new(
             "cargo install cargo-deny@0.19.0 --locked --debug --root target/tools",

@@ -19,6 +19,7 @@ mod process;
 mod setup;
 mod start;
 mod step;
+mod suites;
 mod test;
 mod threshold;
 

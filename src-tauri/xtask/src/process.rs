@@ -1,16 +1,15 @@
 //! Runs a command with a time limit.
 //!
-//! Each command gets its own process group, which is killed when the command exits, when it times out, and when xtask
-//! itself dies.
+//! On Unix each command gets its own process group, which is killed when the command exits, when it times out, and when
+//! xtask itself dies. On Windows the process tree is killed when it times out, and Ctrl-C reaches all of the console.
 
 use std::{
     env,
     ffi::OsStr,
     fs::{self, File},
     io,
-    os::unix::process::CommandExt,
     path::Path,
-    process::{Command, ExitStatus, Stdio},
+    process::{Child, Command, ExitStatus, Stdio},
     sync::{
         atomic::{AtomicU32, Ordering},
         mpsc,
@@ -19,11 +18,9 @@ use std::{
     time::{Duration, Instant},
 };
 
-use crate::{Result, paths};
+use serde_json::Value;
 
-/// Kills the process group `$0` once its standard input closes. SIGTERM comes first so that nextest can stop its tests,
-/// which have process groups of their own.
-const WATCHDOG_SCRIPT: &str = "read -r _; kill -TERM -$0 && sleep 1 && kill -KILL -$0";
+use crate::{Result, paths};
 
 /// A command that runs in the repository root, without standard input.
 pub struct Cmd {
@@ -68,6 +65,11 @@ impl Cmd {
         self
     }
 
+    pub fn current_dir(mut self, dir: &Path) -> Self {
+        self.command.current_dir(dir);
+        self
+    }
+
     /// Runs the command and shows its output live.
     pub fn run(mut self) -> Result {
         let status = self.wait();
@@ -78,6 +80,13 @@ impl Cmd {
     pub fn read(self) -> Result<String> {
         let Output { status, text, .. } = self.output();
         status.map_err(|error| format!("{text}{error}")).map(|()| text)
+    }
+
+    /// Runs the command and parses the first line of its output that is a JSON object.
+    pub fn read_json(self) -> Result<Value> {
+        let text = self.read()?;
+        let line = text.lines().find(|line| line.starts_with('{')).unwrap_or_default();
+        serde_json::from_str(line).map_err(|error| format!("{text}not JSON: {error}"))
     }
 
     /// Runs the command and captures its output.
@@ -112,18 +121,11 @@ impl Cmd {
     }
 
     fn wait(&mut self) -> io::Result<ExitStatus> {
-        let mut child = self.command.process_group(0).spawn()?;
-        let mut watchdog = Command::new("sh")
-            .args(["-c", WATCHDOG_SCRIPT, &child.id().to_string()])
-            .stdin(Stdio::piped())
-            .stderr(Stdio::null())
-            .process_group(0)
-            .spawn()?;
+        let (mut child, tree) = ProcessTree::spawn(&mut self.command)?;
         let (sender, exited) = mpsc::channel();
         thread::spawn(move || sender.send(child.wait()));
         let status = exited.recv_timeout(self.timeout);
-        // `wait` closes the watchdog's standard input.
-        watchdog.wait()?;
+        tree.kill(status.is_ok())?;
         status.map_err(|_| io::Error::other(format!("timed out after {} s", self.timeout.as_secs())))?
     }
 
@@ -139,10 +141,65 @@ impl Cmd {
     }
 }
 
+/// A command and its descendants. This holds a watchdog that kills them once its standard input closes.
+#[cfg(unix)]
+struct ProcessTree(Child);
+
+#[cfg(unix)]
+impl ProcessTree {
+    fn spawn(command: &mut Command) -> io::Result<(Child, Self)> {
+        use std::os::unix::process::CommandExt;
+        /// SIGTERM comes first so that nextest can stop its tests, which have process groups of their own.
+        const WATCHDOG_SCRIPT: &str = "read -r _; kill -TERM -$0 && sleep 1 && kill -KILL -$0";
+        let child = command.process_group(0).spawn()?;
+        let watchdog = Command::new("sh")
+            .args(["-c", WATCHDOG_SCRIPT, &child.id().to_string()])
+            .stdin(Stdio::piped())
+            .stderr(Stdio::null())
+            .process_group(0)
+            .spawn()?;
+        Ok((child, Self(watchdog)))
+    }
+
+    fn kill(mut self, _root_has_exited: bool) -> io::Result<()> {
+        // `wait` closes the watchdog's standard input.
+        self.0.wait().map(drop)
+    }
+}
+
+/// A command and its descendants, by the command's process id.
+#[cfg(windows)]
+struct ProcessTree(u32);
+
+#[cfg(windows)]
+impl ProcessTree {
+    fn spawn(command: &mut Command) -> io::Result<(Child, Self)> {
+        let child = command.spawn()?;
+        let tree = Self(child.id());
+        Ok((child, tree))
+    }
+
+    fn kill(self, root_has_exited: bool) -> io::Result<()> {
+        // The id of a process that has exited may already be another's.
+        if root_has_exited {
+            return Ok(());
+        }
+        let mut taskkill = Command::new("taskkill");
+        taskkill
+            .args(["/F", "/T", "/PID", &self.0.to_string()])
+            .output()
+            .map(drop)
+    }
+}
+
 /// A [`Command`] without the variables that cargo sets for xtask itself. Build scripts watch them, so switching between
 /// `cargo` and `cargo xtask` would rebuild everything.
 pub fn clean_command(program: impl AsRef<OsStr>) -> Command {
-    let mut command = Command::new(program);
+    // By itself `Command` finds only `.exe` files on Windows.
+    let name = program.as_ref().to_str().filter(|_| cfg!(windows));
+    let mut command = name
+        .and_then(paths::find_program)
+        .map_or_else(|| Command::new(&program), Command::new);
     for (name, _) in env::vars_os() {
         let text = name.to_string_lossy();
         if text.starts_with("CARGO_PKG_") || text.starts_with("CARGO_MANIFEST_") {
@@ -158,19 +215,21 @@ mod tests {
 
     #[test]
     fn reports_both_streams_and_the_exit_code() {
-        let output = Cmd::new("sh -c", 1).arg("echo out; echo err >&2; exit 3").output();
-        assert!(output.status.unwrap_err().ends_with("exit status: 3"));
+        let script = "fs.writeSync(1, 'out\\n'); fs.writeSync(2, 'err\\n'); process.exit(3)";
+        let output = Cmd::new("node --eval", 1).arg(script).output();
+        assert!(output.status.unwrap_err().ends_with(": 3"));
         assert_eq!(output.text, "out\nerr\n");
     }
 
     #[test]
     fn stops_a_command_that_hangs() {
-        let mut cmd = Cmd::new("sleep 600", 1);
+        let mut cmd = Cmd::new("node --eval", 1).arg("setTimeout(() => {}, 600000)");
         cmd.timeout = Duration::from_millis(50);
         assert!(cmd.output().status.unwrap_err().contains("timed out"));
     }
 
     #[test]
+    #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /proc")]
     fn kills_processes_left_behind() {
         let pid = Cmd::new("sh -c", 1).arg("sleep 600 & echo $!").read().unwrap();
         let is_running = || {

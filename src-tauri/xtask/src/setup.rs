@@ -1,6 +1,13 @@
 //! Installs what is missing on this machine (system, npm and Python packages) and builds the UI.
 
-use std::{fs, path::Path, time::SystemTime};
+use std::{
+    env,
+    ffi::OsString,
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+    time::SystemTime,
+};
 
 use crate::{Result, paths, process::Cmd};
 
@@ -14,7 +21,7 @@ pub enum Level {
 
 /// How to detect that a package is installed.
 #[derive(Clone, Copy)]
-enum Probe {
+pub enum Probe {
     /// Any of these programs is in `PATH`.
     Program(&'static [&'static str]),
     /// `pkg-config` knows this library.
@@ -27,8 +34,9 @@ enum Probe {
 use Probe::{File, Library, Module, Program};
 
 /// The package's name in Debian, followed by its name in Ubuntu where that differs, and its probe.
-type Package = (&'static [&'static str], Probe);
+pub type Package = (&'static [&'static str], Probe);
 
+/// For Linux. Elsewhere the compiler that built xtask, Node.js and Python are all that is needed.
 #[rustfmt::skip]
 const PACKAGES: &[(Level, Package)] = &[
     (Level::Cli, (&["build-essential"], Program(&["cc"]))),
@@ -42,8 +50,6 @@ const PACKAGES: &[(Level, Package)] = &[
     (Level::Tests, (&["chromium-driver", "chromium-chromedriver"], Program(&["chromedriver"]))),
     (Level::Tests, (&["python3"], Program(&["python3"]))),
     (Level::Tests, (&["python3-venv"], Module("ensurepip"))),
-    (Level::Tests, (&["python3-jsonschema"], File("/usr/lib/python3/dist-packages/jsonschema/__init__.py"))),
-    (Level::Tests, (&["python3-yaml"], File("/usr/lib/python3/dist-packages/yaml/__init__.py"))),
     (Level::Tests, (&["faketime"], Program(&["faketime"]))),
     (Level::Tests, (&["strace"], Program(&["strace"]))),
     (Level::Tests, (&["poppler-utils"], Program(&["pdftoppm"]))),
@@ -62,14 +68,18 @@ pub fn prepare(level: Level) -> Result {
     let needed = PACKAGES.iter().filter(|(from, _)| *from <= level);
     install_packages(&needed.map(|(_, package)| *package).collect::<Vec<_>>())?;
     if level >= Level::Window {
-        check_node()?;
-        install_npm_packages()?;
-        build_ui()?;
+        prepare_ui()?;
     }
     if level >= Level::Tests {
         install_python_packages()?;
     }
     Ok(())
+}
+
+pub fn prepare_ui() -> Result {
+    check_node()?;
+    install_npm_packages()?;
+    build_ui()
 }
 
 /// libFuzzer is written in C++.
@@ -78,7 +88,11 @@ pub fn prepare_fuzzing() -> Result {
     install_packages(&[(&["g++"], Program(&["c++"]))])
 }
 
-fn install_packages(packages: &[Package]) -> Result {
+/// Installs those of these Linux packages that are missing. Does nothing on other systems.
+pub fn install_packages(packages: &[Package]) -> Result {
+    if !cfg!(target_os = "linux") {
+        return Ok(());
+    }
     let missing = missing_packages(packages);
     if missing.is_empty() {
         return Ok(());
@@ -89,6 +103,15 @@ fn install_packages(packages: &[Package]) -> Result {
     println!("installing {missing}");
     let is_root = Cmd::new("id -u", 1).read()?.trim() == "0";
     let apt = if is_root { "apt-get" } else { "sudo apt-get" };
+    // In the foreground, where `sudo` can ask for the password.
+    if !is_root
+        && !Command::new("sudo")
+            .arg("true")
+            .status()
+            .is_ok_and(|status| status.success())
+    {
+        return Err(format!("please run as root: apt-get install {missing}"));
+    }
     for action in ["update -q", &format!("install -yq --no-install-recommends {missing}")] {
         let cmd = Cmd::new(&format!("{apt} {action}"), 20);
         cmd.env("DEBIAN_FRONTEND", "noninteractive").read()?;
@@ -112,13 +135,27 @@ fn missing_packages(packages: &[Package]) -> String {
     names.copied().collect::<Vec<_>>().join(" ")
 }
 
+/// How to install something on this system.
+pub fn advice<'a>(windows: &'a str, macos: &'a str, other: &'a str) -> &'a str {
+    match env::consts::OS {
+        "windows" => windows,
+        "macos" => macos,
+        _ => other,
+    }
+}
+
 fn check_node() -> Result {
     let version = Cmd::new("node --version", 1).read().unwrap_or_default();
     let parts = version.trim().trim_start_matches('v').split('.');
     if parts.map_while(|part| part.parse::<u32>().ok()).lt(MIN_NODE) {
         let [major, minor] = MIN_NODE;
+        let how = advice(
+            "winget install OpenJS.NodeJS.LTS",
+            "brew install node",
+            "https://nodejs.org",
+        );
         return Err(format!(
-            "please install Node.js {major}.{minor} or newer, with npm (Debian's own package is older)"
+            "please install Node.js {major}.{minor} or newer, with npm: {how}"
         ));
     }
     Ok(())
@@ -143,14 +180,46 @@ fn install_python_packages() -> Result {
         return Ok(());
     }
     println!("installing Python packages");
-    Cmd::new("python3 -m venv --clear target/python", 5).read()?;
+    Cmd::new(&format!("{} -m venv --clear target/python", system_python()?), 5).read()?;
+    if cfg!(windows) {
+        // The tests call it by this name, which only Unix environments have.
+        paths::copy(&python_dir().join("python.exe"), &python_dir().join("python3.exe"))?;
+    }
     python("-m pip install --quiet --requirement").arg(list).read()?;
     paths::write(&paths::repo(stamp), wanted.as_bytes())
 }
 
+/// The command that starts a recent Python. On Windows `python3` may be a stub that only points to the Store.
+fn system_python() -> Result<&'static str> {
+    let is_recent = |line: &&str| {
+        let check = "import sys; sys.exit(sys.version_info < (3, 10))";
+        Cmd::new(line, 1).args(["-c", check]).read().is_ok()
+    };
+    let how = advice(
+        "winget install Python.Python.3.12",
+        "brew install python",
+        "https://www.python.org",
+    );
+    let found = ["python3", "python", "py -3"].into_iter().find(is_recent);
+    found.ok_or(format!("please install Python 3.10 or newer: {how}"))
+}
+
+fn python_dir() -> PathBuf {
+    paths::repo("target/python").join(if cfg!(windows) { "Scripts" } else { "bin" })
+}
+
 /// The Python of `target/python` with these arguments.
 pub fn python(arguments: &str) -> Cmd {
-    Cmd::program(paths::repo("target/python/bin/python"), 15).args(arguments.split(' '))
+    let program = python_dir().join(format!("python3{}", env::consts::EXE_SUFFIX));
+    Cmd::program(program, 15)
+        .args(arguments.split(' '))
+        .env("PYTHONUTF8", "1")
+}
+
+/// `PATH` for the tests, in which `python3` is that of `target/python`.
+pub fn path_with_python() -> OsString {
+    let path = env::var_os("PATH").unwrap_or_default();
+    env::join_paths([python_dir()].into_iter().chain(env::split_paths(&path))).unwrap_or(path)
 }
 
 /// Builds the UI if a source is newer than the output. `verify.html` tells a real build from the placeholder that

@@ -9,22 +9,30 @@ use crate::{
 
 /// Returns the program's exit code.
 pub fn run(args: &[&str]) -> Result<i32> {
-    let is_set = |name| env::var_os(name).is_some_and(|value| !value.is_empty());
+    let is_set = |name: &str| env::var_os(name).is_some_and(|value| !value.is_empty());
     let mut command;
-    if is_set("DISPLAY") || is_set("WAYLAND_DISPLAY") {
-        setup::prepare(Level::Window)?;
-        command = cargo_run("sealroad-desktop");
-    } else {
+    if let Some(reason) = why_no_display(env::consts::OS, is_set) {
         setup::prepare(Level::Cli)?;
-        println!("No display (DISPLAY and WAYLAND_DISPLAY are not set): playing the demo in the terminal.");
+        println!("No display ({reason}): playing the demo in the terminal.");
         command = cargo_run("sealroad");
         command.env(setup::WITHOUT_UI, "1").args(["demo", "--play"]);
         if !args.iter().any(|arg| *arg == "--out" || arg.starts_with("--out=")) {
             command.arg("--out").arg(paths::repo("target/journey"));
         }
+    } else {
+        setup::prepare(Level::Window)?;
+        command = cargo_run("sealroad-desktop");
     }
     let status = command.args(args).status().map_err(|error| format!("cargo: {error}"))?;
     Ok(status.code().unwrap_or(1))
+}
+
+fn why_no_display(system: &str, is_set: impl Fn(&str) -> bool) -> Option<&'static str> {
+    match system {
+        "windows" | "macos" => is_set("SSH_CONNECTION").then_some("this is an SSH session"),
+        _ if is_set("DISPLAY") || is_set("WAYLAND_DISPLAY") => None,
+        _ => Some("DISPLAY and WAYLAND_DISPLAY are not set"),
+    }
 }
 
 /// Keeps the caller's working directory, to which paths in the arguments are relative.
@@ -40,6 +48,16 @@ mod tests {
     use std::path::Path;
 
     use super::*;
+
+    #[test]
+    fn only_linux_names_its_display() {
+        for system in ["windows", "macos"] {
+            assert_eq!(why_no_display(system, |_| false), None);
+            assert!(why_no_display(system, |name| name == "SSH_CONNECTION").is_some());
+        }
+        assert!(why_no_display("linux", |_| false).is_some());
+        assert_eq!(why_no_display("linux", |name| name == "WAYLAND_DISPLAY"), None);
+    }
 
     #[test]
     fn paths_are_relative_to_the_callers_directory() {

@@ -128,6 +128,7 @@ mod tests {
 
     /// The first two steps wait for each other, so they would time out if run serially.
     #[test]
+    #[cfg_attr(not(unix), ignore = "needs Unix: mkfifo")]
     fn parallel_steps_overlap_and_all_are_counted() {
         let pipe = std::env::temp_dir().join(format!("sealroad-step-{}", std::process::id()));
         Cmd::new("mkfifo", 1).arg(&pipe).read().unwrap();

@@ -10,6 +10,7 @@ use crate::{
     process::Cmd,
     setup::{self, Level},
     step::{self, Step, StepKind},
+    suites,
 };
 
 /// Each business system and its folders in `ui/src/features`.
@@ -55,22 +56,27 @@ impl Selection {
             _ => return Err("usage: cargo xtask test [--long] [FILTER | --system NAME]".to_owned()),
         };
         let long = rest.len() < args.len();
+        if long && !cfg!(target_os = "linux") {
+            return Err("--long runs on Linux only".to_owned());
+        }
         Ok(Self { long, filter, system })
     }
 
-    fn cargo_targets(&self) -> &'static str {
-        if self.system.is_some() { "--lib" } else { "--tests" }
+    fn cargo_targets(&self) -> Result<String> {
+        self.system
+            .map_or_else(suites::target_flags, |_| Ok("--lib".to_owned()))
     }
 
     fn cmd(&self, line: &str) -> Cmd {
-        match self.long {
+        let cmd = match self.long {
             true => Cmd::new(line, 240).env("SEALROAD_LONG", "1"),
             false => Cmd::new(line, 45),
-        }
+        };
+        cmd.env("PATH", setup::path_with_python()).env("PYTHONUTF8", "1")
     }
 
     /// The Rust steps that must run alone, and those that may run beside others.
-    fn rust_steps(&self, skipped: &[SkippedTest]) -> (Vec<Step>, Vec<Step>) {
+    fn rust_steps(&self, targets: &str, skipped: &[SkippedTest]) -> (Vec<Step>, Vec<Step>) {
         let step = |name: &str, cmd: Cmd| {
             let cmd = cmd.args(["--workspace", "--no-fail-fast", "--", "--include-ignored"]);
             let skips = skipped.iter().flat_map(|test| ["--skip", &test.name]);
@@ -80,17 +86,21 @@ impl Selection {
             return (vec![], vec![step("Rust tests", self.cmd("cargo test --lib"))]);
         }
         if !paths::is_installed("cargo-nextest") {
-            return (vec![step("Rust tests", self.cmd("cargo test --tests"))], vec![]);
+            return (
+                vec![step("Rust tests", self.cmd(&format!("cargo test {targets}")))],
+                vec![],
+            );
         }
         let target = |name| step(&format!("Rust tests: {name}"), self.cmd("cargo test --test").arg(name));
-        let separate = EXCLUSIVE_TARGETS.iter().chain(&SINGLE_PROCESS_TARGETS);
+        let here = |names: [&'static str; 2]| names.into_iter().filter(|name| suites::runs_here(name));
+        let separate = here(EXCLUSIVE_TARGETS).chain(here(SINGLE_PROCESS_TARGETS));
         let others: Vec<String> = separate.map(|name| format!("not binary({name})")).collect();
         // Many tests wait for processes and sockets rather than compute.
         let threads = 2 * thread::available_parallelism().map_or(1, NonZero::get);
-        let nextest = self.cmd(&format!("cargo nextest run --no-tests pass -j {threads} -E"));
+        let nextest = self.cmd(&format!("cargo nextest run {targets} --no-tests pass -j {threads} -E"));
         let mut shared = vec![step("Rust tests", nextest.arg(others.join(" and ")))];
-        shared.extend(SINGLE_PROCESS_TARGETS.map(target));
-        (EXCLUSIVE_TARGETS.map(target).into(), shared)
+        shared.extend(here(SINGLE_PROCESS_TARGETS).map(target));
+        (here(EXCLUSIVE_TARGETS).map(target).collect(), shared)
     }
 
     fn other_steps(&self) -> Vec<Step> {
@@ -106,7 +116,7 @@ impl Selection {
             let vitest = vitest.args(["--testNamePattern", filter]);
             return vec![doc, Step::new("UI tests", StepKind::FilteredTests, vitest)];
         }
-        let python = self.cmd("python3 -m unittest discover --verbose --start-directory tests/python");
+        let python = setup::python("-m unittest discover --verbose --start-directory tests/python");
         vec![
             doc,
             Step::new("UI tests", StepKind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)),
@@ -141,20 +151,26 @@ pub fn run(selection: &Selection) -> bool {
 }
 
 fn run_tests(selection: &Selection) -> Counts {
+    let targets = match selection.cargo_targets() {
+        Ok(targets) => targets,
+        error => return run_preparation("list test suites", || error).1,
+    };
     // Without target flags cargo also builds the example that a window test starts.
-    let build = Cmd::new("cargo test --workspace --no-run", 90).args(selection.system.map(|_| "--lib"));
+    let flags = if targets == "--tests" { "" } else { &targets };
+    let build = Cmd::new(&format!("cargo test --workspace --no-run {flags}"), 90);
     let build = Step::new("build", StepKind::Build, build).run();
     let mut results = vec![build];
     let mut parallel = selection.other_steps();
-    let list = || ignored::skipped_tests(selection.cargo_targets(), selection.filter.as_deref(), selection.long);
+    let list = || ignored::skipped_tests(&targets, selection.filter.as_deref(), selection.long);
     let listed = (build.failed == 0).then(|| run_preparation("list ignored tests", list));
     results.extend(listed.as_ref().map(|(_, counts)| *counts));
     if let Some((Some(skipped), _)) = listed {
-        for SkippedTest { name, reason } in &skipped {
+        let suites = selection.filter.is_none().then(suites::skipped).unwrap_or_default();
+        for SkippedTest { name, reason } in suites.iter().chain(&skipped) {
             println!("  skipped {name}: {reason}");
         }
-        let (exclusive, shared) = selection.rust_steps(&skipped);
-        results.push(Counts::new(0, 0, skipped.len() as u64));
+        let (exclusive, shared) = selection.rust_steps(&targets, &skipped);
+        results.push(Counts::new(0, 0, (suites.len() + skipped.len()) as u64));
         results.push(step::run_serial(exclusive));
         parallel.extend(shared);
     }
