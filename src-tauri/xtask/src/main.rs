@@ -39,7 +39,7 @@ const USAGE: &str = "usage: cargo xtask COMMAND
                            fuzz the parsers of untrusted input for N seconds each (default 60);
                            --planted injects bugs into a copy and checks that the fuzzer finds each
   builds                   check that validators of an older commit and of this one reach consensus
-  bundle                   build installable packages in target/release/bundle";
+  bundle [--target SYSTEM] build the installer in target/bundle; on Linux also that for windows";
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -58,7 +58,8 @@ fn main() -> ExitCode {
         ["mutants", names @ ..] => mutants::run(names),
         ["fuzz", rest @ ..] => fuzz::run(rest),
         ["builds"] => builds::run(),
-        ["bundle"] => bundle::run().map(|()| true),
+        ["bundle"] => bundle::run(None).map(|_| true),
+        ["bundle", "--target", system] => bundle::run(Some(system)).map(|_| true),
         _ => return usage_error(USAGE),
     };
     let passed = passed.inspect_err(|error| eprintln!("{error}"));
