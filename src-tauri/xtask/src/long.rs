@@ -99,6 +99,7 @@ pub fn steps() -> Vec<Step> {
         check("fuzzing with planted bugs", "cargo xtask fuzz --planted --seconds 120")
             .require([min("planted bugs found", 5)]),
         check("two builds", "cargo xtask builds"),
+        check("installs", "cargo xtask installs").require([min("passed, 0 failed", 2)]),
         clone("fresh clone: test", "test").require([min("passed, 0 failed", 500)]),
         clone("fresh clone: start in a terminal", "terminal")
             .require(["playing the demo", "Accepted"].map(|text| Contains(text.to_owned()))),

@@ -5,11 +5,15 @@
 use std::{env, process::ExitCode};
 
 mod bench;
+#[cfg(test)]
+#[cfg(unix)]
+mod build_script_tests;
 mod builds;
 mod bundle;
 mod counts;
 mod fuzz;
 mod ignored;
+mod installs;
 mod lint;
 mod long;
 mod mutants;
@@ -39,7 +43,9 @@ const USAGE: &str = "usage: cargo xtask COMMAND
                            fuzz the parsers of untrusted input for N seconds each (default 60);
                            --planted injects bugs into a copy and checks that the fuzzer finds each
   builds                   check that validators of an older commit and of this one reach consensus
-  bundle [--target SYSTEM] build the installer in target/bundle; on Linux also that for windows";
+  bundle [--target SYSTEM] build the installer in target/bundle; on Linux also that for windows
+  installs [FILE...]       install from Git and from the .deb, and do the main job with each;
+                           or only with these installed programs or .deb files";
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -60,6 +66,7 @@ fn main() -> ExitCode {
         ["builds"] => builds::run(),
         ["bundle"] => bundle::run(None).map(|_| true),
         ["bundle", "--target", system] => bundle::run(Some(system)).map(|_| true),
+        ["installs", files @ ..] => installs::run(files),
         _ => return usage_error(USAGE),
     };
     let passed = passed.inspect_err(|error| eprintln!("{error}"));
