@@ -70,10 +70,13 @@ impl LocalStore {
     /// # Errors
     /// If the file cannot be created or is damaged.
     pub fn open(folder: &DataFolder) -> Result<Self> {
+        // With a rowid, values are appended and only the index is written in the random order of record ids. The same
+        // statements serve the table of release 0.1.0, which has none.
         let connection = open_database(&folder.path().join("desk.db"), "desk.db", 1, &[
             "CREATE TABLE desk(space TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL, changed INTEGER NOT NULL,
-             PRIMARY KEY(space, key)) WITHOUT ROWID",
+             PRIMARY KEY(space, key))",
         ])?;
+        connection.pragma_update(None, "cache_size", -16384)?;
         Ok(Self(Mutex::new(connection), SaveCountdown::default()))
     }
 
