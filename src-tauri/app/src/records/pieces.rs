@@ -26,11 +26,11 @@ pub(crate) fn field_of(name: &str) -> &str {
 pub(crate) fn split(fields: &PrivateValues) -> Result<PrivateValues> {
     let mut split = PrivateValues::new();
     for (name, value) in fields {
-        let text = value.to_string();
-        if value.is_string() || text.len() <= PIECE_BYTES {
+        let text = (!value.is_string()).then(|| value.to_string());
+        let Some(text) = text.filter(|text| text.len() > PIECE_BYTES) else {
             split.insert(name.clone(), value.clone());
             continue;
-        }
+        };
         let pieces = cut(&text);
         if pieces.len() > MAX_PIECES {
             return Err(ErrorCode::PrivateTooLong.at(name));
