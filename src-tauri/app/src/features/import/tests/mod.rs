@@ -5,6 +5,7 @@ mod documents;
 mod epcis;
 mod existing;
 mod files;
+mod long;
 mod malformed;
 mod places;
 mod preview;
