@@ -3,6 +3,8 @@
 
 mod fill;
 
+pub(super) use fill::container;
+
 use super::BenchArgs;
 use super::large_ledger::elapsed_ms;
 use super::measure::{quantile, round_to_thousandths};

@@ -1,49 +1,105 @@
-//! Benchmarks a spreadsheet import, including signing and confirmation.
+//! Benchmarks the import of a forwarder's sheet through the calls of the UI, from reading the file until the list shows
+//! its rows. Each import has a process of its own, so that the peak of memory is its own.
 
-use super::measure::round_to_thousandths;
+mod sheet;
+
+use super::BenchArgs;
+use super::measure::{cpu_ms, peak_resident_bytes, round_to_thousandths};
+use super::network::bench_error;
 use super::solo::scratch_path;
-use app::{App, ErrorCode, Options, UserError};
+use app::{App, Options, UserError};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use std::fmt::Write;
-use std::time::Instant;
+use sheet::Sheet;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
 
-/// `bench import`: imports a sheet of `records` products into a new ledger.
-pub fn run(records: usize) -> Result<Value, UserError> {
+const PASSPHRASE: &str = "only to measure";
+const SHEET_FILE: &str = "sheet";
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+/// `bench import`: imports `records` shipments as CSV, the same sheet with changes, a tenth of it, and it as XLSX.
+pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
+    if let Some(folder) = &bench.folder {
+        return import(folder);
+    }
     let path = scratch_path("import")?;
-    let outcome = measure(&path, records);
+    let outcome = measure(&path, bench.records);
     let _ignored = std::fs::remove_dir_all(&path);
     outcome
 }
 
-fn measure(path: &std::path::Path, records: usize) -> Result<Value, UserError> {
+fn measure(path: &Path, rows: usize) -> Result<Value, UserError> {
+    let sheet = |rows: usize, is_next_day: bool| Sheet { rows, is_next_day };
+    let tenth = in_own_process(&path.join("tenth"), sheet(rows.div_ceil(10), false).csv())?;
+    let mut report = in_own_process(&path.join("csv"), sheet(rows, false).csv())?;
+    report["next_day"] = in_own_process(&path.join("csv"), sheet(rows, true).csv())?;
+    report["xlsx"] = in_own_process(&path.join("xlsx"), sheet(rows, false).xlsx()?)?;
+    let seconds = |report: &Value| report["seconds"].as_f64().unwrap_or_default();
+    report["ratio"] = json!(round_to_thousandths(seconds(&report) / seconds(&tenth)));
+    report["tenth"] = tenth;
+    Ok(report)
+}
+
+fn in_own_process(folder: &Path, file: Vec<u8>) -> Result<Value, UserError> {
+    std::fs::create_dir_all(folder).map_err(bench_error)?;
+    std::fs::write(folder.join(SHEET_FILE), file).map_err(bench_error)?;
+    let output = Command::new(std::env::current_exe().map_err(bench_error)?)
+        .args(["bench", "import", "--json", "--folder"])
+        .arg(folder)
+        // The allocator's default, which `sealroad import` has too.
+        .env("MIMALLOC_PURGE_DELAY", "1000")
+        .stderr(Stdio::inherit())
+        .output()
+        .map_err(bench_error)?;
+    if !output.status.success() {
+        return Err(bench_error(String::from_utf8_lossy(&output.stdout)));
+    }
+    serde_json::from_slice(&output.stdout).map_err(bench_error)
+}
+
+/// Imports the sheet in a folder into the ledger beside it, which is created if there is none.
+fn import(folder: &Path) -> Result<Value, UserError> {
     let app = App::open(Options {
-        data: Some(path.to_path_buf()),
+        data: Some(folder.join("data")),
     })?;
-    let call = |request: Value| {
-        app.call(request)
-            .map_err(|error| UserError::new(ErrorCode::BenchCall).with("what", error))
-    };
+    let call = |request: Value| app.call(request).map_err(bench_error);
     let profile = json!({"name": {"en": "Bench"}, "country": "CN", "identifiers": [], "roles": ["exporter"]});
-    call(json!({"call": "set-up", "profile": profile, "passphrase": "bench bench"}))?;
-    let mut sheet = String::from("article number,name,unit,HS code\n");
-    for number in 0..records {
-        let _written = writeln!(sheet, "{number:06},Duvet cover {number},H87,630221");
-    }
-    let start = Instant::now();
-    let file = STANDARD.encode(&sheet);
-    let preview =
-        call(json!({"call": "import-preview", "name": "bench.csv", "file": file, "as": "products", "mapping": null}))?;
-    let import = preview["import"].clone();
-    let mut progress = call(json!({"call": "import-start", "import": import, "mapping": null, "mended": []}))?;
+    call(match call(json!({"call": "session"}))?["stage"] == "first-run" {
+        true => json!({"call": "set-up", "profile": profile, "passphrase": PASSPHRASE}),
+        false => json!({"call": "unlock", "passphrase": PASSPHRASE}),
+    })?;
+    let (start, cpu_before) = (Instant::now(), cpu_ms());
+    let elapsed = || round_to_thousandths(start.elapsed().as_secs_f64());
+    let options = json!({"eta_only": true, "max_problems": 2000});
+    let mut request = json!({"call": "import-preview", "name": SHEET_FILE, "options": options});
+    let file = STANDARD.encode(std::fs::read(folder.join(SHEET_FILE)).map_err(bench_error)?);
+    request["file"] = Value::String(file);
+    let preview = call(request)?;
+    let (preview_seconds, preview_peak) = (elapsed(), peak_resident_bytes());
+    let (id, mapping) = (&preview["import"], &preview["mapping"]);
+    let mut progress = call(json!({"call": "import-start", "import": id, "mapping": mapping, "mended": []}))?;
     while progress["state"] == "running" {
-        std::thread::yield_now();
-        progress = call(json!({"call": "import-progress", "import": import}))?;
+        std::thread::sleep(POLL_INTERVAL);
+        progress = call(json!({"call": "import-progress", "import": id}))?;
     }
-    let seconds = start.elapsed().as_secs_f64();
-    let accepted = &progress["report"]["accepted"];
-    Ok(
-        json!({"rows": records, "accepted": accepted, "state": progress["state"], "seconds": round_to_thousandths(seconds)}),
-    )
+    let list = call(
+        json!({"call": "list", "table": "shipments", "text": "", "chip": "all", "sort": "at",
+        "descending": true, "offset": 0, "limit": 100}),
+    )?;
+    Ok(json!({
+        "rows": progress["report"]["rows"],
+        "columns_read": mapping["columns"].as_object().map(serde_json::Map::len),
+        "accepted": progress["report"]["accepted"],
+        "listed": list["total"],
+        "state": progress["state"],
+        "seconds": elapsed(),
+        "cpu_seconds": (cpu_ms() - cpu_before) / 1e3,
+        "peak_mb": (peak_resident_bytes() / 1e6).round(),
+        "preview_seconds": preview_seconds,
+        "preview_peak_mb": (preview_peak / 1e6).round(),
+        "preview_bytes": preview.to_string().len(),
+    }))
 }

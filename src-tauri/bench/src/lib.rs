@@ -67,7 +67,7 @@ pub struct BenchArgs {
     /// recall: how many units are affected.
     #[arg(long, default_value_t = 100_000)]
     pub units: usize,
-    /// Internal: data folder of a benchmark validator.
+    /// Internal: the folder of a benchmark validator, or of one measured import.
     #[arg(long, hide = true)]
     pub folder: Option<std::path::PathBuf>,
     /// Internal: index of a benchmark validator.
@@ -98,7 +98,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "market" => market::run(records),
         "rooms" => cross_system::run(),
         "verify" => large_ledger::bench_verify(records),
-        "import" => import::run(records),
+        "import" => import::run(bench),
         "order" => large_order::run(),
         "board" => board::run(bench),
         "recall" => recall::run(bench),

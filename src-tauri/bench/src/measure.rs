@@ -25,6 +25,14 @@ pub fn resident_bytes() -> f64 {
     memory_stats::memory_stats().map_or(f64::NAN, |memory| memory.physical_mem as f64)
 }
 
+/// The most resident memory that this process has had, in bytes (Linux; 0 elsewhere).
+pub fn peak_resident_bytes() -> f64 {
+    let text = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
+    let line = text.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+    let kibibytes = line.and_then(|line| line.split_whitespace().next()?.parse::<f64>().ok());
+    kibibytes.unwrap_or(0.0) * 1024.0
+}
+
 /// The size of a file in bytes, 0 if it is not there.
 pub fn file_size(path: &Path) -> f64 {
     std::fs::metadata(path).map_or(0.0, |data| data.len() as f64)
