@@ -66,7 +66,7 @@ fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value> {
         storage::fsck_closed(&copy.0, passphrase)
     } else {
         // The lock prevents concurrent writes.
-        let _lock = DataFolder::open(folder)?;
+        let _lock = DataFolder::open_for_check(folder)?;
         storage::fsck_closed(&place, passphrase)
     };
     serde_json::to_value(report?).map_err(UserError::bad_reply)
@@ -125,6 +125,7 @@ impl FolderCopy {
         context.eprint("terminal.read-only", &[("folder", &folder.display().to_string())]);
         let unneeded = ["lock", "backups", app::core::log_file::LOG_FOLDER, PASSPHRASE_FILE];
         node::fs::copy_folder(folder, &copy.0, &unneeded).map_err(|error| UserError::file(folder, &error))?;
+        node::skip_update_backup(&copy.0)?;
         Ok(copy)
     }
 }

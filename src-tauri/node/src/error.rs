@@ -56,6 +56,33 @@ pub enum NodeError {
         /// The newest schema version that this program supports.
         known: i64,
     },
+    /// A newer version has migrated the folder; use that version, or roll back.
+    #[error("{folder} was last opened by the newer version {version}")]
+    FolderTooNew {
+        /// The data folder.
+        folder: PathBuf,
+        /// That version.
+        version: String,
+    },
+    /// The backup before an update failed, so the data was neither opened nor changed.
+    #[error("no backup of {mib} MiB in {folder}: {cause}")]
+    NoUpdateBackup {
+        /// The folder of backups.
+        folder: PathBuf,
+        /// The space that the backup needs.
+        mib: u64,
+        /// Why it failed.
+        cause: Box<NodeError>,
+    },
+    /// There is no backup from before an update at this place.
+    #[error("nothing to roll back to in {0}")]
+    NoSnapshot(PathBuf),
+    /// A file of such a backup is missing or differs from what was saved.
+    #[error("{0} is not what was saved")]
+    SnapshotAltered(PathBuf),
+    /// A rollback of this folder was interrupted; running it again finishes it.
+    #[error("the rollback of {0} is unfinished")]
+    RollbackUnfinished(PathBuf),
     /// The passphrase is wrong.
     #[error("wrong passphrase")]
     WrongPassphrase,
@@ -183,6 +210,14 @@ impl NodeError {
             Self::Database(_) => "node.database",
             Self::Damaged { .. } => "node.damaged",
             Self::TooNew { .. } => "node.too-new",
+            Self::FolderTooNew { .. } => "node.folder-too-new",
+            Self::NoUpdateBackup { cause, .. } => match &**cause {
+                Self::DiskFull => "node.no-space-for-update",
+                _ => "node.no-update-backup",
+            },
+            Self::NoSnapshot(_) => "node.no-snapshot",
+            Self::SnapshotAltered(_) => "node.snapshot-altered",
+            Self::RollbackUnfinished(_) => "node.rollback-unfinished",
             Self::WrongPassphrase => "node.wrong-passphrase",
             Self::PassphraseTooShort => "node.passphrase-too-short",
             Self::NoKeys(_) => "node.no-keys",
@@ -220,6 +255,17 @@ impl NodeError {
                     ("value", found.to_string()),
                     ("expected", known.to_string()),
                 ]
+            }
+            Self::FolderTooNew { folder, version } => {
+                vec![("folder", folder.display().to_string()), ("version", version.clone())]
+            }
+            Self::NoUpdateBackup { folder, mib, cause } => vec![
+                ("folder", folder.display().to_string()),
+                ("mib", mib.to_string()),
+                ("reason", cause.to_string()),
+            ],
+            Self::NoSnapshot(path) | Self::SnapshotAltered(path) | Self::RollbackUnfinished(path) => {
+                vec![("path", path.display().to_string())]
             }
             Self::NoKeychain(reason) => vec![("reason", reason.clone())],
             Self::BadInvitation(bad) => bad.values(),

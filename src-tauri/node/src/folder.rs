@@ -2,6 +2,7 @@
 //! and the last step of a restore, which opening the folder completes.
 
 use crate::error::{NodeError, Result};
+use crate::folder_format::{self, FolderFormat};
 use crate::fs;
 use crate::membership::INVITATION_FILE;
 use parking_lot::Mutex;
@@ -19,6 +20,8 @@ const LEDGER_FILE: &str = "ledger.db";
 pub(crate) const RESTORING_DIR: &str = "restoring";
 /// The staging folder's name once it is complete.
 pub(crate) const RESTORED_DIR: &str = "restored";
+/// The staging folder of a rollback: while the newer data is moved out, and while the earlier data is moved in.
+pub(crate) const ROLLBACK_DIRS: [&str; 2] = ["rollback.out", "rollback.in"];
 /// The suffixes of SQLite's WAL and shared-memory files.
 pub(crate) const LOG_SUFFIXES: [&str; 2] = ["-wal", "-shm"];
 
@@ -47,12 +50,27 @@ struct LockHolder {
 }
 
 impl DataFolder {
-    /// Opens the folder, creating it if needed, and takes its lock, waiting up to two seconds for brief holders.
+    /// Opens the folder, creating it if needed, and takes its lock, waiting up to two seconds for brief holders. If
+    /// an earlier version wrote it, it is backed up first.
     ///
     /// # Errors
-    /// [`NodeError::InUse`] if another process holds it; [`NodeError::Io`] if it cannot be created.
+    /// [`NodeError::InUse`] if another process holds it; [`NodeError::Io`] if it cannot be created;
+    /// [`NodeError::FolderTooNew`]; [`NodeError::NoUpdateBackup`].
     pub fn open(path: impl Into<PathBuf>) -> Result<Self> {
+        let folder = Self::open_for_check(path)?;
+        folder_format::prepare(&folder.path, &FolderFormat::current())?;
+        Ok(folder)
+    }
+
+    /// Like [`Self::open`], but for `fsck`, which migrates nothing and so needs no backup.
+    ///
+    /// # Errors
+    /// As [`Self::open`].
+    pub fn open_for_check(path: impl Into<PathBuf>) -> Result<Self> {
         let folder = Self::open_for_restore(path)?;
+        if ROLLBACK_DIRS.iter().any(|name| folder.path.join(name).exists()) {
+            return Err(NodeError::RollbackUnfinished(folder.path.clone()));
+        }
         finish_restore(&folder.path)?;
         Ok(folder)
     }

@@ -7,7 +7,7 @@ use crate::error::{Result, UserError};
 use std::fs::Metadata;
 use std::path::Path;
 
-pub(crate) const BACKUP_FOLDER: &str = "backups";
+pub(crate) use node::BACKUP_FOLDER;
 
 /// Writes a backup into `backups` of a data folder. The node verifies it by reading it back.
 pub(crate) fn write(workspace: &Workspace, data: &Path) -> Result<GeneratedFile> {

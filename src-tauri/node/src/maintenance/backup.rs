@@ -2,6 +2,7 @@
 
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
+use crate::folder_format::FORMAT_FILE;
 use crate::fs;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::store::blob_store::BlobStore;
@@ -15,7 +16,7 @@ use tracing::info;
 
 /// Files backed up with the ledger, including the validator file and the invitation, which are needed to find the peers
 /// again. Votes and derived data are never backed up.
-const COMPANION_FILES: [&str; 4] = ["desk.db", "keys.sealed", VALIDATOR_FILE, INVITATION_FILE];
+const COMPANION_FILES: [&str; 5] = ["desk.db", "keys.sealed", FORMAT_FILE, VALIDATOR_FILE, INVITATION_FILE];
 /// New name for an invitation that does not match the restored ledger.
 const OLD_INVITATION: &str = "network.old";
 

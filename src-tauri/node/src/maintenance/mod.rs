@@ -1,8 +1,9 @@
-//! Backup and restore, the consistency check (fsck) and repair.
+//! Backup and restore, the consistency check (fsck), repair, and the way back from an update.
 
 pub mod backup;
 pub mod fsck;
 pub mod repair;
+pub mod rollback;
 
 use crate::error::Result;
 use crate::runtime::Node;

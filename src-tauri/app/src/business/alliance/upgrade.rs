@@ -9,15 +9,15 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use systems::RuleSet;
 
-/// Upgrades a solo ledger at start-up. If the backup fails, the ledger keeps its rule set and the network page offers
-/// the upgrade.
+/// Upgrades a solo ledger at start-up. If that fails, it keeps its rule set and the network page offers the upgrade.
 pub(crate) fn on_start(workspace: &Workspace) {
     if !workspace.is_alliance() {
         warn_on_error("upgrade rule set", approve(workspace));
     }
 }
 
-/// Approves the newest rule set, after writing a backup that the previous program version can restore.
+/// Approves the newest rule set. A solo ledger was backed up when this version first opened it; a validator has run
+/// on since then, so it writes another backup that the previous version can restore.
 pub(crate) fn approve(workspace: &Workspace) -> Result<()> {
     if workspace.node.rule_status().approved == RuleSet::NEWEST {
         return Ok(());
@@ -28,7 +28,7 @@ pub(crate) fn approve(workspace: &Workspace) -> Result<()> {
     if !runs_validator(workspace)? {
         return Err(ErrorCode::UpgradeNotAValidator.into());
     }
-    if !workspace.is_sample() {
+    if workspace.is_alliance() {
         backup::write(workspace, &workspace.path)?;
     }
     Ok(workspace.node.approve_rules(RuleSet::NEWEST)?)
