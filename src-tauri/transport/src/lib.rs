@@ -6,6 +6,7 @@
 
 mod address;
 mod client;
+mod download;
 mod frames;
 mod links;
 mod min_throughput;
@@ -24,6 +25,7 @@ mod wire;
 
 pub use address::{Address, AddressError};
 pub use client::RequestError;
+pub use download::download;
 pub use frames::{FrameError, decode as decode_frames, encode as encode_frames};
 pub use links::{Link, LinkCounts};
 pub use peers::{BanStatus, PeerBook, PeerBookFull, PeerSource, PeerView, Presence};

@@ -47,7 +47,7 @@ impl WebUrl {
         self.0.as_str()
     }
 
-    fn is_loopback(&self) -> bool {
+    pub(crate) fn is_loopback(&self) -> bool {
         let host = self.0.host_str().unwrap_or_default().trim_matches(['[', ']']);
         host == "localhost" || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback())
     }
@@ -81,10 +81,41 @@ pub struct WebClient {
     runtime: Option<Runtime>,
 }
 
-fn broken(error: impl std::fmt::Display) -> RequestError {
+pub(crate) fn broken(error: impl std::fmt::Display) -> RequestError {
     RequestError::Broken {
         what: error.to_string(),
     }
+}
+
+/// Prepares a client for a URL. Without a `proxy` it uses the system's, if there is one.
+pub(crate) fn client_builder(url: &WebUrl, proxy: Option<&Proxy>) -> Result<reqwest::ClientBuilder, RequestError> {
+    super::install_crypto_provider();
+    let mut builder = reqwest::Client::builder().connect_timeout(CONNECT_TIMEOUT);
+    if url.0.scheme() == "http" {
+        builder = builder.tls_certs_only([]);
+    }
+    if url.is_loopback() {
+        builder = builder.no_proxy();
+    } else if let Some(proxy) = proxy {
+        builder = builder.proxy(proxy.to_reqwest().map_err(broken)?);
+    }
+    Ok(builder)
+}
+
+pub(crate) fn run_until_cancelled<T>(
+    runtime: &Runtime,
+    request: impl Future<Output = Result<T, RequestError>>,
+    is_cancelled: &dyn Fn() -> bool,
+) -> Result<T, RequestError> {
+    runtime.block_on(async {
+        let mut request = std::pin::pin!(request);
+        while !is_cancelled() {
+            if let Ok(outcome) = tokio::time::timeout(CANCEL_INTERVAL, request.as_mut()).await {
+                return outcome;
+            }
+        }
+        Err(broken("cancelled"))
+    })
 }
 
 impl WebClient {
@@ -99,20 +130,10 @@ impl WebClient {
         max_bytes: usize,
         proxy: Option<&Proxy>,
     ) -> Result<Self, RequestError> {
-        super::install_crypto_provider();
-        let mut builder = reqwest::Client::builder()
+        let builder = client_builder(&url, proxy)?
             .redirect(reqwest::redirect::Policy::none())
             .user_agent(concat!("Sealroad/", env!("CARGO_PKG_VERSION")))
-            .connect_timeout(CONNECT_TIMEOUT)
             .timeout(TIMEOUT);
-        if url.0.scheme() == "http" {
-            builder = builder.tls_certs_only([]);
-        }
-        if url.is_loopback() {
-            builder = builder.no_proxy();
-        } else if let Some(proxy) = proxy {
-            builder = builder.proxy(proxy.to_reqwest().map_err(broken)?);
-        }
         let agent = builder.build().map_err(broken)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         Ok(Self {
@@ -130,15 +151,7 @@ impl WebClient {
     /// If no whole response arrives in time, or it is too large.
     pub fn get(&self, query: &[(&str, &str)], is_cancelled: &dyn Fn() -> bool) -> Result<WebResponse, RequestError> {
         let runtime = self.runtime.as_ref().ok_or_else(|| broken("closed"))?;
-        runtime.block_on(async {
-            let mut exchange = std::pin::pin!(self.exchange(query));
-            while !is_cancelled() {
-                if let Ok(outcome) = tokio::time::timeout(CANCEL_INTERVAL, exchange.as_mut()).await {
-                    return outcome;
-                }
-            }
-            Err(broken("cancelled"))
-        })
+        run_until_cancelled(runtime, self.exchange(query), is_cancelled)
     }
 
     async fn exchange(&self, query: &[(&str, &str)]) -> Result<WebResponse, RequestError> {
