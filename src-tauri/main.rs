@@ -171,10 +171,22 @@ fn open_app(data: Option<&Path>, handle: &AppHandle) -> AppState {
                 // opens.
                 let _ignored = page.emit(CHANGE_EVENT, event);
             }));
+            let program = handle.clone();
+            app.set_installer_opener(Box::new(move |installer| open_installer(&program, installer)));
             Ok(Arc::new(app))
         }
         Err(error) => Err(serde_json::to_value(error).unwrap_or_else(|fault| internal_error(&fault))),
     })
+}
+
+/// Hands an installer to the system. Windows cannot replace a running program, so there this one ends.
+fn open_installer(handle: &AppHandle, installer: &Path) -> std::io::Result<()> {
+    let installer = std::path::absolute(installer)?;
+    tauri_plugin_opener::open_path(installer, None::<&str>).map_err(std::io::Error::other)?;
+    if cfg!(windows) {
+        handle.exit(0);
+    }
+    Ok(())
 }
 
 /// Raises the existing window when a second instance starts.

@@ -20,6 +20,7 @@ mod risk;
 mod sanctions;
 pub mod seeds;
 mod stamps;
+mod updates;
 
 /// One fuzz target.
 pub struct Target {
@@ -80,6 +81,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "profile", description: "the private fields of a profile, a request to erase, its receipt", max_len: 16 * KIB, max_memory: 8 * MIB, run: profiles::fuzz_profile },
     Target { name: "recall", description: "a supplier's recall notice, a customer's answer", max_len: 16 * KIB, max_memory: 8 * MIB, run: recalls::fuzz_recall },
     Target { name: "sanctions", description: "a sanctions list: CSV, XLSX, XML; the names in it", max_len: 8 * KIB, max_memory: 512 * MIB, run: sanctions::fuzz_sanctions },
+    Target { name: "update", description: "the manifest of an update, its signature", max_len: 8 * KIB, max_memory: 8 * MIB, run: updates::fuzz_update },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "lines", description: "order lines pasted from a spreadsheet or a mail", max_len: 4 * KIB, max_memory: 16 * MIB, run: files::fuzz_order_lines },
     Target { name: "temperatures", description: "a temperature logger's file: CSV, XLSX, EPCIS", max_len: 8 * KIB, max_memory: 512 * MIB, run: files::fuzz_temperatures },

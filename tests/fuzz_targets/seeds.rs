@@ -45,6 +45,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "recall" => super::recalls::seeds(),
         "risk" => super::risk::seeds(),
         "sanctions" => super::sanctions::seeds(),
+        "update" => super::updates::seeds(),
         "lines" => order_line_seeds(),
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),

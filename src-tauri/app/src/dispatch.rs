@@ -45,7 +45,7 @@ use crate::features::{labels, serials, shipped_serials};
 use crate::features::{notes, production};
 use crate::lifecycle::app::App;
 use crate::lifecycle::recover::{self, RecoveryRequest};
-use crate::lifecycle::{repair, session, storage, validator_setup};
+use crate::lifecycle::{repair, session, storage, updates, validator_setup};
 use crate::query::billing::order::{billing_page, customer_account};
 use crate::query::catalog;
 use crate::query::eta;
@@ -413,6 +413,11 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             password.as_deref(),
         )?),
         Call::TestConnection {} => to_json(connection::test_connection(&*workspace()?)?),
+        Call::Updates {} => to_json(updates::status(app)?),
+        Call::SetAutomaticUpdates { automatic } => to_json(updates::set_automatic(app, automatic)?),
+        Call::CheckUpdate {} => to_json(updates::check(app)?),
+        Call::DownloadUpdate {} => to_json(updates::download(app)?),
+        Call::InstallUpdate {} => to_json(updates::install(app)?),
         Call::DailyBackup {} => to_json(daily_backup::status(&*workspace()?)?),
         Call::SetDailyBackup { folder } => to_json(daily_backup::choose(&*workspace()?, folder.as_deref())?),
         Call::Notes { subject } => to_json(notes::page(&*workspace()?, &subject)?),

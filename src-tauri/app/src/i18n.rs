@@ -130,6 +130,7 @@ const CATALOG_SOURCES: &[[&str; 3]] = &areas![
     "open",
     "proof",
     "risk",
+    "updates",
     "sanctions"
 ];
 

@@ -31,3 +31,4 @@ pub use crate::core::platform::default_folder;
 pub use error::{ErrorCode, Result, UserError};
 pub use i18n::Language;
 pub use lifecycle::app::{App, Options};
+pub use lifecycle::updates::InstallerOpener;

@@ -38,6 +38,7 @@ mod serve;
 mod serve_epcis;
 mod story;
 mod trace;
+mod update;
 mod validator;
 mod verify;
 
@@ -266,6 +267,20 @@ enum Command {
         #[arg(long)]
         nothing_later: bool,
     },
+    /// Look for a newer version and download it; nothing is installed.
+    Update {
+        #[command(subcommand)]
+        command: update::UpdateCommand,
+    },
+    /// Take the data folder back to before the last update, for the earlier version; newer data is set aside.
+    Rollback {
+        /// The backup from before an update, or the folder that a rollback set aside.
+        #[arg(long, value_name = "DIR")]
+        to: Option<PathBuf>,
+        /// Print JSON.
+        #[arg(long)]
+        json: bool,
+    },
     /// Run one trade through all systems on a fresh alliance of four validators: exit 0 if every record had its
     /// expected effects.
     Story {
@@ -357,6 +372,13 @@ fn parse_and_execute() -> ExitCode {
         _ => None,
     };
     log_file::init(arguments.log_level, log_folder.as_deref());
+    node::observe_update_backups(move |backup| {
+        let path = backup.display().to_string();
+        errln!(
+            "{}",
+            i18n::translate(language, "terminal.update-backup", &[("path", &path)])
+        );
+    });
     match execute(&context, arguments.command).and_then(|code| output::check_written().map(|()| code)) {
         Ok(code) => ExitCode::from(code),
         Err(error) => {
@@ -415,6 +437,8 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Status { json } => governance::show_status(context, json),
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
         Command::Restore { folder, nothing_later } => maintenance::restore(context, &folder, nothing_later),
+        Command::Update { command } => update::run(context, &command),
+        Command::Rollback { to, json } => update::roll_back(context, to.as_deref(), json),
         Command::Story { out, json } => story::run(context, out.as_deref(), json),
         Command::Sim(simulation) => run_sim(&simulation),
         Command::Bench(bench) if bench.what == "validator" => bench::run_validator(&bench),

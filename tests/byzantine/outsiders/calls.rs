@@ -36,6 +36,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
     found-network apply decide erase proxy set-proxy test-connection mailbox-quota message-send messages-read \
+    updates set-automatic-updates check-update download-update install-update \
     daily-backup set-daily-backup note-add note-share note-remove review-lot";
 
 /// The names that the application lists when it is given an unknown one.

@@ -4,6 +4,7 @@
 mod credit;
 mod interface;
 mod reading;
+mod rollback;
 mod upgrade;
 
 use crate::processes::sealroad_command;

@@ -179,6 +179,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "session",
           "home",
           "drafts",
+          "updates",
           "receipts",
           "applications",
           "keys",

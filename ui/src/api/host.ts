@@ -160,6 +160,11 @@ export interface Replies {
   "feed-folder": G.FeedsPage;
   "feed-save": G.FeedsPage;
   "feed-remove": G.FeedsPage;
+  updates: G.Updates;
+  "set-automatic-updates": G.Updates;
+  "check-update": G.Updates;
+  "download-update": G.Updates;
+  "install-update": G.Updates;
   "daily-backup": G.DailyBackup;
   "set-daily-backup": G.DailyBackup;
   notes: G.NotesPage;

@@ -59,6 +59,23 @@ function StampingStatus() {
   );
 }
 
+/** How long after an update its backup is mentioned, in milliseconds: one day. */
+const UPDATE_NOTICE_MS = 24 * 60 * 60 * 1000;
+
+/** Mentions a verified update, or the backup that the last one made. */
+function UpdateStatus() {
+  const { t } = useLocale();
+  const { data } = useCall({ call: "updates" });
+  const ready = data?.offer?.file ? data.offer.version : null;
+  const isUpdated = data?.backup && Date.now() - Date.parse(data.backup.time) < UPDATE_NOTICE_MS;
+  if (!ready && !isUpdated) return null;
+  return (
+    <a href={routeUrl(["settings"], { show: "updates" })} data-testid="status-update">
+      {ready ? t("updates.notice", { version: ready }) : t("updates.backed-up")}
+    </a>
+  );
+}
+
 /** How often the age of the latest block is recomputed, in milliseconds. */
 const REFRESH_INTERVAL_MS = 15_000;
 
@@ -132,6 +149,7 @@ export function StatusLine() {
       </a>
       <StampingStatus />
       <ImportStatus />
+      <UpdateStatus />
       {session.drafts > 0 && (
         <a href={routeUrl([])} data-testid="status-drafts">
           {t("status.drafts", { count: session.drafts })}

@@ -40,6 +40,18 @@ export const FIRST_RUN_SESSION: Session = {
   halted: null,
 };
 
+/** The updates of a build without a source. */
+export const NO_UPDATES = {
+  version: "0.1.0",
+  source: null,
+  automatic: false,
+  checked: null,
+  failed: null,
+  offer: null,
+  can_install: false,
+  backup: null,
+};
+
 export const READY_SESSION: Session = {
   ...FIRST_RUN_SESSION,
   stage: "ready",
@@ -279,6 +291,8 @@ function cannedKeysReply(request: Call): unknown {
       return [];
     case "sanctions-screen":
       return { lists: [], screened: 0, hits: [] };
+    case "updates":
+      return NO_UPDATES;
     case "daily-backup":
       return { folder: null, written: null, failed: null };
     case "keys":

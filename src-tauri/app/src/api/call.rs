@@ -634,6 +634,19 @@ pub enum Call {
     /// Write a backup to `backups` in the data folder and verify it by reading it back. → [`GeneratedFile`] without
     /// content
     Backup {},
+    /// The state of program updates; it sends no request. → [`Updates`]
+    Updates {},
+    /// Switch the daily check and download on or off. → [`Updates`]
+    SetAutomaticUpdates {
+        /// Whether the source is asked daily.
+        automatic: bool,
+    },
+    /// Ask the source for a newer version. → [`Updates`]
+    CheckUpdate {},
+    /// Download and verify the installer that the last check found. → [`Updates`]
+    DownloadUpdate {},
+    /// Hand the verified installer to the system; only in the desktop window. → [`Updates`]
+    InstallUpdate {},
     /// The folder and the last outcome of the daily backups. → [`DailyBackup`]
     DailyBackup {},
     /// Choose the folder of the daily backups, and write today's. → [`DailyBackup`]

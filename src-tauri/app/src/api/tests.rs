@@ -59,7 +59,7 @@ fn render_bindings() -> String {
     visit!(ShipmentMap, TemperaturePage);
     visit!(CreatedKit, KitTestResult, NextKey, About);
     visit!(Settings, ProxySetting, ConnectionResult);
-    visit!(ErasurePreview, ErasureLine, NotesPage, DailyBackup);
+    visit!(ErasurePreview, ErasureLine, NotesPage, DailyBackup, Updates);
     visit!(OrderDraft, OrderSheet, PastedLines, PriceLists);
     collector.visit::<PartyView>();
     collector.visit::<Template>();

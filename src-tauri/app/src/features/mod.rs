@@ -51,6 +51,7 @@ pub(crate) mod temperature;
 mod tests;
 pub(crate) mod tracking;
 pub(crate) mod trusted_networks;
+pub mod updates;
 pub mod verify;
 pub(crate) mod waybills;
 pub(crate) mod worklist;

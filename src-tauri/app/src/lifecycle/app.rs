@@ -1,5 +1,6 @@
 //! The running application: its data folder and its ledger's lifecycle state.
 
+use super::updates::{self, UpdateState};
 use super::{passport_link, promotion, startup};
 use crate::business::alliance::connect::NodeOptions;
 use crate::core::background::BackgroundTask;
@@ -40,6 +41,7 @@ pub struct App {
     pub(crate) listeners: Listeners,
     /// Node options for an alliance ledger.
     pub(crate) node_options: NodeOptions,
+    pub(crate) updates: Arc<UpdateState>,
     /// The threads that outlast a reopening of the ledger; none in the handles that they hold.
     tasks: Vec<BackgroundTask>,
 }
@@ -103,16 +105,19 @@ impl App {
         })
         .or_else(on_error)?;
         let (folder, stage) = (Arc::new(folder), Arc::new(RwLock::new(stage)));
+        let update_state = Arc::new(UpdateState::new());
         let handle = |tasks| Self {
             folder: Arc::clone(&folder),
             local_store: Arc::clone(&local_store),
             stage: Arc::clone(&stage),
             listeners: listeners.clone(),
             node_options,
+            updates: Arc::clone(&update_state),
             tasks,
         };
         let mut app = handle(vec![promotion::start(handle(Vec::new()))?]);
         app.tasks.push(passport_link::start(handle(Vec::new()))?);
+        app.tasks.push(updates::start(handle(Vec::new()))?);
         Ok(app)
     }
 

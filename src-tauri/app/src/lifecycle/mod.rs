@@ -14,4 +14,7 @@ pub(crate) mod startup;
 pub mod storage;
 #[cfg(test)]
 mod tests;
+pub(crate) mod updates;
+#[cfg(test)]
+mod updates_tests;
 pub(crate) mod validator_setup;

@@ -16,6 +16,7 @@ mod risk;
 mod sanctions;
 mod tables;
 mod trace;
+mod update;
 mod verify;
 
 use serde_json::Value;

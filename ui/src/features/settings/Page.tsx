@@ -30,6 +30,7 @@ import { useExport } from "../../shared/useExport";
 import { ConnectionSection } from "./Connection";
 import { DailyBackupSection } from "./DailyBackup";
 import { LetterheadSection } from "./Letterhead";
+import { UpdatesSection } from "./Updates";
 
 export interface SettingsProps {
   settings: Settings;
@@ -288,6 +289,7 @@ export function SettingsPage(props: SettingsProps) {
       {!sample && <DailyBackupSection />}
       <MaintenanceSection />
       <AnchorSection />
+      <UpdatesSection />
       <AboutSection />
     </PageFrame>
   );

@@ -1,0 +1,116 @@
+//! Tests the backup before this version opens a folder of the first release, and the way back.
+
+use super::upgrade::alliance_fixture;
+use super::{extract_fixtures, open_workspace, run, run_json};
+use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
+use crate::support::query_rows;
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// The hashes of a folder's files, without the votes, derived data, logs and the lock.
+fn stored_files(folder: &Path) -> BTreeMap<String, ledger::Hash> {
+    let entries = std::fs::read_dir(folder).unwrap().map(Result::unwrap);
+    let files = entries.filter(|entry| entry.metadata().is_ok_and(|data| data.is_file() && data.len() > 0));
+    let names = files.map(|entry| entry.file_name().into_string().unwrap());
+    let others = ["votes.db", "views.db", "lock", "holder", "snapshot.json"];
+    let names = names.filter(|name| !others.iter().any(|other| name.starts_with(other)) && !name.ends_with("-shm"));
+    let with_hash = |name: String| (name.clone(), node::hash_file(&folder.join(name)).unwrap());
+    names.map(with_hash).collect()
+}
+
+fn votes(folder: &Path) -> Vec<u8> {
+    node::checkpoint(&folder.join("votes.db")).unwrap();
+    std::fs::read(folder.join("votes.db")).unwrap()
+}
+
+#[test]
+fn solo_ledger_goes_back_byte_for_byte_and_signs_no_height_again() {
+    let scratch = extract_fixtures("rollback-firm");
+    let firm = scratch.join("firm");
+    let original = stored_files(&firm);
+    assert_eq!(original.len(), 3);
+    run_json(&scratch, "fsck --json --data firm");
+    assert!(!firm.join("backups").exists());
+
+    let import = "import products.csv --as products --json --data firm";
+    let told = String::from_utf8(run(&scratch, import).stderr).unwrap();
+    assert!(told.contains("before-update-1.sealroad-backup"), "{told}");
+    let (newer, signed) = (run_json(&scratch, "fsck --json --data firm"), votes(&firm));
+    let done = run_json(&scratch, "rollback --json --data firm");
+    assert!(done["aside_height"].as_u64() > done["height"].as_u64(), "{done}");
+    assert_eq!(stored_files(&firm), original);
+    assert!(votes(&firm) == signed && !firm.join("views.db").exists());
+
+    let app = open_workspace(&scratch, "firm");
+    let session = app.call(json!({ "call": "session" })).unwrap();
+    assert!(session.to_string().contains("halt.restored-backup"), "{session}");
+    assert!(app.call(json!({ "call": "confirm-votes-lost" })).is_err());
+    drop(app);
+
+    run_json(&scratch, "rollback --to firm/set-aside-1 --json --data firm");
+    assert_eq!(run_json(&scratch, "fsck --json --data firm"), newer);
+    let restore = "restore firm/backups/before-update-1.sealroad-backup --data elsewhere";
+    assert!(run(&scratch, restore).status.success());
+    assert_eq!(
+        stored_files(&scratch.join("elsewhere"))["ledger.db"],
+        original["ledger.db"]
+    );
+}
+
+#[test]
+fn validator_goes_back_with_its_votes_and_catches_up() {
+    let scratch = alliance_fixture("rollback-lane");
+    let dir_of = |at: usize| validator_dir(scratch.path(), at);
+    let first = dir_of(0);
+    let folder = Path::new(&first);
+    let settings = "SELECT * FROM desk WHERE key NOT IN ('restored', 'fresh-vote')";
+    let local_data = || query_rows(&folder.join("desk.db"), settings).unwrap();
+    let (mut original, original_local_data) = (stored_files(folder), local_data());
+    let mut running: Vec<_> = (0..VALIDATORS).map(|at| ValidatorProcess::start(&dir_of(at))).collect();
+    assert_eq!(admit(&[], &first, 100), "confirmed");
+    let rollback = format!("rollback --json --data {first}");
+    assert_eq!(run(&scratch, &rollback).status.code(), Some(2), "the folder is in use");
+    // Without the last validator, every later block needs the vote of the first.
+    running.pop();
+    drop(running.remove(0));
+
+    let signed = votes(folder);
+    let done = run_json(&scratch, &rollback);
+    let mut restored = stored_files(folder);
+    // The local store notes the restore, so that peers send again what it has lost.
+    assert!(restored.remove("desk.db").is_some() && original.remove("desk.db").is_some());
+    assert_eq!((restored, local_data()), (original, original_local_data));
+    assert!(votes(folder) == signed);
+
+    running.push(ValidatorProcess::start(&first));
+    let reached = done["aside_height"].as_u64().unwrap();
+    wait_until(
+        || query_height(&first) >= reached,
+        || format!("{reached} is not reached"),
+    );
+    assert_eq!(admit(&[], &first, 101), "confirmed");
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+#[ignore = "needs mount namespaces"]
+fn full_disk_refuses_the_update_and_changes_nothing() {
+    let scratch = extract_fixtures("rollback-full");
+    let original = stored_files(&scratch.join("firm"));
+    let program = crate::processes::sealroad_command(&[], &[]);
+    let script = "mkdir firm/backups && mount -t tmpfs -o size=100k sealroad firm/backups \
+        && { \"$1\" status --lang en --data firm; echo $?; ls -A firm/backups; }";
+    let output = std::process::Command::new("unshare")
+        .args(["--user", "--map-root-user", "--mount", "sh", "-c", script, "sh"])
+        .arg(program.get_program())
+        .current_dir(scratch.path())
+        .output()
+        .unwrap();
+    assert_eq!(output.stdout, b"2\n", "{output:?}");
+    assert!(
+        String::from_utf8_lossy(&output.stderr).contains("needs 1 MiB"),
+        "{output:?}"
+    );
+    assert_eq!(stored_files(&scratch.join("firm")), original);
+}
