@@ -1,12 +1,12 @@
 //! Defines the filter chips of the tables. What a row alone decides is computed when it is written, so that one pass
 //! over an index counts all chips.
 
+use super::id_set::IdSet;
 use crate::error::Result;
-use crate::store::Sql;
+use crate::store::{Sql, from_sql_int};
 use ledger::Time;
-use rusqlite::types::Value;
-use rusqlite::{Connection, params_from_iter};
-use std::collections::BTreeMap;
+use rusqlite::{Connection, OptionalExtension, params};
+use std::collections::{BTreeMap, BTreeSet};
 use systems::view::Row;
 
 /// A shipment in transit is arriving from this long before its ETA: three days.
@@ -35,23 +35,16 @@ const FLAGS: [(&str, RowTest); 14] = [
     ("held", |row, _| row.transport.as_ref().is_some_and(|one| one.held)),
 ];
 
-#[derive(Clone, Copy)]
-enum Parameter {
-    Now,
-    Reader,
-}
-
-/// The chips that depend on the time or the reader, with their conditions.
-const CONDITIONS: [(&str, &str, &[Parameter]); 4] = [
-    ("late", "late_after < ?", &[Parameter::Now]),
-    ("expired", "expired_after < ?", &[Parameter::Now]),
-    ("in-house", "keeper = ?", &[Parameter::Reader]),
-    (
-        "arriving",
-        "(arriving_after < ? AND keeper IS NOT ? OR recipient = ?)",
-        &[Parameter::Now, Parameter::Reader, Parameter::Reader],
-    ),
+/// The chips that depend on the time, `?1`, or on the reader, `?2`, with their conditions.
+const CONDITIONS: [(&str, &str); 4] = [
+    ("late", "late_after < ?1"),
+    ("expired", "expired_after < ?1"),
+    ("in-house", "keeper = ?2"),
+    ("arriving", "arriving_after < ?1 AND keeper IS NOT ?2 OR recipient = ?2"),
 ];
+
+/// The bit of the column `flags` without which a row meets none of the [`CONDITIONS`].
+pub const CONDITIONAL: u32 = 1 << FLAGS.len();
 
 /// The chips that only shipments have. In other tables these words may be a status.
 const SHIPMENT_CHIPS: [&str; 6] = ["open", "departing", "in-transit", "held", "in-house", "arriving"];
@@ -72,7 +65,10 @@ fn is_in_transit(row: &Row) -> bool {
 /// The column `flags` of a row.
 pub fn flags(row: &Row, recall: &str) -> u32 {
     let bits = FLAGS.iter().enumerate();
-    bits.map(|(bit, (_, test))| u32::from(test(row, recall)) << bit).sum()
+    let chips: u32 = bits.map(|(bit, (_, test))| u32::from(test(row, recall)) << bit).sum();
+    let is_conditional =
+        row.r#type == "shipment" || row.due.is_some() || row.expected.is_some() || row.transport.is_some();
+    chips | if is_conditional { CONDITIONAL } else { 0 }
 }
 
 /// The mask of a chip in the column `flags`.
@@ -124,6 +120,36 @@ pub struct Chips<'a> {
     pub reader: String,
     /// Whether the table is that of shipments.
     pub of_shipments: bool,
+    /// The chip whose rows are wanted. Any word that names none is a status.
+    pub chosen: &'a str,
+}
+
+/// The counts of rows that have the same status and flags.
+struct Group {
+    status: String,
+    flags: u32,
+    /// The bits of which a row needs one to be chosen.
+    chosen_by: u64,
+    rows: u32,
+    /// For each of the [`CONDITIONS`].
+    meeting: [u32; CONDITIONS.len()],
+}
+
+/// A row is read as one number: its id, followed by a bit for each of the [`CONDITIONS`].
+const fn id_of(packed: u64) -> u32 {
+    (packed >> CONDITIONS.len()) as u32
+}
+
+impl Group {
+    fn add(&mut self, packed: u64, chosen: &mut IdSet) {
+        self.rows += 1;
+        for (bit, count) in self.meeting.iter_mut().enumerate() {
+            *count += u32::from(packed & (1 << bit) != 0);
+        }
+        if packed & self.chosen_by != 0 {
+            chosen.insert(id_of(packed));
+        }
+    }
 }
 
 impl Chips<'_> {
@@ -131,58 +157,118 @@ impl Chips<'_> {
         self.of_shipments || !SHIPMENT_CHIPS.contains(&chip)
     }
 
-    fn value(&self, parameter: Parameter) -> Value {
-        Value::from(match parameter {
-            Parameter::Now => self.now.to_owned(),
-            Parameter::Reader => self.reader.clone(),
+    fn group(&self, status: String, flags: u32) -> Group {
+        let all_if = |is_chosen: bool| if is_chosen { u64::MAX } else { 0 };
+        let condition = CONDITIONS.iter().position(|(name, _)| *name == self.chosen);
+        let chosen_by = match (flag(self.chosen), condition) {
+            (Some(mask), _) if self.has(self.chosen) => all_if(flags & mask != 0),
+            (_, Some(bit)) if self.has(self.chosen) => 1 << bit,
+            _ => all_if(status == self.chosen),
+        };
+        Group {
+            status,
+            flags,
+            chosen_by,
+            rows: 0,
+            meeting: [0; CONDITIONS.len()],
+        }
+    }
+
+    /// The expression that [`id_of`] takes apart.
+    fn packed_sql(&self, flags: u32) -> String {
+        let conditions = CONDITIONS.iter().enumerate();
+        let tested = conditions.filter(|(_, (name, _))| flags & CONDITIONAL != 0 && self.has(name));
+        let id = format!("id * {}", 1 << CONDITIONS.len());
+        tested.fold(id, |sql, (bit, (_, test))| {
+            format!("{sql} + iif({test}, {}, 0)", 1 << bit)
         })
     }
 
-    /// The condition of a chip, with its values. Any other word is a status.
-    pub fn condition(&self, chip: &str) -> (&'static str, Vec<Value>) {
-        match (flag(chip), CONDITIONS.iter().find(|(name, ..)| *name == chip)) {
-            (Some(mask), _) if self.has(chip) => ("flags & ?", vec![Value::from(i64::from(mask))]),
-            (_, Some((_, sql, parameters))) if self.has(chip) => {
-                (*sql, parameters.iter().map(|one| self.value(*one)).collect())
+    /// Counts the rows of these types that have `passed` the filters, per status and per chip, and returns those of the
+    /// chosen chip.
+    pub fn count(
+        &self,
+        views: &Connection,
+        types: &BTreeSet<&str>,
+        passed: Option<&IdSet>,
+    ) -> Result<(BTreeMap<String, u32>, IdSet)> {
+        let (mut groups, mut chosen) = (Vec::new(), IdSet::default());
+        match passed.filter(|ids| ids.is_few()) {
+            Some(few) => groups = self.look_up(views, types, few, &mut chosen)?,
+            None => {
+                for row_type in types {
+                    groups.extend(self.scan(views, row_type, passed, &mut chosen)?);
+                }
             }
-            // `+` leaves the choice of the index to the sort order.
-            _ => ("+status = ?", vec![Value::from(chip.to_owned())]),
         }
-    }
-
-    /// Counts the rows that meet a condition, per status and per chip.
-    pub fn count(&self, views: &Connection, condition: &str, values: &[Value]) -> Result<BTreeMap<String, u32>> {
-        let conditions: Vec<_> = CONDITIONS.iter().filter(|(name, ..)| self.has(name)).collect();
-        let counts = conditions
-            .iter()
-            .map(|(_, sql, _)| format!("count(*) FILTER (WHERE {sql})"));
-        let sql = format!(
-            "SELECT status, flags, count(*), {} FROM rows WHERE {condition} GROUP BY type, status, flags",
-            counts.collect::<Vec<_>>().join(", ")
-        );
-        let parameters = conditions.iter().flat_map(|(.., parameters)| parameters.iter());
-        let values = parameters.map(|one| self.value(*one)).chain(values.iter().cloned());
-        let groups = views.query_all(&sql, params_from_iter(values), |row| {
-            let counts: rusqlite::Result<Vec<u32>> = (0..conditions.len()).map(|at| row.get(at + 3)).collect();
-            Ok((
-                row.get::<_, String>(0)?,
-                row.get::<_, u32>(1)?,
-                row.get::<_, u32>(2)?,
-                counts?,
-            ))
-        })?;
         let mut chips = BTreeMap::<String, u32>::new();
-        for (status, _, count, _) in &groups {
-            *chips.entry(status.clone()).or_default() += count;
+        for group in groups.iter().filter(|group| group.rows > 0) {
+            *chips.entry(group.status.clone()).or_default() += group.rows;
         }
         for (bit, (name, _)) in FLAGS.iter().enumerate().filter(|(_, (name, _))| self.has(name)) {
-            let flagged = groups.iter().filter(|(_, flags, ..)| *flags & (1 << bit) != 0);
-            chips.insert((*name).to_owned(), flagged.map(|(_, _, count, _)| count).sum());
+            let flagged = groups.iter().filter(|group| group.flags & (1 << bit) != 0);
+            chips.insert((*name).to_owned(), flagged.map(|group| group.rows).sum());
         }
-        for (at, (name, ..)) in conditions.iter().enumerate() {
-            let counts = groups.iter().filter_map(|(.., counts)| counts.get(at));
-            chips.insert((*name).to_owned(), counts.sum());
+        for (at, (name, _)) in CONDITIONS.iter().enumerate().filter(|(_, (name, _))| self.has(name)) {
+            chips.insert((*name).to_owned(), groups.iter().map(|group| group.meeting[at]).sum());
         }
-        Ok(chips)
+        Ok((chips, chosen))
     }
+
+    /// Reads a few rows by id, each as a group of its own.
+    fn look_up(
+        &self,
+        views: &Connection,
+        types: &BTreeSet<&str>,
+        few: &IdSet,
+        chosen: &mut IdSet,
+    ) -> Result<Vec<Group>> {
+        let sql = format!(
+            "SELECT status, flags, {} FROM rows NOT INDEXED
+             WHERE id IN (SELECT value FROM json_each(?3)) AND type IN (SELECT value FROM json_each(?4))",
+            self.packed_sql(CONDITIONAL)
+        );
+        let types = serde_json::json!(types).to_string();
+        views.query_all(&sql, params![self.now, self.reader, few.as_list(), types], |row| {
+            let mut group = self.group(row.get(0)?, row.get(1)?);
+            group.add(from_sql_int(row.get(2)?), chosen);
+            Ok(group)
+        })
+    }
+
+    /// Reads the index of one type group by group, which takes a third of the time of `GROUP BY` with a mask.
+    fn scan(
+        &self,
+        views: &Connection,
+        row_type: &str,
+        passed: Option<&IdSet>,
+        chosen: &mut IdSet,
+    ) -> Result<Vec<Group>> {
+        let mut groups: Vec<Group> = Vec::new();
+        while let Some((status, flags)) = next_group(views, row_type, groups.last())? {
+            let mut statement = views.prepare_cached(&format!(
+                "SELECT {} FROM rows INDEXED BY rows_chips WHERE type = ?3 AND status = ?4 AND flags = ?5",
+                self.packed_sql(flags)
+            ))?;
+            let mut rows = statement.query(params![self.now, self.reader, row_type, status, flags])?;
+            let mut group = self.group(status, flags);
+            while let Some(row) = rows.next()? {
+                let packed = from_sql_int(row.get(0)?);
+                if passed.is_none_or(|ids| ids.contains(id_of(packed))) {
+                    group.add(packed, chosen);
+                }
+            }
+            groups.push(group);
+        }
+        Ok(groups)
+    }
+}
+
+/// The status and flags that follow a group in the index.
+fn next_group(views: &Connection, row_type: &str, after: Option<&Group>) -> Result<Option<(String, u32)>> {
+    let (status, flags) = after.map_or(("", 0), |group| (group.status.as_str(), i64::from(group.flags) + 1));
+    let sql = "SELECT status, flags FROM rows INDEXED BY rows_chips
+               WHERE type = ?1 AND (status, flags) >= (?2, ?3) ORDER BY status, flags LIMIT 1";
+    let found = views.query_first(sql, params![row_type, status, flags], |row| row.try_into());
+    Ok(found.optional()?)
 }

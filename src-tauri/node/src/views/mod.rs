@@ -3,11 +3,15 @@
 
 mod chips;
 mod disclosed;
+mod filters;
+mod id_set;
 mod journey;
 pub mod names;
 mod offers;
 mod outbox;
 mod query;
+#[cfg(test)]
+mod query_tests;
 mod recalls;
 mod renaming;
 mod rows;
@@ -15,6 +19,7 @@ mod shipments;
 mod short;
 mod snapshots;
 mod terms;
+mod text_search;
 
 pub use names::OpenedName;
 pub use offers::complete_row;
@@ -98,7 +103,8 @@ pub fn code_hash() -> String {
             include_str!("rows.rs"),
             include_str!("shipments.rs"),
             include_str!("short.rs"),
-            include_str!("terms.rs")
+            include_str!("terms.rs"),
+            include_str!("text_search.rs")
         )
         .as_bytes(),
     )

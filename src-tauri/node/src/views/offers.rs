@@ -1,4 +1,4 @@
-//! Indexes listings by the marketplace filters: origin, HS chapter, seller, rating and claims backed by evidence.
+//! Indexes listings by the marketplace filters: origin, HS chapter, rating and claims backed by evidence.
 
 use crate::error::Result;
 use crate::store::Sql;
@@ -53,15 +53,13 @@ pub fn write_filters(
     lookup: &Lookup<'_>,
 ) -> Result<()> {
     let hs = hs_code(listing, lookup).unwrap_or_default();
-    let seller = subject.owner().map(|party| Subject::party(&party).to_string());
-    let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, seller, rating) VALUES(?1, ?2, ?3, ?4, ?5)";
+    let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, rating) VALUES(?1, ?2, ?3, ?4)";
     views.execute_cached(
         sql,
         params![
             id,
             listing.origin,
             hs.get(..2).unwrap_or_default(),
-            seller.unwrap_or_default(),
             i64::try_from(listing.rating()).unwrap_or_default()
         ],
     )?;

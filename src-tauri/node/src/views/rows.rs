@@ -2,7 +2,8 @@
 
 use super::journey::Journey;
 use super::terms::{join_languages, search_text};
-use super::{VIEWS_FILE, chips, disclosed, names, offers, recalls, shipments};
+use super::text_search::{self, SearchTextChange};
+use super::{VIEWS_FILE, chips, disclosed, names, offers, recalls, shipments, short};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
@@ -34,13 +35,6 @@ const RENAMING_KINDS: [&str; 2] = ["parties.partner-amended.1", "supply-chain.pr
 
 /// For each subject, its entry if already loaded, and the newest record that wrote it.
 pub type TouchedSubjects = BTreeMap<Subject, (Option<Entry>, Record)>;
-
-/// The old and new search text of a row.
-struct SearchTextChange {
-    row: i64,
-    before: Option<String>,
-    after: String,
-}
 
 /// Writes rows within the caller's transaction.
 pub struct RowWriter<'a> {
@@ -126,21 +120,7 @@ impl<'a> RowWriter<'a> {
         for evidence in touched.keys().filter(|subject| is_evidence(subject)) {
             offers::refresh_backings(self.views, evidence, &|other| self.state(other))?;
         }
-        // FTS5 buffers ascending rowids in memory, and flushes whenever a rowid decreases.
-        changes.sort_by_key(|changes| changes.row);
-        let mut delete = self
-            .views
-            .prepare_cached("INSERT INTO search(search, rowid, words) VALUES('delete', ?1, ?2)")?;
-        let mut insert = self
-            .views
-            .prepare_cached("INSERT INTO search(rowid, words) VALUES(?1, ?2)")?;
-        for SearchTextChange { row, before, after } in changes {
-            if let Some(before) = before {
-                delete.execute(params![row, before])?;
-            }
-            insert.execute(params![row, after])?;
-        }
-        Ok(())
+        text_search::write(self.views, changes)
     }
 
     /// Indexes package marks, package counts and the contents of shipments.
@@ -335,7 +315,7 @@ impl<'a> RowWriter<'a> {
         let names = join_languages(&row.name);
         let after = match &state {
             Some(state) => search_text(subject, &row, state, &names, &[], &|other| self.state(other)),
-            None => row.number.to_lowercase(),
+            None => short::indexed_text(&row.number),
         };
         let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
         if existing.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
@@ -346,7 +326,12 @@ impl<'a> RowWriter<'a> {
             self.stale.borrow_mut().extend(dependants);
         }
         let before = existing.map(|(_, words, _)| words);
-        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange { row: id, before, after }))
+        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange {
+            row: id,
+            row_type: row.r#type,
+            before,
+            after,
+        }))
     }
 
     /// Writes one row; returns its search text if that changed.
@@ -410,7 +395,12 @@ impl<'a> RowWriter<'a> {
         self.save_participants(id, &participants(subject, &entry.state))?;
         self.save_dependencies(subject)?;
         let before = existing.map(|(_, words, _)| words);
-        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange { row: id, before, after }))
+        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange {
+            row: id,
+            row_type: row.r#type,
+            before,
+            after,
+        }))
     }
 
     /// Adds the goods of a closed reservation to its shipment or outputs. The rows of both are then out of date.

@@ -131,7 +131,7 @@ pub fn save(views: &Connection, id: i64, mut journey: Journey, keys: Vec<String>
 }
 
 /// The ids of the rows with a key.
-pub fn ids(views: &Connection, key: &str) -> Result<Vec<u32>> {
+fn ids(views: &Connection, key: &str) -> Result<Vec<u32>> {
     views.query_column("SELECT id FROM keys WHERE key = ?1", [key])
 }
 

@@ -14,6 +14,59 @@ fn is_ideograph(c: char) -> bool {
     matches!(c, '\u{3400}'..='\u{4DBF}' | '\u{4E00}'..='\u{9FFF}')
 }
 
+/// Whether short forms start at a character.
+fn begins(before: Option<char>, one: char) -> bool {
+    is_ideograph(one) || before.is_none_or(|before| is_ideograph(before) || !before.is_alphanumeric())
+}
+
+/// Whether short forms start at the letter or digit at this offset of a UTF-8 text.
+pub fn begins_at(text: &[u8], at: usize) -> bool {
+    let char_at = |at: usize| {
+        text.get(at..text.len().min(at + 4))?
+            .utf8_chunks()
+            .next()?
+            .valid()
+            .chars()
+            .next()
+    };
+    let before = (0..at).rev().find_map(char_at);
+    char_at(at).is_some_and(|one| begins(before, one))
+}
+
+/// Lower case, with one form of letters that have two, such as `ς` and `σ`, because the index does not tell them apart.
+pub fn fold_case(text: &str) -> String {
+    let fold = |c: char| {
+        if c.is_ascii() || is_ideograph(c) {
+            return c;
+        }
+        let mut upper = c.to_uppercase();
+        let single = upper.next().filter(|_| upper.next().is_none());
+        single.and_then(|upper| upper.to_lowercase().next()).unwrap_or(c)
+    };
+    let lower = text.to_lowercase();
+    if lower.is_ascii() {
+        lower
+    } else {
+        lower.chars().map(fold).collect()
+    }
+}
+
+/// Words as they are indexed: folded, and followed by their short forms.
+pub fn indexed_text(words: &str) -> String {
+    let words = fold_case(words);
+    format!("{words} {}", short_forms(&words))
+}
+
+/// The words of an [`indexed_text`].
+pub fn without_short_forms(text: &str) -> &str {
+    text.split_once(PAD).map_or(text, |(words, _)| words)
+}
+
+/// The characters of a [`query_term`].
+pub fn without_padding(term: &str) -> &str {
+    term.trim_start_matches(PAD)
+}
+
 fn pad_short_form(one: char, two: Option<char>) -> String {
     match two {
         Some(two) => [PAD, one, two].iter().collect(),
@@ -22,13 +75,12 @@ fn pad_short_form(one: char, two: Option<char>) -> String {
 }
 
 /// The short forms under which `words` (lower case) are indexed.
-pub fn short_forms(words: &str) -> String {
+fn short_forms(words: &str) -> String {
     let mut forms = BTreeSet::new();
     for word in words.split(|c: char| !c.is_alphanumeric()) {
         let chars: Vec<char> = word.chars().collect();
         for (place, &one) in chars.iter().enumerate() {
-            let begins = place == 0 || is_ideograph(one) || is_ideograph(chars[place - 1]);
-            if !begins {
+            if !begins(place.checked_sub(1).map(|before| chars[before]), one) {
                 continue;
             }
             forms.insert(pad_short_form(one, None));
@@ -42,8 +94,9 @@ pub fn short_forms(words: &str) -> String {
 
 /// The index term for one query word; `None` if it has no searchable character.
 pub fn query_term(word: &str) -> Option<String> {
+    let word: String = word.chars().filter(|c| !c.is_control()).collect();
     if word.chars().count() > 2 {
-        return Some(word.chars().filter(|c| *c != PAD).collect());
+        return Some(word);
     }
     let mut chars = word.chars().filter(|c| c.is_alphanumeric());
     let one = chars.next()?;

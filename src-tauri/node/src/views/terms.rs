@@ -61,7 +61,5 @@ pub fn search_text(
             words.push(word);
         }
     }
-    let words = words.join(" ").to_lowercase();
-    let short = short::short_forms(&words);
-    format!("{words} {short}")
+    short::indexed_text(&words.join(" "))
 }

@@ -10,12 +10,12 @@ CREATE TABLE rows(
   -- What the filter chips test (chips.rs), a shipment's day of departure, and the run of its train while it is open.
   flags INTEGER NOT NULL, late_after TEXT, expired_after TEXT, arriving_after TEXT, keeper TEXT, recipient TEXT, day TEXT, run TEXT,
   row TEXT NOT NULL, words TEXT NOT NULL);
--- Both cover all filters, so that the wide rows are read only for the page: the first in the usual order, the second for counting.
-CREATE INDEX rows_type_at ON rows(type, at, id, status, flags, late_after, expired_after, arriving_after, keeper, recipient, day);
-CREATE INDEX rows_chips ON rows(type, status, flags, late_after, expired_after, arriving_after, keeper, recipient, day, expected, number);
+-- The two usual orders, and what the chips count, so that the wide rows are read only for the page.
+CREATE INDEX rows_type_at ON rows(type, at);
+CREATE INDEX rows_type_number ON rows(type, number);
+CREATE INDEX rows_chips ON rows(type, status, flags, late_after, expired_after, arriving_after, keeper, recipient, day, expected);
 CREATE INDEX rows_run ON rows(run, flags, late_after) WHERE run IS NOT NULL;
 CREATE INDEX rows_code ON rows(code) WHERE code <> '';
-CREATE INDEX rows_number ON rows(number);
 -- Shipments by number, party and conveyance (shipments.rs), and the folds over their records (journey.rs).
 CREATE TABLE keys(key TEXT NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(key, id)) WITHOUT ROWID;
 CREATE TABLE journeys(id INTEGER PRIMARY KEY, journey TEXT NOT NULL);
@@ -36,8 +36,7 @@ CREATE TABLE counts(shipment TEXT PRIMARY KEY, at TEXT NOT NULL, packages INTEGE
 -- Rows that a light node built before it had all the subjects they reference.
 CREATE TABLE awaited(missing TEXT NOT NULL, subject TEXT NOT NULL, PRIMARY KEY(missing, subject)) WITHOUT ROWID;
 -- The marketplace filter columns, apart from the wide rows, so that 100,000 offers are scanned in milliseconds.
-CREATE TABLE offers(
-  id INTEGER PRIMARY KEY, origin TEXT NOT NULL, chapter TEXT NOT NULL, seller TEXT NOT NULL, rating INTEGER NOT NULL);
+CREATE TABLE offers(id INTEGER PRIMARY KEY, origin TEXT NOT NULL, chapter TEXT NOT NULL, rating INTEGER NOT NULL);
 -- The period in which evidence backs a listing's claim; no record marks the expiry of a certificate.
 CREATE TABLE backed(
   offer INTEGER NOT NULL, evidence TEXT NOT NULL, about TEXT NOT NULL, since TEXT NOT NULL, until TEXT NOT NULL);
@@ -50,5 +49,7 @@ CREATE TABLE shown(firm TEXT NOT NULL, subject TEXT NOT NULL, PRIMARY KEY(firm, 
 -- Trigrams match parts of numbers, and Chinese without word breaks; words also holds short forms (short.rs). Written with
 -- the rows, not by triggers: a statement with triggers makes FTS5 flush its tables after every row.
 CREATE VIRTUAL TABLE search USING fts5(words, content='rows', content_rowid='id', tokenize='trigram');
+-- A copy of words for scanning (text_search.rs): a line for each id of a block, empty for those of other types.
+CREATE TABLE texts(type TEXT NOT NULL, block INTEGER NOT NULL, lines TEXT NOT NULL, UNIQUE(type, block));
 -- Snapshots of the app's folds over a subject's records. code: identifies the code that produced it.
 CREATE TABLE folded(subject TEXT PRIMARY KEY, code TEXT NOT NULL, body BLOB NOT NULL);

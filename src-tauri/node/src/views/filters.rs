@@ -1,0 +1,164 @@
+//! Finds the rows that pass the filters of a table. Each filter reads one narrow index into a set of ids, or checks the
+//! few rows that earlier filters have left.
+
+use super::id_set::{IN_LIST, IdSet};
+use super::query::RowQuery;
+use super::text_search::TextQuery;
+use super::{offers, shipments};
+use crate::error::Result;
+use crate::store::Sql;
+use ledger::Time;
+use rusqlite::types::Value;
+use rusqlite::{Connection, params, params_from_iter};
+use systems::marketplace::view::OfferFilter;
+
+/// Matches rows that are finished or lapsed but could be reopened by a return, claim or appeal. They leave the open
+/// list after a time.
+const DORMANT_CONDITION: &str = "at < ? AND due < ?
+    AND (type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order cancelled', 'contract binding',
+    'contract cancelled', 'filing released', 'filing refused', 'filing withdrawn', 'inquiry asked', 'inquiry consented',
+    'inquiry proved', 'opinion flag', 'tender seeking', 'tender gathering', 'guarantee offered', 'guarantee standing',
+    'loan proposed', 'finance declined'))";
+/// Time after its last record and its due date at which a row is dormant: half a year, in milliseconds.
+const DORMANT_AFTER_MILLIS: i64 = 182 * 24 * 60 * 60 * 1000;
+
+/// The rows that have passed the filters so far; `None` for all. Some may be of other types than those requested.
+struct Selection<'a> {
+    views: &'a Connection,
+    ids: Option<IdSet>,
+}
+
+/// The rows that pass all filters but the chip, and the numbers that no row has.
+pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec<String>)> {
+    let (filter, mut not_found) = (&query.filter, Vec::new());
+    let mut selection = Selection { views, ids: None };
+    if let Some(numbers) = &filter.numbers {
+        let mut ids = Vec::new();
+        for number in numbers {
+            let found = ids_numbered(views, query, number)?;
+            not_found.extend(found.is_empty().then(|| number.clone()));
+            ids.extend(found);
+        }
+        selection.keep(ids.into_iter().collect());
+    }
+    for subjects in [&query.among, &filter.subjects].into_iter().flatten() {
+        let sql = "SELECT rows.id FROM json_each(?) CROSS JOIN rows ON subject = value";
+        selection.keep(IdSet::query(views, sql, [serde_json::json!(subjects).to_string()])?);
+    }
+    let conveyance = filter.conveyance.as_deref();
+    let conveyance = conveyance.map(|name| shipments::conveyance_key(name, filter.run.as_deref()));
+    for key in conveyance
+        .into_iter()
+        .chain(filter.party.as_deref().map(shipments::party_key))
+    {
+        selection.keep_where("keys", "key = ?", vec![Value::from(key)])?;
+    }
+    if let Some(text) = TextQuery::parse(&query.text) {
+        selection.ids = Some(text.matches(views, &query.types(), selection.ids.as_ref())?);
+    }
+    if query.open {
+        selection.keep_open(query)?;
+    }
+    if !query.by.is_empty() {
+        selection.keep_created_by(query)?;
+    }
+    if let Some([first, last]) = query.days.clone() {
+        let values = vec![Value::from(first), Value::from(last)];
+        selection.keep_where("rows", "type = 'shipment' AND day BETWEEN ? AND ?", values)?;
+    }
+    selection.keep_offers(&query.offers, &query.now)?;
+    Ok((selection.ids, not_found))
+}
+
+impl Selection<'_> {
+    fn keep(&mut self, ids: IdSet) {
+        self.ids = Some(ids.within(self.ids.as_ref()));
+    }
+
+    /// Keeps the ids that meet a condition in a table.
+    fn keep_where(&mut self, table: &str, condition: &str, mut values: Vec<Value>) -> Result<()> {
+        let sql = match self.ids.as_ref().filter(|ids| ids.is_few()) {
+            Some(few) => {
+                values.push(few.as_list());
+                format!("SELECT id FROM {table} NOT INDEXED WHERE ({condition}) AND {IN_LIST}")
+            }
+            None => format!("SELECT id FROM {table} WHERE {condition}"),
+        };
+        self.keep(IdSet::query(self.views, &sql, params_from_iter(values))?);
+        Ok(())
+    }
+
+    /// Keeps the reader's open business.
+    fn keep_open(&mut self, query: &RowQuery) -> Result<()> {
+        self.keep_where("parts", "party = ?", vec![Value::from(query.reader_did())])?;
+        // Without a current time no row counts as dormant.
+        let Ok(now) = query.now.parse::<Time>() else {
+            return Ok(());
+        };
+        let since = Value::from(now.plus_millis(-DORMANT_AFTER_MILLIS).to_string());
+        let open = self.ids.take().unwrap_or_default();
+        let ((select, ids), (of_types, types)) = (open.select("rows_type_at"), query.type_condition());
+        let sql = format!("{select} AND {of_types} AND {DORMANT_CONDITION}");
+        let values = [ids].into_iter().chain(types).chain([since.clone(), since]);
+        self.ids = Some(open.without(&IdSet::query(self.views, &sql, params_from_iter(values))?));
+        Ok(())
+    }
+
+    /// A subject starts with its type and creator, so each type is one index range.
+    fn keep_created_by(&mut self, query: &RowQuery) -> Result<()> {
+        let ranges = vec!["subject BETWEEN ? AND ?"; query.type_filter.len()].join(" OR ");
+        let ends = query.type_filter.iter().flat_map(|of| {
+            let first = format!("{of}:{}:", query.by);
+            [first.clone(), first + "\u{10FFFF}"]
+        });
+        match ranges.is_empty() {
+            true => Ok(()),
+            false => self.keep_where("rows", &ranges, ends.map(Value::from).collect()),
+        }
+    }
+
+    fn keep_offers(&mut self, filter: &OfferFilter, now: &str) -> Result<()> {
+        let columns = [
+            ("origin = ?", filter.origin.clone().map(Value::from)),
+            ("chapter = ?", filter.chapter.clone().map(Value::from)),
+            (
+                "rating >= ?",
+                filter.stars.map(|stars| Value::from(i64::from(stars) * 10)),
+            ),
+        ];
+        let given = columns.into_iter().filter_map(|(sql, value)| Some((sql, value?)));
+        let (conditions, values): (Vec<&str>, Vec<Value>) = given.unzip();
+        if !conditions.is_empty() {
+            self.keep_where("offers", &conditions.join(" AND "), values)?;
+        }
+        if let Some(country) = &filter.seat {
+            // A seller's listings are one range of subjects, named after its party.
+            let sql = "SELECT listing.id FROM rows AS seller CROSS JOIN rows AS listing
+                         ON listing.subject > 'listing:' || seller.number || ':'
+                         AND listing.subject < 'listing:' || seller.number || ';'
+                       WHERE seller.type = 'party' AND seller.row ->> 'country' = ?1";
+            self.keep(IdSet::query(self.views, sql, [country])?);
+        }
+        if let Some(about) = filter.backed {
+            let sql = "SELECT offer FROM backed WHERE about = ?1 AND ?2 BETWEEN since AND until";
+            self.keep(IdSet::query(self.views, sql, [offers::topic_name(about), now])?);
+        }
+        Ok(())
+    }
+}
+
+/// The ids of the rows of the requested types that have a number or code, as it is written or in capitals.
+fn ids_numbered(views: &Connection, query: &RowQuery, number: &str) -> Result<Vec<u32>> {
+    if query.type_filter == ["shipment"] {
+        let found = shipments::ids_numbered(views, number)?;
+        return Ok(found.into_iter().map(|(_, id)| id).collect());
+    }
+    let sql = "SELECT id FROM rows INDEXED BY rows_type_number
+                 WHERE type IN (SELECT value FROM json_each(?2)) AND number IN (?1, upper(?1))
+               UNION SELECT id FROM rows WHERE code <> '' AND code IN (?1, upper(?1), substr('000000' || ?1, -14))
+                 AND +type IN (SELECT value FROM json_each(?2))";
+    views.query_column(
+        sql,
+        params![number.trim(), serde_json::json!(query.type_filter).to_string()],
+    )
+}

@@ -1,0 +1,170 @@
+//! Compares the pages and counts of large tables with plain SQL over the same rows.
+
+use super::chips::{CONDITIONAL, flag};
+use super::query::{RowQuery, page_ids};
+use super::text_search::{self, SearchTextChange, TextQuery};
+use super::{SCHEMA, short};
+use crate::store::Sql;
+use ledger::{Party, SecretKey};
+use rusqlite::{Connection, params};
+use std::sync::LazyLock;
+
+const ROWS: i64 = 4_500;
+const NOW: &str = "2026-12-01T00:00:00.000Z";
+const NAMES: [&str; 5] = [
+    "Duvet cover 被套",
+    "ΟΔΟΣΑ 第7批",
+    "Tea\ncaddy 12\"",
+    "Öl-Lampe",
+    "tea cover",
+];
+
+fn firm(number: i64) -> Party {
+    static FIRMS: LazyLock<[Party; 2]> =
+        LazyLock::new(|| [1, 2].map(|seed| Party::of(SecretKey::from_seed(&[seed; 32]).public())));
+    FIRMS[(number % 2) as usize]
+}
+
+fn insert_row(views: &Connection, id: i64, subject: &str, row: &str) {
+    let status = ["planned", "delivered", "planned", "at-place", "planned"][(id % 5) as usize];
+    let is_shipment = subject.starts_with("shipment");
+    let flags = flag("all").unwrap() | if id % 7 > 0 { flag("active").unwrap() } else { 0 };
+    let day = format!("2026-{:02}-{:02}", 1 + id * 7 % 12, 1 + id % 28);
+    let sql =
+        "INSERT INTO rows(id, subject, type, number, name, status, place, at, due, expected, exceptions, single, owner,
+                 other, shipment, quantity, code, recall, discrepancy, flags, late_after, keeper, day, row, words)
+               VALUES(?1, ?2, substr(?2, 1, instr(?2, ':') - 1), 'N-' || ?1, ?1 % 13, ?3, '', ?4, '', '', 0, 0, '',
+                 '', '', 0, '', '', 0, ?5, iif(?6, ?4, NULL), iif(?6, ?7, NULL), iif(?6, ?4, NULL), ?8, '')";
+    let flags = flags | if is_shipment { CONDITIONAL } else { 0 };
+    let values = params![
+        id,
+        subject,
+        status,
+        day,
+        flags,
+        is_shipment,
+        firm(id / 3).to_string(),
+        row
+    ];
+    views.execute_cached(sql, values).unwrap();
+}
+
+fn set_texts(views: &Connection, ids: impl Iterator<Item = i64>, shift: i64) {
+    let change = |row: i64| {
+        let sql = "SELECT type, nullif(words, '') FROM rows WHERE id = ?1";
+        let (row_type, before): (String, Option<String>) = views.query_first(sql, [row], |row| row.try_into()).unwrap();
+        let after = short::indexed_text(&format!("N-{row} {} Jilin", NAMES[((row / 2 + shift) % 5) as usize]));
+        let sql = "UPDATE rows SET words = ?2 WHERE id = ?1";
+        views.execute_cached(sql, params![row, after]).unwrap();
+        SearchTextChange {
+            row,
+            row_type,
+            before,
+            after,
+        }
+    };
+    text_search::write(views, ids.map(change).collect()).unwrap();
+}
+
+/// Listings and shipments of two firms, in turn; some texts were changed later.
+fn filled_views() -> Connection {
+    let views = Connection::open_in_memory().unwrap();
+    views.execute_batch(SCHEMA).unwrap();
+    views.execute_batch("BEGIN").unwrap();
+    let firms = [firm(0), firm(1)];
+    for id in 1..=ROWS {
+        let (row_type, owner) = (["listing", "shipment"][(id % 2) as usize], usize::from(id % 3 == 0));
+        insert_row(&views, id, &format!("{row_type}:{}:N-{id}", firms[owner]), "{}");
+    }
+    for (id, firm, country) in [(ROWS + 1, firms[0], "CN"), (ROWS + 2, firms[1], "DE")] {
+        let row = format!(r#"{{"country":"{country}"}}"#);
+        insert_row(&views, id, &format!("party:{firm}:self"), &row);
+        let sql = "UPDATE rows SET number = ?2 WHERE id = ?1";
+        views.execute(sql, params![id, firm.to_string()]).unwrap();
+    }
+    let sql = "INSERT INTO offers SELECT id, iif(id % 10 > 0, 'CN', 'VN'), '63', 0 FROM rows WHERE type = 'listing'";
+    views.execute(sql, []).unwrap();
+    let sql = "INSERT INTO parts SELECT ?1, id FROM rows WHERE id % 11 > 0";
+    views.execute(sql, [firms[0].to_string()]).unwrap();
+    set_texts(&views, 1..=ROWS, 0);
+    set_texts(&views, (1..=ROWS).step_by(9), 1);
+    views
+}
+
+/// The rows that FTS5 finds for the whole words.
+fn text_condition(text: &str) -> String {
+    let text = short::fold_case(text);
+    let terms = text.split_whitespace().filter_map(short::query_term);
+    let terms: Vec<String> = terms.map(|term| format!("\"{}\"", term.replace('"', "\"\""))).collect();
+    match terms.is_empty() {
+        true => "1".to_owned(),
+        false => format!("id IN (SELECT rowid FROM search('{}'))", terms.join(" AND ")),
+    }
+}
+
+fn assert_as_plain_sql(views: &Connection, query: &RowQuery, condition: &str) {
+    let (row_type, text) = (&query.type_filter[0], text_condition(&query.text));
+    let matching = format!("FROM rows WHERE type = '{row_type}' AND {text} AND {condition}");
+    let active = format!("flags & {}", flag("active").unwrap());
+    let (late, kept) = (format!("late_after < '{NOW}'"), format!("keeper = '{}'", firm(0)));
+    for (chip, sql, sort, column) in [
+        ("all", "1", "number", "number"),
+        ("active", active.as_str(), "at", "at"),
+        ("planned", "status = 'planned'", "name", "name"),
+        ("late", late.as_str(), "date", "day"),
+        ("in-house", kept.as_str(), "at", "at"),
+    ] {
+        let mut query = query.clone();
+        (query.chip, query.sort) = (chip.to_owned(), sort.to_owned());
+        let all = format!("SELECT id {matching} AND {sql} ORDER BY {column} DESC, id DESC");
+        let all: Vec<u32> = views.query_column(&all, []).unwrap();
+        let (ids, page) = page_ids(views, &query).unwrap();
+        let expected: Vec<u32> = all.iter().copied().skip(2).take(50).collect();
+        assert_eq!((ids, page.total as usize), (expected, all.len()), "{query:?}");
+    }
+}
+
+#[test]
+fn large_tables_give_the_same_rows_as_plain_sql() {
+    let views = filled_views();
+    let table = |row_type: &str, text: &str| RowQuery {
+        type_filter: vec![row_type.to_owned()],
+        text: text.to_owned(),
+        reader: Some(firm(0)),
+        descending: true,
+        offset: 2,
+        limit: 50,
+        now: NOW.to_owned(),
+        ..RowQuery::default()
+    };
+    let texts = "|JILIN|tea cover|ea|co|套|7|οδος|öl|12\"|n-12|duvet caddy|jil\0in|covex|n 1";
+    for text in texts.split('|') {
+        assert_as_plain_sql(&views, &table("shipment", text), "1");
+        let sql = format!(
+            "SELECT id FROM rows WHERE {} ORDER BY id DESC LIMIT 20",
+            text_condition(text)
+        );
+        if let Some(query) = TextQuery::parse(text) {
+            let expected: Vec<u32> = views.query_column(&sql, []).unwrap();
+            assert_eq!(query.newest(&views, 20).unwrap(), expected, "{text}");
+        }
+    }
+    for text in ["", "jilin", "n-12"] {
+        let mut offered = table("listing", text);
+        (offered.offers.origin, offered.offers.seat) = (Some("CN".to_owned()), Some("CN".to_owned()));
+        assert_as_plain_sql(&views, &offered, "id % 10 > 0 AND id % 3 > 0");
+        let mut own = table("shipment", text);
+        (own.by, own.days) = (
+            firm(0).to_string(),
+            Some(["2026-02-01", "2026-11-15"].map(str::to_owned)),
+        );
+        assert_as_plain_sql(&views, &own, "id % 3 > 0 AND day BETWEEN '2026-02-01' AND '2026-11-15'");
+        let mut open = table("shipment", text);
+        open.open = true;
+        assert_as_plain_sql(
+            &views,
+            &open,
+            "id % 11 > 0 AND NOT (status = 'delivered' AND at < '2026-06-02T')",
+        );
+    }
+}
