@@ -182,6 +182,19 @@ describe("draft, review, sign", () => {
     expect(await screen.findByTestId("field-note")).toHaveValue("all good");
   });
 
+  it("says what to do if a trade moves on during the review, and then signs a new one", async () => {
+    const user = userEvent.setup();
+    const sign = () => Promise.reject({ code: "shared.hearers", field: "subjects", values: {}, retry: false });
+    const transport = renderApp(READY_SESSION, inspect, { sign });
+    await toReview(user);
+    await user.click(screen.getByTestId("sign"));
+    expect(await screen.findByTestId("signing-failed")).toHaveTextContent("edit it and sign again");
+    await user.click(screen.getByTestId("edit"));
+    await user.click(await screen.findByTestId("review"));
+    expect(await screen.findByTestId("sign")).toBeEnabled();
+    expect(requestsOf(transport, "review")).toHaveLength(2);
+  });
+
   it("shows a rule violation at its field while typing", async () => {
     const user = userEvent.setup();
     const transport = renderApp(READY_SESSION, inspect);
