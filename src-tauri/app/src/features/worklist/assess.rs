@@ -28,6 +28,8 @@ const MODEL_POINTS_PER_POINT: i64 = 10;
 /// The points of an MRN that two declarations have, as of a contradiction.
 const SHARED_MRN_POINTS: u32 = 20;
 const NAMED_TERMS: usize = 3;
+/// With fewer rows, the top tenth of a model's trial has fewer than twenty. The page of the model warns at the same number.
+const MIN_TRIAL_ROWS: usize = 200;
 
 /// What cases are compared with.
 pub(super) struct Assessor<'a> {
@@ -119,6 +121,10 @@ fn model_reason(model: &Model, lines: &Declarations) -> Option<RiskReason> {
     let (points, mut patterns) = scored.max_by_key(|(points, _)| *points)?;
     let points = u32::try_from(points / MODEL_POINTS_PER_POINT).ok();
     let points = points.filter(|points| *points > 0)?;
+    // A model that its trial has not borne out still names its patterns, but does not order the list.
+    let trial = &model.summary.held_out;
+    let is_proved = trial.rows >= MIN_TRIAL_ROWS && trial.top_10 > trial.base;
+    let points = if is_proved { points } else { 0 };
     // Equal counts are the same rows again, as of a firm's name and its EORI number.
     let mut seen = BTreeSet::new();
     patterns.retain(|pattern| seen.insert((pattern.offences, pattern.rows)));

@@ -98,6 +98,7 @@ fn model_gives_a_reason_only_where_the_counts_bear_it_out() {
     let options = crate::features::risk::TrainOptions::default();
     let trained = crate::features::risk::train(&Declarations::read(history(600).as_bytes()).unwrap(), &options);
     let mut model = json!(trained.unwrap());
+    model["summary"]["held_out"]["rows"] = json!(200);
     model["terms"] = json!([
         { "features": [{ "type": "tariff", "digits": 2 }], "points": { "87": 300, "61": 300 },
           "counts": { "87": [5, 100], "61": [11, 100] } },

@@ -142,13 +142,13 @@ fn listed_party_is_a_reason_until_its_hit_is_cleared() {
 }
 
 #[test]
-fn model_from_a_file_or_from_closed_cases_orders_the_list() {
+fn model_orders_the_list_only_if_it_was_tried_on_enough_rows() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     assert_eq!(call_error_code(&app, json!({ "call": "risk-train" })), "risk.too-few");
     call_ok(
         &app,
-        json!({ "call": "risk-train", "file": encode_base64(history(600).as_bytes()) }),
+        json!({ "call": "risk-train", "file": encode_base64(history(1_200).as_bytes()) }),
     );
     open_table(&app, "Ref,HS code,Origin\nA,940521,XB\nB,940521,XA\n");
     let page = call_ok(&app, list_call(false, ""));
@@ -167,7 +167,10 @@ fn model_from_a_file_or_from_closed_cases_orders_the_list() {
     }
     assert_eq!(call_ok(&app, json!({ "call": "risk-train" }))["offences"], 10);
     let page = call_ok(&app, list_call(false, ""));
-    assert_eq!(page["cases"][0]["number"], "A");
+    assert_eq!(
+        json!([page["cases"][0]["number"], page["cases"][0]["points"]]),
+        json!(["A", 0])
+    );
     assert_eq!(
         page["cases"][0]["reasons"][0]["text"]["en"],
         "Offences in the history: 10 of 10 with Origin XB. Overall: 10 of 40.",
