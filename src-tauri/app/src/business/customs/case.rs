@@ -1,7 +1,7 @@
 //! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
 
 use super::enclosed::EnclosedFields;
-use super::filings::{earlier_declarations, find_filing, newest_filings, undecided_filings};
+use super::filings::{FINAL_STATUSES, earlier_declarations, find_filing, newest_filings, undecided_filings};
 use super::trade_documents::{self, BorderSide, Cargo};
 use super::{actions, ceb, rule_files};
 use crate::api::{
@@ -249,8 +249,9 @@ fn declarant_holds(workspace: &Workspace, view: &FilingView, all: &[FilingView])
             .as_ref()
             .is_none_or(|appeal| appeal.upheld != Some(true))
     });
+    // A hold is a suspicion until its case is closed.
     let hold = held.map(|(other, decision)| CaseHold {
-        points: if decision.at_fault && decision.at.time >= since {
+        points: if FINAL_STATUSES.contains(&other.status) && decision.at_fault && decision.at.time >= since {
             HOLD_POINTS
         } else {
             0

@@ -25,7 +25,8 @@ const OPEN_STATUSES: [FilingStatus; 5] = [
     FilingStatus::Detained,
 ];
 /// Final statuses, which only an appeal reopens.
-const FINAL_STATUSES: [FilingStatus; 3] = [FilingStatus::Released, FilingStatus::Refused, FilingStatus::Withdrawn];
+pub(super) const FINAL_STATUSES: [FilingStatus; 3] =
+    [FilingStatus::Released, FilingStatus::Refused, FilingStatus::Withdrawn];
 /// Maximum cases listed per status.
 const MAX_CASES_PER_STATUS: usize = 2_000;
 

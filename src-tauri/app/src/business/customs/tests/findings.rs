@@ -120,6 +120,16 @@ fn hold_overturned_on_appeal_does_not_count_against_declarant() {
         "upheld": true, "reason": { "en": "The certificate was named." } });
     trade.submit(&authority, "customs.appeal-answered", answer, json!({}));
     assert_eq!(customs_case(&trade, &next)["holds"], json!([]));
+
+    // A hold gives points only once its case is closed.
+    let version = trade.open(&trade.buyer, &next)["view"]["versions"][0].clone();
+    for (decision, at_fault, points) in [("hold", true, 0), ("release", false, 10)] {
+        let decided = json!({ "filing": next, "declaration": version["record"], "decision": decision,
+            "basis": "Article 198", "reason": { "en": "Value" }, "at_fault": at_fault,
+            "at": { "time": version["at"], "zone": "+00:00" } });
+        trade.submit(&authority, "customs.decided", decided, json!({}));
+        assert_eq!(customs_case(&trade, &held)["holds"][0]["points"], points, "{decision}");
+    }
 }
 
 #[test]
