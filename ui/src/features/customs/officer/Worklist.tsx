@@ -77,7 +77,7 @@ function OpeningResult({ opening }: { opening: Opening }) {
   );
 }
 
-function RemoveTables({ tables, removal }: { tables: string[]; removal: Removal }) {
+function RemoveTables({ tables, removal, onRemoved }: { tables: string[]; removal: Removal; onRemoved(): void }) {
   const { t } = useLocale();
   const [chosen, setChosen] = useState<string | null>(null);
   const close = () => setChosen(null);
@@ -94,7 +94,12 @@ function RemoveTables({ tables, removal }: { tables: string[]; removal: Removal 
           <ButtonRow>
             <Button
               loading={removal.isPending}
-              onClick={() => removal.mutate({ call: "declarations-remove", name: chosen }, { onSettled: close })}
+              onClick={() =>
+                removal.mutate(
+                  { call: "declarations-remove", name: chosen },
+                  { onSuccess: onRemoved, onSettled: close },
+                )
+              }
               data-testid="remove-table"
             >
               {t("risk.table.remove-confirm")}
@@ -213,7 +218,9 @@ export function Worklist() {
           {t("risk.more")}
         </Button>
       )}
-      {page && !closed && !typed && <RemoveTables tables={page.tables} removal={removal} />}
+      {page && !closed && !typed && (
+        <RemoveTables tables={page.tables} removal={removal} onRemoved={() => show({ source: undefined })} />
+      )}
     </div>
   );
 }

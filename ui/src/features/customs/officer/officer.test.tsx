@@ -115,6 +115,7 @@ it("filters by source, and asks before it removes a table", async () => {
   expect(requestsOf(transport, "declarations-remove")).toEqual([]);
   fireEvent.click(confirm);
   expect(await screen.findByText(/Declarations removed: 2\. Kept.*: 6\./)).toBeTruthy();
+  await waitFor(() => expect(screen.getByTestId("chip-table")).toHaveAttribute("aria-pressed", "false"));
 });
 
 it("compares the price of a declaration from a table and notes a decision", async () => {
