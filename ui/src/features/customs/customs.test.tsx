@@ -132,6 +132,18 @@ describe("a declaration that no authority received", () => {
   });
 });
 
+it("records the MRN from the form of a decision", async () => {
+  const transport = renderApp(OFFICER_SESSION, `#/form/customs.decided?about=${encodeURIComponent(FILING)}`, {
+    open: () => filingDetail("eu-h1"),
+    "filing-mrn": () => null,
+    "mrn-save": () => ({}),
+  });
+  const [field, mrn] = [await screen.findByTestId("field-mrn"), "24GB1FR25DIMDJF1M4"];
+  fireEvent.change(field, { target: { value: mrn } });
+  fireEvent.blur(field);
+  await expect.poll(() => requestsOf(transport, "mrn-save")).toEqual([{ call: "mrn-save", id: FILING, mrn }]);
+});
+
 describe("the case page", () => {
   it("highlights mismatched cells and totals the risk points", async () => {
     openCase();

@@ -1,5 +1,6 @@
 // Form definitions for customs records. A new declaration is prefilled from the ledger (Declare.tsx).
 
+import { lazy } from "react";
 import type { JsonValue } from "../../api/generated";
 import { currentTime } from "../../shared/clock";
 import { formatTimeInput, nowInput } from "../../shared/form/assemble";
@@ -196,6 +197,7 @@ const decisionForm: Form = {
   start: () => ({ at: nowInput() }),
   deriveValues: (_, before, next) => withOwnReason(before, withFault(before, next)),
   fixed: (from) => ({ ...filingRef(from), declaration: filingViewOf(from)?.versions.at(-1)?.record }),
+  Extra: lazy(async () => ({ default: (await import("./officer/Numbers")).DecisionMrn })),
 };
 
 const appealForm: Form = {

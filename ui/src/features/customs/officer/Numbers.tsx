@@ -5,6 +5,7 @@ import { useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Facts, Mono, SubmitForm, UnfoldButton } from "../../../components/Blocks";
+import type { FormContext } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";
 
 interface NumbersProps {
@@ -63,4 +64,29 @@ export function CaseNumbers(props: NumbersProps) {
 export function FilingNumbers(props: Omit<NumbersProps, "mrn">) {
   const mrn = useCall({ call: "filing-mrn", filing: props.id });
   return <CaseNumbers {...props} mrn={mrn.data} />;
+}
+
+/** The MRN in the form of a decision. It is a record of its own, and is saved when the field is left. */
+export function DecisionMrn({ from }: { from: FormContext }) {
+  const { t } = useLocale();
+  const id = from.detail?.row.subject ?? "";
+  const saved = useCall({ call: "filing-mrn", filing: id }, { enabled: id !== "" }).data ?? "";
+  const [typed, setTyped] = useState<string | null>(null);
+  const save = useRefreshingMutation<"mrn-save">();
+  const leave = () => {
+    if (typed?.trim() && typed !== saved)
+      save.mutate({ call: "mrn-save", id, mrn: typed }, { onSuccess: () => setTyped(null) });
+  };
+  return (
+    <TextInput
+      mt={16}
+      label={t("risk.columns.mrn")}
+      description={t("risk.mrn.saved-at-once")}
+      value={typed ?? saved}
+      onChange={(event) => setTyped(event.currentTarget.value)}
+      onBlur={leave}
+      error={save.error && errorMessage(t, save.error)}
+      data-testid="field-mrn"
+    />
+  );
 }
