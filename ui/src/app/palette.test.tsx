@@ -51,9 +51,9 @@ describe("the command palette", () => {
     const { user, transport, type, found } = await openPalette(session);
     const one = { id: "ab12", number: "D-7", mrn: "24GB1FR25DIMDJF1M4", eori: "DE5102938", firm: "Rhein", row: null };
     transport.overrides.worklist = ({ query }) => ({
-      cases: query.closed && [one.mrn, one.eori].includes(query.text) ? [one] : [],
+      cases: query.closed && [one.mrn, one.eori].some((number) => number.includes(query.text)) ? [one] : [],
     });
-    for (const text of [one.mrn, "DE 5102938"]) {
+    for (const text of [one.mrn, "1FR25D", "DE 5102938"]) {
       await type(text);
       await waitFor(() => expect(found(), text).toEqual(["ab12"]));
     }

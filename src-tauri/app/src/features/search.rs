@@ -17,6 +17,8 @@ use systems::view::Row;
 
 /// Characters of an MRN, and of China's number of a declaration.
 const MRN_LENGTH: usize = 18;
+/// The shortest part of one that is searched for.
+const MIN_MRN_PART: usize = 6;
 
 /// Adds the container that only EPCIS events describe, and the lots in it, whose recalls a scan shows.
 fn add_container(
@@ -38,14 +40,16 @@ fn add_container(
     Ok(())
 }
 
-/// Our newest filings with this MRN, which is sealed and so not in the index.
+/// Our newest filings with this MRN or part of one, which is sealed and so not in the index.
 fn filings_with_mrn(workspace: &Workspace, text: &str) -> Result<Vec<Row>> {
     let (wanted, mut rows) = (text.replace([' ', '-'], "").to_ascii_uppercase(), Vec::new());
-    if wanted.len() != MRN_LENGTH || !wanted.starts_with(|first: char| first.is_ascii_digit()) {
+    let is_code =
+        wanted.bytes().all(|byte| byte.is_ascii_alphanumeric()) && wanted.contains(|one: char| one.is_ascii_digit());
+    if !is_code || !(MIN_MRN_PART..=MRN_LENGTH).contains(&wanted.len()) {
         return Ok(rows);
     }
     for view in newest_filings(workspace, &workspace.party().to_string())? {
-        if filing_mrn(workspace, &view.subject)?.is_some_and(|mrn| mrn == wanted) {
+        if filing_mrn(workspace, &view.subject)?.is_some_and(|mrn| mrn.contains(&wanted)) {
             rows.push(names::row(workspace, &parse_subject(&view.subject)?)?);
         }
     }
@@ -137,7 +141,7 @@ mod tests {
         let (filing, mrn) = (format!("filing:{importer}:RB-0117"), "24GB1FR25DIMDJF1M4");
         assert_eq!(search(mrn)["rows"], json!([]));
         call_ok(&app, json!({ "call": "mrn-save", "id": filing, "mrn": mrn }));
-        for text in [mrn, "24gb 1fr25dimdjf1m4"] {
+        for text in [mrn, "24gb 1fr25dimdjf1m4", "24GB1FR", "djf1m4"] {
             assert_eq!(search(text)["rows"][0]["subject"], json!(filing), "{text}");
         }
     }
