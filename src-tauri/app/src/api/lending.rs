@@ -179,6 +179,23 @@ pub struct LendingPosition {
     pub alerts: Vec<LendingAlert>,
 }
 
+/// A financing, loan or guarantee that we have offered. It is no exposure until it is accepted.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct LendingOffer {
+    /// Subject.
+    pub subject: String,
+    /// `finance`, `loan` or `guarantee`.
+    pub r#type: String,
+    /// Its number.
+    pub number: String,
+    /// The firm that would owe us, or that we would guarantee for.
+    pub borrower: LendingFirm,
+    /// The advance, principal or cap. Null if the amount is not known here.
+    pub amount: Option<Money>,
+    /// The last moment to accept it.
+    pub until: String,
+}
+
 /// What we have at risk with one firm in one currency.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct LendingExposure {
@@ -220,6 +237,8 @@ pub struct LendingAgeing {
 pub struct LendingBook {
     /// The longest in arrears first, then by due day.
     pub positions: Vec<LendingPosition>,
+    /// Our offers that await an answer, the first to lapse first.
+    pub offers: Vec<LendingOffer>,
     /// For each firm and currency with a position or a limit.
     pub exposures: Vec<LendingExposure>,
     /// For each currency.

@@ -217,6 +217,9 @@ fn a_loan_whose_instalments_differ_from_its_terms_cannot_be_accepted() {
     trade.open(&trade.buyer, &loan);
     let review = call_ok(&trade.app, step(&loan, "accepted", None));
     assert_eq!(review["problems"][0]["code"], "lending.terms-unread");
+    trade.open(&trade.seller, &loan);
+    let offer = &call_ok(&trade.app, json!({ "call": "lending-book" }))["offers"][0];
+    assert_eq!(json!([offer["number"], offer["amount"]]), json!(["L-9", euros(100)]));
 }
 
 struct Firms {
@@ -346,6 +349,9 @@ fn a_light_desktop_assesses_offers_declines_and_lends() {
     for firm in [bank, seller] {
         firm.wait_until(&list, "the offer shows", |page| page["rows"][0]["status"] == "offered");
     }
+    bank.wait_until(&json!({ "call": "lending-book" }), "the offer is in the book", |book| {
+        book["offers"][0]["subject"] == json!(first) && book["offers"][0]["amount"] == euros(360_000)
+    });
     let invoice = seller.subject("invoice", "1");
     let accepted = json!({ "finance": first, "invoice": invoice, "offer": offer, "lender": bank.party });
     confirm(seller, "credit.finance-accepted", accepted, json!({}));

@@ -2,7 +2,9 @@
 //! currencies.
 
 use super::{alerts, figures, firm, resolve};
-use crate::api::{LendingAgeing, LendingAlert, LendingBook, LendingExposure, LendingFirm, LendingPosition, View};
+use crate::api::{
+    LendingAgeing, LendingAlert, LendingBook, LendingExposure, LendingFirm, LendingOffer, LendingPosition, View,
+};
 use crate::core::convert::{any_language, parse_party, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -10,14 +12,15 @@ use crate::query::billing::days;
 use crate::query::pending::PendingView;
 use crate::query::rows;
 use crate::records::details::{self, Details};
-use ledger::{Party, Subject};
+use ledger::{Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::Payload;
-use systems::credit::view::FinanceStage;
+use systems::credit::view::{FinanceStage, GuaranteeStage, LoanStage};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
+use systems::view::Row;
 
 /// The days in arrears up to which each bucket but the last reaches.
 const BUCKET_DAYS: [u32; 4] = [0, 30, 60, 90];
@@ -61,15 +64,46 @@ pub(super) fn obligors(view: &View, us: &Party) -> Option<(PartyRef, Option<Part
     }
 }
 
-fn positions(pending: &PendingView<'_>) -> Result<Vec<LendingPosition>> {
-    let (workspace, mut found) = (pending.workspace, Vec::new());
+/// The amount and deadline of our offer, while the other side can accept it.
+fn open_offer(workspace: &Workspace, figures: &figures::Figures, row: &Row) -> Option<(Option<Money>, String)> {
+    let (us, mut amount) = (workspace.party().to_string(), figures.amount.clone());
+    let until = match &figures.view {
+        View::Finance(finance) if finance.stage == FinanceStage::Asked => {
+            let offer = finance.offers.iter().find(|offer| offer.lender == us)?;
+            if let Some(invoiced) = &mut amount {
+                invoiced.amount = offer.advance.of(invoiced.amount);
+            }
+            &offer.until
+        }
+        View::Loan(loan) if loan.stage == LoanStage::Proposed && loan.proposer == us => loan.until.as_ref()?,
+        View::Guarantee(guarantee) if guarantee.stage == GuaranteeStage::Offered => row.due.as_ref()?,
+        _ => return None,
+    };
+    (workspace.clock.now() <= until.parse::<Time>().ok()?).then(|| (amount, until.clone()))
+}
+
+fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPosition>, Vec<LendingOffer>)> {
+    let (workspace, mut found, mut offers) = (pending.workspace, Vec::new(), Vec::new());
     for row in rows::open(workspace, &["finance", "loan", "guarantee"], u32::MAX)?.rows {
         let Some(figures) = figures::read(pending, &parse_subject(&row.subject)?)? else {
             continue;
         };
-        let Some((borrower, debtor)) = obligors(&figures.view, &workspace.party()).filter(|_| figures.is_open) else {
+        let Some((borrower, debtor)) = obligors(&figures.view, &workspace.party()) else {
             continue;
         };
+        if let Some((amount, until)) = open_offer(workspace, &figures, &row) {
+            offers.push(LendingOffer {
+                subject: row.subject.clone(),
+                r#type: row.r#type.clone(),
+                number: row.number.clone(),
+                borrower: firm(workspace, &borrower)?,
+                amount,
+                until,
+            });
+        }
+        if !figures.is_open {
+            continue;
+        }
         let mut alerts = Vec::from_iter((figures.days_late > 0).then_some(LendingAlert::Arrears));
         alerts.extend(alerts::find(pending, &figures.view)?);
         found.push(LendingPosition {
@@ -87,7 +121,8 @@ fn positions(pending: &PendingView<'_>) -> Result<Vec<LendingPosition>> {
         });
     }
     found.sort_by(|a, b| b.days_late.cmp(&a.days_late).then_with(|| a.due.cmp(&b.due)));
-    Ok(found)
+    offers.sort_by(|a, b| a.until.cmp(&b.until));
+    Ok((found, offers))
 }
 
 /// No exposure and no limit.
@@ -149,7 +184,7 @@ fn ageing(positions: &[LendingPosition]) -> Vec<LendingAgeing> {
 }
 
 pub(crate) fn read(pending: &PendingView<'_>, limits: &Limits) -> Result<LendingBook> {
-    let mut positions = positions(pending)?;
+    let (mut positions, offers) = positions_and_offers(pending)?;
     let exposures = exposures(pending.workspace, &positions, limits)?;
     for position in &mut positions {
         let Some(money) = &position.outstanding else { continue };
@@ -164,6 +199,7 @@ pub(crate) fn read(pending: &PendingView<'_>, limits: &Limits) -> Result<Lending
     Ok(LendingBook {
         ageing: ageing(&positions),
         positions,
+        offers,
         exposures,
     })
 }

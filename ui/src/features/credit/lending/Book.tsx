@@ -1,7 +1,7 @@
 // The lender's book: ageing, open positions with their alerts, and the exposure to each firm against our limit.
 
 import { useState } from "react";
-import type { LendingAgeing, LendingExposure, LendingPosition } from "../../../api/generated";
+import type { LendingAgeing, LendingExposure, LendingOffer, LendingPosition } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { EmptyState, Link, SecondaryButton, Section, Subline, Warning } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
@@ -70,6 +70,28 @@ function Positions({ positions }: { positions: LendingPosition[] }) {
   );
 }
 
+function Offers({ offers }: { offers: LendingOffer[] }) {
+  const { t, f } = useLocale();
+  const columns = [...useColumns("number", "borrower"), t("fields.until"), t("fields.amount")];
+  const rows = offers.map((offer) => ({
+    key: offer.subject,
+    cells: [
+      <span key="number">
+        <Link href={subjectUrl(offer.subject)}>{offer.number}</Link>
+        <Subline>{t(`lending.types.${offer.type}`)}</Subline>
+      </span>,
+      f.local(offer.borrower.name),
+      f.day(offer.until),
+      offer.amount ? f.money(offer.amount) : t("lending.unknown-amount"),
+    ],
+  }));
+  return (
+    <Section title={t("lending.offers")} id="offers">
+      <FigureTable columns={columns} texts={2} rows={rows} />
+    </Section>
+  );
+}
+
 function Exposures({ exposures }: { exposures: LendingExposure[] }) {
   const { t, f } = useLocale();
   const [isAdding, setAdding] = useState(false);
@@ -104,11 +126,12 @@ export function LendingBookPage() {
   const { t } = useLocale();
   const book = useCall({ call: "lending-book" });
   if (!book.isSuccess) return <QueryStatus query={book} />;
-  const { positions, exposures, ageing } = book.data;
+  const { positions, offers, exposures, ageing } = book.data;
   return (
     <div data-testid="book">
       {ageing.length > 0 && <Ageing ageing={ageing} />}
       {positions.length > 0 ? <Positions positions={positions} /> : <EmptyState>{t("lending.book-empty")}</EmptyState>}
+      {offers.length > 0 && <Offers offers={offers} />}
       <Exposures exposures={exposures} />
     </div>
   );

@@ -192,6 +192,7 @@ describe("the book", () => {
       },
       { ...position, subject: FINANCE, outstanding: null, due: null, days_late: 0, alerts: [], awaits_payout: true },
     ],
+    offers: [{ ...position, number: "L-2", amount: euros(70_000), until: "2027-01-05T12:00:00.000Z" }],
     exposures: [exposure],
     ageing: [{ currency: "EUR", total: 950_000, awaiting_payout: 50_000, buckets: [0, 0, 900_000, 0, 0] }],
   };
@@ -205,6 +206,7 @@ describe("the book", () => {
     expect(await screen.findByTestId("positions")).toHaveTextContent(
       /one position is not known.*In arrears.*40 days late.*Not paid out/,
     );
+    expect(screen.getByTestId("offers")).toHaveTextContent(/L-2.*EUR.700\.00/);
     expect(screen.getByTestId("ageing")).toHaveTextContent(/Not paid outNot overdue.*EUR.500\.00––EUR.9,000\.00/);
     expect(screen.getByTestId("exposures")).toHaveTextContent(/EUR.9,000\.00EUR.10,000\.00EUR.1,000\.00/);
     expect(await axeViolations()).toEqual([]);
