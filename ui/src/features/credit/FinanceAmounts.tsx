@@ -8,6 +8,7 @@ import { useLocale } from "../../shared/format";
 import { applyBasisPoints } from "../../shared/money";
 import { viewOf } from "../../shared/payload";
 import { invoiceAmountOf, OFFER_SHARES } from "./amounts";
+import { Assessment } from "./lending/Assessment";
 
 const WHOLE = 10_000;
 
@@ -40,6 +41,17 @@ export function FinanceAmounts({ from, values }: { from: FormContext; values: Fo
       ) : (
         <p className="sr-warn sr-tight">{t("consequences.loan-unknown")}</p>
       )}
+    </div>
+  );
+}
+
+/** What a lender needs while it makes an offer: the amounts, and the scores and limits of both firms. */
+export function OfferFacts(props: { from: FormContext; values: FormValues }) {
+  const subject = props.from.detail?.row.subject;
+  return (
+    <div className="sr-stack">
+      <FinanceAmounts {...props} />
+      {subject && <Assessment subject={subject} />}
     </div>
   );
 }

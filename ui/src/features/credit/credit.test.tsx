@@ -311,6 +311,17 @@ describe("invoice financing", () => {
     expect(amounts).not.toHaveTextContent("Advance");
   });
 
+  it("shows the borrower's record on the form of an offer", async () => {
+    const firm = { id: { partner: "partner:x:1" }, name: { en: "Rhine" } };
+    const payments = { on_time: 3, late: 0, overdue: 0, worst_days: 0 };
+    renderApp(freshSession, formUrl("credit.finance-offered", FINANCE), {
+      open: () => financing(offered, ["credit.finance-offered"]),
+      "lending-assessment": () => ({ firms: [{ firm, payments, exposures: [] }], asked: null, alerts: [] }),
+    });
+    expect(await screen.findByTestId("assessment")).toHaveTextContent("Rhine");
+    expect(screen.getByTestId("field-advance")).toBeVisible();
+  });
+
   it("shows the advance on the form that records its payout", async () => {
     const open = () => financing({ ...offered, stage: "pledged" });
     renderApp(freshSession, formUrl("credit.finance-drawn", FINANCE), { open });

@@ -209,7 +209,7 @@ const offerFinanceForm: Form = {
     return { ...shares, until: dateInputInDays(7) };
   },
   fixed: financeReference,
-  Extra: FinanceAmounts,
+  Extra: lazy(async () => ({ default: (await import("./FinanceAmounts")).OfferFacts })),
 };
 
 const declineFinanceForm: Form = {
