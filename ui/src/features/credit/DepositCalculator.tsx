@@ -168,9 +168,17 @@ function DepositChart({ curve, dragged, value, deposit, set }: ChartProps) {
 function DepositOutcome({ page, worth, detection }: { page: DepositModelPage; worth?: Money; detection: number }) {
   const { t, f } = useLocale();
   const share = depositShare(page);
-  const gain = ofOrder(WHOLE / 2, worth, f);
-  const loss = ofOrder(Math.round(Math.max(page.proposal.at_risk, 0) / 100), worth, f);
-  const sum = { gain, loss, chance: percent(detection, f), result: ofOrder(page.proposal.deposit, worth, f) };
+  // The sum is worked out from its printed terms, so that a reader who checks it gets the same result.
+  const part = (points: number) => (worth ? applyBasisPoints(worth, points).amount : points);
+  const text = (amount: number) => (worth ? f.money({ ...worth, amount }) : f.share(amount));
+  const [gained, lost] = [part(WHOLE / 2), part(Math.round(Math.max(page.proposal.at_risk, 0) / 100))];
+  const [gain, loss] = [text(gained), text(lost)];
+  const sum = {
+    gain,
+    loss,
+    chance: percent(detection, f),
+    result: text(Math.round(((gained - lost) * 100) / detection)),
+  };
   const needed = t("promise.deposit", { deposit: ofOrder(share, worth, f), share: f.share(share) });
   return (
     <div className="sr-explain" role="status" data-testid="promise-outcome">

@@ -436,7 +436,7 @@ describe("deposit calculator", () => {
       ),
     );
     expect(screen.getByTestId("promise-outcome")).toHaveTextContent(
-      /\(.{4}10,000\.00 − .{4}6,000\.00\) ÷ 90% ≈ .{4}4,446\.00/,
+      /\(.{4}10,000\.00 − .{4}6,000\.00\) ÷ 90% ≈ .{4}4,444\.44/,
     );
     expect(screen.getByTestId("promise-chart")).not.toHaveTextContent("50.5");
     expect(screen.getByTestId("promise-derivation")).not.toHaveTextContent("paper");
