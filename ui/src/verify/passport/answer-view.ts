@@ -32,8 +32,11 @@ export function verdictView(
   server?: ServerReport | null,
 ): HTMLElement {
   const { verdict, goods, why } = answer;
-  const look = verdict === "genuine" && !isConfirmed(trust) ? "unconfirmed" : verdict;
-  const title = (verdict === "unknown" && translator.text(`verdict.${why}`)) || translator.text(`verdict.${look}`);
+  const isUsed = isCodeInDoubt(answer, server);
+  const look = verdict === "genuine" && (isUsed || !isConfirmed(trust)) ? "unconfirmed" : verdict;
+  const title =
+    (verdict === "unknown" && translator.text(`verdict.${why}`)) ||
+    translator.text(`verdict.${isUsed ? "code-used" : look}`);
   const time = goods?.evidence.head.time;
   const ground = time && [
     element("li", { id: "trust" }, trustText(translator, trust)),
@@ -169,6 +172,10 @@ export function summaryView(view: View, { verdict, serial }: Answer): HTMLElemen
 
 /** Entering one's own code twice is no alarm, so a second buyer is asked whether the code was still covered. */
 export const asksIfCovered = (server?: ServerReport | null) => server?.code_result === "again" && !server.is_copied;
+
+/** Until that question is answered, the label may be a copy and is not called genuine. */
+export const isCodeInDoubt = (answer: Answer, server?: ServerReport | null) =>
+  answer.verdict === "genuine" && asksIfCovered(server);
 
 /** The code last sent from this tab, which the server does not repeat. Without storage the reader types it again. */
 function lastCode(sent?: string): string {

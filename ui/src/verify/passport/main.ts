@@ -5,7 +5,16 @@ import { element } from "../page/dom";
 import { type Language, preferredLanguage } from "../page/i18n";
 import { loadNetworks, readNetwork, saveNetworks } from "../page/networks";
 import { type Answer, answerLabel } from "./answer";
-import { asksIfCovered, codeView, isConfirmed, recallView, summaryView, timeZone, verdictView } from "./answer-view";
+import {
+  asksIfCovered,
+  codeView,
+  isCodeInDoubt,
+  isConfirmed,
+  recallView,
+  summaryView,
+  timeZone,
+  verdictView,
+} from "./answer-view";
 import { checksView } from "./checks-view";
 import { type FetchFile, readPageData } from "./data";
 import { aboutView, certificatesView, claimsView, contactsView, materialsView, warningsView } from "./details-view";
@@ -100,6 +109,7 @@ function render(answer: Answer): void {
   document.documentElement.lang = translator.tag;
   document.title = [translator.local(answer.goods?.name), translator.text("title")].filter(Boolean).join(" · ");
   Object.assign(root.dataset, { verdict: answer.verdict, why: answer.why, confirmed: isConfirmed(trust) });
+  root.toggleAttribute("data-code-used", isCodeInDoubt(answer, data.server));
   const bar = element("div", { class: "bar" }, element("span", {}, translator.text("title")), languageSwitch(answer));
   root.replaceChildren(
     element("header", {}, bar, verdictView(translator, answer, trust, data.server)),

@@ -2,7 +2,7 @@
 
 // @vitest-environment jsdom
 import { expect, test } from "vitest";
-import { codeView, recallView } from "../passport/answer-view";
+import { codeView, recallView, verdictView } from "../passport/answer-view";
 import { VerifiedGoods } from "../passport/goods";
 import { Translator } from "../passport/translator";
 import { readSample } from "./samples";
@@ -39,4 +39,14 @@ test("a recall names its remedies and its contact", () => {
   const { textContent } = recallView({ translator, goods, data: {} }, recall);
   expect(textContent).toContain("You are offered: Repair, Refund");
   expect(textContent).toContain("Contact: 0800 123");
+});
+
+test("a label whose code was used before is not called genuine", () => {
+  const answer = { verdict: "genuine", why: "unit", goods: null, serial: "1", also: [] } as const;
+  const titles = ["first", "again"].map((code_result) => {
+    const server = { is_copied: false, alarms: [], asks_code: true, code_result, first_day: null };
+    return verdictView(translator, answer, { domain: "a.example", network: null }, server).querySelector("h1")
+      ?.textContent;
+  });
+  expect(titles).toEqual(["Genuine", "Code already used"]);
 });
