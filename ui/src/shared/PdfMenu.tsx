@@ -28,14 +28,15 @@ function gapUrl({ code, subject }: PaperGap): string {
   if (code === "bank" || code === "letterhead") return routeUrl(["settings"]);
   if (code === "invoice") return formPageUrl("marketplace.invoiced", subject);
   if (code === "transport-document") return edit("logistics.shipment-amended");
-  if (code === "tariff") return edit("supply-chain.product-amended");
+  if (code === "tariff" || code === "product-name") return edit("supply-chain.product-amended");
   if (code === "weights" || code === "origin") return formPageUrl("logistics.packed", subject);
-  if (code === "buyer-address" && subject.startsWith("partner:")) return edit("parties.partner-amended");
+  if (code.startsWith("buyer-") && subject.startsWith("partner:")) return edit("parties.partner-amended");
   return subjectUrl(subject);
 }
 
-function Gaps({ gaps }: { gaps: PaperGap[] }) {
+function Gaps({ all, language }: { all: PaperGap[]; language: string }) {
   const { t } = useLocale();
+  const gaps = all.filter(({ code }) => language !== "zh" || !code.endsWith("-name"));
   if (!gaps.length) return null;
   return (
     <p className="sr-paper-gaps" data-testid="paper-gaps">
@@ -204,7 +205,7 @@ export function PdfMenu({ kinds, subject }: { subject: string; kinds: readonly P
         language={language}
         onLanguage={choose}
       />
-      {options && <Gaps gaps={options.gaps} />}
+      {options && <Gaps all={options.gaps} language={language} />}
     </>
   );
 }

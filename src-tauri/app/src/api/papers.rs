@@ -60,6 +60,12 @@ pub enum PaperGapCode {
     OwnAddress,
     /// The buyer has no address.
     BuyerAddress,
+    /// Our firm has only a Chinese name.
+    OwnName,
+    /// The buyer has only a Chinese name.
+    BuyerName,
+    /// A product has only a Chinese name; the subject is the first such product.
+    ProductName,
     /// Our letterhead has not reached this device.
     Letterhead,
     /// The shipment is not invoiced.

@@ -69,11 +69,12 @@ pub fn any_language(name: &LocalText) -> &str {
 /// A name in this language, else in any.
 pub fn in_language(name: &LocalText, language: Language) -> &str {
     let wanted = match language {
-        Language::En => &name.en,
-        Language::Zh => &name.zh,
-        Language::De => &name.de,
+        // Readers of English can read a German name, but not a Chinese one.
+        Language::En => name.en.as_deref().or(name.de.as_deref()),
+        Language::Zh => name.zh.as_deref(),
+        Language::De => name.de.as_deref(),
     };
-    wanted.as_deref().unwrap_or_else(|| any_language(name))
+    wanted.unwrap_or_else(|| any_language(name))
 }
 
 /// Parses a subject from a call.

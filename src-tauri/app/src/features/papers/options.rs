@@ -3,14 +3,17 @@
 use super::build::{is_ours, order_kinds, require_known, shipment_kinds, type_of};
 use super::{language, letterhead};
 use crate::api::{InvoiceSheet, PaperChoice, PaperGap, PaperGapCode as Gap, PaperOptions, PdfKind};
-use crate::core::convert::parse_subject;
+use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
+use crate::i18n::Language;
 use crate::pdf::trade::Consignment;
 use crate::query::consignment::{self, OrderHistory};
 use crate::query::pending::PendingView;
 use crate::query::{billing, names, packing};
+use crate::reference::spelling::is_han;
 use ledger::Subject;
+use systems::shared::goods::LocalText;
 
 /// The choices of a subject with its terms, and the gaps that only its type has.
 type Found = (Vec<PaperChoice>, Consignment, Vec<PaperGap>);
@@ -27,6 +30,13 @@ fn gaps_at(subject: &Subject, checks: impl IntoIterator<Item = (Gap, bool)>) -> 
         subject: subject.to_string(),
     };
     found.map(gap).collect()
+}
+
+/// Whether an English or German document would print a name in Chinese.
+fn is_only_chinese(name: &LocalText) -> bool {
+    let printed = in_language(name, Language::En);
+    let is_translated = name.en.is_some() || name.de.is_some();
+    printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
 }
 
 /// The documents of a subject.
@@ -51,11 +61,18 @@ pub(crate) fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptio
             let is_away = letterhead::read(workspace).is_err_and(|error| error.code == ErrorCode::DetailsNotHere);
             let own = [
                 (Gap::OwnAddress, trade.seller.address.is_none()),
+                (Gap::OwnName, is_only_chinese(&trade.seller.name)),
                 (Gap::Letterhead, is_away),
             ];
             gaps.extend(gaps_at(&names::subject_of(seller), own));
-            let theirs = [(Gap::BuyerAddress, trade.buyer.address.is_none())];
+            let theirs = [
+                (Gap::BuyerAddress, trade.buyer.address.is_none()),
+                (Gap::BuyerName, is_only_chinese(&trade.buyer.name)),
+            ];
             gaps.extend(gaps_at(&names::subject_of(buyer), theirs));
+            if let Some(line) = trade.lines.iter().find(|line| is_only_chinese(&line.name)) {
+                gaps.extend(gaps_at(&line.product, [(Gap::ProductName, true)]));
+            }
         }
         _ => gaps.clear(),
     }

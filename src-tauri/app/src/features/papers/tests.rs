@@ -494,6 +494,23 @@ fn set_holds_what_exists_and_gaps_name_the_rest() {
 }
 
 #[test]
+fn name_that_is_only_chinese_is_a_gap() {
+    let export = Export::ordered(1);
+    for (name, expected) in [
+        (json!({ "zh": "宁波LED照明" }), vec!["bank", "own-name"]),
+        (json!({ "en": "宁波照明" }), vec!["bank", "own-name"]),
+        (json!({ "zh": "宁波照明", "de": "Ningbo Licht" }), vec!["bank"]),
+    ] {
+        let profile =
+            json!({ "name": name, "country": "CN", "roles": ["exporter"], "address": "Ningbo", "identifiers": [] });
+        export
+            .firm
+            .sign("parties.updated.1", json!({ "profile": profile }), json!({}));
+        assert_eq!(export.gaps("order"), expected, "{name}");
+    }
+}
+
+#[test]
 fn bad_requests_name_their_field() {
     let export = Export::ordered(1);
     let refusal = |call: Value| {

@@ -4,9 +4,10 @@ import { Button } from "@mantine/core";
 import { IconQrcode } from "@tabler/icons-react";
 import { useState } from "react";
 import type { LabelDrawing, SerialsPage } from "../../../api/generated";
-import { useCall, useHasLoaded } from "../../../api/hooks";
+import { useCall, useHasLoaded, useSubject } from "../../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { ChineseNames } from "../../../shared/ChineseNames";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { PublishPassport } from "../../../shared/PublishPassport";
@@ -62,6 +63,7 @@ function LabelsForm({ page, series }: { page: SerialsPage; series?: string }) {
   const { t } = useLocale();
   const form = useLabelForm(page, series);
   const { values, preview, issue, print } = form;
+  const name = useSubject(page.subject).data?.row.name;
   if (print.data) return <Saved form={form} onBack={print.reset} />;
   const isIssuing = values.mode !== "existing" && values.mode !== "none";
   const isDrawn = form.printer.format !== "csv";
@@ -74,6 +76,7 @@ function LabelsForm({ page, series }: { page: SerialsPage; series?: string }) {
       </div>
       <div className="sr-stack sr-labels-preview">
         {isDrawn && preview.data && !preview.error && <LabelPicture drawing={preview.data} />}
+        {isDrawn && form.printer.language !== "zh" && <ChineseNames goods={[name]} />}
         {page.gtin && !page.is_digital_link && <Hint>{t("labels.own-address")}</Hint>}
         <ErrorBanner error={failed ?? (isDrawn ? preview.error : null)} />
         {isIssuing && <Hint>{t(values.mode === "range" ? "labels.range-public" : "labels.list-private")}</Hint>}

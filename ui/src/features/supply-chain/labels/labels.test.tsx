@@ -63,3 +63,13 @@ it("issues serial numbers once, though printing them fails and is repeated", asy
   ]);
   expect(requestsOf(transport, "labels")[1]?.request).toMatchObject({ series: RECORD, base_url: "a.example" });
 });
+
+it("warns of a name that an English label would print in Chinese", async () => {
+  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => ({ ...DETAIL, row: { ...DETAIL.row, name: { zh: "LED台灯" } } }),
+    serials: () => PAGE,
+    "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
+  });
+  await userEvent.click(await screen.findByTestId("labels"));
+  expect(await screen.findByTestId("chinese-names")).toHaveTextContent("in Chinese: LED台灯.");
+});

@@ -18,6 +18,7 @@ import {
 } from "../../../components/Blocks";
 import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { ChineseNames } from "../../../shared/ChineseNames";
 import { Dialog } from "../../../shared/controls";
 import { openPrefilled } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format";
@@ -209,6 +210,9 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
   const status = (
     <>
       <OutdatedPassports />
+      {stage === "open" && (
+        <ChineseNames goods={[own, ...customers].flatMap((one) => one.amounts.map(({ name }) => name))} />
+      )}
       <ErrorBanner error={made.error} />
       {made.data && <Hint role="status">{t("common.saved-as", { name: made.data.name })}</Hint>}
       {holder && <ProgressDialog {...{ id, holder }} isOwn={holder.id === own.id} onClose={() => setHolder(null)} />}
