@@ -23,6 +23,16 @@ export function asUserError(problem: unknown): UserError {
 const percentOf = (basisPoints: unknown): string =>
   (Number(basisPoints) / 10_000).toLocaleString(i18next.language, { style: "percent", maximumFractionDigits: 2 });
 
+/** A quantity as the core writes it: `300 H87`. */
+const QUANTITY = /^(\d+(?:\.\d+)?) ([A-Z][A-Z\d]{1,2})$/;
+
+function withUnitName(t: TFunction, text: string | undefined): string | undefined {
+  const [, digits, unit] = QUANTITY.exec(text ?? "") ?? [];
+  const count = Number(digits);
+  const name = unit && t(`units.${unit}`, { count, defaultValue: "" });
+  return name ? `${count.toLocaleString(i18next.language, { maximumFractionDigits: 6 })} ${name}` : text;
+}
+
 /** The translated message for an error. */
 export function errorMessage(t: TFunction, problem: unknown): string {
   const error = asUserError(problem);
@@ -30,6 +40,7 @@ export function errorMessage(t: TFunction, problem: unknown): string {
   // The rule states its bounds in basis points, but users type percent.
   if (error.code === "shared.share" && most !== undefined)
     return t("forms.share-range", { least: percentOf(least), most: percentOf(most) });
-  const values = { ...error.values, code: error.code };
+  const [left, expected] = [error.values.left, error.values.expected].map((text) => withUnitName(t, text));
+  const values = { ...error.values, ...(left && { left }), ...(expected && { expected }), code: error.code };
   return t([`rules.${error.code}`, `errors.${error.code}`, "errors.other"], values);
 }

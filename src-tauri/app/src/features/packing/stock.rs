@@ -11,7 +11,6 @@ use ledger::{Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, VecDeque};
 use systems::State;
-use systems::customs::trade_documents::Decimal;
 use systems::logistics::records::{Content, Package};
 use systems::shared::goods::{Outcome, Quantity, Unit};
 
@@ -151,7 +150,6 @@ impl Stock {
                 lot.left -= each.millionths_in(each.unit).saturating_mul(range.count().into());
                 if lot.left < 0 {
                     let held = Quantity::from_millionths(held, each.unit);
-                    let held = Decimal::from_minor(held.value, held.scale.into());
                     return Err(refusal(ErrorCode::PackingLotShort).with("expected", held));
                 }
             }

@@ -344,6 +344,11 @@ fn named_lots_are_packed_before_the_oldest() {
         input["rows"] = json!([row("30", "OLD"), row("30", lot)]);
         assert_eq!(factory.refusal(&input), json!([code, "rows.1.lot"]));
     }
+    let short = factory
+        .app
+        .call(json!({ "call": "packing-review", "input": input }))
+        .unwrap_err();
+    assert_eq!(short["values"]["expected"], "50 H87");
 
     // The first row would take the oldest lot, but the last one needs all of that.
     input["rows"] = json!([row("20", ""), row("10", " 批次/7 "), row("50", "OLD")]);
