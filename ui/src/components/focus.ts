@@ -51,7 +51,12 @@ export function useStepFocus(step: string | null): RefObject<HTMLDivElement | nu
 
 /** Focuses the first invalid field after the next render. */
 export function focusFirstInvalid(box: HTMLElement | null): void {
-  requestAnimationFrame(() => box?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus());
+  requestAnimationFrame(() => {
+    const field = box?.querySelector<HTMLElement>('[aria-invalid="true"]');
+    field?.focus({ preventScroll: true });
+    // At the edge, where focusing alone leaves it, the bars above and below would hide it or its message.
+    field?.scrollIntoView({ block: "center", inline: "nearest" });
+  });
 }
 
 /** For a list with an add button: focuses a newly added entry, or the button after the focused entry is removed. */

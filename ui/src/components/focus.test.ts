@@ -1,0 +1,16 @@
+// Tests where the focus goes after a form is refused.
+
+// @vitest-environment jsdom
+import { expect, it, vi } from "vitest";
+import { focusFirstInvalid } from "./focus";
+
+it("brings the first invalid field to the middle of the view", async () => {
+  const box = document.body.appendChild(document.createElement("div"));
+  box.innerHTML = '<input><input aria-invalid="true"><input aria-invalid="true">';
+  const field = box.children[1] as HTMLElement;
+  field.scrollIntoView = vi.fn();
+  focusFirstInvalid(box);
+  await expect.poll(() => document.activeElement).toBe(field);
+  expect(field.scrollIntoView).toHaveBeenCalledWith({ block: "center", inline: "nearest" });
+  box.remove();
+});
