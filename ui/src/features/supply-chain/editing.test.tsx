@@ -1,9 +1,10 @@
 // Tests editing products and shipments, and how edits appear in the history.
 
-import { screen, within } from "@testing-library/react";
+import { act, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import type { Call, Detail, Payload, TimelineEntry } from "../../api/generated";
+import { i18next, loadLanguage } from "../../app/i18n";
 import { diffVersions, previousVersions, titleKey } from "../../shared/versions";
 import { ENTRY, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
@@ -155,6 +156,19 @@ it("adds a consignee without leaving the shipment", async () => {
   await expect
     .poll(() => reviewedPayload(transport))
     .toMatchObject({ body: { number: "S-1", consignee: { partner } } });
+});
+
+it("fills in a new partner's Latin name under both languages of a Chinese window", async () => {
+  renderApp(READY_SESSION, planFormUrl({}));
+  await screen.findByTestId("field-consignee");
+  await loadLanguage("zh");
+  await act(() => i18next.changeLanguage("zh"));
+  onTestFinished(async () => void (await i18next.changeLanguage("en")));
+  await userEvent.type(screen.getByTestId("field-consignee"), "Nordlicht");
+  await userEvent.click(await screen.findByText("将“Nordlicht”添加为往来单位"));
+  const dialog = within(await screen.findByTestId("new-partner"));
+  for (const id of ["field-profile.name", "field-profile.name.en"])
+    expect(dialog.getByTestId(id)).toHaveValue("Nordlicht");
 });
 
 it("saves a lot with its materials in one step", async () => {

@@ -89,10 +89,9 @@ export function PartyField(c: FieldControl & { withKey?: boolean }) {
     const roles = c.path.endsWith("consignee") || c.path.endsWith("buyer") ? ["buyer"] : [];
     const partners = parties.data?.filter((p) => p.subject.startsWith("partner:")).length ?? 0;
     const number = `P-${String(partners + 1).padStart(4, "0")}`;
-    // A name in Latin letters is the one that documents for abroad print.
-    const language = f.language === "zh" && !/\p{Script=Han}/u.test(name) ? "en" : f.language;
-    if (value === NEW_PARTNER_OPTION)
-      setAdding({ number, profile: { name: { [language]: name }, roles, identifiers: [] } });
+    // A name in Latin letters is also the one that documents for abroad print.
+    const names = { [f.language]: name, ...(f.language === "zh" && !/\p{Script=Han}/u.test(name) && { en: name }) };
+    if (value === NEW_PARTNER_OPTION) setAdding({ number, profile: { name: names, roles, identifiers: [] } });
     else c.set(value ?? undefined);
   };
   const onAdded = (partner: PartyOption) => {
