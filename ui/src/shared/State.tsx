@@ -296,9 +296,11 @@ export function RowStates({ row, brief, problemsFirst, place }: RowStatesProps) 
   const state = isCompany ? (row.type === "party" ? "own-key" : "no-key") : currentStatus(row);
   // Green would suggest that nothing is wrong.
   const hasProblem = findings.length > 0 || row.exceptions > 0;
+  // Whether goods have arrived matters more than a shortage, but less than a recall.
+  const leads = problemsFirst && (state !== "delivered" || row.recalled);
   return (
     <>
-      {problemsFirst && problems}
+      {leads && problems}
       {!(state === "ok" && (hasProblem || row.pending)) && (
         <StateChip
           state={state}
@@ -308,7 +310,7 @@ export function RowStates({ row, brief, problemsFirst, place }: RowStatesProps) 
         />
       )}
       {pending && (problemsFirst ? <span className="sr-chip-icon">{pending}</span> : pending)}
-      {!problemsFirst && problems}
+      {!leads && problems}
     </>
   );
 }

@@ -9,13 +9,14 @@ import { createQueryClient } from "../api/hooks";
 import { setTransport } from "../api/host";
 import { FORMS } from "../app/features";
 import { i18next, type Language, loadLanguage } from "../app/i18n";
-import { ENTRY, mockTransport, READY_SESSION } from "../test/mock-core";
+import { ENTRY, lotRow, mockTransport, READY_SESSION } from "../test/mock-core";
 import { RECORDS } from "../test/records";
 import { PrivateFields } from "./PrivateFields";
 import { bodyOf, buildPayload, kindOf } from "./payload";
 import { FormsContext, RecordBody } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
 import { ReviewScreen } from "./ReviewScreen";
+import { RowStates } from "./State";
 import { SessionProvider } from "./session";
 import { SigningProvider } from "./signing";
 import { Timeline } from "./Timeline";
@@ -146,4 +147,14 @@ describe("a response", () => {
     });
     expect(await screen.findByText("1. Late delivery")).toBeVisible();
   });
+});
+
+it("shows a short delivery as delivered first, and a recalled one as recalled", () => {
+  const discrepancy = { missing: 2, shortage: true, damage: false };
+  const first = (recalled: boolean) => {
+    const row = { ...lotRow(0), type: "shipment", status: "delivered", discrepancy, recalled };
+    const page = renderWithProviders(<RowStates row={row} problemsFirst />);
+    return page.querySelector<HTMLElement>("[data-testid^=state-]")?.dataset.testid;
+  };
+  expect([false, true].map(first)).toEqual(["state-delivered", "state-recalled"]);
 });
