@@ -3,6 +3,7 @@
 import type { JsonValue, Prices, Quantity, UserError } from "../../api/generated";
 import { minorDigits, parseMinorUnits, parseMoneyAmount, toMoneyInput } from "../money";
 import type { Body } from "../payload";
+import { ungrouped } from "./numbers";
 import type { Field, ParsedField } from "./spec";
 
 /** A line's price input: the unit price (`each`) or the line total (`whole`). The other is derived. */
@@ -40,7 +41,7 @@ type PriceErrorCode = Exclude<ReturnType<typeof parseMinorUnits>, number> | "req
 
 /** Unit price × quantity in minor units, rounded half up. */
 function multiplyPrice(each: string, quantity: Quantity, currency: string): number | PriceErrorCode {
-  const sum = parseMoneyAmount(each);
+  const sum = parseMoneyAmount(ungrouped(each.normalize("NFKC").trim()));
   if (typeof sum === "string") return sum;
   const product = BigInt(sum.value) * BigInt(quantity.value) * 10n ** BigInt(minorDigits(currency));
   const unit = 10n ** BigInt(sum.scale + quantity.scale);

@@ -20,7 +20,7 @@ import { OrderTabs } from "../../../shared/PageTabs";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { PRICE_LIST_KIND } from "../fields";
 import { LinesGrid } from "./LinesGrid";
-import { isBlank, type LineRow, parsePrice, priceText, problem, productFinder, withProduct } from "./lines";
+import { isBlank, type LineRow, numberCell, parsePrice, priceText, problem, productFinder, withProduct } from "./lines";
 import { SaveFooter, useSaveAndLeave } from "./SaveFooter";
 import { currencyField } from "./termFields";
 
@@ -76,7 +76,11 @@ function parsePrices(rows: LineRow[], products: CatalogProduct[], problems: User
     if (!number) problems.push(problem("sales.unknown-product", at("product")));
     if (from === null) problems.push(problem("not-a-count", at("quantity")));
     if (!row.price?.trim()) problems.push(problem("required", at("price")));
-    return { number: number ?? "", from: from ?? 0, price: parsePrice(row.price, at("price"), problems) ?? 0 };
+    return {
+      number: number ?? "",
+      from: from ?? 0,
+      price: parsePrice(numberCell(row, "price"), at("price"), problems) ?? 0,
+    };
   });
 }
 

@@ -1,7 +1,7 @@
 // The rows of the grid of lines: what a typed or pasted cell resolves to, and how rows become the lines of a call.
 
 import type { CatalogProduct, OrderLineInput, PastedLine, PriceList, Unit, UserError } from "../../../api/generated";
-import { ambiguousNumberError, decimalToInput, parseAmount } from "../../../shared/form/numbers";
+import { ambiguousNumberError, decimalToInput, parseAmount, ungrouped } from "../../../shared/form/numbers";
 import type { GridRow } from "../../../shared/grid/Grid";
 import { parseMinorUnits } from "../../../shared/money";
 import { PRICE_SCALE, priceDigits, priceTimes } from "../../../shared/sales/terms";
@@ -10,10 +10,13 @@ export const UNITS: Unit[] = ["H87", "SET", "PR", "KGM", "GRM", "TNE", "MTR", "M
 
 /**
  * A line as typed. `subject` is its product once known. An unknown one is defined with the order if `create` is set;
- * `suggestion` is the number of a product with its name.
+ * `suggestion` is the number of a product with its name. `pasted` has its numbers as they were pasted, between tabs.
  */
 export type LineRow = Partial<
-  Record<"product" | "name" | "quantity" | "unit" | "price" | "amount" | "subject" | "create" | "suggestion", string>
+  Record<
+    "product" | "name" | "quantity" | "unit" | "price" | "amount" | "subject" | "create" | "suggestion" | "pasted",
+    string
+  >
 >;
 
 /** What the lines of one form have in common. */
@@ -50,8 +53,17 @@ export function productFinder(products: CatalogProduct[]): (text: string) => Cat
 }
 
 export function withProduct(row: LineRow, product: CatalogProduct, name: string): LineRow {
-  const { quantity, price, amount } = row;
-  return { quantity, price, amount, name, product: product.number, subject: product.subject, unit: product.unit };
+  const { quantity, price, amount, pasted } = row;
+  return {
+    quantity,
+    price,
+    amount,
+    pasted,
+    name,
+    product: product.number,
+    subject: product.subject,
+    unit: product.unit,
+  };
 }
 
 /** The row after a cell was typed. A line has a unit price or an amount, so typing one clears the other. */
@@ -81,7 +93,13 @@ export function pastedRow(line: PastedLine, nameOf: (product: CatalogProduct) =>
   const [quantity, price, amount] = [localNumber(line.quantity), localNumber(line.price, 2), localNumber(line.amount)];
   const row = { quantity, price, amount, product: line.number, name: line.name, suggestion: line.suggestion?.number };
   const known = line.product ? withProduct(row, line.product, nameOf(line.product)) : row;
-  return { ...known, unit: line.unit || line.product?.unit || "H87" };
+  return { ...known, pasted: `${quantity}\t${price}`, unit: line.unit || line.product?.unit || "H87" };
+}
+
+/** A cell for parsing. A typed `1,000` is in the user's notation; a pasted one may not be, and stays ambiguous. */
+export function numberCell(row: LineRow, key: "quantity" | "price"): string | undefined {
+  const text = row[key];
+  return !text || row.pasted?.split("\t").includes(text) ? text : ungrouped(text.normalize("NFKC").trim());
 }
 
 /** Parses a cell; an empty one gives `undefined`. Errors are added to `problems`. */
@@ -123,13 +141,13 @@ function parseProduct(row: LineRow, path: string, problems: UserError[]): OrderL
 /** A row as a line with its amount in minor units, as far as it parses. */
 export function parseLine(row: LineRow, path: string, context: LineContext, problems: UserError[] = []) {
   const product = parseProduct(row, path, problems);
-  const count = parseNumber(row.quantity, `${path}.quantity`, problems);
+  const count = parseNumber(numberCell(row, "quantity"), `${path}.quantity`, problems);
   if (!row.quantity?.trim()) problems.push(problem("required", `${path}.quantity`));
   const unit = UNITS.find((one) => one === (row.unit || "H87"));
   if (!unit) problems.push(problem("sales.unit", `${path}.unit`, { value: row.unit ?? "" }));
   const stated = parseMoney(row.amount, context.currency, `${path}.amount`, problems);
   const isOpen = !row.price?.trim() && !row.amount?.trim();
-  const price = isOpen ? context.listPrice?.(row) : parsePrice(row.price, `${path}.price`, problems);
+  const price = isOpen ? context.listPrice?.(row) : parsePrice(numberCell(row, "price"), `${path}.price`, problems);
   const amount = price !== undefined && count ? priceTimes(price, count, context.currency) : stated;
   if (stated !== undefined && amount !== stated) problems.push(problem("sales.amount-differs", `${path}.amount`));
   const quantity = { value: 0, scale: 0, ...count, unit: unit ?? "H87" };
@@ -143,7 +161,7 @@ export function listPrices(list: PriceList, numberOf: (row: LineRow) => string |
   for (const entry of [...list.prices].sort((a, b) => b.from - a.from))
     byNumber.set(entry.number, [...(byNumber.get(entry.number) ?? []), entry]);
   return (row: LineRow): number | undefined => {
-    const { value, scale } = parseNumber(row.quantity, "", []) ?? { value: 1, scale: 0 };
+    const { value, scale } = parseNumber(numberCell(row, "quantity"), "", []) ?? { value: 1, scale: 0 };
     return byNumber.get(numberOf(row) ?? "")?.find(({ from }) => value >= from * 10 ** scale)?.price;
   };
 }
