@@ -68,8 +68,29 @@ pub(super) fn parse_cell(cell: &Cell) -> Option<ParsedDate> {
     parse(&cell.text).filter(|date| date.has_year || !cell.is_numeric)
 }
 
+/// `21.30`, `2130`, `930 Uhr` and `21h30` as `21:30`. A spreadsheet turns a typed `21.30` into the number `21.3`.
+pub(super) fn with_colon(text: &str, is_numeric: bool) -> Option<String> {
+    let text = text.trim_end_matches("Uhr").trim_end_matches('h').trim();
+    let digits = || text.split_at_checked(text.len().checked_sub(2)?);
+    let (hours, minutes) = text.split_once(['.', 'h']).or_else(digits)?;
+    // A number below one is a fraction of a day.
+    let is_cut = is_numeric && hours != "0" && minutes.len() == 1;
+    let clock = format!("{hours}:{minutes}{}", if is_cut { "0" } else { "" });
+    let is_time = (is_cut || minutes.len() == 2) && NaiveTime::parse_from_str(&clock, "%H:%M").is_ok();
+    (is_time && !(is_numeric && hours == "0")).then_some(clock)
+}
+
 /// Reads a date with or without a year, a time and an offset.
 fn parse(text: &str) -> Option<ParsedDate> {
+    parse_with_colon(text).or_else(|| {
+        let (day, clock) = text.trim_end_matches("Uhr").trim().rsplit_once(' ')?;
+        // Without a year before them, four digits are one.
+        let parsed = parse_with_colon(&format!("{day} {}", with_colon(clock, false)?))?;
+        (parsed.has_year || clock.contains(['.', 'h'])).then_some(parsed)
+    })
+}
+
+fn parse_with_colon(text: &str) -> Option<ParsedDate> {
     let text = with_western_clock(&super::values::to_half_width(text.trim()));
     if let Some(parsed) = parse_serial(&text) {
         return Some(parsed);
@@ -263,6 +284,31 @@ mod tests {
             let parsed = parse(text).unwrap();
             let found = format!("{} {}", parsed.day(&[]).unwrap(), parsed.time.unwrap());
             assert_eq!(found, format!("2026-12-14 {time}"), "{text}");
+        }
+    }
+
+    #[test]
+    fn parses_times_without_a_colon() {
+        for text in [
+            "14.12.2026 21.30",
+            "14.12.2026 21.30 Uhr",
+            "2026-12-14 2130",
+            "2026/12/14 21h30",
+        ] {
+            let parsed = parse(text).unwrap();
+            let found = format!("{} {}", parsed.day(&[]).unwrap(), parsed.time.unwrap());
+            assert_eq!(found, "2026-12-14 21:30:00", "{text}");
+        }
+        assert_eq!(with_colon("21.3", true).as_deref(), Some("21:30"));
+        assert_eq!(with_colon("930", true).as_deref(), Some("9:30"));
+        for (text, is_numeric) in [
+            ("21.3", false),
+            ("0.25", true),
+            ("2460", false),
+            ("21", true),
+            ("七点", false),
+        ] {
+            assert_eq!(with_colon(text, is_numeric), None, "{text}");
         }
     }
 

@@ -88,6 +88,7 @@ impl Source<'_> {
             .split_once(' ')
             .filter(|(day, _)| day.starts_with("1899-") || day.starts_with("1900-"));
         let text = text.map_or(clock.text.as_str(), |(_, time)| time);
+        let text = dates::with_colon(text, clock.is_numeric).unwrap_or_else(|| text.to_owned());
         match dates::parse_cell(&clock) {
             Some(full) if full.has_year => clock.clone(),
             _ if text.contains(':') && !date.text.contains(':') => Cell::from_text(&format!("{} {text}", date.text)),

@@ -121,6 +121,7 @@ fn layouts_in_three_languages_tell_the_same_events() {
     let sheets = [
         format!("箱号,状态,站点,时间\n{A},已到达,布列斯特,2025/3/14 9:00\n{A},发车,西安,2025年3月1日 20:15\n"),
         "Konnossement;Ereignis;Ort;Datum;Uhrzeit\nbl1;Abfahrt;Xi'an;01.03.25;20:15\nBL1;Angekommen;Brest;14.03.25;09:00\n".to_owned(),
+        "Konnossement;Ereignis;Ort;Datum;Uhrzeit\nBL1;Abfahrt;Xi'an;01.03.25;20.15\nBL1;Angekommen;Brest;14.03.25;0900\n".to_owned(),
         "Job No,ATD,Arrival Brest\nS1,2025-03-01 20:15,2025-03-14 09:00\n".to_owned(),
         format!("运踪日报\n集装箱号,西安发车时间,到达布列斯特,到达杜伊斯堡\n{A},2025-03-01,2025-03-14,\n"),
         "Container,Station,Arrival,Departure\ntbju 347514-0,CNXIA,,2025-03-01 12:15 UTC\nTBJU3475140,Brest,2025-03-14 09:00,\n".to_owned(),
