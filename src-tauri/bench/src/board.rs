@@ -6,17 +6,17 @@ mod fill;
 pub(super) use fill::container;
 
 use super::BenchArgs;
+use super::app_calls::{PASSPHRASE, call, open};
 use super::large_ledger::elapsed_ms;
 use super::measure::{quantile, round_to_thousandths};
 use super::network::bench_error;
 use super::solo::scratch_path;
-use app::{App, Options, UserError};
+use app::{App, UserError};
 use node::{Clock, SystemClock};
 use serde_json::{Map, Value, json};
 use std::path::Path;
 use std::time::Instant;
 
-const PASSPHRASE: &str = "only to measure";
 /// How often each call is measured.
 const RUNS: usize = 5;
 const SCANS: usize = 100;
@@ -32,16 +32,6 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
     let outcome = measure(&path, bench);
     let _ignored = std::fs::remove_dir_all(&path);
     outcome
-}
-
-fn open(path: &Path) -> Result<App, UserError> {
-    App::open(Options {
-        data: Some(path.to_path_buf()),
-    })
-}
-
-fn call(app: &App, request: Value) -> Result<Value, UserError> {
-    app.call(request).map_err(bench_error)
 }
 
 /// The reply to a call and the milliseconds it took.

@@ -3,10 +3,12 @@
 
 pub mod traffic;
 
+mod app_calls;
 mod board;
 mod credit_proof;
 mod cross_system;
 mod desktop;
+mod exports;
 mod flood;
 mod import;
 mod large_ledger;
@@ -32,7 +34,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// credit-proof, flood, reading, board, recall.
+    /// credit-proof, flood, reading, board, recall, exports.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -58,7 +60,7 @@ pub struct BenchArgs {
     /// board: how many movements, at most 15 for each shipment.
     #[arg(long, default_value_t = 1_000_000)]
     pub events: usize,
-    /// board: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
+    /// board, market: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
     #[arg(long)]
     pub keep: Option<std::path::PathBuf>,
     /// recall: how many processing steps lie between the faulty lot and the finished goods.
@@ -95,7 +97,8 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "solo" => solo::run(records, mix),
         "start" => large_ledger::bench_startup(records),
         "search" => large_ledger::bench_search(records),
-        "market" => market::run(records),
+        "market" => market::run(bench),
+        "exports" => exports::run(),
         "rooms" => cross_system::run(),
         "verify" => large_ledger::bench_verify(records),
         "import" => import::run(bench),

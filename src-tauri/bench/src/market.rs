@@ -1,17 +1,18 @@
-//! Benchmarks marketplace search: a table page with its counts, by text in three languages and by filters.
+//! Benchmarks the search among many products through the calls of the UI: the marketplace, the list of products and the
+//! search box.
 
+use super::BenchArgs;
+use super::app_calls::{PASSPHRASE, call, open};
 use super::large_ledger::elapsed_ms;
 use super::measure::{quantile, round_to_thousandths};
-use super::solo::{BenchNode, create_ledger, ensure_confirmed, scratch_path};
+use super::solo::{ensure_confirmed, scratch_path};
 use super::traffic::{FIRM_COUNT, Traffic, build_payload};
-use app::{ErrorCode, UserError};
+use app::{App, ErrorCode, UserError};
 use ledger::{Party, Record};
-use node::{Clock, RowQuery, SystemClock};
+use node::{Clock, SystemClock};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::time::Instant;
-use systems::marketplace::records::ClaimAbout;
-use systems::marketplace::view::OfferFilter;
 
 /// Repetitions of each query.
 const QUERY_RUNS: usize = 25;
@@ -25,57 +26,115 @@ const LISTED_GOODS: [([&str; 3], &str, &str); 4] = [
     (["Desk lamp", "台灯", "Schreibtischlampe"], "940521", "bamboo"),
 ];
 const ORIGINS: [&str; 3] = ["CN", "VN", "DE"];
+/// Rare and common words in three languages, a first keystroke, and words that every row contains.
+const TEXTS: [&str; 8] = [
+    "被套",
+    "laufschuh",
+    "tea caddy",
+    "6302.21",
+    "p",
+    "jilin",
+    "jilin home textiles",
+    "吉林",
+];
+/// Two common words that no row has together, and a misspelt one.
+const FRUITLESS_TEXTS: [&str; 2] = ["schreibtischlampe caddy", "schreibtishlampe"];
 const YEAR_MS: i64 = 365 * 24 * 60 * 60 * 1000;
 
 /// `bench market`: uses `records / 2` products, since each takes one record to define and one to list.
-pub fn run(records: usize) -> Result<Value, UserError> {
+pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
+    if let Some(path) = &bench.keep {
+        return measure(path, bench.records / 2);
+    }
     let path = scratch_path("market")?;
-    let outcome = measure(&path, records / 2);
+    let outcome = measure(&path, bench.records / 2);
     let _ignored = std::fs::remove_dir_all(&path);
     outcome
 }
 
 fn measure(path: &Path, products: usize) -> Result<Value, UserError> {
-    let bench = filled_ledger(path, products)?;
-    let mut all = Vec::new();
-    let mut searches = serde_json::Map::new();
-    for (name, query) in search_queries(products) {
-        let mut latencies = Vec::with_capacity(QUERY_RUNS);
-        let mut total = 0;
-        for _ in 0..QUERY_RUNS {
-            let start = Instant::now();
-            total = bench.node.rows(&query)?.total;
-            latencies.push(elapsed_ms(start));
+    let app = filled_app(path, products)?;
+    let products = call(&app, list("listings", "", json!({})))?["total"]
+        .as_u64()
+        .unwrap_or(0);
+    let mut report = json!({ "products": products });
+    let (mut everything, mut searches) = (Vec::new(), serde_json::Map::new());
+    for (screen, queries) in search_queries(products) {
+        let mut all = Vec::new();
+        for (name, request) in queries {
+            let (found, latencies) = measure_query(&app, &request)?;
+            if (found == 0) != FRUITLESS_TEXTS.contains(&name.as_str()) {
+                return Err(UserError::new(ErrorCode::BenchNotFound).with("value", name));
+            }
+            let p50 = round_to_thousandths(quantile(&latencies, 0.5));
+            let name = if screen == "market" {
+                name
+            } else {
+                format!("{screen}: {name}")
+            };
+            searches.insert(name, json!({"found": found, "p50_ms": p50}));
+            all.extend(latencies);
         }
-        if total == 0 {
-            return Err(UserError::new(ErrorCode::BenchNotFound).with("value", name));
-        }
-        latencies.sort_by(f64::total_cmp);
-        let p50 = round_to_thousandths(quantile(&latencies, 0.5));
-        searches.insert(name, json!({"found": total, "p50_ms": p50}));
-        all.extend(latencies);
+        add_percentiles(&mut report[screen], &mut all);
+        everything.extend(all);
     }
-    all.sort_by(f64::total_cmp);
-    let [p50, p99] = [0.5, 0.99].map(|share| round_to_thousandths(quantile(&all, share)));
-    Ok(json!({"products": products, "p50_ms": p50, "p99_ms": p99, "searches": searches}))
+    add_percentiles(&mut report, &mut everything);
+    report["searches"] = searches.into();
+    Ok(report)
 }
 
-fn filled_ledger(path: &Path, products: usize) -> Result<BenchNode, UserError> {
-    let bench = create_ledger(path)?;
-    let mut traffic = Traffic::new(bench.node.network(), SystemClock.now(), 1)?;
+fn add_percentiles(report: &mut Value, latencies: &mut [f64]) {
+    latencies.sort_by(f64::total_cmp);
+    for (name, share) in [("p50_ms", 0.5), ("p99_ms", 0.99)] {
+        report[name] = round_to_thousandths(quantile(latencies, share)).into();
+    }
+}
+
+/// The number of rows found, and the sorted milliseconds.
+fn measure_query(app: &App, request: &Value) -> Result<(u64, Vec<f64>), UserError> {
+    let (mut reply, mut latencies) = (Value::Null, Vec::with_capacity(QUERY_RUNS));
+    for _ in 0..QUERY_RUNS {
+        let start = Instant::now();
+        reply = call(app, request.clone())?;
+        latencies.push(elapsed_ms(start));
+    }
+    latencies.sort_by(f64::total_cmp);
+    let shown = reply["rows"].as_array().map_or(0, Vec::len) as u64;
+    Ok((reply["total"].as_u64().unwrap_or(shown), latencies))
+}
+
+/// Opens a solo ledger in which the firms of [`Traffic`] list products. It is filled unless it exists.
+pub fn filled_app(path: &Path, products: usize) -> Result<App, UserError> {
+    let is_new = !path.join("ledger.db").exists();
+    let app = open(path)?;
+    if is_new {
+        let profile = json!({ "name": { "en": "Bench" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
+        call(
+            &app,
+            json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE }),
+        )?;
+        list_products(&app.workspace()?.node, products)?;
+    } else {
+        call(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }))?;
+    }
+    app.workspace()?.node.wait_for_views();
+    Ok(app)
+}
+
+fn list_products(node: &node::Node, products: usize) -> Result<(), UserError> {
+    let mut traffic = Traffic::new(node.network(), SystemClock.now(), 1)?;
     let sellers = traffic.operators(FIRM_COUNT);
     for batch in traffic.setup_records()? {
-        ensure_confirmed(bench.node.submit(batch)?)?;
+        ensure_confirmed(node.submit(batch)?)?;
     }
     for first in (0..products).step_by(PRODUCTS_PER_BATCH) {
         let mut batch = Vec::with_capacity(2 * PRODUCTS_PER_BATCH);
         for number in first..products.min(first + PRODUCTS_PER_BATCH) {
             batch.extend(listing_records(&mut traffic, &sellers, number)?);
         }
-        ensure_confirmed(bench.node.submit(batch)?)?;
+        ensure_confirmed(node.submit(batch)?)?;
     }
-    bench.node.wait_for_views();
-    Ok(bench)
+    Ok(())
 }
 
 /// The records that define and list a product; every tenth has a safety claim backed by a certificate.
@@ -107,47 +166,55 @@ fn listing_records(traffic: &mut Traffic, firms: &[Party], number: usize) -> Res
         .collect()
 }
 
-fn search_queries(products: usize) -> Vec<(String, RowQuery)> {
-    let query = |text: &str, offers: OfferFilter| RowQuery {
-        type_filter: vec!["listing".to_owned()],
-        text: text.to_owned(),
-        offers,
-        sort: "at".to_owned(),
-        chip: "on-offer".to_owned(),
-        descending: true,
-        limit: 100,
-        now: SystemClock.now().to_string(),
-        ..RowQuery::default()
+/// The first page of a table as the UI asks for it, with some members replaced.
+fn list(table: &str, text: &str, changes: Value) -> Value {
+    let (chip, sort) = if table == "listings" {
+        ("on-offer", "at")
+    } else {
+        ("active", "number")
     };
+    let mut request = json!({ "call": "list", "table": table, "text": text, "chip": chip, "sort": sort,
+        "descending": sort == "at", "offset": 0, "limit": 100 });
+    for (name, value) in changes.as_object().into_iter().flatten() {
+        request[name] = value.clone();
+    }
+    request
+}
+
+/// Requests by name.
+type Queries = Vec<(String, Value)>;
+
+fn search_queries(products: u64) -> [(&'static str, Queries); 3] {
     let number = format!("P-{}", products / 2);
-    let texts = [
-        "",
-        "被套",
-        "laufschuh",
-        "steel caddy",
-        "6302.21",
-        "brand 77",
-        "jilin",
-        number.as_str(),
-    ];
-    let texts = texts.map(|text| (text.to_owned(), query(text, OfferFilter::default())));
-    let origin = OfferFilter {
-        origin: Some("VN".to_owned()),
-        seat: Some("CN".to_owned()),
-        ..OfferFilter::default()
+    let by_text = |more: &[&str], request: &dyn Fn(&str) -> Value| -> Queries {
+        let texts = [&TEXTS[..], &FRUITLESS_TEXTS[..], &[number.as_str()][..], more].concat();
+        texts.into_iter().map(|text| (text.to_owned(), request(text))).collect()
     };
-    let backed = OfferFilter {
-        chapter: Some("63".to_owned()),
-        backed: Some(ClaimAbout::Safety),
-        ..OfferFilter::default()
-    };
-    let filtered = [
+    let mut market = by_text(&["", "steel caddy", "brand 77"], &|text| {
+        list("listings", text, json!({}))
+    });
+    for (name, text, offers) in [
         (
             "cotton, from Vietnam, sold by who sits in China",
-            query("cotton", origin),
+            "cotton",
+            json!({ "origin": "VN", "seat": "CN" }),
         ),
-        ("chapter 63, borne out to be safe", query("", backed)),
-    ];
-    let filtered = filtered.map(|(name, query)| (name.to_owned(), query));
-    texts.into_iter().chain(filtered).collect()
+        ("jilin, seller in China", "jilin", json!({ "seat": "CN" })),
+        (
+            "chapter 63, borne out to be safe",
+            "",
+            json!({ "chapter": "63", "backed": "safety" }),
+        ),
+    ] {
+        market.push((name.to_owned(), list("listings", text, json!({ "offers": offers }))));
+    }
+    let search = |text: &str| json!({ "call": "search", "text": text, "limit": 20 });
+    [
+        ("market", market),
+        (
+            "product_list",
+            by_text(&[""], &|text| list("products", text, json!({}))),
+        ),
+        ("search_box", by_text(&[], &search)),
+    ]
 }

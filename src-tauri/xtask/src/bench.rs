@@ -93,7 +93,14 @@ const BENCHMARKS: &[Benchmark] = &[
     ("credit-proof", Fast("credit-proof"), &[at_least("/held", 20.0), at_most("/prove_most_ms", 3_000.0), at_most("/check_most_ms", 500.0)]),
     ("startup", Fast("start --records 1000000"), &[at_most("/added_ms", 300.0)]),
     ("search", Fast("search --records 1000000"), &[at_most("/search_p99_ms", 50.0), at_most("/open_p99_ms", 50.0)]),
-    ("product-search", Release("market --records 200000"), &[at_least("/products", 100_000.0), at_most("/p99_ms", 100.0)]),
+    ("product-search", Release("market --records 200000"), &[
+        at_least("/products", 100_000.0),
+        at_most("/market/p99_ms", 50.0),
+        at_most("/product_list/p99_ms", 50.0),
+        at_most("/search_box/p99_ms", 50.0),
+    ]),
+    // Confirming a record while large exports run, against the same without them.
+    ("exports", Fast("exports"), &[at_least("/exports", 5.0), at_most("/ratio", 2.0)]),
     ("import", Release("import --records 100000"), &[
         at_least("/columns_read", 19.0),
         at_least("/listed", 100_000.0),
