@@ -141,7 +141,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::LeaveSample {} => to_json(run_logged("leave sample", || session::leave_sample(app))?),
         Call::StepInto { party } => to_json(session::switch_sample_party(app, &party)?),
         Call::Unlock { passphrase } => to_json(run_logged("unlock", || session::unlock(app, passphrase))?),
-        Call::Home {} => to_json(home::home_page(&*workspace()?)?),
+        Call::Home {} => to_json(home::home_page(&workspace()?)?),
         Call::Search { text, limit } => to_json(search::search(&*workspace()?, &text, limit)?),
         Call::Tariff { text, limit } => {
             let (language, limit) = (settings::language(&app.local_store)?, check_limit(limit, 100)?);

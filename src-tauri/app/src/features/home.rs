@@ -13,13 +13,14 @@ use crate::query::names;
 use crate::query::pending::PendingView;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use systems::shared::goods::PartyRef;
 
 /// Maximum drafts listed.
 const MAX_DRAFTS: usize = 20;
 
 /// Builds the three columns of the home page.
-pub(crate) fn home_page(workspace: &Workspace) -> Result<Home> {
+pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
     let mut home = Home {
         now: Vec::new(),
         waiting: Vec::new(),

@@ -30,6 +30,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "feeds-failed": routeUrl(["feeds"]),
   "sanctions-hits": routeUrl(["parties", "sanctions"]),
   "sanctions-outdated": routeUrl(["parties", "sanctions"]),
+  "sanctions-screening": routeUrl(["parties", "sanctions"]),
   "more-overdue": routeUrl(["orders", "invoices"], { chip: "late" }),
   "more-recalls": routeUrl(["goods", "lots"], { chip: "recalled" }),
   "recall-unknown": routeUrl(["goods", "lots"]),

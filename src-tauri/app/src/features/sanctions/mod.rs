@@ -1,5 +1,6 @@
 //! Sanctions screening: the calls, the clearing of false hits, the export, and the entries on Home.
 
+mod background;
 pub(crate) mod lists;
 pub(crate) mod read;
 #[cfg(test)]
@@ -14,10 +15,11 @@ use crate::features::lists::file::{Cell, Sheet};
 use crate::features::lists::sheet_file;
 use crate::i18n;
 use crate::query::names;
-use crate::query::sanctions::{CLEARANCES_NAMESPACE, screen_names, screen_partners, screen_subjects};
+use crate::query::sanctions::{CLEARANCES_NAMESPACE, catalogue, screen_names, screen_partners, screen_subjects};
 use ledger::Hash;
 use serde_json::json;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// Names in one call.
 const MAX_SCREENED: usize = 10_000;
@@ -110,13 +112,17 @@ pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) 
 }
 
 /// Adds the partners with open hits, and the outdated lists.
-pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let screening = screen_partners(workspace)?;
-    for list in screening.lists.iter().filter(|list| list.outdated) {
+pub(crate) fn add_home_entries(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
+    let catalogue = catalogue(workspace)?;
+    for list in catalogue.lists.iter().filter(|list| list.outdated) {
         let values = [("list", list.name.clone())];
         home.watch.push(home_entry("sanctions-outdated", None, None, &values));
     }
-    let (mut hits, mut seen) = (screening.open_hits(), BTreeSet::new());
+    if background::is_screening(workspace, &catalogue)? {
+        home.watch.push(home_entry("sanctions-screening", None, None, &[]));
+        return Ok(());
+    }
+    let (mut hits, mut seen) = (screen_partners(workspace)?.open_hits(), BTreeSet::new());
     hits.retain(|hit| seen.insert(hit.subject.clone()));
     if hits.len() > MAX_ON_HOME {
         let values = [("count", hits.len().to_string())];

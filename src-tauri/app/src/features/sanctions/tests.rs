@@ -114,6 +114,25 @@ fn a_refused_file_leaves_the_list_and_a_newer_one_replaces_it() {
 }
 
 #[test]
+fn home_does_not_wait_for_the_index_of_a_large_list() {
+    let folder = TestFolder::new();
+    let firm = Machine::new(app_with_firm(&folder), folder);
+    let profile =
+        json!({ "name": { "en": "Dandong Lanxiu Trade" }, "country": "CN", "identifiers": [], "roles": ["buyer"] });
+    let body = json!({ "number": "C-1", "profile": profile });
+    sign(firm.app(), json!({ "kind": "parties.partner-named.1", "body": body }));
+    let line = |n| format!("{},\"VESSEL {n}\",-0- ,\"A\"{}\r\n", 100 + n, ",-0- ".repeat(8));
+    let list: String = (0..super::background::FEW_NAMES).map(line).collect();
+    firm.call(import("sdn.csv", &format!("{list}{SDN}")));
+    assert_eq!(on_home(&firm, "watch", "sanctions-screening"), 1);
+    firm.wait_until(&json!({ "call": "home" }), "the hit", |home| {
+        let mut entries = home["now"].as_array().unwrap().iter();
+        entries.any(|entry| entry["code"] == "sanctions-hit")
+    });
+    assert_eq!(on_home(&firm, "watch", "sanctions-screening"), 0);
+}
+
+#[test]
 fn a_partner_is_flagged_everywhere_until_its_hit_is_cleared() {
     let folder = TestFolder::new();
     let mut firm = Machine::new(app_with_firm(&folder), folder);
