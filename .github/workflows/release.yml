@@ -1,0 +1,87 @@
+# Builds the installers for a tag such as v1.2.3, and attaches them to a draft release. See docs/platforms.md.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  bundle:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The .deb needs the C library of the system that built it or a newer one, hence the oldest Ubuntu.
+        os: [ubuntu-22.04, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 180
+    env:
+      # Without both, the programs have no source of updates.
+      SEALROAD_UPDATE_URL: ${{ vars.SEALROAD_UPDATE_URL }}
+      SEALROAD_UPDATE_KEY: ${{ vars.SEALROAD_UPDATE_KEY }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - name: Install the pinned Rust
+        run: rustup toolchain install
+      - name: Compare the tag with the version
+        if: github.ref_type == 'tag'
+        run: grep --fixed-strings --line-regexp "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
+      - name: Install NSIS
+        if: runner.os == 'Windows'
+        run: choco install nsis --yes --no-progress
+      - run: cargo xtask bundle
+      - name: Do the main job with the package
+        if: runner.os == 'Linux'
+        run: cargo xtask installs target/bundle/*.deb
+      - name: Install, and play the demo
+        if: runner.os == 'Windows'
+        shell: pwsh
+        run: |
+          Start-Process (Get-Item target/bundle/*-setup.exe).FullName -ArgumentList /S -Wait
+          & "$env:LOCALAPPDATA\Programs\Sealroad\sealroad.exe" demo --play --out "$env:RUNNER_TEMP\demo"
+      - name: Play the demo
+        if: runner.os == 'macOS'
+        run: target/release/bundle/macos/Sealroad.app/Contents/MacOS/sealroad demo --play --out "$RUNNER_TEMP/demo"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: ${{ matrix.os }}
+          path: target/bundle/sealroad-*
+          if-no-files-found: error
+
+  draft:
+    if: github.ref_type == 'tag'
+    needs: bundle
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          merge-multiple: true
+      - name: Write the checksums and the manifest of updates
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          sha256sum sealroad-* > SHA256SUMS
+          dpkg-deb --extract "sealroad-$version-linux-x86_64.deb" "$RUNNER_TEMP/deb"
+          "$RUNNER_TEMP/deb/usr/bin/sealroad" update manifest "$version" --out update.json \
+            --file "linux-x86_64=sealroad-$version-linux-x86_64.deb" \
+            --file "macos-aarch64=sealroad-$version-macos-aarch64.dmg" \
+            --file "windows-x86_64=sealroad-$version-windows-x86_64-setup.exe"
+      # The key that signs the manifest is not kept here: sign update.json, attach the signature, then publish.
+      - name: Make the draft
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md." sealroad-* SHA256SUMS update.json
