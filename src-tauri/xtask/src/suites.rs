@@ -5,13 +5,9 @@ use serde_json::Value;
 use crate::{Result, ignored::SkippedTest, process::Cmd};
 
 /// Test targets, and what ties each to Linux.
-const LINUX_ONLY_TARGETS: [(&str, &str); 6] = [
-    ("byzantine", "strace and /proc"),
+const LINUX_ONLY_TARGETS: [(&str, &str); 2] = [
     ("e2e_desktop", "Xvfb and WebKitGTK's driver"),
-    ("evidence", "process groups, Chromium's driver and barcode readers"),
-    ("faults", "strace, faketime and signals"),
-    ("network", "signals, Bash and network namespaces"),
-    ("power", "a recording file system for SQLite"),
+    ("evidence", "Chromium's driver and barcode readers"),
 ];
 
 pub fn runs_here(target: &str) -> bool {

@@ -18,7 +18,8 @@ fn outside_client_captures_and_queries() {
     let imported = sealroad(&["import", &file, "--as", "epcis", "--data", &data, "--json"]);
     assert_eq!(stdout_json(&imported)["rows"], 3, "{imported:?}");
     let server = Server::start(&data);
-    let mut client = Command::new(format!("{ROOT}/target/python/bin/python"));
+    let scripts = if cfg!(windows) { "Scripts" } else { "bin" };
+    let mut client = Command::new(format!("{ROOT}/target/python/{scripts}/python"));
     client.arg(format!("{ROOT}/tests/python/epcis_client.py"));
     client.env("EPCIS_URL", format!("http://{}/epcis", server.address));
     client.env("EPCIS_TOKEN", &server.token).env("no_proxy", "127.0.0.1");

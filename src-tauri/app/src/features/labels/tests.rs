@@ -180,6 +180,7 @@ fn no_serial_is_issued_twice_and_each_is_provable() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: barcode readers")]
 fn decoders_read_every_symbol_and_the_scan_finds_its_unit() {
     let firm = Factory::new();
     firm.call(issue("L-7", range("SN0001", 30)));
@@ -291,6 +292,7 @@ fn graphic_field(zpl: &str) -> Vec<u8> {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: barcode readers")]
 fn zpl_holds_no_text_of_the_user_and_long_runs_continue() {
     let firm = Factory::new();
     firm.make_lot("BIG", "LAMP", 6000);

@@ -239,6 +239,7 @@ impl Details for OtherCounter {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: barcode readers")]
 fn labels_are_read_back_and_no_sscc_is_issued_twice() {
     let firm = firm_with(CUSTOMERS.as_bytes());
     let labels = |numbers: &[&str]| request("labels", numbers);
@@ -316,6 +317,7 @@ fn a_receipt_by_our_labels_is_on_the_proof_of_delivery() {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: barcode readers")]
 fn a_packed_order_has_pallets_that_follow_a_repacking() {
     let folder = TestFolder::new();
     let firm = Machine::new(app_with_firm(&folder), folder);

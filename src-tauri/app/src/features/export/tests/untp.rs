@@ -17,7 +17,8 @@ const LABEL: &str = "https://lamps.example/01/04006381333931/10/L1/21/A0007";
 /// The errors that the outside validator finds in each passport.
 fn validate_externally(passports: &[&Value], did_document: &Value) -> Vec<Vec<String>> {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
-    let mut python = Command::new(format!("{root}/target/python/bin/python"));
+    let scripts = if cfg!(windows) { "Scripts" } else { "bin" };
+    let mut python = Command::new(format!("{root}/target/python/{scripts}/python"));
     python
         .arg(format!("{root}/tests/python/validate_passport.py"))
         .arg(did_document.to_string());
