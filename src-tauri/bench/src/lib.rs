@@ -22,6 +22,7 @@ mod pacer;
 mod reading;
 mod recall;
 mod served_chain;
+mod soak;
 mod solo;
 mod validator;
 mod workload;
@@ -34,7 +35,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// credit-proof, flood, reading, board, recall, exports.
+    /// credit-proof, flood, reading, board, recall, exports, soak.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -42,12 +43,18 @@ pub struct BenchArgs {
     /// network, desktop, flood, credit-proof: number of validators, each in its own process.
     #[arg(long, default_value_t = 4)]
     pub validators: usize,
-    /// network: seconds at full rate.
+    /// network: seconds at full rate; soak: its duration.
     #[arg(long, default_value_t = 120)]
     pub seconds: u64,
     /// network: further seconds at half that rate.
     #[arg(long, default_value_t = 0)]
     pub soak: u64,
+    /// soak: records per second of the background load.
+    #[arg(long, default_value_t = 200)]
+    pub rate: u32,
+    /// soak: the seed of the faults.
+    #[arg(long, default_value_t = 1)]
+    pub seed: u64,
     /// solo, network: use the records of whole trades across all systems, not only shipments.
     #[arg(long)]
     pub rooms: bool,
@@ -61,6 +68,7 @@ pub struct BenchArgs {
     #[arg(long, default_value_t = 1_000_000)]
     pub events: usize,
     /// board, market: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
+    /// soak: a new folder in which the data folders and logs are kept.
     #[arg(long)]
     pub keep: Option<std::path::PathBuf>,
     /// recall: how many processing steps lie between the faulty lot and the finished goods.
@@ -104,6 +112,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "import" => import::run(bench),
         "order" => large_order::run(),
         "board" => board::run(bench),
+        "soak" => soak::run(bench),
         "recall" => recall::run(bench),
         other => Err(UserError::new(ErrorCode::BenchUnknown).with("value", other)),
     }

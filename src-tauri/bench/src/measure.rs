@@ -33,6 +33,16 @@ pub fn peak_resident_bytes() -> f64 {
     kibibytes.unwrap_or(0.0) * 1024.0
 }
 
+/// As [`resident_bytes`], of another process (Linux; 0 elsewhere).
+pub fn process_resident_bytes(process: u32) -> f64 {
+    let text = std::fs::read_to_string(format!("/proc/{process}/statm")).unwrap_or_default();
+    text.split_whitespace()
+        .nth(1)
+        .and_then(|pages| pages.parse::<f64>().ok())
+        .unwrap_or(0.0)
+        * 4096.0
+}
+
 /// The size of a file in bytes, 0 if it is not there.
 pub fn file_size(path: &Path) -> f64 {
     std::fs::metadata(path).map_or(0.0, |data| data.len() as f64)

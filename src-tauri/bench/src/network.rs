@@ -137,7 +137,7 @@ pub(super) struct BenchNetwork {
 }
 
 /// The request handler of a client, which serves nothing.
-struct NullHandler;
+pub(super) struct NullHandler;
 
 impl PeerService for NullHandler {
     fn role(&self, _peer: &ledger::PublicKey) -> Role {
