@@ -100,6 +100,7 @@ pub fn steps() -> Vec<Step> {
             .require([min("planted bugs found", 5)]),
         check("two builds", "cargo xtask builds"),
         check("installs", "cargo xtask installs").require([min("passed, 0 failed", 2)]),
+        check("Windows under Wine", "cargo xtask wine").require([min("passed, 0 failed", 10)]),
         clone("fresh clone: test", "test").require([min("passed, 0 failed", 500)]),
         clone("fresh clone: start in a terminal", "terminal")
             .require(["playing the demo", "Accepted"].map(|text| Contains(text.to_owned()))),

@@ -26,6 +26,7 @@ mod step;
 mod suites;
 mod test;
 mod threshold;
+mod wine;
 
 /// Errors are messages for the developer.
 type Result<T = ()> = std::result::Result<T, String>;
@@ -45,7 +46,9 @@ const USAGE: &str = "usage: cargo xtask COMMAND
   builds                   check that validators of an older commit and of this one reach consensus
   bundle [--target SYSTEM] build the installer in target/bundle; on Linux also that for windows
   installs [FILE...]       install from Git and from the .deb, and do the main job with each;
-                           or only with these installed programs or .deb files";
+                           or only with these installed programs or .deb files
+  wine [INSTALLER PROGRAM] install the Windows build under Wine and exchange data with the Linux
+                           one; both are built unless their paths are given";
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -67,6 +70,8 @@ fn main() -> ExitCode {
         ["bundle"] => bundle::run(None).map(|_| true),
         ["bundle", "--target", system] => bundle::run(Some(system)).map(|_| true),
         ["installs", files @ ..] => installs::run(files),
+        ["wine"] => wine::run(None),
+        ["wine", installer, program] => wine::run(Some([installer, program])),
         _ => return usage_error(USAGE),
     };
     let passed = passed.inspect_err(|error| eprintln!("{error}"));
