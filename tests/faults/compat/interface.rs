@@ -1,6 +1,7 @@
 //! Tests that the commands, flags, exit codes and JSON of the first release still hold. Only additions are allowed.
 
 use super::{extract_fixtures, open_workspace, read_json, run};
+use crate::support::ScratchDir;
 use serde_json::{Value, json};
 use std::mem::discriminant;
 
@@ -52,12 +53,16 @@ fn every_command_keeps_its_flags() {
 
 #[test]
 fn ledger_roots_and_evidence_verdicts_are_unchanged() {
-    let scratch = extract_fixtures("released-commands");
-    let commands = read_json(&scratch, "commands.json");
-    assert_eq!(commands.as_array().unwrap().len(), 16);
+    assert_commands_repeat(&extract_fixtures("released-commands"), 16);
+}
+
+/// Runs the `count` commands of a fixture's `commands.json` and compares their results with the stored ones.
+pub fn assert_commands_repeat(scratch: &ScratchDir, count: usize) {
+    let commands = read_json(scratch, "commands.json");
+    assert_eq!(commands.as_array().unwrap().len(), count);
     for command in commands.as_array().unwrap() {
         let line = command["arguments"].as_str().unwrap();
-        let output = run(&scratch, line);
+        let output = run(scratch, line);
         assert_eq!(command["exit"], output.status.code().unwrap(), "{line}: {output:?}");
         let new: Value = serde_json::from_slice(&output.stdout).unwrap();
         let old = &command["output"];

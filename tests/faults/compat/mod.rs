@@ -5,6 +5,7 @@ mod credit;
 mod interface;
 mod reading;
 mod rollback;
+mod set_2;
 mod upgrade;
 
 use crate::processes::sealroad_command;
@@ -14,10 +15,14 @@ use std::process::Output;
 
 const PASSPHRASE: &str = "only to try it out";
 
-/// Extracts a fresh copy of the fixtures.
+/// Extracts a fresh copy of the fixtures of the first release.
 fn extract_fixtures(name: &str) -> ScratchDir {
+    extract("302a253.zip", name)
+}
+
+fn extract(archive: &str, name: &str) -> ScratchDir {
     let scratch = ScratchDir::new(name);
-    let archive = std::io::Cursor::new(include_bytes!("../../fixtures/released/302a253.zip"));
+    let archive = std::fs::File::open(format!("{}/fixtures/released/{archive}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     zip::ZipArchive::new(archive).unwrap().extract(scratch.path()).unwrap();
     scratch
 }

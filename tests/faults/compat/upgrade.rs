@@ -37,7 +37,7 @@ fn format_version(folder: &Path) -> Value {
 }
 
 /// Corrupts the states so that `repair` must revalidate every block. Returns the resulting root.
-fn force_rebuild(scratch: &ScratchDir, folder: &str) -> serde_json::Value {
+pub fn force_rebuild(scratch: &ScratchDir, folder: &str) -> serde_json::Value {
     let ledger = rusqlite::Connection::open(scratch.join(folder).join("ledger.db")).unwrap();
     assert!(ledger.execute("UPDATE subjects SET turn = turn + 1", []).unwrap() > 0);
     drop(ledger);
@@ -106,14 +106,21 @@ fn open_follower(folder: &Path) -> Driver {
 /// The behaviour of rule set 1 is frozen: the same records must yield the same states, or a header would differ.
 #[test]
 fn replaying_released_blocks_yields_identical_headers() {
-    let scratch = extract_fixtures("released-story");
+    let replayed = replay_story(&extract_fixtures("released-story"));
+    assert_eq!(
+        (replayed.height(), replayed.rule_status().approved),
+        (114, RuleSet::One)
+    );
+}
+
+/// A new node that has validated every block of a fixture's story.
+pub fn replay_story(scratch: &ScratchDir) -> Driver {
     let source = open_follower(&scratch.join("story/validator-1"));
     let anchor = ledger::Anchor::parse(&std::fs::read(scratch.join("story/anchor.json")).unwrap()).unwrap();
     let folder = scratch.join("new");
     std::fs::create_dir(&folder).unwrap();
     Driver::create(&folder, anchor.genesis()).unwrap();
     let mut new = open_follower(&folder);
-    assert_eq!(source.height(), 114);
     for height in 1..=source.height() {
         let block = source.block(height).unwrap().unwrap();
         let records = source.records(height).unwrap().into_iter();
@@ -127,7 +134,7 @@ fn replaying_released_blocks_yields_identical_headers() {
         let actions = new.handle(new.now(Duration::ZERO), event);
         assert_eq!(new.height(), height, "{actions:?}");
     }
-    assert_eq!(new.rule_status().approved, RuleSet::One);
+    new
 }
 
 /// Extracts the fixture alliance and moves it to free ports.

@@ -1,0 +1,50 @@
+//! Tests that what was stored when rule set 2 was frozen still replays, opens and verifies. Its rule vectors are replayed
+//! in `systems`.
+
+use super::interface::assert_commands_repeat;
+use super::upgrade::{force_rebuild, replay_story, rule_set_history};
+use super::{extract, read_json, run, run_json};
+use systems::RuleSet;
+
+const ARCHIVE: &str = "set-2.zip";
+
+#[test]
+fn replaying_the_story_yields_identical_headers() {
+    let scratch = extract(ARCHIVE, "set-2-story");
+    let height = replay_story(&scratch).height();
+    assert_eq!(read_json(&scratch, "commands.json")[1]["output"]["height"], height);
+    assert_eq!(rule_set_history(&scratch.join("new")), [RuleSet::Two]);
+}
+
+#[test]
+fn ledger_roots_and_evidence_verdicts_are_unchanged() {
+    assert_commands_repeat(&extract(ARCHIVE, "set-2-commands"), 8);
+}
+
+#[test]
+fn data_folder_and_backup_keep_their_sealed_data_and_go_on() {
+    let scratch = extract(ARCHIVE, "set-2-firm");
+    let root = read_json(&scratch, "commands.json")[0]["output"]["root"].clone();
+    let restored = run(&scratch, "restore backup --nothing-later --data restored");
+    assert!(restored.status.success(), "{restored:?}");
+    std::fs::write(scratch.join("more.csv"), "SKU,Name,Unit\nBULB,Bulb,pcs\n").unwrap();
+    for folder in ["firm", "restored"] {
+        assert_eq!(force_rebuild(&scratch, folder), root, "{folder}");
+        let exported = run(
+            &scratch,
+            &format!("export --table orders --out {folder}.csv --data {folder}"),
+        );
+        assert!(exported.status.success(), "{exported:?}");
+        let orders = std::fs::read_to_string(scratch.join(&format!("{folder}.csv"))).unwrap();
+        assert!(
+            orders.contains("Weber Leuchten GmbH") && orders.contains("37.02"),
+            "{orders}"
+        );
+        run_json(
+            &scratch,
+            &format!("import more.csv --as products --json --data {folder}"),
+        );
+        let checked = run_json(&scratch, &format!("fsck --json --data {folder}"));
+        assert!(checked["clean"] == true && checked["root"] != root, "{checked}");
+    }
+}
