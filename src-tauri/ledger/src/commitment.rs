@@ -35,6 +35,13 @@ impl TryFrom<BTreeMap<String, String>> for Commitment {
     }
 }
 
+/// What a commitment hashes.
+#[derive(Serialize)]
+struct Committed<'a> {
+    name: &'a str,
+    value: &'a Value,
+}
+
 impl Commitment {
     /// The commitment to `value` under `name` with 32 random bytes of salt, drawn by the caller and used once.
     ///
@@ -42,7 +49,7 @@ impl Commitment {
     /// If the value has no canonical form or is deeper than 8 levels.
     pub fn to(name: &str, value: &Value, salt: &Hash) -> Result<Self, CanonicalError> {
         canonical::to_bytes_within(value, OPENING_DEPTH)?;
-        let content = canonical::to_bytes(&serde_json::json!({ "name": name, "value": value }))?;
+        let content = canonical::to_bytes(&Committed { name, value })?;
         let hash = Hash::of_parts(&[b"sealroad-commitment.1", &[0], salt.as_bytes(), &[0], &content]);
         Ok(Self {
             hash,

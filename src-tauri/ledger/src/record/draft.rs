@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{Record, RecordError};
@@ -10,6 +11,8 @@ use crate::commitment::Commitment;
 use crate::hash::Hash;
 use crate::ids::{Kind, Party, Subject, Time};
 use crate::keys::SecretKey;
+
+const READS_KEY: &[u8] = br#""reads":["#;
 
 /// The content of a record before signing. Lists need not be sorted; [`RecordDraft::sign`] sorts them.
 #[derive(Clone, Debug)]
@@ -40,6 +43,24 @@ pub struct RecordDraft {
     pub commits: Vec<Commitment>,
 }
 
+/// A record without its proof.
+#[derive(Serialize)]
+struct Unsigned<'a> {
+    body: &'a Value,
+    claimed: Time,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    commits: &'a [Commitment],
+    kind: &'a Kind,
+    network: Hash,
+    nonce: String,
+    party: Party,
+    reads: &'a [Subject],
+    refers: &'a [Hash],
+    seen: &'a BTreeMap<Subject, u64>,
+    subjects: &'a [Subject],
+    until: Time,
+}
+
 impl RecordDraft {
     /// Signs the draft and parses the result, so that every verifier accepts the returned record.
     ///
@@ -57,29 +78,31 @@ impl RecordDraft {
             "type": "DataIntegrityProof",
             "verificationMethod": format!("{method}#{}", method.multibase()),
         });
-        let mut record = json!({
-            "body": self.body,
-            "claimed": self.claimed,
-            "kind": self.kind,
-            "network": self.network,
-            "nonce": hex::encode(self.nonce),
-            "party": self.party,
-            "reads": self.reads,
-            "refers": self.refers,
-            "seen": self.seen,
-            "subjects": self.subjects,
-            "until": self.until,
-        });
-        if !self.commits.is_empty() {
-            record["commits"] = json!(self.commits);
-        }
+        let mut record = canonical::to_bytes(&Unsigned {
+            body: &self.body,
+            claimed: self.claimed,
+            commits: &self.commits,
+            kind: &self.kind,
+            network: self.network,
+            nonce: hex::encode(self.nonce),
+            party: self.party,
+            reads: &self.reads,
+            refers: &self.refers,
+            seen: &self.seen,
+            subjects: &self.subjects,
+            until: self.until,
+        })?;
         let options = Hash::of(&canonical::to_bytes(&proof)?);
-        let document = Hash::of(&canonical::to_bytes(&record)?);
+        let document = Hash::of(&record);
         let signature = key.sign(&[*options.as_bytes(), *document.as_bytes()].concat());
         let mut coded = String::from("z");
         crate::base58::encode(&signature, &mut coded);
         proof["proofValue"] = Value::from(coded);
-        record["proof"] = proof;
-        Record::parse(&canonical::to_bytes(&record)?)
+        // The proof goes before `reads`. Only ids, numbers and a time follow that member, so its key is the last match.
+        let next = record.windows(READS_KEY.len()).rposition(|text| text == READS_KEY);
+        let next = next.ok_or(RecordError::Proof)?;
+        let member = [super::PROOF_KEY.as_bytes(), &canonical::to_bytes(&proof)?, b","].concat();
+        record.splice(next..next, member);
+        Record::parse(&record)
     }
 }
