@@ -444,6 +444,14 @@ impl Node {
         }
     }
 
+    /// Waits while the views are more than `blocks` behind. Bulk work calls it, or its blocks would pile up in memory.
+    pub fn limit_views_lag(&self, blocks: u64) {
+        let height = self.views_target().saturating_sub(blocks);
+        if self.has_views && self.views.height() < height {
+            self.views.wait_for(height);
+        }
+    }
+
     /// Stops the node after finishing and saving work in progress.
     pub fn stop(self) {
         drop(self);

@@ -27,6 +27,8 @@ const BATCH_SIZE: usize = 200;
 const LARGE_BATCH_SIZE: usize = 1_000;
 /// The rows from which a file is long.
 const MANY_ROWS: usize = 5_000;
+/// Batches that may wait in memory to be indexed.
+const MAX_VIEWS_LAG: u64 = 8;
 
 /// Starts the import on its own thread.
 pub(super) fn start(
@@ -192,6 +194,7 @@ fn sign_rows(
         // The node writes the batch before meanwhile.
         let signed = rows.and_then(|rows| SignedBatch::sign(workspace, &identity, created, rows));
         settle(submitted.take())?;
+        workspace.node.limit_views_lag(MAX_VIEWS_LAG);
         // An EPCIS document cannot be cancelled after its first batch.
         if job.cancelled.load(Ordering::Acquire) && !(is_epcis && has_begun) {
             return Ok(false);
