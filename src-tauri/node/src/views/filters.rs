@@ -1,7 +1,7 @@
 //! Finds the rows that pass the filters of a table. Each filter reads one narrow index into a set of ids, or checks the
 //! few rows that earlier filters have left.
 
-use super::id_set::{IN_LIST, IdSet};
+use super::id_set::{FEW_ROWS, IN_LIST, IdSet};
 use super::query::RowQuery;
 use super::text_search::TextQuery;
 use super::{offers, shipments};
@@ -90,6 +90,13 @@ impl Selection<'_> {
 
     /// Keeps the reader's open business.
     fn keep_open(&mut self, query: &RowQuery) -> Result<()> {
+        // A forwarder has a part in very many shipments, but in few rows of other types.
+        let (of_types, types) = query.type_condition();
+        let sql = format!("SELECT id FROM rows WHERE {of_types} LIMIT {}", FEW_ROWS + 1);
+        let first = IdSet::query(self.views, &sql, params_from_iter(&types))?;
+        if first.is_few() {
+            self.keep(first);
+        }
         self.keep_where("parts", "party = ?", vec![Value::from(query.reader_did())])?;
         // Without a current time no row counts as dormant.
         let Ok(now) = query.now.parse::<Time>() else {
@@ -97,7 +104,7 @@ impl Selection<'_> {
         };
         let since = Value::from(now.plus_millis(-DORMANT_AFTER_MILLIS).to_string());
         let open = self.ids.take().unwrap_or_default();
-        let ((select, ids), (of_types, types)) = (open.select("rows_type_at"), query.type_condition());
+        let (select, ids) = open.select("rows_type_at");
         let sql = format!("{select} AND {of_types} AND {DORMANT_CONDITION}");
         let values = [ids].into_iter().chain(types).chain([since.clone(), since]);
         self.ids = Some(open.without(&IdSet::query(self.views, &sql, params_from_iter(values))?));
