@@ -191,7 +191,7 @@ pub(crate) fn split_around_member<'a>(text: &'a str, span: &Range<usize>) -> (&'
 
 /// Counts the leading bytes that are printable ASCII other than `"` and `\\`. Scans eight at a time, so up to seven
 /// trailing bytes may go uncounted.
-fn plain_prefix_len(bytes: &[u8]) -> usize {
+pub(crate) fn plain_prefix_len(bytes: &[u8]) -> usize {
     const BYTE_LOW_BITS: u64 = u64::MAX / 255;
     const BYTE_HIGH_BITS: u64 = BYTE_LOW_BITS << 7;
     // Sets the high bit of the lowest zero byte; higher bytes are arbitrary.

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
-use std::fmt;
+use std::fmt::{self, Write as _};
 use std::str::FromStr;
 use std::sync::{Arc, LazyLock};
 
@@ -136,7 +136,10 @@ impl Subject {
     /// # Errors
     /// If `type_name` is not `[a-z][a-z-]{1,19}`, `local` is empty or the whole is longer than 200 characters.
     pub fn owned(type_name: &str, party: &Party, local: &str) -> Result<Self, IdError> {
-        format!("{type_name}:{party}:{}", percent_encode(local)).parse()
+        let mut text = String::with_capacity(SUBJECT_MAX);
+        // Writing to a string cannot fail.
+        let _written = write!(text, "{type_name}:{party}:");
+        percent_encode(local, text).parse()
     }
 
     /// Builds `scheme:code`, percent-encoding `code` where needed.
@@ -144,7 +147,7 @@ impl Subject {
     /// # Errors
     /// If the scheme is not one of [`SCHEMES`], `code` is empty or the whole is longer than 200 characters.
     pub fn code(scheme: &str, code: &str) -> Result<Self, IdError> {
-        format!("{scheme}:{}", percent_encode(code)).parse()
+        percent_encode(code, format!("{scheme}:")).parse()
     }
 
     /// `party:PARTY:self`, the subject that holds a party's keys.
@@ -195,13 +198,17 @@ impl Subject {
         })
     }
 
+    /// Its type, such as `lot` in `lot:did:key:…:L-1`, or the scheme of a public code.
+    #[must_use]
+    pub fn type_name(&self) -> &str {
+        split_at_colon(&self.0).map_or("", |(first, _)| first)
+    }
+
     /// The party that owns it, if one does.
     #[must_use]
     pub fn owner(&self) -> Option<Party> {
-        match self.parts() {
-            SubjectParts::Owned { party, .. } => Some(party),
-            SubjectParts::Code { .. } => None,
-        }
+        // The text is valid, and a code has no colon, so it cannot be taken for a did:key.
+        split_at_colon(&self.0)?.1.get(..DID_LENGTH)?.parse().ok()
     }
 }
 
@@ -256,12 +263,18 @@ fn cache_slot(text: &str) -> usize {
 
 crate::text::serde_as_text!(Subject, "a subject");
 
+/// Like `split_once(':')`, whose search is slow to start for a colon that is a few bytes away.
+fn split_at_colon(text: &str) -> Option<(&str, &str)> {
+    let at = text.bytes().position(|byte| byte == b':')?;
+    Some((text.get(..at)?, text.get(at + 1..)?))
+}
+
 fn split_subject(text: &str) -> Result<SubjectParts<'_>, IdError> {
     if !(SUBJECT_MIN..=SUBJECT_MAX).contains(&text.len()) {
         return Err(IdError::Length);
     }
-    let (first, rest) = text.split_once(':').ok_or(IdError::Subject)?;
-    if !rest.contains(':') {
+    let (first, rest) = split_at_colon(text).ok_or(IdError::Subject)?;
+    if split_at_colon(rest).is_none() {
         return match SCHEMES.contains(&first) {
             true => check_encoded(rest).map(|code| SubjectParts::Code { scheme: first, code }),
             false => Err(IdError::Subject),
@@ -296,9 +309,8 @@ fn check_encoded(text: &str) -> Result<&str, IdError> {
     if good { Ok(text) } else { Err(IdError::Character) }
 }
 
-/// Percent-encodes (RFC 3986, 2.1) every byte that a subject cannot hold, including `%`.
-fn percent_encode(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
+/// Percent-encodes (RFC 3986, 2.1) every byte that a subject cannot hold, including `%`, and appends it to `out`.
+fn percent_encode(text: &str, mut out: String) -> String {
     for byte in text.bytes() {
         if is_unreserved(byte) {
             out.push(char::from(byte));
@@ -436,7 +448,18 @@ pub(crate) fn parse_form_number(text: &str) -> Option<u16> {
 
 #[cfg(test)]
 mod tests {
-    use super::{CACHE_SLOTS, IdError, Subject};
+    use super::{CACHE_SLOTS, IdError, Party, Subject};
+
+    #[test]
+    fn only_owned_subjects_have_an_owner() {
+        let party = Party::of(crate::SecretKey::from_seed(&[1; 32]).public());
+        let lot = Subject::owned("lot", &party, "L 1").unwrap();
+        assert_eq!(lot.as_str(), format!("lot:{party}:L%201"));
+        assert_eq!((lot.type_name(), lot.owner()), ("lot", Some(party)));
+        let code = Subject::code("tracking", &format!("{party}:1")).unwrap();
+        assert_eq!((code.type_name(), code.owner()), ("tracking", None));
+        assert_eq!(Subject::member(&party).owner(), None);
+    }
 
     #[test]
     fn subject_cache_does_not_change_results() {

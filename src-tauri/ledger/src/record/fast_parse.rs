@@ -24,9 +24,13 @@ impl<'a> Cursor<'a> {
 
     /// Reads a string that contains no escapes.
     fn read_string(&mut self) -> Option<&'a str> {
-        let (text, rest) = self.0.strip_prefix('"')?.split_once('"')?;
-        self.0 = rest;
-        (!text.contains('\\')).then_some(text)
+        let inside = self.0.strip_prefix('"')?;
+        let plain = canonical::plain_prefix_len(inside.as_bytes());
+        let mut further = inside.as_bytes().get(plain..)?.iter();
+        let end = plain + further.position(|byte| matches!(byte, b'"' | b'\\'))?;
+        let (text, rest) = inside.split_at_checked(end)?;
+        self.0 = rest.strip_prefix('"')?;
+        Some(text)
     }
 
     fn read_parsed<T: FromStr>(&mut self) -> Option<T> {

@@ -321,7 +321,7 @@ impl<'a> RecordMeta<'a> {
 /// The subject's type, such as `lot` in `lot:did:key:…:L-1`, or the scheme of a public code.
 #[must_use]
 pub fn type_of(subject: &Subject) -> &str {
-    subject.as_str().split(':').next().unwrap_or_default()
+    subject.type_name()
 }
 
 /// Whether this party owns `subject`.
