@@ -319,7 +319,7 @@ impl BftNode {
 
     /// The mempool quota that a party's records count against: its own, or one shared by all non-members, however many
     /// identities they use.
-    fn quota_owner(&self, chain: &Chain, party: &Party) -> Result<Party> {
+    fn quota_owner(&self, chain: &mut Chain, party: &Party) -> Result<Party> {
         Ok(match chain.is_member(party)? {
             true => *party,
             false => Party::of(self.key),

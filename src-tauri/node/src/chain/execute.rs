@@ -141,7 +141,7 @@ impl Overlay {
             }
         }
         for subject in systems::authority_subjects(record.party()) {
-            let known_absent = !self.changed.contains_key(&subject) && self.absent.get(&subject).is_some();
+            let known_absent = self.absent.get(&subject).is_some() && !self.changed.contains_key(&subject);
             if known_absent || entries.contains_key(&subject) {
                 continue;
             }
