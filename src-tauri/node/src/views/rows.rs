@@ -36,6 +36,9 @@ const RENAMING_KINDS: [&str; 2] = ["parties.partner-amended.1", "supply-chain.pr
 /// For each subject, its entry if already loaded, and the newest record that wrote it.
 pub type TouchedSubjects = BTreeMap<Subject, (Option<Entry>, Record)>;
 
+/// The one record of a new subject, with its body. It is at hand, and reading it again took a third of a row's time.
+type OnlyRecord<'a> = (&'a Record, Payload);
+
 /// Writes rows within the caller's transaction.
 pub struct RowWriter<'a> {
     views: &'a Connection,
@@ -251,7 +254,19 @@ impl<'a> RowWriter<'a> {
     }
 
     /// The fold of a shipment's records up to its entry, resumed from the one that is stored with the row `id`.
-    fn journey(&self, id: Option<i64>, subject: &Subject, entry: &Entry) -> Result<Journey> {
+    fn journey(
+        &self,
+        id: Option<i64>,
+        subject: &Subject,
+        entry: &Entry,
+        only: Option<&OnlyRecord<'_>>,
+    ) -> Result<Journey> {
+        if let Some((record, payload)) = only.filter(|_| id.is_none()) {
+            let mut journey = Journey::default();
+            journey.add(record, payload);
+            journey.records = 1;
+            return Ok(journey);
+        }
         let mut journey = shipments::journey(self.views, id)?;
         let missing = u32::try_from(entry.count.saturating_sub(journey.records)).unwrap_or(u32::MAX);
         let mut records = Vec::new();
@@ -272,6 +287,14 @@ impl<'a> RowWriter<'a> {
             }
         }
         Ok(journey)
+    }
+
+    /// `last`, if it is confirmed and the subject has no other record.
+    fn only_record<'r>(&self, subject: &Subject, entry: &Entry, last: &'r Record) -> Option<OnlyRecord<'r>> {
+        let is_only = entry.count == 1 && self.unconfirmed(subject).is_empty();
+        Some(last)
+            .filter(|_| is_only)
+            .and_then(|last| Some((last, parse_body(last)?)))
     }
 
     /// The body of the record that created a subject.
@@ -348,8 +371,9 @@ impl<'a> RowWriter<'a> {
         let (mut terms, mut indexed) = (Vec::new(), None);
         match &*entry.state {
             State::Shipment(shipment) => {
-                let journey = self.journey(existing.as_ref().map(|(id, ..)| *id), subject, entry)?;
-                let keys = self.complete_shipment(subject, &mut row, shipment, &journey, &mut terms)?;
+                let only = self.only_record(subject, entry, last);
+                let journey = self.journey(existing.as_ref().map(|(id, ..)| *id), subject, entry, only.as_ref())?;
+                let keys = self.complete_shipment(subject, &mut row, shipment, &journey, only, &mut terms)?;
                 indexed = Some((journey, keys));
             }
             State::Product(product) if product.hs.is_some() => {
@@ -451,18 +475,25 @@ impl<'a> RowWriter<'a> {
         row: &mut Row,
         shipment: &ShipmentState,
         journey: &Journey,
+        only: Option<OnlyRecord<'_>>,
         terms: &mut Vec<String>,
     ) -> Result<Vec<String>> {
         let mut bodies = Vec::new();
         for id in summary::required_records(shipment) {
-            bodies.extend(self.body_of(&id)?);
+            match only.as_ref().filter(|(record, _)| record.id() == id) {
+                Some((_, payload)) => bodies.push(payload.clone()),
+                None => bodies.extend(self.body_of(&id)?),
+            }
         }
         let counted: Option<Option<u32>> = self
             .views
             .query_optional("SELECT packages FROM counts WHERE shipment = ?1", [&row.subject])?;
         summary::summarise(row, shipment, &bodies, counted.flatten());
         if shipment.version.is_none() {
-            bodies.extend(self.creating_payload(subject)?);
+            match only {
+                Some((_, payload)) => bodies.push(payload),
+                None => bodies.extend(self.creating_payload(subject)?),
+            }
         }
         let parties = [&shipment.consignor, &shipment.consignee].map(|who| match who {
             PartyRef::Party(party) => Subject::party(party),
@@ -507,8 +538,9 @@ impl<'a> RowWriter<'a> {
             return Ok(());
         }
         self.views.execute_cached("DELETE FROM parts WHERE id = ?1", [id])?;
-        let sql =
-            format!("INSERT INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED_CONDITION})");
+        let sql = format!(
+            "INSERT OR IGNORE INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED_CONDITION})"
+        );
         let mut insert = self.views.prepare_cached(&sql)?;
         for party in parts {
             insert.execute(params![party.to_string(), id])?;
