@@ -32,6 +32,8 @@ pub struct Composer<'a> {
     node: &'a Node,
     /// Subject states after the earlier drafts, which may have changed their subscribers.
     states: RefCell<BTreeMap<Subject, Arc<State>>>,
+    /// Subjects that were not found; a record asks for each of its new ones several times.
+    absent: RefCell<BTreeSet<Subject>>,
     /// The entries that the outbox changes. Reading them replays the whole outbox, so it is done once.
     pending: OnceCell<BTreeMap<Subject, Entry>>,
     takes_from_stock: bool,
@@ -59,6 +61,7 @@ impl<'a> Composer<'a> {
             clock,
             node,
             states: RefCell::default(),
+            absent: RefCell::default(),
             pending: OnceCell::new(),
             turns: BTreeMap::new(),
         }
@@ -83,8 +86,14 @@ impl<'a> Composer<'a> {
         if let Some(state) = self.states.borrow().get(subject) {
             return Some(Arc::clone(state));
         }
+        if self.absent.borrow().contains(subject) {
+            return None;
+        }
         // If the state cannot be read, the rules reject the record later with a reason.
-        let state = self.entry(subject).ok()??.state;
+        let Some(Entry { state, .. }) = self.entry(subject).ok()? else {
+            self.absent.borrow_mut().insert(subject.clone());
+            return None;
+        };
         self.states.borrow_mut().insert(subject.clone(), Arc::clone(&state));
         Some(state)
     }
