@@ -8281,7 +8281,12 @@ events_only?: boolean,
 /**
  * Language of the report; none: that of the settings.
  */
-language?: string, };
+language?: string, 
+/**
+ * List each code of a problem for this many rows, and none while the import runs; the other rows are counted.
+ * None: list all.
+ */
+max_problems?: number, };
 
 export type ImportPreview = { 
 /**
@@ -8402,6 +8407,14 @@ refused: Array<RowProblem>,
  * Warnings about accepted ones.
  */
 doubtful: Array<RowProblem>, 
+/**
+ * The rejected rows that `max_problems` leaves out.
+ */
+unlisted_refused?: Array<UnlistedRows>, 
+/**
+ * The rows with warnings that `max_problems` leaves out.
+ */
+unlisted_doubtful?: Array<UnlistedRows>, 
 /**
  * When this exact file was imported before, if it was.
  */
@@ -17082,6 +17095,16 @@ number: string,
  * The article number of the product.
  */
 product: string, };
+
+export type UnlistedRows = { 
+/**
+ * The codes that each of them has.
+ */
+codes: Array<string>, 
+/**
+ * Their number.
+ */
+rows: number, };
 
 export type Updated = { 
 /**

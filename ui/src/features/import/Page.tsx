@@ -15,7 +15,7 @@ import { navigate, useRoute } from "../../shared/route";
 import { LockedForm, WhenUnlocked } from "../../shared/Unlock";
 import { hasGoodsToSign } from "./EventGoods";
 import { Preview } from "./Preview";
-import { affectedRows } from "./Problems";
+import { affectedRows, countUnlisted } from "./Problems";
 import { ImportProgressPanel, resultListFor } from "./ProgressPanel";
 import { ReadOptions } from "./ReadOptions";
 import { StatusPreview } from "./StatusPreview";
@@ -97,7 +97,9 @@ function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirm
     const isAsPreviewed = accepted >= started.expected && goods?.skipped === state.preview?.report.goods?.skipped;
     if (props.confirmed && last.state === "done" && isAsPreviewed) {
       reset();
-      change({ finished: { accepted, refused: affectedRows(refused).size } });
+      change({
+        finished: { accepted, refused: affectedRows(refused).size + countUnlisted(last.report.unlisted_refused) },
+      });
       navigate(
         status?.conflicts || status?.unmatched
           ? ["status"]

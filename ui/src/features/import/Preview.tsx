@@ -2,21 +2,32 @@
 // values.
 
 import { Button } from "@mantine/core";
-import type { CorrectedCell, ImportOptions, ImportPreview, Mapping, RowProblem } from "../../api/generated";
+import type {
+  CorrectedCell,
+  ImportOptions,
+  ImportPreview,
+  Mapping,
+  RowProblem,
+  UnlistedRows,
+} from "../../api/generated";
 import { Banner, ButtonRow } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 import { CommonValues } from "./CommonValues";
 import { EventGoods, hasGoodsToSign } from "./EventGoods";
 import { MappingGrid } from "./Mapping";
-import { affectedRows, countCorrectedRows, ImportProblems } from "./Problems";
+import { affectedRows, countCorrectedRows, countUnlisted, ImportProblems } from "./Problems";
 import { ImportQuestions } from "./Questions";
 import { ImportNotes } from "./ReadOptions";
 import { Conflicts, ImportValueTables, unchangedRows } from "./Values";
 
 /** Whether a question or a note already covers this problem. */
-const isCoveredByQuestion = (problem: RowProblem) =>
-  /^import\.(number-ambiguous|date-ambiguous|mode-assumed|term-assumed|row-hidden|refused-whole)$/.test(problem.code);
-const uncoveredProblems = (problems: RowProblem[]) => problems.filter((problem) => !isCoveredByQuestion(problem));
+const isCoveredByQuestion = (code: string) =>
+  /^import\.(number-ambiguous|date-ambiguous|mode-assumed|term-assumed|row-hidden|refused-whole)$/.test(code);
+const uncoveredProblems = (problems: RowProblem[]) => problems.filter((problem) => !isCoveredByQuestion(problem.code));
+const uncoveredRows = (unlisted: UnlistedRows[] = []) =>
+  unlisted.filter(({ codes }) => !codes.every(isCoveredByQuestion));
+const countUncovered = (problems: RowProblem[], unlisted?: UnlistedRows[]) =>
+  affectedRows(uncoveredProblems(problems)).size + countUnlisted(uncoveredRows(unlisted));
 
 function RowCounts({ preview, correctedRows }: { preview: ImportPreview; correctedRows: number }) {
   const { t, f } = useLocale();
@@ -30,9 +41,9 @@ function RowCounts({ preview, correctedRows }: { preview: ImportPreview; correct
   const parts: Array<[string, number]> = [
     [preview.as === "epcis" ? "events" : "rows", report.rows],
     ...outcome,
-    ["refused", affectedRows(uncoveredProblems(report.refused)).size - correctedRows],
+    ["refused", countUncovered(report.refused, report.unlisted_refused) - correctedRows],
     ["mended", correctedRows],
-    ["doubtful", affectedRows(uncoveredProblems(report.doubtful)).size],
+    ["doubtful", countUncovered(report.doubtful, report.unlisted_doubtful)],
   ];
   return (
     <ul className="sr-counts" data-testid="import-counts">
@@ -77,6 +88,7 @@ export function Preview(props: {
       <ImportProblems
         title={title}
         problems={items}
+        unlisted={uncoveredRows(warnings ? report.unlisted_doubtful : report.unlisted_refused)}
         warnings={warnings}
         importType={preview.as}
         fields={preview.fields}

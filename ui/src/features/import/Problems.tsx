@@ -3,7 +3,7 @@
 
 import { TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { CorrectedCell, ImportPreview, RowProblem } from "../../api/generated";
+import type { CorrectedCell, ImportPreview, RowProblem, UnlistedRows } from "../../api/generated";
 import { Mono, SecondaryButton, Section, SoftParagraph } from "../../components/Blocks";
 import { useLocale } from "../../shared/format";
 
@@ -26,6 +26,9 @@ function groupProblems(problems: RowProblem[]): RowProblem[][] {
 
 /** The row numbers of these problems. Row 0 means the whole file and is excluded. */
 export const affectedRows = (problems: RowProblem[]) => new Set(problems.map((p) => p.row).filter((row) => row > 0));
+
+/** Counts the rows that a report leaves out of its lists. */
+export const countUnlisted = (unlisted: UnlistedRows[] = []) => unlisted.reduce((sum, { rows }) => sum + rows, 0);
 
 const findCorrection = (problem: RowProblem, corrections: CorrectedCell[]) =>
   corrections.find((m) => m.row === problem.row && m.field === problem.field);
@@ -122,6 +125,8 @@ function ProblemRow({
 export function ImportProblems(props: {
   title: string;
   problems: RowProblem[];
+  /** The further rows that the report only counts. */
+  unlisted?: UnlistedRows[] | undefined;
   /** The problems are warnings: their rows are still imported. */
   warnings?: boolean;
   /** The import type, such as `epcis` or `orders`. */
@@ -139,6 +144,7 @@ export function ImportProblems(props: {
   const lines = props.warnings
     ? groupProblems(props.problems).flatMap((group) => (isOpen(group) ? ungrouped(group) : [group]))
     : ungrouped(props.problems);
+  const more = Math.max(0, lines.length - MAX_LINES) + countUnlisted(props.unlisted);
   const line = ([p, ...duplicates]: RowProblem[], n: number) => {
     if (!p) return null;
     const key = `${n}:${p.row}:${p.field}:${p.value}`;
@@ -177,11 +183,7 @@ export function ImportProblems(props: {
           <tbody>{lines.slice(0, MAX_LINES).map(line)}</tbody>
         </table>
       </div>
-      {lines.length > MAX_LINES && (
-        <SoftParagraph>
-          {t("import.and-more", { count: lines.length - MAX_LINES, total: f.number(lines.length - MAX_LINES) })}
-        </SoftParagraph>
-      )}
+      {more > 0 && <SoftParagraph>{t("import.and-more", { count: more, total: f.number(more) })}</SoftParagraph>}
     </Section>
   );
 }

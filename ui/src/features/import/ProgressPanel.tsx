@@ -90,6 +90,7 @@ export function ImportProgressPanel(props: {
         <ImportProblems
           title={t("import.left")}
           problems={current.report.refused}
+          unlisted={current.report.unlisted_refused}
           importType={props.importType}
           fields={[]}
           corrections={[]}
@@ -100,6 +101,7 @@ export function ImportProgressPanel(props: {
         <ImportProblems
           title={t("import.to-look")}
           problems={current.report.doubtful}
+          unlisted={current.report.unlisted_doubtful}
           warnings
           importType={props.importType}
           fields={[]}

@@ -38,10 +38,13 @@ const importPreview = (options: ImportOptions = {}): ImportPreview => ({
   },
 });
 
-async function openPreview() {
+async function openPreview(report: Partial<ImportPreview["report"]> = {}) {
   const user = userEvent.setup();
   const transport = renderApp(READY_SESSION, "#/import", {
-    "import-preview": (request) => importPreview(request.options),
+    "import-preview": (request) => {
+      const preview = importPreview(request.options);
+      return { ...preview, report: { ...preview.report, ...report } };
+    },
   });
   const box = await screen.findByTestId("import-drop");
   await user.upload(box.querySelector("input") as HTMLInputElement, new File(["a,b"], "s.csv"));
@@ -56,6 +59,20 @@ describe("import warnings", () => {
     await user.click(screen.getByLabelText("Rail"));
     await waitFor(() => expect(button).toBeEnabled());
     expect(requestsOf(transport, "import-preview").at(-1)?.options?.formats).toEqual({ mode: "rail" });
+  });
+
+  it("count the rows that a long report leaves out", async () => {
+    const { transport } = await openPreview({
+      unlisted_refused: [{ codes: ["shared.already-exists"], rows: 40 }],
+      unlisted_doubtful: [
+        { codes: ["import.mode-assumed"], rows: 500 },
+        { codes: ["import.mode-assumed", "import.not-a-date"], rows: 70 },
+      ],
+    });
+    expect(requestsOf(transport, "import-preview")[0]?.options?.max_problems).toBe(2000);
+    const counts = [...screen.getByTestId("import-counts").querySelectorAll("strong")];
+    expect(counts.map((count) => count.textContent)).toEqual(["4", "3", "41", "73"]);
+    expect(screen.getByText("and 70 more")).toBeVisible();
   });
 
   it("are grouped when identical, editable and styled as warnings", async () => {

@@ -8,6 +8,9 @@ import { useCallMutation } from "../../api/hooks";
 import { base64Of } from "../../components/FileDrop";
 import { clearImport, type ImportState, useImportState } from "../../shared/importStore";
 
+/** Rows listed for each kind of problem; a long sheet can have the same one in every row. */
+const MAX_PROBLEMS = 2000;
+
 /** Sequence number of the latest preview request. Replies to older ones are ignored. */
 let latestRequest = 0;
 
@@ -31,7 +34,7 @@ function usePreview() {
         file: file.content,
         as: mapping && preview ? preview.as : as,
         mapping,
-        options: { ...choices, ...table, corrections, language, eta_only: true },
+        options: { ...choices, ...table, corrections, language, eta_only: true, max_problems: MAX_PROBLEMS },
       });
       if (request === latestRequest) change({ preview: result, sheets: result.sheets ?? [], failed: null });
     } catch (error) {
