@@ -58,6 +58,8 @@ pub fn write_files(files: &Files, to: &Path) {
     for (name, bytes) in files {
         std::fs::write(to.join(name), bytes).unwrap();
     }
+    // Only databases are recorded, and `format.json` was durable before any of them was written.
+    node::skip_update_backup(to).unwrap();
 }
 
 /// A directory change: the step, the name, and the file that it now refers to, if any.
