@@ -277,6 +277,10 @@ enum Command {
         /// The backup from before an update, or the folder that a rollback set aside.
         #[arg(long, value_name = "DIR")]
         to: Option<PathBuf>,
+        /// Give up the records that your own ledger has signed since the backup; evidence exported since then will
+        /// contradict the ledger.
+        #[arg(long)]
+        discard: bool,
         /// Print JSON.
         #[arg(long)]
         json: bool,
@@ -438,7 +442,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
         Command::Restore { folder, nothing_later } => maintenance::restore(context, &folder, nothing_later),
         Command::Update { command } => update::run(context, &command),
-        Command::Rollback { to, json } => update::roll_back(context, to.as_deref(), json),
+        Command::Rollback { to, discard, json } => update::roll_back(context, to.as_deref(), discard, json),
         Command::Story { out, json } => story::run(context, out.as_deref(), json),
         Command::Sim(simulation) => run_sim(&simulation),
         Command::Bench(bench) if bench.what == "validator" => bench::run_validator(&bench),

@@ -93,22 +93,23 @@ fn print_offer(context: &CliContext, offer: Option<&UpdateOffer>) {
 }
 
 /// Takes the data folder back to before an update, and says what that means for its ledger.
-pub(super) fn roll_back(context: &CliContext, to: Option<&Path>, as_json: bool) -> Result<u8> {
-    print_output(&node::roll_back(&context.folder()?, to)?, as_json, |done| {
+pub(super) fn roll_back(context: &CliContext, to: Option<&Path>, discard: bool, as_json: bool) -> Result<u8> {
+    print_output(&node::roll_back(&context.folder()?, to, discard)?, as_json, |done| {
+        let Some(aside) = &done.aside else {
+            let version = done.version.as_deref().unwrap_or_default();
+            return context.print("terminal.rollback-kept", &[("version", version)]);
+        };
         match &done.version {
             Some(version) => context.print("terminal.rolled-back", &[("version", version)]),
             None => context.print("terminal.rolled-back-first", &[]),
         }
-        context.print(
-            "terminal.rollback-aside",
-            &[("path", &done.aside.display().to_string())],
-        );
+        context.print("terminal.rollback-aside", &[("path", &aside.display().to_string())]);
         let blocks = done.aside_height.zip(done.height);
         let blocks = blocks.map_or(0, |(newer, earlier)| newer.saturating_sub(earlier));
         if blocks > 0 {
             let code = match done.shared {
                 true => "terminal.rollback-fetches",
-                false => "terminal.rollback-read-only",
+                false => "terminal.rollback-discarded",
             };
             context.print(code, &[("count", &blocks.to_string())]);
         }

@@ -83,6 +83,14 @@ pub enum NodeError {
     /// A rollback of this folder was interrupted; running it again finishes it.
     #[error("the rollback of {0} is unfinished")]
     RollbackUnfinished(PathBuf),
+    /// The backup lacks signed records that no other computer can supply; nothing was changed.
+    #[error("the rollback would drop signed records")]
+    RollbackLosesRecords {
+        /// How many, if the ledger tells.
+        records: Option<u64>,
+        /// Whether other firms follow the ledger, so that the records cannot be given up.
+        is_shared: bool,
+    },
     /// The passphrase is wrong.
     #[error("wrong passphrase")]
     WrongPassphrase,
@@ -218,6 +226,8 @@ impl NodeError {
             Self::NoSnapshot(_) => "node.no-snapshot",
             Self::SnapshotAltered(_) => "node.snapshot-altered",
             Self::RollbackUnfinished(_) => "node.rollback-unfinished",
+            Self::RollbackLosesRecords { is_shared: false, .. } => "node.rollback-loses-records",
+            Self::RollbackLosesRecords { is_shared: true, .. } => "node.rollback-forks-network",
             Self::WrongPassphrase => "node.wrong-passphrase",
             Self::PassphraseTooShort => "node.passphrase-too-short",
             Self::NoKeys(_) => "node.no-keys",
@@ -266,6 +276,12 @@ impl NodeError {
             ],
             Self::NoSnapshot(path) | Self::SnapshotAltered(path) | Self::RollbackUnfinished(path) => {
                 vec![("path", path.display().to_string())]
+            }
+            Self::RollbackLosesRecords { records, .. } => {
+                vec![(
+                    "records",
+                    records.map_or_else(|| "?".to_owned(), |count| count.to_string()),
+                )]
             }
             Self::NoKeychain(reason) => vec![("reason", reason.clone())],
             Self::BadInvitation(bad) => bad.values(),

@@ -14,7 +14,7 @@ use std::sync::OnceLock;
 /// The file's name.
 pub(crate) const FORMAT_FILE: &str = "format.json";
 /// The formats that this program writes. Raise `files` when an earlier version would misread a file that is no
-/// database, or a value in `desk.db`. `votes.db` is missing on purpose: it is never rolled back, so every later format
+/// database, or a value in `desk.db`. `votes.db` is missing on purpose: it outlasts a rollback, so every later format
 /// of it must stay readable to earlier versions.
 pub(crate) const FORMATS: [(&str, i64); 4] = [("desk.db", 1), ("files", 1), ("ledger.db", 7), ("mailbox.db", 1)];
 /// Backups before updates that are kept.
@@ -53,7 +53,7 @@ impl FolderFormat {
         write_atomic(&folder.join(FORMAT_FILE), &serde_json::to_vec(self).unwrap_or_default())
     }
 
-    fn has_format_beyond(&self, other: &Self) -> bool {
+    pub fn has_format_beyond(&self, other: &Self) -> bool {
         let is_beyond = |(name, format): (&String, &i64)| other.formats.get(name).is_none_or(|known| format > known);
         self.formats.iter().any(is_beyond)
     }

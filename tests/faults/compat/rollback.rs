@@ -1,10 +1,9 @@
 //! Tests the backup before this version opens a folder of the first release, and the way back.
 
 use super::upgrade::alliance_fixture;
-use super::{extract_fixtures, open_workspace, run, run_json};
+use super::{extract_fixtures, run, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
 use crate::support::query_rows;
-use serde_json::json;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -24,32 +23,48 @@ fn votes(folder: &Path) -> Vec<u8> {
     std::fs::read(folder.join("votes.db")).unwrap()
 }
 
+fn record_count(folder: &Path) -> i64 {
+    let ledger = rusqlite::Connection::open(folder.join("ledger.db")).unwrap();
+    ledger
+        .query_row("SELECT sum(count) FROM blocks", [], |row| row.get(0))
+        .unwrap()
+}
+
 #[test]
-fn solo_ledger_goes_back_byte_for_byte_and_signs_no_height_again() {
+fn solo_ledger_goes_back_byte_for_byte_on_request_and_works_on() {
     let scratch = extract_fixtures("rollback-firm");
     let firm = scratch.join("firm");
     let original = stored_files(&firm);
     assert_eq!(original.len(), 3);
-    run_json(&scratch, "fsck --json --data firm");
+    let check = || run_json(&scratch, "fsck --json --data firm")["root"].take();
+    check();
     assert!(!firm.join("backups").exists());
 
     let import = "import products.csv --as products --json --data firm";
-    let told = String::from_utf8(run(&scratch, import).stderr).unwrap();
-    assert!(told.contains("before-update-1.sealroad-backup"), "{told}");
-    let (newer, signed) = (run_json(&scratch, "fsck --json --data firm"), votes(&firm));
-    let done = run_json(&scratch, "rollback --json --data firm");
-    assert!(done["aside_height"].as_u64() > done["height"].as_u64(), "{done}");
+    let notice = String::from_utf8(run(&scratch, import).stderr).unwrap();
+    assert!(notice.contains("before-update-1.sealroad-backup"), "{notice}");
+    let (newer, signed) = (check(), votes(&firm));
+    let total = record_count(&firm);
+    let refusal = String::from_utf8(run(&scratch, "rollback --lang en --data firm").stderr).unwrap();
+    assert!(check() == newer && votes(&firm) == signed);
+
+    let go_back = "rollback --discard --json --data firm";
+    run_json(&scratch, go_back);
     assert_eq!(stored_files(&firm), original);
-    assert!(votes(&firm) == signed && !firm.join("views.db").exists());
-
-    let app = open_workspace(&scratch, "firm");
-    let session = app.call(json!({ "call": "session" })).unwrap();
-    assert!(session.to_string().contains("halt.restored-backup"), "{session}");
-    assert!(app.call(json!({ "call": "confirm-votes-lost" })).is_err());
-    drop(app);
-
+    assert!(votes(&firm.join("set-aside-1")) == signed && !firm.join("views.db").exists());
+    let count = total - record_count(&firm);
+    assert!(refusal.contains(&format!("backup: {count}.")), "{refusal}");
     run_json(&scratch, "rollback --to firm/set-aside-1 --json --data firm");
-    assert_eq!(run_json(&scratch, "fsck --json --data firm"), newer);
+    assert_eq!(check(), newer);
+
+    run_json(&scratch, go_back);
+    run_json(&scratch, import);
+    let continued = check();
+    assert_eq!(record_count(&firm), total);
+    // The two histories now differ, so a change from one to the other needs the flag too.
+    let undo = run(&scratch, "rollback --to firm/set-aside-1 --data firm");
+    assert_eq!((undo.status.code(), check()), (Some(2), continued));
+
     let restore = "restore firm/backups/before-update-1.sealroad-backup --data elsewhere";
     assert!(run(&scratch, restore).status.success());
     assert_eq!(

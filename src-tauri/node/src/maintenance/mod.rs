@@ -4,6 +4,7 @@ pub mod backup;
 pub mod fsck;
 pub mod repair;
 pub mod rollback;
+mod rollback_plan;
 
 use crate::error::Result;
 use crate::runtime::Node;

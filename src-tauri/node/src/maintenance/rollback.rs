@@ -1,16 +1,17 @@
 //! Takes a data folder back to a backup from before an update, and sets the newer data aside.
 //!
-//! `votes.db` stays in place, so a validator never signs at a height again. The backup is staged in a folder whose name
-//! tells how far the exchange has come; running the rollback again finishes an interrupted one.
+//! `votes.db` stays in place unless the [`Plan`] says otherwise. The backup is staged in a folder whose name tells how
+//! far the exchange has come; running the rollback again finishes an interrupted one.
 
+use super::rollback_plan::{Plan, height, plan};
 use crate::error::{NodeError, Result};
-use crate::folder::{DataFolder, LOG_SUFFIXES, ROLLBACK_DIRS, rename_durably};
+use crate::folder::{DataFolder, LOG_SUFFIXES, ROLLBACK_DIRS, remove_database, rename_durably};
 use crate::folder_format::FolderFormat;
 use crate::fs;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
 use crate::snapshot::{DATABASES, OTHER_DATA, Snapshot, sync_folder};
-use crate::store::{LEDGER_FILE, local_store};
-use rusqlite::Connection;
+use crate::store::{VOTES_FILE, VoteStore, local_store};
+use ledger::Hash;
 use serde::Serialize;
 use std::path::{Path, PathBuf};
 
@@ -28,8 +29,8 @@ const SAMPLE_DIR: &str = "sample";
 pub struct Rollback {
     /// The version that wrote the data now in place; `None` up to 0.1.0.
     pub version: Option<String>,
-    /// The folder with the data that was replaced. Rolling back to it undoes this rollback.
-    pub aside: PathBuf,
+    /// The folder with the data that was replaced; `None` if the data was kept. Rolling back to it undoes this rollback.
+    pub aside: Option<PathBuf>,
     /// The height of the ledger now in place, if it can be read.
     pub height: Option<u64>,
     /// The height of the ledger set aside.
@@ -40,17 +41,26 @@ pub struct Rollback {
     pub keys_differ: bool,
 }
 
-/// Replaces the data with the snapshot at `to`, by default the newest that an earlier version wrote.
+/// Replaces the data with the snapshot at `to`, by default the newest that an earlier version wrote. If that lacks
+/// records which only this ledger has, the data is kept for the earlier version instead, unless `discard` is set.
 ///
 /// # Errors
-/// If the folder is in use, there is no such snapshot, it was altered, or the disk is full; the data is then unchanged.
-pub fn roll_back(path: &Path, to: Option<&Path>) -> Result<Rollback> {
+/// If the folder is in use, there is no such snapshot, it was altered, the disk is full, or such records can be neither
+/// kept nor discarded; the data is then unchanged.
+pub fn roll_back(path: &Path, to: Option<&Path>, discard: bool) -> Result<Rollback> {
     if !path.is_dir() {
         return Err(NodeError::NoSnapshot(path.to_path_buf()));
     }
     let _lock = DataFolder::open_for_restore(path)?;
     if !ROLLBACK_DIRS.iter().any(|name| path.join(name).exists()) {
-        let staged = stage(path, &choose(path, to)?);
+        let snapshot = choose(path, to)?;
+        let staged = match plan(path, &snapshot.path, discard)? {
+            Plan::Keep(earlier) => return keep_data(path, earlier),
+            Plan::Replace => stage(path, &snapshot),
+            Plan::ReplaceWithVotes { network, floor } => {
+                stage(path, &snapshot).and_then(|()| stage_votes(path, &network, floor))
+            }
+        };
         if staged.is_err() {
             for name in [DRAFT_DIR, ASIDE_DIR] {
                 let _left_over = fs::remove_folder(&path.join(name));
@@ -68,7 +78,23 @@ pub fn roll_back(path: &Path, to: Option<&Path>) -> Result<Rollback> {
         aside_height: height(&aside),
         shared: path.join(INVITATION_FILE).exists(),
         keys_differ: keys(path) != keys(&aside),
-        aside,
+        aside: Some(aside),
+    })
+}
+
+/// Hands the data to the earlier version as it is. Naming that version makes the next update back it up again.
+fn keep_data(folder: &Path, earlier: FolderFormat) -> Result<Rollback> {
+    for name in DERIVED_DATABASES {
+        remove_database(folder, name)?;
+    }
+    earlier.write(folder)?;
+    Ok(Rollback {
+        version: Some(earlier.version),
+        aside: None,
+        height: height(folder),
+        aside_height: None,
+        shared: folder.join(INVITATION_FILE).exists(),
+        keys_differ: false,
     })
 }
 
@@ -96,9 +122,19 @@ fn stage(folder: &Path, snapshot: &Snapshot) -> Result<()> {
     Snapshot::describe(folder, &aside)
 }
 
-fn replaced_names() -> impl Iterator<Item = String> {
-    let with_logs = |name: &'static str| ["", LOG_SUFFIXES[0], LOG_SUFFIXES[1]].map(|log| format!("{name}{log}"));
-    let databases = DATABASES.into_iter().chain(DERIVED_DATABASES).flat_map(with_logs);
+fn stage_votes(folder: &Path, network: &Hash, floor: u64) -> Result<()> {
+    let draft = folder.join(DRAFT_DIR);
+    drop(VoteStore::create(&draft, network, floor)?);
+    sync_folder(&draft)
+}
+
+fn with_logs(name: &'static str) -> [String; 3] {
+    ["", LOG_SUFFIXES[0], LOG_SUFFIXES[1]].map(|log| format!("{name}{log}"))
+}
+
+fn replaced_names(with_votes: bool) -> impl Iterator<Item = String> {
+    let databases = DATABASES.into_iter().chain(DERIVED_DATABASES);
+    let databases = databases.chain(with_votes.then_some(VOTES_FILE)).flat_map(with_logs);
     databases.chain(OTHER_DATA.into_iter().chain([SAMPLE_DIR]).map(str::to_owned))
 }
 
@@ -107,10 +143,10 @@ fn exchange(folder: &Path) -> Result<PathBuf> {
     let [moving_out, moving_in] = ROLLBACK_DIRS.map(|name| folder.join(name));
     let receiving = folder.join(ASIDE_DIR);
     if moving_out.exists() {
-        move_data(folder, &receiving)?;
+        move_data(folder, &receiving, moving_out.join(VOTES_FILE).exists())?;
         rename_durably(&moving_out, &moving_in)?;
     }
-    move_data(&moving_in, folder)?;
+    move_data(&moving_in, folder, true)?;
     let numbered = |number: u32| folder.join(format!("set-aside-{number}"));
     let names = std::fs::read_dir(folder).map_err(NodeError::io_at("read", folder))?;
     let number = |entry: std::fs::DirEntry| {
@@ -131,21 +167,11 @@ fn exchange(folder: &Path) -> Result<PathBuf> {
     Ok(numbered(last))
 }
 
-fn move_data(from: &Path, to: &Path) -> Result<()> {
-    for name in replaced_names().filter(|name| from.join(name).exists()) {
+fn move_data(from: &Path, to: &Path, with_votes: bool) -> Result<()> {
+    for name in replaced_names(with_votes).filter(|name| from.join(name).exists()) {
         rename_durably(&from.join(&name), &to.join(&name))?;
     }
     sync_folder(from)
-}
-
-/// Reads the height without regard to the format, which may be later than this program's.
-fn height(folder: &Path) -> Option<u64> {
-    let flags = rusqlite::OpenFlags::SQLITE_OPEN_READ_WRITE;
-    let ledger = Connection::open_with_flags(folder.join(LEDGER_FILE), flags).ok()?;
-    let height = ledger.query_row("SELECT coalesce(max(height), 0) FROM blocks", [], |row| {
-        row.get::<_, i64>(0)
-    });
-    u64::try_from(height.ok()?).ok()
 }
 
 #[cfg(test)]
@@ -154,6 +180,7 @@ mod tests {
     use crate::folder_format::{FORMAT_FILE, FORMATS, prepare};
     use crate::store::Store;
     use crate::store::mailbox::MailboxStore;
+    use rusqlite::Connection;
 
     struct Folder(PathBuf);
 
@@ -202,12 +229,15 @@ mod tests {
         let versions: Vec<_> = Snapshot::list(&folder.0).iter().filter_map(Snapshot::version).collect();
         assert_eq!(versions, ["2.0.0-rc.1", "1.10.0", "1.9.0"]);
         for version in versions {
-            assert_eq!(roll_back(&folder.0, None).unwrap().version, Some(version));
+            assert_eq!(roll_back(&folder.0, None, false).unwrap().version, Some(version));
         }
         assert_eq!(folder.texts(""), ["1.9.0"; 3]);
-        assert!(matches!(roll_back(&folder.0, None), Err(NodeError::NoSnapshot(_))));
+        assert!(matches!(
+            roll_back(&folder.0, None, false),
+            Err(NodeError::NoSnapshot(_))
+        ));
         assert_eq!(std::fs::read_to_string(folder.0.join("votes.db")).unwrap(), "2.0.0");
-        roll_back(&folder.0, Some(&folder.0.join("set-aside-1"))).unwrap();
+        roll_back(&folder.0, Some(&folder.0.join("set-aside-1")), false).unwrap();
         assert_eq!(folder.texts(""), ["2.0.0"; 3]);
     }
 
@@ -219,7 +249,7 @@ mod tests {
         later.formats.insert("files".to_owned(), 99);
         prepare(&folder.0, &later).unwrap();
         assert_eq!(DataFolder::open(&folder.0).unwrap_err().code(), "node.folder-too-new");
-        roll_back(&folder.0, None).unwrap();
+        roll_back(&folder.0, None, false).unwrap();
         DataFolder::open(&folder.0).unwrap();
     }
 
@@ -257,7 +287,7 @@ mod tests {
         let folder = Folder::new();
         folder.update_to("1.0.0");
         let backup = Snapshot::list(&folder.0).remove(0).path;
-        let refusal = || roll_back(&folder.0, None).unwrap_err().code();
+        let refusal = || roll_back(&folder.0, None, false).unwrap_err().code();
         std::fs::write(backup.join(FILES[2]), "odd").unwrap();
         assert_eq!(refusal(), "node.snapshot-altered");
         std::fs::remove_file(backup.join(FILES[2])).unwrap();
@@ -291,9 +321,88 @@ mod tests {
                 let error = DataFolder::open(&folder.0).unwrap_err();
                 assert_eq!(error.code(), "node.rollback-unfinished");
             }
-            roll_back(&folder.0, None).unwrap();
+            roll_back(&folder.0, None, false).unwrap();
             assert_eq!(folder.texts(""), ["old"; 3], "{done}");
             assert_eq!(folder.texts("set-aside-1"), ["1.0.0"; 3], "{done}");
+        }
+    }
+
+    /// A solo ledger of version 1.0.0 with one block, which version 1.1.0 has extended by two.
+    fn extended_ledger(format_step: i64) -> (Folder, PathBuf) {
+        let folder = Folder::new();
+        let path = folder.0.join("solo");
+        std::fs::create_dir_all(&path).unwrap();
+        let mut program = FolderFormat::current();
+        "1.0.0".clone_into(&mut program.version);
+        program.write(&path).unwrap();
+        let run = |sql: &str| {
+            Connection::open(path.join("ledger.db"))
+                .unwrap()
+                .execute_batch(sql)
+                .unwrap()
+        };
+        run("CREATE TABLE blocks(height, id, count, certificate); INSERT INTO blocks VALUES(1, x'01', 1, x'00')");
+        "1.1.0".clone_into(&mut program.version);
+        *program.formats.get_mut("files").unwrap() += format_step;
+        prepare(&path, &program).unwrap();
+        run("INSERT INTO blocks VALUES(2, x'02', 3, x'00'), (3, x'03', 4, x'00')");
+        drop(VoteStore::create(&path, &Hash::of(b""), 3).unwrap());
+        (folder, path)
+    }
+
+    fn signed(folder: &Path) -> u64 {
+        let votes = VoteStore::open(folder, &Hash::of(b"")).unwrap();
+        votes.highest_height().unwrap()
+    }
+
+    #[test]
+    fn later_records_stay_if_the_earlier_version_reads_them() {
+        let (_folder, path) = extended_ledger(0);
+        std::fs::write(path.join("views.db"), "later").unwrap();
+        let done = roll_back(&path, None, false).unwrap();
+        assert_eq!((done.aside, done.height, signed(&path)), (None, Some(3), 3));
+        assert_eq!(FolderFormat::read(&path).unwrap().version, "1.0.0");
+        assert!(!path.join("views.db").exists());
+    }
+
+    #[test]
+    fn later_records_are_given_up_only_on_request_and_never_in_a_network() {
+        let (_folder, path) = extended_ledger(1);
+        let refusal = |discard: bool| roll_back(&path, None, discard).unwrap_err();
+        assert_eq!(refusal(false).values()["records"], "7");
+        std::fs::write(path.join(INVITATION_FILE), "").unwrap();
+        assert_eq!(refusal(true).code(), "node.rollback-forks-network");
+        std::fs::remove_file(path.join(INVITATION_FILE)).unwrap();
+        assert_eq!((height(&path), signed(&path)), (Some(3), 3));
+
+        // The votes alone tell that something was signed.
+        std::fs::write(path.join("ledger.db"), "damaged").unwrap();
+        assert_eq!(refusal(false).code(), "node.rollback-loses-records");
+        let aside = roll_back(&path, None, true).unwrap().aside.unwrap();
+        assert_eq!((height(&path), signed(&path), signed(&aside)), (Some(1), 1, 3));
+    }
+
+    #[test]
+    fn interrupted_rollback_replaces_ledger_and_votes_together() {
+        let [out, into] = ROLLBACK_DIRS;
+        let present = ["ledger.db", VOTES_FILE, FORMAT_FILE];
+        let mut renames = vec![(DRAFT_DIR.to_owned(), out.to_owned())];
+        renames.extend(present.map(|name| (name.to_owned(), format!("{ASIDE_DIR}/{name}"))));
+        renames.push((out.to_owned(), into.to_owned()));
+        renames.extend(present.map(|name| (format!("{into}/{name}"), name.to_owned())));
+        for done in 1..=renames.len() {
+            let (_folder, path) = extended_ledger(1);
+            stage(&path, &choose(&path, None).unwrap()).unwrap();
+            stage_votes(&path, &Hash::of(b""), 1).unwrap();
+            for (from, to) in &renames[..done] {
+                std::fs::rename(path.join(from), path.join(to)).unwrap();
+            }
+            let aside = roll_back(&path, None, false).unwrap().aside.unwrap();
+            assert_eq!(
+                (height(&path), signed(&path), signed(&aside)),
+                (Some(1), 1, 3),
+                "{done}"
+            );
         }
     }
 
@@ -306,7 +415,7 @@ mod tests {
         ledger.require_rule_set(systems::RuleSet::NEWEST).unwrap();
         drop((ledger, local_store::LocalStore::open(&data).unwrap()));
         drop(MailboxStore::open(data.path()).unwrap());
-        drop(crate::store::VoteStore::create(data.path(), &ledger::Hash::of(b""), 0).unwrap());
+        drop(VoteStore::create(data.path(), &Hash::of(b""), 0).unwrap());
         let databases = FORMATS.into_iter().filter(|(name, _)| DATABASES.contains(name));
         for (name, format) in databases.chain([("votes.db", 2)]) {
             let file = Connection::open(data.path().join(name)).unwrap();
