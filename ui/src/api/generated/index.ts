@@ -64,6 +64,20 @@ dispute: string | null,
  */
 stage: ContestStage | null, };
 
+export type AfterDeparture = { 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * The mode of its main carriage, whose first departure counts.
+ */
+mode: Mode, 
+/**
+ * The length of the period.
+ */
+days: number, };
+
 export type Amendment<T> = { 
 /**
  * 1 for the first amendment, then one more each time.
@@ -413,6 +427,10 @@ export type AttestedNotice = {
  */
 affects: Array<string>, 
 /**
+ * Where consumers can ask about a recall, unless hidden.
+ */
+contact?: string, 
+/**
  * What a correction changed: `production`, `inspection` or `movement`.
  */
 corrects?: string, 
@@ -448,6 +466,10 @@ reason?: LocalText,
  * RecordId, unless hidden: recalls are published, so it would lead to the supplier.
  */
 record?: string, 
+/**
+ * What a recall offers consumers, unless hidden.
+ */
+remedies?: Array<RecallRemedy>, 
 /**
  * Witnessed time; if hidden, the beginning of that day in UTC.
  */
@@ -1733,7 +1755,11 @@ user: string,
 /**
  * The password; null keeps the saved one.
  */
-password: string | null, } | { "call": "test-connection", } | { "call": "backup", } | { "call": "daily-backup", } | { "call": "set-daily-backup", 
+password: string | null, } | { "call": "test-connection", } | { "call": "backup", } | { "call": "updates", } | { "call": "set-automatic-updates", 
+/**
+ * Whether the source is asked daily.
+ */
+automatic: boolean, } | { "call": "check-update", } | { "call": "download-update", } | { "call": "install-update", } | { "call": "daily-backup", } | { "call": "set-daily-backup", 
 /**
  * An absolute path; null stops them.
  */
@@ -8863,7 +8889,11 @@ buyer?: PartyRef,
 /**
  * Payment deadline.
  */
-due: string, };
+due: string, 
+/**
+ * The departure that the payment terms count from, if it is still to come; from rule set 2 on.
+ */
+after_departure?: AfterDeparture, };
 
 export type Journey = { 
 /**
@@ -9282,6 +9312,10 @@ export type LendingBook = {
  */
 positions: Array<LendingPosition>, 
 /**
+ * Our offers that await an answer, the first to lapse first.
+ */
+offers: Array<LendingOffer>, 
+/**
  * For each firm and currency with a position or a limit.
  */
 exposures: Array<LendingExposure>, 
@@ -9321,6 +9355,32 @@ id: PartyRef,
  * Its name.
  */
 name: LocalText, };
+
+export type LendingOffer = { 
+/**
+ * Subject.
+ */
+subject: string, 
+/**
+ * `finance`, `loan` or `guarantee`.
+ */
+type: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * The firm that would owe us, or that we would guarantee for.
+ */
+borrower: LendingFirm, 
+/**
+ * The advance, principal or cap. Null if the amount is not known here.
+ */
+amount: Money | null, 
+/**
+ * The last moment to accept it.
+ */
+until: string, };
 
 export type LendingPosition = { 
 /**
@@ -12263,7 +12323,7 @@ code: PaperGapCode,
  */
 subject: string, };
 
-export type PaperGapCode = "bank" | "own-address" | "buyer-address" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin";
+export type PaperGapCode = "bank" | "own-address" | "buyer-address" | "own-name" | "buyer-name" | "product-name" | "letterhead" | "invoice" | "invoice-differs" | "transport-document" | "weights" | "tariff" | "origin";
 
 export type PaperGoods = { 
 /**
@@ -14001,11 +14061,11 @@ reason: LocalText,
  */
 instruction: LocalText, 
 /**
- * The remedies on offer.
+ * The remedies on offer. They become public.
  */
 remedies: Array<RecallRemedy>, 
 /**
- * A free telephone number or a web address for questions, at most 300 code points.
+ * A free telephone number or a web address for questions, at most 300 code points. It becomes public.
  */
 contact: string, };
 
@@ -14073,7 +14133,15 @@ reason: LocalText,
 /**
  * Instructions for holders of the goods.
  */
-instruction: LocalText, };
+instruction: LocalText, 
+/**
+ * What consumers are offered; sorted, 1–3; from rule set 2 on.
+ */
+remedies?: Array<RecallRemedy>, 
+/**
+ * Where consumers can ask, 1–300 code points; from rule set 2 on.
+ */
+contact?: string, };
 
 export type ReceiptInput = { 
 /**
@@ -17106,11 +17174,73 @@ codes: Array<string>,
  */
 rows: number, };
 
+export type UpdateBackup = { 
+/**
+ * Its folder.
+ */
+path: string, 
+/**
+ * When it was made.
+ */
+time: string, };
+
+export type UpdateOffer = { 
+/**
+ * Its version.
+ */
+version: string, 
+/**
+ * What has changed, as plain text by language.
+ */
+notes: { [key in string]: string }, 
+/**
+ * The installer's size in bytes.
+ */
+size: number, 
+/**
+ * The installer's path, once it is downloaded and verified.
+ */
+file: string | null, };
+
 export type Updated = { 
 /**
  * The whole new profile.
  */
 profile: Profile, };
+
+export type Updates = { 
+/**
+ * The running version.
+ */
+version: string, 
+/**
+ * The URL of the manifest; null if this build has no update source.
+ */
+source: string | null, 
+/**
+ * Whether the source is asked daily.
+ */
+automatic: boolean, 
+/**
+ * When it was last asked.
+ */
+checked: string | null, 
+/**
+ * Why the last check or download failed, or why the source is unusable.
+ */
+failed: UserError | null, 
+/**
+ * The newer version, if one is known.
+ */
+offer: UpdateOffer | null, 
+/**
+ * Whether `install-update` works; it does only in the desktop window.
+ */
+can_install: boolean, 
+/**
+ * The newest backup before an update.
+ */
+backup: UpdateBackup | null, };
 
 export type UserError = { 
 /**
