@@ -73,8 +73,17 @@ impl Machine {
     #[track_caller]
     pub fn sign(&self, kind: &str, body: Value, private: Value) -> String {
         let review = json!({ "call": "review", "payloads": [{ "kind": kind, "body": body }], "private": [private] });
-        let review = self.wait_until(&review, kind, |review| review["problems"] == json!([]));
-        let signed = self.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+        let review_and_sign = || {
+            let review = self.wait_until(&review, kind, |review| review["problems"] == json!([]));
+            let sign = json!({ "call": "sign", "review": review["review"], "draft": null });
+            self.app().call(sign)
+        };
+        let signed = match review_and_sign() {
+            // Another firm's record arrived during the review. The user is asked to sign again.
+            Err(error) if error["code"] == "shared.hearers" => review_and_sign(),
+            outcome => outcome,
+        };
+        let signed = signed.unwrap_or_else(|error| panic!("{kind}: {error}"));
         signed["records"][0][0].as_str().unwrap().to_owned()
     }
 

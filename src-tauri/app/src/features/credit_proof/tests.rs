@@ -41,6 +41,9 @@ fn trade(buyer: &Machine, seller: &Machine, number: &str) {
         "marketplace.accepted.1",
         json!({ "order": order, "offer": offer }),
     );
+    // The acceptance changes who hears of a payment.
+    let open = json!({ "call": "open", "subject": order });
+    buyer.wait_until(&open, "the order is accepted", |page| page["view"]["stage"] == "agreed");
     let invoiced = json!({ "number": number, "order": order, "due": FAR_FUTURE });
     let amount = json!({ "amount": { "amount": 45_000, "currency": "EUR" } });
     seller.sign("marketplace.invoiced.1", invoiced, amount);
