@@ -67,8 +67,8 @@ fn crates(target: &str) -> Result<Vec<Component>> {
     }
     let is_shipped = |package: &&Value| !package["source"].is_null() && used.contains(&package["id"].as_str());
     let component = |package: &Value| Component {
-        title: words(package, &["name", "version", "license", "repository"]),
-        dir: Path::new(&words(package, &["manifest_path"])).with_file_name(""),
+        title: join_members(package, &["name", "version", "license", "repository"]),
+        dir: Path::new(&join_members(package, &["manifest_path"])).with_file_name(""),
     };
     Ok(packages.iter().filter(is_shipped).map(component).collect())
 }
@@ -81,7 +81,7 @@ fn npm_packages() -> Result<Vec<Component>> {
     let component = |(path, package): (&String, &Value)| {
         let (_, name) = path.rsplit_once("node_modules/")?;
         Some(Component {
-            title: format!("{name} {}", words(package, &["version", "license"])),
+            title: format!("{name} {}", join_members(package, &["version", "license"])),
             dir: paths::repo("ui").join(path),
         })
     };
@@ -106,9 +106,9 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-fn words(object: &Value, members: &[&str]) -> String {
-    let words: Vec<&str> = members.iter().filter_map(|member| object[member].as_str()).collect();
-    words.join(" ")
+fn join_members(object: &Value, members: &[&str]) -> String {
+    let values: Vec<&str> = members.iter().filter_map(|member| object[member].as_str()).collect();
+    values.join(" ")
 }
 
 #[cfg(test)]
