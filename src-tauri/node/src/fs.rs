@@ -67,7 +67,12 @@ fn retry(may_pass: fn(&io::Error) -> bool, mut operation: impl FnMut() -> io::Re
 pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
     retry(may_pass, || fs::rename(from, to)).map_err(|error| {
         // Only opening tells a file that is in use from one that is forbidden.
-        let opened = may_pass(&error).then(|| OpenOptions::new().write(true).open(to));
+        let mut options = OpenOptions::new();
+        options.write(true);
+        // `DELETE`, which replacing needs. A program may share a file for writing and still forbid that.
+        #[cfg(windows)]
+        std::os::windows::fs::OpenOptionsExt::access_mode(&mut options, 0x0001_0000);
+        let opened = may_pass(&error).then(|| options.open(to));
         opened.and_then(Result::err).filter(is_in_use).unwrap_or(error)
     })
 }
