@@ -257,6 +257,8 @@ fn record_texts() -> Vec<String> {
         (r#""reads":["#, r#""reads":["x","#),
         (r#""seen":{"#, r#""seen":{"a":1,"#),
         (r#""until":""#, r#""until":"\\"#),
+        (r#""commits":[{"hash":""#, r#""commits":[{"hash":"0"#),
+        (r#""}],"kind""#, r#"","other":""}],"kind""#),
         (r#","type""#, r#","typ""#),
         (r#":1"#, r#":"1""#),
         (r##"#did:"##, "#"),
@@ -283,6 +285,32 @@ fn fast_parser_agrees_with_serde() {
         }
     }
     assert!(plain > 2 && other > 2, "{plain} plain, {other} others");
+    assert!(fast_parse::parse_wire(origin_record().text()).is_some_and(|wire| wire.commits.is_some()));
+}
+
+#[test]
+fn a_dry_run_differs_only_in_a_signature_that_never_verifies() {
+    let (origin, secret) = (origin_record(), key("exporter"));
+    let draft = RecordDraft {
+        network: origin.network(),
+        kind: origin.kind().clone(),
+        party: *origin.party(),
+        subjects: origin.subjects().to_vec(),
+        reads: Vec::new(),
+        seen: BTreeMap::new(),
+        refers: Vec::new(),
+        claimed: origin.claimed(),
+        until: origin.until(),
+        nonce: [1; 16],
+        body: json!({}),
+        commits: origin.commits().to_vec(),
+    };
+    let dry = draft.clone().for_dry_run(secret.public()).unwrap();
+    let signed = draft.sign(&secret).unwrap();
+    assert_eq!(dry.signed_bytes(), signed.signed_bytes());
+    assert!(dry.bytes().len() >= signed.bytes().len());
+    assert_eq!(signed.verify_signature(), Ok(()));
+    assert_eq!(dry.verify_signature(), Err(RecordError::Signature));
 }
 
 #[test]

@@ -3,16 +3,18 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::{Record, RecordError};
 use crate::canonical;
 use crate::commitment::Commitment;
 use crate::hash::Hash;
 use crate::ids::{Kind, Party, Subject, Time};
-use crate::keys::SecretKey;
+use crate::keys::{PublicKey, SecretKey};
 
 const READS_KEY: &[u8] = br#""reads":["#;
+/// The canonical text of a proof before its value.
+const PROOF_START: &str = r#"{"cryptosuite":"eddsa-jcs-2022","proofPurpose":"assertionMethod","#;
 
 /// The content of a record before signing. Lists need not be sorted; [`RecordDraft::sign`] sorts them.
 #[derive(Clone, Debug)]
@@ -66,18 +68,24 @@ impl RecordDraft {
     ///
     /// # Errors
     /// If the draft breaks a rule of section 1 or 3.
-    pub fn sign(mut self, key: &SecretKey) -> Result<Record, RecordError> {
+    pub fn sign(self, key: &SecretKey) -> Result<Record, RecordError> {
+        self.with_proof(key.public(), |message| key.sign(message))
+    }
+
+    /// The record that `key` would sign, with a signature that never verifies. It serves to ask the rules in advance.
+    ///
+    /// # Errors
+    /// As [`RecordDraft::sign`].
+    pub fn for_dry_run(self, key: PublicKey) -> Result<Record, RecordError> {
+        // Its scalar is above the group order, and no signature has a longer text.
+        self.with_proof(key, |_| [u8::MAX; 64])
+    }
+
+    fn with_proof(mut self, key: PublicKey, sign: impl FnOnce(&[u8]) -> [u8; 64]) -> Result<Record, RecordError> {
         self.subjects.sort();
         self.reads.sort();
         self.refers.sort();
         self.commits.sort_by(|a, b| a.name.cmp(&b.name));
-        let method = key.public();
-        let mut proof = json!({
-            "cryptosuite": "eddsa-jcs-2022",
-            "proofPurpose": "assertionMethod",
-            "type": "DataIntegrityProof",
-            "verificationMethod": format!("{method}#{}", method.multibase()),
-        });
         let mut record = canonical::to_bytes(&Unsigned {
             body: &self.body,
             claimed: self.claimed,
@@ -92,17 +100,17 @@ impl RecordDraft {
             subjects: &self.subjects,
             until: self.until,
         })?;
-        let options = Hash::of(&canonical::to_bytes(&proof)?);
-        let document = Hash::of(&record);
-        let signature = key.sign(&[*options.as_bytes(), *document.as_bytes()].concat());
-        let mut coded = String::from("z");
-        crate::base58::encode(&signature, &mut coded);
-        proof["proofValue"] = Value::from(coded);
+        let name = key.multibase();
+        let end = format!(r#""type":"DataIntegrityProof","verificationMethod":"did:key:{name}#{name}"}}"#);
+        let options = Hash::of_parts(&[PROOF_START.as_bytes(), end.as_bytes()]);
+        let signature = sign([options.0, Hash::of(&record).0].as_flattened());
+        let mut member = [super::PROOF_KEY, PROOF_START, super::PROOF_VALUE_KEY, "\"z"].concat();
+        crate::base58::encode(&signature, &mut member);
+        member.extend(["\",", &end, ","]);
         // The proof goes before `reads`. Only ids, numbers and a time follow that member, so its key is the last match.
         let next = record.windows(READS_KEY.len()).rposition(|text| text == READS_KEY);
         let next = next.ok_or(RecordError::Proof)?;
-        let member = [super::PROOF_KEY.as_bytes(), &canonical::to_bytes(&proof)?, b","].concat();
-        record.splice(next..next, member);
+        record.splice(next..next, member.into_bytes());
         Record::parse(&record)
     }
 }

@@ -1,8 +1,9 @@
-//! A fast parser for the common form of a record: no commitments and no escapes. Anything else falls back to serde,
+//! A fast parser for the common form of a record: no escapes. Anything else falls back to serde,
 //! which also reports the errors, so this module affects only speed.
 
 use super::{WireProof, WireRecord};
 use crate::canonical;
+use crate::commitment::Commitment;
 use crate::ids::Subject;
 use std::collections::BTreeMap;
 use std::str::FromStr;
@@ -37,14 +38,22 @@ impl<'a> Cursor<'a> {
         self.read_string()?.parse().ok()
     }
 
-    fn read_list<T: FromStr>(&mut self) -> Option<Vec<T>> {
+    fn read_commitment(&mut self) -> Option<Commitment> {
+        self.skip(r#"{"hash":"#)?;
+        let hash = self.read_parsed()?;
+        self.skip(r#","name":"#)?;
+        let name = self.read_string()?.to_owned();
+        self.skip("}").map(|()| Commitment { hash, name })
+    }
+
+    fn read_list<T>(&mut self, read: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
         let mut list = Vec::new();
         self.skip("[")?;
         if self.skip("]").is_some() {
             return Some(list);
         }
         loop {
-            list.push(self.read_parsed()?);
+            list.push(read(self)?);
             if self.skip("]").is_some() {
                 return Some(list);
             }
@@ -60,6 +69,10 @@ pub(super) fn parse_wire(text: &str) -> Option<WireRecord<'_>> {
     let body = cursor.read_value()?;
     cursor.skip(r#","claimed":"#)?;
     let claimed = cursor.read_parsed()?;
+    let commits = match cursor.skip(r#","commits":"#) {
+        Some(()) => Some(cursor.read_list(Cursor::read_commitment)?),
+        None => None,
+    };
     cursor.skip(r#","kind":"#)?;
     let kind = cursor.read_parsed()?;
     cursor.skip(r#","network":"#)?;
@@ -71,20 +84,20 @@ pub(super) fn parse_wire(text: &str) -> Option<WireRecord<'_>> {
     cursor.skip(r#","proof":"#)?;
     let proof = cursor.read_value()?;
     cursor.skip(r#","reads":"#)?;
-    let reads = cursor.read_list()?;
+    let reads = cursor.read_list(Cursor::read_parsed)?;
     cursor.skip(r#","refers":"#)?;
-    let refers = cursor.read_list()?;
+    let refers = cursor.read_list(Cursor::read_parsed)?;
     cursor.skip(r#","seen":"#)?;
     let seen = cursor.read_value()?;
     cursor.skip(r#","subjects":"#)?;
-    let subjects = cursor.read_list()?;
+    let subjects = cursor.read_list(Cursor::read_parsed)?;
     cursor.skip(r#","until":"#)?;
     let until = cursor.read_parsed()?;
     (cursor.0 == "}").then_some(())?;
     Some(WireRecord {
         body,
         claimed,
-        commits: None,
+        commits,
         kind,
         network,
         nonce,
