@@ -4,13 +4,13 @@
 //! Their openings are in the local store, for every kind of ledger, and are read on demand, since a firm may have a
 //! hundred thousand orders.
 
-use crate::error::Result;
+use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, OpeningVerdict};
 use crate::private::openings::{
     ERASED_SPACE, MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
 };
 use crate::runtime::Node;
-use crate::store::local_store::LocalStore;
+use crate::store::local_store::{Change, LocalStore};
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
@@ -51,8 +51,8 @@ impl PrivateValue {
     #[must_use]
     pub fn from_opening(opening: &Opening) -> Option<Self> {
         // Serde would also accept a two-element array, which other implementations do not.
-        let object = opening.value.is_object().then(|| opening.value.clone())?;
-        let private: Self = serde_json::from_value(object).ok()?;
+        let object = opening.value.is_object().then_some(&opening.value)?;
+        let private = Self::deserialize(object).ok()?;
         private.is_valid().then_some(private)
     }
 
@@ -175,11 +175,12 @@ impl PrivateFields {
             stored.openings.retain(|known| known.name != opening.name);
             stored.openings.push(opening);
         }
-        let records = records.into_iter();
-        self.local_store.put_all(
-            OPENINGS_SPACE,
-            records.map(|(record, stored)| (record.to_string(), json!(stored))),
-        )
+        let change = |(record, stored): (Hash, StoredOpenings)| {
+            let text = serde_json::to_string(&stored).map_err(|error| NodeError::damaged("desk.db", error))?;
+            Ok(Change::put_json(OPENINGS_SPACE, &record.to_string(), text))
+        };
+        let changes: Result<Vec<Change>> = records.into_iter().map(change).collect();
+        self.local_store.apply(&changes?)
     }
 
     /// Deletes the openings of a record that was signed and refused.

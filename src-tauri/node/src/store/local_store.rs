@@ -47,11 +47,16 @@ pub fn note_restored(folder: &Path) -> Result<()> {
 pub struct Change {
     space: String,
     key: String,
-    value: Value,
+    /// As JSON.
+    value: String,
 }
 
 impl Change {
     pub fn put(space: &str, key: &str, value: Value) -> Self {
+        Self::put_json(space, key, value.to_string())
+    }
+
+    pub fn put_json(space: &str, key: &str, value: String) -> Self {
         Self {
             space: space.to_owned(),
             key: key.to_owned(),
@@ -102,7 +107,7 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn put(&self, space: &str, key: &str, value: &Value) -> Result<()> {
-        self.apply(&[Change::put(space, key, value.clone())])
+        self.apply(&[Change::put_json(space, key, value.to_string())])
     }
 
     /// Stores several values atomically.
@@ -125,7 +130,7 @@ impl LocalStore {
         for Change { space, key, value } in changes {
             transaction.execute_cached(
                 "INSERT INTO desk VALUES(?1, ?2, ?3, ?4) ON CONFLICT DO UPDATE SET value = ?3, changed = ?4",
-                params![space, key, value.to_string(), now],
+                params![space, key, value, now],
             )?;
         }
         Ok(transaction.commit()?)
