@@ -327,6 +327,11 @@ impl Node {
         answer
     }
 
+    /// Like [`Node::read`], in one transaction. It delays checkpoints, so it is for short operations.
+    pub(super) fn read_pinned<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
+        self.read(|store| store.pinned(|| operation(store)))
+    }
+
     pub(super) fn take_reader(&self) -> Result<Store> {
         let store = self.readers.lock().pop();
         store.map_or_else(|| Store::open_read_only(&self.folder), Ok)

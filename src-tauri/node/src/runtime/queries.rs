@@ -43,6 +43,17 @@ impl Node {
         self.read(|store| Ok(store.subject(subject)?.map(|row| row.entry)))
     }
 
+    /// The confirmed states of several subjects, in their order and far faster than one by one.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn entries(&self, subjects: &[Subject]) -> Result<Vec<Option<Entry>>> {
+        self.read_pinned(|store| {
+            let entry = |subject| Ok(store.subject(subject)?.map(|row| row.entry));
+            subjects.iter().map(entry).collect()
+        })
+    }
+
     /// Whether a subject has a newer state that this program cannot read, so that [`Node::entry`] is out of date.
     ///
     /// # Errors
@@ -139,7 +150,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>> {
-        self.read(|store| {
+        self.read_pinned(|store| {
             let Some(row) = store.subject(subject)? else {
                 return Ok(Vec::new());
             };
@@ -169,7 +180,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn histories(&self, subjects: &[Subject]) -> Result<BTreeMap<Subject, (Entry, Vec<StoredRecord>)>> {
-        self.read(|store| {
+        self.read_pinned(|store| {
             let (mut found, mut all) = (Vec::new(), Vec::new());
             for subject in subjects {
                 let Some(row) = store.subject(subject)? else { continue };

@@ -225,8 +225,10 @@ impl Store {
 
     /// Whether the id index maps `id` to `number`.
     pub(crate) fn is_indexed(&self, id: &Hash, number: u64) -> Result<bool> {
-        self.ids.refresh(&self.connection)?;
-        Ok(self.ids.candidate_numbers(&self.connection, id)?.contains(&number))
+        self.pinned(|| {
+            self.ids.refresh(&self.connection)?;
+            Ok(self.ids.candidate_numbers(&self.connection, id)?.contains(&number))
+        })
     }
 
     /// The eight-byte id prefix under which the record with this number is indexed.

@@ -17,7 +17,7 @@ const MERGE_THRESHOLD: u64 = 131_072;
 const FILTER_THRESHOLD: u32 = 16_384;
 
 /// The key stored for a hash: its first eight bytes. Callers must check the full hash of each match.
-pub(super) fn hash_prefix(hash: &Hash) -> i64 {
+pub(crate) fn hash_prefix(hash: &Hash) -> i64 {
     let [a, b, c, d, e, f, g, h, ..] = *hash.as_bytes();
     i64::from_be_bytes([a, b, c, d, e, f, g, h])
 }
@@ -44,7 +44,9 @@ pub(super) struct HashIndex {
     written: Cell<bool>,
     /// Whether this connection is the file's only writer.
     sole_writer: bool,
-    /// Whether the cache matches the file; known only for the sole writer.
+    /// Whether a read transaction keeps the file from changing for this connection.
+    is_pinned: Cell<bool>,
+    /// Whether the cache matches the file; known only for the sole writer, or while pinned.
     cache_is_current: Cell<bool>,
 }
 
@@ -98,6 +100,7 @@ impl HashIndex {
             lookups: Cell::new(0),
             written: Cell::new(false),
             sole_writer,
+            is_pinned: Cell::new(false),
             cache_is_current: Cell::new(false),
         }
     }
@@ -145,13 +148,18 @@ impl HashIndex {
         Ok(())
     }
 
+    /// Whether [`HashIndex::refresh`] has nothing to read.
+    pub(super) fn is_current(&self) -> bool {
+        self.cache_is_current.get()
+    }
+
     /// Updates the cache to the file as this transaction sees it.
     pub(super) fn refresh(&self, file: &Connection) -> rusqlite::Result<()> {
         if self.cache_is_current.get() {
             return Ok(());
         }
         self.load_recent(file)?;
-        self.cache_is_current.set(self.sole_writer);
+        self.cache_is_current.set(self.sole_writer || self.is_pinned.get());
         Ok(())
     }
 
@@ -209,6 +217,14 @@ impl HashIndex {
         let mut statement = file.prepare_cached(&self.prefix_sql)?;
         let mut rows = statement.query([to_sql_int(number)])?;
         rows.next()?.map(|row| row.get(0)).transpose()
+    }
+
+    /// Notes that a read transaction begins or ends.
+    pub(super) fn set_pinned(&self, is_pinned: bool) {
+        self.is_pinned.set(is_pinned);
+        if !self.sole_writer {
+            self.cache_is_current.set(false);
+        }
     }
 
     /// Notes that the transaction was committed.
@@ -337,6 +353,25 @@ mod tests {
             .query_row("SELECT count(*) FROM records", [], |row| row.get(0))
             .unwrap();
         assert!(sorted > 64 && next > 600, "{sorted} of {next} were sorted in");
+    }
+
+    #[test]
+    fn a_pinned_reader_sees_new_entries_once_it_lets_go() {
+        let folder = TempFolder::new("pinned");
+        let writer = Store::open(&folder.0).unwrap();
+        let reader = Store::open_read_only(&folder.0).unwrap();
+        let finds = |number| Ok(is_found(&reader.ids, &reader.connection, number));
+        for number in 1..4 {
+            let while_written = reader.pinned(|| {
+                let before = finds(number)?;
+                writer
+                    .ids
+                    .add(&writer.connection, &[(colliding_hash(number), number)])?;
+                Ok([before, reader.pinned(|| finds(number))?, finds(number)?])
+            });
+            assert_eq!(while_written.unwrap(), [false; 3]);
+            assert!(reader.pinned(|| finds(number)).unwrap() && !reader.in_transaction());
+        }
     }
 
     #[test]

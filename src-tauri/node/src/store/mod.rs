@@ -24,6 +24,7 @@ mod withheld;
 
 pub use blocks::{BlockRow, StoredBlock, StoredRecord, split_records};
 pub use exchange::{ConflictingRecord, RejectedRecord};
+pub(crate) use hash_index::hash_prefix;
 pub use light::RecordPosition;
 pub(crate) use sql::Sql;
 pub use subjects::{HashedSubject, SubjectRow};
@@ -83,7 +84,7 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
     connection.pragma_update(None, "synchronous", "FULL")?;
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
-    connection.pragma_update(None, "cache_size", -65536)?;
+    connection.pragma_update(None, "cache_size", -32768)?;
     // After a disk failure the WAL may have a hole that the OS page cache hides. Checkpointing puts everything readable
     // on disk. A reader may prevent the truncation, which is harmless.
     connection
@@ -272,6 +273,24 @@ impl Store {
     /// Begins a transaction; [`Store::commit`] or [`Store::roll_back`] ends it.
     pub(crate) fn begin(&self) -> Result<()> {
         Ok(self.connection.execute_batch("BEGIN")?)
+    }
+
+    /// Runs reads in one transaction, unless one is open. Outside a transaction every statement locks the file and
+    /// every look-up checks the hash index for news, which costs several times the read itself.
+    pub(crate) fn pinned<T>(&self, read: impl FnOnce() -> Result<T>) -> Result<T> {
+        if self.in_transaction() {
+            return read();
+        }
+        let pin = |is_pinned| [&self.ids, &self.keys].map(|index| index.set_pinned(is_pinned));
+        self.connection.execute_cached("BEGIN", [])?;
+        pin(true);
+        let result = read();
+        pin(false);
+        // Some failures end the transaction.
+        if self.in_transaction() {
+            self.connection.execute_cached("ROLLBACK", [])?;
+        }
+        result
     }
 
     /// Whether a transaction is open.

@@ -67,6 +67,13 @@ impl Store {
     }
 
     pub(crate) fn subject(&self, subject: &Subject) -> Result<Option<SubjectRow>> {
+        match self.keys.is_current() {
+            true => self.read_subject(subject),
+            false => self.pinned(|| self.read_subject(subject)),
+        }
+    }
+
+    fn read_subject(&self, subject: &Subject) -> Result<Option<SubjectRow>> {
         let Some(number) = self.subject_number(&subject.index_key())? else {
             return Ok(None);
         };

@@ -374,24 +374,37 @@ impl Checker {
         let mut changes = Vec::with_capacity(subjects.len());
         for (subject, written) in &subjects {
             let height = written.changed;
-            let Some(row) = self.store.subject(subject)? else {
+            let store = &self.store;
+            let stored = store.pinned(|| {
+                let Some(row) = store.subject(subject)? else {
+                    return Ok(None);
+                };
+                let records = store.contiguous_record_numbers(row.number)?;
+                Ok(Some((
+                    row,
+                    records,
+                    store.subject_name(subject)?,
+                    store.state_bytes(subject)?,
+                )))
+            })?;
+            let Some((row, records, name, state)) = stored else {
                 self.report_block(height, format!("subject {subject} is missing"));
                 continue;
             };
             if row.frontier != written.tree
                 || row.entry.count != written.tree.count()
                 || row.entry.changed != written.changed
-                || self.store.contiguous_record_numbers(row.number)? != written.records
+                || records != written.records
             {
                 self.report_block(
                     height,
                     format!("subject {subject} does not hold the records that wrote it"),
                 );
             }
-            if self.store.subject_name(subject)?.as_deref() != Some(subject.as_str()) {
+            if name.as_deref() != Some(subject.as_str()) {
                 self.report_block(height, format!("subject {subject} is stored under another name"));
             }
-            let state = self.store.state_bytes(subject)?.unwrap_or_default();
+            let state = state.unwrap_or_default();
             changes.push((subject.index_key(), row.index_value(Hash::of(&state)).hash()));
         }
         let stored: i64 = self.store.connection.query_value("SELECT count(*) FROM subjects", [])?;
