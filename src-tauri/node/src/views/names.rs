@@ -1,7 +1,7 @@
 //! Lays the sealed names that were opened to this firm over the rows, so that tables, sorting and search show them.
 
 use crate::error::Result;
-use crate::store::Sql;
+use crate::store::{Sql, hash_prefix};
 use ledger::{Record, Subject};
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
@@ -75,8 +75,18 @@ pub fn set_name(views: &Connection, subject: &Subject, name: Option<&OpenedName>
     Ok(true)
 }
 
-/// The subjects whose rows show a firm with a sealed name.
+/// Notes that a row shows a firm with a sealed name.
+pub fn note_shown(views: &Connection, firm: &Subject, id: i64) -> Result<()> {
+    views.execute_cached(
+        "INSERT OR IGNORE INTO shown VALUES(?1, ?2)",
+        [hash_prefix(&firm.index_key()), id],
+    )?;
+    Ok(())
+}
+
+/// The subjects whose rows show a firm with a sealed name. A collision of prefixes only adds rows to be rewritten.
 pub fn rows_showing(views: &Connection, firm: &Subject) -> Result<Vec<Subject>> {
-    let found: Vec<String> = views.query_column("SELECT subject FROM shown WHERE firm = ?1", [firm.as_str()])?;
+    let sql = "SELECT subject FROM shown JOIN rows USING(id) WHERE firm = ?1";
+    let found: Vec<String> = views.query_column(sql, [hash_prefix(&firm.index_key())])?;
     Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
 }

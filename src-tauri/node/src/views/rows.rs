@@ -9,7 +9,7 @@ use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
 use rusqlite::{Connection, OptionalExtension, params};
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 use systems::logistics::plan::plan_of;
 use systems::logistics::state::ShipmentState;
@@ -33,6 +33,9 @@ const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'inv
 /// Kinds that change a name which other rows show.
 const RENAMING_KINDS: [&str; 2] = ["parties.partner-amended.1", "supply-chain.product-amended.1"];
 
+/// Rows that share a read transaction of the ledger; a long one would delay its checkpoints.
+const ROWS_PER_READ: usize = 128;
+
 /// For each subject, its entry if already loaded, and the newest record that wrote it.
 pub type TouchedSubjects = BTreeMap<Subject, (Option<Entry>, Record)>;
 
@@ -44,9 +47,9 @@ pub struct RowWriter<'a> {
     views: &'a Connection,
     ledger: &'a Store,
     /// Cache of referenced subjects' states: many rows name the same few firms and products.
-    state_cache: RefCell<BTreeMap<Subject, Option<Arc<State>>>>,
+    state_cache: RefCell<HashMap<Subject, Option<Arc<State>>, lru::DefaultHasher>>,
     /// Cache of the states whose names are sealed, with the opened names.
-    named_cache: RefCell<BTreeMap<Subject, Arc<State>>>,
+    named_cache: RefCell<HashMap<Subject, Arc<State>, lru::DefaultHasher>>,
     /// Firms that the current row shows and whose names are sealed.
     sealed: RefCell<BTreeSet<Subject>>,
     /// Subjects that the current row refers to and that are not stored locally.
@@ -60,12 +63,12 @@ pub struct RowWriter<'a> {
 }
 
 impl<'a> RowWriter<'a> {
-    pub const fn new(views: &'a Connection, ledger: &'a Store) -> Self {
+    pub fn new(views: &'a Connection, ledger: &'a Store) -> Self {
         Self {
             views,
             ledger,
-            state_cache: RefCell::new(BTreeMap::new()),
-            named_cache: RefCell::new(BTreeMap::new()),
+            state_cache: RefCell::default(),
+            named_cache: RefCell::default(),
             sealed: RefCell::new(BTreeSet::new()),
             missing: RefCell::new(BTreeSet::new()),
             stale: RefCell::new(BTreeSet::new()),
@@ -108,8 +111,11 @@ impl<'a> RowWriter<'a> {
     /// Rewrites the row of each subject, then the rows that depend on them.
     pub fn write(&self, touched: &TouchedSubjects) -> Result<()> {
         let mut changes = Vec::with_capacity(touched.len());
-        for subject in touched.keys().chain(&self.referring_subjects(touched)?) {
-            changes.extend(self.refresh(subject, touched)?);
+        let referring = self.referring_subjects(touched)?;
+        let subjects: Vec<&Subject> = touched.keys().chain(&referring).collect();
+        for some in subjects.chunks(ROWS_PER_READ) {
+            let refresh = |subject: &&Subject| self.refresh(subject, touched).map(|change| changes.extend(change));
+            self.ledger.pinned(|| some.iter().try_for_each(refresh))?;
         }
         while !self.stale.borrow().is_empty() {
             for subject in self.stale.take() {
@@ -333,7 +339,6 @@ impl<'a> RowWriter<'a> {
         self.missing.borrow_mut().clear();
         self.sealed.borrow_mut().clear();
         let owner = owner.map(|owner| name_of(&owner, &|other| self.state(other)));
-        self.save_dependencies(subject)?;
         row.owner = owner.filter(|name| name.texts().next().is_some()).unwrap_or(row.owner);
         let names = join_languages(&row.name);
         let after = match &state {
@@ -341,6 +346,7 @@ impl<'a> RowWriter<'a> {
             None => short::indexed_text(&row.number),
         };
         let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
+        self.save_dependencies(subject, id)?;
         if existing.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
             let dependants = match &state {
                 Some(state) => recalls::dependants(self.views, subject, state, recall)?,
@@ -416,8 +422,8 @@ impl<'a> RowWriter<'a> {
         if let Some((journey, keys)) = indexed {
             shipments::save(self.views, id, journey, keys)?;
         }
-        self.save_participants(id, &participants(subject, &entry.state))?;
-        self.save_dependencies(subject)?;
+        self.save_participants(id, existing.is_none(), &participants(subject, &entry.state))?;
+        self.save_dependencies(subject, id)?;
         let before = existing.map(|(_, words, _)| words);
         Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange {
             row: id,
@@ -449,20 +455,13 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Notes what the row that was just written lacks or may show differently later.
-    fn save_dependencies(&self, subject: &Subject) -> Result<()> {
-        for (sql, others) in [
-            (
-                "INSERT OR IGNORE INTO awaited(missing, subject) VALUES(?1, ?2)",
-                &self.missing,
-            ),
-            (
-                "INSERT OR IGNORE INTO shown(firm, subject) VALUES(?1, ?2)",
-                &self.sealed,
-            ),
-        ] {
-            for other in &*others.borrow() {
-                self.views.execute_cached(sql, [other.as_str(), subject.as_str()])?;
-            }
+    fn save_dependencies(&self, subject: &Subject, id: i64) -> Result<()> {
+        for missing in &*self.missing.borrow() {
+            let sql = "INSERT OR IGNORE INTO awaited(missing, subject) VALUES(?1, ?2)";
+            self.views.execute_cached(sql, [missing.as_str(), subject.as_str()])?;
+        }
+        for firm in &*self.sealed.borrow() {
+            names::note_shown(self.views, firm, id)?;
         }
         Ok(())
     }
@@ -533,11 +532,13 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Stores the parties to a row, unless it is closed.
-    fn save_participants(&self, id: i64, parts: &BTreeSet<Party>) -> Result<()> {
+    fn save_participants(&self, id: i64, is_new: bool, parts: &BTreeSet<Party>) -> Result<()> {
         if parts.is_empty() {
             return Ok(());
         }
-        self.views.execute_cached("DELETE FROM parts WHERE id = ?1", [id])?;
+        if !is_new {
+            self.views.execute_cached("DELETE FROM parts WHERE id = ?1", [id])?;
+        }
         let sql = format!(
             "INSERT OR IGNORE INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED_CONDITION})"
         );

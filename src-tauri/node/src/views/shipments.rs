@@ -1,11 +1,11 @@
 //! Indexes shipments by their numbers, parties and conveyances, and finds and groups rows by those keys.
 
-use super::chips;
 use super::journey::{Journey, normal};
 use super::query::parse_row;
-use crate::error::Result;
+use super::{VIEWS_FILE, chips};
+use crate::error::{NodeError, Result};
 use crate::store::Sql;
-use ledger::Subject;
+use ledger::{Hash, Subject};
 use rusqlite::{Connection, params};
 use std::collections::BTreeSet;
 use systems::view::{Row, RowTransport};
@@ -61,9 +61,9 @@ pub struct Run {
     pub held: u32,
 }
 
-/// The key of a consignor or consignee, given its subject.
+/// The key of a consignor or consignee, given its subject. Half a hash takes a third of the subject's space.
 pub fn party_key(subject: &str) -> String {
-    format!("p{subject}")
+    format!("p{}", &Hash::of(subject.as_bytes()).to_string()[..32])
 }
 
 /// The key of all runs of a conveyance, or of the run on one day. An empty day is the run without a date.
@@ -125,7 +125,7 @@ pub fn save(views: &Connection, id: i64, mut journey: Journey, keys: Vec<String>
         views.execute_cached("INSERT OR IGNORE INTO keys VALUES(?1, ?2)", params![key, id])?;
     }
     journey.keys = keys;
-    let text = serde_json::json!(journey).to_string();
+    let text = serde_json::to_string(&journey).map_err(|error| NodeError::damaged(VIEWS_FILE, error))?;
     views.execute_cached("REPLACE INTO journeys VALUES(?1, ?2)", params![id, text])?;
     Ok(())
 }

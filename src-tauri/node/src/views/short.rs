@@ -4,8 +4,6 @@
 //! Each row also stores padded, three-character forms, so that one trigram finds them: every character and every pair
 //! for Chinese, and the start of each word for other scripts.
 
-use std::collections::BTreeSet;
-
 /// Pads a short form. Record text never contains control characters.
 const PAD: char = '\u{1}';
 
@@ -67,29 +65,28 @@ pub fn without_padding(term: &str) -> &str {
     term.trim_start_matches(PAD)
 }
 
-fn pad_short_form(one: char, two: Option<char>) -> String {
-    match two {
-        Some(two) => [PAD, one, two].iter().collect(),
-        None => [PAD, PAD, one].iter().collect(),
-    }
+fn pad_short_form(one: char, two: Option<char>) -> [char; 3] {
+    two.map_or([PAD, PAD, one], |two| [PAD, one, two])
 }
 
 /// The short forms under which `words` (lower case) are indexed.
 fn short_forms(words: &str) -> String {
-    let mut forms = BTreeSet::new();
-    for word in words.split(|c: char| !c.is_alphanumeric()) {
-        let chars: Vec<char> = word.chars().collect();
-        for (place, &one) in chars.iter().enumerate() {
-            if !begins(place.checked_sub(1).map(|before| chars[before]), one) {
-                continue;
-            }
-            forms.insert(pad_short_form(one, None));
-            if let Some(&two) = chars.get(place + 1) {
-                forms.insert(pad_short_form(one, Some(two)));
+    let mut forms = Vec::with_capacity(words.len());
+    for word in words.split(|c: char| !is_ideograph(c) && !c.is_alphanumeric()) {
+        let (mut chars, mut before) = (word.chars().peekable(), None);
+        while let Some(one) = chars.next() {
+            if begins(before.replace(one), one) {
+                forms.push((one, None));
+                forms.extend(chars.peek().map(|two| (one, Some(*two))));
             }
         }
     }
-    forms.into_iter().collect()
+    forms.sort_unstable_by_key(|(one, two)| u64::from(*one) << 32 | two.map_or(0, u64::from));
+    forms.dedup();
+    forms
+        .into_iter()
+        .flat_map(|(one, two)| pad_short_form(one, two))
+        .collect()
 }
 
 /// The index term for one query word; `None` if it has no searchable character.
@@ -100,7 +97,7 @@ pub fn query_term(word: &str) -> Option<String> {
     }
     let mut chars = word.chars().filter(|c| c.is_alphanumeric());
     let one = chars.next()?;
-    Some(pad_short_form(one, chars.next()))
+    Some(pad_short_form(one, chars.next()).iter().collect())
 }
 
 #[cfg(test)]

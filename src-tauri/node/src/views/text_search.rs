@@ -1,5 +1,5 @@
 //! Finds the rows that contain words. The trigram index finds rare words. For common ones it is several times faster to
-//! scan a compact copy of the search texts than to let FTS5 compare the positions of trigrams in every row.
+//! scan a compact copy of the search texts than to check each row that the index names.
 
 use super::id_set::{FEW_ROWS, IdSet};
 use super::short;
@@ -84,6 +84,11 @@ impl Word {
         }
     }
 
+    fn trigrams(&self) -> Vec<String> {
+        let chars: Vec<char> = self.term.chars().collect();
+        chars.windows(3).map(String::from_iter).collect()
+    }
+
     /// Its first, middle and last trigram. More would exclude few more rows, and each costs a pass over its list.
     fn some_trigrams(&self) -> [String; 3] {
         let last = self.term.chars().count().saturating_sub(3);
@@ -131,8 +136,17 @@ impl TextQuery {
             let found: Vec<u32> = self.check_each(views, few.into_iter())?.iter().collect();
             return Ok(found.into_iter().rev().take(limit as usize).collect());
         }
-        let sql = "SELECT rowid FROM search WHERE search MATCH ?1 ORDER BY rowid DESC LIMIT ?2";
-        views.query_column(sql, params![all_of(self.0.iter().map(|word| &word.term)), limit])
+        let trigrams: BTreeSet<String> = self.0.iter().flat_map(Word::trigrams).collect();
+        let mut statement =
+            views.prepare_cached("SELECT rowid FROM search WHERE search MATCH ?1 ORDER BY rowid DESC")?;
+        let (mut candidates, mut found) = (statement.query([all_of(trigrams.iter())])?, Vec::new());
+        while found.len() < limit as usize
+            && let Some(candidate) = candidates.next()?
+        {
+            let id = candidate.get(0)?;
+            found.extend(self.is_in_row(views, id)?.then_some(id));
+        }
+        Ok(found)
     }
 
     /// The rows that may match, unless there are many.
@@ -143,12 +157,15 @@ impl TextQuery {
         Ok((found.len() <= FEW_ROWS).then_some(found))
     }
 
+    fn is_in_row(&self, views: &Connection, id: u32) -> Result<bool> {
+        let words: String = views.query_value("SELECT words FROM rows WHERE id = ?1", [id])?;
+        Ok(self.is_in(short::without_short_forms(&words).as_bytes()))
+    }
+
     fn check_each(&self, views: &Connection, ids: impl Iterator<Item = u32>) -> Result<IdSet> {
         let mut found = IdSet::default();
-        let mut statement = views.prepare_cached("SELECT words FROM rows WHERE id = ?1")?;
         for id in ids {
-            let words: String = statement.query_row([id], |row| row.get(0))?;
-            if self.is_in(short::without_short_forms(&words).as_bytes()) {
+            if self.is_in_row(views, id)? {
                 found.insert(id);
             }
         }

@@ -44,11 +44,12 @@ CREATE INDEX backed_offer ON backed(offer);
 CREATE INDEX backed_evidence ON backed(evidence);
 -- The sealed names that were opened to this firm. The app derives them from its private fields.
 CREATE TABLE opened(subject TEXT PRIMARY KEY, name TEXT NOT NULL) WITHOUT ROWID;
--- The rows that show a party or partner whose name is sealed.
-CREATE TABLE shown(firm TEXT NOT NULL, subject TEXT NOT NULL, PRIMARY KEY(firm, subject)) WITHOUT ROWID;
+-- The rows that show a party or partner whose name is sealed, by the first bytes of its index key.
+CREATE TABLE shown(firm INTEGER NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(firm, id)) WITHOUT ROWID;
 -- Trigrams match parts of numbers, and Chinese without word breaks; words also holds short forms (short.rs). Written with
--- the rows, not by triggers: a statement with triggers makes FTS5 flush its tables after every row.
-CREATE VIRTUAL TABLE search USING fts5(words, content='rows', content_rowid='id', tokenize='trigram');
+-- the rows, not by triggers: a statement with triggers makes FTS5 flush its tables after every row. Without positions,
+-- the index only names candidates.
+CREATE VIRTUAL TABLE search USING fts5(words, content='rows', content_rowid='id', tokenize='trigram', detail=none, columnsize=0);
 -- A copy of words for scanning (text_search.rs): a line for each id of a block, empty for those of other types.
 CREATE TABLE texts(type TEXT NOT NULL, block INTEGER NOT NULL, lines TEXT NOT NULL, UNIQUE(type, block));
 -- Snapshots of the app's folds over a subject's records. code: identifies the code that produced it.
