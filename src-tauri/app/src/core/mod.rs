@@ -14,6 +14,7 @@ pub(crate) mod keys;
 pub(crate) mod listeners;
 pub mod log_file;
 pub(crate) mod logging;
+pub(crate) mod memo;
 pub mod platform;
 pub(crate) mod proxy;
 pub(crate) mod saved_views;

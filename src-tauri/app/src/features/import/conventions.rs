@@ -3,12 +3,13 @@
 
 use super::dates::{self, DateOrder, ParsedDate};
 use super::fields::{self, CellType, Field, SheetKind};
-use super::places::{Memo, ParsedPlace};
+use super::places::ParsedPlace;
 use super::table::Table;
 use super::values::{self, DecimalMark};
 use super::years::YearInference;
 use super::{currencies, places, questions};
 use crate::api::{ImportOptions, ImportQuestion};
+use crate::core::memo::Memo;
 use crate::i18n::Language;
 use chrono::NaiveDate;
 use std::collections::{BTreeMap, BTreeSet};

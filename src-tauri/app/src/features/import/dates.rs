@@ -117,6 +117,9 @@ fn parse_with_colon(text: &str) -> Option<ParsedDate> {
 
 /// Rewrites `21时30分` and `下午9:30`, as Chinese Windows writes a time, to `21:30` and `9:30PM`.
 fn with_western_clock(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_owned();
+    }
     let text = text
         .strip_suffix(['分', '秒'])
         .filter(|rest| rest.contains(['时', '点']))

@@ -3,8 +3,7 @@
 use super::countries;
 use super::vocabulary::{is_han, is_placeholder, spelling_key, tokenize};
 use crate::reference::gazetteer::{self, GazetteerEntry};
-use parking_lot::RwLock;
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use systems::shared::codes::{CountryCode, UnLocode};
 use systems::shared::goods::Place;
 
@@ -24,31 +23,6 @@ pub(super) const PLACE_AMBIGUOUS: &str = "import.place-ambiguous";
 
 /// A place, and the code of a warning about it.
 pub(super) type ParsedPlace = (Place, Option<&'static str>);
-
-/// Remembers what texts were parsed to, since a sheet names the same few places in most of its rows.
-pub(super) struct Memo<T>(RwLock<HashMap<String, T>>);
-
-impl<T> Default for Memo<T> {
-    fn default() -> Self {
-        Self(RwLock::default())
-    }
-}
-
-impl<T: Clone> Memo<T> {
-    const MAX_ENTRIES: usize = 10_000;
-
-    pub(super) fn get(&self, text: &str, parse: impl FnOnce() -> T) -> T {
-        if let Some(known) = self.0.read().get(text) {
-            return known.clone();
-        }
-        let parsed = parse();
-        let mut known = self.0.write();
-        if known.len() < Self::MAX_ENTRIES {
-            known.insert(text.to_owned(), parsed.clone());
-        }
-        parsed
-    }
-}
 
 /// Classification of a text that may be a UN/LOCODE.
 #[derive(Debug, PartialEq, Eq)]

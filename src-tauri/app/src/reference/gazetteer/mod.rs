@@ -7,6 +7,7 @@ mod table;
 pub(crate) mod territory;
 
 use super::spelling::spelling_key;
+use crate::core::memo::Memo;
 use chrono_tz::Tz;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -169,6 +170,14 @@ pub(crate) fn main_code(place: &Place) -> Option<&'static str> {
 
 /// The possible time zones of a place, most likely first.
 pub(crate) fn possible_zones(place: &Place) -> Vec<Tz> {
+    static BY_CODE: LazyLock<Memo<Vec<Tz>>> = LazyLock::new(Memo::default);
+    match place.locode.as_deref() {
+        Some(code) if country_of(place) == code.get(..2) => BY_CODE.get(code, || look_up_zones(place)),
+        _ => look_up_zones(place),
+    }
+}
+
+fn look_up_zones(place: &Place) -> Vec<Tz> {
     let entry = entry_of(place);
     let country = entry.map(|entry| entry.country()).or_else(|| country_of(place));
     let names: Vec<&str> = country.and_then(table::value).unwrap_or_default().split(' ').collect();
