@@ -8,7 +8,7 @@ use node::{Clock, Keystore, Node};
 use parking_lot::MutexGuard;
 use serde_json::Value;
 use std::cell::{OnceCell, RefCell};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::sealed;
@@ -31,13 +31,13 @@ pub struct Composer<'a> {
     clock: &'a dyn Clock,
     node: &'a Node,
     /// Subject states after the earlier drafts, which may have changed their subscribers.
-    states: RefCell<BTreeMap<Subject, Arc<State>>>,
+    states: RefCell<HashMap<Subject, Arc<State>>>,
     /// Subjects that were not found; a record asks for each of its new ones several times.
-    absent: RefCell<BTreeSet<Subject>>,
+    absent: RefCell<HashSet<Subject>>,
     /// The entries that the outbox changes. Reading them replays the whole outbox, so it is done once.
     pending: OnceCell<BTreeMap<Subject, Entry>>,
     takes_from_stock: bool,
-    turns: BTreeMap<Subject, u64>,
+    turns: HashMap<Subject, u64>,
 }
 
 impl<'a> Composer<'a> {
@@ -63,23 +63,46 @@ impl<'a> Composer<'a> {
             states: RefCell::default(),
             absent: RefCell::default(),
             pending: OnceCell::new(),
-            turns: BTreeMap::new(),
+            turns: HashMap::new(),
         }
+    }
+
+    fn pending(&self) -> Result<&BTreeMap<Subject, Entry>> {
+        if let Some(pending) = self.pending.get() {
+            return Ok(pending);
+        }
+        let entries = self.node.pending_entries()?;
+        Ok(self.pending.get_or_init(|| entries))
     }
 
     /// A subject's entry once the outbox is confirmed.
     pub(crate) fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
-        let pending = match self.pending.get() {
-            Some(pending) => pending,
-            None => {
-                let entries = self.node.pending_entries()?;
-                self.pending.get_or_init(|| entries)
+        let pending = self.pending()?.get(subject);
+        Ok(later_entry(self.node.entry(subject)?, pending))
+    }
+
+    /// Reads in one go the states that the drafts of these payloads would ask for one by one.
+    pub(crate) fn preload<'p>(&self, party: &Party, payloads: impl Iterator<Item = &'p Payload>) -> Result<()> {
+        let (mut states, mut absent) = (self.states.borrow_mut(), self.absent.borrow_mut());
+        let mut wanted = HashSet::new();
+        for access_set in payloads.filter_map(|payload| payload.access_set(party).ok()) {
+            wanted.extend(
+                access_set
+                    .writes
+                    .into_iter()
+                    .map(|write| write.subject)
+                    .chain(access_set.reads),
+            );
+        }
+        let wanted: Vec<Subject> = wanted.into_iter().filter(|one| !states.contains_key(one)).collect();
+        let pending = self.pending()?;
+        for (confirmed, subject) in self.node.entries(&wanted)?.into_iter().zip(wanted) {
+            match later_entry(confirmed, pending.get(&subject)) {
+                Some(entry) => states.extend([(subject, entry.state)]),
+                None => absent.extend([subject]),
             }
-        };
-        let known = self.node.entry(subject)?.into_iter();
-        Ok(known
-            .chain(pending.get(subject).cloned())
-            .max_by_key(|entry| entry.count))
+        }
+        Ok(())
     }
 
     fn state(&self, subject: &Subject) -> Option<Arc<State>> {
@@ -233,6 +256,13 @@ impl<'a> Composer<'a> {
             None => Ok(self.entry(subject)?.map_or(0, |entry| entry.turn)),
         }
     }
+}
+
+fn later_entry(confirmed: Option<Entry>, pending: Option<&Entry>) -> Option<Entry> {
+    confirmed
+        .into_iter()
+        .chain(pending.cloned())
+        .max_by_key(|entry| entry.count)
 }
 
 /// Adds commitments to the private fields to a draft. The returned salts and values must be stored with the record's

@@ -1,16 +1,16 @@
 //! Composes the records of imported rows as the real run will, including private fields, and checks them against the
-//! rules. Nothing is stored.
+//! rules. Nothing is signed or stored.
 
 use super::ready::ReadyRow;
 use super::row_problem;
 use super::rows::{self, ValidRow};
 use crate::api::RowProblem;
-use crate::core::workspace::{Identity, Workspace};
-use crate::error::{Result, UserError};
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result, UserError};
 use crate::i18n::{self, Language};
 use crate::records::compose::{Composer, Signer};
 use crate::records::subjects::created_subjects;
-use ledger::Record;
+use ledger::{Party, PublicKey, Record, RecordDraft};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use systems::Payload;
@@ -34,7 +34,8 @@ pub(super) struct CheckedRows {
 /// Checks the sections of one file.
 pub(super) struct Checker<'a> {
     workspace: &'a Workspace,
-    identity: Identity,
+    party: Party,
+    key: PublicKey,
     language: Language,
     /// By number, the record that creates a partner; none if it exists.
     partners: Mutex<BTreeMap<String, Option<Record>>>,
@@ -44,10 +45,11 @@ impl<'a> Checker<'a> {
     pub(super) fn new(workspace: &'a Workspace, language: Language) -> Result<Self> {
         let identity = workspace.identity();
         // A missing key is an error of the import, not of its rows.
-        Signer::new(workspace, &identity).key()?;
+        let key = Signer::new(workspace, &identity).key()?.public();
         Ok(Self {
             workspace,
-            identity,
+            party: identity.party,
+            key,
             language,
             partners: Mutex::default(),
         })
@@ -67,19 +69,13 @@ impl<'a> Checker<'a> {
         let (partner_count, mut checkable) = (records.len(), Vec::with_capacity(valid.len()));
         let problem =
             |row: &ValidRow, error: UserError| violation_problem((row.row, &row.id, &row.payload), &error, language);
-        let draft = |row: &ValidRow| {
-            let drafted =
-                composer.draft_with_private(&self.identity.party, &row.payload, &row.private, workspace.clock.now());
-            drafted.map(|(draft, _)| draft)
-        };
-        let drafts: Vec<_> = valid.iter().map(draft).collect();
-        let signer = Signer::new(workspace, &self.identity);
-        signer.key()?;
-        for (row, draft) in valid.into_iter().zip(drafts) {
+        composer.preload(&self.party, valid.iter().map(|row| &row.payload))?;
+        for row in valid {
+            let draft = composer.draft_with_private(&self.party, &row.payload, &row.private, workspace.clock.now());
             let warnings = row.warnings.iter();
             let warnings = warnings.map(|warning| row_problem(row.row, &row.id, warning, language));
             checked.doubtful.extend(warnings);
-            match draft.and_then(|draft| signer.sign(draft)) {
+            match draft.and_then(|(draft, _)| self.record_of(draft)) {
                 Ok(record) => {
                     records.push(record);
                     checkable.push(row);
@@ -87,7 +83,6 @@ impl<'a> Checker<'a> {
                 Err(error) => checked.refused.push(problem(&row, error)),
             }
         }
-        drop(signer);
         let mut outcomes = workspace.node.check(&records)?.into_iter();
         for outcome in outcomes.by_ref().take(partner_count) {
             outcome?;
@@ -112,18 +107,22 @@ impl<'a> Checker<'a> {
         Ok(checked)
     }
 
+    fn record_of(&self, draft: RecordDraft) -> Result<Record> {
+        let record = draft.for_dry_run(self.key);
+        record.map_err(|error| ErrorCode::BadRecord.with("what", error))
+    }
+
     fn partner_record(&self, composer: &mut Composer<'_>, partner: &PartnerNamed) -> Result<Option<Record>> {
         if let Some(known) = self.partners.lock().get(&partner.number) {
             return Ok(known.clone());
         }
-        let (payload, party) = (Payload::PartnerNamed(partner.clone()), &self.identity.party);
+        let (payload, party) = (Payload::PartnerNamed(partner.clone()), &self.party);
         let stored = match created_subjects(&payload, party).first() {
             Some(subject) => composer.entry(subject)?,
             None => None,
         };
         let draft = stored.is_none().then(|| composer.draft(party, &payload)).transpose()?;
-        let record = draft.map(|draft| Signer::new(self.workspace, &self.identity).sign(draft));
-        let record = record.transpose()?;
+        let record = draft.map(|draft| self.record_of(draft)).transpose()?;
         let mut known = self.partners.lock();
         if known.len() < MAX_KEPT_PARTNERS {
             known.insert(partner.number.clone(), record.clone());

@@ -57,11 +57,16 @@ pub(super) fn reconcile(
         summary: ReconcileSummary::default(),
     };
     let (mut remaining, mut seen) = (Vec::new(), BTreeSet::new());
-    for mut row in rows {
-        let subject = created_subjects(&row.payload, &party).into_iter().next();
-        let subject = subject.filter(|subject| seen.insert(subject.clone()));
-        let found = subject.map(|subject| pending.find_with_outbox(&subject));
-        let found = found.transpose()?.flatten();
+    let subject_of = |row: &ValidRow| created_subjects(&row.payload, &party).into_iter().next();
+    let subjects: Vec<Option<Subject>> = rows.iter().map(subject_of).collect();
+    let distinct: BTreeSet<Subject> = subjects.iter().flatten().cloned().collect();
+    let mut shipments = pending.find_shipments(&Vec::from_iter(distinct))?;
+    for (mut row, subject) in rows.into_iter().zip(subjects) {
+        let found = match subject.filter(|subject| seen.insert(subject.clone())) {
+            Some(subject) if plan_of(&row.payload).is_some() => shipments.remove(&subject),
+            Some(subject) => pending.find_with_outbox(&subject)?,
+            None => None,
+        };
         let current = found
             .as_ref()
             .and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));

@@ -227,6 +227,7 @@ impl SignedBatch {
     fn sign(workspace: &Workspace, identity: &Identity, partners: &[Payload], rows: Vec<ReadyRow>) -> Result<Self> {
         let signer = Signer::new(workspace, identity);
         let (mut composer, none) = (Composer::new(workspace), PrivateValues::new());
+        composer.preload(&identity.party, rows.iter().map(|row| &row.payload))?;
         let payloads = partners.iter().map(|partner| (partner, &none));
         let (mut records, mut salted) = (Vec::new(), Vec::new());
         for (payload, private) in payloads.chain(rows.iter().map(|row| (&row.payload, &row.private))) {
