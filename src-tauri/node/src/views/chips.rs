@@ -67,7 +67,7 @@ pub fn flags(row: &Row, recall: &str) -> u32 {
     let bits = FLAGS.iter().enumerate();
     let chips: u32 = bits.map(|(bit, (_, test))| u32::from(test(row, recall)) << bit).sum();
     let is_conditional =
-        row.r#type == "shipment" || row.due.is_some() || row.expected.is_some() || row.transport.is_some();
+        row.r#type == "shipment" || late_after(row).or(expired_after(row)).is_some() || row.transport.is_some();
     chips | if is_conditional { CONDITIONAL } else { 0 }
 }
 

@@ -125,7 +125,15 @@ impl Selection<'_> {
     }
 
     fn keep_offers(&mut self, filter: &OfferFilter, now: &str) -> Result<()> {
+        let sellers = filter
+            .seat
+            .as_ref()
+            .map(|country| offers::sellers_in(self.views, country));
         let columns = [
+            (
+                "seller IN (SELECT value FROM json_each(?))",
+                sellers.transpose()?.map(Value::from),
+            ),
             ("origin = ?", filter.origin.clone().map(Value::from)),
             ("chapter = ?", filter.chapter.clone().map(Value::from)),
             (
@@ -137,14 +145,6 @@ impl Selection<'_> {
         let (conditions, values): (Vec<&str>, Vec<Value>) = given.unzip();
         if !conditions.is_empty() {
             self.keep_where("offers", &conditions.join(" AND "), values)?;
-        }
-        if let Some(country) = &filter.seat {
-            // A seller's listings are one range of subjects, named after its party.
-            let sql = "SELECT listing.id FROM rows AS seller CROSS JOIN rows AS listing
-                         ON listing.subject > 'listing:' || seller.number || ':'
-                         AND listing.subject < 'listing:' || seller.number || ';'
-                       WHERE seller.type = 'party' AND seller.row ->> 'country' = ?1";
-            self.keep(IdSet::query(self.views, sql, [country])?);
         }
         if let Some(about) = filter.backed {
             let sql = "SELECT offer FROM backed WHERE about = ?1 AND ?2 BETWEEN since AND until";

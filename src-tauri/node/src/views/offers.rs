@@ -1,8 +1,8 @@
-//! Indexes listings by the marketplace filters: origin, HS chapter, rating and claims backed by evidence.
+//! Indexes listings by the marketplace filters: origin, seller, HS chapter, rating and claims backed by evidence.
 
 use crate::error::Result;
-use crate::store::Sql;
-use ledger::Subject;
+use crate::store::{Sql, hash_prefix};
+use ledger::{Hash, Subject};
 use rusqlite::{Connection, params};
 use systems::marketplace::records::ClaimAbout;
 use systems::marketplace::state::ListingState;
@@ -44,6 +44,18 @@ pub fn complete_row(row: &mut Row, published: Option<Payload>) -> Vec<String> {
     page.search_terms().map(str::to_owned).collect()
 }
 
+/// The column `seller` for the owner of a subject, `TYPE:did:key:KEY:NUMBER`.
+pub fn seller_column(subject: &str) -> Option<i64> {
+    Some(hash_prefix(&Hash::of(subject.split(':').nth(3)?.as_bytes())))
+}
+
+/// The columns `seller` of a country's firms, as a JSON array.
+pub fn sellers_in(views: &Connection, country: &str) -> Result<String> {
+    let sql = "SELECT subject FROM rows WHERE type = 'party' AND row ->> 'country' = ?1";
+    let parties: Vec<String> = views.query_column(sql, [country])?;
+    Ok(serde_json::Value::from_iter(parties.iter().filter_map(|party| seller_column(party))).to_string())
+}
+
 /// Writes the filter columns of the listing with this row id.
 pub fn write_filters(
     views: &Connection,
@@ -53,14 +65,15 @@ pub fn write_filters(
     lookup: &Lookup<'_>,
 ) -> Result<()> {
     let hs = hs_code(listing, lookup).unwrap_or_default();
-    let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, rating) VALUES(?1, ?2, ?3, ?4)";
+    let sql = "INSERT OR REPLACE INTO offers(id, origin, chapter, rating, seller) VALUES(?1, ?2, ?3, ?4, ?5)";
     views.execute_cached(
         sql,
         params![
             id,
             listing.origin,
             hs.get(..2).unwrap_or_default(),
-            i64::try_from(listing.rating()).unwrap_or_default()
+            i64::try_from(listing.rating()).unwrap_or_default(),
+            seller_column(subject.as_str())
         ],
     )?;
     write_backings(views, id, subject, listing, lookup)

@@ -3,7 +3,7 @@
 use super::chips::{CONDITIONAL, flag};
 use super::query::{RowQuery, page_ids};
 use super::text_search::{self, SearchTextChange, TextQuery};
-use super::{SCHEMA, short};
+use super::{SCHEMA, offers, short};
 use crate::store::Sql;
 use ledger::{Party, SecretKey};
 use rusqlite::{Connection, params};
@@ -82,23 +82,28 @@ fn filled_views() -> Connection {
         let sql = "UPDATE rows SET number = ?2 WHERE id = ?1";
         views.execute(sql, params![id, firm.to_string()]).unwrap();
     }
-    let sql = "INSERT INTO offers SELECT id, iif(id % 10 > 0, 'CN', 'VN'), '63', 0 FROM rows WHERE type = 'listing'";
-    views.execute(sql, []).unwrap();
+    let sql = "INSERT INTO offers SELECT id, iif(id % 10 > 0, 'CN', 'VN'), '63', 0, iif(id % 3 > 0, ?1, ?2)
+               FROM rows WHERE type = 'listing'";
+    let sellers = firms.map(|firm| offers::seller_column(&format!("listing:{firm}:N")));
+    views.execute(sql, sellers).unwrap();
     let sql = "INSERT INTO parts SELECT ?1, id FROM rows WHERE id % 11 > 0";
     views.execute(sql, [firms[0].to_string()]).unwrap();
     set_texts(&views, 1..=ROWS, 0);
     set_texts(&views, (1..=ROWS).step_by(9), 1);
+    let sql = "CREATE VIRTUAL TABLE phrases USING fts5(words, tokenize='trigram');
+               INSERT INTO phrases(rowid, words) SELECT id, words FROM rows";
+    views.execute_batch(sql).unwrap();
     views
 }
 
-/// The rows that FTS5 finds for the whole words.
+/// The rows that FTS5 finds for the whole words, in an index with positions.
 fn text_condition(text: &str) -> String {
     let text = short::fold_case(text);
     let terms = text.split_whitespace().filter_map(short::query_term);
     let terms: Vec<String> = terms.map(|term| format!("\"{}\"", term.replace('"', "\"\""))).collect();
     match terms.is_empty() {
         true => "1".to_owned(),
-        false => format!("id IN (SELECT rowid FROM search('{}'))", terms.join(" AND ")),
+        false => format!("id IN (SELECT rowid FROM phrases('{}'))", terms.join(" AND ")),
     }
 }
 
