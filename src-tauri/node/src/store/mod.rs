@@ -251,7 +251,10 @@ impl Store {
         if !path.exists() {
             return Err(NodeError::NoLedger(folder.to_path_buf()));
         }
-        Self::from_connection(open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?, false)
+        let connection = open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?;
+        // There is a reader for each busy thread, and every block empties its cache.
+        connection.pragma_update(None, "cache_size", -4096)?;
+        Self::from_connection(connection, false)
     }
 
     /// Disables checkpoints on this connection: the WAL may have a hole on disk, and pages checkpointed from after the

@@ -28,7 +28,7 @@ const LARGE_BATCH_SIZE: usize = 1_000;
 /// The rows from which a file is long.
 const MANY_ROWS: usize = 5_000;
 /// Batches that may wait in memory to be indexed.
-const MAX_VIEWS_LAG: u64 = 8;
+const MAX_VIEWS_LAG: u64 = 6;
 
 /// Starts the import on its own thread.
 pub(super) fn start(
