@@ -14,6 +14,7 @@ impl<T> Default for Memo<T> {
 
 impl<T: Clone> Memo<T> {
     const MAX_ENTRIES: usize = 10_000;
+    const MAX_TEXT_BYTES: usize = 256;
 
     pub(crate) fn get(&self, text: &str, parse: impl FnOnce() -> T) -> T {
         if let Some(known) = self.0.read().get(text) {
@@ -21,7 +22,7 @@ impl<T: Clone> Memo<T> {
         }
         let parsed = parse();
         let mut known = self.0.write();
-        if known.len() < Self::MAX_ENTRIES {
+        if known.len() < Self::MAX_ENTRIES && text.len() <= Self::MAX_TEXT_BYTES {
             known.insert(text.to_owned(), parsed.clone());
         }
         parsed

@@ -2,7 +2,9 @@
 
 use super::table::Cell;
 use super::vocabulary::tokenize;
+use crate::core::memo::Memo;
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
+use std::sync::LazyLock;
 
 /// Prefixes of the month names in English and German.
 const MONTH_PREFIXES: [&str; 12] = [
@@ -65,7 +67,9 @@ impl ParsedDate {
 
 /// Parses a date cell. A numeric cell is never a day and month, since 12.2 may have been typed as 12.20.
 pub(super) fn parse_cell(cell: &Cell) -> Option<ParsedDate> {
-    parse(&cell.text).filter(|date| date.has_year || !cell.is_numeric)
+    static PARSED: LazyLock<Memo<Option<ParsedDate>>> = LazyLock::new(Memo::default);
+    let parsed = PARSED.get(&cell.text, || parse(&cell.text));
+    parsed.filter(|date| date.has_year || !cell.is_numeric)
 }
 
 /// `21.30`, `2130`, `930 Uhr` and `21h30` as `21:30`. A spreadsheet turns a typed `21.30` into the number `21.3`.
