@@ -128,7 +128,10 @@ async fn run(app: Arc<App>, port: u16, metrics_port: Option<u16>, ready: ReadyLi
         .with_state(state);
     tracing::info!(%address, "serving on loopback");
     print_json(&line)?;
-    errln!("{url}/?token={token}");
+    // A validator's standard error usually goes to a log, which more people may read than its data folder.
+    if line.get("token").is_some() || std::io::IsTerminal::is_terminal(&std::io::stderr()) {
+        errln!("{url}/?token={token}");
+    }
     // Running calls finish on blocking threads, which the runtime waits for; event streams are dropped.
     tokio::select! {
         () = accept_connections(listener, router) => {}

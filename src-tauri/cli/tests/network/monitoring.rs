@@ -55,7 +55,8 @@ fn validator_reports_health_and_metrics() {
     }
     assert_eq!(http_get(&validator, "/metrics", Some("rebound.example")).0, 403);
     assert_eq!(http_get(&validator, "/call", None).0, 404);
-    assert_eq!(validator.terminate().0, Some(0));
+    let (code, stderr) = validator.terminate();
+    assert!(code == Some(0) && !stderr.contains("token="), "{stderr}");
 
     for name in ["votes.db", "votes.db-wal", "votes.db-shm"] {
         std::fs::remove_file(Path::new(&data).join(name)).unwrap_or_default();
