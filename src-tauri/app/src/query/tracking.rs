@@ -1,5 +1,6 @@
 //! Reads the statuses of a shipment that no rule needs, such as gate in or transloaded. They are shared sealed details.
 
+use super::timeline::DecodedRecord;
 use crate::api::ShipmentStatus;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -20,6 +21,15 @@ impl Details for StatusLog {
     const NAME: &'static str = "status_log";
     const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
     const IS_SHARED: bool = true;
+}
+
+/// The seals of the last departure that names any.
+pub(crate) fn departure_seals(records: &[DecodedRecord]) -> &[String] {
+    let sealed = records.iter().rev().find_map(|record| match &record.payload {
+        Payload::Departed(departed) if !departed.seals.is_empty() => Some(&departed.seals[..]),
+        _ => None,
+    });
+    sealed.unwrap_or_default()
 }
 
 /// Our statuses of a shipment and those that its other parties have shared, oldest first.

@@ -3,8 +3,8 @@
 use super::consignment::{self, Consignment};
 use super::pending::PendingView;
 use super::timeline::DecodedRecord;
-use super::{names, packing, views};
-use crate::api::{Measures, NamedAddress, PackedContainer, PackingList, View};
+use super::{names, packing, tracking, views};
+use crate::api::{Measures, NamedAddress, PackedContainer, PackingList, ShipmentStatus, StatusKind, View};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 pub(crate) use crate::pdf::trade::waybills::{Waybill, WaybillGoods};
@@ -13,6 +13,7 @@ use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::plan::plan_of;
+use systems::logistics::records::ExceptionCode;
 use systems::shared::goods::LocalText;
 use systems::view::ShipmentView;
 
@@ -80,7 +81,11 @@ pub(crate) fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Wayb
         Payload::Delivered(delivered) => Some((one.stored.record.party(), delivered.packages)),
         _ => None,
     });
+    // A log that is still on its way from another device must not stop a document.
+    let mut statuses = tracking::status_log(workspace, shipment).unwrap_or_default();
+    statuses.extend(found.records.iter().filter_map(|record| open_hold(record, &view)));
     Ok(Waybill {
+        statuses,
         consignor: consignment::letterhead(workspace, &view.consignor, None)?,
         consignee: consignment::letterhead(workspace, &view.consignee, None)?,
         customer: imported.text("customer"),
@@ -133,15 +138,25 @@ fn equipment(
         let seal = seals.get(at).filter(|_| seals.len() == count);
         container.seal = container.seal.take().or(seal.cloned());
     }
-    let departed = records.iter().rev().find_map(|one| match &one.payload {
-        Payload::Departed(departed) if !departed.seals.is_empty() => Some(departed.seals.clone()),
-        _ => None,
-    });
-    seals.extend(departed.unwrap_or_default());
+    seals.extend_from_slice(tracking::departure_seals(records));
     seals.sort();
     seals.dedup();
     seals.retain(|seal| containers.iter().all(|one| one.seal.as_ref() != Some(seal)));
     (containers, seals)
+}
+
+fn open_hold(record: &DecodedRecord, view: &ShipmentView) -> Option<ShipmentStatus> {
+    let Payload::ExceptionRaised(raised) = &record.payload else {
+        return None;
+    };
+    let id = record.stored.record.id().to_string();
+    let is_open = view.exceptions.iter().any(|open| open.record == id);
+    (is_open && raised.code == ExceptionCode::Held).then(|| ShipmentStatus {
+        kind: StatusKind::Held,
+        place: Some(raised.place.clone()),
+        at: raised.at.clone(),
+        text: None,
+    })
 }
 
 fn goods(trade: &Consignment, imported: &Imported) -> (Vec<WaybillGoods>, Measures) {

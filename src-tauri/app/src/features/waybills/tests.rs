@@ -226,6 +226,25 @@ fn a_status_report_holds_nothing_of_other_customers() {
     );
 }
 
+#[test]
+fn a_status_report_ends_with_what_the_carrier_reported_last() {
+    let firm = firm_with(CUSTOMERS.as_bytes());
+    for (status, town, time, latest) in [
+        ("Arrived", "Alashankou", "2026-03-04 21:40", "Arrived: Alashankou"),
+        ("Reloaded", "Dostyk", "2026-03-05 14:05", "Transloaded: Dostyk"),
+        ("Customs hold", "Dostyk", "2026-03-06 09:30", "Held: Dostyk"),
+    ] {
+        let sheet = format!("Shipment,Status,Location,Date\nS-1,{status},{town},{time}\n");
+        import(
+            firm.app(),
+            &preview(firm.app(), "sheet", sheet.as_bytes(), Some("events")),
+            json!([]),
+        );
+        let report = json!({ "call": "status-report", "customer": "Weber", "language": "en", "format": "xlsx" });
+        assert_shows(&cells(make(&firm, report)), &[latest, time]);
+    }
+}
+
 /// A counter as another computer of the firm signs it.
 #[derive(serde::Serialize, serde::Deserialize)]
 struct OtherCounter {

@@ -1,6 +1,6 @@
 //! The one model of a shipment from which every transport document is made, so that they agree.
 
-use crate::api::{Measures, PackedContainer, PackingList};
+use crate::api::{Measures, PackedContainer, PackingList, ShipmentStatus};
 use crate::pdf::Letterhead;
 use systems::logistics::records::Leg;
 use systems::logistics::view::{MovementView, ShipmentView};
@@ -11,6 +11,8 @@ use systems::shared::goods::{LocalText, Mode, Place, Quantity};
 pub(crate) struct Waybill {
     /// Number, stage, legs, movements, custody and exceptions.
     pub(crate) view: ShipmentView,
+    /// Holds, and what carriers have reported between the movements.
+    pub(crate) statuses: Vec<ShipmentStatus>,
     pub(crate) consignor: Letterhead,
     pub(crate) consignee: Letterhead,
     /// The customer that an import named, who need be neither of them.

@@ -1,6 +1,6 @@
 //! Lays out the status report for one customer. It shows no free text of ours, which might concern other customers.
 
-use super::boxes::{container_numbers, day_at, joined, moment, optional};
+use super::boxes::{container_numbers, day_at, moment, optional};
 use super::model::is_same_place;
 use super::{Issuer, Waybill};
 use crate::i18n::translate;
@@ -8,8 +8,7 @@ use crate::pdf::page::{Cell, Paper, Sheet, Style};
 use crate::pdf::trade::table::{NUMBER, TEXT, Table, WIDE, text};
 use chrono::NaiveDate;
 use systems::logistics::records::ExceptionCode;
-use systems::logistics::view::MovementView;
-use systems::shared::goods::LocalText;
+use systems::shared::goods::{EventTime, LocalText};
 
 /// The day of a time in a view, at the destination.
 fn day_at_destination(waybill: &Waybill, time: Option<&String>) -> Option<NaiveDate> {
@@ -52,10 +51,25 @@ impl Issuer {
         }
     }
 
-    /// `Departed Xi'an`.
-    pub(super) fn event(&self, moved: &MovementView) -> String {
-        let event = self.words.label(&format!("status.event.{}", moved.event));
-        format!("{event}: {}", self.words.town(&moved.place))
+    /// What happened where, such as `Departed: Xi'an`, and when; oldest first.
+    pub(super) fn events<'a>(&self, waybill: &'a Waybill) -> Vec<(String, &'a EventTime)> {
+        let moved = waybill.view.movements.iter().map(|moved| {
+            let event = self.words.label(&format!("status.event.{}", moved.event));
+            (format!("{event}: {}", self.words.town(&moved.place)), &moved.at)
+        });
+        let mut events: Vec<_> = moved.collect();
+        for status in &waybill.statuses {
+            let Some(place) = &status.place else { continue };
+            let key = format!(
+                "tracking.kinds.{}",
+                serde_json::json!(status.kind).as_str().unwrap_or_default()
+            );
+            let event = self.words.join(" / ", |f| translate(f.language, &key, &[]));
+            let before = events.iter().rposition(|(_, at)| at.time <= status.at.time);
+            let text = format!("{event}: {}", self.words.town(place));
+            events.insert(before.map_or(0, |before| before + 1), (text, &status.at));
+        }
+        events
     }
 
     /// The kinds of the open exceptions. A delay or a hold ends with the delivery. Those in `stated` are left out.
@@ -113,13 +127,8 @@ pub(super) fn report(issuer: &Issuer, customer: &LocalText, waybills: &[Waybill]
         Cell::new(Style::CompactStrong, issuer.stage(one)).with_line(Style::Compact, issuer.remarks(one).join("\n"))
     });
     table.add_plain(WIDE, "status.latest", |one| {
-        let latest = one.view.movements.last();
-        text(joined(
-            latest
-                .into_iter()
-                .flat_map(|moved| [issuer.event(moved), moment(&moved.at)]),
-            "\n",
-        ))
+        let latest = issuer.events(one).pop();
+        optional(&latest.map(|(event, at)| format!("{event}\n{}", moment(at))))
     });
     table.add_plain(TEXT, "status.etd", |one| text(iso(etd(one))));
     table.add_plain(TEXT, "status.eta", |one| text(iso(eta(one))));

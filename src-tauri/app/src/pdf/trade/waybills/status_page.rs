@@ -59,14 +59,8 @@ impl Issuer {
         let facts = facts.into_iter().filter(|(_, value)| !value.is_empty());
         let facts = facts.map(|(code, value)| (escape(self.words.label(code)), escape(value)));
         let facts = facts.map(|(label, value)| format!("<div><dt>{label}</dt><dd>{value}</dd></div>"));
-        let events = waybill.view.movements.iter().rev();
-        let events = events.map(|moved| {
-            format!(
-                "<li>{} <time>{}</time></li>",
-                escape(self.event(moved)),
-                moment(&moved.at)
-            )
-        });
+        let events = self.events(waybill).into_iter().rev();
+        let events = events.map(|(event, at)| format!("<li>{} <time>{}</time></li>", escape(event), moment(at)));
         let remarks = self.remarks(waybill).into_iter();
         let remarks = remarks.map(|remark| format!("<p><strong>{}</strong></p>", escape(remark)));
         format!(
