@@ -9,10 +9,9 @@ use crate::error::{ErrorCode, Result};
 use crate::pdf::trade::{Charges, Consignment, TradeLine, Transport};
 use crate::query::billing::days::{day_of, day_of_event};
 use crate::query::pending::PendingView;
-use crate::query::{billing, packing, timeline};
+use crate::query::{billing, packing, timeline, tracking};
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::shared::goods::{Mode, Quantity};
 use systems::view::{OrderView, ShipmentView};
 
@@ -38,7 +37,7 @@ pub(crate) fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<C
         consignment.lines.push(line);
     }
     goods::add_packing(&mut consignment.lines, &consignment.packing.lines);
-    consignment.transport = Some(transport(workspace, &view, &consignment.packing)?);
+    consignment.transport = Some(transport(workspace, &view, &mut consignment.packing)?);
     let dated = |invoice: &InvoiceSheet| (invoice.number.clone(), invoice.day.parse().unwrap_or_default());
     consignment.invoices = invoices.iter().map(dated).collect();
     let billed: Vec<&Billed> = invoices.iter().filter_map(|invoice| invoice.billed.as_ref()).collect();
@@ -93,7 +92,7 @@ pub(super) fn add_shipment(
     };
     consignment.packing = packing::packing_list(workspace, &shipment)?;
     goods::add_packing(&mut consignment.lines, &consignment.packing.lines);
-    consignment.transport = Some(transport(workspace, &view, &consignment.packing)?);
+    consignment.transport = Some(transport(workspace, &view, &mut consignment.packing)?);
     if view.consignee != order.buyer {
         consignment.consignee = Some(letterhead(workspace, &view.consignee, Some(issued))?);
     }
@@ -188,7 +187,8 @@ fn shares_of(workspace: &Workspace, order: &OrderView, shipment: &Subject) -> Re
     Ok(part.map(|part| part.quantities).unwrap_or_default())
 }
 
-fn transport(workspace: &Workspace, view: &ShipmentView, packing: &PackingList) -> Result<Transport> {
+/// Also puts the one seal of a departure on the one container, if that has none.
+fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingList) -> Result<Transport> {
     let (Some(first), Some(last)) = (view.legs.first(), view.legs.last()) else {
         return Err(ErrorCode::PaperTooEarly.into());
     };
@@ -197,11 +197,10 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &PackingList) 
     let main = main.unwrap_or(first);
     let main_end = view.legs.iter().rfind(|leg| leg.mode == main.mode).unwrap_or(main);
     let history = timeline::history(workspace, &parse_subject(&view.subject)?)?;
-    let sealed = history.iter().rev().find_map(|record| match &record.payload {
-        Payload::Departed(departed) if !departed.seals.is_empty() => Some(departed.seals.clone()),
-        _ => None,
-    });
-    let mut seals = sealed.unwrap_or_default();
+    let mut seals = tracking::departure_seals(&history).to_vec();
+    if let ([container], [seal]) = (&mut packing.containers[..], &seals[..]) {
+        container.seal.get_or_insert_with(|| seal.clone());
+    }
     seals.retain(|seal| packing.containers.iter().all(|one| one.seal.as_ref() != Some(seal)));
     let mut movements = view.movements.iter();
     let departed = movements.find(|one| one.event == "departed" && one.mode == Some(main.mode));
