@@ -14,7 +14,7 @@ use crate::i18n::{Language, translate};
 use crate::query::events::event::amount_in;
 use crate::query::events::links::{EventDelivery, EventLinks};
 use crate::query::serials::{self, local_part};
-use crate::query::{making, names, shipped_serials};
+use crate::query::{making, names, sales, shipped_serials};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use systems::State;
@@ -145,11 +145,20 @@ impl<'a> Report<'a> {
         }
         let departed = row.transport.and_then(|transport| transport.departed);
         let orders = state.tells.iter().skip(state.held.len());
+        let sheets = orders
+            .clone()
+            .filter_map(|order| sales::order_sheet(self.snapshot.workspace, order).ok());
+        // The letter goes to the consignee, who must not learn another buyer's reference.
+        let references = sheets
+            .filter(|sheet| sheet.view.buyer == state.consignee)
+            .filter_map(|sheet| sheet.terms.reference);
         let shipment = ImpactShipment {
             subject: row.subject,
             number: row.number,
             consignor: names::id_of(&state.consignor),
-            reference: row.reference,
+            reference: row
+                .reference
+                .or_else(|| references.reduce(|all, next| format!("{all}, {next}"))),
             orders: orders.map(number_of).collect(),
             destination: localised_name(&state.destination),
             day: departed.or_else(|| Some(carrier.packed_on.to_string())),
