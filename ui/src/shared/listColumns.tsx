@@ -133,7 +133,8 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
     case "expected":
       if (row.type === "certificate" && name === "due")
         return <time title={row.due ?? undefined}>{f.date(row.due)}</time>;
-      if (row.trade && name === "due") return <time title={row.due ?? undefined}>{f.day(row.due)}</time>;
+      if (row.trade && name === "due")
+        return <time title={row.due ?? row.trade.due}>{f.day(row.due ?? row.trade.due ?? null)}</time>;
       return <time title={row[name] ?? undefined}>{f.time(row[name])}</time>;
     case "date":
       if (row.type === "shipment") return <Departure {...row.trade} />;

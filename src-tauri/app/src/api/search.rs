@@ -131,6 +131,9 @@ pub struct TradeFacts {
     /// The container of an invoice's shipment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub container: Option<String>,
+    /// An order's delivery date, RFC 3339. Its row has it only until the seller has delivered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub due: Option<String>,
     /// The bill of lading of an invoice's shipment.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bill_of_lading: Option<String>,

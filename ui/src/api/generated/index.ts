@@ -17046,6 +17046,10 @@ reference?: string,
  */
 container?: string, 
 /**
+ * An order's delivery date, RFC 3339. Its row has it only until the seller has delivered.
+ */
+due?: string, 
+/**
  * The bill of lading of an invoice's shipment.
  */
 bill_of_lading?: string, };

@@ -12,7 +12,7 @@ use crate::i18n::{self, Language};
 use crate::query::billing::{days, read_invoice};
 use crate::query::lending::loan;
 use crate::query::pending::PendingView;
-use crate::query::{amendment, names, sales};
+use crate::query::{amendment, names, sales, tracking};
 use crate::records::details::DetailsReader;
 use ledger::Subject;
 use serde_json::json;
@@ -200,10 +200,9 @@ impl Reader<'_> {
     /// The lines of the file for a row of the list: one, but for an order one for each of its lines.
     fn lines(&self, row: &Row) -> Result<Vec<FieldValues>> {
         let (subject, facts) = (parse_subject(&row.subject)?, facts::read(self.pending, row));
-        let status = [
-            format!("states.{}.{}", row.r#type, row.status),
-            format!("states.{}", row.status),
-        ];
+        let is_held = row.transport.as_ref().is_some_and(|transport| transport.held);
+        let status = if is_held { "held" } else { &row.status };
+        let status = [format!("states.{}.{status}", row.r#type), format!("states.{status}")];
         let mut line = field_values::collect(vec![
             ("name", self.local(&row.name)),
             ("status", text(message(self.language, status))),
@@ -211,7 +210,7 @@ impl Reader<'_> {
             ("code", row.code.as_ref().and_then(text)),
             ("place", row.place.as_ref().and_then(|place| self.local(place))),
             ("country", row.country.as_ref().and_then(text)),
-            ("due", row.due.as_deref().map(day)),
+            ("due", row.due.as_deref().or(facts.due.as_deref()).map(day)),
             ("owner", self.local(&row.owner)),
             ("at", Some(day(&row.at))),
             ("date", facts.date.map(ImportValue::Day)),
@@ -263,6 +262,9 @@ impl Reader<'_> {
         let Some(plan) = plan_of(&current) else {
             return Ok(Vec::new());
         };
+        if let Some(seals) = text(tracking::departure_seals(&found.records).join(", ")) {
+            line.entry("seal".to_owned()).or_insert(seals);
+        }
         let country = |who: &PartyRef| -> Result<_> { Ok(self.row(&names::subject_of(who))?.country.and_then(text)) };
         let mut entries = vec![
             ("consignor_country", country(&plan.consignor)?),

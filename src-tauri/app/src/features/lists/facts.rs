@@ -148,6 +148,7 @@ fn of_view(pending: &PendingView<'_>, subject: &Subject, row: &Row) -> Result<Tr
                 currency: prices.currency,
             });
             (facts.reference, facts.days_late) = (terms.reference, days_late(pending, row));
+            facts.due = order.delivery.map(|delivery| delivery.by.to_string());
             days::day_of(terms.ordered.unwrap_or(placed.time))
         }
         _ => return Ok(facts),

@@ -201,4 +201,32 @@ fn a_shipment_has_its_orders_reference_and_its_products_gross_mass_and_origin() 
     for part in ["\",,\"Weber\",", "\"SO-1\",\"PO-77\",", ",4,50,"] {
         assert!(shipments.contains(part), "{part} in {shipments}");
     }
+
+    let mut list = query("shipments");
+    (list["call"], list["offset"], list["limit"]) = (json!("list"), json!(0), json!(1));
+    let shipment = call_ok(&app, list)["rows"][0]["subject"].take();
+    let at = json!({ "time": app.workspace().unwrap().clock.now(), "zone": "+08:00" });
+    let place = json!({ "name": "Ningbo", "country": "CN" });
+    let departed = json!({ "shipment": shipment, "place": place, "at": at, "mode": "vessel", "seals": ["CS778120"] });
+    let held =
+        json!({ "shipment": shipment, "place": place, "at": at, "code": "held", "packages": [], "note": "X-ray" });
+    for (kind, body) in [
+        ("logistics.departed.1", departed),
+        ("logistics.exception-raised.1", held),
+    ] {
+        crate::testing::sign(&app, json!({ "kind": kind, "body": body }));
+    }
+    app.workspace().unwrap().node.wait_for_views();
+    let (shipments, orders) = (csv(&app, &query("shipments")), csv(&app, &query("orders")));
+    assert!(
+        shipments.contains("CS778120") && shipments.contains("Held by customs"),
+        "{shipments}"
+    );
+    assert!(orders.contains("2024-04-01"), "{orders}");
+    let product = format!("product:{}:NL-1", app.workspace().unwrap().party());
+    let impact = call_ok(
+        &app,
+        json!({ "call": "recall-impact", "scope": { "subjects": [product] } }),
+    );
+    assert!(impact.to_string().contains(r#""reference":"PO-77""#), "{impact}");
 }
