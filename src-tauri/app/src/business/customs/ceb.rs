@@ -168,7 +168,7 @@ pub(super) fn default_particulars(
         producer: us,
         office: String::new(),
         border: String::new(),
-        leaves: Day::from_time(workspace.clock.now()),
+        leaves: day_in_china(workspace.clock.now()),
         transport: Mode::Rail,
         by_post: None,
         port: String::new(),
@@ -195,7 +195,7 @@ pub(super) fn default_particulars(
     };
     let mut particulars = Particulars {
         at: workspace.clock.now(),
-        leaves: Day::from_time(leaves.unwrap_or_else(|| workspace.clock.now())),
+        leaves: day_in_china(leaves.unwrap_or_else(|| workspace.clock.now())),
         transport: leg.map_or(saved.transport, |leg| leg.mode),
         by_post: None,
         models: declared.map(goods).collect(),
@@ -277,4 +277,19 @@ fn adapt_for_ceb(cargo: &Cargo, mut trade_documents: TradeDocuments) -> Result<T
 /// The unit price, to the five decimals that customs accept.
 fn unit_price(total: Option<Decimal>, quantity: Option<Decimal>) -> Option<Decimal> {
     Some(total?.pro_rata(1.into(), quantity?).rounded(5))
+}
+
+/// Customs counts days in Beijing time, UTC+8.
+fn day_in_china(time: ledger::Time) -> Day {
+    Day::from_time(time.plus_millis(8 * 3_600_000))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn an_early_departure_has_the_day_of_beijing() {
+        let days = ["2026-12-27T15:59:59.999Z", "2026-12-27T22:25:00.000Z"]
+            .map(|time| super::day_in_china(time.parse().unwrap()).to_string());
+        assert_eq!(days, ["2026-12-27", "2026-12-28"]);
+    }
 }
