@@ -130,7 +130,9 @@ mod tests {
             call_error_code(&app, choose(Path::new("backups"))),
             ErrorCode::KeysPathRelative.as_str()
         );
-        call_ok(&app, choose(&target.0));
+        let written = call_ok(&app, choose(&target.0))["written"].take();
+        assert!(written.is_string());
+        assert_eq!(call_ok(&app, json!({ "call": "about" }))["last_backup"], written);
         std::fs::create_dir(target.0.join("ledger-by-hand.sealroad-backup")).unwrap();
         sign(&app, product_payload("P1"));
         let day = |number: i64| workspace.clock.now().plus_millis(number * 86_400_000);

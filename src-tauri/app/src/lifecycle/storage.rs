@@ -55,7 +55,11 @@ fn fsck_report(checked: node::FsckReport, key_faults: Vec<node::FsckFault>) -> F
 /// Version, folder and sizes.
 pub(crate) fn support_info(app: &App) -> Result<About> {
     let mut folder = app.folder.path().to_path_buf();
+    let mut daily_backup = None;
     if let Stage::Ready(workspace) = &*app.stage.read() {
+        daily_backup = crate::core::daily_backup::status(workspace)
+            .ok()
+            .and_then(|status| status.written);
         folder = workspace.sample_path().map_or(folder, Path::to_path_buf);
     }
     let mut sizes = BTreeMap::new();
@@ -77,7 +81,7 @@ pub(crate) fn support_info(app: &App) -> Result<About> {
         version: env!("CARGO_PKG_VERSION").to_owned(),
         folder: app.folder.path().display().to_string(),
         sizes,
-        last_backup,
+        last_backup: last_backup.max(daily_backup),
     })
 }
 
