@@ -11,7 +11,7 @@ import { createQueryClient } from "../api/hooks";
 import { setTransport } from "../api/host";
 import { i18next } from "../app/i18n";
 import { mockTransport, READY_SESSION } from "../test/mock-core";
-import { assembleBody, dateInputInDays, parseInstant } from "./form/assemble";
+import { assembleBody, dateInputInDays, isEdited, parseInstant } from "./form/assemble";
 import { toFormValues } from "./form/fill";
 import { likeliestFirst, PlaceField } from "./form/PlaceField";
 import { DateTimeField } from "./form/pickers";
@@ -44,7 +44,7 @@ afterEach(() => i18next.changeLanguage("en"));
 
 let enteredValues: FormValues = {};
 
-function TestForm(props: { start?: FormValues }) {
+function TestForm(props: { start?: FormValues; isEvent?: boolean }) {
   const [values, setValues] = useState(props.start ?? {});
   enteredValues = values;
   const control = (path: string) => ({
@@ -58,10 +58,18 @@ function TestForm(props: { start?: FormValues }) {
   return (
     <>
       <PlaceField {...control("place")} />
-      <DateTimeField {...control("due")} place={values.place as Place | undefined} />
+      <DateTimeField {...control("due")} place={values.place as Place | undefined} signsOffset={props.isEvent} />
     </>
   );
 }
+
+it("an untouched event time gets the offset of its place, which is no edit", async () => {
+  const start = { place: XIAN, due: { text: "2026-12-27 22:24", zone: "+00:00" } };
+  renderWithProviders(<TestForm start={start} isEvent />);
+  await waitFor(() => expect(enteredValues.due).toEqual({ text: "2026-12-28 06:24", zone: "+08:00" }));
+  expect(isEdited(start, enteredValues)).toBe(false);
+  expect(isEdited(start, { ...start, due: { ...start.due, zone: "+08:00" } })).toBe(true);
+});
 
 describe("the place field", () => {
   it("accepts free text and stores a match under its localised name", async () => {

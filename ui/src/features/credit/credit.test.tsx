@@ -353,7 +353,7 @@ describe("invoice financing", () => {
     expect(screen.queryByText(/^R0 /)).toBeNull();
     await user.click(option);
     expect(screen.getByTestId<HTMLInputElement>("field-invoice").value).toMatch(/^R1 .*45,000/);
-    expect(screen.getByTestId<HTMLInputElement>("field-number").value).toMatch(/^FIN-\d{6}-\d{4}$/);
+    expect(screen.getByTestId<HTMLInputElement>("field-number").value).toMatch(/^FIN-\d{6}-\d{6}$/);
     expect(requestsOf(transport, "list")[0]).toMatchObject({ table: "invoices", by: ME, chip: "owed" });
   });
 

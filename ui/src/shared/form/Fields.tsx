@@ -291,7 +291,7 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
       return <PlaceField {...c} prefers={field.site ? "town" : "port"} />;
     case "when":
     case "time":
-      return <DateTimeField {...c} place={placeOfTime(field.path, props.values)} />;
+      return <DateTimeField {...c} place={placeOfTime(field.path, props.values)} signsOffset={field.type === "when"} />;
     case "who":
     case "party":
       return <PartyField {...c} withKey={field.withKey || field.type === "party"} />;

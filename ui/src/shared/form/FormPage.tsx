@@ -20,7 +20,7 @@ import { parseRoute, type RouteTarget, replaceRoute } from "../route";
 import { useSession } from "../session";
 import { sanctionsWarnings, useSigning } from "../signing";
 import { AttachmentsField } from "./Attachments";
-import { assembleBody, assemblePrivate } from "./assemble";
+import { assembleBody, assemblePrivate, isEdited } from "./assemble";
 import { type Draft, draftMetadata, type PrefillContext, type StoredDraft, useDraft } from "./draft";
 import { Fields, type FieldsProps } from "./Fields";
 import { FormFooter } from "./Footer";
@@ -235,7 +235,7 @@ function useFormInput(props: FormBodyProps) {
   const update = (next: FormValues, files: AttachedFile[]) => {
     setValues(form.deriveValues?.(start, values, next) ?? next);
     setAttached(files);
-    setDirty(true);
+    if (!dirty && (files !== attached || isEdited(values, next))) setDirty(true);
   };
   return { values, attached, draft, assembled, checked, problems, update, markSubmitted: () => setSubmitted(true) };
 }

@@ -26,6 +26,13 @@ export function parseInstant(text: string, zone: string, defaultTime = "00:00:00
   return Number.isNaN(date.getTime()) ? null : date.toISOString();
 }
 
+/** Whether two inputs differ by more than the offsets at which they state their times. */
+export function isEdited(before: FormValues, after: FormValues): boolean {
+  const asInstant = (_key: string, value: { text?: string; zone?: string } | null) =>
+    (value?.text && value.zone && parseInstant(value.text, value.zone)) || value;
+  return JSON.stringify(before, asInstant) !== JSON.stringify(after, asInstant);
+}
+
 /** `2026-11-03 14:02`: the local time at `zone`. */
 function localTimeAt(iso: string, zone: string): string {
   const match = /^([+-])(\d\d):(\d\d)$/.exec(zone);
@@ -40,10 +47,11 @@ export const formatTimeInput = (iso: string, zone: string): string => localiseDa
 export const localMinuteDigits = (): string =>
   localTimeAt(currentTime().toISOString(), utcOffset(new Date())).replace(/\D/g, "");
 
-/** Generates a document number from the local date and minute. Users with their own numbering overwrite it. */
+/** Generates a document number from the local date and time. Users with their own numbering overwrite it. */
 export function generateNumber(prefix: string): string {
   const minute = localMinuteDigits();
-  return `${prefix}-${minute.slice(2, 8)}-${minute.slice(8)}`;
+  const second = currentTime().toISOString().slice(17, 19);
+  return `${prefix}-${minute.slice(2, 8)}-${minute.slice(8)}${second}`;
 }
 
 export function nowInput(): { text: string; zone: string } {

@@ -26,12 +26,17 @@ export function useLocalClock(c: FieldControl): TimeInputState {
   };
   let text = input.text ?? "";
   let zone = (text || mode === "chosen" ? input.zone : undefined) ?? zoneFor(text);
-  // Show a prefilled time as the same instant in the place's zone. The stored value does not change.
+  // Show a prefilled time as the same instant in the place's zone.
   const moment = mode === "untouched" && timeZone && parseDate(text)?.clock && parseInstant(text, zone);
   if (moment) {
     zone = utcOffset(new Date(moment), timeZone);
     text = formatTimeInput(moment, zone);
   }
+  // An event is signed with its offset, from which documents take its day, so it must be the one that is shown.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `c` is new in every render
+  useEffect(() => {
+    if (c.signsOffset && moment && zone !== input.zone) c.set({ text, zone });
+  }, [moment, zone, input.zone]);
   // The place may be chosen after the time was typed.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another zone moves what was typed
   useEffect(() => {

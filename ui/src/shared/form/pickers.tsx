@@ -28,6 +28,8 @@ export interface FieldControl {
   set(value: unknown): void;
   /** For a time: the place whose time zone applies. */
   place?: Place;
+  /** For a time: the record holds its offset, not only the instant. */
+  signsOffset?: boolean;
 }
 
 const UTC_OFFSETS = ["+08:00", "+07:00", "+06:00", "+05:00", "+04:00", "+03:00", "+02:00", "+01:00", "+00:00"];
