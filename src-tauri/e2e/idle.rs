@@ -49,7 +49,6 @@ async fn measures_idle_window_against_empty_window() -> TestResult {
     desktop.close().await?;
     // Reopen the app, as on the next working day.
     let desktop = Desktop::start_production(program, &folder.path().join("desktop")).await?;
-    desktop.click("unlock-open").await?;
     desktop.fill("field-passphrase", "only to try it out").await?;
     desktop.click("unlock").await?;
     desktop.wait_for_count("[data-testid=unlock-open]", 0).await?;

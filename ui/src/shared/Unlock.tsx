@@ -60,12 +60,13 @@ function UnlockForm(props: { onDone(): void }) {
 export function LockedBanner() {
   const { t } = useTranslation();
   const session = useSession();
-  const [open, setOpen] = useState(false);
+  // A member of a network receives nothing while it is locked, so it is asked at once.
+  const [open, setOpen] = useState(session.shared && session.locked);
   if (!session.locked) return null;
   return (
     <div className="sr-locked" role="status" data-testid="locked">
       <IconLock size={16} aria-hidden="true" />
-      <span>{t("locked.line")}</span>
+      <span>{t(session.shared ? "locked.line-network" : "locked.line")}</span>
       <Button size="compact-sm" onClick={() => setOpen(true)} data-testid="unlock-open">
         {t("locked.open")}
       </Button>

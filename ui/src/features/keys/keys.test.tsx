@@ -210,6 +210,12 @@ describe("recovery with the kit", () => {
     expect(window.location.hash).toBe(PAGE_URL);
   });
 
+  it("is offered at once to a locked member of a network, who receives nothing meanwhile", async () => {
+    renderApp({ ...READY_SESSION, stage: "locked", locked: true, shared: true, key: null, key_standing: null }, "#/");
+    expect(await screen.findByTestId("unlock-lost")).toBeInTheDocument();
+    expect(screen.getByTestId("locked")).toHaveTextContent("nothing new arrives");
+  });
+
   it("is offered when locked and requires a new passphrase", async () => {
     const user = userEvent.setup();
     const transport = renderApp(
