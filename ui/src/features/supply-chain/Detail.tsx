@@ -152,6 +152,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
   const { view, names, row } = detail;
   if (view.type === "disclosed") return <DisclosedDetail detail={detail} full={full} />;
   if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
+  const materials = view.type === "lot" ? view.inputs.map((input) => names[input.subject]?.name) : [];
   const isDuplicated = view.type === "item" && view.claims > 1;
   return (
     <DetailPage subject={row.subject}>
@@ -174,7 +175,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
       </DetailTop>
       <SeriesSection subject={row.subject} owner={view.owner} />
       {view.type === "product" && <UsualPackingSection view={view} />}
-      <PassportSection subject={row.subject} owner={view.owner} />
+      <PassportSection subject={row.subject} owner={view.owner} goods={[row.name, ...materials]} />
       {view.type !== "item" && <SightingsSection subject={row.subject} />}
       <ConformitySections detail={detail} />
       <Inspections inspections={view.inspections} names={names} />

@@ -2,11 +2,12 @@
 
 import { Checkbox } from "@mantine/core";
 import { useState } from "react";
-import type { PassportShipment } from "../../api/generated";
+import type { LocalText, PassportShipment } from "../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../components/Blocks";
 import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { ChineseNames } from "../../shared/ChineseNames";
 import { Dialog } from "../../shared/controls";
 import { useLocale } from "../../shared/format";
 import { PublishPassport } from "../../shared/PublishPassport";
@@ -44,7 +45,14 @@ function JourneyChoice({ lot, shipments }: { lot: string; shipments: PassportShi
   );
 }
 
-export function PassportSection({ subject, owner }: { subject: string; owner: string }) {
+interface PassportProps {
+  subject: string;
+  owner: string;
+  /** The names that the passport shows: of the goods and their materials. */
+  goods: Array<LocalText | undefined>;
+}
+
+export function PassportSection({ subject, owner, goods }: PassportProps) {
   const { t, f } = useLocale();
   const isOurs = useSession().party === owner;
   const [dialog, setDialog] = useState<"edit" | "publish" | null>(null);
@@ -89,9 +97,11 @@ export function PassportSection({ subject, owner }: { subject: string; owner: st
           </ButtonRow>
         </WhenUnlocked>
         {file.data && <Hint role="status">{t("passport.file-saved", { name: file.data.name })}</Hint>}
+        {file.data && <ChineseNames goods={goods} />}
         <ErrorBanner error={file.error} />
       </div>
       <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
+        <ChineseNames goods={goods} />
         <PublishPassport subject={subject} />
       </Dialog>
       <Dialog

@@ -5,7 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { PassportStatus, Payload } from "../../api/generated";
 import { kindKeys } from "../../shared/payload";
-import { lotRow, ME, READY_SESSION } from "../../test/mock-core";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
 import { renderApp, requestsOf } from "../../test/render";
 
 const [TEXT, CONTACT] = [
@@ -41,6 +41,16 @@ it("saves texts by language, and renews a site that lacks a recall", async () =>
   expect(await screen.findByTestId("passport-written")).toHaveTextContent("/site to https://lamps.example");
   expect(screen.getByText(/show 404.html for missing pages/)).toBeInTheDocument();
   expect(requestsOf(transport, "passport-publish")).toMatchObject([{ subject: LOT, outdated: true, out: "/site" }]);
+});
+
+it("warns before publishing a material that has only a Chinese name", async () => {
+  const [detail, material] = [lotDetail(LOT), { ...lotRow(1), name: { zh: "铝灯体" } }];
+  if (detail.view.type === "lot")
+    detail.view.inputs = [{ subject: material.subject, quantity: detail.view.made, record: "" }];
+  detail.names = { ...detail.names, [material.subject]: material };
+  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, { passport: () => STATUS, open: () => detail });
+  await userEvent.click(await screen.findByTestId("passport-publish-open"));
+  expect(await screen.findByTestId("chinese-names")).toHaveTextContent("铝灯体");
 });
 
 it("names a publication by its topic", () => {
