@@ -99,7 +99,9 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
         {view.lender && view.standing !== "settled" && (
           <Banner tone="signed" id="pledged" title={t(pledged, { name: name(view.lender) })}>
             {t("orders.pledged-why")}{" "}
-            {view.pledged && <Link href={subjectUrl(view.pledged)}>{t("types.finance")}</Link>}
+            {isBuyer
+              ? t("orders.pledged-account")
+              : view.pledged && <Link href={subjectUrl(view.pledged)}>{t("types.finance")}</Link>}
           </Banner>
         )}
         <Facts

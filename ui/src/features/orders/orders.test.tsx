@@ -366,6 +366,8 @@ describe("invoice page", () => {
     const amount = await screen.findByTestId("invoice-amount");
     await waitFor(() => expect(amount).toHaveTextContent(/1,000.00.*600.00 outstanding/));
     expect(screen.getByTestId("pledged")).toHaveTextContent("pay Harbour Bank, not the seller");
+    expect(screen.getByTestId("pledged")).toHaveTextContent("Ask the lender for its account");
+    expect(within(screen.getByTestId("pledged")).queryByRole("link")).toBeNull();
     await waitFor(() => expect(screen.getByTestId("payments")).toHaveTextContent("Not confirmed yet"));
     expect(await axeViolations()).toEqual([]);
   });
