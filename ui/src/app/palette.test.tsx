@@ -49,11 +49,18 @@ describe("the command palette", () => {
     const session = structuredClone(READY_SESSION);
     session.party_view?.profile.roles.push("authority");
     const { user, transport, type, found } = await openPalette(session);
-    const one = { id: "ab12", number: "D-7", mrn: "24GB1FR25DIMDJF1M4", eori: "DE5102938", firm: "Rhein", row: null };
+    const one = {
+      id: "ab12",
+      number: "DU-4007",
+      mrn: "24GB1FR25DIMDJF1M4",
+      eori: "DE5102938",
+      firm: "Rhein",
+      row: null,
+    };
     transport.overrides.worklist = ({ query }) => ({
-      cases: query.closed && [one.mrn, one.eori].some((number) => number.includes(query.text)) ? [one] : [],
+      cases: query.closed && [one.mrn, one.eori, one.number].some((number) => number.includes(query.text)) ? [one] : [],
     });
-    for (const text of [one.mrn, "1FR25D", "DE 5102938"]) {
+    for (const text of [one.mrn, "1FR25D", "DE 5102938", one.number]) {
       await type(text);
       await waitFor(() => expect(found(), text).toEqual(["ab12"]));
     }

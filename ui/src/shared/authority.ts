@@ -6,8 +6,8 @@ import { useCall } from "../api/hooks";
 import { rolesOf } from "./roles";
 import { useSession } from "./session";
 
-/** An MRN, an EORI number or China's number of a declaration, or a part of one. */
-const CASE_NUMBER = /^(?=.*\d)[a-z\d]{6,19}$/i;
+/** An MRN, an EORI number or the number of a declaration, or a part of one. */
+const CASE_NUMBER = /^(?=.*\d)[a-z\d/-]{6,30}$/i;
 const MAX_HITS = 10;
 /** Searching cases reads all of them, so it waits for a pause in typing. */
 const PAUSE_MILLIS = 300;
