@@ -78,7 +78,11 @@ export function CaseTable({ cases, closed }: { cases: OfficerCase[]; closed: boo
               </th>
               <td>
                 {one.goods}
-                {one.value && <Subline>{f.money(one.value)}</Subline>}
+                {one.value && (
+                  <Subline>
+                    <span className="sr-nowrap">{f.money(one.value)}</span>
+                  </Subline>
+                )}
               </td>
               {!closed && <td className="sr-case-points">{one.points}</td>}
               <td className="sr-case-reasons">
