@@ -85,6 +85,8 @@ export function ReceiveButton({ view }: { view: ShipmentView }) {
   const page = useCall({ call: "receipts", shipment: view.subject }).data;
   const isDone = view.stage === "delivered" && !page?.is_counting && page?.receipts.some((one) => one.party === party);
   const mayBeReturn = "partner" in view.consignor && idOf(view.consignee) === party;
+  const isOurOutbound = view.stage === "packed" && idOf(view.consignor) === party && idOf(view.consignee) !== party;
+  if (isOurOutbound && !page?.is_counting) return null;
   if (isDone || view.stage === "cancelled" || (view.stage === "planned" && !mayBeReturn)) return null;
   const open = () => {
     window.location.hash = countUrl(view.subject);
