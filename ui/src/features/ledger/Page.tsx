@@ -230,7 +230,9 @@ function RecordList({ height, onShowAll }: { height: number | null; onShowAll():
       <RangeFields range={range} set={change} />
       <ErrorBanner error={records.error} />
       {records.isPending && <LoadingSkeleton />}
-      {records.data && total === 0 && <EmptyState>{t("ledger.no-records")}</EmptyState>}
+      {records.data && total === 0 && (
+        <EmptyState>{t(height === null ? "ledger.no-records" : "ledger.none-readable")}</EmptyState>
+      )}
       <PlainList data-testid="records">
         {records.data?.records.map((entry) => (
           <RecordLine key={entry.id} entry={entry} />
