@@ -77,12 +77,15 @@ fn verify_signatures(records: &[Record]) -> Result<(), NodeError> {
 }
 
 fn open_table(path: &Path) -> Result<Connection, NodeError> {
-    open_database(
+    let table = open_database(
         path,
         "bound.db",
         1,
         &["CREATE TABLE bound(number INTEGER PRIMARY KEY, id BLOB NOT NULL UNIQUE, record BLOB NOT NULL)"],
-    )
+    )?;
+    // Fixed, so that tuning the node does not move its baseline.
+    table.pragma_update(None, "cache_size", -65536)?;
+    Ok(table)
 }
 
 fn insert_records(table: &Connection, group: &[Record]) -> Result<(), NodeError> {

@@ -130,6 +130,7 @@ impl ReaderIndex {
     fn open_if_valid(&self, store: &Store) -> Result<Option<OpenIndex>> {
         let connection = open_database(&self.folder.join(FILE), FILE, 1, &[SCHEMA])?;
         connection.pragma_update(None, "synchronous", "NORMAL")?;
+        connection.pragma_update(None, "cache_size", -16384)?;
         let progress: Option<(u32, i64, [u8; 32])> = connection
             .query_first("SELECT version, next, last FROM indexed_to", [], |row| row.try_into())
             .optional()?;

@@ -338,7 +338,12 @@ impl Node {
     }
 
     pub(super) fn return_reader(&self, store: Store) {
-        self.readers.lock().push(store);
+        /// Each holds a copy of the recent hashes, so those that only a burst needed are closed.
+        const MAX_IDLE_READERS: usize = 4;
+        let mut idle = self.readers.lock();
+        if idle.len() < MAX_IDLE_READERS {
+            idle.push(store);
+        }
     }
 
     /// The newest block with a certificate; none before the first.

@@ -81,7 +81,7 @@ impl LocalStore {
             "CREATE TABLE desk(space TEXT NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL, changed INTEGER NOT NULL,
              PRIMARY KEY(space, key))",
         ])?;
-        connection.pragma_update(None, "cache_size", -16384)?;
+        connection.pragma_update(None, "cache_size", -8192)?;
         Ok(Self(Mutex::new(connection), SaveCountdown::default()))
     }
 

@@ -63,6 +63,10 @@ pub const REFETCHED_KEY: &str = "refetched";
 /// (half as many writes), and 16 KiB a twentieth less (more is written with each small change). Existing files retain
 /// their page size.
 const PAGE_BYTES: i64 = 8192;
+/// The page cache of most connections. A node has dozens, each fills over time, and the system caches the files anyway.
+const SMALL_CACHE_KIB: i64 = 2_048;
+/// The page cache of a connection that writes whole blocks, so that one fits.
+const BLOCK_CACHE_KIB: i64 = 32_768;
 /// WAL size, in pages, at which a writer checkpoints automatically.
 const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 
@@ -84,7 +88,7 @@ pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&
     connection.pragma_update(None, "synchronous", "FULL")?;
     flush_drive_cache(&connection)?;
     connection.pragma_update(None, "wal_autocheckpoint", AUTO_CHECKPOINT_PAGES)?;
-    connection.pragma_update(None, "cache_size", -32768)?;
+    connection.pragma_update(None, "cache_size", -SMALL_CACHE_KIB)?;
     // After a disk failure the WAL may have a hole that the OS page cache hides. Checkpointing puts everything readable
     // on disk. A reader may prevent the truncation, which is harmless.
     connection
@@ -125,7 +129,7 @@ pub fn open_reader(path: &Path, file: &'static str, form: i64) -> Result<Connect
     connection.pragma_update(None, "query_only", true)?;
     // Readers leave checkpointing to the writer.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
-    connection.pragma_update(None, "cache_size", -16384)?;
+    connection.pragma_update(None, "cache_size", -SMALL_CACHE_KIB)?;
     enable_stable_plans(&connection)?;
     connection.set_prepared_statement_cache_capacity(64);
     Ok(connection)
@@ -239,6 +243,9 @@ impl Store {
             keys: HashIndex::new("keys", "recent_keys", writes),
         };
         store.light = store.meta(light::TRUSTED_KEY)?.is_some();
+        if writes && !store.light {
+            store.connection.pragma_update(None, "cache_size", -BLOCK_CACHE_KIB)?;
+        }
         Ok(store)
     }
 
@@ -251,10 +258,7 @@ impl Store {
         if !path.exists() {
             return Err(NodeError::NoLedger(folder.to_path_buf()));
         }
-        let connection = open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?;
-        // There is a reader for each busy thread, and every block empties its cache.
-        connection.pragma_update(None, "cache_size", -4096)?;
-        Self::from_connection(connection, false)
+        Self::from_connection(open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?, false)
     }
 
     /// Disables checkpoints on this connection: the WAL may have a hole on disk, and pages checkpointed from after the

@@ -285,10 +285,17 @@ impl Views {
         );
     }
 
+    fn open_for_queries(&self) -> Result<Connection> {
+        let reader = open_reader(&self.folder.join(VIEWS_FILE), VIEWS_FILE, 1)?;
+        // Every keystroke in a table scans the same indexes.
+        reader.pragma_update(None, "cache_size", -16384)?;
+        Ok(reader)
+    }
+
     fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
         let lock = || self.readers.lock();
         let reader = lock().pop();
-        let reader = reader.map_or_else(|| open_reader(&self.folder.join(VIEWS_FILE), VIEWS_FILE, 1), Ok)?;
+        let reader = reader.map_or_else(|| self.open_for_queries(), Ok)?;
         let result = run_query(&reader);
         if let Err(NodeError::Damaged { .. } | NodeError::Database(_)) = &result {
             self.mark_damaged();
