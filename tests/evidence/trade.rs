@@ -67,7 +67,7 @@ const DERIVED_QUERIES: [(&str, &str); 10] = [
            FROM rows ORDER BY subject",
     ),
     ("views.db", "SELECT party, subject FROM parts JOIN rows USING (id) ORDER BY party, subject"),
-    ("views.db", "SELECT subject FROM search JOIN rows ON id = search.rowid WHERE search MATCH '2041 OR cover' ORDER BY subject"),
+    ("views.db", "SELECT subject FROM search JOIN rows ON id = search.rowid WHERE search MATCH '204 041 OR cov ove ver' ORDER BY subject"),
     ("views.db", "SELECT mark, subject FROM marks ORDER BY mark, subject"),
     (
         "views.db",
