@@ -176,7 +176,12 @@ fn open_ledger(folder: &Path) -> Result<Store, Result<String>> {
             Err(NodeError::NoLedger(folder.to_path_buf()))
         });
     }
-    Store::open_read_only(folder).map_err(|error| {
+    let opened = Store::open_read_only(folder).and_then(|store| {
+        // Unlike other readers, this one looks up every record and subject.
+        store.connection.pragma_update(None, "cache_size", -16384)?;
+        Ok(store)
+    });
+    opened.map_err(|error| {
         describe_fault(folder, error).map(|description| format!("{description}: {}", recovery_advice(folder)))
     })
 }
