@@ -49,20 +49,38 @@ pub struct InclusionProof {
 /// Proves the leaf at `index`; `None` if it is out of range.
 #[must_use]
 pub fn prove(leaves: &[Hash], index: usize) -> Option<InclusionProof> {
-    if index >= leaves.len() {
-        return None;
+    Tree::new(leaves.to_vec()).prove(index)
+}
+
+/// All levels of a tree, for proving several leaves without hashing it again.
+#[derive(Clone, Debug, Default)]
+pub struct Tree {
+    /// From the leaves up.
+    levels: Vec<Vec<Hash>>,
+}
+
+impl Tree {
+    /// Hashes the levels above `leaves`.
+    #[must_use]
+    pub fn new(leaves: Vec<Hash>) -> Self {
+        let levels = std::iter::successors(Some(leaves), |level| (level.len() > 1).then(|| level_above(level)));
+        Self {
+            levels: levels.collect(),
+        }
     }
-    let (mut level, mut at, mut path) = (leaves.to_vec(), index, Vec::new());
-    while level.len() > 1 {
-        path.extend(level.get(at ^ 1));
-        level = level_above(&level);
-        at /= 2;
+
+    /// Proves the leaf at `index`; `None` if it is out of range.
+    #[must_use]
+    pub fn prove(&self, index: usize) -> Option<InclusionProof> {
+        let leaves = self.levels.first().filter(|leaves| index < leaves.len())?;
+        let levels = self.levels.iter().enumerate();
+        let siblings = levels.filter_map(|(height, level)| level.get((index >> height) ^ 1));
+        Some(InclusionProof {
+            index: u64::try_from(index).ok()?,
+            count: u64::try_from(leaves.len()).ok()?,
+            path: siblings.copied().collect(),
+        })
     }
-    Some(InclusionProof {
-        index: u64::try_from(index).ok()?,
-        count: u64::try_from(leaves.len()).ok()?,
-        path,
-    })
 }
 
 impl InclusionProof {

@@ -5,7 +5,7 @@ use crate::error::{Halt, NodeError, Result};
 use crate::store::{LEDGER_FILE, Store, StoredRecord, SubjectRow};
 use ledger::evidence::{ShownBlock, ShownRecord, ShownSubject};
 use ledger::light::Certified;
-use ledger::{Evidence, Genesis, Hash, InclusionProof, IndexValue, Opening, State, Subject, merkle};
+use ledger::{Evidence, Genesis, InclusionProof, IndexValue, Opening, State, Subject, merkle};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// More records than this would not fit in the largest evidence file.
@@ -155,20 +155,24 @@ pub fn prove_blocks(store: &Store, head: u64, records: &BTreeMap<u64, StoredReco
         .collect()
 }
 
-/// Builds each record's inclusion proof, reading each block's leaves once.
+/// Builds each record's inclusion proof, hashing each block's tree once.
 pub fn prove_records(store: &Store, records: &BTreeMap<u64, StoredRecord>) -> Result<Vec<ShownRecord>> {
-    let mut leaves: (u64, Vec<Hash>) = (0, Vec::new());
+    let (mut height, mut tree) = (0, merkle::Tree::default());
     records
         .values()
         .map(|stored| {
-            if leaves.0 != stored.height {
+            if height != stored.height {
                 let block = store.read_block_row(stored.height)?;
                 let block = block
                     .ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("block {} is missing", stored.height)))?;
-                leaves = (stored.height, store.leaves(block.first, block.count)?);
+                (height, tree) = (
+                    stored.height,
+                    merkle::Tree::new(store.leaves(block.first, block.count)?),
+                );
             }
             let index = usize::try_from(stored.index).unwrap_or(usize::MAX);
-            let InclusionProof { index, path, .. } = merkle::prove(&leaves.1, index)
+            let InclusionProof { index, path, .. } = tree
+                .prove(index)
                 .ok_or_else(|| NodeError::damaged(LEDGER_FILE, format!("record {index} of block {}", stored.height)))?;
             Ok(ShownRecord {
                 height: stored.height,

@@ -16,7 +16,7 @@ use ledger::light::page::{
     CHANGES, HeadersRequest, HeadersResponse, Hints, Known, Offer, Page, PageRequest, PlacedRecord, Proved, Shown,
     TOUCHED,
 };
-use ledger::{Hash, Party, Subject, Time, merkle};
+use ledger::{Party, Subject, Time, merkle};
 use std::collections::BTreeMap;
 
 /// A response ends at about this many bytes, or at the requester's own limit.
@@ -254,7 +254,7 @@ struct PageBuilder<'a> {
     store: &'a Store,
     head: Certified,
     blocks: BTreeMap<u64, ShownBlock>,
-    leaves: BTreeMap<u64, Vec<Hash>>,
+    trees: BTreeMap<u64, merkle::Tree>,
     places: BTreeMap<u64, usize>,
     records: Vec<PlacedRecord>,
     bytes: usize,
@@ -267,7 +267,7 @@ impl<'a> PageBuilder<'a> {
             store,
             head,
             blocks: BTreeMap::new(),
-            leaves: BTreeMap::new(),
+            trees: BTreeMap::new(),
             places: BTreeMap::new(),
             records: Vec::new(),
             bytes: 0,
@@ -328,15 +328,17 @@ impl<'a> PageBuilder<'a> {
         }
         let stored = self.store.stored_record(number)?;
         let damaged = || NodeError::damaged(crate::store::LEDGER_FILE, format!("record number {number}"));
-        if !self.leaves.contains_key(&stored.height) {
+        if !self.trees.contains_key(&stored.height) {
             let row = self.store.read_block_row(stored.height)?.ok_or_else(damaged)?;
-            self.leaves
-                .insert(stored.height, self.store.leaves(row.first, row.count)?);
+            self.trees.insert(
+                stored.height,
+                merkle::Tree::new(self.store.leaves(row.first, row.count)?),
+            );
             self.add_block(stored.height)?;
         }
         let index = usize::try_from(stored.index).unwrap_or(usize::MAX);
-        let leaves = self.leaves.get(&stored.height).ok_or_else(damaged)?;
-        let proof = merkle::prove(leaves, index).ok_or_else(damaged)?;
+        let tree = self.trees.get(&stored.height).ok_or_else(damaged)?;
+        let proof = tree.prove(index).ok_or_else(damaged)?;
         self.bytes += stored.record.bytes().len() + 70 * proof.path.len();
         self.places.insert(number, self.records.len());
         self.records.push(PlacedRecord {
