@@ -296,8 +296,28 @@ impl LightClient {
         subjects.sort_unstable();
         subjects.dedup();
         subjects.truncate(SUBJECTS);
+        let subjects = self.with_outbox_siblings(store, subjects.into_iter().collect())?;
         let followers = subjects.into_iter();
         followers.map(|subject| self.follower(store, peer, subject)).collect()
+    }
+
+    /// Adds the other subjects of pending records that write one of these. A record leaves the outbox with the first
+    /// subject that shows it, and until the others arrived the user would see them as if it had never been signed.
+    fn with_outbox_siblings(&self, store: &Store, mut subjects: BTreeSet<Subject>) -> Result<BTreeSet<Subject>> {
+        let mut pending = match subjects.len() {
+            1..SUBJECTS => store.pending_records()?,
+            _ => Vec::new(),
+        };
+        let is_shown = |record: &Record, by: &BTreeSet<Subject>| record.subjects().iter().any(|one| by.contains(one));
+        while subjects.len() < SUBJECTS
+            && let Some(at) = pending.iter().position(|record| is_shown(record, &subjects))
+        {
+            let mut siblings = self.watched_subjects(store, &pending.remove(at))?;
+            siblings.retain(|sibling| !subjects.contains(sibling));
+            siblings.truncate(SUBJECTS - subjects.len());
+            subjects.extend(siblings);
+        }
+        Ok(subjects)
     }
 
     fn follower(&self, store: &Store, peer: &PublicKey, subject: Subject) -> Result<Follower> {
@@ -365,22 +385,27 @@ impl LightClient {
     /// On storage errors.
     pub fn watch_outbox(&mut self, store: &Store) -> Result<()> {
         // Follow every subject a record writes; once it is confirmed, any omitted one would be stale.
-        let pending = store.pending_records()?;
-        let written = pending
-            .iter()
-            .flat_map(|record| record.subjects().iter().map(move |subject| (record, subject)));
         let mut subjects = Vec::new();
-        for (record, subject) in written.filter(|(_, subject)| !self.is_foreign_credit_file(subject)) {
-            if subjects.len() == SUBJECTS {
+        for record in store.pending_records()? {
+            subjects.extend(self.watched_subjects(store, &record)?);
+            if subjects.len() >= SUBJECTS {
                 break;
             }
+        }
+        self.follow(store, subjects.into_iter().take(SUBJECTS))
+    }
+
+    /// The subjects of a pending record that are worth asking for.
+    fn watched_subjects(&self, store: &Store, record: &Record) -> Result<Vec<Subject>> {
+        let mut subjects = Vec::new();
+        for subject in record.subjects().iter().filter(|one| !self.is_foreign_credit_file(one)) {
             // A subject that the record creates is withheld until then. For the others a hint says when to ask again.
             let may_appear = subject.owner() == Some(*record.party()) && record.until() >= self.trusted.time();
             if may_appear || store.withheld_mark(subject)?.is_none() {
                 subjects.push(subject.clone());
             }
         }
-        self.follow(store, subjects)
+        Ok(subjects)
     }
 }
 
