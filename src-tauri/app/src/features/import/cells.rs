@@ -97,7 +97,8 @@ impl RowParser<'_> {
             let pieces = vocabulary::parse_unit(unit) == Some(Unit::H87);
             let packages = field == "packages" && unit.chars().all(char::is_alphabetic);
             let volume = field == "volume" && vocabulary::parse_unit(unit) == Some(Unit::MTQ);
-            (unit.is_empty() || packages || volume || (field == "quantity" && pieces)).then_some(1)
+            (unit.is_empty() || packages || volume || (matches!(field, "quantity" | "per_carton") && pieces))
+                .then_some(1)
         })
         .map(|(number, _)| number)
     }

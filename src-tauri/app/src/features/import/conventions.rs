@@ -3,6 +3,7 @@
 
 use super::dates::{self, DateOrder, ParsedDate};
 use super::fields::{self, CellType, Field, SheetKind};
+use super::packing_rows::unit_of_length;
 use super::places::ParsedPlace;
 use super::table::Table;
 use super::values::{self, DecimalMark};
@@ -35,6 +36,8 @@ pub(super) struct Conventions {
     pub(super) mode: Option<Mode>,
     /// Micrograms of the unit in a field's header.
     pub(super) mass_units: BTreeMap<&'static str, i128>,
+    /// Millimetres of the unit in a field's header.
+    pub(super) length_units: BTreeMap<&'static str, i64>,
     /// Fields whose places are UN/LOCODEs.
     pub(super) locode_fields: BTreeSet<&'static str>,
     /// The places read in columns without and with codes.
@@ -43,6 +46,12 @@ pub(super) struct Conventions {
     pub(super) stops: Memo<Option<Vec<String>>>,
     /// Questions about the columns that remain ambiguous.
     pub(super) questions: Vec<ImportQuestion>,
+}
+
+fn length_units(table: &Table, columns: &[Option<&'static Field>]) -> BTreeMap<&'static str, i64> {
+    let headers = columns.iter().zip(&table.headers);
+    let units = headers.filter_map(|(field, header)| Some(((*field)?.name, unit_of_length(header)?)));
+    units.collect()
 }
 
 impl Conventions {
@@ -61,6 +70,7 @@ impl Conventions {
             years: YearInference::new(today),
             mode: questions::chosen_mode(options),
             mass_units: BTreeMap::new(),
+            length_units: length_units(table, columns),
             locode_fields: BTreeSet::new(),
             places: Default::default(),
             stops: Memo::default(),

@@ -2,6 +2,7 @@
 
 use super::check::{ALREADY_EXISTS, CheckedRows};
 use super::existing::ExistingRow;
+use super::packing_rows::CENTIMETRES;
 use super::rows::Remark;
 use super::table::{self, Table};
 use super::{ImportContent, ImportFile};
@@ -90,7 +91,9 @@ pub(super) fn from_cell_remarks(remarks: &[Remark], mapping: &Mapping, language:
     let places: BTreeSet<String> = with_code(PLACE_UNKNOWN).map(|remark| remark.value.clone()).collect();
     let places =
         (!places.is_empty()).then(|| import_note(PLACE_UNKNOWN, &table::join_names(places.into_iter()), language));
-    years.chain(places).collect()
+    let rows = table::join_names(with_code(CENTIMETRES).map(|remark| remark.value.clone()));
+    let sizes = (!rows.is_empty()).then(|| import_note(CENTIMETRES, &rows, language));
+    years.chain(places).chain(sizes).collect()
 }
 
 /// Makes each duplicate-number error name the earlier row with that number.

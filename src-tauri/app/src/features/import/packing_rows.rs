@@ -14,6 +14,13 @@ use systems::shared::goods::Quantity;
 const NET: [&str; 3] = ["net_each", "net", "net_total"];
 const GROSS: [&str; 3] = ["gross_each", "gross", "gross_total"];
 
+/// The note on rows whose dimensions have no unit.
+pub(super) const CENTIMETRES: &str = "import.centimetres";
+
+fn size_text(size: Dimensions) -> String {
+    format!("{} × {} × {} mm", size.length_mm, size.width_mm, size.height_mm)
+}
+
 /// The whole numbers in `No. 1-20`, `A21` or `1~20`.
 fn numbers_in(text: &str) -> Option<Vec<u32>> {
     let runs = text.split(|c: char| !c.is_ascii_digit()).filter(|run| !run.is_empty());
@@ -21,7 +28,7 @@ fn numbers_in(text: &str) -> Option<Vec<u32>> {
 }
 
 /// The millimetres in the unit of length that a text ends with.
-fn unit_of_length(text: &str) -> Option<i64> {
+pub(super) fn unit_of_length(text: &str) -> Option<i64> {
     let last = tokenize(text).pop()?;
     match last.rsplit(|c: char| c.is_ascii_digit()).next()? {
         "mm" | "毫米" => Some(1),
@@ -104,8 +111,9 @@ impl RowParser<'_> {
         Some(i64::try_from(grams).unwrap_or(i64::MAX)).filter(|grams| *grams > 0)
     }
 
-    /// Dimensions in one cell or in three, in centimetres unless the cell or its header names another unit.
-    fn parse_size(&mut self, context: &mut Context<'_>) -> Option<Dimensions> {
+    /// Dimensions in one cell or in three, in centimetres unless the cell or its header names another unit. Calls
+    /// `on_assumed` with the row if neither does.
+    fn parse_size(&mut self, on_assumed: impl FnOnce(&mut Self)) -> Option<Dimensions> {
         let field = ["size", "length"]
             .into_iter()
             .find(|field| self.given_text(field).is_some())?;
@@ -118,10 +126,10 @@ impl RowParser<'_> {
                 .map(|side| Some(self.parse_amount(side, |_| Some(1))?.0))
                 .collect(),
         };
-        let named = unit_of_length(&text).or_else(|| unit_of_length(context.header(field)?));
+        let named = unit_of_length(&text).or_else(|| self.conventions.length_units.get(field).copied());
         let has_other_unit = named.is_none() && text.ends_with(|c: char| !c.is_ascii_digit());
         let unit = named.unwrap_or_else(|| {
-            context.note("import.centimetres", self.line.to_string());
+            on_assumed(self);
             10
         });
         let millimetres = |side: &Option<Decimal>| {
@@ -135,10 +143,16 @@ impl RowParser<'_> {
                 height_mm,
             }),
             _ => {
-                self.add_error(field, &text, "import.bad-size");
+                self.discard_cell(field, &text, "import.bad-size");
                 None
             }
         }
+    }
+
+    /// The size of a product's usual carton, as it is stored.
+    pub(super) fn parse_usual_size(&mut self) -> Option<String> {
+        let size = self.parse_size(|row| row.add_note("size", &row.line.to_string(), CENTIMETRES));
+        size.map(size_text)
     }
 }
 
@@ -165,13 +179,13 @@ pub(super) fn read_row(
         .zip(per_carton.as_ref().map(millionths));
     let count = by_quantity.or(cartons.map(|count| (count.into(), 1)));
     let [net_grams, gross_grams] = [NET, GROSS].map(|fields| row.parse_carton_mass(context, fields, count));
-    let (size, lot) = (row.parse_size(context), row.given_code("lot"));
+    let size = row.parse_size(|row| context.note(CENTIMETRES, row.line.to_string()));
+    let lot = row.given_code("lot");
     let (pallet, container) = (
         row.parse_numbers("pallet", 1).pop(),
         row.parse_containers().into_iter().next(),
     );
     let number = |number: Option<u32>| number.map(|number| ImportValue::Text(number.to_string()));
-    let sides = size.map(|size| format!("{} × {} × {} mm", size.length_mm, size.width_mm, size.height_mm));
     let values = field_values::collect(vec![
         ("carton_from", number(from)),
         ("carton_to", number(to)),
@@ -181,7 +195,7 @@ pub(super) fn read_row(
         ("quantity", quantity.as_ref().map(field_values::quantity_value)),
         ("net_each", field_values::mass_value(net_grams)),
         ("gross_each", field_values::mass_value(gross_grams)),
-        ("size", sides.map(ImportValue::Text)),
+        ("size", size.map(size_text).map(ImportValue::Text)),
         ("lot", lot.clone().map(ImportValue::Text)),
         ("pallet", number(pallet)),
         ("container", container.clone().map(ImportValue::Text)),

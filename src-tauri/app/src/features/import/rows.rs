@@ -506,6 +506,7 @@ impl<'a> RowParser<'a> {
             let value = match field.cell_type {
                 CellType::Text if field.name == "origin" => self.parse_origin(),
                 CellType::Text => self.text(field.name),
+                CellType::Code if field.name == "size" => self.parse_usual_size(),
                 CellType::Code => self.parse_code(field.name),
                 CellType::Number | CellType::Money => self.parse_number(field.name).map(Decimal::to_text),
                 CellType::Mass => self.parse_kilograms(field.name).map(Decimal::to_text),

@@ -30,12 +30,14 @@ fn decimal(quantity: &Quantity) -> Decimal {
 
 /// A row for each product that is open, with its usual packing.
 fn open_rows(workspace: &Workspace, goods: &[GoodsToShip]) -> Result<Vec<PackingRow>> {
+    let pending = PendingView::new(workspace);
     let (reader, mut rows) = (DetailsReader::new(workspace)?, Vec::new());
     for one in goods {
         let Some(open) = one.open.as_ref().filter(|open| open.value > 0) else {
             continue;
         };
         let usual = reader.read::<UsualPacking>(&one.product).ok().flatten();
+        let usual = usual.or_else(|| super::stated::carton(&pending, &one.product));
         let usual = usual.as_ref().filter(|usual| usual.per_carton.unit == one.unit);
         // Less than one usual carton goes into a box of its own, whose mass and size are not known.
         let is_small = usual.is_some_and(|usual| open.millionths() < usual.per_carton.millionths());

@@ -1,11 +1,13 @@
-//! What the import of a product states for its packing: the gross mass of one unit and the country of origin.
+//! What the import of a product states for its packing: its carton, the gross mass of one unit and the country of origin.
 
 use super::rows::Cartons;
+use crate::api::{Dimensions, UsualPacking};
 use crate::query::amendment::private_fields;
 use crate::query::pending::PendingView;
 use ledger::Subject;
 use serde::de::DeserializeOwned;
 use systems::customs::trade_documents::Decimal;
+use systems::shared::goods::Quantity;
 
 fn stated<T: DeserializeOwned>(pending: &PendingView<'_>, product: &Subject, field: &str) -> Option<T> {
     let found = pending.find_with_outbox(product).ok()??;
@@ -25,5 +27,30 @@ pub(super) fn gross_grams(pending: &PendingView<'_>, cartons: &Cartons) -> Optio
         let nanograms = i128::from(quantity.millionths()?) * i128::from(milligrams);
         let grams = i64::try_from((nanograms + 500_000_000) / 1_000_000_000).ok();
         sum.checked_add(grams.filter(|grams| *grams > 0)?)
+    })
+}
+
+/// The product's carton, if the quantity in it is stated.
+pub(super) fn carton(pending: &PendingView<'_>, product: &Subject) -> Option<UsualPacking> {
+    let scaled = |field, digits| {
+        stated::<Decimal>(pending, product, field)?
+            .to_minor(digits)
+            .filter(|n| *n > 0)
+    };
+    Some(UsualPacking {
+        per_carton: Quantity::from_millionths(scaled("per_carton", 6)?, pending.state(product)?.product()?.unit),
+        net_grams: scaled("net_each", 3),
+        gross_grams: scaled("gross_each", 3),
+        size: stated::<String>(pending, product, "size").and_then(|text| dimensions(&text)),
+    })
+}
+
+/// Reads `600 × 400 × 300 mm`.
+fn dimensions(text: &str) -> Option<Dimensions> {
+    let mut sides = text.strip_suffix(" mm")?.split(" × ").map(|side| side.parse().ok());
+    Some(Dimensions {
+        length_mm: sides.next()??,
+        width_mm: sides.next()??,
+        height_mm: sides.next()??,
     })
 }

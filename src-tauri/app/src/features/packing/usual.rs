@@ -1,12 +1,14 @@
-//! The usual packing of a product: remembered from its first packing, and edited on the product.
+//! The usual packing of a product: imported or remembered from its first packing, and edited on the product.
 
 use super::checks::{check_mass, check_size};
 use super::rows::{Cartons, amount};
+use super::stated;
 use crate::api::{SignResult, UsualPacking};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::review::sign_changes;
+use crate::query::pending::PendingView;
 use crate::records::details::{self, Change, DetailsReader};
 use std::collections::BTreeSet;
 use systems::customs::trade_documents::Decimal;
@@ -16,6 +18,7 @@ const MAX_REMEMBERED: usize = 200;
 
 /// The records that remember the first full, unmixed carton of each product that has no usual packing.
 pub(super) fn remember(workspace: &Workspace, cartons: &[Cartons]) -> Result<Vec<Change>> {
+    let pending = PendingView::new(workspace);
     let (reader, mut seen, mut changes) = (DetailsReader::new(workspace)?, BTreeSet::new(), Vec::new());
     for range in cartons.iter().filter(|range| !range.is_remainder) {
         let [(product, each)] = range.contents.as_slice() else {
@@ -23,7 +26,10 @@ pub(super) fn remember(workspace: &Workspace, cartons: &[Cartons]) -> Result<Vec
         };
         // One that has not reached this device is not overwritten.
         let is_unknown = || matches!(reader.read::<UsualPacking>(product), Ok(None));
-        if changes.len() < MAX_REMEMBERED && seen.insert(product) && is_unknown() {
+        // A complete imported one stays in force, so that the next import can change it.
+        let is_complete = |usual: UsualPacking| usual.gross_grams.is_some() && usual.size.is_some();
+        let is_imported = || stated::carton(&pending, product).is_some_and(is_complete);
+        if changes.len() < MAX_REMEMBERED && seen.insert(product) && is_unknown() && !is_imported() {
             let usual = UsualPacking {
                 per_carton: each.clone(),
                 net_grams: range.details.net_grams.first().map(|(_, grams)| *grams),
@@ -38,7 +44,8 @@ pub(super) fn remember(workspace: &Workspace, cartons: &[Cartons]) -> Result<Vec
 
 /// The usual packing of a product, if we have one.
 pub(crate) fn usual(workspace: &Workspace, product: &str) -> Result<Option<UsualPacking>> {
-    details::read(workspace, &parse_subject(product)?)
+    let product = parse_subject(product)?;
+    Ok(details::read(workspace, &product)?.or_else(|| stated::carton(&PendingView::new(workspace), &product)))
 }
 
 /// Replaces the usual packing of a product.

@@ -62,6 +62,10 @@ pub(super) const PRODUCT_FIELDS: &[Field] = &[
     optional("group", Text),
     private_field("gross_kg", Mass),
     private_field("origin", Text),
+    private_field("per_carton", Number),
+    private_field("net_each", Mass),
+    private_field("gross_each", Mass),
+    private_field("size", Code),
 ];
 
 /// The fields of a partner row.

@@ -59,6 +59,9 @@ pub(crate) struct Field {
     pub(crate) private: bool,
 }
 
+/// The fields that products and packing lists have for one carton.
+const CARTON_FIELDS: [&str; 4] = ["per_carton", "net_each", "gross_each", "size"];
+
 const fn optional(name: &'static str, cell_type: CellType) -> Field {
     Field {
         name,
@@ -146,7 +149,14 @@ impl SheetKind {
     /// the columns that are typical of it.
     pub(crate) fn guess(headers: &[String]) -> Self {
         let mut best = Self::products_or_shipments(headers);
-        let mut known = best.guess_mapping(headers).columns.len();
+        // Products may state their usual carton, but only a packing list counts cartons.
+        let packing = Self::Packing.guess_mapping(headers).columns;
+        let counts_cartons = packing
+            .values()
+            .any(|field| field.starts_with("carton") || field == "quantity");
+        let fields = best.guess_mapping(headers).columns.into_values();
+        let is_typical = |field: &String| !(counts_cartons && CARTON_FIELDS.contains(&field.as_str()));
+        let mut known = fields.filter(is_typical).count();
         for sheet in Self::ALL.into_iter().filter(|sheet| sheet.has_documents()) {
             let mapping = sheet.guess_mapping(headers);
             let count = mapping.columns.len();
@@ -245,6 +255,14 @@ mod tests {
         ] {
             assert_eq!(SheetKind::guess(&split_headers(text)), SheetKind::Products, "{text}");
         }
+    }
+
+    #[test]
+    fn carton_columns_make_a_packing_list_only_with_a_count() {
+        let products = "货号|品名|单位|海关编码|装箱数|每箱毛重|外箱尺寸";
+        assert_eq!(SheetKind::guess(&split_headers(products)), SheetKind::Products);
+        let packing = split_headers(&format!("{products}|箱数"));
+        assert_eq!(SheetKind::guess(&packing), SheetKind::Packing);
     }
 
     #[test]

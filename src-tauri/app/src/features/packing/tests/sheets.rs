@@ -1,6 +1,7 @@
 //! Tests how the rows of a packing sheet are read.
 
 use super::{CONTAINER, Factory, column, measures, sea_route, size};
+use crate::features::import::tests::run::{import, preview};
 use serde_json::{Value, json};
 
 fn with_rows(factory: &Factory, input: &Value, rows: Value) -> Value {
@@ -128,4 +129,21 @@ fn preview_names_all_mistakes_and_keeps_its_totals() {
         json!(["containers.0.number", "pallets.count"])
     );
     assert_eq!(preview["list"]["totals"]["packages"], 5);
+}
+
+#[test]
+fn the_cartons_of_an_imported_product_list_prefill_the_sheet() {
+    let factory = Factory::new(0);
+    let sheet = "货号,品名,单位,装箱数,每箱毛重(kg),外箱尺寸\nP1,台灯,个,12个,8.5,60*40*35.5\nP2,壁灯,个,6,4,大箱\n";
+    let done = import(
+        &factory.app,
+        &preview(&factory.app, "list", sheet.as_bytes(), None),
+        json!([]),
+    );
+    assert_eq!(column(&done["report"]["doubtful"], "/code"), json!(["import.bad-size"]));
+    assert!(done["report"]["notes"].to_string().contains("import.centimetres"));
+    let rows = factory.order("SO-1", &[120, 60])["rows"].take();
+    assert_eq!(column(&rows, "/per_carton"), json!(["12", "6"]));
+    assert_eq!(column(&rows, "/gross_grams"), json!([8_500, 4_000]));
+    assert_eq!(column(&rows, "/size"), json!([size(600, 400, 355), null]));
 }
