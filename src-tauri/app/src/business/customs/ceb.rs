@@ -6,7 +6,7 @@ use super::filings::find_filing;
 use super::form_details::apply_details;
 use super::goods::Goods;
 use super::trade_documents::{BorderSide, Cargo, party_details};
-use super::{fob, units};
+use super::{codes, fob, units};
 use crate::api::{CebExport, GeneratedFile};
 use crate::business::pdf_data::subject_number;
 use crate::core::convert::in_language;
@@ -109,6 +109,9 @@ fn build_messages(
         found = units::fill_statutory_quantities(declared, particulars.units.as_deref().unwrap_or_default());
         measures = declared.lines.iter().map(|line| line.measures.clone()).collect();
     }
+    if cargo.details.is_some() {
+        use_units_of_form(&mut trade_documents);
+    }
     let unmeasured = !found.is_empty();
     let trade_documents = adapt_for_ceb(cargo, trade_documents)?;
     let mut documents = Vec::new();
@@ -136,6 +139,24 @@ fn build_messages(
         fob_errors,
         problems,
     })
+}
+
+/// Counts declared and ordered goods in the units that the declaration's form shows.
+fn use_units_of_form(documents: &mut TradeDocuments) {
+    for line in documents
+        .declaration
+        .iter_mut()
+        .flat_map(|declared| &mut declared.lines)
+    {
+        let Some(code) = codes::sales_unit(line, &line.measures) else {
+            continue;
+        };
+        let ordered = documents.orders.iter_mut().flat_map(|order| &mut order.lines);
+        for ordered in ordered.filter(|one| one.item == line.item && one.unit == line.unit) {
+            ordered.unit = Some(code.clone());
+        }
+        line.unit = Some(code);
+    }
 }
 
 /// Saves the particulars as defaults for the next export.

@@ -3,6 +3,7 @@
 //! Source: 进出口货物报关单填制规范 (GACC Announcement No. 18 of 2019) and its tables, as far as docs/limits.md says.
 
 use systems::customs::formats::ceb::known_units;
+use systems::customs::trade_documents::{DeclaredLine, Measure};
 use systems::shared::goods::{Mode, Unit};
 use systems::shared::order_terms::Incoterm;
 use systems::shared::places;
@@ -80,16 +81,18 @@ pub(super) fn unit_name(code: &str) -> String {
         .unwrap_or_else(|| code.to_owned())
 }
 
-/// 成交计量单位 for a sales unit: the statutory unit that equals it, if one does, so that lamps are not 台 and 个 at once.
-pub(super) fn sales_unit(unit: &str, statutory: &[&str]) -> String {
-    let Ok(unit) = serde_json::from_value::<Unit>(unit.into()) else {
-        return unit.to_owned();
-    };
+/// The code of a line's 成交计量单位: the statutory unit that equals its own, if one does, so that lamps are not 台 and 个
+/// at once.
+pub(super) fn sales_unit(line: &DeclaredLine, measures: &[Measure]) -> Option<String> {
+    let unit: Unit = serde_json::from_value(line.unit.as_deref()?.into()).ok()?;
+    // A unit with a factor counts something else than what was sold, even if both are pieces.
+    let same = measures.iter().filter(|measure| measure.quantity == line.quantity);
+    let statutory: Vec<&str> = same.filter_map(|measure| measure.unit.as_deref()).collect();
     let usual: &[&str] = &["007", "025", "006"];
     let equal = || known_units().iter().filter(|known| known.equals == Some(unit));
     let among = |codes: &[&str]| equal().find(|known| codes.contains(&known.code.as_str()));
-    let found = among(statutory).or_else(|| among(usual)).or_else(|| equal().next());
-    found.map(|known| unit_name(&known.code)).unwrap_or_default()
+    let found = among(&statutory).or_else(|| among(usual)).or_else(|| equal().next());
+    found.map(|known| known.code.clone())
 }
 
 /// Whether a text consists of so many digits.

@@ -69,9 +69,7 @@ fn line_item(line: &DeclaredLine, total: Option<Decimal>, cells: &Cells) -> Decl
             unit: codes::unit_name(measure.unit.as_deref()?),
         })
     };
-    // A unit with a factor counts something else than what was sold, even if both are pieces.
-    let same = measures.iter().filter(|measure| measure.quantity == line.quantity);
-    let same: Vec<&str> = same.filter_map(|measure| measure.unit.as_deref()).collect();
+    let unit = codes::sales_unit(line, &measures).map(|code| codes::unit_name(&code));
     DeclarationItem {
         articles: Vec::from_iter(line.item.as_deref().and_then(|item| subject_number(item).ok())),
         code: line.tariff.clone().unwrap_or_default(),
@@ -80,7 +78,7 @@ fn line_item(line: &DeclaredLine, total: Option<Decimal>, cells: &Cells) -> Decl
         statutory: measures.iter().map_while(amount).collect(),
         sold: DeclaredAmount {
             quantity: line.quantity.unwrap_or_default(),
-            unit: codes::sales_unit(line.unit.as_deref().unwrap_or_default(), &same),
+            unit: unit.or_else(|| line.unit.clone()).unwrap_or_default(),
         },
         price: None,
         total,

@@ -380,7 +380,10 @@ fn parcel_is_declared_with_complete_messages() {
     let messages = |filing: &Value| {
         let reply = firm.call(json!({ "call": "ceb-export", "filing": filing, "particulars": null }));
         assert_eq!(reply["problems"], json!([]));
-        String::from_utf8(decode_base64(reply["files"][2]["content"].as_str().unwrap(), "content").unwrap()).unwrap()
+        let bytes = |at: usize| decode_base64(reply["files"][at]["content"].as_str().unwrap(), "content").unwrap();
+        let [order, list] = [0, 2].map(|at| String::from_utf8(bytes(at)).unwrap());
+        assert!(order.contains("unit>001<") && list.contains("unit>001<"));
+        list
     };
     let shipment = parcel("P1");
     let mut input = json!({ "boxes": { "credit-code": CREDIT_CODE, "office": "3101", "exchange": "DXPENT0000012345",
