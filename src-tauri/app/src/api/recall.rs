@@ -189,6 +189,10 @@ pub struct ImpactShipment {
     pub reference: Option<String>,
     /// The numbers of its orders.
     pub orders: Vec<String>,
+    /// The numbers of its containers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub containers: Option<Vec<String>>,
     /// Where its route ends.
     pub destination: LocalText,
     /// The day of its departure, else of its packing.

@@ -90,7 +90,12 @@ fn serials_text(f: &LocaleFormat, line: &ImpactLine) -> String {
 fn lines_table(f: &LocaleFormat, lines: &[ImpactLine]) -> Section {
     let row = |line: &ImpactLine| {
         let shipment = line.shipment.as_ref().map(|one| {
-            let numbers: BTreeSet<&str> = one.orders.iter().chain(&one.reference).map(String::as_str).collect();
+            let numbers = one
+                .orders
+                .iter()
+                .chain(&one.reference)
+                .chain(one.containers.iter().flatten());
+            let numbers: BTreeSet<&str> = numbers.map(String::as_str).collect();
             text(one.number.as_str()).with_line(Style::Muted, Vec::from_iter(numbers).join("\n"))
         });
         let returned = (line.returned.value > 0).then(|| text(quantity_text(f, &line.returned)));

@@ -8189,6 +8189,10 @@ reference: string | null,
  */
 orders: Array<string>, 
 /**
+ * The numbers of its containers.
+ */
+containers?: Array<string>, 
+/**
  * Where its route ends.
  */
 destination: LocalText, 

@@ -51,7 +51,8 @@ fn processing(firm: &Machine, input: Value, number: &str) -> Value {
 
 fn plan(firm: &Machine, number: &str, consignee: &Value) -> String {
     let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Duisburg", "DEDUI"), "mode": "rail" });
-    let plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": consignee, "legs": [leg] });
+    let plan = json!({ "number": number, "consignor": { "party": firm.party }, "consignee": consignee, "legs": [leg],
+        "container": "TBJU3475140" });
     firm.sign("logistics.shipment-planned.1", plan, json!({}));
     firm.subject("shipment", number)
 }
@@ -232,6 +233,7 @@ fn each_customer_gets_a_letter_about_its_own_goods_and_the_report_adds_up() {
         "Hansa",
         "2026/11-A",
         "S-HANSA",
+        "TBJU3475140",
         "320",
         "Stromschlag",
         "Erstattung",

@@ -88,6 +88,7 @@ fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consign
             consignor,
             reference: None,
             orders: Vec::new(),
+            containers: None,
             destination: destination_name(delivery.destination.as_deref()),
             day: Some(node::calendar::day_of_event(&delivery.at).to_string()),
             delivered: None,
@@ -143,7 +144,11 @@ impl<'a> Report<'a> {
         if row.discrepancy.is_some_and(|found| found.shortage) {
             self.gaps.insert((GapCode::Shortage, subject.clone()));
         }
-        let departed = row.transport.and_then(|transport| transport.departed);
+        let (departed, more) = row
+            .transport
+            .map(|one| (one.departed, one.more_containers))
+            .unwrap_or_default();
+        let first = state.container.clone();
         let orders = state.tells.iter().skip(state.held.len());
         let sheets = orders
             .clone()
@@ -160,6 +165,7 @@ impl<'a> Report<'a> {
                 .reference
                 .or_else(|| references.reduce(|all, next| format!("{all}, {next}"))),
             orders: orders.map(number_of).collect(),
+            containers: first.map(|first| [vec![first], more.unwrap_or_default()].concat()),
             destination: localised_name(&state.destination),
             day: departed.or_else(|| Some(carrier.packed_on.to_string())),
             delivered: self.snapshot.delivered_on(subject, state)?.map(|day| day.to_string()),
