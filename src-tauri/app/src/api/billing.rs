@@ -292,6 +292,10 @@ pub struct BillingPage {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub split: Option<InvoiceSplit>,
+    /// Of an invoice: an open request for its financing in which we have a part.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub financing_request: Option<String>,
     /// Of an order or invoice: the account to pay into.
     pub bank: Option<BankNotice>,
 }

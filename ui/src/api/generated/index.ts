@@ -843,6 +843,10 @@ invoices: Array<InvoiceSheet>,
  */
 split?: InvoiceSplit, 
 /**
+ * Of an invoice: an open request for its financing in which we have a part.
+ */
+financing_request?: string, 
+/**
  * Of an order or invoice: the account to pay into.
  */
 bank: BankNotice | null, };

@@ -70,7 +70,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
   const { party } = useSession();
   const isBuyer = idOf(view.buyer) === party;
   const page = useCall({ call: "billing", subject: view.subject }).data;
-  const sheet = page?.invoices[0];
+  const [sheet, request] = [page?.invoices[0], page?.financing_request];
   const money = (amount?: number) =>
     !!amount && sheet?.balance && f.money({ amount, currency: sheet.balance.currency });
   const isOpen = view.standing !== "settled";
@@ -113,6 +113,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
             [t("orders.owes"), !isBuyer && <PartyLink key="b" who={view.buyer} names={names} />],
             [t("orders.payee"), payee !== party && <SubjectLink key="p" id={payee} names={names} />],
             [t("types.order"), <SubjectLink key="o" id={view.order} names={names} />],
+            [t("types.finance"), request && <Link href={subjectUrl(request)}>{t("orders.financing-asked")}</Link>],
             [t("orders.made"), f.zoned(view.made)],
             [t("orders.buyer-says"), view.owed !== null && t(`values.owed.${view.owed ? "yes" : "no"}`)],
           ]}

@@ -283,7 +283,11 @@ impl Firms {
         confirm(buyer, "marketplace.invoice-answered", owed, none());
         let asked = json!({ "number": number, "invoice": invoice, "lenders": [self.bank.party] });
         confirm(seller, "credit.finance-asked", asked, none());
-        seller.subject("finance", number)
+        let request = seller.subject("finance", number);
+        seller.app().workspace().unwrap().node.wait_for_views();
+        let page = seller.call(json!({ "call": "billing", "subject": invoice }));
+        assert_eq!(page["financing_request"], request);
+        request
     }
 
     /// The seller borrows and pays late; the bank declares a default all the same, and withdraws it after a contest.

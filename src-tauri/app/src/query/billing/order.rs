@@ -11,8 +11,9 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::packing::orders_of;
 use crate::query::pending::PendingView;
+use crate::query::rows;
 use crate::query::sales::{prices_and_terms, scheduled_payments};
-use ledger::Hash;
+use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::contracts::records::{ClauseAmount, Condition, Side};
 use systems::marketplace::state::OrderStage;
@@ -151,8 +152,25 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
         order,
         invoices,
         split,
+        financing_request: financing_request(&pending, subject)?,
         bank,
     })
+}
+
+/// An invoice's state learns of its financing only with the pledge.
+fn financing_request(pending: &PendingView<'_>, invoice: &Subject) -> Result<Option<String>> {
+    if type_of(invoice) != "invoice" {
+        return Ok(None);
+    }
+    let open = rows::open(pending.workspace, &["finance"], rows::MAX_ROWS_SCANNED)?.rows;
+    let mut asked = open
+        .into_iter()
+        .filter(|row| row.status == "asked")
+        .map(|row| row.subject);
+    Ok(asked.find(|request| {
+        let state = request.parse().ok().and_then(|request| pending.state(&request));
+        matches!(state.as_deref(), Some(systems::State::Finance(finance)) if finance.invoice == *invoice)
+    }))
 }
 
 fn balance_in<'a>(balances: &'a mut BTreeMap<String, CustomerBalance>, currency: &str) -> &'a mut CustomerBalance {
