@@ -184,7 +184,7 @@ fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell>
         )
     });
     let day = last.and_then(|last| last.at.get(..10)?.parse().ok());
-    vec![
+    let mut cells = vec![
         Cell::Text(case.number.clone()),
         text(case.mrn.as_ref()),
         Cell::Text(case.firm.clone()),
@@ -192,16 +192,16 @@ fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell>
         Cell::Text(case.goods.clone()),
         amount.map_or(Cell::Empty, |amount| Cell::Number(amount.to_string())),
         text(value.map(|value| &value.currency)),
-        if is_open {
-            Cell::Number(case.points.to_string())
-        } else {
-            Cell::Empty
-        },
-        Cell::Text(reasons.join(" ")),
+    ];
+    if is_open {
+        cells.extend([Cell::Number(case.points.to_string()), Cell::Text(reasons.join(" "))]);
+    }
+    cells.extend([
         text(decision.as_ref()),
         day.map_or(Cell::Empty, Cell::Day),
         text(last.map(|last| &last.note)),
-    ]
+    ]);
+    cells
 }
 
 /// All cases that match, as a file.
@@ -213,6 +213,8 @@ pub(crate) fn export(
 ) -> Result<GeneratedFile> {
     let (language, page) = (parse_language(language)?, select(workspace, query)?);
     let columns = "id mrn importer eori goods value currency points reasons decision date note".split(' ');
+    // Closed cases are not assessed.
+    let columns = columns.filter(|name| !(query.closed && matches!(*name, "points" | "reasons")));
     let sheet = Sheet {
         title: translate(language, if query.closed { "risk.closed" } else { "risk.open" }, &[]),
         headers: columns

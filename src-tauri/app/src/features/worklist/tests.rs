@@ -95,6 +95,7 @@ fn table_is_ranked_decided_and_found_again() {
     let export = json!({ "call": "worklist-export", "query": { "closed": true }, "format": "csv", "language": "de" });
     let file = decode_base64(call_ok(&app, export)["content"].as_str().unwrap(), "content").unwrap();
     let file = String::from_utf8(file).unwrap();
+    assert!(file.lines().all(|line| line.split(';').count() == 10), "{file}");
     assert!(
         file.contains(MRN) && file.contains("Überlassen") && !file.contains("risk."),
         "{file}"
