@@ -2,6 +2,7 @@
 
 import { IconDots } from "@tabler/icons-react";
 import { useState } from "react";
+import { useIsAuthority } from "../shared/authority";
 import type { NavEntry } from "../shared/feature";
 import { useLocale } from "../shared/format";
 import { mainPages } from "../shared/roles";
@@ -16,7 +17,10 @@ const named = (names: string[]) => names.flatMap((name) => NAV_ENTRIES.filter((e
 
 /** The entries above More, which have digit shortcuts. */
 export function useMainEntries(): NavEntry[] {
-  return named(["home", ...mainPages(useSession())]).slice(0, SHORTCUT_COUNT);
+  const session = useSession();
+  // A firm may be admitted as an authority without having chosen that role.
+  const customs = useIsAuthority(session.shared) ? ["customs"] : [];
+  return named([...new Set(["home", ...mainPages(session), ...customs])]).slice(0, SHORTCUT_COUNT);
 }
 
 const isAt = (entry: NavEntry, page: string) => page === (entry.path[0] ?? "home") || entry.subpages?.includes(page);

@@ -7,7 +7,7 @@ import type { Row } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Soft } from "../components/Blocks";
 import { GROUP_SEPARATOR, isSeparator } from "../components/scannerInput";
-import { useCasesByNumber } from "../shared/authority";
+import { useMatchingCases } from "../shared/authority";
 import { ErrorBanner, LoadingSkeleton } from "../shared/CallStatus";
 import { ExportDialog } from "../shared/ExportDialog";
 import { displayNumber, joinParts, useLocale } from "../shared/format";
@@ -36,10 +36,10 @@ function nameMatchRank(command: Command, text: string): number {
   return Number(matchesQuery({ termKeys: command.termKeys.filter((word) => !word.startsWith("search.also.")) }, text));
 }
 
-/** An authority's cases by MRN or EORI number, apart from the rows that are `listed` already. */
+/** An authority's matching cases, apart from the rows that are `listed` already. */
 function useCaseHits(text: string, listed: Row[]) {
   const { t } = useLocale();
-  const { cases, isPending } = useCasesByNumber(text);
+  const { cases, isPending } = useMatchingCases(text);
   const others = cases.filter((one) => !listed.some((row) => row.subject === one.id));
   const hits = others.map(
     (one): SearchHit => ({

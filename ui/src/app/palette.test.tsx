@@ -54,13 +54,16 @@ describe("the command palette", () => {
       number: "DU-4007",
       mrn: "24GB1FR25DIMDJF1M4",
       eori: "DE5102938",
-      firm: "Rhein",
+      firm: "Rhein Home",
       row: null,
     };
     transport.overrides.worklist = ({ query }) => ({
-      cases: query.closed && [one.mrn, one.eori, one.number].some((number) => number.includes(query.text)) ? [one] : [],
+      cases:
+        query.closed && [one.mrn, one.eori, one.number, one.firm].some((text) => text.includes(query.text))
+          ? [one]
+          : [],
     });
-    for (const text of [one.mrn, "1FR25D", "DE 5102938", one.number]) {
+    for (const text of [one.mrn, "1FR25D", "DE 5102938", one.firm, one.number]) {
       await type(text);
       await waitFor(() => expect(found(), text).toEqual(["ab12"]));
     }

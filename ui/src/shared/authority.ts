@@ -1,4 +1,4 @@
-// Whether we act as an authority, and the search of an authority's cases by their numbers.
+// Whether we act as an authority, and the search of an authority's cases.
 
 import { useDebouncedValue } from "@mantine/hooks";
 import type { OfficerCase } from "../api/generated";
@@ -6,8 +6,9 @@ import { useCall } from "../api/hooks";
 import { rolesOf } from "./roles";
 import { useSession } from "./session";
 
-/** An MRN, an EORI number or the number of a declaration, or a part of one. */
+/** An MRN, an EORI number or the number of a declaration, or a part of one. It may be typed in groups. */
 const CASE_NUMBER = /^(?=.*\d)[a-z\d/-]{6,30}$/i;
+const MIN_CHARS = 2;
 const MAX_HITS = 10;
 /** Searching cases reads all of them, so it waits for a pause in typing. */
 const PAUSE_MILLIS = 300;
@@ -20,12 +21,13 @@ export function useIsAuthority(enabled = true): boolean {
   return standing === "authority" || rolesOf(session).includes("authority");
 }
 
-/** Our open and closed cases with this MRN or EORI number. Both are sealed, and so not in the search index. */
-export function useCasesByNumber(typed: string): { cases: OfficerCase[]; isPending: boolean } {
-  const wanted = typed.replace(/\s/g, "");
+/** Our open and closed cases that match. Their numbers and importers are sealed, and so not in the search index. */
+export function useMatchingCases(typed: string): { cases: OfficerCase[]; isPending: boolean } {
+  const joined = typed.replace(/\s/g, "");
+  const wanted = CASE_NUMBER.test(joined) ? joined : typed.trim();
   const [text] = useDebouncedValue(wanted, PAUSE_MILLIS);
-  const isNumber = CASE_NUMBER.test(wanted);
-  const applies = useIsAuthority(isNumber) && isNumber;
+  const isLong = wanted.length >= MIN_CHARS;
+  const applies = useIsAuthority(isLong) && isLong;
   const enabled = applies && text === wanted;
   const open = useCall({ call: "worklist", query: { closed: false, text }, limit: MAX_HITS }, { enabled });
   const closed = useCall({ call: "worklist", query: { closed: true, text }, limit: MAX_HITS }, { enabled });
