@@ -42,12 +42,15 @@ export function useShortcuts(keys: ShortcutMap, active = true, wait = MAX_SCAN_G
     if (!active) return;
     let mounted = true;
     const unwatch = watchKeys();
+    let closesDialog = false;
     const press = (event: KeyboardEvent, early: boolean) => {
       const withModifier = event.ctrlKey || event.metaKey;
+      // Noted early, while the dialog still exists. The focus may have left it with a button that vanished.
+      if (early) closesDialog = event.key === "Escape" && document.querySelector('[aria-modal="true"]') !== null;
       // Handle Ctrl shortcuts in the capture phase, because a select field would open on Ctrl+Enter.
       if (withModifier !== early) return;
       if (event.altKey || event.isComposing || event.defaultPrevented) return;
-      if (isHandledByTarget(event, withModifier)) return;
+      if (closesDialog || isHandledByTarget(event, withModifier)) return;
       const name = withModifier ? `ctrl+${event.key.toLowerCase()}` : event.key;
       const act = latest.current[name];
       if (!act) return;

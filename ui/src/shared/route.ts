@@ -48,6 +48,12 @@ export function replaceRoute(parts: string[], query: Record<string, string | nul
   window.dispatchEvent(new HashChangeEvent("hashchange"));
 }
 
+/** Sets one parameter of the current URL; an empty value removes it. */
+export function setQueryParameter(name: string, value: string): void {
+  const { parts, query } = parseRoute(window.location.hash);
+  if ((query.get(name) ?? "") !== value) replaceRoute(parts, { ...Object.fromEntries(query), [name]: value });
+}
+
 export const epcUrl = (id: string): string => routeUrl(["epc", id]);
 /** A search also finds containers that only EPCIS events name; they have a URI in place of a subject. */
 export const subjectUrl = (subject: string): string =>

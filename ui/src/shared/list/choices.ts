@@ -1,10 +1,11 @@
-// What the user has chosen in a list. Chip, period, train and customer are in the URL, so that a link can open a filtered list.
+// What the user has chosen in a list. Text, chip, period, train and customer are in the URL, so that a link or a saved
+// form can open a filtered list.
 
 import { useDebouncedValue, useSessionStorage } from "@mantine/hooks";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import type { ListFilter, ListPeriod, ListQuery, OfferFilter, Table as TableName } from "../../api/generated";
 import { periodOf } from "../ListTools";
-import { replaceRoute, useRoute } from "../route";
+import { replaceRoute, setQueryParameter, useRoute } from "../route";
 
 export interface RowFilter {
   by?: string;
@@ -25,6 +26,7 @@ export interface ListScope {
 }
 
 interface UrlChoices {
+  text?: string;
   chip?: string;
   period?: ListPeriod;
   conveyance?: string;
@@ -48,8 +50,9 @@ export type ListChoices = ReturnType<typeof useListChoices>;
 
 export function useListChoices(scope: ListScope) {
   const route = useRoute();
-  const [text, setText] = useState("");
+  const [text, setText] = useState(route.query.get("text") ?? "");
   const [debouncedText] = useDebouncedValue(text, 150);
+  useEffect(() => setQueryParameter("text", debouncedText), [debouncedText]);
   const [sort, setSort] = useState({ key: scope.sort ?? "at", descending: !scope.sort });
   const [restored, setRestored] = useState(0);
   // Kept for the session, so that a pasted list survives opening a row and coming back.
@@ -75,7 +78,7 @@ export function useListChoices(scope: ListScope) {
   };
   /** Changes the choices in the URL. The side panel closes unless `open` is given. */
   const show = (change: UrlChoices) => {
-    const { period, ...next } = { ...url, ...change };
+    const { period, ...next } = { ...url, text, ...change };
     replaceRoute(scope.path, { ...next, ...period, run: next.run === "" ? UNDATED_RUN : next.run });
   };
   const chooseChip = (chip: string) => show({ chip: chip === defaultChip ? undefined : chip });
@@ -86,7 +89,7 @@ export function useListChoices(scope: ListScope) {
     setText(saved.text);
     setSort({ key: saved.sort, descending: saved.descending });
     setNumbers(numbers ?? NO_NUMBERS);
-    show({ chip: saved.chip, period: saved.period, conveyance, run, party });
+    show({ text: saved.text, chip: saved.chip, period: saved.period, conveyance, run, party });
   };
   return {
     ...{ text, setText, sort, setSort, numbers, setNumbers, query, show, chooseChip, restore },

@@ -56,6 +56,26 @@ it("filters by a pasted column among all shipments and names the numbers not fou
   expect(parseNumbers("TBJU3475140 TBJU4180312，PO 457000")).toEqual(["TBJU3475140", "TBJU4180312", "PO 457000"]);
 });
 
+it("keeps the text filter in the address to which a form returns", async () => {
+  const transport = renderApp(READY_SESSION, "#/goods/lots?text=L");
+  await userEvent.type(await screen.findByTestId("list-filter"), "-7");
+  await waitFor(() => expect(window.location.hash).toBe("#/goods/lots?text=L-7"));
+  expect(requestsOf(transport, "list").at(-1)?.text).toBe("L-7");
+  fireEvent.click(screen.getByTestId("chip-recalled"));
+  expect(window.location.hash).toContain("text=L-7");
+});
+
+it("leaves Escape to an open dialog, also when the focus is outside it", async () => {
+  renderApp(READY_SESSION, "#/goods/lots");
+  fireEvent.click(await tickOf(1));
+  await expectSelected(1);
+  fireEvent.keyDown(document.body, { key: "?" });
+  await screen.findByRole("dialog");
+  fireEvent.keyDown(document.body, { key: "Escape" });
+  await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+  await expectSelected(1);
+});
+
 it("saves a view and restores it with the present month", async () => {
   const query = { table: "lots", text: "", chip: "recalled", sort: "number", descending: false } as const;
   const stored: SavedView = { name: "Recalls", query, columns: ["status"], relative_period: "this-month" };
