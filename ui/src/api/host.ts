@@ -57,7 +57,7 @@ export interface Replies {
   paper: G.ExportReply;
   "paper-options": G.PaperOptions;
   "paper-set": G.GeneratedFile;
-  "transport-paper": G.GeneratedFile;
+  "transport-paper": G.TransportFile;
   "transport-options": G.TransportOptions;
   "report-customers": string[];
   "status-report": G.GeneratedFile;

@@ -92,7 +92,7 @@ function FileOptions({ printer }: { printer: Printer }) {
 }
 
 function Outcome({ printer: { made, make } }: { printer: Printer }) {
-  const { t } = useLocale();
+  const { t, f } = useLocale();
   const paper = made.variables?.paper;
   if (paper && made.error && SETTINGS_ERRORS.includes(made.error.code)) {
     return (
@@ -107,9 +107,11 @@ function Outcome({ printer: { made, make } }: { printer: Printer }) {
     );
   }
   if (!made.data && !made.error) return null;
+  const boxes = (made.data?.incomplete_boxes ?? []).map((box) => t(`waybills.box.${box}`));
   return (
     <div className="sr-paper-result" role="status" data-testid="transport-made">
       {made.data && t("common.saved-as", { name: made.data.name })}
+      {boxes.length > 0 && <Warning>{t("waybills.incomplete", { boxes: f.list(boxes) })}</Warning>}
       <ErrorBanner error={made.error} />
     </div>
   );

@@ -454,7 +454,7 @@ pub enum Call {
         #[ts(optional)]
         language: Option<String>,
     },
-    /// Make one file with a transport document for each of some shipments. Labels get SSCCs. → [`GeneratedFile`]
+    /// Make one file with a transport document for each of some shipments. Labels get SSCCs. → [`TransportFile`]
     TransportPaper(TransportPaperRequest),
     /// List the transport documents of a shipment. → [`TransportOptions`]
     TransportOptions {

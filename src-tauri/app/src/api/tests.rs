@@ -86,7 +86,7 @@ fn render_bindings() -> String {
     visit!(SightingsPage);
     visit!(OpinionsPage, TenderOrder);
     collector.visit::<systems::marketplace::view::PledgeTotals>();
-    visit!(TransportOptions);
+    visit!(TransportOptions, TransportFile);
     visit!(SerialsPage, SerialCheck, ShippedSerialsLine, LabelFile, LabelDrawing);
     // Types of private fields.
     collector.visit::<Prices>();

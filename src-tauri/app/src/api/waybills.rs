@@ -58,6 +58,16 @@ pub struct TransportPaperRequest {
     pub without_sscc: Option<bool>,
 }
 
+/// A file of transport documents.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct TransportFile {
+    /// The file.
+    #[serde(flatten)]
+    pub file: super::GeneratedFile,
+    /// The boxes that at least one of its CMR notes leaves to be completed by hand.
+    pub incomplete_boxes: Vec<u8>,
+}
+
 /// The transport documents of one shipment.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct TransportOptions {

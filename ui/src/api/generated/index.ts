@@ -17112,6 +17112,28 @@ day: string | null, };
 
 export type TrainStep = "depart" | "arrive" | "deliver";
 
+export type TransportFile = { 
+/**
+ * The boxes that at least one of its CMR notes leaves to be completed by hand.
+ */
+incomplete_boxes: Array<number>, 
+/**
+ * Proposed name.
+ */
+name: string, 
+/**
+ * Content, base64; empty when it was written to disk.
+ */
+content: string, 
+/**
+ * Where it was written, if it was.
+ */
+path: string | null, 
+/**
+ * Size in bytes.
+ */
+size: number, };
+
 export type TransportOptions = { 
 /**
  * What can be made now.

@@ -58,6 +58,15 @@ it("asks for the GS1 prefix at the first labels, and then prints them", async ()
   expect(requestsOf(transport, "transport-paper").at(-1)).toMatchObject({ paper: "labels", shipments: [SUBJECT] });
 });
 
+it("names the boxes that a CMR leaves blank", async () => {
+  renderApp(READY_SESSION, subjectUrl(SUBJECT), {
+    ...PAGE,
+    "transport-paper": () => ({ ...FILE, incomplete_boxes: [4, 6] }),
+  });
+  await choose("transport-cmr");
+  expect(await screen.findByTestId("transport-made")).toHaveTextContent("delivery (box 4) and the carrier (box 6)");
+});
+
 it("signs a scanned waybill as soon as it is chosen", async () => {
   const transport = renderApp(READY_SESSION, subjectUrl(SUBJECT), {
     ...PAGE,

@@ -7,7 +7,9 @@ mod tests;
 mod units;
 
 use super::papers::{file_name, letterhead};
-use crate::api::{GeneratedFile, PaperFormat, SignedReceipt, TransportOptions, TransportPaper, TransportPaperRequest};
+use crate::api::{
+    GeneratedFile, PaperFormat, SignedReceipt, TransportFile, TransportOptions, TransportPaper, TransportPaperRequest,
+};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
@@ -145,13 +147,24 @@ fn final_receipt(workspace: &Workspace, waybill: &Waybill) -> Result<Option<Box<
 }
 
 /// One file with the requested document for each shipment.
-pub(crate) fn print(workspace: &Workspace, request: &TransportPaperRequest) -> Result<GeneratedFile> {
-    let (issuer, format) = (
-        issuer(workspace, &request.language)?,
-        request.format.unwrap_or_default(),
-    );
-    let waybills = requested(workspace, request)?;
-    let number = match (waybills.as_slice(), &request.conveyance) {
+pub(crate) fn print(workspace: &Workspace, request: &TransportPaperRequest) -> Result<TransportFile> {
+    let (issuer, waybills) = (issuer(workspace, &request.language)?, requested(workspace, request)?);
+    let notes = waybills.iter().filter(|_| request.paper == TransportPaper::Cmr);
+    let boxes: BTreeSet<u8> = notes.flat_map(|one| issuer.incomplete_cmr_boxes(one)).collect();
+    Ok(TransportFile {
+        file: write_file(workspace, request, &issuer, &waybills)?,
+        incomplete_boxes: boxes.into_iter().collect(),
+    })
+}
+
+fn write_file(
+    workspace: &Workspace,
+    request: &TransportPaperRequest,
+    issuer: &Issuer,
+    waybills: &[Waybill],
+) -> Result<GeneratedFile> {
+    let format = request.format.unwrap_or_default();
+    let number = match (waybills, &request.conveyance) {
         ([one], _) => one.view.number.clone(),
         (_, Some(conveyance)) => conveyance.clone(),
         _ => today(workspace).to_string(),
@@ -163,7 +176,7 @@ pub(crate) fn print(workspace: &Workspace, request: &TransportPaperRequest) -> R
     let documents: Result<Vec<TransportDocument<'_>>> = match request.paper {
         TransportPaper::Cmr => Ok(each.map(TransportDocument::Cmr).collect()),
         TransportPaper::CimSmgs => Ok(each.map(TransportDocument::RailDataSheet).collect()),
-        TransportPaper::Manifest => Ok(vec![TransportDocument::Manifest(&waybills)]),
+        TransportPaper::Manifest => Ok(vec![TransportDocument::Manifest(waybills)]),
         TransportPaper::PalletList => each
             .map(|one| Ok(TransportDocument::PalletList(one, units::pallets(workspace, one)?)))
             .collect(),
@@ -181,7 +194,7 @@ pub(crate) fn print(workspace: &Workspace, request: &TransportPaperRequest) -> R
             Err(error.with("value", "xlsx").with("expected", "pdf"))
         }
         TransportPaper::Labels | TransportPaper::PalletLabels => {
-            let labels = units::labels(workspace, &waybills, request)?;
+            let labels = units::labels(workspace, waybills, request)?;
             let file = issuer.write_labels(&labels, request.stock.unwrap_or_default())?;
             return Ok(GeneratedFile::inline(name("pdf"), &file));
         }

@@ -70,6 +70,20 @@ fn carriage(issuer: &Issuer, waybill: &Waybill) -> [String; 3] {
     ]
 }
 
+impl Issuer {
+    /// The boxes of a note that lack an address, the place of delivery or the carrier.
+    pub(crate) fn incomplete_cmr_boxes(&self, waybill: &Waybill) -> Vec<u8> {
+        let [_, delivery, carrier] = carriage(self, waybill);
+        let boxes = [
+            waybill.consignor.address.is_none().then_some(1),
+            waybill.consignee.address.is_none().then_some(2),
+            delivery.is_empty().then_some(4),
+            carrier.is_empty().then_some(6),
+        ];
+        boxes.into_iter().flatten().collect()
+    }
+}
+
 /// The three originals, or one sheet to edit.
 pub(super) fn copies(issuer: &Issuer, waybill: &Waybill, is_printed: bool) -> Vec<Sheet> {
     match is_printed {
