@@ -16,6 +16,8 @@ interface FormFooterProps {
   resubmits?: string;
   /** Stays in view, for a long form. */
   pinned?: boolean;
+  /** The main button may read "Cancel shipment", beside which "Cancel" would be ambiguous. */
+  changesStatus?: boolean;
   /** The button that signs without a review, where the form has one. */
   save?: { label: string; run(): void };
   onReview(): void;
@@ -44,7 +46,7 @@ export function FormFooter(props: FormFooterProps) {
         {t("forms.review")}
       </Button>
       <QuietButton onClick={() => history.back()} data-testid="leave">
-        {t("forms.leave")}
+        {t(props.changesStatus ? "common.back" : "forms.leave")}
       </QuietButton>
       {mayDiscard && <DiscardButton draft={draft} resubmits={resubmits} onDiscarded={onDiscarded} />}
       <Soft role="status" data-testid="draft-state">

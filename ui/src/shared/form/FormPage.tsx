@@ -305,6 +305,7 @@ function FormBody(props: FormBodyProps) {
         draft={draft}
         mayDiscard={draft.saved !== null || props.draft !== null}
         save={form.routine ? { label: step ? nameOf(step) : t("forms.save"), run: save } : undefined}
+        changesStatus={Boolean(step)}
         onReview={() => submit()}
         resubmits={origin.again}
         onDiscarded={() => replaceRoute(after.parts, after.query)}
