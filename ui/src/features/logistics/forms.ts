@@ -2,7 +2,7 @@
 
 import type { Detail, Place, ShipmentView } from "../../api/generated";
 import { lazyComponent } from "../../shared/feature";
-import { amendmentForm } from "../../shared/form/amendment";
+import { amendmentForm, withPrivateTexts } from "../../shared/form/amendment";
 import { formatTimeInput, nowInput, toTimeInput } from "../../shared/form/assemble";
 import { AT, NUMBER, QUANTITY, REASON } from "../../shared/form/commonFields";
 import { decimalToInput, subtractQuantity } from "../../shared/form/numbers";
@@ -150,6 +150,12 @@ const planForm: Form = {
     ...valuesFromOrder(from),
   }),
 };
+
+const editForm = withPrivateTexts(
+  amendmentForm(planForm, "logistics.shipment-amended"),
+  ["seal", "container_type", "booking", "voyage", "customer", "from_address", "to_address"],
+  (from, path) => shipmentField(from.detail?.timeline ?? [], path),
+);
 
 const packForm: Form = {
   kind: "logistics.packed",
@@ -322,7 +328,7 @@ const confirmationForm: Form = {
 
 export const forms: Form[] = [
   { ...asStandalone(planForm), Page: ShipPage },
-  amendmentForm(planForm, "logistics.shipment-amended"),
+  editForm,
   { ...packForm, Page: ShipPage },
   departureForm,
   arrivalForm,

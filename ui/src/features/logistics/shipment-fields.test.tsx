@@ -61,6 +61,15 @@ describe("an imported shipment", () => {
     expect(form?.start?.({ detail: shipmentDetail(), me: ME } as FormContext).seals).toBe("SL456");
   });
 
+  it("is edited by signing only the private fields that were changed or cleared", () => {
+    const form = forms.find((one) => one.kind === "logistics.shipment-amended");
+    const opened = form?.start?.({ detail: shipmentDetail(), me: ME }) ?? {};
+    expect(opened).toMatchObject({ seal: "SL456", booking: "BK-7" });
+    expect(form?.signedPrivate?.({ seal: "SL456", booking: "BK-7" }, opened)).toEqual({});
+    const edited = { ...opened, seal: " SL9", booking: "" };
+    expect(form?.signedPrivate?.({ seal: "SL9" }, edited)).toEqual({ seal: "SL9", booking: "" });
+  });
+
   it("is late without an agreed date only once its ETA is past", () => {
     expect(latenessOf({ ...ROW, expected: "2020-01-01T00:00:00.000Z" })).toBe("late");
     expect(latenessOf({ ...ROW, expected: "2090-01-01T00:00:00.000Z" })).toBeNull();

@@ -206,7 +206,7 @@ function useAssembledRecord(form: Form, values: FormValues, start: FormContext, 
     const body = { ...result.body, ...form.fixed?.(start, values), ...fixed };
     const privatePart = assemblePrivate(form.private ?? [], values, body);
     const problems = [...result.problems, ...privatePart.problems];
-    const privateBody = { ...privatePart.body, ...hidden };
+    const privateBody = { ...(form.signedPrivate?.(privatePart.body, values) ?? privatePart.body), ...hidden };
     const record = problems.length ? null : { payload: buildPayload(form.kind, body), private: privateBody };
     return { body, privateBody, problems, record };
   }, [form, values, start, fixed, hidden]);

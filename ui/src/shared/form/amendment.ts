@@ -57,3 +57,24 @@ export function amendmentForm(createForm: Form, kind: string): Form {
     },
   };
 }
+
+/** Adds private texts to an amendment. Only changed ones are signed, since each is read from its newest version. */
+export function withPrivateTexts(
+  form: Form,
+  paths: string[],
+  current: (from: FormContext, path: string) => string | undefined,
+): Form {
+  return {
+    ...form,
+    private: paths.map((path) => ({ path, type: "text", optional: true, when: (from) => !newStatus(from) })),
+    start: (from) => {
+      const openedPrivate = Object.fromEntries(paths.map((path) => [path, current(from, path) ?? ""]));
+      return { ...form.start?.(from), ...openedPrivate, openedPrivate };
+    },
+    signedPrivate: (entered, values) => {
+      const opened = (values.openedPrivate ?? {}) as FormValues;
+      const changed = paths.filter((path) => values[path] !== opened[path]);
+      return Object.fromEntries(changed.map((path) => [path, entered[path] ?? ""]));
+    },
+  };
+}

@@ -167,6 +167,8 @@ export interface Form {
   fields: Field[];
   /** Private fields, disclosed only to the record's readers. Their paths must not also occur in `fields`. */
   private?: Field[];
+  /** The private fields to sign, if not all that were entered. */
+  signedPrivate?(entered: Body, values: FormValues): Body;
   /** A second subject that supplies initial values, such as a shipment's order. */
   relatedSubject?(detail: Detail): string | null | undefined;
   /** The initial values, including private fields. */
