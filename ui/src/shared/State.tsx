@@ -266,11 +266,10 @@ interface RowStatesProps {
   brief?: boolean;
   /** For a cell that holds one chip whole: problems come first, and an unconfirmed record is only an icon. */
   problemsFirst?: boolean;
-  place?: string;
 }
 
 /** All status chips of a row. */
-export function RowStates({ row, brief, problemsFirst, place }: RowStatesProps) {
+export function RowStates({ row, brief, problemsFirst }: RowStatesProps) {
   const { f } = useLocale();
   const findings = useProblemChips(row);
   // The row of a subject that is not held has only its number.
@@ -305,7 +304,7 @@ export function RowStates({ row, brief, problemsFirst, place }: RowStatesProps) 
         <StateChip
           state={state}
           subjectType={row.type}
-          place={place ?? (showPlace ? f.localPart(f.local(row.place)) : undefined)}
+          place={showPlace ? f.localPart(f.local(row.place)) : undefined}
           hasProblem={hasProblem}
         />
       )}

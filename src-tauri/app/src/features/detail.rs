@@ -53,6 +53,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         names::refresh_rows(workspace, tables, names.values_mut().chain([&mut row]))?;
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
+    crate::query::tracking::show_reported_places(&pending, std::slice::from_mut(&mut row))?;
     let inherited_recalls = match product {
         Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,
         None => recalls::inherited_recalls(workspace, &subject)?,

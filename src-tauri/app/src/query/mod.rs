@@ -23,6 +23,7 @@ pub(crate) mod numbering;
 mod origins;
 pub(crate) mod packing;
 pub(crate) mod pending;
+pub(crate) mod plan_fields;
 pub(crate) mod recall_cases;
 pub(crate) mod recalls;
 pub(crate) mod receiving;

@@ -81,7 +81,8 @@ impl<'a> PendingView<'a> {
         })
     }
 
-    fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
+    /// The entry of a subject with pending records applied.
+    pub(crate) fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
         // In this order, or a record that is confirmed in between would be in neither.
         let pending = self.pending_entries()?.get(subject).cloned();
         let known = self.workspace.node.entry(subject)?;

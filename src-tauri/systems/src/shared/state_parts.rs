@@ -20,7 +20,8 @@ pub struct StoredPlace {
 
 impl StoredPlace {
     /// Reduces a place to its stored form.
-    pub(crate) fn from_place(place: &Place) -> Self {
+    #[must_use]
+    pub fn from_place(place: &Place) -> Self {
         Self {
             gln: place.gln.clone(),
             locode: place.locode.clone(),

@@ -194,8 +194,6 @@ export function ShipmentDetail({ detail }: DetailProps) {
   const first = view.legs[0];
   const last = view.legs[view.legs.length - 1];
   const delivered = view.movements.find((move) => move.event === "delivered");
-  const newest = view.movements[view.movements.length - 1];
-  const currentPlace = view.stage === "at-place" && newest ? f.town(newest.place) : undefined;
   const recalled = row.recalled || detail.inherited_recalls.length > 0;
   const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
   const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
@@ -204,7 +202,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
     <DetailPage subject={row.subject}>
       <PageHead title={title} subtitle={`${t("types.shipment")} ${row.number}`} />
       <StateRow>
-        <RowStates row={{ ...row, status: view.stage, recalled }} place={currentPlace} />
+        <RowStates row={{ ...row, status: view.stage, recalled }} />
         {view.filings.some((filing) => filing.held) && <StateChip state="held" subjectType="shipment" />}
       </StateRow>
       <Actions

@@ -12,7 +12,8 @@ use crate::i18n::{self, Language};
 use crate::query::billing::{days, read_invoice};
 use crate::query::lending::loan;
 use crate::query::pending::PendingView;
-use crate::query::{amendment, names, sales, tracking};
+use crate::query::plan_fields::PlanFields;
+use crate::query::{amendment, names, sales};
 use crate::records::details::DetailsReader;
 use ledger::Subject;
 use serde_json::json;
@@ -262,7 +263,8 @@ impl Reader<'_> {
         let Some(plan) = plan_of(&current) else {
             return Ok(Vec::new());
         };
-        if let Some(seals) = text(tracking::departure_seals(&found.records).join(", ")) {
+        let fields = PlanFields::read(self.pending.workspace, &found.records)?;
+        if let Some(seals) = text(fields.departure_seals.join(", ")) {
             line.entry("seal".to_owned()).or_insert(seals);
         }
         let country = |who: &PartyRef| -> Result<_> { Ok(self.row(&names::subject_of(who))?.country.and_then(text)) };

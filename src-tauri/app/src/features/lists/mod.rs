@@ -16,6 +16,7 @@ use crate::error::{ErrorCode, Result};
 use crate::query::billing::days;
 use crate::query::lending::figures::mark_answered;
 use crate::query::pending::PendingView;
+use crate::query::tracking::show_reported_places;
 use chrono::{Datelike as _, NaiveDate};
 use node::{RowPage, RowQuery};
 use std::ops::RangeInclusive;
@@ -122,6 +123,7 @@ pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: 
     let pending = PendingView::new(workspace);
     let mut page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
     page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
+    show_reported_places(&pending, &mut page.rows)?;
     let facts = |row: &Row| -> TradeFacts { facts::read(&pending, row) };
     Ok(Rows {
         trade: trade.then(|| page.rows.iter().map(facts).collect()),
@@ -144,6 +146,7 @@ pub(crate) fn export(
     let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS)?;
     page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
+    show_reported_places(&pending, &mut page.rows)?;
     if page.total > MAX_FILE_ROWS {
         return Err(too_long());
     }

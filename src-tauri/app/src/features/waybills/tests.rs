@@ -227,12 +227,13 @@ fn a_status_report_holds_nothing_of_other_customers() {
 }
 
 #[test]
-fn a_status_report_ends_with_what_the_carrier_reported_last() {
+fn the_status_report_and_the_board_show_what_the_carrier_reported_last() {
     let firm = firm_with(CUSTOMERS.as_bytes());
     for (status, town, time, latest) in [
         ("Arrived", "Alashankou", "2026-03-04 21:40", "Arrived: Alashankou"),
         ("Reloaded", "Dostyk", "2026-03-05 14:05", "Transloaded: Dostyk"),
-        ("Customs hold", "Dostyk", "2026-03-06 09:30", "Held: Dostyk"),
+        ("Customs hold", "Brest", "2026-03-10 09:30", "Held: Brest"),
+        ("Arrived", "Duisburg", "2026-03-14 09:30", "Arrived: Duisburg"),
     ] {
         let sheet = format!("Shipment,Status,Location,Date\nS-1,{status},{town},{time}\n");
         import(
@@ -242,7 +243,51 @@ fn a_status_report_ends_with_what_the_carrier_reported_last() {
         );
         let report = json!({ "call": "status-report", "customer": "Weber", "language": "en", "format": "xlsx" });
         assert_shows(&cells(make(&firm, report)), &[latest, time]);
+        firm.app().workspace().unwrap().node.wait_for_views();
+        let list = firm.call(
+            json!({ "call": "list", "table": "shipments", "text": "S-1", "chip": "all",
+            "sort": "number", "descending": false, "offset": 0, "limit": 1 }),
+        );
+        let page = firm.call(json!({ "call": "open", "subject": list["rows"][0]["subject"] }));
+        for row in [&list["rows"][0], &page["row"]] {
+            assert_shows(row["place"]["en"].as_str().unwrap(), &[town]);
+        }
     }
+}
+
+#[test]
+fn a_cmr_names_the_boxes_to_complete_by_hand() {
+    let firm = firm_with(
+        b"Job No,Shipper,Consignee,Mode,POL,POD,Carrier\nS-1,Lux,Weber,Rail,Xi'an,Duisburg,Rail Co\n\
+          S-2,Lux,Weber,Road,Warsaw,Duisburg,Road Co\n",
+    );
+    let boxes = |paper, shipments: &[&str]| firm.call(request(paper, shipments))["incomplete_boxes"].take();
+    assert_eq!(boxes("cmr", &["S-2"]), json!([1, 2]));
+    assert_eq!(boxes("cmr", &["S-1", "S-2"]), json!([1, 2, 4, 6]));
+    assert_eq!(boxes("manifest", &["S-1", "S-2"]), json!([]));
+}
+
+#[test]
+fn a_seal_corrected_after_the_departure_replaces_the_wrong_one() {
+    let sheet = b"Job No,Shipper,Consignee,Mode,POL,POD,Container No,Seal No,Commodity,Pkgs\n\
+        S-1,Lux,Weber,Rail,Xi'an,Duisburg,TBJU3475140,SL111,Lamps,3\n";
+    let firm = firm_with(sheet);
+    let shipment = format!("shipment:{}:S-1", firm.app().workspace().unwrap().party());
+    let page = firm.call(json!({ "call": "open", "subject": shipment }));
+    let departure = json!({ "kind": "logistics.departed.1", "body": { "shipment": shipment, "mode": "rail",
+        "place": page["view"]["legs"][0]["from"], "seals": ["SL111"],
+        "at": { "time": "2026-03-01T00:00:00.000Z", "zone": "+08:00" } } });
+    for (payload, private) in [
+        (&departure, json!({})),
+        (&page["amendment"], json!({ "seal": "SL222" })),
+    ] {
+        let review = firm.call(json!({ "call": "review", "payloads": [payload], "private": [private] }));
+        firm.call(json!({ "call": "sign", "review": review["review"] }));
+    }
+    // The next day's sheet still has the wrong one.
+    import_shipments(firm.app(), sheet);
+    let note = pages(&make(&firm, request("cmr", &["S-1"]))).remove(0);
+    assert!(note.contains("SL222") && !note.contains("SL111"), "{note}");
 }
 
 /// A counter as another computer of the firm signs it.

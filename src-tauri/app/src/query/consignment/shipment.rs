@@ -9,7 +9,8 @@ use crate::error::{ErrorCode, Result};
 use crate::pdf::trade::{Charges, Consignment, TradeLine, Transport};
 use crate::query::billing::days::{day_of, day_of_event};
 use crate::query::pending::PendingView;
-use crate::query::{billing, packing, timeline, tracking};
+use crate::query::plan_fields::PlanFields;
+use crate::query::{billing, packing, timeline};
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
 use systems::shared::goods::{Mode, Quantity};
@@ -187,7 +188,7 @@ fn shares_of(workspace: &Workspace, order: &OrderView, shipment: &Subject) -> Re
     Ok(part.map(|part| part.quantities).unwrap_or_default())
 }
 
-/// Also puts the one seal of a departure on the one container, if that has none.
+/// Also completes the containers from the plan and the departures.
 fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingList) -> Result<Transport> {
     let (Some(first), Some(last)) = (view.legs.first(), view.legs.last()) else {
         return Err(ErrorCode::PaperTooEarly.into());
@@ -197,11 +198,7 @@ fn transport(workspace: &Workspace, view: &ShipmentView, packing: &mut PackingLi
     let main = main.unwrap_or(first);
     let main_end = view.legs.iter().rfind(|leg| leg.mode == main.mode).unwrap_or(main);
     let history = timeline::history(workspace, &parse_subject(&view.subject)?)?;
-    let mut seals = tracking::departure_seals(&history).to_vec();
-    if let ([container], [seal]) = (&mut packing.containers[..], &seals[..]) {
-        container.seal.get_or_insert_with(|| seal.clone());
-    }
-    seals.retain(|seal| packing.containers.iter().all(|one| one.seal.as_ref() != Some(seal)));
+    let seals = PlanFields::read(workspace, &history)?.complete_containers(&mut packing.containers);
     let mut movements = view.movements.iter();
     let departed = movements.find(|one| one.event == "departed" && one.mode == Some(main.mode));
     let packed = view.movements.iter().rfind(|one| one.event == "packed");

@@ -1,0 +1,80 @@
+//! Reads the private fields of a shipment's plan, which imports and edits store with its versions.
+
+use super::timeline::DecodedRecord;
+use crate::api::PackedContainer;
+use crate::core::workspace::Workspace;
+use crate::error::Result;
+use crate::records::private::readable_fields;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::logistics::plan::plan_of;
+
+/// Each field from the newest version that has it.
+#[derive(Default)]
+pub(crate) struct PlanFields {
+    texts: BTreeMap<String, String>,
+    /// Those of the last departure that names any, unless an edit has replaced them.
+    pub(crate) departure_seals: Vec<String>,
+}
+
+impl PlanFields {
+    pub(crate) fn read(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Self> {
+        let mut fields = Self::default();
+        for record in records {
+            match &record.payload {
+                Payload::Departed(departed) if !departed.seals.is_empty() => {
+                    fields.departure_seals.clone_from(&departed.seals);
+                }
+                version if plan_of(version).is_some() => {
+                    let old = fields.list("seal");
+                    let values = readable_fields(workspace, &record.stored.record.id())?.into_iter();
+                    let texts = values.filter_map(|(name, value)| Some((name, value.as_str()?.to_owned())));
+                    fields.texts.extend(texts);
+                    // A departure repeats the plan's seals, so correcting them corrects it too.
+                    fields.departure_seals.retain(|seal| !old.contains(seal));
+                }
+                _ => {}
+            }
+        }
+        Ok(fields)
+    }
+
+    pub(super) fn text(&self, name: &str) -> Option<String> {
+        self.texts.get(name).filter(|text| !text.is_empty()).cloned()
+    }
+
+    /// The values of a field that is listed container by container.
+    fn list(&self, name: &str) -> Vec<String> {
+        let text = self.text(name).unwrap_or_default();
+        let values = text.split([',', ';', '，', '、']).map(str::trim);
+        values.filter(|value| !value.is_empty()).map(str::to_owned).collect()
+    }
+
+    /// A positive decimal times `10^digits`.
+    pub(super) fn scaled(&self, name: &str, digits: usize) -> Option<i64> {
+        let text = self.texts.get(name)?.as_str();
+        let (whole, part) = text.split_once('.').unwrap_or((text, ""));
+        let scaled = format!("{whole}{part:0<digits$.digits$}").parse::<i64>().ok();
+        scaled.filter(|scaled| *scaled > 0)
+    }
+
+    /// Gives containers the types and seals that they lack. Returns the seals that none is known to carry.
+    pub(super) fn complete_containers(&self, containers: &mut [PackedContainer]) -> Vec<String> {
+        let (kinds, mut seals, count) = (self.list("container_type"), self.list("seal"), containers.len());
+        if seals.is_empty() && count == 1 {
+            seals.clone_from(&self.departure_seals);
+        }
+        for (at, container) in containers.iter_mut().enumerate() {
+            let kind = kinds.get(if kinds.len() == 1 { 0 } else { at });
+            let kind = kind.filter(|_| [1, count].contains(&kinds.len()));
+            container.kind = container.kind.take().or(kind.cloned());
+            let seal = seals.get(at).filter(|_| seals.len() == count);
+            container.seal = container.seal.take().or(seal.cloned());
+        }
+        seals.extend_from_slice(&self.departure_seals);
+        seals.sort();
+        seals.dedup();
+        seals.retain(|seal| containers.iter().all(|one| one.seal.as_ref() != Some(seal)));
+        seals
+    }
+}
