@@ -6,7 +6,7 @@ import { Facts } from "../components/Blocks";
 import { useLocale } from "./format";
 import { bodyOf, kindOf } from "./payload";
 import { MemberValue, type SubjectNames } from "./RecordBody";
-import { diffVersions } from "./versions";
+import { diffVersions, type FieldChange } from "./versions";
 import "./changes.css";
 
 /** A route in one line, with the mode and times of each leg. */
@@ -23,7 +23,9 @@ export function AmendmentChanges({
   amendment,
   names,
   previous,
+  privateChanges = [],
 }: {
+  privateChanges?: FieldChange[];
   previous: Payload;
   amendment: Payload;
   names: SubjectNames;
@@ -35,7 +37,8 @@ export function AmendmentChanges({
     if (name === "legs") return <RouteText legs={value as unknown as Leg[]} />;
     return <MemberValue name={name} value={value} names={names} kind={kind} field={undefined} />;
   };
-  const changes = diffVersions(previous, amendment).map(({ path, before, after }): [string, ReactNode] => {
+  const all = [...diffVersions(previous, amendment), ...privateChanges];
+  const changes = all.map(({ path, before, after }): [string, ReactNode] => {
     const name = path.at(-1) ?? "";
     return [
       t([`fields.${path.join(".")}`, `fields.${name}`]),

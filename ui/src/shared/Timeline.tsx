@@ -14,7 +14,8 @@ import { bodyOf, kindOf } from "./payload";
 import { RecordBody, type SubjectNames } from "./RecordBody";
 import { recordUrl } from "./route";
 import { RecordStateChip, SourceCount, StateChip } from "./State";
-import { isAmendment, previousVersions, titleKey } from "./versions";
+import { changedShipmentFields } from "./shipmentFields";
+import { type FieldChange, isAmendment, previousVersions, titleKey } from "./versions";
 
 /** Boolean members that carry an answer's yes or no. */
 const ANSWER_MEMBERS = ["owed", "agreed", "came"];
@@ -58,6 +59,7 @@ export function ClockGap(props: { entry: TimelineEntry }) {
 function TimelineItem({
   entry,
   previous,
+  privateChanges,
   awaited,
   names,
 }: {
@@ -65,6 +67,7 @@ function TimelineItem({
   names: SubjectNames;
   awaited: boolean;
   previous?: Payload;
+  privateChanges?: FieldChange[];
 }) {
   const { t, f } = useLocale();
   const [open, setOpen] = useState(false);
@@ -101,7 +104,7 @@ function TimelineItem({
         {summariseEntry(entry, f, t) && ` · ${summariseEntry(entry, f, t)}`}
       </div>
       <ClockGap entry={entry} />
-      {previous && <AmendmentChanges previous={previous} amendment={entry.payload} names={names} />}
+      {previous && <AmendmentChanges {...{ previous, privateChanges, names }} amendment={entry.payload} />}
       {open && (
         <div className="sr-entry-more">
           <RecordBody payload={entry.payload} names={names} />
@@ -213,6 +216,7 @@ export function Timeline({
               names={names}
               awaited={isAwaited(newest)}
               previous={previous.get(newest.id)}
+              privateChanges={changedShipmentFields(entries, newest)}
             />
           );
         })}

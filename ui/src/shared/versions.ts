@@ -12,7 +12,7 @@ const AMENDED_BY: Record<string, string> = {
 
 export const isAmendment = (payload: Payload): boolean => Object.values(AMENDED_BY).includes(kindOf(payload));
 
-const detailsOf = (payload: Payload): Body =>
+export const detailsOf = (payload: Payload): Body =>
   isAmendment(payload) ? (bodyOf(payload).details as Body) : bodyOf(payload);
 const statusOf = (payload: Payload): string => String(bodyOf(payload).lifecycle ?? "active");
 

@@ -11,7 +11,7 @@ import { idOf } from "../../shared/format";
 import { countPackages } from "../../shared/packageRanges";
 import { bodyOf, kindOf, viewOf } from "../../shared/payload";
 import type { RouteTarget } from "../../shared/route";
-import { shipmentField } from "../../shared/shipmentFields";
+import { EDITABLE_FIELDS, shipmentField } from "../../shared/shipmentFields";
 
 const ShipPage = lazyComponent(async () => (await import("./packing/ShipPage")).ShipPage);
 
@@ -153,7 +153,7 @@ const planForm: Form = {
 
 const editForm = withPrivateTexts(
   amendmentForm(planForm, "logistics.shipment-amended"),
-  ["seal", "container_type", "booking", "voyage", "customer", "from_address", "to_address"],
+  EDITABLE_FIELDS,
   (from, path) => shipmentField(from.detail?.timeline ?? [], path),
 );
 

@@ -49,6 +49,7 @@ describe("an imported shipment", () => {
     renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
     const top = (await screen.findByTestId(`detail-${SUBJECT}`)).querySelector(".sr-detail-top");
     expect(top).toHaveTextContent(/Seal number\s*SL456\s*Booking number\s*BK-7/);
+    expect(screen.getAllByTestId("changes").map((one) => one.textContent)).toEqual(["", "Seal numberSL123SL456"]);
     const entry = screen.getByTestId("entry-logistics.shipment-planned");
     await userEvent.click(within(entry).getAllByRole("button")[0] as HTMLElement);
     expect(await within(entry).findByTestId("confided")).toHaveTextContent(
