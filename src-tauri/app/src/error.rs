@@ -86,6 +86,7 @@ error_codes! {
     BulkCancelled = "bulk.cancelled",
     BulkDelivered = "bulk.delivered",
     BulkElsewhere = "bulk.elsewhere",
+    BulkHeld = "bulk.held",
     BulkNoCargo = "bulk.no-cargo",
     BulkNotArrived = "bulk.not-arrived",
     BulkNotDeparted = "bulk.not-departed",

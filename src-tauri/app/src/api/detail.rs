@@ -18,6 +18,10 @@ use ts_rs::TS;
 pub struct Detail {
     /// Its table row.
     pub row: Row,
+    /// Where a shipment was last reported, if that is not where it last moved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub reported_place: Option<systems::shared::goods::Place>,
     /// Its type-specific view.
     pub view: View,
     /// Its records, oldest first.

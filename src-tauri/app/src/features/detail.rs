@@ -8,6 +8,7 @@ use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::pending::{PendingSubject, PendingView};
+use crate::query::positions::Positions;
 use crate::query::views::build_view;
 use crate::query::{disclosed, names, recalls, timeline};
 use crate::records::private;
@@ -53,7 +54,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         names::refresh_rows(workspace, tables, names.values_mut().chain([&mut row]))?;
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
-    crate::query::tracking::show_reported_places(&pending, std::slice::from_mut(&mut row))?;
+    let position = Positions::new(&pending)?.update(&mut row);
     let inherited_recalls = match product {
         Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,
         None => recalls::inherited_recalls(workspace, &subject)?,
@@ -65,6 +66,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     let grants = business::grants::grants_of_subject(workspace, &subject, pending.outbox()?)?;
     Ok(Detail {
         row,
+        reported_place: position.map(|position| position.place),
         names,
         actions: allowed_actions(workspace, &subject, &view, &entry.state),
         owed: business::pending_actions(&view)
@@ -101,6 +103,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         names: names::mentioned_rows(workspace, &[mentioned])?,
         actions: actions.into_iter().map(action_reply).collect(),
         owed: Vec::new(),
+        reported_place: None,
         grants: None,
         withheld: None,
         inherited_recalls,

@@ -24,6 +24,7 @@ mod origins;
 pub(crate) mod packing;
 pub(crate) mod pending;
 pub(crate) mod plan_fields;
+pub(crate) mod positions;
 pub(crate) mod recall_cases;
 pub(crate) mod recalls;
 pub(crate) mod receiving;

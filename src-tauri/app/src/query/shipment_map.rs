@@ -1,6 +1,7 @@
 //! Reads where our open shipments are and which stops lie ahead of them.
 
 use super::pending::PendingView;
+use super::positions::Positions;
 use crate::api::{MappedShipment, MappedStop, PlaceList, ShipmentMap, View};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
@@ -37,13 +38,14 @@ impl PlaceIndex {
     }
 }
 
-fn place_shipment(row: Row, view: &ShipmentView, index: &mut PlaceIndex) -> MappedShipment {
+fn place_shipment(row: Row, view: &ShipmentView, reported: Option<u32>, index: &mut PlaceIndex) -> MappedShipment {
     let moves = view.movements.iter().filter(|one| one.event != "packed");
     let moves: Vec<_> = moves
         .filter_map(|one| Some((index.index_of(&one.place)?, one)))
         .collect();
     let stops: Vec<Option<u32>> = view.legs.iter().map(|leg| index.index_of(&leg.to)).collect();
-    let is_reached = |stop: &Option<u32>| moves.iter().any(|(place, _)| Some(*place) == *stop);
+    let reached: Vec<u32> = moves.iter().map(|(place, _)| *place).chain(reported).collect();
+    let is_reached = |stop: &Option<u32>| stop.is_some_and(|stop| reached.contains(&stop));
     let next = stops.iter().rposition(is_reached).map_or(0, |last| last + 1);
     let ahead = view.legs.iter().zip(&stops).enumerate().skip(next);
     let ahead = ahead.filter_map(|(n, (leg, stop))| {
@@ -57,11 +59,12 @@ fn place_shipment(row: Row, view: &ShipmentView, index: &mut PlaceIndex) -> Mapp
             },
         })
     });
-    let last = moves.last();
+    let last = moves.last().filter(|_| reported.is_none());
     let departure = last.filter(|(_, one)| one.event == "departed" && row.status == "under-way");
     MappedShipment {
-        at: last
-            .map(|(place, _)| *place)
+        at: reached
+            .last()
+            .copied()
             .or_else(|| index.index_of(&view.legs.first()?.from)),
         ahead: ahead.collect(),
         departed: departure.map(|(_, one)| one.at.time.to_string()),
@@ -86,9 +89,11 @@ pub(crate) fn read(workspace: &Workspace, text: &str) -> Result<ShipmentMap> {
     // A delivered shipment counts as open business while it has a discrepancy.
     let delivered = page.chips.get("delivered").copied().unwrap_or(0);
     let (pending, mut index, mut shipments) = (PendingView::new(workspace), PlaceIndex::default(), Vec::new());
-    for row in page.rows.into_iter().filter(|row| row.status != "delivered") {
+    let positions = Positions::new(&pending)?;
+    for mut row in page.rows.into_iter().filter(|row| row.status != "delivered") {
         if let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? {
-            shipments.push(place_shipment(row, &view, &mut index));
+            let reported = positions.update(&mut row).and_then(|one| index.index_of(&one.place));
+            shipments.push(place_shipment(row, &view, reported, &mut index));
         }
     }
     Ok(ShipmentMap {

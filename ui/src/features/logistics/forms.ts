@@ -205,13 +205,14 @@ const departureForm: Form = {
     { path: "seals", type: "texts", optional: true },
   ],
   start: (from) => ({
-    place: lastPlace(shipmentOf(from)),
+    place: from.detail?.reported_place ?? lastPlace(shipmentOf(from)),
     at: nowInput(),
     mode: nextLeg(shipmentOf(from))?.mode ?? "rail",
     conveyance: shipmentOf(from)?.plan?.conveyance,
     seals: shipmentField(from.detail?.timeline ?? [], "seal"),
   }),
-  fixed: shipmentRef,
+  // No arrival precedes a departure from where the carrier has only reported a status.
+  fixed: (from) => ({ ...shipmentRef(from), ...(from.detail?.reported_place && { reported: true }) }),
 };
 
 const arrivalForm: Form = {

@@ -62,6 +62,13 @@ describe("an imported shipment", () => {
     expect(form?.start?.({ detail: shipmentDetail(), me: ME } as FormContext).seals).toBe("SL456");
   });
 
+  it("departs from where it was last reported", () => {
+    const form = forms.find((one) => one.kind === "logistics.departed");
+    const from = { detail: { ...shipmentDetail(), reported_place: { name: "Dostyk" } }, me: ME };
+    expect(form?.start?.(from).place).toEqual({ name: "Dostyk" });
+    expect(form?.fixed?.(from, {})).toEqual({ shipment: SUBJECT, reported: true });
+  });
+
   it("is edited by signing only the private fields that were changed or cleared", () => {
     const form = forms.find((one) => one.kind === "logistics.shipment-amended");
     const opened = form?.start?.({ detail: shipmentDetail(), me: ME }) ?? {};

@@ -10,6 +10,7 @@ use crate::error::Result;
 use crate::pdf::values;
 use crate::query::eta::{self, History};
 use crate::query::pending::PendingView;
+use crate::query::positions::Positions;
 use crate::query::rows;
 use ledger::{Subject, Time};
 use std::collections::BTreeMap;
@@ -22,9 +23,10 @@ const MAX_SHIPMENTS: u32 = 1_000;
 /// Adds long stays at borders, delays that only the estimate shows, and deadlines that are about to be missed.
 pub(crate) fn add_home_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
     let (pending, mut open) = (PendingView::new(workspace), Vec::new());
-    for row in rows::open(workspace, &["shipment"], MAX_SHIPMENTS)?.rows {
+    let positions = Positions::new(&pending)?;
+    for mut row in rows::open(workspace, &["shipment"], MAX_SHIPMENTS)?.rows {
         let journey = eta::journey_of_row(&pending, &row)?.filter(|journey| journey.arrived.is_none());
-        open.extend(journey.map(|journey| (row, journey)));
+        open.extend(journey.map(|journey| (journey.at_position(positions.update(&mut row)), row, journey)));
     }
     if open.is_empty() {
         return Ok(());
@@ -33,8 +35,8 @@ pub(crate) fn add_home_entries(workspace: &Workspace, now: Time, home: &mut Home
     let mut waiting: BTreeMap<Option<String>, Vec<(DwellAlert, &Row)>> = BTreeMap::new();
     let mut at_risk: BTreeMap<String, (ContractAtRisk, &Row)> = BTreeMap::new();
     let mut late: BTreeMap<(&str, &str), Vec<(Time, &Row)>> = BTreeMap::new();
-    for (row, journey) in &open {
-        if let Some(alert) = eta::dwell_alert(journey, &history, now) {
+    for (present, row, journey) in &open {
+        if let Some(alert) = eta::dwell_alert(present, &history, now) {
             let station = row.place.as_ref().and_then(|place| place.en.clone());
             waiting.entry(station).or_default().push((alert, row));
         }

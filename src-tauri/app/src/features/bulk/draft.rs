@@ -8,6 +8,7 @@ use crate::api::{BulkDraft, TrainRun};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::pending::PendingView;
+use crate::query::positions::Positions;
 use std::collections::BTreeMap;
 use systems::logistics::view::Stage;
 use systems::shared::goods::Place;
@@ -31,10 +32,12 @@ pub(crate) fn draft(
     if let Some(train) = train {
         shipments.extend(shipments_of(workspace, train)?);
     }
-    let found = PendingView::new(workspace).find_shipments(&parse_shipments(&shipments)?)?;
+    let pending = PendingView::new(workspace);
+    let positions = Positions::new(&pending)?;
+    let found = pending.find_shipments(&parse_shipments(&shipments)?)?;
     let all = found
         .into_iter()
-        .filter_map(|(subject, found)| Shipment::new(&subject, found));
+        .filter_map(|(subject, found)| Shipment::new(&subject, found, &positions));
     let open: Vec<Shipment> = all.filter(|shipment| shipment.require_open().is_ok()).collect();
     let mut stops: Vec<Place> = Vec::new();
     for stop in open.iter().flat_map(Shipment::stops_ahead) {
@@ -44,12 +47,12 @@ pub(crate) fn draft(
     }
     let travelling = || open.iter().filter(|shipment| !shipment.is_at_destination());
     let is_under_way = |shipment: &&Shipment| shipment.view.stage == Stage::UnderWay;
-    let waiting = travelling().filter(|shipment| !is_under_way(shipment));
+    let waiting = travelling().filter(|shipment| !is_under_way(shipment) || shipment.reported_at.is_some());
     let conveyance = open.first().and_then(Shipment::conveyance);
     let is_shared = open.iter().all(|shipment| shipment.conveyance() == conveyance);
     Ok(BulkDraft {
         shipments,
-        departs_from: most_common(waiting.map(Shipment::place)),
+        departs_from: most_common(waiting.map(Shipment::present_place)),
         arrives_at: most_common(travelling().filter(is_under_way).map(|shipment| &shipment.leg.to)),
         destination: most_common(open.iter().map(|shipment| &shipment.destination)),
         conveyance: conveyance.filter(|_| is_shared).cloned(),

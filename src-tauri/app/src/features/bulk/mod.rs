@@ -21,6 +21,7 @@ use crate::features::sealed;
 use crate::query::eta::contracts_at_risk;
 use crate::query::names;
 use crate::query::pending::PendingView;
+use crate::query::positions::Positions;
 use crate::records::compose::Composer;
 use crate::records::submit::{sign_all, submit_with_timeout};
 use ledger::{Record, Subject, Time};
@@ -135,7 +136,7 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
     let subjects = parse_shipments(&input.shipments)?;
     check_action(&input.action)?;
     let (identity, pending) = (workspace.identity(), PendingView::new(workspace));
-    let mut found = pending.find_shipments(&subjects)?;
+    let (mut found, positions) = (pending.find_shipments(&subjects)?, Positions::new(&pending)?);
     let (mut composer, mut consignees) = (Composer::new(workspace), BTreeMap::new());
     let (mut lines, mut owners, mut drafts, mut content) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for (index, subject) in subjects.iter().enumerate() {
@@ -144,7 +145,10 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
             number: systems::view::Row::from_subject(subject).number,
             ..BulkLine::default()
         };
-        let Some(shipment) = found.remove(subject).and_then(|found| Shipment::new(subject, found)) else {
+        let Some(shipment) = found
+            .remove(subject)
+            .and_then(|found| Shipment::new(subject, found, &positions))
+        else {
             line.passed_over = Some(ErrorCode::UnknownSubject.with("value", &line.number));
             lines.push(line);
             continue;

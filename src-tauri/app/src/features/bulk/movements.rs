@@ -34,6 +34,11 @@ fn place_or(shipment: &Shipment, given: Option<&Place>, usual: &Place) -> Place 
     given.map_or_else(|| usual.clone(), |given| shipment.own_spelling(&resolve(given)))
 }
 
+/// A departure from such a place has no arrival before it, so it is signed as reported.
+fn is_reported_at(shipment: &Shipment, place: &Place) -> bool {
+    shipment.reported_at.as_ref().is_some_and(|at| is_same_place(at, place))
+}
+
 /// Refuses a repeat, which the rules would take from a carrier, and a stage that only a reported movement may skip.
 fn require_new(shipment: &Shipment, event: &str, place: &Place, movement: &BulkMovement) -> Result<()> {
     let mut same = shipment.view.movements.iter().filter(|known| known.event == event);
@@ -43,9 +48,11 @@ fn require_new(shipment: &Shipment, event: &str, place: &Place, movement: &BulkM
     match (event, shipment.view.stage) {
         (_, Stage::Planned) => Err(ErrorCode::BulkNoCargo.into()),
         _ if movement.reported == Some(true) => Ok(()),
+        ("departed", _) if shipment.is_held() => Err(ErrorCode::BulkHeld.into()),
+        ("departed", _) if is_reported_at(shipment, place) => Ok(()),
         ("departed", Stage::UnderWay) => Err(ErrorCode::BulkUnderWay.into()),
         ("departed", _) if !is_same_place(shipment.place(), place) => {
-            Err(ErrorCode::BulkElsewhere.with("place", &shipment.place().name))
+            Err(ErrorCode::BulkElsewhere.with("place", &shipment.present_place().name))
         }
         ("arrived", Stage::Packed | Stage::AtPlace) => Err(ErrorCode::BulkNotDeparted.into()),
         _ => Ok(()),
@@ -67,7 +74,7 @@ fn seals(workspace: &Workspace, shipment: &Shipment) -> Result<Vec<String>> {
 }
 
 pub(super) fn depart(workspace: &Workspace, shipment: &Shipment, movement: &BulkMovement) -> Result<Step> {
-    let place = place_or(shipment, movement.place.as_ref(), shipment.place());
+    let place = place_or(shipment, movement.place.as_ref(), shipment.present_place());
     require_new(shipment, "departed", &place, movement)?;
     if movement.place.is_none() && shipment.is_at_destination() {
         return Err(ErrorCode::BulkAtDestination.into());
@@ -87,7 +94,7 @@ pub(super) fn depart(workspace: &Workspace, shipment: &Shipment, movement: &Bulk
         mode: movement.mode.unwrap_or(leg.mode),
         conveyance: conveyance.clone(),
         seals,
-        reported: movement.reported.filter(|reported| *reported),
+        reported: (movement.reported == Some(true) || is_reported_at(shipment, &place)).then_some(true),
     };
     let mut step = movement_step("departed", &place, movement.at.time, Payload::Departed(departed));
     let own = own.filter(|own| Some(*own) != conveyance.as_ref());
@@ -159,7 +166,7 @@ pub(super) fn delay(shipment: &Shipment, delay: &BulkDelay) -> Result<Step> {
         shipment: shipment.subject.clone(),
         code: ExceptionCode::Delay,
         packages: Vec::new(),
-        place: place_or(shipment, delay.place.as_ref(), shipment.place()),
+        place: place_or(shipment, delay.place.as_ref(), shipment.present_place()),
         at: delay.at.clone(),
         note: delay.note.clone(),
         expected,

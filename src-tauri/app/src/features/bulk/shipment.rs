@@ -3,10 +3,11 @@
 use super::route::is_same_place;
 use crate::error::{ErrorCode, Result};
 use crate::query::pending::PendingSubject;
+use crate::query::positions::Positions;
 use crate::query::timeline::DecodedRecord;
 use ledger::Subject;
 use systems::logistics::plan::plan_of;
-use systems::logistics::records::Leg;
+use systems::logistics::records::{ExceptionCode, Leg};
 use systems::logistics::view::{MovementView, ShipmentView, Stage, shipment_view};
 use systems::shared::goods::Place;
 use systems::{Entry, Payload};
@@ -22,11 +23,13 @@ pub(super) struct Shipment {
     /// How many legs it has completed.
     pub(super) legs_done: usize,
     pub(super) destination: Place,
+    /// Where it was last reported, if that is not where it last moved.
+    pub(super) reported_at: Option<Place>,
 }
 
 impl Shipment {
     /// None if its plan is missing.
-    pub(super) fn new(subject: &Subject, found: PendingSubject) -> Option<Self> {
+    pub(super) fn new(subject: &Subject, found: PendingSubject, positions: &Positions<'_>) -> Option<Self> {
         let committed: Vec<_> = found.records.iter().map(DecodedRecord::as_committed).collect();
         let view = shipment_view(subject, &found.entry, &committed)?;
         let moved = || view.movements.iter().filter(|movement| movement.event != "packed");
@@ -37,6 +40,7 @@ impl Shipment {
             subject: subject.clone(),
             leg: view.legs.get(legs_done).unwrap_or(last).clone(),
             legs_done,
+            reported_at: positions.of(subject).map(|position| position.place),
             destination: last.to.clone(),
             view,
             entry: found.entry,
@@ -55,6 +59,16 @@ impl Shipment {
     /// The place of its latest movement, or else its origin.
     pub(super) fn place(&self) -> &Place {
         self.view.movements.last().map_or(&self.leg.from, |last| &last.place)
+    }
+
+    /// Where it is, as the board shows it.
+    pub(super) fn present_place(&self) -> &Place {
+        self.reported_at.as_ref().unwrap_or_else(|| self.place())
+    }
+
+    pub(super) fn is_held(&self) -> bool {
+        self.view.exceptions.iter().any(|open| open.code == ExceptionCode::Held)
+            || self.view.filings.iter().any(|filing| filing.held.is_some())
     }
 
     pub(super) fn last_departure(&self) -> Option<&MovementView> {

@@ -4,6 +4,8 @@ use super::MAX_SHIPMENTS;
 use crate::api::{Train, TrainRun, TrainStep};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
+use crate::query::pending::PendingView;
+use crate::query::positions::Positions;
 use crate::query::shipments;
 use node::Run;
 use std::cmp::Reverse;
@@ -70,7 +72,18 @@ fn train((run, rows): (Run, Vec<Row>)) -> Option<Train> {
 
 /// The latest runs that have open shipments.
 pub(crate) fn trains(workspace: &Workspace) -> Result<Vec<Train>> {
-    let runs = shipments::runs(workspace, MAX_TRAINS, MAX_ROWS)?;
+    let (mut runs, pending) = (
+        shipments::runs(workspace, MAX_TRAINS, MAX_ROWS)?,
+        PendingView::new(workspace),
+    );
+    let positions = Positions::new(&pending)?;
+    for row in runs
+        .iter_mut()
+        .flat_map(|(_, rows)| rows)
+        .filter(|row| row.status == "at-place")
+    {
+        positions.update(row);
+    }
     Ok(runs.into_iter().filter_map(train).collect())
 }
 

@@ -16,7 +16,7 @@ use crate::error::{ErrorCode, Result};
 use crate::query::billing::days;
 use crate::query::lending::figures::mark_answered;
 use crate::query::pending::PendingView;
-use crate::query::tracking::show_reported_places;
+use crate::query::positions::show_reported_places;
 use chrono::{Datelike as _, NaiveDate};
 use node::{RowPage, RowQuery};
 use std::ops::RangeInclusive;

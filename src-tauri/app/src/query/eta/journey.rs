@@ -3,6 +3,7 @@
 use crate::api::{ArrivalEstimate, View};
 use crate::error::Result;
 use crate::query::pending::PendingView;
+use crate::query::positions::Position;
 use crate::query::timeline::DecodedRecord;
 use crate::query::views;
 use crate::reference::gazetteer;
@@ -78,6 +79,21 @@ fn stated_eta(record: &DecodedRecord) -> Option<(Time, Time)> {
 }
 
 impl Journey {
+    /// The journey as if it had arrived where it was last reported. Only for the present stay: trips are compared by
+    /// their movements.
+    pub(crate) fn at_position(&self, position: Option<Position>) -> Self {
+        let mut journey = self.clone();
+        if let Some(Position { place, since }) = position {
+            journey.milestones.push(Milestone {
+                place: place_key(&place),
+                is_departure: false,
+                time: since,
+            });
+            journey.position = Some((place, None));
+        }
+        journey
+    }
+
     /// None for a cancelled shipment.
     pub(super) fn new(view: &ShipmentView, records: &[DecodedRecord]) -> Option<Self> {
         let (first, last) = (view.legs.first()?, view.legs.last()?);

@@ -17,6 +17,7 @@ pub(crate) use history::{History, journey_of_row};
 pub(crate) use journey::Journey;
 
 use super::pending::PendingView;
+use super::positions::Positions;
 use crate::api::ShipmentOutlook;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
@@ -40,7 +41,8 @@ pub(crate) fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentO
     if let Some(journey) = Journey::new(&view, &records).filter(|journey| journey.arrived.is_none()) {
         let (history, now) = (History::load(workspace)?, workspace.clock.now());
         outlook.estimate = estimate(&journey, &history, now);
-        outlook.dwell = dwell_alert(&journey, &history, now);
+        let position = Positions::new(&pending)?.of(&subject);
+        outlook.dwell = dwell_alert(&journey.at_position(position), &history, now);
         let arrival = journey.cautious_arrival(outlook.estimate.as_ref(), now);
         outlook.contracts = contracts_at_risk(&pending, &subject, arrival)?;
     }

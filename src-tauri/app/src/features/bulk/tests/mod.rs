@@ -262,3 +262,29 @@ fn stops_ahead_are_replaced_removed_and_added_in_their_place() {
         assert_eq!(legs, route(expected), "{changes}");
     }
 }
+
+#[test]
+fn a_train_waits_and_departs_where_it_was_transloaded() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let jobs = "Job No,Shipper,Consignee,POL,POD,Mode,Commodity,Pkgs,Train No,ETD\n\
+        S-1,Lux,Weber,Xi'an,Duisburg,Rail,Lamps,4,X1,2026-03-01\nS-2,Lux,Weber,Xi'an,Duisburg,Rail,Lamps,4,X1,2026-03-01\n";
+    import(&app, "jobs.csv", jobs.as_bytes());
+    let statuses = "Shipment,Status,Location,Date\nS-1,Arrived,Alashankou,2026-03-04\nS-2,Arrived,Alashankou,2026-03-04\n\
+        S-1,Reloaded,Dostyk,2026-03-06\nS-2,Customs hold,Dostyk,2026-03-06\n";
+    import(&app, "statuses.csv", statuses.as_bytes());
+    let stop = runs(&app, "X1")[0]["stop"].take();
+    assert_eq!((&stop[0]["en"], &stop[1]), (&json!("Dostyk"), &json!(2)));
+    let draft = draft_of(&app, "X1");
+    let (train, place) = (&draft["shipments"], &draft["departs_from"]);
+    let outlook = call_ok(&app, json!({ "call": "shipment-outlook", "shipment": train[0] }));
+    let map = call_ok(&app, json!({ "call": "shipment-map", "text": "" }));
+    let mapped = &map["places"][map["shipments"][0]["at"].as_u64().unwrap() as usize];
+    for shown in [place, &outlook["dwell"]["place"], mapped] {
+        assert_eq!(shown["locode"], "KZDOS");
+    }
+    let home = call_ok(&app, json!({ "call": "home" }));
+    assert_eq!(home["watch"][0]["names"]["place"]["en"], "Dostyk");
+    let depart = json!({ "depart": { "at": hours_ago(1), "place": place } });
+    assert_eq!(apply(&app, train, depart), json!({ "changed": 1, "bulk.held": 1 }));
+}

@@ -1,0 +1,96 @@
+//! Finds shipments that a transloading, hold or other status shows beyond their last movement. States and tables know
+//! only movements, and no arrival is invented for such a place.
+
+use super::pending::PendingView;
+use super::tracking::{open_hold, read_logs};
+use crate::error::Result;
+use crate::records::details::DetailsReader;
+use crate::reference::gazetteer::main_code;
+use ledger::{Subject, Time};
+use systems::shared::goods::Place;
+use systems::shared::places::localised_name;
+use systems::shared::state_parts::StoredPlace;
+use systems::view::{Row, Stage};
+use systems::{RuleSet, State};
+
+/// Where a shipment was last reported, if that is not where it last moved.
+pub(crate) struct Position {
+    pub(crate) place: Place,
+    /// The first report from there.
+    pub(crate) since: Time,
+}
+
+/// One reader serves many shipments.
+pub(crate) struct Positions<'a> {
+    pending: &'a PendingView<'a>,
+    details: DetailsReader<'a>,
+}
+
+impl<'a> Positions<'a> {
+    pub(crate) fn new(pending: &'a PendingView<'a>) -> Result<Self> {
+        let details = DetailsReader::new(pending.workspace)?;
+        Ok(Self { pending, details })
+    }
+
+    /// A log that is still on its way from another device gives none.
+    pub(crate) fn of(&self, shipment: &Subject) -> Option<Position> {
+        let (pending, entry) = (self.pending, self.pending.entry(shipment).ok()??);
+        let State::Shipment(state) = &*entry.state else {
+            return None;
+        };
+        // Under rule set 1 no departure could follow from there.
+        let has_reports = pending.workspace.node.rule_status().current >= RuleSet::Two;
+        if !has_reports || !matches!(state.stage, Stage::AtPlace | Stage::UnderWay) {
+            return None;
+        }
+        let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| pending.state(other));
+        others.remove(&pending.workspace.party());
+        let mut statuses = read_logs(&self.details, shipment, others.into_iter().collect()).ok()?;
+        if !state.exceptions.is_empty() {
+            let records = pending.find_with_outbox(shipment).ok()??.records;
+            let is_open = |id| state.exceptions.iter().any(|open| open.record == id);
+            statuses.extend(records.iter().filter_map(|record| open_hold(record, is_open)));
+        }
+        statuses.retain(|status| Some(status.at.time) > state.last);
+        statuses.sort_by_key(|status| status.at.time);
+        let mut placed = statuses
+            .iter()
+            .filter_map(|one| Some((one.place.as_ref()?, one.at.time)));
+        let (place, _) = placed.clone().next_back()?;
+        let (_, since) = placed.find(|(other, _)| is_same_town(other, place))?;
+        let last = state.place.as_ref().map(|last| Place {
+            name: last.name.clone(),
+            locode: last.locode.clone(),
+            ..place.clone()
+        });
+        let place = place.clone();
+        (!last.is_some_and(|last| is_same_town(&last, &place))).then_some(Position { place, since })
+    }
+
+    /// Like [`Self::of`], and puts the place into the row.
+    pub(crate) fn update(&self, row: &mut Row) -> Option<Position> {
+        let subject = is_travelling(row).then(|| row.subject.parse().ok())??;
+        let position = self.of(&subject)?;
+        row.place = Some(localised_name(&StoredPlace::from_place(&position.place)));
+        Some(position)
+    }
+}
+
+fn is_travelling(row: &Row) -> bool {
+    row.transport.is_some() && matches!(row.status.as_str(), "at-place" | "under-way")
+}
+
+fn is_same_town(a: &Place, b: &Place) -> bool {
+    a.name == b.name || main_code(a).is_some_and(|code| Some(code) == main_code(b))
+}
+
+/// Moves the rows of shipments to where they were last reported.
+pub(crate) fn show_reported_places(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
+    if rows.iter().any(is_travelling) {
+        let positions = Positions::new(pending)?;
+        for row in rows {
+            positions.update(row);
+        }
+    }
+    Ok(())
+}
