@@ -5441,6 +5441,10 @@ export type Detail = {
  */
 row: Row, 
 /**
+ * Where a shipment was last reported, if that is not where it last moved.
+ */
+reported_place?: Place, 
+/**
  * Its type-specific view.
  */
 view: View, 
