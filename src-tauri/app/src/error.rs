@@ -134,6 +134,7 @@ error_codes! {
     DeclarationOffice = "declaration.office",
     DeclarationOrigin = "declaration.origin",
     DeclarationOtherCode = "declaration.other-code",
+    DeclarationNoCountry = "declaration.no-country",
     DeclarationOtherInvoice = "declaration.other-invoice",
     DeclarationPort = "declaration.port",
     DeclarationTooLong = "declaration.too-long",

@@ -60,8 +60,10 @@ pub(crate) fn review_lot(
         if lot.maker.is_some() || lot.place.country.as_ref().is_some_and(|country| *country != lot.origin) {
             return Err(ErrorCode::MaterialMaker.into());
         }
+        let mut place = lot.place.clone();
+        place.country = Some(lot.origin.clone());
         let output = json!({ "number": lot.number, "product": lot.product, "quantity": lot.quantity });
-        let body = json!({ "inputs": inputs, "outputs": [output], "place": lot.place, "at": lot.at,
+        let body = json!({ "inputs": inputs, "outputs": [output], "place": place, "at": lot.at,
             "difference": difference });
         batch.add("supply-chain.processed.1", body)?;
     }

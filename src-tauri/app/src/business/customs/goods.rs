@@ -5,11 +5,12 @@ use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::{timeline, views};
+use crate::reference::gazetteer::known_country;
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::records::Package;
 use systems::marketplace::records::Page;
-use systems::shared::goods::{Place, Quantity, Unit};
+use systems::shared::goods::{Quantity, Unit};
 use systems::view::{OrderView, ProductView};
 use systems::{Payload, State};
 
@@ -49,12 +50,6 @@ pub(super) struct Goods {
 pub(super) fn creating_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>> {
     let first = workspace.node.history(subject, 0, 1)?;
     Ok(first.first().map(|stored| stored.record.id()))
-}
-
-/// The country of a place.
-pub(super) fn country_of(place: &Place) -> Option<String> {
-    let by_code = || Some(place.locode.as_deref()?.get(..2)?.to_owned());
-    place.country.clone().or_else(by_code)
 }
 
 impl Product {
@@ -119,7 +114,7 @@ fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>> {
     Ok(match views::load_view(workspace, goods)? {
         Some(View::Lot(lot)) => Some(LineKey {
             // Processed goods originate where they were processed.
-            origin: lot.origin.or_else(|| country_of(&lot.place)),
+            origin: lot.origin.or_else(|| known_country(&lot.place)),
             product: lot.product,
         }),
         Some(View::Disclosed(goods)) => goods.facts.and_then(|facts| {

@@ -1,7 +1,6 @@
 //! Completes a declaration to the EU: proposes its private field `import_form`, and lists all its data elements.
 
 use super::case;
-use super::goods::country_of;
 use super::trade_documents::{BorderSide, Cargo, parse_record_id, party_details};
 use crate::api::FilingInput;
 use crate::core::workspace::Workspace;
@@ -9,6 +8,7 @@ use crate::error::Result;
 use crate::query::names;
 use crate::records::private::{read_private_field, readable_fields};
 use crate::reference::declaration::elements::{Column, ENTERED, element};
+use crate::reference::gazetteer::known_country;
 use ledger::Hash;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -98,7 +98,7 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let entering = shipment
         .legs
         .iter()
-        .find(|leg| country_of(&leg.to).is_some_and(is_member));
+        .find(|leg| known_country(&leg.to).is_some_and(is_member));
     let codes = entering.map(|leg| match leg.mode {
         Mode::Vessel => ("1", "N705"),
         Mode::Rail => ("2", "N720"),
@@ -190,7 +190,7 @@ fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
         .flat_map(|plan| plan.more_containers.iter().flatten());
     let containers: Vec<&String> = shipment.container.iter().chain(more).collect();
     let places = shipment.legs.iter().flat_map(|leg| [&leg.from, &leg.to]);
-    let mut routing: Vec<String> = places.filter_map(country_of).collect();
+    let mut routing: Vec<String> = places.filter_map(known_country).collect();
     routing.dedup();
     let order = documents.orders.first();
     let seller = order.and_then(|order| order.seller.clone());

@@ -2,7 +2,7 @@
 //! input for checks, forms and exports. Private fields not disclosed to us are omitted.
 
 use super::enclosed::EnclosedFields;
-use super::goods::{self, Goods, country_of, creating_record_id};
+use super::goods::{self, Goods, creating_record_id};
 use crate::api::{CertificateTerms, DeclarationDetails, View};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
@@ -11,6 +11,7 @@ use crate::i18n::Language;
 use crate::query::{names, packing, timeline, views};
 use crate::records::private::read_private_field;
 use crate::records::publications;
+use crate::reference::gazetteer::known_country;
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
 use systems::Payload;
@@ -175,7 +176,7 @@ impl Cargo {
         if let [order] = documents.orders.as_slice() {
             declared.order.clone_from(&order.number);
         }
-        declared.destination = self.shipment.legs.last().and_then(|leg| country_of(&leg.to));
+        declared.destination = self.shipment.legs.last().and_then(|leg| known_country(&leg.to));
         let net: Option<Decimal> = declared.lines.iter().map(|line| line.net).sum();
         declared.net = net.filter(|_| !declared.lines.is_empty());
         let waybill = documents.waybill.as_ref();
@@ -309,7 +310,7 @@ fn waybill_document(
         },
         sender: Some(party_details(workspace, &shipment.consignor, side)?),
         consignee: Some(party_details(workspace, &shipment.consignee, side)?),
-        from: shipment.legs.first().and_then(|leg| country_of(&leg.from)),
+        from: shipment.legs.first().and_then(|leg| known_country(&leg.from)),
         gross: weighed.filter(|_| count > 0).map(|grams| Decimal::from_minor(grams, 3)),
         packages: (count > 0).then_some(count),
         package_kind: kind.filter(|_| same).cloned(),

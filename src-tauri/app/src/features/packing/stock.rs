@@ -6,7 +6,8 @@ use crate::api::LotToMake;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::query::packing::catalogue::{Catalogue, number_of, plus};
+use crate::query::packing::catalogue::{Catalogue, lot_origin, number_of, plus};
+use crate::query::pending::PendingView;
 use ledger::{Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, VecDeque};
@@ -99,13 +100,13 @@ impl Stock {
     /// The lots of the catalogue's products that existed at `time`, except those whose last inspection failed.
     pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time) -> Result<Self> {
         let mut stock: BTreeMap<Subject, VecDeque<StockLot>> = BTreeMap::new();
-        let mut pending = workspace.node.pending_entries()?;
+        let (mut pending, view) = (workspace.node.pending_entries()?, PendingView::new(workspace));
         for lot in lots_in_stock(workspace)? {
             let entry = match pending.remove(&lot) {
                 Some(entry) => Some(entry),
                 None => workspace.node.entry(&lot)?,
             };
-            let Some(State::Lot(state)) = entry.as_ref().map(|entry| &*entry.state) else {
+            let Some(whole @ State::Lot(state)) = entry.as_ref().map(|entry| &*entry.state) else {
                 continue;
             };
             let last = state.standing.inspections.last.last();
@@ -114,7 +115,7 @@ impl Stock {
             let Some((product, unit)) = state.links.iter().find_map(known).filter(|_| is_fit) else {
                 continue;
             };
-            catalogue.add_goods(lot.clone(), product.clone(), state.origin.clone());
+            catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&view, &lot, whole));
             stock.entry(product).or_default().push_back(StockLot {
                 lot,
                 made: state.at,

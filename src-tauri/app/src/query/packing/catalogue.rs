@@ -1,8 +1,11 @@
 //! Looks up the products and origins of packed goods, each once.
 
+use crate::api::View;
 use crate::query::pending::PendingView;
+use crate::reference::gazetteer::known_country;
 use ledger::Subject;
 use std::collections::BTreeMap;
+use systems::State;
 use systems::logistics::records::Package;
 use systems::shared::facts::GoodsFacts;
 use systems::shared::goods::{LocalText, Quantity, Unit};
@@ -28,6 +31,18 @@ pub(crate) struct Catalogue {
 /// The owner's number for a subject.
 pub(crate) fn number_of(subject: &Subject) -> String {
     Row::from_subject(subject).number
+}
+
+/// A lot's country of origin. The state of a processed one has it only if its place has a code.
+pub(crate) fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Option<String> {
+    let GoodsFacts::Lot { origin, .. } = state.goods()? else {
+        return None;
+    };
+    let by_place = || match pending.view_with_outbox(lot).ok()?? {
+        View::Lot(lot) => known_country(&lot.place),
+        _ => None,
+    };
+    origin.map(str::to_owned).or_else(by_place)
 }
 
 impl Catalogue {
@@ -57,10 +72,9 @@ impl Catalogue {
             let state = pending.state(&content.subject);
             let mut links = state.iter().flat_map(|state| state.links());
             let product = links.find(|link| link.as_str().starts_with("product:"));
-            let origin = match state.as_ref().and_then(|state| state.goods()) {
-                Some(GoodsFacts::Lot { origin, .. }) => origin.map(str::to_owned),
-                _ => None,
-            };
+            let origin = state
+                .as_ref()
+                .and_then(|state| lot_origin(pending, &content.subject, state));
             let product = product.unwrap_or_else(|| content.subject.clone());
             self.add_product(pending, &product);
             self.add_goods(content.subject.clone(), product, origin);

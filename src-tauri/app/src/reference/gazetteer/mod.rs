@@ -162,6 +162,12 @@ fn entry_of(place: &Place) -> Option<GazetteerEntry> {
     found.pop().filter(|_| found.is_empty())
 }
 
+/// Like [`country_of`], and also for a trade place that was only typed by name.
+pub(crate) fn known_country(place: &Place) -> Option<String> {
+    let by_name = || Some(entry_of(place)?.country().to_owned());
+    country_of(place).map(str::to_owned).or_else(by_name)
+}
+
 /// The one code that stands for a known place, whichever of its codes or names a record uses.
 pub(crate) fn main_code(place: &Place) -> Option<&'static str> {
     let listed = place.locode.as_deref().and_then(places::trade_place);

@@ -19,6 +19,7 @@ use crate::error::{ErrorCode, Result, UserError};
 use crate::query::consignment::{self, Consignment};
 use crate::query::names;
 use crate::records::details::DetailsReader;
+use crate::reference::gazetteer::known_country;
 use ledger::Subject;
 use serde_json::{Value, json};
 use systems::RuleSet;
@@ -98,6 +99,12 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
     write_addressing(&mut draft.body, input, amends.as_ref());
     let terms = sources.terms(amends.as_ref(), &mut issues)?;
     let declared = sources.write_private(&mut draft, &details, &lines, terms);
+    let destination = sources.consignment.transport.as_ref().map(|by| &by.to);
+    if let Some(place) = destination.filter(|place| known_country(place).is_none()) {
+        issues
+            .warnings
+            .push(ErrorCode::DeclarationNoCountry.with("value", &place.name));
+    }
     if sources.consignment.differs_from_invoices {
         issues.warnings.push(ErrorCode::DeclarationOtherInvoice.into());
     }

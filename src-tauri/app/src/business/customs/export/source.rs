@@ -3,10 +3,11 @@
 use crate::api::{DeclarationBox as B, PackingList};
 use crate::business::customs::codes::{self, tidy};
 use crate::business::customs::form_details::Boxes;
-use crate::business::customs::goods::{Goods, country_of};
+use crate::business::customs::goods::Goods;
 use crate::core::convert::in_language;
 use crate::i18n::Language;
 use crate::query::consignment::Consignment;
+use crate::reference::gazetteer::known_country;
 use std::collections::BTreeMap;
 use systems::customs::formats::ceb::country_code;
 use systems::customs::trade_documents::Decimal;
@@ -158,7 +159,7 @@ pub(super) fn proposed_boxes(consignment: &Consignment) -> Boxes {
     let kind = kind
         .and_then(codes::package_kind)
         .map(|kind| format!("{pallets}{kind}"));
-    let destination = transport.and_then(|by| country_of(&by.to));
+    let destination = transport.and_then(|by| known_country(&by.to));
     filled([
         (B::ExitPort, transport.map(|by| chinese_name(&by.loading))),
         (B::Port, transport.map(|by| chinese_name(&by.discharge))),

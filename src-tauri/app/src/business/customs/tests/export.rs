@@ -473,3 +473,21 @@ fn officer_finds_no_contradiction_in_goods_on_pallets() {
     );
     assert_eq!(firm.sheet(&filing, &Value::Null), own);
 }
+
+#[test]
+fn a_typed_destination_gives_its_country_or_a_warning() {
+    let firm = Factory::alone(1);
+    for (town, is_known) in [("Hamburg", true), ("Lager-Nord", false)] {
+        firm.sell(town, (1, 10), "FOB", &json!({}));
+        let legs = json!([{ "from": place("Ningbo", "CNNBO"), "to": { "name": town }, "mode": "vessel" }]);
+        let draft = firm.draft(&firm.ship(town, (1, 1, 10), &json!({ "legs": legs })), &Value::Null);
+        assert_eq!(
+            draft["warnings"].to_string().contains("declaration.no-country"),
+            !is_known
+        );
+        assert_eq!(
+            draft["form"]["boxes"]["destination"].to_string().contains("德国"),
+            is_known
+        );
+    }
+}

@@ -2,6 +2,7 @@
 
 use super::{CONTAINER, Factory, column, measures, sea_route, size};
 use crate::features::import::tests::run::{import, preview};
+use crate::testing::trade::pieces;
 use serde_json::{Value, json};
 
 fn with_rows(factory: &Factory, input: &Value, rows: Value) -> Value {
@@ -146,4 +147,23 @@ fn the_cartons_of_an_imported_product_list_prefill_the_sheet() {
     assert_eq!(column(&rows, "/per_carton"), json!(["12", "6"]));
     assert_eq!(column(&rows, "/gross_grams"), json!([8_500, 4_000]));
     assert_eq!(column(&rows, "/size"), json!([size(600, 400, 355), null]));
+}
+
+#[test]
+fn a_lot_processed_at_a_typed_place_keeps_its_origin() {
+    let factory = Factory::new(1);
+    let lot = json!({ "number": "L1", "product": factory.own("product", "P1"), "quantity": pieces(10), "origin": "VN",
+        "place": { "name": "Hall 2" }, "at": { "time": "2026-01-05T04:00:00.000Z", "zone": "+07:00" } });
+    let materials = json!([{ "number": "K1", "material": "Cable", "origin": "CN", "quantity": pieces(10) }]);
+    factory.sign_review(
+        &factory.call(json!({ "call": "review-lot", "lot": lot, "materials": materials, "attached": [] })),
+    );
+    let input = with_rows(
+        &factory,
+        &factory.order("SO-1", &[10]),
+        json!([{ "cartons": 1, "quantity": "10" }]),
+    );
+    let shipment = factory.ship(&input)["shipment"].take();
+    let list = factory.call(json!({ "call": "packing-list", "shipment": shipment }));
+    assert_eq!(column(&list["lines"], "/origins"), json!([["VN"]]));
 }
