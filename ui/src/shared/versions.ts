@@ -56,7 +56,7 @@ export interface FieldChange {
 const NESTED_MEMBERS = ["profile", "cargo"];
 
 /** JSON with sorted members. */
-const sortedJson = (value: unknown): string | undefined =>
+export const sortedJson = (value: unknown): string | undefined =>
   JSON.stringify(value, (_, inner) =>
     inner?.constructor === Object
       ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))

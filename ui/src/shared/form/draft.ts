@@ -8,6 +8,7 @@ import type { AttachedFile, JsonValue, UserError } from "../../api/generated";
 import { call } from "../../api/host";
 import type { Body } from "../payload";
 import { parseRoute, replaceRoute } from "../route";
+import { sortedJson } from "../versions";
 import type { FormValues } from "./spec";
 
 /** A stored draft: the subject the form was opened from, its attachments and its values. */
@@ -44,6 +45,17 @@ export function draftMetadata(
     ...(back && { back }),
     ...attached,
   };
+}
+
+/**
+ * The values of a form that replaces stored data: the `current` ones, with only those of a saved draft that the user had
+ * changed. Otherwise an old draft would undo all edits made since.
+ */
+export function resumeDraft<Values extends FormValues>(saved: Values | undefined, current: Values): Values {
+  const { opened = {}, ...typed } = (saved ?? {}) as { opened?: FormValues } & FormValues;
+  const names = Object.keys({ ...opened, ...typed });
+  const changed = names.filter((name) => sortedJson(typed[name]) !== sortedJson(opened[name]));
+  return { ...current, ...Object.fromEntries(changed.map((name) => [name, typed[name]])), opened: current };
 }
 
 /** Writes the draft id to the URL after the first save, so that a reload restores the draft. */

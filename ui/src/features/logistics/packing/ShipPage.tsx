@@ -11,7 +11,7 @@ import { Link, PageHead, Section, UnfoldButton } from "../../../components/Block
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/CallStatus";
-import type { StoredDraft } from "../../../shared/form/draft";
+import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { FormFooter } from "../../../shared/form/Footer";
 import { DeclaredFormPage } from "../../../shared/form/FormPage";
@@ -36,7 +36,9 @@ interface ShipFormProps extends FormPageProps {
 function useShipInput({ proposal, form, savedDraft, draft: draftId }: ShipFormProps) {
   const { subject } = proposal.input;
   const saved = (savedDraft as StoredDraft | null)?.values as V.ShipValues | undefined;
-  const state = useCallForm(form.kind, { about: subject }, draftId, () => saved ?? V.initialValues(proposal));
+  const state = useCallForm(form.kind, { about: subject }, draftId, () =>
+    resumeDraft(saved, V.initialValues(proposal)),
+  );
   const { values } = state;
   const find = useMemo(() => V.productFinder(proposal.goods), [proposal.goods]);
   const assembled = useMemo(() => V.assemble(subject, values, find), [subject, values, find]);

@@ -3,6 +3,7 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { PackingDraft, PackingList } from "../../../api/generated";
+import { resumeDraft } from "../../../shared/form/draft";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 import { readSheet } from "./sheet";
@@ -81,6 +82,15 @@ describe("a pasted packing sheet", () => {
 });
 
 describe("shipping an order", () => {
+  it("resumes a draft without undoing later edits of the shipment", () => {
+    const stored = (more: object) => initialValues({ ...DRAFT, input: { ...DRAFT.input, marks: "OLD", ...more } });
+    const saved = JSON.parse(JSON.stringify({ ...resumeDraft(undefined, stored({})), origin: "VN", marks: undefined }));
+    const later = { bill_of_lading: "BL-7", containers: [{ number: "CSQU3054383" }] };
+    const { input } = assemble(ORDER, resumeDraft(saved, stored(later)), productFinder(DRAFT.goods));
+    expect(input).toMatchObject({ ...later, origin: "VN" });
+    expect(input.marks).toBeUndefined();
+  });
+
   it("fills all rows from one carton, and shows a refusal at its cell", async () => {
     const totals = { packages: 120, net_grams: 1_080_000, gross_grams: null, volume_mm3: 10_224_000_000 };
     const empty = { ranges: [], lines: [], pallets: [], containers: [], marks: null, cargo: null };

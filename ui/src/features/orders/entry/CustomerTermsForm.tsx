@@ -5,7 +5,7 @@ import { useCall, useSubject } from "../../../api/hooks";
 import { PageHead } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
-import type { StoredDraft } from "../../../shared/form/draft";
+import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { toFormValues } from "../../../shared/form/fill";
 import type { Field, FormPageProps } from "../../../shared/form/spec";
@@ -65,7 +65,9 @@ function TermsForm({ detail, terms, ...props }: FormPageProps & { detail: Detail
   const { t, f } = useLocale();
   const [{ kind }, about] = [props.form, detail.row.subject];
   const saved = (props.savedDraft as StoredDraft | null)?.values;
-  const form = useCallForm(kind, { about }, props.draft, () => saved ?? toFormValues(FIELDS, terms as unknown as Body));
+  const form = useCallForm(kind, { about }, props.draft, () =>
+    resumeDraft(saved, toFormValues(FIELDS, terms as unknown as Body)),
+  );
   const leave = useSaveAndLeave(form.draft, ["subject", about]);
   const { body, problems } = assembleBody(FIELDS, form.values);
   const next = { ...body, bank_account: terms.bank_account } as CustomerTerms;
