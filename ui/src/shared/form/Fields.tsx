@@ -11,7 +11,7 @@ import { joinParts, useLocale } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, buildPayload } from "../payload";
 import { RecordMember } from "../RecordBody";
-import { countryChoices } from "./countries";
+import { countryChoices, typedCountry } from "./countries";
 import { FoldedFields, useFolding } from "./Folding";
 import { MoneyField, PricesField } from "./MoneyFields";
 import { PartyField } from "./PartyField";
@@ -66,6 +66,10 @@ export function CountryField(c: FieldControl) {
       searchable
       clearable
       data={countryChoices(f)}
+      onBlur={({ currentTarget }) => {
+        const typed = typedCountry(f, currentTarget.value);
+        if (typed) c.set(typed);
+      }}
       value={(c.value as string) || null}
       onChange={(v) => c.set(v ?? undefined)}
     />

@@ -9,6 +9,7 @@ import { expect, it } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { lotRow, mockTransport, READY_SESSION } from "../../test/mock-core";
+import { CountryField } from "./Fields";
 import { LocalTextField, SubjectField } from "./pickers";
 
 it("leaves out subjects of other fields that do not match the search", async () => {
@@ -45,4 +46,19 @@ it("warns while a translation of a rewritten text is unchanged", async () => {
   expect(screen.getByText(/^Unchanged: German\./)).toBeInTheDocument();
   await userEvent.type(screen.getByTestId("field-name.de"), "halter");
   expect(screen.queryByText(/^Unchanged/)).toBeNull();
+});
+
+function Country() {
+  const [value, set] = useState<unknown>();
+  return <CountryField label="Country" path="country" required error={undefined} value={value} set={set} />;
+}
+
+it("takes a country that was typed in full but not picked", async () => {
+  render(
+    <MantineProvider env="test">
+      <Country />
+    </MantineProvider>,
+  );
+  await userEvent.type(screen.getByTestId("field-country"), "china{Tab}");
+  expect(screen.getByTestId("field-country")).toHaveValue("China (CN)");
 });
