@@ -20,7 +20,7 @@ export function useMainEntries(): NavEntry[] {
   const session = useSession();
   // A firm may be admitted as an authority without having chosen that role.
   const customs = useIsAuthority(session.shared) ? ["customs"] : [];
-  return named([...new Set(["home", ...mainPages(session), ...customs])]).slice(0, SHORTCUT_COUNT);
+  return named([...new Set(["home", ...customs, ...mainPages(session)])]).slice(0, SHORTCUT_COUNT);
 }
 
 const isAt = (entry: NavEntry, page: string) => page === (entry.path[0] ?? "home") || entry.subpages?.includes(page);
