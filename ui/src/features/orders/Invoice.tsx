@@ -70,7 +70,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
   const { party } = useSession();
   const isBuyer = idOf(view.buyer) === party;
   const page = useCall({ call: "billing", subject: view.subject }).data;
-  const [sheet, request] = [page?.invoices[0], page?.financing_request];
+  const [sheet, request] = [page?.invoices[0], !view.lender && page?.financing_request];
   const money = (amount?: number) =>
     !!amount && sheet?.balance && f.money({ amount, currency: sheet.balance.currency });
   const isOpen = view.standing !== "settled";
@@ -92,7 +92,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
       <Actions
         detail={detail}
         next={"partner" in view.buyer ? "marketplace.payment-confirmed" : undefined}
-        later={["marketplace.credited"]}
+        later={["marketplace.credited", ...(request ? ["credit.finance-asked"] : [])]}
         pdfs={["invoice"]}
       />
       <DetailTop>
