@@ -2,6 +2,7 @@
 //! over an index counts all chips.
 
 use super::id_set::IdSet;
+use super::row_groups::GroupKey;
 use crate::error::Result;
 use crate::store::{Sql, from_sql_int};
 use ledger::Time;
@@ -141,6 +142,14 @@ const fn id_of(packed: u64) -> u32 {
 }
 
 impl Group {
+    /// Adds rows that meet none of the [`CONDITIONS`].
+    fn add_unconditional(&mut self, ids: &IdSet, chosen: &mut IdSet) {
+        self.rows += ids.count();
+        if self.chosen_by == u64::MAX {
+            chosen.insert_all(ids);
+        }
+    }
+
     fn add(&mut self, packed: u64, chosen: &mut IdSet) {
         self.rows += 1;
         for (bit, count) in self.meeting.iter_mut().enumerate() {
@@ -175,9 +184,9 @@ impl Chips<'_> {
     }
 
     /// The expression that [`id_of`] takes apart.
-    fn packed_sql(&self, flags: u32) -> String {
+    fn packed_sql(&self) -> String {
         let conditions = CONDITIONS.iter().enumerate();
-        let tested = conditions.filter(|(_, (name, _))| flags & CONDITIONAL != 0 && self.has(name));
+        let tested = conditions.filter(|(_, (name, _))| self.has(name));
         let id = format!("id * {}", 1 << CONDITIONS.len());
         tested.fold(id, |sql, (bit, (_, test))| {
             format!("{sql} + iif({test}, {}, 0)", 1 << bit)
@@ -226,7 +235,7 @@ impl Chips<'_> {
         let sql = format!(
             "SELECT status, flags, {} FROM rows NOT INDEXED
              WHERE id IN (SELECT value FROM json_each(?3)) AND type IN (SELECT value FROM json_each(?4))",
-            self.packed_sql(CONDITIONAL)
+            self.packed_sql()
         );
         let types = serde_json::json!(types).to_string();
         views.query_all(&sql, params![self.now, self.reader, few.as_list(), types], |row| {
@@ -246,9 +255,20 @@ impl Chips<'_> {
     ) -> Result<Vec<Group>> {
         let mut groups: Vec<Group> = Vec::new();
         while let Some((status, flags)) = next_group(views, row_type, groups.last())? {
+            let key = GroupKey {
+                row_type,
+                status: &status,
+                flags,
+            };
+            if let Some(members) = key.members(views)? {
+                let mut group = self.group(status, flags);
+                group.add_unconditional(&members.within(passed), chosen);
+                groups.push(group);
+                continue;
+            }
             let mut statement = views.prepare_cached(&format!(
                 "SELECT {} FROM rows INDEXED BY rows_chips WHERE type = ?3 AND status = ?4 AND flags = ?5",
-                self.packed_sql(flags)
+                self.packed_sql()
             ))?;
             let mut rows = statement.query(params![self.now, self.reader, row_type, status, flags])?;
             let mut group = self.group(status, flags);

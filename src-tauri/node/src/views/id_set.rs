@@ -25,11 +25,22 @@ impl IdSet {
     }
 
     pub fn insert(&mut self, id: u32) {
-        let word = id as usize / 64;
+        self.insert_word(id / 64, 1 << (id % 64));
+    }
+
+    /// Adds the id `64 * word + n` for each bit `n` that is set.
+    pub fn insert_word(&mut self, word: u32, bits: u64) {
+        let word = word as usize;
         if word >= self.0.len() {
             self.0.resize(word + 1, 0);
         }
-        self.0[word] |= 1 << (id % 64);
+        self.0[word] |= bits;
+    }
+
+    pub fn insert_all(&mut self, other: &Self) {
+        for (word, bits) in (0..).zip(&other.0) {
+            self.insert_word(word, *bits);
+        }
     }
 
     pub fn contains(&self, id: u32) -> bool {
@@ -37,8 +48,12 @@ impl IdSet {
         word.is_some_and(|word| word & (1 << (id % 64)) != 0)
     }
 
+    pub fn count(&self) -> u32 {
+        self.0.iter().map(|word| word.count_ones()).sum()
+    }
+
     pub fn is_few(&self) -> bool {
-        self.0.iter().map(|word| word.count_ones() as usize).sum::<usize>() <= FEW_ROWS
+        self.count() as usize <= FEW_ROWS
     }
 
     /// The ids in ascending order.

@@ -14,6 +14,7 @@ mod query;
 mod query_tests;
 mod recalls;
 mod renaming;
+mod row_groups;
 mod rows;
 mod shipments;
 mod short;
@@ -100,6 +101,7 @@ pub fn code_hash() -> String {
             include_str!("names.rs"),
             include_str!("offers.rs"),
             include_str!("recalls.rs"),
+            include_str!("row_groups.rs"),
             include_str!("rows.rs"),
             include_str!("shipments.rs"),
             include_str!("short.rs"),

@@ -2,6 +2,7 @@
 
 use super::chips::{CONDITIONAL, flag};
 use super::query::{RowQuery, page_ids};
+use super::row_groups::{self, GroupKey};
 use super::text_search::{self, SearchTextChange, TextQuery};
 use super::{SCHEMA, offers, short};
 use crate::store::Sql;
@@ -47,6 +48,23 @@ fn insert_row(views: &Connection, id: i64, subject: &str, row: &str) {
         row
     ];
     views.execute_cached(sql, values).unwrap();
+    set_status(views, id, status);
+}
+
+fn set_status(views: &Connection, id: i64, status: &str) {
+    row_groups::remove(views, id).unwrap();
+    let sql = "UPDATE rows SET status = ?2 WHERE id = ?1 RETURNING type, flags";
+    let (row_type, flags): (String, u32) = views
+        .query_first(sql, params![id, status], |row| row.try_into())
+        .unwrap();
+    let row_type = row_type.as_str();
+    GroupKey {
+        row_type,
+        status,
+        flags,
+    }
+    .add(views, id)
+    .unwrap();
 }
 
 fn set_texts(views: &Connection, ids: impl Iterator<Item = i64>, shift: i64) {
@@ -66,14 +84,14 @@ fn set_texts(views: &Connection, ids: impl Iterator<Item = i64>, shift: i64) {
     text_search::write(views, ids.map(change).collect()).unwrap();
 }
 
-/// Listings and shipments of two firms, in turn; some texts were changed later.
+/// Listings and shipments of two firms, in turn; some texts and statuses were changed later.
 fn filled_views() -> Connection {
     let views = Connection::open_in_memory().unwrap();
     views.execute_batch(SCHEMA).unwrap();
     views.execute_batch("BEGIN").unwrap();
     let firms = [firm(0), firm(1)];
     for id in 1..=ROWS {
-        let (row_type, owner) = (["listing", "shipment"][(id % 2) as usize], usize::from(id % 3 == 0));
+        let (row_type, owner) = (["shipment", "listing"][(id % 2) as usize], usize::from(id % 3 == 0));
         insert_row(&views, id, &format!("{row_type}:{}:N-{id}", firms[owner]), "{}");
     }
     for (id, firm, country) in [(ROWS + 1, firms[0], "CN"), (ROWS + 2, firms[1], "DE")] {
@@ -82,12 +100,13 @@ fn filled_views() -> Connection {
         let sql = "UPDATE rows SET number = ?2 WHERE id = ?1";
         views.execute(sql, params![id, firm.to_string()]).unwrap();
     }
-    let sql = "INSERT INTO offers SELECT id, iif(id % 10 > 0, 'CN', 'VN'), '63', 0, iif(id % 3 > 0, ?1, ?2)
+    let sql = "INSERT INTO offers SELECT id, iif(id % 10 > 1, 'CN', 'VN'), '63', 0, iif(id % 3 > 0, ?1, ?2)
                FROM rows WHERE type = 'listing'";
     let sellers = firms.map(|firm| offers::seller_column(&format!("listing:{firm}:N")));
     views.execute(sql, sellers).unwrap();
     let sql = "INSERT INTO parts SELECT ?1, id FROM rows WHERE id % 11 > 0";
     views.execute(sql, [firms[0].to_string()]).unwrap();
+    (1..=ROWS).step_by(17).for_each(|id| set_status(&views, id, "at-place"));
     set_texts(&views, 1..=ROWS, 0);
     set_texts(&views, (1..=ROWS).step_by(9), 1);
     let sql = "CREATE VIRTUAL TABLE phrases USING fts5(words, tokenize='trigram');
@@ -156,8 +175,9 @@ fn large_tables_give_the_same_rows_as_plain_sql() {
     }
     for text in ["", "jilin", "n-12"] {
         let mut offered = table("listing", text);
+        assert_as_plain_sql(&views, &offered, "1");
         (offered.offers.origin, offered.offers.seat) = (Some("CN".to_owned()), Some("CN".to_owned()));
-        assert_as_plain_sql(&views, &offered, "id % 10 > 0 AND id % 3 > 0");
+        assert_as_plain_sql(&views, &offered, "id % 10 > 1 AND id % 3 > 0");
         let mut own = table("shipment", text);
         (own.by, own.days) = (
             firm(0).to_string(),

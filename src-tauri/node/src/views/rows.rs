@@ -1,6 +1,7 @@
 //! Writes the table row and search text of each changed subject to the views.
 
 use super::journey::Journey;
+use super::row_groups::{self, GroupKey};
 use super::terms::{join_languages, search_text};
 use super::text_search::{self, SearchTextChange};
 use super::{VIEWS_FILE, chips, disclosed, names, offers, recalls, shipments, short};
@@ -553,7 +554,13 @@ impl<'a> RowWriter<'a> {
     fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str, words: &str) -> Result<i64> {
         let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(VIEWS_FILE, error))?;
         let transport = row.transport.as_deref();
-        let sql = if id.is_some() {
+        let group = GroupKey {
+            row_type: &row.r#type,
+            status: &row.status,
+            flags: chips::flags(row, recall),
+        };
+        let sql = if let Some(id) = id {
+            row_groups::remove(self.views, id)?;
             "UPDATE rows SET type = ?3, number = ?4, name = ?5, status = ?6, place = ?7, at = ?8, due = ?9, owner = ?10, quantity = ?11,
                code = ?12, row = ?13, words = ?14, expected = ?15, exceptions = ?16,
                single = ?17, shipment = ?18, other = ?19, recall = ?20, discrepancy = ?21, flags = ?22, late_after = ?23,
@@ -589,7 +596,7 @@ impl<'a> RowWriter<'a> {
                 row.other.as_ref().map(join_languages).unwrap_or_default(),
                 recall,
                 row.discrepancy.is_some(),
-                chips::flags(row, recall),
+                group.flags,
                 chips::late_after(row),
                 chips::expired_after(row),
                 chips::arriving_after(row),
@@ -599,7 +606,9 @@ impl<'a> RowWriter<'a> {
                 shipments::run_column(row)
             ],
         )?;
-        Ok(id.unwrap_or_else(|| self.views.last_insert_rowid()))
+        let id = id.unwrap_or_else(|| self.views.last_insert_rowid());
+        group.add(self.views, id)?;
+        Ok(id)
     }
 }
 

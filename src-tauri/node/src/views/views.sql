@@ -16,6 +16,10 @@ CREATE INDEX rows_type_number ON rows(type, number);
 CREATE INDEX rows_chips ON rows(type, status, flags, late_after, expired_after, arriving_after, keeper, recipient, day, expected);
 CREATE INDEX rows_run ON rows(run, flags, late_after) WHERE run IS NOT NULL;
 CREATE INDEX rows_code ON rows(code) WHERE code <> '';
+-- Bitmaps of the rows that count for the same chips (row_groups.rs); bit n of a word is the id 64 * word + n.
+CREATE TABLE row_groups(
+  type TEXT NOT NULL, status TEXT NOT NULL, flags INTEGER NOT NULL, word INTEGER NOT NULL, bits INTEGER NOT NULL,
+  PRIMARY KEY(type, status, flags, word)) WITHOUT ROWID;
 -- Shipments by number, party and conveyance (shipments.rs), and the folds over their records (journey.rs).
 CREATE TABLE keys(key TEXT NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(key, id)) WITHOUT ROWID;
 CREATE TABLE journeys(id INTEGER PRIMARY KEY, journey TEXT NOT NULL);
