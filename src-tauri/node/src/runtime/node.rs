@@ -17,7 +17,7 @@ use crate::runtime::workers::{
     Broadcast, DeferredReply, Origin, ProofProvider, SharedState, Submission, WorkItem, Writer, checkpoint_loop,
     into_submission, publish_status, verify_loop,
 };
-use crate::store::Store;
+use crate::store::{SharedHashes, Store};
 use crate::types::{CommitEvent, Head};
 use crate::views::{RowPage, RowQuery, Views};
 use consensus::Timeouts;
@@ -87,6 +87,7 @@ pub struct Node {
     work: SyncSender<WorkItem>,
     pub(crate) shared: Arc<SharedState>,
     readers: Mutex<Vec<Store>>,
+    reader_hashes: SharedHashes,
     pub(crate) views: Arc<Views>,
     pub(super) credit: CreditCache,
     has_views: bool,
@@ -176,6 +177,7 @@ impl Node {
             work,
             shared,
             readers: Mutex::new(Vec::new()),
+            reader_hashes: SharedHashes::default(),
             views,
             credit: CreditCache::default(),
             has_views,
@@ -334,11 +336,11 @@ impl Node {
 
     pub(super) fn take_reader(&self) -> Result<Store> {
         let store = self.readers.lock().pop();
-        store.map_or_else(|| Store::open_read_only(&self.folder), Ok)
+        store.map_or_else(|| Store::open_pooled(&self.folder, self.reader_hashes.clone()), Ok)
     }
 
     pub(super) fn return_reader(&self, store: Store) {
-        /// Each holds a copy of the recent hashes, so those that only a burst needed are closed.
+        /// Each holds a page cache, so those that only a burst needed are closed.
         const MAX_IDLE_READERS: usize = 4;
         let mut idle = self.readers.lock();
         if idle.len() < MAX_IDLE_READERS {

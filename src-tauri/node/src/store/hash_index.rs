@@ -5,13 +5,15 @@
 //! merged into the sorted table in bulk.
 
 use super::bloom::BloomFilter;
+use super::recent_hashes::{Copies, RecentHashes};
 use super::{from_sql_int, to_sql_int};
 use ledger::Hash;
+use parking_lot::RwLock;
 use rusqlite::Connection;
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
 
-/// Recent entries are merged at this count, when they take about 4 MiB of memory per connection.
+/// Recent entries are merged at this count, when they take about 4 MiB of memory.
 const MERGE_THRESHOLD: u64 = 131_072;
 /// After this many look-ups in the sorted table, it pays to scan it once and build a Bloom filter.
 const FILTER_THRESHOLD: u32 = 16_384;
@@ -27,7 +29,7 @@ pub(crate) fn hash_prefix(hash: &Hash) -> i64 {
 pub(super) struct HashIndex {
     lookup_sql: String,
     select_recent_sql: String,
-    first_recent_sql: String,
+    recent_range_sql: String,
     add: String,
     prefix_sql: String,
     merge: String,
@@ -36,7 +38,8 @@ pub(super) struct HashIndex {
     recent_prefixes_sql: String,
     merge_threshold: u64,
     filter_threshold: u32,
-    cache: RefCell<RecentCache>,
+    cache: RefCell<Option<RecentView>>,
+    copies: Copies,
     /// A Bloom filter of the sorted table; built only for the sole writer, after many look-ups.
     filter: RefCell<Option<BloomFilter>>,
     lookups: Cell<u32>,
@@ -50,41 +53,23 @@ pub(super) struct HashIndex {
     cache_is_current: Cell<bool>,
 }
 
-/// The cache of recent entries, those with numbers in `[first, next)`.
-#[derive(Debug, Default)]
-struct RecentCache {
-    first: i64,
-    next: i64,
-    /// Prefixes are unordered, so a hash map is fastest.
-    numbers: HashMap<i64, i64, lru::DefaultHasher>,
-    /// Entries whose prefix collides with another's.
-    collisions: BTreeSet<(i64, i64)>,
-}
-
-impl RecentCache {
-    fn add(&mut self, prefix: i64, number: i64) {
-        if *self.numbers.entry(prefix).or_insert(number) != number {
-            self.collisions.insert((prefix, number));
-        }
-        self.next = number.saturating_add(1);
-    }
-
-    fn numbers(&self, prefix: i64) -> impl Iterator<Item = u64> {
-        let first = self.numbers.get(&prefix);
-        let others = self.collisions.range((prefix, i64::MIN)..=(prefix, i64::MAX));
-        // Collisions are consulted only after a hit.
-        let others = first.map(|_| others.map(|(_, number)| number)).into_iter().flatten();
-        first.into_iter().chain(others).map(|number| from_sql_int(*number))
-    }
+/// The recent entries that a connection sees.
+#[derive(Debug)]
+struct RecentView {
+    entries: Arc<RwLock<RecentHashes>>,
+    /// Readers with a newer snapshot may have added higher numbers.
+    last: i64,
 }
 
 impl HashIndex {
     /// `sole_writer`: only this connection writes these tables.
-    pub(super) fn new(sorted: &str, recent: &str, sole_writer: bool) -> Self {
+    pub(super) fn new(sorted: &str, recent: &str, sole_writer: bool, copies: Copies) -> Self {
         Self {
             lookup_sql: format!("SELECT number FROM {sorted} WHERE prefix = ?1"),
-            select_recent_sql: format!("SELECT number, prefix FROM {recent} WHERE number >= ?1 ORDER BY number"),
-            first_recent_sql: format!("SELECT min(number) FROM {recent}"),
+            select_recent_sql: format!(
+                "SELECT number, prefix FROM {recent} WHERE number BETWEEN ?1 AND ?2 ORDER BY number"
+            ),
+            recent_range_sql: format!("SELECT (SELECT min(number) FROM {recent}), (SELECT max(number) FROM {recent})"),
             add: format!("INSERT INTO {recent} VALUES(?1, ?2)"),
             prefix_sql: format!(
                 "SELECT prefix FROM {recent} WHERE number = ?1 UNION ALL SELECT prefix FROM {sorted} WHERE number = ?1 LIMIT 1"
@@ -96,6 +81,7 @@ impl HashIndex {
             merge_threshold: MERGE_THRESHOLD,
             filter_threshold: FILTER_THRESHOLD,
             cache: RefCell::default(),
+            copies,
             filter: RefCell::new(None),
             lookups: Cell::new(0),
             written: Cell::new(false),
@@ -114,7 +100,12 @@ impl HashIndex {
         };
         self.written.set(true);
         self.cache_is_current.set(false);
-        if to_sql_int(lowest) < self.cache.borrow().next {
+        if self
+            .cache
+            .borrow()
+            .as_ref()
+            .is_some_and(|view| to_sql_int(lowest) <= view.last)
+        {
             self.clear_cache();
         }
         let mut add = file.prepare_cached(&self.add)?;
@@ -127,7 +118,7 @@ impl HashIndex {
     /// Merges the recent entries into the sorted table if there are enough; `next` is the next number.
     fn merge(&self, file: &Connection, next: u64) -> rusqlite::Result<()> {
         let first: Option<i64> = file
-            .prepare_cached(&self.first_recent_sql)?
+            .prepare_cached(&self.recent_range_sql)?
             .query_row([], |row| row.get(0))?;
         if first.is_some_and(|first| next.saturating_sub(from_sql_int(first)) >= self.merge_threshold) {
             self.written.set(true);
@@ -135,7 +126,7 @@ impl HashIndex {
                 filter.add(file, &self.recent_prefixes_sql)?;
             }
             let mut newest = file.prepare_cached(&self.select_recent_sql)?;
-            let rows = newest.query_map([i64::MIN], |row| Ok((row.get(1)?, row.get(0)?)))?;
+            let rows = newest.query_map([i64::MIN, i64::MAX], |row| Ok((row.get(1)?, row.get(0)?)))?;
             let mut rows = rows.collect::<rusqlite::Result<Vec<(i64, i64)>>>()?;
             rows.sort_unstable(); // neighbours share pages
             let mut insert = file.prepare_cached(&self.merge)?;
@@ -164,25 +155,25 @@ impl HashIndex {
     }
 
     fn load_recent(&self, file: &Connection) -> rusqlite::Result<()> {
-        let first: Option<i64> = file
-            .prepare_cached(&self.first_recent_sql)?
-            .query_row([], |row| row.get(0))?;
-        let mut cache = self.cache.borrow_mut();
-        let Some(first) = first else {
-            *cache = RecentCache::default();
+        let range = file
+            .prepare_cached(&self.recent_range_sql)?
+            .query_row([], |row| row.try_into())?;
+        let (Some(first), Some(last)) = range else {
+            self.cache.replace(None);
             return Ok(());
         };
-        if cache.first != first {
-            *cache = RecentCache {
-                first,
-                next: first,
-                ..RecentCache::default()
-            };
-        }
-        let mut statement = file.prepare_cached(&self.select_recent_sql)?;
-        let mut rows = statement.query([cache.next])?;
-        while let Some(row) = rows.next()? {
-            cache.add(row.get(1)?, row.get(0)?);
+        let entries = self.copies.starting_at(first);
+        self.cache.replace(Some(RecentView {
+            entries: Arc::clone(&entries),
+            last,
+        }));
+        if entries.read().next <= last {
+            let (mut statement, mut entries) = (file.prepare_cached(&self.select_recent_sql)?, entries.write());
+            // Outside a transaction a merge may have happened since. Entries after it would leave a gap in the copy.
+            let mut rows = statement.query([entries.next, last])?;
+            while let Some(row) = rows.next()? {
+                entries.add(row.get(1)?, row.get(0)?);
+            }
         }
         Ok(())
     }
@@ -196,7 +187,15 @@ impl HashIndex {
             let found = statement.query_map([prefix], |row| Ok(from_sql_int(row.get(0)?)))?;
             numbers = found.collect::<rusqlite::Result<Vec<u64>>>()?;
         }
-        numbers.extend(self.cache.borrow().numbers(prefix));
+        if let Some(RecentView { entries, last }) = &*self.cache.borrow() {
+            numbers.extend(
+                entries
+                    .read()
+                    .numbers(prefix)
+                    .filter(|number| number <= last)
+                    .map(from_sql_int),
+            );
+        }
         Ok(numbers)
     }
 
@@ -241,14 +240,14 @@ impl HashIndex {
 
     fn clear_cache(&self) {
         self.cache_is_current.set(false);
-        *self.cache.borrow_mut() = RecentCache::default();
+        self.cache.replace(None);
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::{LEDGER_FILE, LEDGER_MIGRATIONS, Store};
+    use crate::store::{LEDGER_FILE, LEDGER_MIGRATIONS, SharedHashes, Store};
     use rusqlite::params;
     use std::collections::BTreeMap;
     use std::path::PathBuf;
@@ -282,7 +281,7 @@ mod tests {
         HashIndex {
             merge_threshold: 64,
             filter_threshold: 50,
-            ..HashIndex::new("records", "recent_records", sole_writer)
+            ..HashIndex::new("records", "recent_records", sole_writer, Copies::default())
         }
     }
 
@@ -332,7 +331,11 @@ mod tests {
                 committed.extend(fresh.into_iter().map(|number| (number, ())));
             }
             for one in [&writer, &reader] {
-                let held = one.cache.borrow().numbers.len() + one.cache.borrow().collisions.len();
+                let held = one
+                    .cache
+                    .borrow()
+                    .as_ref()
+                    .map_or(0, |view| view.entries.read().count());
                 assert!(held < 64 + 20, "{held} are held in memory after step {step}");
             }
             if seed[4].is_multiple_of(4) {
@@ -372,6 +375,39 @@ mod tests {
             assert_eq!(while_written.unwrap(), [false; 3]);
             assert!(reader.pinned(|| finds(number)).unwrap() && !reader.in_transaction());
         }
+    }
+
+    #[test]
+    fn readers_share_one_copy_and_each_sees_only_its_snapshot() {
+        let folder = TempFolder::new("shared");
+        let (store, writer, shared) = (
+            Store::open(&folder.0).unwrap(),
+            small_index(true),
+            SharedHashes::default(),
+        );
+        let [old, new] = [(); 2].map(|()| Store::open_pooled(&folder.0, shared.clone()).unwrap());
+        let add = |numbers: std::ops::Range<u64>| {
+            let entries: Vec<_> = numbers.map(|number| (colliding_hash(number), number)).collect();
+            writer.add(&store.connection, &entries).unwrap();
+        };
+        let found = |reader: &Store| {
+            (0..100)
+                .filter(|number| is_found(&reader.ids, &reader.connection, *number))
+                .count()
+        };
+        let users = |reader: &Store| Arc::strong_count(&reader.ids.cache.borrow().as_ref().unwrap().entries);
+        add(0..10);
+        old.pinned(|| {
+            assert_eq!(found(&old), 10);
+            add(10..20);
+            assert_eq!((found(&new), found(&old), users(&old)), (20, 10, 2));
+            add(20..70); // merges
+            add(70..80);
+            assert_eq!((found(&new), found(&old), users(&old)), (80, 10, 1));
+            Ok(())
+        })
+        .unwrap();
+        assert_eq!((found(&old), users(&old)), (80, 2));
     }
 
     #[test]

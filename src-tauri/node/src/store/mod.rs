@@ -13,6 +13,7 @@ pub mod mailbox;
 mod offers;
 mod openness;
 mod pending;
+mod recent_hashes;
 mod rule_sets;
 pub mod scrub;
 mod sql;
@@ -26,6 +27,7 @@ pub use blocks::{BlockRow, StoredBlock, StoredRecord, split_records};
 pub use exchange::{ConflictingRecord, RejectedRecord};
 pub(crate) use hash_index::hash_prefix;
 pub use light::RecordPosition;
+pub(crate) use recent_hashes::SharedHashes;
 pub(crate) use sql::Sql;
 pub use subjects::{HashedSubject, SubjectRow};
 pub use tree::{TreeCache, UnflushedNodes};
@@ -232,15 +234,16 @@ impl Store {
         Self::from_connection(
             open_database(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION, LEDGER_MIGRATIONS)?,
             true,
+            SharedHashes::default(),
         )
     }
 
-    fn from_connection(connection: Connection, writes: bool) -> Result<Self> {
+    fn from_connection(connection: Connection, writes: bool, shared: SharedHashes) -> Result<Self> {
         let mut store = Self {
             connection,
             light: false,
-            ids: HashIndex::new("records", "recent_records", writes),
-            keys: HashIndex::new("keys", "recent_keys", writes),
+            ids: HashIndex::new("records", "recent_records", writes, shared.ids),
+            keys: HashIndex::new("keys", "recent_keys", writes, shared.keys),
         };
         store.light = store.meta(light::TRUSTED_KEY)?.is_some();
         if writes && !store.light {
@@ -254,11 +257,16 @@ impl Store {
     /// # Errors
     /// [`NodeError::NoLedger`] when there is none.
     pub fn open_read_only(folder: &Path) -> Result<Self> {
+        Self::open_pooled(folder, SharedHashes::default())
+    }
+
+    /// Like [`Store::open_read_only`], for one of several readers of the same file.
+    pub(crate) fn open_pooled(folder: &Path, shared: SharedHashes) -> Result<Self> {
         let path = folder.join(LEDGER_FILE);
         if !path.exists() {
             return Err(NodeError::NoLedger(folder.to_path_buf()));
         }
-        Self::from_connection(open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?, false)
+        Self::from_connection(open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?, false, shared)
     }
 
     /// Disables checkpoints on this connection: the WAL may have a hole on disk, and pages checkpointed from after the
