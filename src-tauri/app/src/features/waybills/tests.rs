@@ -194,7 +194,7 @@ fn a_status_report_holds_nothing_of_other_customers() {
                 "S-1",
                 "Lamps",
                 "In transit",
-                "Held by",
+                "Held",
                 "2026-03-01 14:10",
                 "2099-01-05",
             ],
