@@ -5,7 +5,7 @@ use super::pending::PendingView;
 use super::tracking::{open_hold, read_logs};
 use crate::error::Result;
 use crate::records::details::DetailsReader;
-use crate::reference::gazetteer::main_code;
+use crate::reference::gazetteer::is_same_place;
 use ledger::{Subject, Time};
 use systems::shared::goods::Place;
 use systems::shared::places::localised_name;
@@ -57,14 +57,14 @@ impl<'a> Positions<'a> {
             .iter()
             .filter_map(|one| Some((one.place.as_ref()?, one.at.time)));
         let (place, _) = placed.clone().next_back()?;
-        let (_, since) = placed.find(|(other, _)| is_same_town(other, place))?;
+        let (_, since) = placed.find(|(other, _)| is_same_place(other, place))?;
         let last = state.place.as_ref().map(|last| Place {
             name: last.name.clone(),
             locode: last.locode.clone(),
             ..place.clone()
         });
         let place = place.clone();
-        (!last.is_some_and(|last| is_same_town(&last, &place))).then_some(Position { place, since })
+        (!last.is_some_and(|last| is_same_place(&last, &place))).then_some(Position { place, since })
     }
 
     /// Like [`Self::of`], and puts the place into the row.
@@ -78,10 +78,6 @@ impl<'a> Positions<'a> {
 
 fn is_travelling(row: &Row) -> bool {
     row.transport.is_some() && matches!(row.status.as_str(), "at-place" | "under-way")
-}
-
-fn is_same_town(a: &Place, b: &Place) -> bool {
-    a.name == b.name || main_code(a).is_some_and(|code| Some(code) == main_code(b))
 }
 
 /// Moves the rows of shipments to where they were last reported.

@@ -1,7 +1,7 @@
 //! Finds what the shipments of a bulk action have in common, to prefill it.
 
 use super::parse_shipments;
-use super::route::{MAX_STOPS, is_same_place, place_key};
+use super::route::{MAX_STOPS, place_key};
 use super::shipment::Shipment;
 use super::trains::shipments_of;
 use crate::api::{BulkDraft, TrainRun};
@@ -9,6 +9,7 @@ use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::pending::PendingView;
 use crate::query::positions::Positions;
+use crate::reference::gazetteer::is_same_place;
 use std::collections::BTreeMap;
 use systems::logistics::view::Stage;
 use systems::shared::goods::Place;

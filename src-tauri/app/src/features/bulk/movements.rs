@@ -1,6 +1,6 @@
 //! Builds the movements, delays and corrections of a bulk action.
 
-use super::route::{is_same_place, resolve};
+use super::route::resolve;
 use super::shipment::Shipment;
 use super::{Step, time_at};
 use crate::api::{BulkDelay, BulkMovement, BulkValue};
@@ -8,6 +8,7 @@ use crate::core::convert::parse_time;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::amendment::private_fields;
+use crate::reference::gazetteer::is_same_place;
 use ledger::Time;
 use systems::logistics::records::{
     Arrived, Corrected, CorrectionReason, Delivered, Departed, ExceptionCode, ExceptionRaised, ExceptionResolved,

@@ -1,7 +1,7 @@
-//! Compares places and changes the stops of a route.
+//! Resolves typed places and changes the stops of a route.
 
 use crate::api::StopChange;
-use crate::reference::gazetteer::trade_places_named;
+use crate::reference::gazetteer::{is_same_place, trade_places_named};
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Place, Point};
 use systems::shared::places::trade_place;
@@ -25,14 +25,6 @@ pub(super) fn place_key(place: &Place) -> &str {
     match &place.locode {
         Some(code) => trade_place(code).map_or(code.as_str(), |town| town.code),
         None => &place.name,
-    }
-}
-
-/// Compares by town if both have a code, otherwise by coordinates or name.
-pub(super) fn is_same_place(a: &Place, b: &Place) -> bool {
-    match a.locode.is_some() && b.locode.is_some() {
-        true => place_key(a) == place_key(b),
-        false => a.name == b.name || (a.point.is_some() && a.point == b.point),
     }
 }
 

@@ -1,10 +1,10 @@
 //! Says where on its route a shipment is, unconfirmed records included.
 
-use super::route::is_same_place;
 use crate::error::{ErrorCode, Result};
 use crate::query::pending::PendingSubject;
 use crate::query::positions::Positions;
 use crate::query::timeline::DecodedRecord;
+use crate::reference::gazetteer::is_same_place;
 use ledger::Subject;
 use systems::logistics::plan::plan_of;
 use systems::logistics::records::{ExceptionCode, Leg};

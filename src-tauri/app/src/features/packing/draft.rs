@@ -11,6 +11,7 @@ use crate::query::packing::{build_list, current_containers, orders_of, shipment_
 use crate::query::pending::PendingView;
 use crate::query::{names, numbering, sales};
 use crate::records::details::DetailsReader;
+use crate::reference::gazetteer::is_same_place;
 use crate::reference::incoterms::names_origin;
 use ledger::Subject;
 use node::RowQuery;
@@ -126,10 +127,6 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
         ))
     };
     found.map(load).transpose()
-}
-
-fn is_same_place(one: &Place, other: &Place) -> bool {
-    one.name == other.name || (one.locode.is_some() && one.locode == other.locode)
 }
 
 /// The last route if it fits the order; else one leg between the order's place and the last route's other end.

@@ -4,6 +4,7 @@ use super::{places, times};
 use crate::api::{ShipmentStatus, StatusEvent, StatusKind};
 use crate::error::Result;
 use crate::query::pending::PendingView;
+use crate::reference::gazetteer::is_same_place;
 use ledger::{Hash, Subject, Time};
 use std::cmp::Ordering;
 use systems::logistics::plan::plan_of;
@@ -149,7 +150,7 @@ impl Journey {
 
     pub(super) fn is_destination(&self, place: Option<&Place>) -> bool {
         let pair = place.zip(self.plan.legs.last());
-        pair.is_some_and(|(place, leg)| places::is_same(place, &leg.to))
+        pair.is_some_and(|(place, leg)| is_same_place(place, &leg.to))
     }
 
     /// The delivery, or else the arrival at the destination.
@@ -204,7 +205,7 @@ impl Journey {
 
     /// The mode of the leg that begins or ends at the place, else of the latest movement, else of the main leg.
     pub(super) fn mode_at(&self, status: &ShipmentStatus) -> Mode {
-        let is_here = |place: &Place| status.place.as_ref().is_some_and(|here| places::is_same(here, place));
+        let is_here = |place: &Place| status.place.as_ref().is_some_and(|here| is_same_place(here, place));
         let (legs, departs) = (&self.plan.legs, status.kind == StatusKind::Departed);
         let own = legs
             .iter()
@@ -223,12 +224,12 @@ impl Journey {
             _ => {}
         }
         let (a, b) = (reported.place.as_ref()?, signed.status.place.as_ref()?);
-        if places::is_same(a, b) {
+        if is_same_place(a, b) {
             let departs = |status: &ShipmentStatus| status.kind == StatusKind::Departed;
             return Some(departs(reported).cmp(&departs(&signed.status)));
         }
         let stops = self.stops();
-        let index = |place: &Place| stops.iter().position(|stop| places::is_same(stop, place));
+        let index = |place: &Place| stops.iter().position(|stop| is_same_place(stop, place));
         // An unplanned place lies between the ends of the route, unless a truck collects or delivers there.
         let end = |index: usize, mode: Option<Mode>| match index {
             _ if mode == Some(Mode::Truck) => None,

@@ -1,9 +1,10 @@
 //! Compares a status event with what is signed, and builds its record.
 
 use super::journey::{Journey, Step};
-use super::{places, times};
+use super::times;
 use crate::api::{ShipmentStatus, StatusEvent, StatusKind};
 use crate::error::ErrorCode;
+use crate::reference::gazetteer::is_same_place;
 use ledger::{Party, Time};
 use std::cmp::Ordering;
 use systems::Payload;
@@ -73,7 +74,7 @@ impl Case<'_> {
 
     fn is_at(&self, signed: &ShipmentStatus) -> bool {
         match (&signed.place, &self.status.place) {
-            (Some(a), Some(b)) => places::is_same(a, b),
+            (Some(a), Some(b)) => is_same_place(a, b),
             (a, b) => a.is_none() && b.is_none(),
         }
     }

@@ -1,7 +1,6 @@
 //! Finds the shipments of status events by their numbers.
 
 use super::journey::Journey;
-use super::places;
 use super::times::{self, DAY_MILLIS};
 use crate::api::{StatusEvent, StatusKind, StatusLine};
 use crate::core::convert::parse_subject;
@@ -9,6 +8,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::pending::PendingView;
 use crate::query::shipments;
+use crate::reference::gazetteer::is_same_place;
 use ledger::{Subject, Time};
 use node::NumberKind;
 use std::collections::{BTreeMap, BTreeSet};
@@ -146,7 +146,7 @@ fn of_that_time(mut journeys: Vec<&Journey>, at: Time) -> Result<Vec<&Journey>> 
         let starts = first.start().zip(other.start());
         let origins = first.plan.legs.first().zip(other.plan.legs.first());
         starts.is_none_or(|(a, b)| (a.millis() - b.millis()).abs() < MARGIN_MILLIS)
-            && origins.is_some_and(|(a, b)| places::is_same(&a.from, &b.from))
+            && origins.is_some_and(|(a, b)| is_same_place(&a.from, &b.from))
     };
     if journeys.iter().all(travels_with_first) {
         return Ok(journeys);

@@ -174,6 +174,24 @@ pub(crate) fn main_code(place: &Place) -> Option<&'static str> {
     listed.map(|listed| listed.code).or_else(|| Some(entry_of(place)?.code))
 }
 
+/// Whether two places are the same town, in whatever language and by whichever of its codes they are named.
+pub(crate) fn is_same_place(a: &Place, b: &Place) -> bool {
+    fn town_code(code: &str) -> &str {
+        places::trade_place(code).map_or(code, |town| town.code)
+    }
+    match (&a.locode, &b.locode) {
+        (Some(a), Some(b)) => town_code(a) == town_code(b),
+        _ => a.name == b.name || (a.point.is_some() && a.point == b.point) || english_key(a) == english_key(b),
+    }
+}
+
+fn english_key(place: &Place) -> String {
+    let key = spelling_key(&place.name);
+    let by_code = place.locode.as_deref().and_then(places::trade_place);
+    let known = by_code.or_else(|| TRADE_NAMES.get(&key)?.first().copied());
+    known.map_or(key, |known| spelling_key(known.names[0]))
+}
+
 /// The possible time zones of a place, most likely first.
 pub(crate) fn possible_zones(place: &Place) -> Vec<Tz> {
     static BY_CODE: LazyLock<Memo<Vec<Tz>>> = LazyLock::new(Memo::default);

@@ -2,10 +2,10 @@
 //! IRU's model of 2007.
 
 use super::boxes::{day_at, equipment, joined, moment};
-use super::model::is_same_place;
 use super::{Issuer, Waybill};
 use crate::pdf::page::{Align, Cell, Paper, Sheet, Style};
 use crate::pdf::trade::table::text;
+use crate::reference::gazetteer::is_same_place;
 use systems::logistics::records::Leg;
 use systems::shared::goods::{Mode, Place};
 

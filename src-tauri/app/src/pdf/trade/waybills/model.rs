@@ -2,6 +2,7 @@
 
 use crate::api::{Measures, PackedContainer, PackingList, ShipmentStatus};
 use crate::pdf::Letterhead;
+use crate::reference::gazetteer::is_same_place;
 use systems::logistics::records::Leg;
 use systems::logistics::view::{MovementView, ShipmentView};
 use systems::shared::goods::{LocalText, Mode, Place, Quantity};
@@ -101,9 +102,4 @@ impl Waybill {
         let runs = self.view.legs.chunk_by(|one, next| one.mode == next.mode);
         runs.filter(move |run| run.iter().all(|leg| leg.mode == mode))
     }
-}
-
-/// A carrier's report may name a place differently from the plan.
-pub(super) fn is_same_place(one: &Place, other: &Place) -> bool {
-    one.name == other.name || (one.locode.is_some() && one.locode == other.locode)
 }

@@ -1,11 +1,11 @@
 //! Lays out the status report for one customer. It shows no free text of ours, which might concern other customers.
 
 use super::boxes::{container_numbers, day_at, moment, optional};
-use super::model::is_same_place;
 use super::{Issuer, Waybill};
 use crate::i18n::translate;
 use crate::pdf::page::{Cell, Paper, Sheet, Style};
 use crate::pdf::trade::table::{NUMBER, TEXT, Table, WIDE, text};
+use crate::reference::gazetteer::is_same_place;
 use chrono::NaiveDate;
 use systems::logistics::records::ExceptionCode;
 use systems::shared::goods::{EventTime, LocalText};
