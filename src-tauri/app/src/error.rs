@@ -133,6 +133,8 @@ error_codes! {
     DeclarationNumber = "declaration.number",
     DeclarationOffice = "declaration.office",
     DeclarationOrigin = "declaration.origin",
+    DeclarationNotChinese = "declaration.not-chinese",
+    DeclarationOtherTransport = "declaration.other-transport",
     DeclarationOtherCode = "declaration.other-code",
     DeclarationNoCountry = "declaration.no-country",
     DeclarationOtherInvoice = "declaration.other-invoice",

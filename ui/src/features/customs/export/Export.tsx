@@ -92,7 +92,7 @@ function Inputs(props: FieldsProps) {
 function visibleProblems(draft: DeclarationDraft, typed: Typed, tried: boolean): UserError[] {
   const products = draft.rows.map(({ product }) => product);
   const isDue = (problem: UserError) => {
-    if (tried || problem.code === "declaration.other-code") return true;
+    if (tried || ["declaration.other-code", "declaration.not-chinese"].includes(problem.code)) return true;
     // The brand type may be chosen after the elements are pasted.
     return problem.code !== "declaration.brand-type" && isTypedAt(problem, typed, products);
   };

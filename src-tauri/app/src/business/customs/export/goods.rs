@@ -9,6 +9,7 @@ use crate::business::customs::form_details::{Boxes, Cells, UNITS, statutory_unit
 use crate::core::convert::in_language;
 use crate::error::{ErrorCode, UserError};
 use crate::i18n::Language;
+use crate::reference::spelling::is_han;
 use std::collections::BTreeMap;
 use systems::customs::records::Regime;
 use systems::customs::trade_documents::{Decimal, DeclaredLine};
@@ -117,6 +118,11 @@ impl Row {
         if let Some(hs) = self.hs.as_ref().filter(other) {
             let warning = ErrorCode::DeclarationOtherCode.with("hs", hs);
             issues.warnings.push(warning.at(&field(C::Code)));
+        }
+        let name = self.cell(C::Name);
+        if !name.is_empty() && !name.chars().any(is_han) {
+            let warning = ErrorCode::DeclarationNotChinese.with("value", name);
+            issues.warnings.push(warning.at(&field(C::Name)));
         }
         if regime == Regime::Cn1210 && self.cell(C::BookItem).is_empty() {
             let warning = ErrorCode::DeclarationForMessages.at(&field(C::BookItem));

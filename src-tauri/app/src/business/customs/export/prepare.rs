@@ -12,7 +12,7 @@ use crate::api::{
 use crate::business::customs::filings::{earlier_declarations, find_filing};
 use crate::business::customs::form_details::{Boxes, Cells, boxes_of, text_of, unit_cells};
 use crate::business::customs::trade_documents::{BorderSide, Cargo, DETAILS_FIELD, declaration_document, details_of};
-use crate::business::customs::{ceb, draft, units};
+use crate::business::customs::{ceb, codes, draft, units};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
@@ -99,15 +99,7 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
     write_addressing(&mut draft.body, input, amends.as_ref());
     let terms = sources.terms(amends.as_ref(), &mut issues)?;
     let declared = sources.write_private(&mut draft, &details, &lines, terms);
-    let destination = sources.consignment.transport.as_ref().map(|by| &by.to);
-    if let Some(place) = destination.filter(|place| known_country(place).is_none()) {
-        issues
-            .warnings
-            .push(ErrorCode::DeclarationNoCountry.with("value", &place.name));
-    }
-    if sources.consignment.differs_from_invoices {
-        issues.warnings.push(ErrorCode::DeclarationOtherInvoice.into());
-    }
+    check_consignment(&sources.consignment, &head.boxes, &mut issues);
     let cargo = cargo.with_details(Some(details.clone()));
     let us = workspace.party().to_string();
     let documents = TradeDocuments {
@@ -353,6 +345,24 @@ impl Sources<'_> {
             date: Some(Day::from_time(self.workspace.clock.now())),
             ..(declared.with_private_fields(values.as_ref(), Some(&persons))).with_terms(Some(terms))
         }
+    }
+}
+
+fn check_consignment(consignment: &Consignment, boxes: &Boxes, issues: &mut Issues) {
+    if let Some(transport) = &consignment.transport {
+        if known_country(&transport.to).is_none() {
+            let warning = ErrorCode::DeclarationNoCountry.with("value", &transport.to.name);
+            issues.warnings.push(warning);
+        }
+        // Mail may go by any mode.
+        let (declared, planned) = (text_of(boxes, B::Transport), codes::transport(transport.mode));
+        if declared != planned && codes::mode_of(declared).is_some() {
+            let warning = ErrorCode::DeclarationOtherTransport.with("value", planned);
+            issues.warnings.push(warning.at("boxes.transport"));
+        }
+    }
+    if consignment.differs_from_invoices {
+        issues.warnings.push(ErrorCode::DeclarationOtherInvoice.into());
     }
 }
 

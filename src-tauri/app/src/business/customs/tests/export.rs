@@ -299,6 +299,7 @@ fn bad_input_is_refused_at_its_field_and_more_than_fifty_items_at_once() {
     bad["goods"][firm.product(1)] = json!({ "code": "940521", "first-unit": "盏" });
     bad["goods"][firm.product(2)]["first-unit"] = json!("平方米");
     bad["goods"][firm.product(3)]["code"] = json!("9405290000");
+    bad["goods"][firm.product(4)]["name"] = json!("Desk lamp");
     let draft = firm.draft(&shipment, &bad);
     let fields = [
         "boxes.credit-code",
@@ -310,7 +311,10 @@ fn bad_input_is_refused_at_its_field_and_more_than_fifty_items_at_once() {
     // These goods no longer merge either.
     assert_eq!(draft["problems"][0]["code"], "declaration.too-many-items");
     assert_eq!(members(&draft["problems"], "field")[1..], fields);
-    assert_eq!(members(&draft["warnings"], "code"), ["declaration.other-code"]);
+    assert_eq!(
+        members(&draft["warnings"], "code"),
+        ["declaration.other-code", "declaration.not-chinese"]
+    );
     assert!(draft["columns"].as_array().unwrap().contains(&json!("first-factor")));
     firm.declare(&shipment, &input);
 }
@@ -394,11 +398,11 @@ fn parcel_is_declared_with_complete_messages() {
     assert_eq!(members(&draft["warnings"], "field"), ["boxes.platform"]);
     assert_boxes(&draft, &json!({ "platform": null, "transport": "水路运输(2)" }));
     input["boxes"]["platform"] = json!("速卖通");
-    input["boxes"]["transport"] = json!("7");
-    assert_eq!(
-        members(&firm.draft(&shipment, &input)["problems"], "code"),
-        ["declaration.transport"]
-    );
+    for (mode, list, code) in [("7", "problems", "transport"), ("5", "warnings", "other-transport")] {
+        input["boxes"]["transport"] = json!(mode);
+        let draft = firm.draft(&shipment, &input);
+        assert_eq!(members(&draft[list], "code"), [format!("declaration.{code}").as_str()]);
+    }
     input["boxes"]["transport"] = json!("6");
     let draft = firm.draft(&shipment, &input);
     assert_boxes(&draft, &json!({ "platform-code": null, "transport": "邮件运输(6)" }));
