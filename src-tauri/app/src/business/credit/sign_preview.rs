@@ -7,15 +7,15 @@ use crate::core::convert::{parse_party, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::pdf::values;
-use crate::query::{names, views};
+use crate::query::{names, rows, views};
 use crate::records::private::read_private_field;
 use crate::records::subjects::creating_record;
 use ledger::{Party, Record, Subject, Time};
-use systems::Payload;
 use systems::credit::records::{FinanceAccepted, FinanceOffered};
 use systems::credit::view::GuaranteeStage;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
+use systems::{Payload, State};
 
 /// The record with the private amount that one of our kinds binds its author to.
 pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
@@ -68,6 +68,7 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
             Ok(vec![effect_message("consequence.guarantee-called", values)])
         }
         Payload::GuaranteeReleased(record) => release_effects(workspace, &record.guarantee),
+        Payload::FinanceAsked(record) => open_requests(workspace, &record.invoice),
         Payload::FinanceOffered(record) => offer_effects(workspace, record),
         Payload::FinanceAccepted(record) => acceptance_effects(workspace, record),
         Payload::FinanceDrawn(record) if record.finance.owner() == Some(*us) => {
@@ -123,6 +124,19 @@ fn with_amount(
         Some(amount) => describe(&amount),
         None => effect_message("consequence.loan-unknown", []),
     }])
+}
+
+/// A warning for each open request about an invoice. Another is allowed, since it is the way to ask further lenders.
+fn open_requests(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
+    let mut warnings = Vec::new();
+    let requests = rows::open(workspace, &["finance"], rows::MAX_ROWS_SCANNED)?.rows;
+    for row in requests.iter().filter(|row| row.status == "asked") {
+        let state = workspace.pending_state(&parse_subject(&row.subject)?)?;
+        if matches!(state.as_deref(), Some(State::Finance(request)) if request.invoice == *invoice) {
+            warnings.push(effect_message("consequence.finance-open", []).with_value("number", &row.number));
+        }
+    }
+    Ok(warnings)
 }
 
 /// The effect of a lender's offer.

@@ -168,7 +168,15 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
     assert_eq!(invoice_pdf_summary(&firms, &invoice), (false, vec![20]));
     let request = json!({ "number": "C-F", "invoice": invoice, "lenders": [lender] });
     let more = json!({ "amount": { "amount": 9_900_000, "currency": "EUR" } });
+    let warnings = || {
+        let body = json!({ "number": "C-G", "invoice": invoice, "lenders": [lender] });
+        let review = json!({ "call": "review", "payloads": [{ "kind": "credit.finance-asked.1", "body": body }] });
+        firms.app.workspace().unwrap().node.wait_for_views();
+        firms.call_as(seller, review)["records"][0]["consequences"].take()
+    };
+    assert_eq!(warnings()[0]["code"], "consequence.final");
     let request = firms.sign_as(seller, "credit.finance-asked", &request, &more);
+    assert_eq!(warnings()[0]["values"], json!({ "number": "C-F" }));
     for party in [seller, lender] {
         assert_eq!(firms.timeline_entry(party, &request["id"])["private"]["amount"], amount);
     }
