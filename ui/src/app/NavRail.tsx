@@ -2,12 +2,10 @@
 
 import { IconDots } from "@tabler/icons-react";
 import { useState } from "react";
-import { useIsAuthority } from "../shared/authority";
+import { useMainPages } from "../shared/authority";
 import type { NavEntry } from "../shared/feature";
 import { useLocale } from "../shared/format";
-import { mainPages } from "../shared/roles";
 import { routeUrl, useRoute } from "../shared/route";
-import { useSession } from "../shared/session";
 import { NAV_ENTRIES } from "./features";
 
 /** Number of rail entries with a digit shortcut, which is their position. */
@@ -17,10 +15,7 @@ const named = (names: string[]) => names.flatMap((name) => NAV_ENTRIES.filter((e
 
 /** The entries above More, which have digit shortcuts. */
 export function useMainEntries(): NavEntry[] {
-  const session = useSession();
-  // A firm may be admitted as an authority without having chosen that role.
-  const customs = useIsAuthority(session.shared) ? ["customs"] : [];
-  return named([...new Set(["home", ...customs, ...mainPages(session)])]).slice(0, SHORTCUT_COUNT);
+  return named(["home", ...useMainPages()]).slice(0, SHORTCUT_COUNT);
 }
 
 const isAt = (entry: NavEntry, page: string) => page === (entry.path[0] ?? "home") || entry.subpages?.includes(page);

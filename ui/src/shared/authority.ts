@@ -3,7 +3,7 @@
 import { useDebouncedValue } from "@mantine/hooks";
 import type { OfficerCase } from "../api/generated";
 import { useCall } from "../api/hooks";
-import { rolesOf } from "./roles";
+import { mainPages, rolesOf } from "./roles";
 import { useSession } from "./session";
 
 /** An MRN, an EORI number or the number of a declaration, or a part of one. It may be typed in groups. */
@@ -19,6 +19,12 @@ export function useIsAuthority(enabled = true): boolean {
   const members = useCall({ call: "network" }, { enabled }).data?.members;
   const standing = members?.find((one) => one.party === session.party)?.standing;
   return standing === "authority" || rolesOf(session).includes("authority");
+}
+
+/** The main pages by role and standing: a firm may be admitted as an authority without having chosen that role. */
+export function useMainPages(): string[] {
+  const session = useSession();
+  return mainPages(session, useIsAuthority(session.shared) ? ["authority"] : []);
 }
 
 /** Our open and closed cases that match. Their numbers and importers are sealed, and so not in the search index. */

@@ -19,8 +19,8 @@ const MAIN_PAGES: Record<string, string[]> = {
 export const rolesOf = (session: Session): string[] => session.party_view?.profile.roles ?? [];
 
 /** The firm's main pages; those of an exporter while it has no role. A firm alone has no market. */
-export function mainPages(session: Session): string[] {
-  const roles = rolesOf(session);
+export function mainPages(session: Session, firstRoles: string[] = []): string[] {
+  const roles = [...firstRoles, ...rolesOf(session)];
   const pages = (roles.length ? roles : ["exporter"]).flatMap((role) => MAIN_PAGES[role] ?? []);
   return [...new Set(pages)].filter((page) => page !== "market" || session.shared || session.sample);
 }

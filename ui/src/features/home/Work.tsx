@@ -1,11 +1,10 @@
 // The part of Home that follows the firm's roles: its usual tasks, its newest work, and its first steps.
 
 import { Button } from "@mantine/core";
-import type { Session } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Banner, Link, PlainList, Section, Soft, SoftParagraph } from "../../components/Blocks";
+import { useMainPages } from "../../shared/authority";
 import { joinParts, useLocale } from "../../shared/format";
-import { mainPages } from "../../shared/roles";
 import { routeUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
@@ -41,8 +40,8 @@ const WORK = {
 };
 
 /** The list that the firm works on; none for roles that only answer others. */
-function mainTable(session: Session): keyof typeof WORK | null {
-  const [first] = mainPages(session);
+function useMainTable(): keyof typeof WORK | null {
+  const [first] = useMainPages();
   if (first === "credit") return "loans";
   return first === "orders" || first === "shipments" ? first : null;
 }
@@ -50,7 +49,7 @@ function mainTable(session: Session): keyof typeof WORK | null {
 /** The buttons of the firm's most frequent tasks. */
 export function UsualTasks() {
   const { t } = useLocale();
-  const table = mainTable(useSession());
+  const table = useMainTable();
   return (table ? WORK[table].tasks : []).map(({ why, label, href }, n) => (
     <Button key={why} component="a" href={href} variant={n ? "default" : "filled"} data-testid={`home-new-${why}`}>
       {t(label)}
@@ -66,7 +65,7 @@ function useRecentRows(table: keyof typeof WORK | null) {
 export function FirstSteps() {
   const { t } = useLocale();
   const session = useSession();
-  const table = mainTable(session);
+  const table = useMainTable();
   // One import can fill the list within a block or two.
   const hasWork = (useRecentRows(table)?.total ?? 0) > 1;
   if (!table || hasWork || session.sample || session.locked || session.height >= ONBOARDING_END_HEIGHT) return null;
@@ -95,7 +94,7 @@ export function FirstSteps() {
 
 export function RecentWork() {
   const { t, f } = useLocale();
-  const table = mainTable(useSession());
+  const table = useMainTable();
   const data = useRecentRows(table);
   if (!table || !data?.rows.length) return null;
   return (

@@ -1,6 +1,6 @@
 // Tests the entries of Home.
 
-import { screen } from "@testing-library/react";
+import { screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { renderApp } from "../../test/render";
@@ -33,4 +33,12 @@ it("leads to the worklist instead of listing many cases, but keeps an appeal", a
   const link = await screen.findByRole("link", { name: /^100 declarations await your decision/ });
   expect(link).toHaveAttribute("href", "#/customs/desk");
   expect(screen.getByTestId("home-answer-owed")).toHaveTextContent("Answer the appeal");
+});
+
+it("offers an admitted authority no exporter's tasks, whatever role it chose", async () => {
+  const members = [{ party: READY_SESSION.party, standing: "authority" }];
+  renderApp({ ...READY_SESSION, shared: true }, "#/", { network: () => ({ members }) });
+  await screen.findByTestId("home-now");
+  await waitFor(() => expect(document.querySelector("[aria-keyshortcuts='2']")).toHaveTextContent("Customs"));
+  expect(screen.queryByTestId("home-new-order")).toBeNull();
 });
