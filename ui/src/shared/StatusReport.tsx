@@ -11,6 +11,7 @@ import { Dialog } from "./controls";
 import { useLocale } from "./format";
 import { LANGUAGE_PAIRS, LANGUAGES } from "./PdfMenu";
 import { useRoute } from "./route";
+import { SearchSelect } from "./SearchSelect";
 
 const FORMATS = ["pdf", "xlsx", "html"] as const;
 /** Suggestions shown at once; typing narrows them. */
@@ -29,11 +30,9 @@ export function StatusReportDialog({ likely, onClose }: { likely: string[]; onCl
     <Dialog opened onClose={onClose} title={t("waybills.report")}>
       <div className="sr-stack">
         <Hint>{t("waybills.report-why")}</Hint>
-        <Select
+        <SearchSelect
           label={t("waybills.customer")}
-          searchable
           limit={MAX_SHOWN}
-          allowDeselect={false}
           nothingFoundMessage={t("waybills.no-customer")}
           data={[...new Set([...likely, ...(customers.data ?? [])])]}
           value={customer}

@@ -1,6 +1,5 @@
 // Selects one of our invoices that can be financed, shown with its amount and due date.
 
-import { Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
@@ -8,6 +7,7 @@ import { useCall, useSubject, useSubjects } from "../../api/hooks";
 import type { CustomFieldProps } from "../../shared/form/spec";
 import { joinParts, useLocale } from "../../shared/format";
 import type { ListRow } from "../../shared/listColumns";
+import { SearchSelect } from "../../shared/SearchSelect";
 import { useSession } from "../../shared/session";
 
 const MAX_CANDIDATES = 40;
@@ -22,7 +22,7 @@ function useFinanceable(text: string): { rows: ListRow[]; isLoading: boolean } {
   const rows = accepted.filter((_, n) =>
     details[n]?.data?.actions.some(({ kind, refused }) => kind === "credit.finance-asked" && refused === null),
   );
-  return { rows, isLoading: list.isPending || details.some((detail) => detail.isPending) };
+  return { rows, isLoading: list.isPending || list.isPlaceholderData || details.some((detail) => detail.isPending) };
 }
 
 export function InvoiceChoice({ label, path, problems, value, set }: CustomFieldProps) {
@@ -44,18 +44,16 @@ export function InvoiceChoice({ label, path, problems, value, set }: CustomField
     ),
   }));
   return (
-    <Select
+    <SearchSelect
       label={label}
       description={t("credit.financeable")}
       withAsterisk
-      searchable
       clearable
       data={data}
       value={subject}
       onChange={(next) => set(next ?? undefined)}
-      // Selecting puts the label into the input, which is no search.
-      onSearchChange={(next) => setTyped(data.some((option) => option.label === next) ? "" : next)}
-      filter={({ options }) => options}
+      onSearch={setTyped}
+      isSearching={isLoading || text !== typed}
       nothingFoundMessage={isLoading ? undefined : t("forms.nothing-found")}
       error={problems[0] && errorMessage(t, problems[0])}
       data-testid={`field-${path}`}

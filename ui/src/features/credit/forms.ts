@@ -187,7 +187,12 @@ const releaseGuaranteeForm: Form = {
 const requestFinanceForm: Form = {
   kind: "credit.finance-asked",
   home: ["credit", "finance"],
-  fields: [customField("invoice", INVOICE_FIELD), NUMBER, { path: "lenders", type: "parties" }, SHARE_SCORE],
+  fields: [
+    customField("invoice", INVOICE_FIELD),
+    NUMBER,
+    { path: "lenders", type: "parties", preferredRole: "lender" },
+    SHARE_SCORE,
+  ],
   companions: (from, values) => consentsTo((values.lenders as string[] | undefined) ?? [], from, values),
   start: (from) => ({
     number: generateNumber("FIN"),

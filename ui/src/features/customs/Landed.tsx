@@ -5,6 +5,7 @@ import type { Charge, LandedCost, LandedCostOptions, Papers } from "../../api/ge
 import { Section, Soft, SoftParagraph, Subline, Warning } from "../../components/Blocks";
 import { parseDecimal } from "../../shared/form/numbers";
 import { joinParts, useLocale } from "../../shared/format";
+import { SearchSelect } from "../../shared/SearchSelect";
 import { formatTariffCode } from "../../shared/Tariff";
 import { RulesDate } from "./filing/Rules";
 import { translateCitation } from "./names";
@@ -73,11 +74,10 @@ function LandingInputs(props: LandedCostProps & { set(choices: LandedCostOptions
         onChange={(vat) => set({ ...choices, vat: vat ?? undefined })}
         data-testid="landed-vat"
       />
-      <Select
+      <SearchSelect
         label={t("customs.destination")}
         data={countries.sort((a, b) => a.label.localeCompare(b.label, f.language))}
         value={choices.destination ?? declared?.destination ?? null}
-        searchable
         onChange={(destination) => set({ ...choices, destination: destination ?? undefined })}
         data-testid="landed-destination"
       />

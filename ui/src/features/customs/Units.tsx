@@ -1,11 +1,12 @@
 // Fields for each product's statutory units, which China's tariff prescribes per code. They are entered once.
 
-import { Select, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { CebExport, CebUnit, FilingView, StatutoryUnit, StatutoryUnits, UserError } from "../../api/generated";
 import { Hint, PlainList } from "../../components/Blocks";
 import { problemAt } from "../../shared/form/Fields";
 import { useLocale } from "../../shared/format";
+import { SearchSelect } from "../../shared/SearchSelect";
 import { formatTariffCode } from "../../shared/Tariff";
 import { formatDecimalInput, parseDecimalInput, parseDigits } from "./amounts";
 
@@ -55,12 +56,10 @@ function UnitFields({ units, place, path, known, problems, set }: UnitProps) {
   if (unit?.code && data.every(({ value }) => value !== unit.code)) data.push({ value: unit.code, label: unit.code });
   return (
     <div className="sr-field">
-      <Select
+      <SearchSelect
         label={t(`fields.ceb.${place}`)}
         withAsterisk={place === "first"}
-        searchable
         clearable={place === "second"}
-        allowDeselect={false}
         placeholder={place === "second" ? t("customs.no-second-unit") : undefined}
         data={data}
         value={unit?.code || null}

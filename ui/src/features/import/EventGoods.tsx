@@ -1,10 +1,11 @@
 // What the events of an EPCIS file come to in products, lots and serial numbers, with fields for what they leave out.
 
-import { Checkbox, Select, TextInput } from "@mantine/core";
+import { Checkbox, TextInput } from "@mantine/core";
 import type { EventGoodsLine, EventGoodsReport, ImportOptions, ImportReport } from "../../api/generated";
 import { Soft } from "../../components/Blocks";
 import { countryChoices } from "../../shared/form/countries";
 import { useLocale } from "../../shared/format";
+import { SearchSelect } from "../../shared/SearchSelect";
 import { ValuesGrid } from "./Values";
 
 const COUNTS = ["products", "lots", "serials", "changed", "matched", "skipped", "containers"] as const;
@@ -23,11 +24,9 @@ function OptionField({ line, option, answers }: { line: EventGoodsLine; option: 
   const given = answers.values[option] ?? "";
   if (option.startsWith("origin"))
     return (
-      <Select
+      <SearchSelect
         size="xs"
         w={200}
-        searchable
-        allowDeselect={false}
         aria-label={t("fields.origin")}
         placeholder={t("fields.origin")}
         data={countryChoices(f)}

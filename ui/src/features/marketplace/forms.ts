@@ -96,7 +96,7 @@ function certifiedClaims(from: FormContext): FormValues[] {
 const listingForm: Form = {
   kind: "marketplace.listed",
   home: LIST_PATH,
-  fields: [{ path: "product", type: "subject", from: ["products"] }, PAGE_FIELD],
+  fields: [{ path: "product", type: "subject", from: ["products"], addsProduct: true }, PAGE_FIELD],
   start: (from) => ({ product: subjectOf(from, "product"), page: { claims: certifiedClaims(from) } }),
 };
 

@@ -1,11 +1,12 @@
 // What scan mode records of a label: that it was checked, sold or destroyed, where, and whether its maker is told.
 
-import { Checkbox, SegmentedControl, Select } from "@mantine/core";
+import { Checkbox, SegmentedControl } from "@mantine/core";
 import { useState } from "react";
 import type { LabelAnswer, SightingAct } from "../../api/generated";
 import { Hint } from "../../components/Blocks";
 import { countryChoices } from "../../shared/form/countries";
 import { useLocale } from "../../shared/format";
+import { SearchSelect } from "../../shared/SearchSelect";
 import { useSession } from "../../shared/session";
 
 const ACTS: SightingAct[] = ["scan", "sale", "destruction"];
@@ -46,9 +47,8 @@ export function SightingOptions({
           data={ACTS.map((value) => ({ value, label: t(`sightings.act.${value}`) }))}
           data-testid="scan-act"
         />
-        <Select
+        <SearchSelect
           size="xs"
-          searchable
           aria-label={t("sightings.country")}
           title={t("sightings.country")}
           placeholder={t("sightings.country")}

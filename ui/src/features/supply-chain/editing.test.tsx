@@ -193,3 +193,19 @@ it("saves a lot with its materials in one step", async () => {
   await expect.poll(() => requestsOf(transport, "sign")).toMatchObject([{ review: "r1" }]);
   expect(requestsOf(transport, "review-lot")).toMatchObject([{ lot, materials: [{ number: "B9" }] }]);
 });
+
+it("adds a product without leaving the lot, which takes its unit", async () => {
+  const quantity = { value: 0, scale: 0, unit: "H87" };
+  const product = { subject: `product:${ME}:WL-9`, type: "product", number: "WL-9", name: { en: "Lamp" }, quantity };
+  const review = () => ({ review: "r", problems: [], records: [{ subjects: [product] }] });
+  const list = () => ({ rows: [], total: 0 });
+  const transport = renderApp(READY_SESSION, "#/form/supply-chain.lot-made", { review, list });
+  await userEvent.type(await screen.findByTestId("field-product"), "WL-9");
+  await userEvent.click(await screen.findByText("Add “WL-9” as a product"));
+  const dialog = within(await screen.findByTestId("new-product"));
+  await userEvent.type(dialog.getByTestId("field-name"), "Lamp");
+  await userEvent.click(dialog.getByTestId("save-product"));
+  await expect.poll(() => screen.getByTestId<HTMLInputElement>("field-product").value).toBe("WL-9 · Lamp");
+  expect(reviewedPayload(transport)).toMatchObject({ body: { number: "WL-9", name: { en: "Lamp" }, unit: "H87" } });
+  expect(screen.getAllByRole("combobox", { name: "Quantity: Unit" })[0]).toHaveValue("pcs");
+});

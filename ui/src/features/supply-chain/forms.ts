@@ -114,7 +114,7 @@ const serialForm: Form = {
   fields: [
     { path: "serial", type: "custom", custom: serialNumberField, wide: false },
     { path: "lot", type: "subject", from: ["lots"] },
-    { path: "product", type: "subject", from: ["products"] },
+    { path: "product", type: "subject", from: ["products"], addsProduct: true },
     { path: "gtin", type: "text", optional: true },
     PLACE_FIELD,
     AT,

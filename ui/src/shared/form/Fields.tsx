@@ -11,11 +11,13 @@ import { joinParts, useLocale } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, buildPayload } from "../payload";
 import { RecordMember } from "../RecordBody";
-import { countryChoices, typedCountry } from "./countries";
+import { SearchSelect } from "../SearchSelect";
+import { countryChoices } from "./countries";
 import { FoldedFields, useFolding } from "./Folding";
 import { MoneyField, PricesField } from "./MoneyFields";
 import { PartyField } from "./PartyField";
 import { PlaceField } from "./PlaceField";
+import { ProductField } from "./ProductField";
 import {
   DateTimeField,
   type FieldControl,
@@ -58,18 +60,13 @@ export function problemAt(problems: UserError[], path: string, nested: boolean):
 export function CountryField(c: FieldControl) {
   const { f } = useLocale();
   return (
-    <Select
+    <SearchSelect
       label={c.label}
       withAsterisk={c.required}
       error={c.error}
       data-testid={`field-${c.path}`}
-      searchable
       clearable
       data={countryChoices(f)}
-      onBlur={({ currentTarget }) => {
-        const typed = typedCountry(f, currentTarget.value);
-        if (typed) c.set(typed);
-      }}
       value={(c.value as string) || null}
       onChange={(v) => c.set(v ?? undefined)}
     />
@@ -300,11 +297,13 @@ function ValueInput(props: FieldsProps & { field: Field; c: FieldControl }) {
     case "party":
       return <PartyField {...c} withKey={field.withKey || field.type === "party"} />;
     case "parties":
-      return <PartiesField {...c} />;
+      return <PartiesField {...c} me={props.me} preferredRole={field.preferredRole} />;
     case "money":
       return <MoneyField {...c} />;
-    case "subject":
-      return <SubjectField {...c} {...among} searchFor={wanted} onPick={(row) => selectSubject(props, row)} />;
+    case "subject": {
+      const Picker = field.addsProduct ? ProductField : SubjectField;
+      return <Picker {...c} {...among} searchFor={wanted} onPick={(row) => selectSubject(props, row)} />;
+    }
     case "subjects":
       return <SubjectsField {...c} {...among} />;
     case "record":

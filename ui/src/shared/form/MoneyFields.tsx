@@ -1,6 +1,6 @@
 // Money inputs: an amount with its currency, and the prices of an order's lines.
 
-import { Select, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { UserError } from "../../api/generated";
 import { Fieldset, Soft, SoftParagraph, Subline, TableHead } from "../../components/Blocks";
@@ -15,6 +15,7 @@ import {
   rememberCurrency,
 } from "../money";
 import type { SubjectNames } from "../RecordBody";
+import { SearchSelect } from "../SearchSelect";
 import { useSession } from "../session";
 import { baseInputProps, type FieldControl } from "./pickers";
 import { lineTotal, type PricedOrderLine, type PriceInput, type PricesInput, unitPrice } from "./prices";
@@ -32,13 +33,11 @@ function CurrencyField({ value, set, fieldLabel }: { fieldLabel: string; value: 
     set(next);
   };
   return (
-    <Select
+    <SearchSelect
       label={t("forms.currency")}
       aria-label={`${fieldLabel}: ${t("forms.currency")}`}
       data={data}
-      searchable
       value={value}
-      allowDeselect={false}
       onChange={choose}
     />
   );

@@ -7,7 +7,13 @@ export const NUMBER: Field = { path: "number", type: "text" };
 export const REASON: Field = { path: "reason", type: "long" };
 export const QUANTITY: Field = { path: "quantity", type: "quantity" };
 export const AT: Field = { path: "at", type: "when" };
-export const PRODUCT_WITH_UNIT: Field = { path: "product", type: "subject", from: ["products"], units: true };
+export const PRODUCT_WITH_UNIT: Field = {
+  path: "product",
+  type: "subject",
+  from: ["products"],
+  units: true,
+  addsProduct: true,
+};
 export const UNTIL: Field = { path: "until", type: "time", endOfDay: true };
 
 export const INCOTERMS: Incoterm[] = ["EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];

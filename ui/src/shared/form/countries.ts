@@ -20,9 +20,3 @@ export function countryChoices(f: Formats): Array<{ value: string; label: string
   const choices = COUNTRIES.map((code) => ({ value: code, label: `${f.country(code)} (${code})` }));
   return choices.sort((a, b) => compare(a.label, b.label));
 }
-
-/** The country with exactly this name or code. */
-export function typedCountry(f: Formats, text: string): string | undefined {
-  const key = text.trim().toUpperCase();
-  return COUNTRIES.find((code) => code === key || f.country(code).toUpperCase() === key);
-}

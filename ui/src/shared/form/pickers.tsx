@@ -17,6 +17,7 @@ import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Warning } from "../../components/Blocks";
 import { displayNumber, joinParts, useLocale } from "../format";
+import { type AddOption, SearchSelect } from "../SearchSelect";
 import { useLocalClock } from "./localClock";
 
 export interface FieldControl {
@@ -97,13 +98,16 @@ export function QuantityField(c: FieldControl) {
   );
 }
 
-/** Selects several parties that have their own keys. */
-export function PartiesField(c: FieldControl) {
+/** Selects several other parties that have their own keys. */
+export function PartiesField(c: FieldControl & { me: string; preferredRole?: string }) {
   const { t, f } = useLocale();
   const parties = useCall({ call: "parties" });
-  const data = (parties.data ?? []).flatMap((p) =>
-    p.party ? [{ value: p.party, label: f.local(p.profile.name) }] : [],
-  );
+  const others = (parties.data ?? []).flatMap(({ party, profile }) => {
+    const role = profile.roles.find((one) => one === c.preferredRole);
+    const label = joinParts(f.local(profile.name), role && t(`values.roles.${role}`));
+    return party && party !== c.me ? [{ value: party, label, rank: role ? 0 : 1 }] : [];
+  });
+  const data = others.sort((a, b) => a.rank - b.rank);
   return (
     <MultiSelect
       {...baseInputProps(c)}
@@ -116,7 +120,7 @@ export function PartiesField(c: FieldControl) {
   );
 }
 
-function useSubjectSearch(from: readonly Table[], text: string): Row[] {
+function useSubjectSearch(from: readonly Table[], text: string): { rows: Row[]; isSearching: boolean } {
   const [debounced] = useDebouncedValue(text, 150);
   const listRequest = (table: Table | undefined) =>
     ({
@@ -132,15 +136,18 @@ function useSubjectSearch(from: readonly Table[], text: string): Row[] {
   const a = useCall(listRequest(from[0]), { keepPrevious: true });
   const b = useCall(listRequest(from[1]), { keepPrevious: true, enabled: from.length > 1 });
   const c = useCall(listRequest(from[2]), { keepPrevious: true, enabled: from.length > 2 });
-  const rows = [a, b, c].slice(0, from.length).flatMap((result) => result.data?.rows ?? []);
-  return rows.filter((row) => row.status !== "archived");
+  const results = [a, b, c].slice(0, from.length);
+  return {
+    rows: results.flatMap((result) => result.data?.rows ?? []).filter((row) => row.status !== "archived"),
+    isSearching: debounced !== text || results.some((result) => result.isPending || result.isPlaceholderData),
+  };
 }
 
 /** A text that may be the number of one of our subjects, or something new. */
 export function NumberField({ c, from, me }: { c: FieldControl; from: readonly Table[]; me: string }) {
   const text = (c.value as string) ?? "";
   const rowLabel = useRowLabel();
-  const ours = useSubjectSearch(from, text).filter((row) => row.subject.startsWith(`${row.type}:${me}:`));
+  const ours = useSubjectSearch(from, text).rows.filter((row) => row.subject.startsWith(`${row.type}:${me}:`));
   const labels = new Map(ours.map((row) => [row.number, rowLabel(row)]));
   return (
     <Autocomplete
@@ -191,34 +198,40 @@ interface SubjectControl extends FieldControl {
   onPick?(row: Row | null): void;
   /** The name of the goods to look for, shown as the placeholder. */
   searchFor?: LocalText;
+  add?: AddOption;
 }
 
 export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   const { t, f } = useLocale();
   const label = useRowLabel();
   const [text, setText] = useState("");
-  const rows = useSubjectSearch(c.from, text);
+  const [picked, setPicked] = useState<Row[]>([]);
   const value = (c.value as string) || null;
+  const known = [...c.known, ...picked];
+  // A value from a draft has no row yet to take its label from.
+  const unknown = value && known.every((row) => row.subject !== value) ? numberIn(value) : "";
+  const { rows, isSearching } = useSubjectSearch(c.from, text || unknown);
   // Rows that other fields of the form know would otherwise come before the ones that were searched for.
   const matches = (row: Row) => row.subject === value || label(row).toLowerCase().includes(text.trim().toLowerCase());
-  const all = new Map([...c.known.filter(matches), ...rows].map((row) => [row.subject, row]));
+  const all = new Map([...known.filter(matches), ...rows].map((row) => [row.subject, row]));
   const data = [...all.values()]
     .filter((r) => c.from.includes(tableOf(r)))
     .map((row) => ({ value: row.subject, label: label(row) }));
   if (value && !data.some((d) => d.value === value)) data.push({ value, label: numberIn(value) });
   return (
-    <Select
+    <SearchSelect
       {...baseInputProps(c)}
-      searchable
       clearable
       data={data}
       value={value}
-      onSearchChange={setText}
-      filter={({ options }) => options}
+      onSearch={setText}
+      isSearching={isSearching}
+      add={c.add}
       limit={40}
       placeholder={c.placeholder ?? f.local(c.searchFor)}
       onChange={(next) => {
         const row = next ? all.get(next) : null;
+        setPicked(row ? [row] : []);
         if (c.onPick && row !== undefined) c.onPick(row);
         else c.set(next ?? undefined);
       }}

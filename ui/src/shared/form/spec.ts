@@ -93,6 +93,8 @@ export interface Field {
   endOfDay?: boolean;
   /** `subject`: selecting a subject sets the unit of the sibling quantity field. */
   units?: boolean;
+  /** `subject`: a product that does not exist yet can be added. */
+  addsProduct?: boolean;
   /** `subject`: the sibling value with the localised name of the goods to look for. It is not part of the record. */
   searchFor?: string;
   /** `hs`: the member that stores a code with national digits; the field's own member stores the first six. */
@@ -105,6 +107,8 @@ export interface Field {
   keepsLines?: boolean;
   /** `who`: only parties with a key of their own. */
   withKey?: boolean;
+  /** `parties`: firms with this role come first, and are marked. */
+  preferredRole?: string;
   /** `record`: lists the records of the subject's timeline that can be selected. */
   candidates?: (detail: Detail, me: string) => Array<{ id: string; kind: string; note: string }>;
   /** `list`, `group`: the nested fields. */

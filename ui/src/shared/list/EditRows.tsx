@@ -11,6 +11,7 @@ import { ErrorBanner } from "../CallStatus";
 import { Dialog } from "../controls";
 import { countryChoices } from "../form/countries";
 import { displayNumber, joinParts, useLocale } from "../format";
+import { SearchSelect } from "../SearchSelect";
 import { useSigning } from "../signing";
 import { WhenUnlocked } from "../Unlock";
 import type { Selected } from "./selection";
@@ -51,7 +52,7 @@ function ValueInput({ field, value, set }: { field: Field; value: string; set(va
   if (field === "hs") return <TextInput {...shared} value={value} onChange={(e) => set(e.currentTarget.value)} />;
   const roles = ROLES.map((role) => ({ value: role, label: t(`values.roles.${role}`) }));
   const data = field === "role" ? roles : countryChoices(f);
-  return <Select {...shared} searchable data={data} value={value || null} onChange={(one) => set(one ?? "")} />;
+  return <SearchSelect {...shared} data={data} value={value || null} onChange={(one) => set(one ?? "")} />;
 }
 
 function Preview({ edits }: { edits: RowEdits }) {

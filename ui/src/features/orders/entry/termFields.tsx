@@ -1,11 +1,11 @@
 // The fields that the forms of orders and of a customer's terms have in common.
 
-import { Select } from "@mantine/core";
 import { errorMessage } from "../../../api/errors";
 import { INCOTERMS } from "../../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, Field } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";
 import { CURRENCIES } from "../../../shared/money";
+import { SearchSelect } from "../../../shared/SearchSelect";
 import { languageText } from "../../../shared/sales/terms";
 import { scheduleField } from "./schedule";
 
@@ -19,7 +19,7 @@ export function Choice(
   const value = (props.value as string | undefined) || null;
   const data = value && options.every((one) => one.value !== value) ? [{ value, label: value }, ...options] : options;
   return (
-    <Select
+    <SearchSelect
       {...{ data, value }}
       label={props.label}
       searchable={options.length > 12}
