@@ -8,7 +8,7 @@ import { EmptyState, Link, PageFrame, PageHead, Soft } from "../../../components
 import { QueryStatus } from "../../../shared/CallStatus";
 import { CreateButton } from "../../../shared/CreateButton";
 import { assembleBody } from "../../../shared/form/assemble";
-import type { StoredDraft } from "../../../shared/form/draft";
+import { resumeDraft, resumeRows, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { parseWholeNumber } from "../../../shared/form/numbers";
 import { formPageUrl } from "../../../shared/form/open";
@@ -31,6 +31,20 @@ interface ListValues extends FormValues {
   replaces?: string;
   currency: string;
   rows: LineRow[];
+  /** The list as it was when the form was opened. */
+  opened?: ListValues;
+}
+
+const savedValues = (props: FormPageProps) =>
+  (props.savedDraft as StoredDraft | null)?.values as ListValues | undefined;
+
+/** The current list with the changes of a draft. */
+function resumeList(saved: ListValues | undefined, current: ListValues): ListValues {
+  if (!saved) return resumeDraft(saved, current);
+  // A list that was deleted or renamed since, or has another currency, has nothing to merge with.
+  if (!current.replaces || saved.opened?.currency !== current.currency) return saved;
+  const rows = resumeRows(saved.opened.rows, saved.rows, current.rows, (row) => `${row.product} ${row.quantity ?? ""}`);
+  return { ...resumeDraft(saved, current), rows };
 }
 
 export function PriceListsPage() {
@@ -63,7 +77,7 @@ export function PriceListPage(props: FormPageProps) {
   const [lists, products] = [useCall({ call: "price-lists" }), useCall({ call: "order-products" })];
   if (!lists.data) return <QueryStatus query={lists} />;
   if (!products.data) return <QueryStatus query={products} />;
-  const list = lists.data.lists.find(({ name }) => name === props.about);
+  const list = lists.data.lists.find(({ name }) => name === (savedValues(props)?.replaces ?? props.about));
   return <PriceListForm {...props} list={list} products={products.data} />;
 }
 
@@ -96,8 +110,7 @@ function PriceListForm({ list, products, ...props }: FormPageProps & { list?: Pr
     });
     return { replaces: list?.name, name: list?.name, currency, rows };
   };
-  const saved = (props.savedDraft as StoredDraft | null)?.values as ListValues | undefined;
-  const form = useCallForm(kind, { about: null }, props.draft, () => saved ?? start());
+  const form = useCallForm(kind, { about: null }, props.draft, () => resumeList(savedValues(props), start()));
   const { values } = form;
   const { currency, replaces, rows } = values;
   const set = (next: FormValues) => form.change((now) => ({ ...now, ...next }));
