@@ -126,7 +126,8 @@ function OrderInputs({ form, kind, detail }: { form: OrderFormState; kind: strin
   const { sum, input } = form.assembled;
   const shared = { kind, values, problems, detail, me, set };
   const isPriced = purpose !== "enquiry";
-  const list = form.context.listPrice && form.usual?.price_list;
+  const list = form.usual?.price_list;
+  const source = list ? t("sales.from-list", { name: list.name }) : t("sales.from-listings");
   return (
     <>
       <Fields {...shared} fields={fields.head} />
@@ -143,7 +144,7 @@ function OrderInputs({ form, kind, detail }: { form: OrderFormState; kind: strin
       />
       {isPriced && (
         <div className="sr-order-sum">
-          <Hint>{list && t("sales.from-list", { name: list.name })}</Hint>
+          <Hint>{form.context.listPrice && source}</Hint>
           <output data-testid="prices-sum">
             <Soft>{t("forms.prices-sum")}</Soft>{" "}
             <strong className="sr-num">

@@ -1,12 +1,13 @@
 // Tests the order form: pasted and typed lines, a customer's terms, drafts, and the review of private terms.
 
-import { fireEvent, screen, waitFor, within } from "@testing-library/react";
+import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { CatalogProduct, OrderInput, PastedLine } from "../../../api/generated";
 import { splitBlock } from "../../../shared/grid/block";
 import { ME, type MockTransport, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import { PRICE_LIST_KIND } from "../fields";
 import * as M from "../fixtures";
 
 const CUSTOMER = `partner:${ME}:C-1`;
@@ -205,4 +206,36 @@ it("splits a block with quoted cells and inch marks", () => {
     ["a", "two lines", '5" lamp'],
     ["b", "", 'say "x"'],
   ]);
+});
+
+it("starts a quotation from the list price of our listing, if that is in its currency", async () => {
+  const offer = { picture: null, price: { amount: 3_850, currency: "USD" }, price_per: 10 };
+  renderApp(READY_SESSION, "#/form/marketplace.quotation-issued", {
+    ...CORE,
+    "order-draft": () => ({ number: "Q-1", usual: { currency: "USD" }, price_list: null }),
+    list: () => ({ rows: [{ subject: LAMP.subject.replace("product", "listing"), offer }], total: 1 }),
+  });
+  await screen.findByText(/our list prices in the marketplace/, {}, { timeout: 10_000 });
+  type("lines.0.product", "LT-100");
+  expect(screen.getByTestId("field-lines.0.price")).toHaveAttribute("placeholder", "3.85");
+  await userEvent.clear(screen.getByTestId("field-currency"));
+  await userEvent.keyboard("eur{Tab}");
+  expect(screen.getByTestId("field-lines.0.price")).not.toHaveAttribute("placeholder", "3.85");
+});
+
+it("keeps later changes of a price list when an old draft of it is resumed", async () => {
+  const lists = (prices: typeof PRICES) => () => ({ lists: [{ name: "Europe", currency: "EUR", prices }] });
+  const first = renderApp(READY_SESSION, `#/form/${PRICE_LIST_KIND}?about=Europe`, {
+    ...CORE,
+    "price-lists": lists(PRICES),
+  });
+  await screen.findByTestId("field-prices.0.price", {}, { timeout: 10_000 });
+  type("prices.0.price", "3.99");
+  cleanup();
+  await waitFor(() => expect(requestsOf(first, "save-draft")).toHaveLength(1));
+  const draft = { ...requestsOf(first, "save-draft")[0], id: "d1", changed: "" };
+  const later = [0, 1_000, 5_000].map((from) => ({ number: "LT-100", from, price: 35_000 - from }));
+  renderApp(READY_SESSION, "#/draft/d1", { ...CORE, "price-lists": lists(later), drafts: () => [draft] });
+  const prices = await screen.findAllByTestId<HTMLInputElement>(/^field-prices\.[012]\.price$/);
+  expect(prices.map((input) => input.value)).toEqual(["3.99", "3.40", "3.00"]);
 });

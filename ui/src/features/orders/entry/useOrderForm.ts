@@ -12,7 +12,8 @@ import { rememberCurrency } from "../../../shared/money";
 import { useSession } from "../../../shared/session";
 import { sanctionsWarnings } from "../../../shared/signing";
 import { orderOf } from "../prefill";
-import { isBlank, type LineContext, listPrices } from "./lines";
+import { isBlank, type LineContext, type LineRow, listPrices } from "./lines";
+import { useListedPrices } from "./listedPrices";
 import {
   assembleOrder,
   datesOf,
@@ -117,11 +118,13 @@ export function useOrderForm(props: OrderFormProps) {
     form.setValues((now) => ({ ...now, ...terms, ...Object.fromEntries(now.given.map((key) => [key, now[key]])) })),
   );
   const list = side === "buyer" && usual?.price_list?.currency === values.currency ? usual.price_list : null;
+  const listed = useListedPrices(me, values.currency, purpose === "quotation" && usual?.price_list === null);
   const context = useMemo<LineContext>(() => {
     const numbers = new Map(products.map(({ subject, number }) => [subject, number]));
-    const listPrice = list ? listPrices(list, (row) => numbers.get(row.subject ?? "")) : undefined;
+    const listedPrice = listed.size > 0 ? (row: LineRow) => listed.get(row.subject ?? "") : undefined;
+    const listPrice = list ? listPrices(list, (row) => numbers.get(row.subject ?? "")) : listedPrice;
     return { currency: values.currency, listPrice };
-  }, [values.currency, list, products]);
+  }, [values.currency, list, listed, products]);
   const fields = useMemo(() => orderFields(purpose, !order, hasKey), [purpose, order, hasKey]);
   const assembled = assembleOrder(values, purpose, fields, context);
   const [review, setReview] = useState<Review | null>(null);
