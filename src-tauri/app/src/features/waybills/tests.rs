@@ -186,18 +186,12 @@ fn a_status_report_holds_nothing_of_other_customers() {
         |customer, format| json!({ "call": "status-report", "customer": customer, "language": "en", "format": format });
     let html = String::from_utf8(make(&firm, report("weber", "html"))).unwrap();
     assert!(html.contains("&lt;b&gt;Lamps") && !html.contains("<script") && !html.contains("src="));
+    assert!(html.contains("<strong>Held</strong>"));
     let pdf = pages(&make(&firm, report("Weber", "pdf"))).concat();
     for text in [html, pdf, cells(make(&firm, report("Weber", "xlsx")))] {
         assert_shows(
             &text,
-            &[
-                "S-1",
-                "Lamps",
-                "In transit",
-                "Held",
-                "2026-03-01 14:10",
-                "2099-01-05",
-            ],
+            &["S-1", "Lamps", "In transit", "Held", "2026-03-01 14:10", "2099-01-05"],
         );
         for foreign in ["S-2", "S-3", "Becker", "Discs", "Trader", "Panels", "Margin"] {
             assert!(!text.contains(foreign), "{foreign} is in: {text}");
