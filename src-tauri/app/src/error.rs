@@ -360,6 +360,8 @@ error_codes! {
     MaterialDiffers = "material.differs",
     MaterialIncomplete = "material.incomplete",
     MaterialMaker = "material.maker",
+    MaterialReceived = "material.received",
+    MaterialShort = "material.short",
     NoteEmpty = "note.empty",
     NoteGone = "note.gone",
     NoteTooLong = "note.too-long",

@@ -44,6 +44,8 @@ pub struct LotMaterial {
     pub number: Option<String>,
     /// How much was used.
     pub quantity: Option<Quantity>,
+    /// How much of its lot was received in all, if that is more than is recorded.
+    pub received: Option<Quantity>,
     /// The supplier's name.
     pub supplier: Option<String>,
     /// Its country of origin.

@@ -5,16 +5,20 @@ use crate::api::{LotMaterial, Review};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::i18n::{Language, translate};
 use crate::records::compose::PrivateValues;
 use crate::records::details::Change;
 use crate::reference::spelling::spelling_key;
 use ledger::Subject;
 use node::RowQuery;
 use serde_json::{Value, json};
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
+use systems::State;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::shared::places::country_name;
-use systems::supply_chain::records::LotMade;
+use systems::supply_chain::records::{CorrectionReason, LotMade};
+use systems::supply_chain::state::LotState;
 
 /// Rows searched for a name that was typed.
 const MAX_CANDIDATES: u32 = 200;
@@ -72,7 +76,21 @@ pub(crate) fn review_lot(
         batch.changes.push(notes::note_change(workspace, &subject, "", false)?);
     }
     let (payloads, private): (Vec<_>, Vec<_>) = batch.changes.into_iter().unzip();
-    review::review(workspace, &payloads, attached, &private)
+    let review = review::review(workspace, &payloads, attached, &private)?;
+    let shortage = review.problems.iter().find_map(|problem| shortage(problem, materials));
+    shortage.map_or(Ok(review), Err)
+}
+
+/// Names the material of which the rules found too little.
+fn shortage(problem: &UserError, materials: &[LotMaterial]) -> Option<UserError> {
+    let row = problem
+        .field
+        .as_deref()?
+        .strip_prefix("inputs.")?
+        .strip_suffix(".quantity")?;
+    let number = typed(materials.get(row.parse::<usize>().ok()?)?.number.as_ref())?;
+    let error = ErrorCode::MaterialShort.at(&format!("materials.{row}.quantity"));
+    Some(error.with("value", number).with("left", problem.values.get("left")?))
 }
 
 fn typed(text: Option<&String>) -> Option<&str> {
@@ -91,7 +109,7 @@ impl Batch<'_> {
             .map_err(|_| ErrorCode::BadSubject.with("value", number))
     }
 
-    /// The lot of a material: ours of that number, or else a new one of the quantity used.
+    /// The lot of a material: ours of that number, or else a new one of the quantity received or used.
     fn input_lot(
         &mut self,
         material: &LotMaterial,
@@ -104,10 +122,16 @@ impl Batch<'_> {
             // Two suppliers may use the same number.
             let product = name.map(|name| self.find("product", name)).transpose()?;
             let is_same = product.is_none_or(|found| found.is_some_and(|found| state.links().contains(&found)));
-            return is_same
-                .then_some(lot)
-                .ok_or_else(|| ErrorCode::MaterialDiffers.with("value", number));
+            if !is_same {
+                return Err(ErrorCode::MaterialDiffers.with("value", number));
+            }
+            if let (State::Lot(state), Some(received)) = (&*state, &material.received) {
+                self.raise_quantity(&lot, state, received)
+                    .map_err(|error| error.with("value", number))?;
+            }
+            return Ok(lot);
         }
+        let quantity = material.received.as_ref().unwrap_or(quantity);
         let origin = typed(material.origin.as_ref()).ok_or_else(|| missing("origin"))?;
         let product = self.product(name.ok_or_else(|| missing("material"))?, quantity)?;
         let supplier = typed(material.supplier.as_ref()).map(|name| self.supplier(name, origin));
@@ -119,6 +143,23 @@ impl Batch<'_> {
             "at": self.lot.at, "origin": origin, "maker": maker });
         self.add("supply-chain.lot-made.1", body)?;
         Ok(lot)
+    }
+
+    /// Corrects a lot to the quantity received. A smaller one more likely means a further delivery, and is refused.
+    fn raise_quantity(&mut self, lot: &Subject, state: &LotState, received: &Quantity) -> Result<()> {
+        let recorded = Quantity::from_millionths(state.made, state.unit);
+        match received.millionths_in(state.unit).cmp(&state.made) {
+            Ordering::Less => Err(ErrorCode::MaterialReceived.with("expected", recorded)),
+            Ordering::Equal => Ok(()),
+            Ordering::Greater => {
+                // The record keeps the note, whatever language its reader has.
+                let notes =
+                    [Language::En, Language::Zh, Language::De].map(|one| translate(one, "materials.raised", &[]));
+                let body = json!({ "about": lot, "record": state.founded, "reason": CorrectionReason::IncorrectEntry,
+                    "quantity": received, "note": notes.join(" / ") });
+                self.add("supply-chain.corrected.1", body)
+            }
+        }
     }
 
     /// Our product or partner with this number or name.

@@ -10072,6 +10072,10 @@ number?: string,
  */
 quantity?: Quantity, 
 /**
+ * How much of its lot was received in all, if that is more than is recorded.
+ */
+received?: Quantity, 
+/**
  * The supplier's name.
  */
 supplier?: string, 

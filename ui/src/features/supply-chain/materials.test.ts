@@ -3,7 +3,7 @@
 import { expect, it } from "vitest";
 import { lotReviewCall, withBlankRow } from "./materials";
 
-const BLANK = { quantity: { text: "", unit: "H87" }, origin: "CN" };
+const BLANK = { quantity: { text: "", unit: "H87" }, origin: "CN", received: { text: "", unit: "H87" } };
 const DRIVER = { ...BLANK, material: "Driver", number: "B9", quantity: { text: "500", unit: "H87" } };
 
 it("begins an added row like an automatic one", () => {

@@ -17,6 +17,7 @@ export const MATERIALS_FIELD: Field = {
     { path: "quantity", type: "quantity", optional: true, label: "materials.quantity" },
     { path: "supplier", type: "text", optional: true, label: "materials.supplier" },
     { path: "origin", type: "country", optional: true },
+    { path: "received", type: "quantity", optional: true, label: "materials.received" },
   ],
 };
 export const DIFFERENCE_FIELD: Field = { path: "difference", type: "text", optional: true, wide: true };
@@ -25,11 +26,17 @@ const isFilled = (row: FormValues) =>
   Boolean(row.material || row.number || row.supplier || (row.quantity as { text?: string } | undefined)?.text);
 const rowsOf = (values: FormValues) => (values.materials as FormValues[] | undefined) ?? [];
 
+/** Until it is entered, the quantity received has the unit of the one used. */
+function withReceivedUnit(row: FormValues): FormValues {
+  const [used, received] = [row.quantity, row.received] as Array<{ text?: string; unit?: string } | undefined>;
+  return received?.text ? row : { ...row, received: { text: "", unit: used?.unit } };
+}
+
 /** Keeps one blank row below those that are filled in. A row that the user adds begins like it. */
 export function withBlankRow(values: FormValues): FormValues {
   const blank = { quantity: { text: "", unit: "H87" }, origin: values.origin };
   const rows = rowsOf(values).map((row) => (Object.keys(row).length === 0 ? blank : row));
-  return { ...values, materials: rows.every(isFilled) ? [...rows, blank] : rows };
+  return { ...values, materials: (rows.every(isFilled) ? [...rows, blank] : rows).map(withReceivedUnit) };
 }
 
 export function lotReviewCall(lot: Body, values: FormValues, attached: string[]): Call | undefined {

@@ -167,3 +167,24 @@ fn a_lot_processed_at_a_typed_place_keeps_its_origin() {
     let list = factory.call(json!({ "call": "packing-list", "shipment": shipment }));
     assert_eq!(column(&list["lines"], "/origins"), json!([["VN"]]));
 }
+
+#[test]
+fn a_bought_lot_serves_several_lots_up_to_the_quantity_received() {
+    let factory = Factory::new(1);
+    let make = |number: &str, used, received: Option<_>| {
+        let lot = json!({ "number": number, "product": factory.own("product", "P1"), "quantity": pieces(10), "origin": "CN",
+            "place": { "name": "Hall 2" }, "at": { "time": "2026-01-05T04:00:00.000Z", "zone": "+08:00" } });
+        let materials = json!([{ "number": "K1", "material": "Cable", "origin": "CN", "quantity": pieces(used),
+            "received": received.map(pieces) }]);
+        factory
+            .app
+            .call(json!({ "call": "review-lot", "lot": lot, "materials": materials, "attached": [] }))
+    };
+    let left = || make("L9", 999, None).unwrap_err()["values"].take();
+    factory.sign_review(&make("L1", 10, Some(25)).unwrap());
+    factory.sign_review(&make("L2", 10, Some(25)).unwrap());
+    assert_eq!(left(), json!({ "value": "K1", "left": "5 H87" }));
+    assert_eq!(make("L3", 1, Some(24)).unwrap_err()["code"], "material.received");
+    factory.sign_review(&make("L3", 10, Some(100)).unwrap());
+    assert_eq!(left()["left"], "70 H87");
+}
