@@ -4,6 +4,7 @@ use super::page::{Cell, Column, Style, left_column, right_column};
 use crate::core::convert::in_language;
 use crate::i18n::{Language, translate};
 use crate::reference::gazetteer::days::day_ending_at;
+use crate::reference::gazetteer::main_code;
 use ledger::Time;
 use serde::Serialize;
 use systems::shared::goods::{LocalText, Place, Quantity};
@@ -233,10 +234,12 @@ impl LocaleFormat {
         name.map_or_else(|| code.to_owned(), |name| format!("{} ({code})", self.localize(&name)))
     }
 
-    /// A place in the reader's language if its code is known, together with the name in the record.
+    /// A place in the reader's language if it is known, together with the name in the record.
     pub(super) fn place(&self, place: &Place) -> String {
         let Some(code) = &place.locode else {
-            return place.name.clone();
+            let names = main_code(place).and_then(places::trade_place).map(|known| known.names);
+            let names = names.filter(|names| names.contains(&place.name.as_str()));
+            return names.map_or(place.name.as_str(), |names| self.pick(names)).to_owned();
         };
         let Some(names) = places::trade_place(code).map(|known| known.names) else {
             return format!("{} ({code})", place.name);

@@ -5,6 +5,7 @@ use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
 use crate::pdf::format::LocaleFormat;
 use crate::pdf::page::{Cell, Style};
+use crate::reference::gazetteer::main_code;
 use chrono::NaiveDate;
 use ledger::Time;
 use systems::shared::goods::{LocalText, Place, Unit};
@@ -80,7 +81,7 @@ impl Languages {
 
     /// A place by its known name, else by the recorded one.
     pub(super) fn town(self, place: &Place) -> String {
-        let known = place.locode.as_deref().and_then(places::trade_place);
+        let known = main_code(place).and_then(places::trade_place);
         match known.map(|known| known.names) {
             Some(names) if names.contains(&place.name.as_str()) => self.join(" / ", |f| f.pick(names).to_owned()),
             // A bank must be able to read a name that was typed in Chinese.
@@ -155,5 +156,19 @@ impl Languages {
     pub(super) fn volume(self, mm3: Option<i64>) -> Cell {
         let litres = mm3.map(|mm3| (i128::from(mm3) + MM3_PER_LITRE / 2) / MM3_PER_LITRE);
         litres.map(|litres| self.number(litres, 3)).unwrap_or_default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_port_typed_without_its_code_is_printed_in_the_documents_language() {
+        let english = Languages::parse("en").unwrap();
+        for (typed, printed) in [("宁波", "Ningbo"), ("汉堡", "Hamburg"), ("二号仓库", "二号仓库")] {
+            let place: Place = serde_json::from_value(serde_json::json!({ "name": typed })).unwrap();
+            assert_eq!([english.port(&place), english.format().place(&place)], [printed; 2]);
+        }
     }
 }

@@ -8,6 +8,7 @@ use crate::core::convert::in_language;
 use crate::i18n::Language;
 use crate::query::consignment::Consignment;
 use crate::reference::gazetteer::known_country;
+use crate::reference::gazetteer::main_code;
 use std::collections::BTreeMap;
 use systems::customs::formats::ceb::country_code;
 use systems::customs::trade_documents::Decimal;
@@ -145,7 +146,7 @@ pub(super) fn recorded_boxes(consignment: &Consignment) -> Boxes {
 }
 
 fn chinese_name(place: &Place) -> String {
-    let known = place.locode.as_deref().and_then(trade_place);
+    let known = main_code(place).and_then(trade_place);
     known.map_or(place.name.as_str(), |known| known.names[1]).to_owned()
 }
 
