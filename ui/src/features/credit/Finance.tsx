@@ -93,6 +93,8 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
   const isSeller = view.seller === party;
   const isOffered = requested && view.offers.some((offer) => !offer.over && (isSeller || offer.lender === party));
   const closed = requested && view.obstacle !== null && !hasDeclined;
+  // The assessment would add the invoice to an exposure that may hold it already.
+  const isPledgedElsewhere = view.obstacle === "credit.invoice-pledged";
   const lendersOf = (ids: string[]) => requested && ids.length > 0 && <SubjectLinks ids={ids} names={detail.names} />;
   const asked = view.lenders.filter((lender) => !view.declined.includes(lender));
   return (
@@ -129,7 +131,9 @@ export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceVie
       </DetailTop>
       {hasDeclined && <SoftParagraph data-testid="declined">{t("lending.we-declined")}</SoftParagraph>}
       {(requested || view.stage === "pledged") && !hasDeclined && <InvoiceEligibility view={view} />}
-      {!["repaid", "ended"].includes(view.stage) && !hasDeclined && <Assessment subject={view.subject} />}
+      {!["repaid", "ended"].includes(view.stage) && !hasDeclined && !isPledgedElsewhere && (
+        <Assessment subject={view.subject} />
+      )}
       <Section title={t(requested ? "credit.offers" : "credit.loan")} id="offers">
         {view.offers.length > 0 ? (
           <PlainList>

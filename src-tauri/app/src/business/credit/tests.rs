@@ -168,8 +168,8 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
     assert_eq!(invoice_pdf_summary(&firms, &invoice), (false, vec![20]));
     let request = json!({ "number": "C-F", "invoice": invoice, "lenders": [lender] });
     let more = json!({ "amount": { "amount": 9_900_000, "currency": "EUR" } });
+    let body = json!({ "number": "C-G", "invoice": invoice, "lenders": [lender] });
     let warnings = || {
-        let body = json!({ "number": "C-G", "invoice": invoice, "lenders": [lender] });
         let review = json!({ "call": "review", "payloads": [{ "kind": "credit.finance-asked.1", "body": body }] });
         firms.app.workspace().unwrap().node.wait_for_views();
         firms.call_as(seller, review)["records"][0]["consequences"].take()
@@ -193,7 +193,10 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
         "credit.finance-accepted"
     ));
     let taken = json!({ "finance": finance, "invoice": invoice, "offer": offer["id"], "lender": lender });
+    firms.sign_as(seller, "credit.finance-asked", &body, &more);
     firms.sign_as(seller, "credit.finance-accepted", &taken, &json!({}));
+    let second = firms.actions(lender, &format!("finance:{seller}:C-G"));
+    assert!(!is_available(&second, "credit.finance-offered"));
     assert!(is_available(&firms.actions(lender, &finance), "credit.finance-drawn"));
     assert!(!is_available(&firms.actions(seller, &invoice), "credit.finance-asked"));
     for party in [seller, lender] {
