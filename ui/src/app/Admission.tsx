@@ -6,6 +6,7 @@ import type { NetworkPage } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { Link, Mono, SecondaryButton } from "../components/Blocks";
 import { ApplicationStatus, useApplications } from "../shared/Applications";
+import { useMainPages } from "../shared/authority";
 import { ErrorBanner } from "../shared/CallStatus";
 import { CopyTextButton } from "../shared/controls";
 import { membershipStatus } from "../shared/network";
@@ -49,12 +50,15 @@ function ApplyButton() {
 
 function AdmittedBanner({ page, onClose }: { page: NetworkPage; onClose(): void }) {
   const { t } = useTranslation();
+  const trades = useMainPages()[0] === "orders";
   return (
     <div className="sr-waiting sr-admitted" role="status" data-testid="admitted">
       <strong>{t(page.profile === "open" ? "open.registered" : "joining.admitted", { name: page.name })}</strong>
-      <Link href={routeUrl(["market"])} onClick={onClose}>
-        {t("joining.find-goods")}
-      </Link>
+      {trades && (
+        <Link href={routeUrl(["market"])} onClick={onClose}>
+          {t("joining.find-goods")}
+        </Link>
+      )}
       <SecondaryButton onClick={onClose}>{t("common.close")}</SecondaryButton>
     </div>
   );
