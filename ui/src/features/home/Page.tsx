@@ -4,7 +4,6 @@
 import { Button } from "@mantine/core";
 import { IconArrowRight, IconCheck } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
-import { useTranslation } from "react-i18next";
 import type { HomeEntry, LocalText, Session } from "../../api/generated";
 import { resetQueriesForParty, useCall, useCallMutation } from "../../api/hooks";
 import { PageHead, PlainList, Soft } from "../../components/Blocks";
@@ -84,11 +83,10 @@ function entryUrl(entry: HomeEntry): string | null {
 }
 
 function useEntryText(): (entry: HomeEntry) => string {
-  const { t, i18n } = useTranslation();
-  const { f } = useLocale();
+  const { t, f } = useLocale();
   return (entry) => {
     const kind = entry.values.kind?.replace(/\.\d+$/, "");
-    const what = kind && i18n.exists(`kinds.${kind}`) ? t(`kinds.${kind}`) : (kind ?? "");
+    const what = kind ? t([`kinds.${kind}`, `actions.${kind}`], kind) : "";
     const values = f.values(entry);
     const name = entry.row ? f.local(entry.row.name) || entry.row.number : (values.name ?? "");
     const code = isQuotation(entry) ? "quotation-received" : entry.code;

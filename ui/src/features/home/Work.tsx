@@ -129,7 +129,7 @@ export function BackupNotice() {
   }
   if (data.folder || height < ONBOARDING_END_HEIGHT) return null;
   return (
-    <SoftParagraph>
+    <SoftParagraph style={{ marginBottom: 16 }}>
       {t("backups.off")} {link}
     </SoftParagraph>
   );

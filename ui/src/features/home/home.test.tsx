@@ -42,3 +42,9 @@ it("offers an admitted authority no exporter's tasks, whatever role it chose", a
   await waitFor(() => expect(document.querySelector("[aria-keyshortcuts='2']")).toHaveTextContent("Customs"));
   expect(screen.queryByTestId("home-new-order")).toBeNull();
 });
+
+it("names the draft of a form that has no record kind of its own", async () => {
+  const entry = { code: "draft", row: null, time: null, values: { kind: "customs.export" }, names: {}, draft: "d1" };
+  renderApp(READY_SESSION, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
+  expect(await screen.findByTestId("home-draft")).toHaveTextContent("Draft: Export declaration");
+});
