@@ -1,6 +1,7 @@
 // Currency data and conversion between typed amounts and the integer minor units that records store.
 
 import type { Money } from "../api/generated";
+import { displayNames } from "./displayNames";
 import { decimalToInput, parseAmount, ungrouped } from "./form/numbers";
 
 const splitCodes = (text: string) => text.split(" ");
@@ -29,6 +30,11 @@ const CURRENCY_BY_COUNTRY = new Map<string, string>([
 
 /** The selectable currencies, the most traded first. */
 export const CURRENCIES = [...new Set(["EUR", "USD", "CNY", ...[...CURRENCY_BY_COUNTRY.values()].sort()])];
+export const CURRENCY_CHOICES = CURRENCIES.map((code) => ({
+  value: code,
+  label: code,
+  aliases: () => [...displayNames("currency", code), ...(code === "CNY" ? ["RMB"] : [])],
+}));
 
 const LAST_CURRENCY_KEY = "sealroad-currency";
 

@@ -4,8 +4,8 @@ import { MantineProvider } from "@mantine/core";
 import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { useState } from "react";
-import { expect, it } from "vitest";
-import { SearchSelect, typedChoice } from "./SearchSelect";
+import { expect, it, vi } from "vitest";
+import { SearchMultiSelect, SearchSelect, typedChoice } from "./SearchSelect";
 
 const LABELS = ["L-12 · Desk lamp", "L-120 · Wall lamp", "K-77 · 台灯", "Niger (NE)", "Nigeria (NG)"];
 const CHOICES = LABELS.map((label) => ({ value: label, label }));
@@ -53,4 +53,15 @@ it("keeps unclear text in an empty field, and the earlier choice in a filled one
   await userEvent.type(field, "sofa{Tab}");
   expect(field).toHaveValue("L-12 · Desk lamp");
   expect(field).toHaveAccessibleDescription(/“sofa” was not taken/);
+});
+
+it("adds a typed entry to several", async () => {
+  const onChange = vi.fn();
+  render(
+    <MantineProvider env="test">
+      <SearchMultiSelect data={CHOICES} value={["Niger (NE)"]} onChange={onChange} data-testid="field" />
+    </MantineProvider>,
+  );
+  await userEvent.type(screen.getByTestId("field"), "wall{Tab}");
+  expect(onChange).toHaveBeenCalledWith(["Niger (NE)", "L-120 · Wall lamp"]);
 });

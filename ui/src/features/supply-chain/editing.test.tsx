@@ -195,13 +195,12 @@ it("saves a lot with its materials in one step", async () => {
 });
 
 it("adds a product without leaving the lot, which takes its unit", async () => {
-  const quantity = { value: 0, scale: 0, unit: "H87" };
-  const product = { subject: `product:${ME}:WL-9`, type: "product", number: "WL-9", name: { en: "Lamp" }, quantity };
+  const product = { subject: `product:${ME}:WL-9`, type: "product", number: "WL-9", name: { en: "Lamp" } };
   const review = () => ({ review: "r", problems: [], records: [{ subjects: [product] }] });
   const list = () => ({ rows: [], total: 0 });
   const transport = renderApp(READY_SESSION, "#/form/supply-chain.lot-made", { review, list });
-  await userEvent.type(await screen.findByTestId("field-product"), "WL-9");
-  await userEvent.click(await screen.findByText("Add “WL-9” as a product"));
+  await userEvent.type(await screen.findByTestId("field-product"), "WL-9{Tab}");
+  await userEvent.click(await screen.findByRole("button", { name: "Add “WL-9” as a product" }));
   const dialog = within(await screen.findByTestId("new-product"));
   await userEvent.type(dialog.getByTestId("field-name"), "Lamp");
   await userEvent.click(dialog.getByTestId("save-product"));

@@ -1,7 +1,7 @@
 // Adds a partner or product from within another form.
 
 import { Button } from "@mantine/core";
-import { useContext, useState } from "react";
+import { useContext, useRef, useState } from "react";
 import { asUserError } from "../../api/errors";
 import type { Row, UserError } from "../../api/generated";
 import { call } from "../../api/host";
@@ -10,6 +10,7 @@ import { Dialog } from "../controls";
 import { useLocale } from "../format";
 import { type Body, buildPayload } from "../payload";
 import { FormsContext } from "../RecordBody";
+import { revealUnpicked } from "../SearchSelect";
 import { useSigning } from "../signing";
 import { assembleBody } from "./assemble";
 import { Fields } from "./Fields";
@@ -44,7 +45,9 @@ export function AddDialog({ type, ...props }: AddDialogProps) {
     props.onAdded(added, body);
     return [];
   };
+  const box = useRef<HTMLDivElement>(null);
   const save = async () => {
+    if (revealUnpicked(box.current)) return;
     const assembled = assembleBody(fields, values);
     setBusy(true);
     setProblems(
@@ -55,7 +58,7 @@ export function AddDialog({ type, ...props }: AddDialogProps) {
   const general = problems.find((problem) => !problem.field);
   return (
     <Dialog opened size="xl" title={t(`actions.${kind}`)} onClose={props.onClose}>
-      <div data-testid={`new-${type}`}>
+      <div ref={box} data-testid={`new-${type}`}>
         <ErrorBanner error={general} />
         <Fields kind={kind} fields={fields} values={values} problems={problems} detail={null} me="" set={setValues} />
         <Button mt={16} onClick={save} loading={busy} data-testid={`save-${type}`}>

@@ -1,6 +1,6 @@
 // Renders a form's fields, choosing the input by field type.
 
-import { Button, Checkbox, Input, MultiSelect, Select, TextInput } from "@mantine/core";
+import { Button, Checkbox, Input, TextInput } from "@mantine/core";
 import { IconPlus } from "@tabler/icons-react";
 import { useContext } from "react";
 import { errorMessage } from "../../api/errors";
@@ -11,7 +11,7 @@ import { joinParts, useLocale } from "../format";
 import { placeOfTime } from "../LocalTime";
 import { type Body, buildPayload } from "../payload";
 import { RecordMember } from "../RecordBody";
-import { SearchSelect } from "../SearchSelect";
+import { SearchMultiSelect, SearchSelect } from "../SearchSelect";
 import { countryChoices } from "./countries";
 import { FoldedFields, useFolding } from "./Folding";
 import { MoneyField, PricesField } from "./MoneyFields";
@@ -85,9 +85,9 @@ function ChoiceField({ c, field }: { c: FieldControl; field: Field }) {
     data,
   };
   if (field.type === "many")
-    return <MultiSelect {...inputProps} value={(c.value as string[]) ?? []} onChange={c.set} />;
+    return <SearchMultiSelect {...inputProps} value={(c.value as string[]) ?? []} onChange={c.set} />;
   return (
-    <Select
+    <SearchSelect
       {...inputProps}
       value={(c.value as string) || null}
       allowDeselect={field.optional === true}
@@ -127,7 +127,7 @@ function RecordField({
     label: joinParts(t(`kinds.${r.kind}`, r.kind), r.note),
   }));
   return (
-    <Select
+    <SearchSelect
       label={c.label}
       withAsterisk={c.required}
       error={c.error}

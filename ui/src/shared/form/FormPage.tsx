@@ -17,6 +17,7 @@ import { type Body, buildPayload } from "../payload";
 import { RecordBody, RecordMember, useRecordMembers } from "../RecordBody";
 import { ReviewScreen } from "../ReviewScreen";
 import { parseRoute, type RouteTarget, replaceRoute } from "../route";
+import { revealUnpicked } from "../SearchSelect";
 import { useSession } from "../session";
 import { sanctionsWarnings, useSigning } from "../signing";
 import { AttachmentsField } from "./Attachments";
@@ -259,6 +260,7 @@ function FormBody(props: FormBodyProps) {
   const after = review ? targetAfter(props, review, values.number) : exitTarget(props);
   const signAtOnce = useSignWithoutReview(props, draft, values.number);
   const submit = (sign?: typeof signAtOnce) => {
+    if (revealUnpicked()) return;
     markSubmitted();
     const files = attached.map(({ id }) => id);
     const special = record && form.reviewCall?.(body, values, files);

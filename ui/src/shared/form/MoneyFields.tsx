@@ -8,6 +8,7 @@ import { FieldError } from "../controls";
 import { joinParts, useLocale } from "../format";
 import {
   CURRENCIES,
+  CURRENCY_CHOICES,
   type MoneyInput,
   minorDigits,
   parseMinorUnits,
@@ -26,7 +27,7 @@ function useDefaultCurrency(): string {
 
 function CurrencyField({ value, set, fieldLabel }: { fieldLabel: string; value: string; set(currency: string): void }) {
   const { t } = useLocale();
-  const data = CURRENCIES.includes(value) ? CURRENCIES : [value, ...CURRENCIES];
+  const data = CURRENCIES.includes(value) ? CURRENCY_CHOICES : [value, ...CURRENCY_CHOICES];
   const choose = (next: string | null) => {
     if (next === null) return;
     rememberCurrency(next);

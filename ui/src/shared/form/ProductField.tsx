@@ -1,8 +1,9 @@
 // Selects a product. A new one can be added without leaving the form.
 
 import { type ComponentProps, useState } from "react";
-import type { Row } from "../../api/generated";
+import type { Row, Unit } from "../../api/generated";
 import { useLocale } from "../format";
+import type { Body } from "../payload";
 import { AddDialog } from "./AddDialog";
 import { SubjectField } from "./pickers";
 import type { FormValues } from "./spec";
@@ -16,7 +17,9 @@ export function ProductField(c: ComponentProps<typeof SubjectField>) {
   const [added, setAdded] = useState<Row[]>([]);
   const start = (text: string) =>
     setAdding({ unit: "H87", ...(ARTICLE_NUMBER.test(text) ? { number: text } : { name: { [f.language]: text } }) });
-  const onAdded = (row: Row) => {
+  const onAdded = (created: Row, body: Body) => {
+    // A review does not know the unit of a product that it creates.
+    const row = { ...created, quantity: { value: 0, scale: 0, unit: body.unit as Unit } };
     setAdded([row]);
     c.onPick?.(row);
   };

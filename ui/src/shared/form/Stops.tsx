@@ -1,10 +1,10 @@
 // Edits a shipment's route as a list of stops. Legs are derived from them, so each starts where the previous one ends.
 
-import { Select } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconTrash } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../api/errors";
 import { Fieldset, IconButton } from "../../components/Blocks";
+import { SearchSelect } from "../SearchSelect";
 import { type FieldsProps, problemAt } from "./Fields";
 import { PlaceField, type PlaceFunction } from "./PlaceField";
 import { DateTimeField, type FieldControl } from "./pickers";
@@ -49,7 +49,7 @@ function StopInput({ n, stop, set, c, problems, last }: StopInputProps) {
     <div className="sr-stop">
       <PlaceField {...control("place", n !== null)} label={t(`forms.stop.${role}`)} prefers={prefers} />
       {hasIncomingLeg && (
-        <Select
+        <SearchSelect
           label={mode.label}
           error={mode.error}
           data-testid={`field-${mode.path}`}

@@ -1,7 +1,9 @@
 // Country options: ISO 3166-1 alpha-2 codes as used by the UN/LOCODE list (November 2026). Names come from `Intl` in
 // every language.
 
+import { displayNames } from "../displayNames";
 import type { Formats } from "../format";
+import type { Choice } from "../SearchSelect";
 
 const COUNTRY_CODES =
   "AE AF AG AI AL AM AO AQ AR AS AT AU AW AZ BA BB BD BE BF BG BH BI BJ BM BN BO BQ BR BS BT BW BY BZ CA CC CD " +
@@ -15,8 +17,12 @@ const COUNTRY_CODES =
 const COUNTRIES = COUNTRY_CODES.split(" ");
 
 /** Select options, sorted by name in the user's language. */
-export function countryChoices(f: Formats): Array<{ value: string; label: string }> {
+export function countryChoices(f: Formats): Choice[] {
   const { compare } = new Intl.Collator(f.language);
-  const choices = COUNTRIES.map((code) => ({ value: code, label: `${f.country(code)} (${code})` }));
+  const choices = COUNTRIES.map((code) => ({
+    value: code,
+    label: `${f.country(code)} (${code})`,
+    aliases: () => displayNames("region", code),
+  }));
   return choices.sort((a, b) => compare(a.label, b.label));
 }

@@ -1,15 +1,6 @@
 // Form inputs for times, quantities, parties, subjects and multilingual text.
 
-import {
-  ActionIcon,
-  Autocomplete,
-  Button,
-  MultiSelect,
-  Select,
-  Textarea,
-  type TextareaProps,
-  TextInput,
-} from "@mantine/core";
+import { ActionIcon, Autocomplete, Button, Textarea, type TextareaProps, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconClock, IconX } from "@tabler/icons-react";
 import { useState } from "react";
@@ -17,7 +8,7 @@ import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Warning } from "../../components/Blocks";
 import { displayNumber, joinParts, useLocale } from "../format";
-import { type AddOption, SearchSelect } from "../SearchSelect";
+import { type AddOption, SearchMultiSelect, SearchSelect } from "../SearchSelect";
 import { useLocalClock } from "./localClock";
 
 export interface FieldControl {
@@ -60,13 +51,12 @@ export function DateTimeField(c: FieldControl) {
           </ActionIcon>
         }
       />
-      <Select
+      <SearchSelect
         label={t("forms.zone")}
         aria-label={`${c.label}: ${t("forms.zone")}`}
         data-testid={`zone-${c.path}`}
         data={zones}
         value={zone}
-        allowDeselect={false}
         onChange={(value) => setZone(value ?? zone)}
       />
     </div>
@@ -86,12 +76,11 @@ export function QuantityField(c: FieldControl) {
         value={current.text ?? ""}
         onChange={(e) => c.set({ text: e.currentTarget.value, unit })}
       />
-      <Select
+      <SearchSelect
         label={t("forms.unit")}
         aria-label={`${c.label}: ${t("forms.unit")}`}
         data={UNITS.map((u) => ({ value: u, label: t(`units.${u}`) }))}
         value={unit}
-        allowDeselect={false}
         onChange={(value) => c.set({ text: current.text ?? "", unit: value })}
       />
     </div>
@@ -109,9 +98,8 @@ export function PartiesField(c: FieldControl & { me: string; preferredRole?: str
   });
   const data = others.sort((a, b) => a.rank - b.rank);
   return (
-    <MultiSelect
+    <SearchMultiSelect
       {...baseInputProps(c)}
-      searchable
       data={data}
       value={(c.value as string[]) ?? []}
       onChange={c.set}

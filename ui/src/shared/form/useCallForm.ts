@@ -3,6 +3,7 @@
 import { useRef, useState } from "react";
 import { asUserError } from "../../api/errors";
 import type { UserError } from "../../api/generated";
+import { revealUnpicked } from "../SearchSelect";
 import { type StoredDraft, useDraft } from "./draft";
 import type { FormValues } from "./spec";
 
@@ -26,7 +27,7 @@ export function useCallForm<Values extends FormValues>(
     setRefused([]);
   };
   /** Saves the draft and runs `send`, which returns or throws the reasons for a refusal. */
-  const submit = async (send: () => Promise<UserError[]>) => {
+  const run = async (send: () => Promise<UserError[]>) => {
     if (running.current) return;
     running.current = true;
     setSubmitted(true);
@@ -36,7 +37,8 @@ export function useCallForm<Values extends FormValues>(
     running.current = false;
     setBusy(false);
   };
+  const submit = async (send: () => Promise<UserError[]>) => (revealUnpicked() ? undefined : run(send));
   /** The errors to show: missing values count only once the form was submitted. */
   const shown = (problems: UserError[]) => [...problems.filter((p) => submitted || p.code !== "required"), ...refused];
-  return { values, setValues, change, draft, busy, refused, submit, shown };
+  return { values, setValues, change, draft, busy, refused, run, submit, shown };
 }

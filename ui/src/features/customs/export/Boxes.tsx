@@ -1,10 +1,11 @@
 // The fields for the boxes of an export declaration that the records do not fill, and for the costs of its FOB value.
 
-import { Select, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import type { BoxNeed, DeclarationBox, DeclarationDraft, UserError } from "../../../api/generated";
 import { useLocale } from "../../../shared/format";
+import { SearchSelect } from "../../../shared/SearchSelect";
 import { formatDecimalInput } from "../amounts";
 import { forEditing, type Typed } from "./input";
 
@@ -43,7 +44,7 @@ export function BoxFields(props: FieldsProps & { which(box: DeclarationBox, need
     const common = { ...field(`boxes.${box}`), label: t(`declaration.boxes.${box}`), value: typed.boxes[box] ?? known };
     const codes = CHOICES[box];
     return codes ? (
-      <Select
+      <SearchSelect
         key={box}
         {...common}
         value={common.value || null}
@@ -103,7 +104,7 @@ export function FilingFields({ draft, typed, problems, set }: FieldsProps) {
   if (!draft.authorities.length) return null;
   const only = draft.authorities.length === 1 ? draft.authorities[0]?.[0] : undefined;
   return (
-    <Select
+    <SearchSelect
       {...field("authority")}
       label={t("fields.authority")}
       data={draft.authorities.map(([value, name]) => ({ value, label: f.local(name) }))}

@@ -13,6 +13,7 @@ import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import type { Body } from "../../../shared/payload";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
+import { revealUnpicked } from "../../../shared/SearchSelect";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { translateCitation } from "../names";
 import { BoxFields, CostFields, type FieldsProps, FilingFields, isAboutGoods } from "./Boxes";
@@ -132,6 +133,7 @@ function Editor({ shipment, saved }: { shipment: string; saved?: { id: string; v
   if (!draft) return <QueryStatus query={query} />;
   const focusError = () => page.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
   const start = async () => {
+    if (revealUnpicked()) return;
     setTried(true);
     await kept.save();
     const request = { call: "declaration-review", shipment, input: toInput(typed) } as const;

@@ -84,7 +84,7 @@ function TermsForm({ detail, terms, ...props }: FormPageProps & { detail: Detail
         me=""
         set={form.change}
       />
-      <SaveFooter {...form} onSave={() => form.submit(send)} onDiscard={() => form.submit(leave)} />
+      <SaveFooter {...form} onSave={() => form.submit(send)} onDiscard={() => form.run(leave)} />
     </div>
   );
 }

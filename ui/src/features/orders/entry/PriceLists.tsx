@@ -135,7 +135,7 @@ function PriceListForm({ list, products, ...props }: FormPageProps & { list?: Pr
         onChange={(changed) => set({ rows: changed })}
         onCurrency={(other) => set({ currency: other })}
       />
-      <SaveFooter {...form} onSave={() => form.submit(send)} onDiscard={() => form.submit(leave)}>
+      <SaveFooter {...form} onSave={() => form.submit(send)} onDiscard={() => form.run(leave)}>
         {replaces && (
           <Button variant={confirming ? "light" : "subtle"} color="red" onClick={remove} data-testid="delete-list">
             {t(confirming ? "sales.delete-list-sure" : "sales.delete-list", { name: replaces })}

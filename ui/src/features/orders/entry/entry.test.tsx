@@ -239,3 +239,17 @@ it("keeps later changes of a price list when an old draft of it is resumed", asy
   const prices = await screen.findAllByTestId<HTMLInputElement>(/^field-prices\.[012]\.price$/);
   expect(prices.map((input) => input.value)).toEqual(["3.99", "3.40", "3.00"]);
 });
+
+it("reviews no order while a picker holds the earlier choice instead of the typed text", async () => {
+  const transport = await openSale();
+  for (const [cell, text] of Object.entries({ product: "LT-100", quantity: "1", price: "4" }))
+    type(`lines.0.${cell}`, text);
+  await userEvent.clear(screen.getByTestId("field-currency"));
+  await userEvent.keyboard("Taler");
+  await userEvent.click(screen.getByTestId("review"));
+  expect(screen.getByText(/“Taler” was not taken/)).toBeInTheDocument();
+  await userEvent.clear(screen.getByTestId("field-currency"));
+  await userEvent.keyboard("美元");
+  expect(await reviewedInput(transport)).toMatchObject({ currency: "USD" });
+  expect(requestsOf(transport, "order-review")).toHaveLength(1);
+});

@@ -4,7 +4,7 @@ import { errorMessage } from "../../../api/errors";
 import { INCOTERMS } from "../../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, Field } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";
-import { CURRENCIES } from "../../../shared/money";
+import { CURRENCY_CHOICES } from "../../../shared/money";
 import { SearchSelect } from "../../../shared/SearchSelect";
 import { languageText } from "../../../shared/sales/terms";
 import { scheduleField } from "./schedule";
@@ -22,7 +22,6 @@ export function Choice(
     <SearchSelect
       {...{ data, value }}
       label={props.label}
-      searchable={options.length > 12}
       allowDeselect={!required}
       clearable={!required}
       withAsterisk={required}
@@ -49,7 +48,7 @@ export const currencyField = (optional: boolean): Field =>
   textChoice(
     "currency",
     "forms.currency",
-    (props) => <Choice {...props} options={plainOptions(CURRENCIES)} required={!optional} />,
+    (props) => <Choice {...props} options={CURRENCY_CHOICES} required={!optional} />,
     optional,
   );
 
