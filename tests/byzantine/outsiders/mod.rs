@@ -40,12 +40,13 @@ struct Case {
 
 impl Case {
     fn new(lane: Lane, trade: Trade) -> Self {
-        let mut targets = vec![Target::Any];
+        // Parties come first, because credit reports are attested only at a recent height and a survey may take minutes.
+        let parties = [trade.seller, trade.buyer, trade.carrier, trade.lender];
+        let mut targets = Vec::from(parties.map(Target::Party));
+        targets.push(Target::Any);
         targets.extend(trade.subjects().into_iter().map(Target::Subject));
         targets.extend(trade.records.iter().map(|(_, id)| Target::Record(*id)));
         targets.extend(lane.stored_files().into_iter().map(Target::Record));
-        let parties = [trade.seller, trade.buyer, trade.carrier, trade.lender];
-        targets.extend(parties.map(Target::Party));
         let mut published = vec![trade.published("product"), trade.published("listing")];
         published.extend(parties.iter().map(Subject::party));
         published.push(Subject::code("container", CONTAINER).unwrap());
