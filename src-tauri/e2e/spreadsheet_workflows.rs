@@ -108,7 +108,12 @@ impl User {
     async fn open(&self, text: &str, number: &str) -> TestResult {
         self.retype("list-filter", text).await?;
         self.desktop.wait_for_count("[role=row][data-testid^=row-]", 1).await?;
-        self.count_action().find(&row_selector(number)).await?.click().await?;
+        let row = row_selector(number);
+        // The list is drawn anew with each reply to the typed text.
+        match self.count_action().find(&row).await?.click().await {
+            Err(error) if error.is_stale_element_reference() => self.desktop.find(&row).await?.click().await?,
+            clicked => clicked?,
+        }
         self.desktop.wait_for("timeline").await?;
         Ok(())
     }
