@@ -63,6 +63,7 @@ export default defineConfig({
   test: {
     // These timeouts only catch hangs: a test takes four times as long when other suites run in parallel.
     testTimeout: 90_000,
+    hookTimeout: 90_000,
     expect: { poll: { timeout: 20_000 } },
     css: false,
     // Loading jsdom, React and Mantine anew would take longer than most files do. `src/test/setup.ts` resets the state.

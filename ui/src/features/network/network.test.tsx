@@ -278,7 +278,7 @@ describe("invitation", () => {
   });
 
   it("shows no admission banner to an admitted firm", async () => {
-    renderApp({ ...freshSession, party_view: null });
+    renderApp({ ...freshSession, party_view: null, time: new Date().toISOString() });
     await screen.findByTestId("app");
     await waitFor(() => expect(screen.getByTestId("status-asof").title).toContain("validators"));
     expect(screen.queryByTestId("admission")).toBeNull();
