@@ -174,9 +174,9 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
         firms.app.workspace().unwrap().node.wait_for_views();
         firms.call_as(seller, review)["records"][0]["consequences"].take()
     };
-    assert_eq!(warnings()[0]["code"], "consequence.final");
+    assert_eq!(warnings()[1], Value::Null);
     let request = firms.sign_as(seller, "credit.finance-asked", &request, &more);
-    assert_eq!(warnings()[0]["values"], json!({ "number": "C-F" }));
+    assert_eq!(warnings()[1]["values"], json!({ "number": "C-F" }));
     for party in [seller, lender] {
         assert_eq!(firms.timeline_entry(party, &request["id"])["private"]["amount"], amount);
     }
