@@ -335,7 +335,7 @@ mod tests {
                     .cache
                     .borrow()
                     .as_ref()
-                    .map_or(0, |view| view.entries.read().count());
+                    .map_or(0, |view| view.last + 1 - view.entries.read().first);
                 assert!(held < 64 + 20, "{held} are held in memory after step {step}");
             }
             if seed[4].is_multiple_of(4) {

@@ -31,11 +31,6 @@ impl RecentHashes {
         let others = first.map(|_| others.map(|(_, number)| number)).into_iter().flatten();
         first.into_iter().chain(others).copied()
     }
-
-    #[cfg(test)]
-    pub(super) fn count(&self) -> usize {
-        self.numbers.len() + self.collisions.len()
-    }
 }
 
 /// The copies that some connections use. A copy is freed when the last of them has moved on.
