@@ -6,6 +6,9 @@
 //! The modules are layers, and each imports only those before it: `i18n`, `error`, `api`, `core`, `reference`, `pdf`,
 //! `records`, `query`, `attachments`, `business`, `features`, `lifecycle`, `dispatch`.
 
+#[cfg(not(test))]
+extern crate no_bindings as ts_rs;
+
 pub mod api;
 mod attachments;
 pub mod business;

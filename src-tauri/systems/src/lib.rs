@@ -5,6 +5,9 @@
 //! result. Payloads come from [`Payload::parse`] or serde; [`check`] accepts only a [`ValidatedPayload`], which has
 //! passed stateless validation.
 
+#[cfg(not(feature = "bindings"))]
+extern crate no_bindings as ts_rs;
+
 pub mod access;
 pub mod alliance;
 #[cfg(test)]
