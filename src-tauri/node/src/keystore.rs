@@ -20,9 +20,14 @@ const KEYSTORE_FILE: &str = "keys.sealed";
 const FORMAT_TAG: &str = "sealroad-keys.1";
 const KEYCHAIN_SERVICE: &str = "Sealroad";
 const MIN_PASSPHRASE_CHARS: usize = 8;
-/// Argon2id cost parameters; see the module documentation.
-const ARGON2_MEMORY_KIB: u32 = 64 * 1024;
-const ARGON2_PASSES: u32 = 3;
+/// Argon2id's memory in KiB and its passes; see the module documentation.
+const FULL_COST: (u32, u32) = (64 * 1024, 3);
+/// The cost of new key files.
+const COST: (u32, u32) = if cfg!(all(feature = "cheap-key-derivation", debug_assertions)) {
+    (64, 1)
+} else {
+    FULL_COST
+};
 
 /// The credential that unlocks the key file.
 #[derive(Clone)]
@@ -90,6 +95,10 @@ impl Keystore {
     /// # Errors
     /// [`NodeError::KeysExist`], [`NodeError::PassphraseTooShort`], [`NodeError::NoKeychain`], or it cannot be written.
     pub fn create(folder: &DataFolder, lock: &KeyLock) -> Result<Self> {
+        Self::create_with_cost(folder, lock, COST)
+    }
+
+    fn create_with_cost(folder: &DataFolder, lock: &KeyLock, (memory_kib, passes): (u32, u32)) -> Result<Self> {
         let path = folder.path().join(KEYSTORE_FILE);
         if path.exists() {
             return Err(NodeError::KeysExist(folder.path().to_path_buf()));
@@ -105,8 +114,8 @@ impl Keystore {
             form: FORMAT_TAG.to_owned(),
             lock: name.to_owned(),
             salt: hex::encode(crate::random::<16>()?),
-            memory_kib: ARGON2_MEMORY_KIB,
-            passes: ARGON2_PASSES,
+            memory_kib,
+            passes,
             party: None,
         };
         if matches!(lock, KeyLock::Keychain) {
@@ -167,7 +176,7 @@ impl Keystore {
             (!["argon2id", "keychain"].contains(&header.lock.as_str()), "lock"),
             (bytes(&header.salt) != 16, "salt"),
             (
-                header.memory_kib != ARGON2_MEMORY_KIB || header.passes != ARGON2_PASSES,
+                ![FULL_COST, COST].contains(&(header.memory_kib, header.passes)),
                 "argon2id parameters",
             ),
             (bytes(&file.nonce) != 24, "nonce"),
