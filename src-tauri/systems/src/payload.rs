@@ -11,14 +11,14 @@ use crate::shared::record_body::RecordBody;
 use crate::shared::reservation::{Release, Reservation};
 use crate::{alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain};
 use ledger::{Kind, Party, Subject};
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 use std::collections::BTreeSet;
 use ts_rs::TS;
 
 macro_rules! payloads {
     ($($variant:ident($type:ty) = $kind:literal),+ $(,)?) => {
         /// A record's kind and body: `{"kind":"logistics.departed.1","body":{…}}`.
-        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+        #[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
         #[serde(tag = "kind", content = "body")]
         pub enum Payload {
             $(
@@ -71,6 +71,25 @@ macro_rules! payloads {
             }
         }
     };
+}
+
+/// Goes through the text of the body. A derive would compile every body type again for each kind of input.
+impl<'de> Deserialize<'de> for Payload {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        #[derive(Deserialize)]
+        #[serde(expecting = "a record's kind and body")]
+        struct Tagged {
+            kind: String,
+            body: serde_json::Value,
+        }
+        let Tagged { kind, body } = Tagged::deserialize(from)?;
+        let read = Self::read(&kind, &body.to_string()).ok_or_else(|| de::Error::unknown_variant(&kind, KINDS))?;
+        read.map_err(|error| {
+            // The caller never saw this text.
+            let position = format!(" at line {} column {}", error.line(), error.column());
+            de::Error::custom(error.to_string().trim_end_matches(&position))
+        })
+    }
 }
 
 payloads! {
