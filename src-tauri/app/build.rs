@@ -40,7 +40,9 @@ fn generate() -> Result {
     let ui = root.join("ui");
     // Cargo marks its own checkouts. A program installed from one must not depend on it, even with `--debug`.
     let is_development = variable("PROFILE")? == "debug" && !root.join(".cargo-ok").exists();
+    println!("cargo::rustc-check-cfg=cfg(reads_checkout)");
     let code = if is_development {
+        println!("cargo::rustc-cfg=reads_checkout");
         module(Some(&ui), None)?
     } else if first_missing(&ui).is_none() {
         // Every build of the UI rewrites this file.

@@ -1,6 +1,7 @@
 //! Translates messages for the CLI and for exported documents. They come from the catalogue that the UI reads too:
 //! `locales/<language>/<area>.json`, each file mapping keys to texts with `{name}` placeholders.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
@@ -63,18 +64,34 @@ static LANGUAGE_OVERRIDE: OnceLock<Language> = OnceLock::new();
 
 type Catalog = BTreeMap<String, String>;
 
-macro_rules! areas {
-    ($($area:literal),*) => {
-        [$([
-            include_str!(concat!("../../../locales/en/", $area, ".json")),
-            include_str!(concat!("../../../locales/zh/", $area, ".json")),
-            include_str!(concat!("../../../locales/de/", $area, ".json")),
-        ]),*]
+/// The text of an area's file. A build for development reads the checkout, so that editing a label recompiles nothing.
+#[cfg(reads_checkout)]
+macro_rules! area {
+    ($language:literal, $area:literal) => {
+        || {
+            let locales = concat!(env!("CARGO_MANIFEST_DIR"), "/../../locales");
+            std::fs::read_to_string(format!("{locales}/{}/{}.json", $language, $area)).map(Cow::Owned)
+        }
     };
 }
 
+#[cfg(not(reads_checkout))]
+macro_rules! area {
+    ($language:literal, $area:literal) => {
+        || Ok(include_str!(concat!("../../../locales/", $language, "/", $area, ".json")).into())
+    };
+}
+
+macro_rules! areas {
+    ($($area:literal),*) => {
+        [$([area!("en", $area), area!("zh", $area), area!("de", $area)]),*]
+    };
+}
+
+type Source = fn() -> std::io::Result<Cow<'static, str>>;
+
 /// The files that the core reads, each in the order of [`Language`].
-const CATALOG_SOURCES: &[[&str; 3]] = &areas![
+const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "alliance",
     "contracts",
     "credit",
@@ -140,8 +157,8 @@ pub fn catalog(language: Language) -> &'static BTreeMap<String, String> {
     static CATALOGS: [OnceLock<Catalog>; 3] = [const { OnceLock::new() }; 3];
     CATALOGS[language as usize].get_or_init(|| {
         // A malformed file fails the tidy tests; here its messages are only omitted.
-        let parse = |area: &[&str; 3]| serde_json::from_str::<Catalog>(area[language as usize]).unwrap_or_default();
-        CATALOG_SOURCES.iter().flat_map(parse).collect()
+        let parse = |area: &[Source; 3]| serde_json::from_str::<Catalog>(&area[language as usize]().ok()?).ok();
+        CATALOG_SOURCES.iter().filter_map(parse).flatten().collect()
     })
 }
 
