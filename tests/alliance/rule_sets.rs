@@ -37,7 +37,7 @@ fn all_use_set(alliance: &Alliance<'_>, set: RuleSet) -> bool {
 }
 
 fn approve_set_2(alliance: &mut Alliance<'_>, at: usize) {
-    alliance.driver_mut(at).approve_rules(RuleSet::Two).unwrap();
+    alliance.driver_mut(at).approve_rules(RuleSet::NEWEST).unwrap();
 }
 
 /// Gives validator 0 an empty next block that names these rules, certified by the other three.
@@ -95,7 +95,7 @@ fn switch_is_proposed_only_after_quorum_approves() {
     let proposed = Cell::new(0);
     let (_folder, mut alliance) = start_with_set_1("approvals", |seen| {
         if let SimEvent::MessageSent(_, PeerMessage::Engine(node::sans_io::Message::Proposal(proposal))) = seen {
-            proposed.set(proposed.get() + usize::from(proposal.header.rules == RuleSet::Two.hash()));
+            proposed.set(proposed.get() + usize::from(proposal.header.rules == RuleSet::NEWEST.hash()));
         }
     });
     approve_set_2(&mut alliance, 0);
@@ -109,8 +109,8 @@ fn switch_is_proposed_only_after_quorum_approves() {
     alliance.stop_one(0);
     alliance.start(0);
     approve_set_2(&mut alliance, 2);
-    alliance.run_until("the switch", |all| all_use_set(all, RuleSet::Two));
-    assert_eq!(alliance.driver(3).rule_status().current, RuleSet::Two);
+    alliance.run_until("the switch", |all| all_use_set(all, RuleSet::NEWEST));
+    assert_eq!(alliance.driver(3).rule_status().current, RuleSet::NEWEST);
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn unapproved_validator_withholds_switch_vote_without_stalling_chain() {
     assert_eq!(latest_header(alliance.driver(0)).rules, RuleSet::One.hash());
     approve_set_2(&mut alliance, 3);
     alliance.run_until("the switch", |all| {
-        latest_header(all.driver(0)).rules == RuleSet::Two.hash()
+        latest_header(all.driver(0)).rules == RuleSet::NEWEST.hash()
     });
 }
 
@@ -137,11 +137,11 @@ fn unapproved_validator_withholds_switch_vote_without_stalling_chain() {
 fn certified_block_cannot_revert_to_earlier_rule_set() {
     let (_folder, mut alliance) = start_with_set_1("never-back", |_| {});
     let height = alliance.driver(0).height();
-    deliver_block(&mut alliance, RuleSet::Two.hash());
+    deliver_block(&mut alliance, RuleSet::NEWEST.hash());
     assert_eq!(alliance.driver(0).height(), height + 1);
     deliver_block(&mut alliance, RuleSet::One.hash());
     assert_eq!(alliance.driver(0).height(), height + 1);
-    deliver_block(&mut alliance, RuleSet::Two.hash());
+    deliver_block(&mut alliance, RuleSet::NEWEST.hash());
     assert_eq!(alliance.driver(0).height(), height + 2);
 }
 

@@ -21,14 +21,21 @@ pub enum RuleSet {
     One,
     /// Set 1 with the additions that `rule_set_2.json` lists. Frozen too.
     Two,
+    /// Set 2 with the additions that `rule_set_3.json` lists. It may grow, but a record that it accepted keeps its result.
+    Three,
 }
 
-static DOCUMENT_HASHES: LazyLock<[Hash; 2]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
+static DOCUMENT_HASHES: LazyLock<[Hash; 3]> = LazyLock::new(|| RuleSet::ALL.map(|set| hash_of(&set.document())));
 
-static CONTENTS: LazyLock<[Contents; 2]> = LazyLock::new(|| {
+static CONTENTS: LazyLock<[Contents; 3]> = LazyLock::new(|| {
     let mut all = Contents::default();
-    [include_str!("rule_set_1.json"), include_str!("rule_set_2.json")].map(|text| {
-        // Both files are constants, and a test pins their hashes.
+    [
+        include_str!("rule_set_1.json"),
+        include_str!("rule_set_2.json"),
+        include_str!("rule_set_3.json"),
+    ]
+    .map(|text| {
+        // The files are constants, which tests read.
         let added: Contents = serde_json::from_str(text).unwrap_or_default();
         all.kinds.extend(added.kinds);
         all.rules.extend(added.rules);
@@ -44,15 +51,15 @@ struct Contents {
 }
 
 fn hash_of(document: &Value) -> Hash {
-    // Both documents are constants, and a test pins their hashes.
+    // The documents are constants, and a test pins their hashes.
     Hash::of(&ledger::canonical::to_bytes(document).unwrap_or_default())
 }
 
 impl RuleSet {
     /// Every set this program has, oldest first.
-    pub const ALL: [Self; 2] = [Self::One, Self::Two];
+    pub const ALL: [Self; 3] = [Self::One, Self::Two, Self::Three];
     /// The set under which new ledgers begin.
-    pub const NEWEST: Self = Self::Two;
+    pub const NEWEST: Self = Self::Three;
 
     /// Its number, from 1.
     #[must_use]
@@ -66,6 +73,7 @@ impl RuleSet {
         match self {
             Self::One => serde_json::from_str(include_str!("rule_set_1.json")).unwrap_or_default(),
             Self::Two => json!({ "extends": hash_of(&Self::One.document()), "form": "sealroad-rules.2" }),
+            Self::Three => json!({ "extends": hash_of(&Self::Two.document()), "form": "sealroad-rules.3" }),
         }
     }
 
@@ -107,7 +115,7 @@ impl RuleSet {
                 require(!borrows, "shared.rule-set", "profile.roles")?;
                 require(!has_later_members(payload), "shared.rule-set", "")
             }
-            Self::Two => Ok(()),
+            Self::Two | Self::Three => Ok(()),
         }
     }
 }
@@ -177,6 +185,7 @@ mod tests {
         let pinned = [
             "5eb9a47fa10a858cfd59bdb487304ab5865656e91971775b59af95b916a9379c",
             "8ffd37bcf659002038271d0b06ef422096040e613557ceb0322aa9848ffd5a32",
+            "68aed8f1264470e095893b6e2e11bcdc1ffd8a1f597384924476ef773940a709",
         ];
         assert_eq!(RuleSet::ALL.map(|set| set.hash().to_string()), pinned);
         for set in RuleSet::ALL {

@@ -138,7 +138,7 @@ pub fn switch_to_set_2(scratch: &ScratchDir) {
     }
     for data in dirs {
         let sets = || rule_set_history(std::path::Path::new(&data));
-        wait_until(|| sets() == [RuleSet::One, RuleSet::Two], || format!("{:?}", sets()));
+        wait_until(|| sets() == [RuleSet::One, RuleSet::NEWEST], || format!("{:?}", sets()));
     }
 }
 

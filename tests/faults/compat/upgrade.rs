@@ -63,7 +63,7 @@ fn solo_ledger_is_backed_up_once_and_upgraded() {
     );
 
     run_json(&scratch, "import products.csv --as products --json --data firm");
-    assert_eq!(rule_set_history(&firm), [RuleSet::One, RuleSet::Two]);
+    assert_eq!(rule_set_history(&firm), [RuleSet::One, RuleSet::NEWEST]);
     // The first release refuses this format, and so cannot append blocks under set 1.
     assert_eq!(format_version(&firm), Value::Integer(7));
     let root = run_json(&scratch, "fsck --json --data firm")["root"].clone();
@@ -86,7 +86,7 @@ fn restored_backup_continues_under_set_2() {
     run_json(&scratch, "import products.csv --as products --json --data restored");
     assert_eq!(
         rule_set_history(&scratch.join("restored")),
-        [RuleSet::One, RuleSet::Two]
+        [RuleSet::One, RuleSet::NEWEST]
     );
     assert_eq!(run_json(&scratch, "fsck --json --data restored")["clean"], true);
 }
@@ -176,7 +176,7 @@ fn alliance_upgrades_one_validator_at_a_time() {
         }
         // Three of four are a quorum; the fourth follows without having approved.
         if at >= 2 {
-            let switched = || sets_of(at) == [RuleSet::One, RuleSet::Two];
+            let switched = || sets_of(at) == [RuleSet::One, RuleSet::NEWEST];
             wait_until(switched, || format!("validator {at} is under {:?}", sets_of(at)));
         }
     }

@@ -27,7 +27,7 @@ use serde::{Deserialize, Serialize};
 pub(super) const fn failure_limit(rules: RuleSet) -> usize {
     match rules {
         RuleSet::One => 2,
-        RuleSet::Two => 5,
+        RuleSet::Two | RuleSet::Three => 5,
     }
 }
 

@@ -344,7 +344,7 @@ pub(crate) mod tests {
             parse_digest(original["event_hash"].as_str().unwrap()).unwrap()
         );
         for set in crate::RuleSet::ALL {
-            let is_2 = set == crate::RuleSet::Two;
+            let is_2 = set >= crate::RuleSet::Two;
             let step = |body: Value, rule| Step("", "M", "supply-chain.event-captured", body, rule);
             let gated = |rule| if is_2 { rule } else { "shared.rule-set" };
             let steps = vec![

@@ -261,7 +261,7 @@ impl Inspections {
         if self.last.len() > MAX_STORED_INSPECTIONS {
             let index = match rules {
                 RuleSet::One => 0,
-                RuleSet::Two => self.eviction_index(),
+                RuleSet::Two | RuleSet::Three => self.eviction_index(),
             };
             self.last.remove(index);
         }
