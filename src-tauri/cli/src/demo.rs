@@ -1,8 +1,8 @@
-//! `sealroad demo`: runs the sample journey on a fresh network and writes its evidence.
+//! `sealroad demo`: runs the sample journey on a fresh network and writes its evidence and documents.
 
 use super::{CliContext, TempFolder, verify, write_file};
 use crate::output::outln;
-use app::core::convert::any_language;
+use app::core::convert::{any_language, decode_base64};
 use app::features::sample;
 use app::query::names;
 use app::records::subjects::written_subjects;
@@ -10,10 +10,10 @@ use app::{App, ErrorCode, Options, Result, UserError};
 use ledger::{Subject, Trust, Verdict};
 use serde_json::{Value, json};
 use std::path::Path;
-use systems::Payload;
+use systems::{KindId, Payload};
 
 /// Plays the journey and writes `evidence.json` and `anchor.json`.
-pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8> {
+pub(super) fn run(context: &CliContext, out: &Path, play: bool, documents: bool) -> Result<u8> {
     std::fs::create_dir_all(out).map_err(|error| UserError::file(out, &error))?;
     let (folder, _temporary) = match &context.data {
         Some(folder) => (folder.clone(), None),
@@ -27,7 +27,8 @@ pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8> {
     if play {
         print_history(context, &app)?;
     }
-    play_tour(context, &app, play)?;
+    let last_step = if documents { KindId::Invoiced } else { KindId::Delivered };
+    let last_subjects = play_tour(context, &app, last_step, play)?;
     let firm = app.workspace()?;
     let item = sample::demo_item(&firm)?;
     let evidence = firm.node.evidence(&item, Vec::new())?;
@@ -43,7 +44,42 @@ pub(super) fn run(context: &CliContext, out: &Path, play: bool) -> Result<u8> {
     if play {
         verify::print_report(context, &report, Some(item.as_str()));
     }
-    Ok(if report.verdict() == Verdict::Accepted { 0 } else { 1 })
+    if report.verdict() != Verdict::Accepted {
+        return Ok(1);
+    }
+    if documents {
+        let invoice = last_subjects
+            .iter()
+            .find(|subject| subject.as_str().starts_with("invoice:"));
+        let invoice = invoice.ok_or_else(|| ErrorCode::BadSample.with("what", "invoice"))?;
+        write_documents(context, &app, &item, invoice, out)?;
+    }
+    Ok(0)
+}
+
+/// Writes what the seller hands over, and a summary that says where it is.
+fn write_documents(context: &CliContext, app: &App, item: &Subject, invoice: &Subject, out: &Path) -> Result<()> {
+    let language = context.language.tag();
+    let paper = call(
+        app,
+        json!({ "call": "paper", "paper": "invoice", "subject": invoice, "language": language }),
+    )?;
+    let request = json!({ "subject": item, "base_url": "https://passport.example", "language": language });
+    let label = call(app, json!({ "call": "labels", "request": request }))?["file"].take();
+    let passport = call(app, json!({ "call": "passport-file", "subject": item, "serial": null }))?;
+    outln!("");
+    context.print("terminal.demo-summary", &[]);
+    for (name, message, file) in [
+        ("invoice.pdf", "terminal.demo-invoice", paper),
+        ("label.pdf", "terminal.demo-label", label),
+        ("passport.html", "terminal.demo-passport", passport),
+    ] {
+        let content = file["content"].as_str().ok_or(ErrorCode::BadReply)?;
+        let path = out.join(name);
+        write_file(&path, &decode_base64(content, "content")?)?;
+        outln!("\n  {}\n  {}", path.display(), context.translate(message, &[]));
+    }
+    Ok(())
 }
 
 fn call(app: &App, request: Value) -> Result<Value> {
@@ -93,12 +129,10 @@ pub(super) fn subject_number(subject: &Subject) -> String {
     }
 }
 
-/// Runs the sample's guided tour up to delivery, reviewing and signing each step as its party. `sealroad story` covers
-/// the later steps.
-fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<()> {
-    let mut delivered = false;
-    while let Some(next) = sample::next_step(&*app.workspace()?)?.filter(|_| !delivered) {
-        delivered = matches!(next.payload, Payload::Delivered(_));
+/// Runs the sample's guided tour up to `last_step`, reviewing and signing each step as its party, and returns the
+/// subjects that this step writes. `sealroad story` covers the later steps.
+fn play_tour(context: &CliContext, app: &App, last_step: KindId, play: bool) -> Result<Vec<Subject>> {
+    while let Some(next) = sample::next_step(&*app.workspace()?)? {
         call(app, json!({ "call": "step-into", "party": next.party }))?;
         let subjects = written_subjects(&next.payload, &next.party);
         let review = call(
@@ -119,6 +153,9 @@ fn play_tour(context: &CliContext, app: &App, play: bool) -> Result<()> {
             let now = firm.node.head().map(|head| head.time.to_string()).unwrap_or_default();
             print_record_line(context, &now, any_language(&party), &next.payload, &subjects);
         }
+        if next.payload.kind_id() == last_step {
+            return Ok(subjects);
+        }
     }
-    Ok(())
+    Ok(Vec::new())
 }

@@ -103,6 +103,9 @@ enum Command {
         /// Print the journey step by step.
         #[arg(long)]
         play: bool,
+        /// Go on to the invoice, and also write it, a label and a passport.
+        #[arg(long)]
+        documents: bool,
     },
     /// Serve the user interface to a browser on this machine; prints one JSON line {url, token}.
     Serve {
@@ -396,7 +399,7 @@ fn parse_and_execute() -> ExitCode {
 /// Runs one command and returns its exit code.
 fn execute(context: &CliContext, command: Command) -> Result<u8> {
     match command {
-        Command::Demo { out, play } => demo::run(context, &out, play),
+        Command::Demo { out, play, documents } => demo::run(context, &out, play, documents),
         Command::Serve { port } => serve::serve(context, port),
         Command::Verify {
             file,

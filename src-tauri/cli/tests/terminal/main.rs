@@ -72,6 +72,26 @@ fn object_keys(value: &Value) -> Vec<&str> {
 }
 
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: pdftotext")]
+fn demo_leaves_an_invoice_a_label_and_a_passport() {
+    let folder = TempFolder::new();
+    let out = folder.path_of("out");
+    let demo = sealroad(&["demo", "--out", &out, "--documents"]);
+    assert!(demo.status.success(), "{demo:?}");
+    for (name, expected) in [("invoice.pdf", "4,770.61"), ("label.pdf", "DC1101-0014")] {
+        let file = format!("{out}/{name}");
+        assert!(String::from_utf8_lossy(&demo.stdout).contains(&file), "{demo:?}");
+        let text = Command::new("pdftotext").args([&file, "-"]).output().unwrap();
+        assert!(String::from_utf8_lossy(&text.stdout).contains(expected), "{text:?}");
+    }
+    let (passport, anchor) = (format!("{out}/passport.html"), format!("{out}/anchor.json"));
+    assert_eq!(
+        sealroad(&["verify", &passport, "--anchor", &anchor]).status.code(),
+        Some(0)
+    );
+}
+
+#[test]
 fn verify_exits_with_right_codes_on_demo_evidence() {
     let folder = TempFolder::new();
     let (out, data) = (folder.path_of("out"), folder.path_of("data"));
