@@ -1,4 +1,4 @@
-//! Test counts, read from the summary lines of libtest, nextest, vitest and Python's unittest.
+//! Test counts, read from the summary lines of libtest, vitest and Python's unittest.
 
 use std::{fmt, iter::Sum};
 
@@ -32,9 +32,6 @@ impl Counts {
             let (passed, failed) = (count(" passed"), count(" failed"));
             if line.starts_with("test result:") {
                 summaries.push(Self::new(passed, failed, count(" ignored")));
-            } else if line.starts_with("Summary [") {
-                // nextest also echoes the libtest summary of each failed test, and counts filtered tests as skipped.
-                return Some(Self::new(passed, failed + count(" timed out"), 0));
             } else if line.starts_with("Tests ") {
                 summaries.push(Self::new(passed, failed, count(" skipped") + count(" todo")));
             } else if line.starts_with("No test files found") {
@@ -86,13 +83,10 @@ mod tests {
     fn parses_the_summary_of_each_runner() {
         let libtest = "test result: ok. 12 passed; 0 failed; 0 ignored; 0 measured; 3 filtered out\n\
                        test result: FAILED. 3 passed; 2 failed; 1 ignored; 0 measured; 0 filtered out";
-        let nextest = "test result: FAILED. 0 passed; 1 failed\n\
-                       Summary [ 1.2s] 9 tests run: 6 passed (1 slow), 2 failed, 1 timed out, 40 skipped";
         let vitest = " Test Files  1 failed | 2 passed (3)\n      Tests  1 failed | 7 passed | 2 skipped (10)\n";
         let unittest = "Ran 12 tests in 0.1s\n\nFAILED (failures=1, errors=2, skipped=1)\n";
         for (output, expected) in [
             (libtest, Counts::new(15, 2, 1)),
-            (nextest, Counts::new(6, 3, 0)),
             (vitest, Counts::new(7, 1, 2)),
             (unittest, Counts::new(8, 3, 1)),
             ("Ran 12 tests in 0.1s\n\nOK\n", Counts::new(12, 0, 0)),

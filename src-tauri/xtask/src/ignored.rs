@@ -11,7 +11,7 @@ pub struct SkippedTest {
 }
 
 /// The ignored tests among `targets` (cargo's flags) that match `filter` and whose condition does not hold.
-pub fn skipped_tests(targets: &str, filter: Option<&str>, long: bool) -> Result<Vec<SkippedTest>> {
+pub fn skipped_tests(targets: &str, filter: &[&str], long: bool) -> Result<Vec<SkippedTest>> {
     let cargo_test = |flags| Cmd::new(&format!("cargo test --workspace {targets} -- {flags}"), 60);
     let names = list_tests(cargo_test("--list --ignored").args(filter))?;
     if names.is_empty() {

@@ -14,7 +14,7 @@ use crate::{
 /// Allowed for npm packages in addition to the licences in `deny.toml`; the fonts are under the OFL.
 const NPM_LICENCES: [&str; 2] = ["0BSD", "OFL-1.1"];
 
-/// The checks that `cargo xtask test` runs too.
+/// The checks of the sources.
 pub fn source_steps() -> Vec<Step> {
     // Some test suites compile on Linux only.
     let targets = if cfg!(target_os = "linux") { "--all-targets" } else { "" };
@@ -32,18 +32,22 @@ pub fn source_steps() -> Vec<Step> {
 }
 
 /// Returns whether all checks passed.
-pub fn run() -> Result<bool> {
+pub fn run(with_crates: bool) -> Result<bool> {
     setup::prepare(Level::Tests)?;
     let sources = step::run_parallel(source_steps());
     let start = Instant::now();
     let rejected = rejected_npm_packages(&paths::read_json("ui/package-lock.json")?, &paths::read("deny.toml")?)?;
     step::print_result("npm licences", rejected.is_empty(), start.elapsed(), &rejected.concat());
+    let passed = sources.failed == 0 && rejected.is_empty();
+    if !with_crates {
+        return Ok(passed);
+    }
     let deny = cargo_deny()?.args(["--workspace", "--locked", "check", "licenses", "bans"]);
     let crates = Step::new("crate licences and bans", StepKind::Check, deny).run();
-    Ok(sources.failed + crates.failed == 0 && rejected.is_empty())
+    Ok(passed && crates.failed == 0)
 }
 
-/// Installs cargo-deny on first use. That takes minutes, which is why `cargo xtask test` does not check licences.
+/// Installs cargo-deny on first use. That takes minutes, which is why CI runs `lint --quick`.
 fn cargo_deny() -> Result<Cmd> {
     if paths::is_installed("cargo-deny") {
         return Ok(Cmd::new("cargo deny", 10));

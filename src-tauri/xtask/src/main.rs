@@ -32,13 +32,15 @@ mod wine;
 type Result<T = ()> = std::result::Result<T, String>;
 
 const USAGE: &str = "usage: cargo xtask COMMAND
-  start [ARGS]             build (optimised) and open the window, passing ARGS such as --data DIR;
+  start [ARGS]             build and open the window, passing ARGS such as --data DIR;
                            without a display, play the demo in the terminal
-  test [--long] [FILTER]   lint and run all tests, or only run the tests whose names contain FILTER;
-                           --long adds the long tests, fuzzing and mutation testing (hours)
+  test                     run the unit, call, UI and compatibility tests
+  test --e2e               run the others: windows, the terminal, networks and faults
+  test FILTER              run the tests of both levels whose names contain FILTER
+  test --long [FILTER]     lint, and run both levels, the long tests, fuzzing and mutation testing (hours)
   test --system NAME       run the Rust and UI tests of one business system
   bench [NAME]             run the benchmarks and compare the results with their thresholds
-  lint                     check formatting, clippy, biome, TypeScript types and licences
+  lint [--quick]           check formatting, lints, types and licences; --quick leaves out the crates' licences
   mutants [NAME...]        inject safety bugs into a copy and check that the simulation catches each
   fuzz [--seconds N] [--planted] [TARGET...]
                            fuzz the parsers of untrusted input for N seconds each (default 60);
@@ -63,7 +65,8 @@ fn main() -> ExitCode {
             Ok(benchmarks) => bench::run(benchmarks),
             Err(error) => return usage_error(&error),
         },
-        ["lint"] => lint::run(),
+        ["lint"] => lint::run(true),
+        ["lint", "--quick"] => lint::run(false),
         ["mutants", names @ ..] => mutants::run(names),
         ["fuzz", rest @ ..] => fuzz::run(rest),
         ["builds"] => builds::run(),

@@ -149,7 +149,7 @@ struct ProcessTree(Child);
 impl ProcessTree {
     fn spawn(command: &mut Command) -> io::Result<(Child, Self)> {
         use std::os::unix::process::CommandExt;
-        /// SIGTERM comes first so that nextest can stop its tests, which have process groups of their own.
+        /// SIGTERM comes first so that a command can stop children that have process groups of their own.
         const WATCHDOG_SCRIPT: &str = "read -r _; kill -TERM -$0 && sleep 1 && kill -KILL -$0";
         let child = command.process_group(0).spawn()?;
         let watchdog = Command::new("sh")

@@ -1,6 +1,6 @@
 //! A named command of a test, lint or benchmark run: runs it, keeps its log and prints its result and duration.
 
-use std::{fmt::Write, thread, time::Duration};
+use std::{fmt::Write, iter, sync::Mutex, thread, time::Duration};
 
 use crate::{counts::Counts, paths, process::Cmd, threshold::Threshold};
 
@@ -62,7 +62,7 @@ impl Step {
             let _ = write!(details, "\n  skipped {test}: {}", reason.trim_matches('\''));
         }
         if let Err(error) = &output.status {
-            let is_noise = |line: &str| line.ends_with("... ok") || line.trim_start().starts_with("PASS [");
+            let is_noise = |line: &str| line.ends_with("... ok");
             let lines: Vec<&str> = output.text.lines().filter(|line| !is_noise(line)).collect();
             let tail = lines[lines.len().saturating_sub(TAIL_LINES)..].join("\n  | ");
             let _ = write!(details, "\n  {error}\n  | {tail}");
@@ -104,8 +104,16 @@ pub fn run_serial(steps: Vec<Step>) -> Counts {
 
 /// Runs all steps at the same time.
 pub fn run_parallel(steps: Vec<Step>) -> Counts {
+    let lanes = steps.len();
+    run_in_lanes(steps, lanes)
+}
+
+/// Starts the steps in their order, at most `lanes` at a time.
+pub fn run_in_lanes(steps: Vec<Step>, lanes: usize) -> Counts {
+    let queue = Mutex::new(steps.into_iter());
+    let lane = || -> Counts { iter::from_fn(|| queue.lock().ok()?.next()).map(Step::run).sum() };
     thread::scope(|scope| {
-        let threads: Vec<_> = steps.into_iter().map(|step| scope.spawn(|| step.run())).collect();
+        let threads: Vec<_> = (0..lanes).map(|_| scope.spawn(lane)).collect();
         let results = threads.into_iter().map(|thread| thread.join());
         results.map(|counts| counts.unwrap_or(Counts::single(false))).sum()
     })

@@ -1,73 +1,127 @@
-//! Which Rust test suites can run on this system. The others are not built, and are reported as skipped.
+//! The Rust test suites: the level at which their tests run, and the systems that can run them.
 
-use serde_json::Value;
+use Split::{E2e, Quick, QuickMatching};
 
-use crate::{Result, ignored::SkippedTest, process::Cmd};
+/// `Quick` and `E2e` together run every test once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Level {
+    Quick,
+    E2e,
+    Both,
+}
 
-/// Test targets, and what ties each to Linux.
-const LINUX_ONLY_TARGETS: [(&str, &str); 2] = [
-    ("e2e_desktop", "Xvfb and WebKitGTK's driver"),
-    ("evidence", "Chromium's driver and barcode readers"),
+/// How a suite's tests are divided between the levels.
+#[derive(Clone, Copy)]
+enum Split {
+    Quick,
+    E2e,
+    /// Those whose names contain this are quick.
+    QuickMatching(&'static str),
+}
+
+pub struct Suite {
+    pub name: &'static str,
+    /// Cargo's flags.
+    pub targets: &'static str,
+    split: Split,
+    /// What ties it to Linux.
+    pub needs_linux: Option<&'static str>,
+    /// It types into real windows, so that nothing may run beside it.
+    pub runs_alone: bool,
+}
+
+/// The longest come first, so that none is left to run alone at the end.
+pub const SUITES: &[Suite] = &[
+    Suite {
+        needs_linux: Some("Xvfb and WebKitGTK's driver"),
+        runs_alone: true,
+        ..suite("windows", "--test e2e_desktop", E2e)
+    },
+    suite("units and calls", "--lib", Quick),
+    suite("byzantine", "--test byzantine", E2e),
+    Suite {
+        needs_linux: Some("Chromium's driver and barcode readers"),
+        ..suite("evidence", "--test evidence", E2e)
+    },
+    suite("sim", "--test sim", QuickMatching("same_seed_gives_same_run")),
+    suite("network", "--test network", E2e),
+    suite(
+        "alliance",
+        "--test alliance",
+        QuickMatching("stopped_validator_catches_up"),
+    ),
+    suite("faults", "--test faults", QuickMatching("compat::")),
+    suite("power", "--test power", E2e),
+    suite("terminal", "--test terminal", E2e),
+    suite(
+        "crash",
+        "--test crash",
+        QuickMatching("recovers_from_crash_at_every_save_point"),
+    ),
+    suite("corpus", "--test corpus", Quick),
+    suite("tidy and xtask", "--test tidy --bin xtask", Quick),
+    suite("programs", "--bin sealroad --bin sealroad-desktop", E2e),
 ];
 
-pub fn runs_here(target: &str) -> bool {
-    cfg!(target_os = "linux") || is_portable(target)
-}
-
-fn is_portable(target: &str) -> bool {
-    LINUX_ONLY_TARGETS.iter().all(|(name, _)| *name != target)
-}
-
-/// Cargo's flags that select all tests of this system.
-pub fn target_flags() -> Result<String> {
-    if cfg!(target_os = "linux") {
-        return Ok("--tests".to_owned());
+const fn suite(name: &'static str, targets: &'static str, split: Split) -> Suite {
+    Suite {
+        name,
+        targets,
+        split,
+        needs_linux: None,
+        runs_alone: false,
     }
-    Ok(portable_flags(&test_targets()?))
 }
 
-fn portable_flags(targets: &[String]) -> String {
-    let portable = targets.iter().filter(|name| is_portable(name));
-    portable.fold("--lib --bin xtask".to_owned(), |flags, name| {
-        format!("{flags} --test {name}")
-    })
-}
+impl Suite {
+    pub const fn runs_here(&self) -> bool {
+        cfg!(target_os = "linux") || self.needs_linux.is_none()
+    }
 
-/// One entry for each suite that does not run here.
-pub fn skipped() -> Vec<SkippedTest> {
-    let skipped = LINUX_ONLY_TARGETS.iter().filter(|(name, _)| !runs_here(name));
-    let entry = |(name, needs): &(&str, &str)| SkippedTest {
-        name: format!("the suite {name}"),
-        reason: format!("needs Linux: {needs}"),
-    };
-    skipped.map(entry).collect()
-}
-
-fn test_targets() -> Result<Vec<String>> {
-    let metadata = Cmd::new("cargo metadata --quiet --no-deps --format-version 1", 5).read_json()?;
-    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
-    let targets = list(&metadata["packages"])
-        .into_iter()
-        .flat_map(|package| list(&package["targets"]));
-    let tests = targets.filter(|target| target["kind"][0] == "test");
-    Ok(tests
-        .filter_map(|target| target["name"].as_str().map(str::to_owned))
-        .collect())
+    /// The test harness's arguments that select the tests of a level; `None` if it has none here.
+    pub fn filter(&self, level: Level) -> Option<Vec<&'static str>> {
+        match (self.split, level) {
+            (Quick, Level::E2e) | (E2e, Level::Quick) => None,
+            (QuickMatching(part), Level::Quick) => Some(vec![part]),
+            (QuickMatching(part), Level::E2e) => Some(vec!["--skip", part]),
+            _ => Some(Vec::new()),
+        }
+    }
 }
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
+    use crate::process::Cmd;
 
     #[test]
-    fn other_systems_run_every_suite_but_the_listed_ones() {
-        let targets = test_targets().unwrap();
-        let flags = portable_flags(&targets);
-        let flags: Vec<&str> = flags.split(' ').collect();
-        for (name, _) in LINUX_ONLY_TARGETS {
-            assert!(targets.iter().any(|target| target == name), "{name} is not a suite");
-            assert!(!flags.contains(&name), "{name}");
+    fn every_test_target_is_in_one_suite() {
+        let metadata = Cmd::new("cargo metadata --quiet --no-deps --format-version 1", 5);
+        let metadata = metadata.read_json().unwrap();
+        let packages = metadata["packages"].as_array().unwrap().iter();
+        let targets = packages.flat_map(|package| package["targets"].as_array().unwrap());
+        let existing: BTreeSet<String> = targets
+            .filter(|target| target["test"] == true)
+            .map(|target| match target["kind"][0].as_str().unwrap() {
+                "lib" => "lib".to_owned(),
+                kind => format!("{kind} {}", target["name"].as_str().unwrap()),
+            })
+            .collect();
+        let flags = SUITES.iter().flat_map(|suite| suite.targets.split("--").skip(1));
+        let mut listed: Vec<&str> = flags.map(str::trim).collect();
+        listed.sort_unstable();
+        assert_eq!(listed, Vec::from_iter(existing));
+    }
+
+    #[test]
+    fn the_two_levels_complement_each_other() {
+        for suite in SUITES {
+            match [Level::Quick, Level::E2e].map(|level| suite.filter(level)) {
+                [Some(quick), Some(rest)] => assert_eq!(rest, [vec!["--skip"], quick].concat()),
+                [quick, rest] => assert_eq!(quick.or(rest), Some(Vec::new()), "{}", suite.name),
+            }
         }
-        assert!(flags.contains(&"terminal") && flags.contains(&"tidy"));
     }
 }

@@ -1,16 +1,16 @@
-//! `cargo xtask test`: sets up, lints, builds and runs the Rust, UI and Python tests, and prints one total.
+//! `cargo xtask test`: sets up, builds and runs the Rust, UI and Python tests, and prints one total.
 
-use std::{num::NonZero, thread, time::Instant};
+use std::{env, fs, num::NonZero, thread, time::Instant};
 
 use crate::{
     Result,
     counts::Counts,
     ignored::{self, SkippedTest},
-    lint, long, paths,
+    lint, long,
     process::Cmd,
-    setup::{self, Level},
+    setup,
     step::{self, Step, StepKind},
-    suites,
+    suites::{Level, SUITES, Suite},
 };
 
 /// Each business system and its folders in `ui/src/features`.
@@ -26,14 +26,13 @@ const SYSTEMS: [(&str, &[&str]); 9] = [
     ("alliance", &["alliance", "network"]),
 ];
 
-/// Test targets that fail under load: they type into real windows, or depend on clocks and time-outs.
-const EXCLUSIVE_TARGETS: [&str; 2] = ["e2e_desktop", "faults"];
-/// Test targets whose tests share an expensive fixture, which nextest would rebuild in each test's process.
-const SINGLE_PROCESS_TARGETS: [&str; 2] = ["byzantine", "tidy"];
+/// Suites that run at the same time. The second fills the cores while the first waits for its last tests.
+const LANES: usize = 2;
+const MEMORY_DISK: &str = "/dev/shm";
 
 /// Which tests to run.
-#[derive(Default)]
 pub struct Selection {
+    level: Level,
     long: bool,
     /// Part of the test names.
     filter: Option<String>,
@@ -45,7 +44,7 @@ impl Selection {
     pub fn parse(args: &[&str]) -> Result<Self> {
         let rest: Vec<&str> = args.iter().copied().filter(|arg| *arg != "--long").collect();
         let (filter, system) = match rest[..] {
-            [] => (None, None),
+            [] | ["--e2e"] => (None, None),
             [filter] if !filter.starts_with('-') => (Some(filter.to_owned()), None),
             ["--system", name] => {
                 let known = SYSTEMS.map(|(name, _)| name).join(", ");
@@ -53,58 +52,64 @@ impl Selection {
                 let (_, folders) = system.ok_or(format!("unknown system {name}; choose from {known}"))?;
                 (Some(name.replace('-', "_") + "::"), Some(*folders))
             }
-            _ => return Err("usage: cargo xtask test [--long] [FILTER | --system NAME]".to_owned()),
+            _ => return Err("usage: cargo xtask test [--long] [--e2e | FILTER | --system NAME]".to_owned()),
         };
         let long = rest.len() < args.len();
         if long && !cfg!(target_os = "linux") {
             return Err("--long runs on Linux only".to_owned());
         }
-        Ok(Self { long, filter, system })
+        let level = match rest[..] {
+            [] if !long => Level::Quick,
+            ["--e2e"] => Level::E2e,
+            _ => Level::Both,
+        };
+        Ok(Self {
+            level,
+            long,
+            filter,
+            system,
+        })
     }
 
-    fn cargo_targets(&self) -> Result<String> {
-        self.system
-            .map_or_else(suites::target_flags, |_| Ok("--lib".to_owned()))
+    fn suites(&self) -> impl Iterator<Item = &'static Suite> {
+        let of_level = SUITES.iter().filter(|suite| suite.filter(self.level).is_some());
+        of_level.filter(|suite| self.system.is_none() || suite.targets == "--lib")
     }
 
     fn cmd(&self, line: &str) -> Cmd {
-        let cmd = match self.long {
-            true => Cmd::new(line, 240).env("SEALROAD_LONG", "1"),
-            false => Cmd::new(line, 45),
+        let cmd = if self.long {
+            Cmd::new(line, 240).env("SEALROAD_LONG", "1")
+        } else if has_memory_disk() {
+            // Tests would mostly wait for `fsync`. Those of power loss bring their own file system.
+            Cmd::new(line, 45).env("TMPDIR", MEMORY_DISK)
+        } else {
+            Cmd::new(line, 45)
         };
         cmd.env("PATH", setup::path_with_python()).env("PYTHONUTF8", "1")
     }
 
-    /// The Rust steps that must run alone, and those that may run beside others.
-    fn rust_steps(&self, targets: &str, skipped: &[SkippedTest]) -> (Vec<Step>, Vec<Step>) {
-        let step = |name: &str, cmd: Cmd| {
-            let cmd = cmd.args(["--workspace", "--no-fail-fast", "--", "--include-ignored"]);
-            let skips = skipped.iter().flat_map(|test| ["--skip", &test.name]);
-            Step::new(name, StepKind::Tests, cmd.args(&self.filter).args(skips))
-        };
-        if self.system.is_some() {
-            return (vec![], vec![step("Rust tests", self.cmd("cargo test --lib"))]);
-        }
-        if !paths::is_installed("cargo-nextest") {
-            return (
-                vec![step("Rust tests", self.cmd(&format!("cargo test {targets}")))],
-                vec![],
-            );
-        }
-        let target = |name| step(&format!("Rust tests: {name}"), self.cmd("cargo test --test").arg(name));
-        let here = |names: [&'static str; 2]| names.into_iter().filter(|name| suites::runs_here(name));
-        let separate = here(EXCLUSIVE_TARGETS).chain(here(SINGLE_PROCESS_TARGETS));
-        let others: Vec<String> = separate.map(|name| format!("not binary({name})")).collect();
+    /// The step that runs a suite, and the tests that it must leave out.
+    fn rust_step(&self, suite: &Suite) -> Result<(Step, Vec<SkippedTest>)> {
+        let mut filter: Vec<&str> = suite.filter(self.level).unwrap_or_default();
+        filter.extend(self.filter.as_deref());
+        let skipped = ignored::skipped_tests(suite.targets, &filter, self.long)?;
         // Many tests wait for processes and sockets rather than compute.
-        let threads = 2 * thread::available_parallelism().map_or(1, NonZero::get);
-        let nextest = self.cmd(&format!("cargo nextest run {targets} --no-tests pass -j {threads} -E"));
-        let mut shared = vec![step("Rust tests", nextest.arg(others.join(" and ")))];
-        shared.extend(here(SINGLE_PROCESS_TARGETS).map(target));
-        (here(EXCLUSIVE_TARGETS).map(target).collect(), shared)
+        let threads = cores() + usize::from(!suite.runs_alone);
+        // With fewer packages than `--workspace`, cargo would choose other features and build everything again.
+        let line = format!("cargo test --workspace --no-fail-fast {} --", suite.targets);
+        let cmd = self.cmd(&format!("{line} --include-ignored --test-threads {threads}"));
+        let cmd = cmd
+            .args(filter)
+            .args(skipped.iter().flat_map(|test| ["--skip", &test.name]));
+        let name = format!("Rust tests: {}", suite.name);
+        Ok((Step::new(&name, StepKind::Tests, cmd), skipped))
     }
 
     fn other_steps(&self) -> Vec<Step> {
-        let vitest = self.cmd("npm --prefix ui test --");
+        if self.level == Level::E2e {
+            return Vec::new();
+        }
+        let vitest = self.cmd(&format!("npm --prefix ui test -- --maxWorkers {}", cores()));
         if let Some(folders) = self.system {
             let folders = folders.iter().map(|folder| format!("src/features/{folder}/"));
             let vitest = vitest.arg("--passWithNoTests").args(folders);
@@ -118,22 +123,36 @@ impl Selection {
         }
         let python = setup::python("-m unittest discover --verbose --start-directory tests/python");
         vec![
-            doc,
             Step::new("UI tests", StepKind::Tests, vitest).require(self.long.then_some(long::MIN_UI_TESTS)),
+            doc,
             Step::new("Python tests", StepKind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)),
         ]
     }
+}
+
+fn cores() -> usize {
+    thread::available_parallelism().map_or(1, NonZero::get)
+}
+
+/// Whether temporary files can be kept in memory. A container's 64 MB are too few.
+fn has_memory_disk() -> bool {
+    const MIN_FREE_KIB: u64 = 4 << 20;
+    let mounts = fs::read_to_string("/proc/mounts").unwrap_or_default();
+    let is_usable = |mount: &str| mount.contains(MEMORY_DISK) && !mount.contains("noexec");
+    let free_kib = || {
+        let table = Cmd::new("df -k --output=avail", 1).arg(MEMORY_DISK).read().ok()?;
+        table.split_whitespace().last()?.parse::<u64>().ok()
+    };
+    env::var_os("TMPDIR").is_none() && mounts.lines().any(is_usable) && free_kib() >= Some(MIN_FREE_KIB)
 }
 
 /// Returns whether everything passed.
 pub fn run(selection: &Selection) -> bool {
     let start = Instant::now();
     let everything = selection.filter.is_none();
-    let mut results = vec![run_preparation("set-up", || setup::prepare(Level::Tests)).1];
-    if everything {
-        results.push(step::run_parallel(lint::source_steps()));
-    }
+    let mut results = vec![run_preparation("set-up", || setup::prepare(setup::Level::Tests)).1];
     if everything && selection.long {
+        results.push(step::run_parallel(lint::source_steps()));
         long::remove_screenshots();
     }
     results.push(run_tests(selection));
@@ -151,30 +170,46 @@ pub fn run(selection: &Selection) -> bool {
 }
 
 fn run_tests(selection: &Selection) -> Counts {
-    let targets = match selection.cargo_targets() {
-        Ok(targets) => targets,
-        error => return run_preparation("list test suites", || error).1,
+    let (suites, foreign): (Vec<&Suite>, Vec<&Suite>) = selection.suites().partition(|suite| suite.runs_here());
+    let targets: Vec<&str> = suites.iter().map(|suite| suite.targets).collect();
+    // Without target flags cargo also builds the example that a long window test starts.
+    let targets = if selection.long {
+        String::new()
+    } else {
+        targets.join(" ")
     };
-    // Without target flags cargo also builds the example that a window test starts.
-    let flags = if targets == "--tests" { "" } else { &targets };
-    let build = Cmd::new(&format!("cargo test --workspace --no-run {flags}"), 90);
+    let build = Cmd::new(&format!("cargo test --workspace --no-run {targets}"), 90);
     let build = Step::new("build", StepKind::Build, build).run();
-    let mut results = vec![build];
-    let mut parallel = selection.other_steps();
-    let list = || ignored::skipped_tests(&targets, selection.filter.as_deref(), selection.long);
-    let listed = (build.failed == 0).then(|| run_preparation("list ignored tests", list));
-    results.extend(listed.as_ref().map(|(_, counts)| *counts));
-    if let Some((Some(skipped), _)) = listed {
-        let suites = selection.filter.is_none().then(suites::skipped).unwrap_or_default();
-        for SkippedTest { name, reason } in suites.iter().chain(&skipped) {
-            println!("  skipped {name}: {reason}");
-        }
-        let (exclusive, shared) = selection.rust_steps(&targets, &skipped);
-        results.push(Counts::new(0, 0, (suites.len() + skipped.len()) as u64));
-        results.push(step::run_serial(exclusive));
-        parallel.extend(shared);
+    if build.failed > 0 {
+        return build;
     }
-    results.push(step::run_parallel(parallel));
+    let list = || {
+        suites
+            .iter()
+            .map(|suite| selection.rust_step(suite))
+            .collect::<Result<Vec<_>>>()
+    };
+    let (steps, listed) = run_preparation("list ignored tests", list);
+    let mut results = vec![listed];
+    let mut skip = |name: &str, reason: &str| {
+        println!("  skipped {name}: {reason}");
+        results.push(Counts::new(0, 0, 1));
+    };
+    for suite in foreign {
+        skip(
+            suite.name,
+            &format!("needs Linux: {}", suite.needs_linux.unwrap_or_default()),
+        );
+    }
+    let (mut alone, mut shared) = (Vec::new(), Vec::new());
+    for (suite, (step, skipped)) in suites.iter().zip(steps.into_iter().flatten()) {
+        skipped.iter().for_each(|test| skip(&test.name, &test.reason));
+        if suite.runs_alone { &mut alone } else { &mut shared }.push(step);
+    }
+    // The UI's tests are the second longest.
+    let second = shared.len().min(1);
+    shared.splice(second..second, selection.other_steps());
+    results.extend([step::run_serial(alone), step::run_in_lanes(shared, LANES)]);
     let total: Counts = results.into_iter().sum();
     if total == Counts::default() {
         println!("no test matches");

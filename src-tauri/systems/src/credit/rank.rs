@@ -16,7 +16,7 @@
 //! Unknown parties score 0, as do a ring that no outsider trusts and a party that returns under a new name. Time only
 //! decides which of two ratings of the same party is the later, so backdating gains nothing.
 //!
-//! Measured on Bitcoin OTC (35,592 ratings, 2010–2016), here and with the founder left out: `tests/trust_corpus.rs`.
+//! Measured on Bitcoin OTC (35,592 ratings, 2010–2016), here and with the founder left out: `tests/corpus/trust.rs`.
 //!
 //! Sources: Kamvar, Schlosser, Garcia-Molina, *The EigenTrust Algorithm* (WWW 2003); Cao, Sirivianos, Yang, Pregueiro,
 //! *Aiding the Detection of Fake Accounts* (SybilRank, NSDI 2012); Cheng and Friedman, *Sybilproof Reputation

@@ -1,4 +1,4 @@
-//! Tests the trust ranking on small synthetic graphs; `tests/trust_corpus.rs` uses real data.
+//! Tests the trust ranking on small synthetic graphs; `tests/corpus/trust.rs` uses real data.
 
 use super::{Rating, parse_ratings, rank};
 use std::collections::BTreeMap;

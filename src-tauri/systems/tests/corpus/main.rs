@@ -1,0 +1,6 @@
+//! Tests against the third-party data in `SEALROAD_CORPUS`.
+
+mod ceb;
+mod codes;
+mod epcis;
+mod trust;
