@@ -8,6 +8,7 @@ use std::{
     ffi::OsStr,
     fs::{self, File},
     io,
+    num::NonZero,
     path::Path,
     process::{Child, Command, ExitStatus, Stdio},
     sync::{
@@ -190,6 +191,10 @@ impl ProcessTree {
             .output()
             .map(drop)
     }
+}
+
+pub fn cores() -> usize {
+    thread::available_parallelism().map_or(1, NonZero::get)
 }
 
 /// A [`Command`] without the variables that cargo sets for xtask itself. Build scripts watch them, so switching between

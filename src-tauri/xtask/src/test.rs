@@ -1,13 +1,13 @@
 //! `cargo xtask test`: sets up, builds and runs the Rust, UI and Python tests, and prints one total.
 
-use std::{env, fs, num::NonZero, thread, time::Instant};
+use std::{env, fs, time::Instant};
 
 use crate::{
     Result,
     counts::Counts,
     ignored::{self, SkippedTest},
     lint, long,
-    process::Cmd,
+    process::{Cmd, cores},
     setup,
     step::{self, Step, StepKind},
     suites::{Level, SUITES, Suite},
@@ -128,10 +128,6 @@ impl Selection {
             Step::new("Python tests", StepKind::Tests, python).require(self.long.then_some(long::MIN_PYTHON_TESTS)),
         ]
     }
-}
-
-fn cores() -> usize {
-    thread::available_parallelism().map_or(1, NonZero::get)
 }
 
 /// Whether temporary files can be kept in memory. A container's 64 MB are too few.
