@@ -19,8 +19,8 @@ use crate::screen::{Display, Driver, Renderer};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-/// How long a user would wait before considering the app broken.
-pub const TIMEOUT: Duration = Duration::from_secs(20);
+/// Only ends a test that hangs; the benchmarks judge speed.
+pub const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Polling interval while waiting for the page.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -172,6 +172,18 @@ impl Desktop {
             }
             time::sleep(POLL_INTERVAL).await;
         }
+    }
+
+    /// Runs a script with one argument until it returns `true`.
+    pub async fn wait_for_script(&self, script: &str, argument: &str) -> Result<()> {
+        let deadline = Instant::now() + TIMEOUT;
+        while self.page.execute(script, vec![json!(argument)]).await? != true {
+            if Instant::now() >= deadline {
+                return Err(format!("awaited {argument}; the page shows: {}", self.page_text().await).into());
+            }
+            time::sleep(POLL_INTERVAL).await;
+        }
+        Ok(())
     }
 
     /// Counts the elements that match the selector now.

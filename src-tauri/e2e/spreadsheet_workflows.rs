@@ -107,13 +107,14 @@ impl User {
     /// Filters the list to one row and opens its page.
     async fn open(&self, text: &str, number: &str) -> TestResult {
         self.retype("list-filter", text).await?;
-        self.desktop.wait_for_count("[role=row][data-testid^=row-]", 1).await?;
-        let row = row_selector(number);
-        // The list is drawn anew with each reply to the typed text.
-        match self.count_action().find(&row).await?.click().await {
-            Err(error) if error.is_stale_element_reference() => self.desktop.find(&row).await?.click().await?,
-            clicked => clicked?,
-        }
+        // The list is drawn anew with each reply to the typed text, so finding and clicking are one step.
+        let click_only_row = "const rows = document.querySelectorAll('[role=row][data-testid^=row-]');
+            const found = rows.length === 1 && rows[0].matches(arguments[0]);
+            if (found) rows[0].click();
+            return found;";
+        self.count_action()
+            .wait_for_script(click_only_row, &row_selector(number))
+            .await?;
         self.desktop.wait_for("timeline").await?;
         Ok(())
     }
@@ -160,8 +161,25 @@ async fn exporter_ships_lot_and_phone_shows_origin() -> TestResult {
     user.open("L2612", "L2612").await?;
     let evidence = folder.path().join("lot.json");
     std::fs::write(&evidence, export_evidence(&user.desktop).await?)?;
+    user.click("passport-file").await?;
+    let passport = user.desktop.download_path(".html").await?;
     user.desktop.close().await?;
-    verify_on_phone(&folder, &evidence).await
+    verify_on_phone(&folder, &evidence).await?;
+    open_passport_on_phone(&folder, &passport).await
+}
+
+async fn open_passport_on_phone(folder: &TempFolder, passport: &Path) -> TestResult {
+    let phone = Chromium::open_mobile(passport, &folder.path().join("passport")).await?;
+    let verdict = phone
+        .find("#passport[data-verdict]")
+        .await?
+        .attr("data-verdict")
+        .await?;
+    phone.save_screenshot("own-passport").await?;
+    assert_eq!(verdict.as_deref(), Some("genuine"));
+    assert_eq!(phone.text("#name").await?, "LED bulb 5W E27 3000K");
+    assert_eq!(phone.text("#fact-maker").await?, "Ningbo Minghui Lighting");
+    phone.close().await
 }
 
 async fn create_lot(user: &User) -> TestResult {
@@ -270,6 +288,22 @@ async fn forwarder_reimports_sheet_and_edits_shipments() -> TestResult {
     user.save().await?;
     user.desktop.wait_for("entry-logistics.departed").await?;
     correct_cancel_and_reroute(&user).await?;
+    user.desktop.close().await
+}
+
+#[tokio::test]
+async fn forwarder_imports_the_rail_operators_status_sheet() -> TestResult {
+    let folder = TempFolder::new("own-statuses")?;
+    let user = User::set_up(&folder, Language::En, "Silk Freight Xi'an").await?;
+    for (file, goal) in [("forwarder-shipments.xlsx", 5), ("rail-status.xlsx", 4)] {
+        user.click("nav-shipments").await?;
+        user.click("import").await?;
+        user.import(file).await?;
+        user.finish_task(file, goal);
+    }
+    user.open("SF26-1041", "SF26-1041").await?;
+    user.desktop.wait_for_text("entry-logistics.departed", "Dostyk").await?;
+    user.desktop.screenshot("tracked").await?;
     user.desktop.close().await
 }
 

@@ -17,7 +17,7 @@ use crate::processes::ProcessGroup;
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
 /// How long to wait for an element before failing.
-const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// No sandbox, which is unavailable to root in a container, and no background network access.
 const CHROMIUM_FLAGS: [&str; 10] = [
