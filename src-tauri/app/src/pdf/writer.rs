@@ -1,10 +1,10 @@
 //! Writes laid-out pages as PDF/A-3 (ISO 19005-3), which embeds fonts and evidence, and PDF/UA-1 (ISO 14289-1), for
 //! screen readers. The output is deterministic.
 
-use super::columns::Margins;
+use super::columns::{Margins, first_columns};
 use super::fonts::FontSet;
 use super::layout::{CellPosition, Page, QR_BOX, TextLine, paginate_to_fit};
-use super::page::{Section, SectionKind, Sheet, Style};
+use super::page::{Cell, Section, SectionKind, Sheet, Style};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::i18n::{Language, translate};
 use krilla::color::luma;
@@ -112,7 +112,11 @@ pub(super) fn write_all(parts: &[Paginated<'_>], meta: &PdfMetadata<'_>) -> Resu
     }
     document.set_tag_tree(tree);
     document.set_outline(outline);
-    document.finish().map_err(internal_error)
+    let file = document.finish().map_err(internal_error)?;
+    // krilla does not validate tables, so each document that a test writes is checked here.
+    #[cfg(test)]
+    crate::testing::pdf::assert_regular_tables(&file);
+    Ok(file)
 }
 
 fn new_document(sheet: &Sheet, meta: &PdfMetadata<'_>) -> Result<Document> {
@@ -282,9 +286,14 @@ fn add_tags(
             SectionKind::Text | SectionKind::Boxes => Tag::P.into(),
             SectionKind::Table | SectionKind::Grid => {
                 let mut table = TagGroup::new(Tag::Table);
-                for row in 0..=section.rows.len() {
-                    let cells = cells(row).map(|(place, ids)| group(table_cell_tag(section, *place), ids).into());
-                    table.push(TagGroup::with_children(Tag::TR, cells.collect()));
+                let rows = std::iter::once(&section.head).chain(&section.rows).enumerate();
+                for (row, content) in rows.filter(|(_, content)| !content.is_empty()) {
+                    let mut tags = TagGroup::new(Tag::TR);
+                    for (cell, span) in column_spans(content, section.columns.len()).into_iter().enumerate() {
+                        let ids = tagged.get(&[number, row, cell]).map_or(&[][..], Vec::as_slice);
+                        tags.push(group(table_cell_tag(row == 0, span), ids));
+                    }
+                    table.push(tags);
                 }
                 tree.push(table);
                 continue;
@@ -299,15 +308,24 @@ fn add_tags(
     }
 }
 
-fn table_cell_tag(section: &Section, [_, row, cell]: CellPosition) -> TagKind {
-    let Some(row) = row.checked_sub(1) else {
-        return Tag::TH(TableHeaderScope::Column).into();
-    };
-    let cell = section.rows.get(row).and_then(|row| row.get(cell));
-    let extra = cell.map_or(0, |cell| cell.extra_columns as u32);
-    Tag::TD
-        .with_col_span(NonZeroU32::new(extra + 1).filter(|_| extra > 0))
-        .into()
+/// The columns that each cell of a row covers. Empty cells fill a short row, since all rows of a table must span the
+/// same number (ISO 14289-1, 7.2).
+fn column_spans(row: &[Cell], columns: usize) -> Vec<usize> {
+    let drawn = first_columns(row).filter(|(first, _)| *first < columns);
+    let mut spans: Vec<usize> = drawn
+        .map(|(first, cell)| (1 + cell.extra_columns).min(columns - first))
+        .collect();
+    let missing = columns - spans.iter().sum::<usize>();
+    spans.resize(spans.len() + missing, 1);
+    spans
+}
+
+fn table_cell_tag(is_header: bool, span: usize) -> TagKind {
+    let span = NonZeroU32::new(span as u32).filter(|_| span > 1);
+    match is_header {
+        true => Tag::TH(TableHeaderScope::Column).with_col_span(span).into(),
+        false => Tag::TD.with_col_span(span).into(),
+    }
 }
 
 /// The text of a heading.

@@ -1,4 +1,4 @@
-//! Reads the text of our own PDFs from their bytes, through the fonts' Unicode maps (ISO 32000-1, 9.10).
+//! Reads our own PDFs from their bytes: tables by their tags, text through the fonts' Unicode maps (ISO 32000-1, 9.10).
 
 use std::collections::BTreeMap;
 use std::io::Read as _;
@@ -10,14 +10,34 @@ type Lines = Vec<Vec<String>>;
 pub(crate) fn read_pages(file: &[u8]) -> Vec<Lines> {
     // One character for each byte, so that streams survive.
     let file: String = file.iter().copied().map(char::from).collect();
-    let objects = file
-        .split("\nendobj")
-        .filter_map(|object| object.split_once(" 0 obj\n"));
-    let objects = objects.map(|(before, body)| (before.rsplit('\n').next().unwrap(), body));
-    let objects = Objects(objects.collect());
+    let objects = Objects::read(&file);
     let tree = objects.0.values().find(|body| body.contains("/Type/Pages")).unwrap();
     let pages = between(tree, "/Kids[", "]").split_terminator(" 0 R");
     pages.map(|page| objects.read_page(objects.0[page.trim()])).collect()
+}
+
+/// Asserts that all rows of each tagged table span the same number of columns (ISO 14289-1, 7.2).
+pub(crate) fn assert_regular_tables(file: &[u8]) {
+    let file = String::from_utf8_lossy(file);
+    let objects = Objects::read(&file);
+    let children = |element: &str| -> Vec<&str> {
+        let numbers = between(element, "/K[", "]").split_terminator(" 0 R");
+        numbers.map(|number| objects.0[number.trim()]).collect()
+    };
+    let span = |cell: &str| {
+        let digits = cell
+            .split_once("/ColSpan ")
+            .and_then(|(_, rest)| rest.split(['/', '>']).next());
+        digits.map_or(1, |digits| digits.parse::<usize>().unwrap())
+    };
+    for table in objects.0.values().filter(|body| body.contains("/S/Table/")) {
+        let rows = children(table).into_iter();
+        let widths: Vec<usize> = rows.map(|row| children(row).into_iter().map(span).sum()).collect();
+        assert!(
+            widths.iter().all(|width| *width == widths[0]),
+            "columns in the rows of a table: {widths:?}"
+        );
+    }
 }
 
 fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
@@ -27,7 +47,18 @@ fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
 /// The bodies of a file's objects by their numbers.
 struct Objects<'a>(BTreeMap<&'a str, &'a str>);
 
-impl Objects<'_> {
+impl<'a> Objects<'a> {
+    fn read(file: &'a str) -> Self {
+        let objects = file
+            .split("\nendobj")
+            .filter_map(|object| object.split_once(" 0 obj\n"));
+        Self(
+            objects
+                .map(|(before, body)| (before.rsplit('\n').next().unwrap(), body))
+                .collect(),
+        )
+    }
+
     /// The object to which an entry of a dictionary refers.
     fn follow(&self, dictionary: &str, key: &str) -> &str {
         self.0[between(dictionary, &format!("/{key} "), " ")]

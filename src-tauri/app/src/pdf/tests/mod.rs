@@ -92,6 +92,31 @@ fn output_is_deterministic_and_embeds_evidence() {
 }
 
 #[test]
+fn table_without_a_header_or_with_short_rows_is_tagged_as_a_rectangle() {
+    use super::page::{Section, left_column};
+    use super::writer::{PdfMetadata, write};
+    let mut sheet = Sheet::new("", "T".to_owned(), "");
+    let cell = || Cell::from("x");
+    let rows = vec![
+        vec![cell(); 3],
+        vec![cell()],
+        vec![cell().spanning(2)],
+        vec![cell(), cell().spanning(5)],
+    ];
+    sheet.add_table(Section::ruled(vec![left_column(1.0); 3], Vec::new(), rows));
+    let meta = PdfMetadata {
+        language: Language::De,
+        time: samples::parse_time("2026-12-31T23:30:00.000Z"),
+        code: None,
+        evidence: None,
+    };
+    let file = write(&sheet, &Default::default(), &meta).unwrap();
+    crate::testing::pdf::assert_regular_tables(&file);
+    let tags = ["/S/Table/", "/S/TR/", "/S/TD/"].map(|tag| String::from_utf8_lossy(&file).matches(tag).count());
+    assert_eq!(tags, [1, 4, 10]);
+}
+
+#[test]
 fn days_and_times_are_local() {
     let mut document = document(PdfContent::Penalties(samples::penalties()));
     document.source.utc_offset = |_| 8 * 3600;
