@@ -5,7 +5,7 @@ use super::enclosed::EnclosedFields;
 use super::filings::newest_filings;
 use super::goods::{Goods, creating_record_id};
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
-use super::{import_form, rule_files};
+use super::{export, import_form, rule_files};
 use crate::api::{ExportModes, FilingDraft, PrefilledCell};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
@@ -87,7 +87,7 @@ pub(super) fn prefill(
     let own_filings = newest_filings(workspace, &us.to_string())?;
     let previous = builder.previous_persons(&own_filings)?;
     let persons = builder.draft_persons(&previous)?;
-    let values = builder.line_prices();
+    let values = builder.line_prices(&parse_subject(shipment)?)?;
     let authorities = border_authorities(workspace, &us, side)?;
     let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities, &packs);
     let entries = (side == BorderSide::Europe)
@@ -266,17 +266,18 @@ impl DraftBuilder<'_> {
         })
     }
 
-    /// The line values from the orders; `None` if their prices are not disclosed to us.
-    fn line_prices(&mut self) -> Option<Prices> {
+    /// The line values from the invoices, or else from the orders; `None` if prices are not disclosed to us.
+    fn line_prices(&mut self, shipment: &Subject) -> Result<Option<Prices>> {
         let orders = &self.cargo.documents.orders;
         let currency = orders.first().and_then(|order| order.currency.clone());
         let one = currency.filter(|currency| orders.iter().all(|order| order.currency.as_ref() == Some(currency)));
-        let prices = one.and_then(|currency| self.prices_in(currency));
-        let record = self.cargo.documents.orders.first().and_then(|order| order.record);
+        let (prices, record) = export::invoiced_prices(self.workspace, shipment, &self.cargo.goods)?.unzip();
+        let prices = prices.or_else(|| self.prices_in(one?));
+        let record = record.or_else(|| orders.first()?.record);
         for at in 0..self.cargo.goods.len() {
             self.track_cell(&format!("lines.{at}.total"), record, prices.is_some());
         }
-        prices
+        Ok(prices)
     }
 
     fn prices_in(&self, currency: String) -> Option<Prices> {

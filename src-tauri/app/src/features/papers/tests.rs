@@ -444,6 +444,38 @@ fn documents_of_three_hundred_lines_match_the_calculation() {
     assert_documents(300);
 }
 
+/// Goods for 135.30 and 231.62, invoiced with a discount of 3 %, of which they bear 4.06 and 6.95.
+fn discounted() -> Export {
+    let export = Export::ordered(2);
+    export.ship(None);
+    let input = json!({ "about": export.subject("shipment"), "number": "INV-2026-0031", "reduction": 1_101 });
+    export.sign(json!({ "call": "billing-review", "input": input }));
+    export
+}
+
+#[test]
+fn origin_application_states_the_value_after_the_discount() {
+    let export = discounted();
+    export
+        .print("invoice", "invoice", "en")
+        .assert_row("CIF Hamburg", &[(35_591 + FREIGHT, 2)]);
+    let application = export.print("origin-application", "shipment", "en");
+    for (row, cents) in [("Total", 35_591), ("MH-0001", 13_124), ("MH-0002", 22_467)] {
+        application.assert_row(row, &[(cents, 2)]);
+    }
+}
+
+#[test]
+fn filings_are_drafted_with_the_value_after_the_discount() {
+    use systems::customs::records::Regime;
+    let export = discounted();
+    let expected = json!({ "currency": "USD", "freight": FREIGHT, "lines": [13_124, 22_467] });
+    for regime in [Regime::EuH1, Regime::EuH7, Regime::Cn9710, Regime::Cn0110] {
+        let call = json!({ "call": "filing-draft", "shipment": export.subject("shipment"), "regime": regime });
+        assert_eq!(export.firm.call(call)["private"]["values"], expected, "{regime:?}");
+    }
+}
+
 #[test]
 fn set_holds_what_exists_and_gaps_name_the_rest() {
     let export = Export::ordered(2);

@@ -4,6 +4,9 @@ use crate::api::{BankNotice, Measures, NamedAddress, PackingList, ScheduledPayme
 use crate::pdf::Letterhead;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
+use systems::customs::trade_documents::Decimal;
+use systems::customs::valuation::apportion;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
 use systems::shared::money::minor_digits;
@@ -130,6 +133,20 @@ impl Consignment {
     pub(crate) fn goods_total(&self) -> Option<i64> {
         let mut amounts = self.lines.iter().map(|line| line.amount);
         amounts.try_fold(0_i64, |sum, amount| sum.checked_add(amount?))
+    }
+
+    /// What each product costs after its share of the discount, for documents that have no row for one. Empty unless
+    /// every line has a price. Rounding does not depend on the order of the lines.
+    pub(crate) fn net_amounts(&self) -> BTreeMap<&Subject, i64> {
+        let priced = self.lines.iter().map(|line| Some((&line.product, line.amount?)));
+        let mut amounts: BTreeMap<&Subject, i64> = priced.collect::<Option<_>>().unwrap_or_default();
+        let weights: Vec<Decimal> = amounts.values().map(|amount| Decimal::from_minor(*amount, 6)).collect();
+        let adjustment = self.charges.as_ref().map_or(0, |charges| charges.adjustment);
+        let shares = apportion(Decimal::from_minor(adjustment, 0), &weights, 0);
+        for (amount, share) in amounts.values_mut().zip(shares) {
+            *amount = amount.saturating_add(share.to_minor(0).unwrap_or_default());
+        }
+        amounts
     }
 
     /// The countries of origin, sorted; empty unless that of every line is known.

@@ -30,8 +30,10 @@ pub(super) fn application(form: &mut Form<'_>) {
     if let Some(charges) = &trade.charges {
         let currency = charges.currency.as_str();
         let amount = |amount: Option<i64>| amount.map(|amount| words.amount(amount, currency)).unwrap_or_default();
-        let value = |line: &TradeLine| amount(line.amount);
-        table.add(NUMBER, ["goods-value", currency], value, amount(trade.goods_total()));
+        let net = trade.net_amounts();
+        let value = |line: &TradeLine| amount(net.get(&line.product).copied());
+        let total = trade.goods_total().map(|goods| goods + charges.adjustment);
+        table.add(NUMBER, ["goods-value", currency], value, amount(total));
     }
     form.sheet.add_table(table.finish(words.label("total")));
     form.close(declaration(form, "origin-applied"));

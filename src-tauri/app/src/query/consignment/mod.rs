@@ -8,7 +8,7 @@ mod shipment;
 pub(crate) use crate::pdf::trade::Consignment;
 pub(crate) use invoice::{of_credit_note, of_invoice};
 pub(crate) use order::{OrderHistory, of_order, terms_of};
-pub(crate) use shipment::of_shipment;
+pub(crate) use shipment::{of_invoiced_goods, of_shipment};
 
 use super::pending::PendingView;
 use super::{amendment, names};

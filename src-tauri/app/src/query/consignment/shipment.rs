@@ -11,7 +11,7 @@ use crate::query::billing::days::{day_of, day_of_event};
 use crate::query::pending::PendingView;
 use crate::query::plan_fields::PlanFields;
 use crate::query::{billing, packing, timeline};
-use ledger::{Subject, Time};
+use ledger::{Hash, Subject, Time};
 use std::collections::BTreeMap;
 use systems::shared::goods::{Mode, Quantity};
 use systems::view::{OrderView, ShipmentView};
@@ -21,10 +21,7 @@ use systems::view::{OrderView, ShipmentView};
 pub(crate) fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Consignment> {
     let pending = PendingView::new(workspace);
     let view = packing::shipment_view(&pending, shipment)?;
-    let (mut invoices, mut orders) = (Vec::new(), Vec::new());
-    for invoice in billing::invoices_of_shipment(workspace, shipment)? {
-        invoices.push(billing::read_invoice(&pending, &invoice)?);
-    }
+    let (invoices, mut orders) = (invoices_of(&pending, shipment)?, Vec::new());
     for order in packing::orders_of(workspace, shipment)? {
         if let Some(order) = OrderHistory::find(&pending, &order)? {
             orders.push(order.sheet(&pending)?);
@@ -48,6 +45,36 @@ pub(crate) fn of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<C
         consignment.charges = price_by_orders(workspace, &mut consignment.lines, shipment, &orders)?;
     }
     Ok(consignment)
+}
+
+fn invoices_of(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<InvoiceSheet>> {
+    let invoices = billing::invoices_of_shipment(pending.workspace, shipment)?;
+    invoices
+        .iter()
+        .map(|invoice| billing::read_invoice(pending, invoice))
+        .collect()
+}
+
+/// Only the lines and charges of [`of_shipment`], for a declarant who may not read the packing list, with the record
+/// of the first invoice. `None` unless the invoices bill exactly these quantities of products.
+pub(crate) fn of_invoiced_goods(
+    workspace: &Workspace,
+    shipment: &Subject,
+    quantities: &[(Subject, Quantity)],
+) -> Result<Option<(Consignment, Hash)>> {
+    let pending = PendingView::new(workspace);
+    let invoices = invoices_of(&pending, shipment)?;
+    let Some(first) = invoices.iter().find(|invoice| invoice.billed.is_some()) else {
+        return Ok(None);
+    };
+    let record = first.record.parse().map_err(|_| ErrorCode::BadRecord)?;
+    let mut consignment = Consignment::default();
+    for (product, quantity) in quantities {
+        consignment.lines.push(goods::line(&pending, product, quantity, None)?);
+    }
+    let billed: Vec<&Billed> = invoices.iter().filter_map(|invoice| invoice.billed.as_ref()).collect();
+    consignment.charges = price_by_invoices(&mut consignment.lines, &billed);
+    Ok(consignment.charges.is_some().then_some((consignment, record)))
 }
 
 /// The terms are those of the first order.

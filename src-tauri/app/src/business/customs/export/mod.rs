@@ -11,6 +11,7 @@ mod remembered;
 mod source;
 
 pub(crate) use prepare::prepare;
+pub(super) use source::invoiced_prices;
 
 use super::trade_documents::{BorderSide, Cargo};
 use super::{case, ceb, draft, filings, rule_files};

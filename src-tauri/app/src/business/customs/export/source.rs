@@ -4,11 +4,14 @@ use crate::api::{DeclarationBox as B, PackingList};
 use crate::business::customs::codes::{self, tidy};
 use crate::business::customs::form_details::Boxes;
 use crate::business::customs::goods::Goods;
-use crate::core::convert::in_language;
+use crate::core::convert::{in_language, parse_subject};
+use crate::core::workspace::Workspace;
+use crate::error::Result;
 use crate::i18n::Language;
-use crate::query::consignment::Consignment;
+use crate::query::consignment::{Consignment, of_invoiced_goods};
 use crate::reference::gazetteer::known_country;
 use crate::reference::gazetteer::main_code;
+use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::customs::formats::ceb::country_code;
 use systems::customs::trade_documents::Decimal;
@@ -24,7 +27,7 @@ pub(super) struct Line {
     pub(super) origin: Option<String>,
     pub(super) net: Option<i64>,
     pub(super) gross: Option<i64>,
-    /// In minor units.
+    /// In minor units, after its share of a discount.
     amount: Option<i64>,
 }
 
@@ -67,10 +70,11 @@ pub(super) fn lines(consignment: &Consignment, goods: &[Goods]) -> Vec<Line> {
         amount: None,
     };
     let mut lines: Vec<Line> = goods.iter().map(line).collect();
-    let places = lines_by_product(goods);
+    let (places, amounts) = (lines_by_product(goods), consignment.net_amounts());
     for trade in &consignment.lines {
         let places = places.get(trade.product.as_str()).map_or(&[][..], Vec::as_slice);
-        spread(&mut lines, places, trade.amount, |line, part| line.amount = part);
+        let amount = amounts.get(&trade.product).copied();
+        spread(&mut lines, places, amount, |line, part| line.amount = part);
         spread(&mut lines, places, trade.measures.net_grams, |line, part| {
             line.net = part
         });
@@ -84,14 +88,30 @@ pub(super) fn lines(consignment: &Consignment, goods: &[Goods]) -> Vec<Line> {
 /// The invoiced prices of the lines. The form has no box for a discount, so each line bears its share.
 pub(super) fn prices(consignment: &Consignment, lines: &[Line]) -> Option<Prices> {
     let charges = consignment.charges.as_ref()?;
-    let amounts: Vec<i64> = lines.iter().map(|line| line.amount).collect::<Option<_>>()?;
-    let shares = split(charges.adjustment, amounts.iter().copied());
-    let net = |(amount, share): (&i64, i64)| amount.saturating_add(share);
     Some(Prices {
         currency: charges.currency.clone(),
         freight: charges.freight,
-        lines: amounts.iter().zip(shares).map(net).collect(),
+        lines: lines.iter().map(|line| line.amount).collect::<Option<_>>()?,
     })
+}
+
+/// The prices of a shipment's goods with the record of its first invoice, if its invoices bill exactly these goods.
+pub(in crate::business::customs) fn invoiced_prices(
+    workspace: &Workspace,
+    shipment: &Subject,
+    goods: &[Goods],
+) -> Result<Option<(Prices, Hash)>> {
+    let mut quantities = Vec::new();
+    for (product, places) in lines_by_product(goods) {
+        let unit = goods[places[0]].quantity.unit;
+        let parts = places.iter().map(|at| goods[*at].quantity.millionths_in(unit));
+        quantities.push((
+            parse_subject(product)?,
+            Quantity::from_millionths(parts.fold(0, i64::saturating_add), unit),
+        ));
+    }
+    let invoiced = of_invoiced_goods(workspace, shipment, &quantities)?;
+    Ok(invoiced.and_then(|(consignment, record)| Some((prices(&consignment, &lines(&consignment, goods))?, record))))
 }
 
 /// The pallets and loose cartons. Customs count what the manifest counts: these, unless `packages` is the number of
