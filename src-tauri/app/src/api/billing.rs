@@ -210,6 +210,8 @@ pub struct InvoiceSheet {
     pub due: String,
     /// Current status.
     pub standing: InvoiceStatus,
+    /// Whether credit notes take back all of it. The ledger knows no amounts, so `standing` does not say.
+    pub cancelled: bool,
     /// The did:key of the payee while it is pledged.
     pub lender: Option<String>,
     /// What it bills; none if it names only an amount.
@@ -222,6 +224,13 @@ pub struct InvoiceSheet {
     pub credit_notes: Vec<CreditNote>,
     /// The account to pay into; none while a lender is the payee, and in lists of invoices.
     pub bank: Option<BankNotice>,
+}
+
+impl InvoiceSheet {
+    /// What its credit notes take off its total, including the deposit that they free.
+    pub(crate) fn credited_total(&self) -> i64 {
+        self.credit_notes.iter().map(|note| note.credited.total()).sum()
+    }
 }
 
 /// The deposits of an order and how much of it is invoiced.

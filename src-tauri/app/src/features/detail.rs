@@ -10,7 +10,7 @@ use crate::error::{ErrorCode, Result};
 use crate::query::pending::{PendingSubject, PendingView};
 use crate::query::positions::Positions;
 use crate::query::views::build_view;
-use crate::query::{disclosed, names, recalls, timeline};
+use crate::query::{billing, disclosed, names, recalls, timeline};
 use crate::records::private;
 use ledger::{Hash, Subject};
 use systems::projection::DisclosedGoods;
@@ -54,6 +54,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         names::refresh_rows(workspace, tables, names.values_mut().chain([&mut row]))?;
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
+    billing::mark_cancelled(&pending, &mut row);
     let position = Positions::new(&pending)?.update(&mut row);
     let inherited_recalls = match product {
         Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,

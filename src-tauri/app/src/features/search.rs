@@ -7,9 +7,11 @@ use crate::business::customs::newest_filings;
 use crate::core::convert::{check_limit, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
+use crate::query::billing::mark_cancelled;
 use crate::query::codes::{self, ParsedQuery, normalize_query, parse_query};
 use crate::query::events::page::find_container;
 use crate::query::names;
+use crate::query::pending::PendingView;
 use crate::reference::gs1::{self, Label};
 use ledger::{Hash, Subject};
 use std::collections::BTreeSet;
@@ -113,6 +115,8 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     }
     add_container(workspace, &query, (&mut rows, &mut exact), &mut resolved.known)?;
     rows.truncate(limit as usize);
+    let pending = PendingView::new(workspace);
+    rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     let recalls = codes::collect_recalls(workspace, &resolved.known)?;
     let label = (resolved.label).map(|label| sightings::label::answer(workspace, &label, !recalls.is_empty()));
     Ok(SearchResults {

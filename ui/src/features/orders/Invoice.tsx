@@ -106,7 +106,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
         )}
         <Facts
           items={[
-            [t("fields.marketplace.invoiced.due"), f.zoned(view.due)],
+            [t("fields.marketplace.invoiced.due"), !sheet?.cancelled && f.zoned(view.due)],
             [t("billing.split-deposit"), money(page?.split?.deposit)],
             [t("billing.split-balance"), money(page?.split?.balance)],
             [t("billing.deposit-open"), money(page?.split?.deposit_open)],

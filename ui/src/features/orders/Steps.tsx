@@ -3,13 +3,16 @@
 import { VisuallyHidden } from "@mantine/core";
 import { IconCheck } from "@tabler/icons-react";
 import { useTranslation } from "react-i18next";
-import type { OrderView } from "../../api/generated";
+import type { InvoiceSheet, OrderView } from "../../api/generated";
+import { useCall } from "../../api/hooks";
 
 type StepStatus = "done" | "now" | "ahead";
 
 /** Each step with its status. The first unfinished step is the current one. */
-function orderSteps(view: OrderView): Array<[string, StepStatus]> {
-  const { stage, shipments, invoices } = view;
+function orderSteps(view: OrderView, sheets: InvoiceSheet[]): Array<[string, StepStatus]> {
+  const { stage, shipments } = view;
+  const cancelled = new Set(sheets.filter((sheet) => sheet.cancelled).map((sheet) => sheet.subject));
+  const invoices = view.invoices.filter((invoice) => !cancelled.has(invoice.subject));
   const isAgreed = stage === "agreed";
   const isQuotation = stage === "enquired" || stage === "quoted";
   const done: Array<[string, boolean]> = [
@@ -27,10 +30,11 @@ function orderSteps(view: OrderView): Array<[string, StepStatus]> {
 export function OrderStepper({ view }: { view: OrderView }) {
   const { t } = useTranslation();
   const { stage } = view;
+  const sheets = useCall({ call: "billing", subject: view.subject }).data?.invoices ?? [];
   if (stage === "declined" || stage === "cancelled") return null;
   return (
     <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">
-      {orderSteps(view).map(([name, status]) => (
+      {orderSteps(view, sheets).map(([name, status]) => (
         <li key={name} className={`sr-step-${status}`} aria-current={status === "now" ? "step" : undefined}>
           <i aria-hidden="true">{status === "done" && <IconCheck size={12} stroke={3} />}</i>
           <span>{t(`orders.step.${name}`)}</span>

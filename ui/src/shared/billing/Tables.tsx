@@ -110,7 +110,7 @@ function InvoiceRow({ invoice }: { invoice: InvoiceSheet }) {
     <tr>
       <th scope="row">
         <Link href={subjectUrl(invoice.subject)}>{invoice.number}</Link>{" "}
-        <StateChip state={invoice.standing} subjectType="invoice" />
+        <StateChip state={invoice.cancelled ? "cancelled" : invoice.standing} subjectType="invoice" />
       </th>
       <td>
         {f.date(invoice.due)}

@@ -7,6 +7,7 @@ use crate::features::sales::order_changes;
 use crate::query::billing::days;
 use crate::query::billing::order::customer_account;
 use crate::testing::network::{Machine, TestNetwork};
+use crate::testing::pdf::read_pages;
 use crate::testing::trade::{DAY_MILLIS, TradeFixture, create_goods, entered_order_body, pieces, place};
 use crate::testing::{
     TestFolder, app_with_firm, app_with_sample, call_ok, effect_sentences, follow_tour, product_payload,
@@ -291,6 +292,113 @@ fn payments_and_credit_notes_give_the_customers_balance() {
     assert_eq!(
         json!([account["habit"]["paid"], account["habit"]["on_time"]]),
         json!([1, 1])
+    );
+}
+
+/// R1 is credited in full. R2 replaces it and is credited with 25.98. Both set off a deposit of 357.43.
+fn with_credited_invoices() -> (Machine, [String; 2]) {
+    let (firm, _, order) = factory();
+    let invoices = ["R1", "R2"].map(|number| firm.subject("invoice", number));
+    sign(&firm, account(OLD_IBAN, &Value::Null));
+    sign(&firm, pay(json!({ "about": order, "amount": 35_743 })));
+    sign(&firm, bill(json!({ "about": order, "number": "R1" })));
+    sign(&firm, bill(json!({ "about": invoices[0] })));
+    sign(&firm, bill(json!({ "about": order, "number": "R2" })));
+    sign(&firm, bill(json!({ "about": invoices[1], "reduction": 2_598 })));
+    sign(&firm, pay(json!({ "about": invoices[1], "amount": 80_802 })));
+    firm.app().workspace().unwrap().node.wait_for_views();
+    (firm, invoices)
+}
+
+fn file(firm: &Machine, call: Value) -> Vec<u8> {
+    crate::core::convert::decode_base64(firm.call(call)["content"].as_str().unwrap(), "content").unwrap()
+}
+
+#[test]
+fn invoice_credited_in_full_is_cancelled_in_list_search_and_page() {
+    let (firm, [first, second]) = with_credited_invoices();
+    let listed = |chip: &str| -> Value {
+        let page = firm.call(
+            json!({ "call": "list", "table": "invoices", "text": "", "chip": chip, "sort": "number",
+            "descending": false, "offset": 0, "limit": 10 }),
+        );
+        let rows = page["rows"].as_array().unwrap();
+        assert_eq!(page["total"], rows.len());
+        rows.iter().map(|row| json!([row["number"], row["status"]])).collect()
+    };
+    assert_eq!(listed("all"), json!([["R1", "cancelled"], ["R2", "settled"]]));
+    assert_eq!(listed("cancelled"), json!([["R1", "cancelled"]]));
+    assert_eq!(listed("active"), json!([["R2", "settled"]]));
+    let found = firm.call(json!({ "call": "search", "text": "R1", "limit": 10 }));
+    assert_eq!(found["rows"][0]["status"], "cancelled");
+    let status = |invoice: &str| firm.call(json!({ "call": "open", "subject": invoice }))["row"]["status"].take();
+    assert_eq!([status(&first), status(&second)], ["cancelled", "settled"]);
+    let page = firm.call(billing(&first));
+    assert_eq!(
+        json!([page["invoices"][0]["cancelled"], page["bank"], page["split"]]),
+        json!([true, null, null])
+    );
+
+    // A second note takes the rest of the paid invoice, and the payment is owed back.
+    sign(&firm, bill(json!({ "about": second })));
+    assert_eq!(
+        json!([status(&second), balance(&firm, &second)["open"]]),
+        json!(["cancelled", -80_802])
+    );
+}
+
+#[test]
+fn invoice_whose_credit_note_is_not_here_does_not_pass_for_paid() {
+    let (firm, [first, _]) = with_credited_invoices();
+    let note = firm.call(billing(&first))["invoices"][0]["credit_notes"][0]["record"].take();
+    let store = rusqlite::Connection::open(firm.app().workspace().unwrap().path.join("desk.db")).unwrap();
+    let sql = "DELETE FROM desk WHERE space = 'openings' AND key = ?1";
+    assert_eq!(store.execute(sql, [note.as_str()]).unwrap(), 1);
+    let found = firm.call(json!({ "call": "search", "text": "R1", "limit": 10 }));
+    assert_eq!(found["rows"][0]["status"], "closed");
+}
+
+#[test]
+fn exported_invoices_add_up_to_what_was_sold() {
+    let (firm, _) = with_credited_invoices();
+    let query = json!({ "table": "invoices", "text": "", "chip": "all", "sort": "number", "descending": false });
+    let csv = file(
+        &firm,
+        json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" }),
+    );
+    let csv = String::from_utf8(csv).unwrap().replace(", ", " ").replace('"', "");
+    let rows: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
+    for (header, expected) in [
+        ("Amount", ["0.00", "1191.43"]),
+        ("Status", ["Cancelled", "Settled"]),
+        ("Deposit", ["0.00", "357.43"]),
+        ("Credited or written off", ["0.00", "25.98"]),
+        ("Paid", ["0.00", "808.02"]),
+        ("Balance", ["0.00", "0.00"]),
+        ("Amount after credit notes", ["0.00", "1165.45"]),
+        ("Cancelled amount", ["1191.43", ""]),
+    ] {
+        let column = rows[0].iter().position(|name| *name == header).unwrap();
+        assert_eq!([rows[1][column], rows[2][column]], expected, "{header}");
+    }
+}
+
+#[test]
+fn cancelled_invoice_is_printed_without_a_request_to_pay() {
+    let (firm, invoices) = with_credited_invoices();
+    let [cancelled, reduced] = invoices.map(|invoice| {
+        let call = json!({ "call": "paper", "paper": "invoice", "subject": invoice, "language": "en" });
+        read_pages(&file(&firm, call)).concat().concat().join("|")
+    });
+    assert!(cancelled.contains("CANCELLED by credit note R1-C1"), "{cancelled}");
+    assert!(cancelled.contains("Cancelled|−1,191.43|Amount due|0.00"), "{cancelled}");
+    assert!(
+        !cancelled.contains(OLD_IBAN) && !cancelled.contains("Pay to"),
+        "{cancelled}"
+    );
+    assert!(
+        reduced.contains("before credit note R2-C1") && reduced.contains(OLD_IBAN),
+        "{reduced}"
     );
 }
 

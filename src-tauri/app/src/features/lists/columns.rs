@@ -353,15 +353,20 @@ impl Reader<'_> {
         let customer = self.row(&names::subject_of(&sheet.buyer)).ok();
         let mut entries = vec![
             ("customer", customer.and_then(|customer| self.local(&customer.name))),
-            ("due", Some(ImportValue::Day(sheet.due))),
+            ("due", Some(ImportValue::Day(sheet.due.clone()))),
         ];
-        if let Some(balance) = sheet.balance {
+        if let Some(balance) = &sheet.balance {
             let money = |amount: i64| Some(money_value(amount, &balance.currency));
+            // Each column adds up: what a credit note frees for another invoice is counted there only.
+            let net = balance.total - sheet.credited_total();
+            let amount = if sheet.cancelled { 0 } else { balance.total };
             entries.extend([
                 ("currency", text(&balance.currency)),
-                ("amount", money(balance.total)),
-                ("deposit", money(balance.total.saturating_sub(balance.amount))),
-                ("credited", money(balance.credited.saturating_add(balance.written_off))),
+                ("amount", money(amount)),
+                ("net", money(net)),
+                ("cancelled", money(balance.total).filter(|_| sheet.cancelled)),
+                ("deposit", money(net - (balance.amount - balance.credited))),
+                ("credited", money(amount - net + balance.written_off)),
                 ("paid", money(balance.paid)),
                 ("balance", money(balance.open)),
                 ("paid_on", balance.paid_on.clone().map(ImportValue::Day)),

@@ -13,7 +13,7 @@ use crate::api::{GeneratedFile, ListFormat, ListPeriod, ListQuery, Rows, Table, 
 use crate::core::convert::{check_limit, encode_base64, parse_language, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::query::billing::days;
+use crate::query::billing::{days, mark_cancelled};
 use crate::query::lending::figures::mark_answered;
 use crate::query::pending::PendingView;
 use crate::query::positions::show_reported_places;
@@ -105,7 +105,14 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
         rows.retain(|row| days.contains(&facts::date_of(pending, row)));
         query.among = Some(rows.into_iter().map(|row| row.subject).collect());
     }
-    query.chip.clone_from(&list.chip);
+    if list.table == Table::Invoices && matches!(list.chip.as_str(), "active" | "cancelled") {
+        let mut rows = run(&query)?.rows;
+        rows.iter_mut().for_each(|row| mark_cancelled(pending, row));
+        rows.retain(|row| (row.status == "cancelled") == (list.chip == "cancelled"));
+        query.among = Some(rows.into_iter().map(|row| row.subject).collect());
+    } else {
+        query.chip.clone_from(&list.chip);
+    }
     if !facts::sorts(list.table, &list.sort) {
         return Ok(run(&RowQuery { offset, limit, ..query })?);
     }
@@ -124,6 +131,7 @@ pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: 
     let mut page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
     page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
     show_reported_places(&pending, &mut page.rows)?;
+    page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     let facts = |row: &Row| -> TradeFacts { facts::read(&pending, row) };
     Ok(Rows {
         trade: trade.then(|| page.rows.iter().map(facts).collect()),
@@ -147,6 +155,7 @@ pub(crate) fn export(
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS)?;
     page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
     show_reported_places(&pending, &mut page.rows)?;
+    page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     if page.total > MAX_FILE_ROWS {
         return Err(too_long());
     }

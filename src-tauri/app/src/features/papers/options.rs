@@ -104,7 +104,13 @@ fn of_invoice(pending: &PendingView<'_>, subject: &Subject, sheet: &InvoiceSheet
     Ok((
         std::iter::once(choice(PdfKind::Invoice, None)).chain(notes).collect(),
         consignment::terms_of(pending, &order.sheet(pending)?, None)?,
-        gaps_at(subject, [(Gap::Bank, sheet.bank.is_none() && sheet.lender.is_none())]),
+        gaps_at(
+            subject,
+            [(
+                Gap::Bank,
+                sheet.bank.is_none() && sheet.lender.is_none() && !sheet.cancelled,
+            )],
+        ),
     ))
 }
 

@@ -2,6 +2,7 @@
 
 use super::TradeKind;
 use super::boxes::Form;
+use crate::pdf::page::{Align, Cell, Style};
 use chrono::NaiveDate;
 use ledger::Time;
 
@@ -43,6 +44,16 @@ pub(super) fn offer(form: &mut Form<'_>, until: Option<Time>, with_bank: bool) {
 
 /// A commercial invoice, with what customs on both sides and a bank look for.
 pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
+    let (is_cancelled, notes) = (form.trade.is_cancelled, form.trade.credit_notes.join(", "));
+    let notice = |code| form.words.join("\n", |f| f.translate(code, &[("notes", &notes)]));
+    if is_cancelled {
+        let notice = Cell::new(Style::Heading, notice("cancelled-by"));
+        form.sheet.add_text(notice.aligned(Align::Centre));
+    } else if !notes.is_empty() {
+        let notice = notice("reduced-by");
+        form.add_notice(notice);
+    }
+    let if_payable = |cell: Cell| if is_cancelled { Cell::default() } else { cell };
     form.add_boxes(
         4,
         form.heading_facts("invoice-number")
@@ -53,16 +64,23 @@ pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
     let terms = [
         form.incoterm_fact(),
         form.origin_fact(),
-        form.fact("due", form.words.day(due)),
+        if_payable(form.fact("due", form.words.day(due))),
     ];
     form.add_boxes(4, form.transport_facts().into_iter().chain(terms));
-    form.add_boxes(3, [form.marks_fact(), form.container_fact(), form.payment_fact()]);
+    form.add_boxes(
+        3,
+        [
+            form.marks_fact(),
+            form.container_fact(),
+            if_payable(form.payment_fact()),
+        ],
+    );
     form.add_prices(true, "to-pay");
     if form.trade.is_whole_shipment() {
         form.add_boxes(4, form.package_facts());
     }
     form.add_boxes(1, [form.note_fact()]);
-    form.close(form.bank_fact());
+    form.close(if_payable(form.bank_fact()));
 }
 
 pub(super) fn credit_note(form: &mut Form<'_>) {

@@ -36,6 +36,10 @@ pub(crate) struct Consignment {
     pub(crate) contract: Option<String>,
     /// The numbers and dates of its invoices.
     pub(crate) invoices: Vec<(String, NaiveDate)>,
+    /// Of an invoice: the numbers of its credit notes.
+    pub(crate) credit_notes: Vec<String>,
+    /// Whether they take back all of it.
+    pub(crate) is_cancelled: bool,
     pub(crate) lines: Vec<TradeLine>,
     /// `None` if no amount is disclosed to us.
     pub(crate) charges: Option<Charges>,

@@ -54,7 +54,7 @@ impl OrderBook {
     pub(crate) fn invoices_of<'a>(&'a self, shipment: &'a str) -> impl Iterator<Item = &'a InvoiceSheet> {
         self.invoices.iter().filter(move |sheet| {
             let named = sheet.billed.as_ref().and_then(|billed| billed.shipment.as_deref());
-            !is_cancelled(sheet) && named.map_or(self.view.shipments.len() == 1, |named| named == shipment)
+            !sheet.cancelled && named.map_or(self.view.shipments.len() == 1, |named| named == shipment)
         })
     }
 
@@ -63,12 +63,6 @@ impl OrderBook {
         let deposits = deposits_of(pending, &self.view, currency)?;
         Ok(deposits.into_iter().map(|(_, line)| line).collect())
     }
-}
-
-/// Whether credit notes cancel all of an invoice.
-pub(crate) fn is_cancelled(sheet: &InvoiceSheet) -> bool {
-    let credited: i64 = sheet.credit_notes.iter().map(|note| note.credited.total()).sum();
-    credited > 0 && sheet.balance.as_ref().is_some_and(|balance| credited >= balance.total)
 }
 
 /// What an invoice bills, with the sign 1, and what its credit notes take back, with −1.

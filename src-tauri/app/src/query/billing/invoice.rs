@@ -135,6 +135,7 @@ pub(super) fn build_sheet(
         day: (billed.as_ref()).map_or_else(|| day_of_text(&view.made).to_string(), |billed| billed.day.clone()),
         due: day_of_text(&view.due).to_string(),
         standing: view.standing,
+        cancelled: false,
         lender: view.lender.clone(),
         billed,
         balance: None,
@@ -164,6 +165,7 @@ pub(super) fn build_sheet(
             apply(workspace, &mut sheet, &mut balance, decoded)?;
         }
     }
+    sheet.cancelled = sheet.credited_total() >= balance.total.max(1);
     for (_, line) in refunds {
         add_payment(&mut sheet, &mut balance, line);
     }

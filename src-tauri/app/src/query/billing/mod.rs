@@ -16,13 +16,46 @@ pub(crate) use bank::{bank_accounts, bank_of_order};
 use book::OrderBook;
 pub(crate) use invoice::{AMOUNT_FIELD, BILLED_FIELD, CREDITED_FIELD, MAX_BILLED, TRANSFER_FIELD, read_invoice};
 use ledger::Subject;
+use systems::Payload;
+use systems::view::Row;
 
 /// An invoice with its lines, payments, credit notes and bank account.
 pub(crate) fn invoice_sheet(workspace: &Workspace, invoice: &Subject) -> Result<InvoiceSheet> {
     let pending = PendingView::new(workspace);
     let mut sheet = read_invoice(&pending, invoice)?;
-    sheet.bank = bank::bank_of_invoice(&pending, &sheet)?;
+    if !sheet.cancelled {
+        sheet.bank = bank::bank_of_invoice(&pending, &sheet)?;
+    }
     Ok(sheet)
+}
+
+/// Gives the row of an invoice that is credited in full the status `cancelled`. The tables cannot: amounts are private.
+/// If they cannot be read, a settled one is only `closed`, so that one invoice neither fails a list nor passes for paid.
+pub(crate) fn mark_cancelled(pending: &PendingView<'_>, row: &mut Row) {
+    if row.r#type == "invoice" {
+        match is_cancelled(pending, &row.subject) {
+            Ok(Some(false)) => {}
+            Ok(Some(true)) => (row.status, row.due) = ("cancelled".to_owned(), None),
+            Ok(None) | Err(_) if row.status == "settled" => row.status = "closed".to_owned(),
+            Ok(None) | Err(_) => {}
+        }
+    }
+}
+
+/// `None` if the invoice has a credit note whose amount this device lacks.
+fn is_cancelled(pending: &PendingView<'_>, subject: &str) -> Result<Option<bool>> {
+    let Some((View::Invoice(view), records)) = view_and_records(pending, &parse_subject(subject)?)? else {
+        return Ok(Some(false));
+    };
+    let notes = records
+        .iter()
+        .filter(|record| matches!(record.payload, Payload::Credited(_)))
+        .count();
+    if notes == 0 {
+        return Ok(Some(false));
+    }
+    let sheet = invoice::build_sheet(pending, &view, &records)?;
+    Ok((sheet.cancelled || sheet.credit_notes.len() == notes).then_some(sheet.cancelled))
 }
 
 /// The credit note of this number, or else the newest, with its invoice.

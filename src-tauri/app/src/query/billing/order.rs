@@ -101,7 +101,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
 fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<InvoiceSplit>> {
     let book = OrderBook::find(pending, &parse_subject(&sheet.order)?)?;
     let order = book.map(|book| order_balance(pending, &book)).transpose()?.flatten();
-    let Some((order, sums)) = order.zip(sheet.balance.as_ref()) else {
+    let Some((order, sums)) = order.zip(sheet.balance.as_ref()).filter(|_| !sheet.cancelled) else {
         return Ok(None);
     };
     let set_off = sums.total - sums.amount;

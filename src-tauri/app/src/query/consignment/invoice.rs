@@ -39,6 +39,11 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     consignment.invoices = vec![(sheet.number.clone(), sheet.day.parse().unwrap_or_default())];
     consignment.note = printed_note(workspace, &record)?;
     consignment.bank.clone_from(&sheet.bank);
+    consignment.credit_notes = sheet.credit_notes.iter().map(|note| note.number.clone()).collect();
+    consignment.is_cancelled = sheet.cancelled;
+    if let Some(charges) = consignment.charges.as_mut().filter(|_| sheet.cancelled) {
+        (charges.deductions, charges.payable) = (vec![(label("paper.less-cancelled"), sheet.credited_total())], 0);
+    }
     let shown = [[AMOUNT_FIELD, BILLED_FIELD], PRINTED_NOTE_FIELDS].concat();
     consignment.sources.push((record, shown));
     let lender = sheet.lender.as_deref().and_then(parse_party);
@@ -70,6 +75,11 @@ fn order_at_issue(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<(Ha
     Ok((record, issued, order.at_record(pending, &record)?))
 }
 
+fn label(key: &str) -> LocalText {
+    let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| Some(translate(language, key, &[])));
+    LocalText { en, zh, de }
+}
+
 fn of_billed(pending: &PendingView<'_>, order: &OrderHistory, billed: &Billed, issued: Time) -> Result<Consignment> {
     let mut lines = Vec::with_capacity(billed.lines.len());
     for line in &billed.lines {
@@ -79,9 +89,7 @@ fn of_billed(pending: &PendingView<'_>, order: &OrderHistory, billed: &Billed, i
             ..goods::line(pending, &parse_subject(&line.product)?, &line.quantity, Some(issued))?
         });
     }
-    let name = |language| Some(translate(language, "paper.less-deposit", &[]));
-    let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(name);
-    let deposit = (billed.deposit != 0).then_some((LocalText { en, zh, de }, billed.deposit));
+    let deposit = (billed.deposit != 0).then(|| (label("paper.less-deposit"), billed.deposit));
     Ok(Consignment {
         lines,
         charges: Some(Charges {

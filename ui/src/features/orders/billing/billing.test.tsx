@@ -4,6 +4,7 @@ import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { BankNotice, Billed, BillingDraft, InvoiceSheet, Review } from "../../../api/generated";
+import { subjectUrl } from "../../../shared/route";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 import * as M from "../fixtures";
@@ -46,6 +47,7 @@ function invoicePage(overrides: Partial<InvoiceSheet>, bank: BankNotice | null =
     ...M.INVOICE_VIEW,
     ...{ day: "2026-11-03", due: "2026-12-03", billed: null, payments: [], credit_notes: [], bank },
     balance: { ...sums, currency: "EUR", paid_on: null, days_late: 0 },
+    cancelled: false,
     ...overrides,
   };
   return () => ({ order: null, invoices: [sheet], bank });
@@ -73,6 +75,18 @@ describe("invoice form", () => {
     const lines = [{ product: M.TOWEL, quantity: M.pieces(8) }];
     expect(requestsOf(transport, "billing-review")[0]?.input).toEqual({ about: M.ORDER, lines });
   });
+});
+
+it.each([
+  [true, "Cancelled", "sr-step-ahead"],
+  [false, "Settled", "sr-step-done"],
+])("an order is paid only if its settled invoice is not cancelled (%s)", async (cancelled, label, step) => {
+  renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    open: () => M.orderDetail({ stage: "agreed", invoices: [{ ...M.INVOICE_VIEW, standing: "settled" }] }),
+    billing: invoicePage({ standing: "settled", cancelled }),
+  });
+  expect(await screen.findByRole("rowheader", { name: new RegExp(M.INVOICE_VIEW.number) })).toHaveTextContent(label);
+  expect(screen.getByTestId("order-steps").lastElementChild).toHaveClass(step);
 });
 
 describe("payment form", () => {
