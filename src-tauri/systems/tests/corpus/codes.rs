@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use systems::shared::codes::{CodeRule, EuVat, LINTERS, Lei, S10, Uscc};
+use systems::shared::codes::{CodeRule, EuVat, Iban, LINTERS, Lei, S10, Uscc};
 
 fn corpus_dir() -> PathBuf {
     PathBuf::from(std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set"))
@@ -155,6 +155,17 @@ fn company_codes_accept_only_correct_check_digit() {
     }
     println!("company codes accepted, and refused with every other last digit: {counts:?}");
     assert_eq!(counts.values().sum::<usize>(), 300);
+}
+
+#[test]
+#[ignore = "needs SEALROAD_CORPUS"]
+fn ibans_match_corpus() {
+    let text = std::fs::read_to_string(corpus_dir().join("identifiers/other.csv")).unwrap();
+    let mut rows = parse_csv(&text);
+    rows.retain(|row| row[0] == "iban");
+    assert_eq!(rows.len(), 194);
+    rows.retain(|row| Iban::parse(&row[1]).is_err());
+    assert!(rows.is_empty(), "{rows:?}");
 }
 
 #[test]

@@ -16,6 +16,8 @@ use systems::shared::codes::{Bic, Iban};
 use unicode_normalization::UnicodeNormalization as _;
 
 const MAX_ACCOUNTS: usize = 20;
+/// The shortest IBAN, less one character.
+const MIN_MISTYPED_IBAN: usize = 14;
 
 /// Removes spaces, and the full-width forms that a Chinese keyboard gives.
 fn compact(text: &str) -> String {
@@ -23,15 +25,26 @@ fn compact(text: &str) -> String {
     text.to_ascii_uppercase()
 }
 
-/// An IBAN if it begins like one, or else a national number, which has no check digits that all banks share.
+/// Whether a number is meant as an IBAN, perhaps with a slip at its start. A long national number begins with digits,
+/// or with three letters, as China's offshore accounts do (NRA, OSA, FTN).
+fn is_like_iban(number: &str) -> bool {
+    let has_country = number.get(..2).and_then(Iban::length_in).is_some();
+    match number.as_bytes() {
+        [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..] => true,
+        short if short.len() < MIN_MISTYPED_IBAN => false,
+        [b'A'..=b'Z', b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9' | b'-', ..] => {
+            has_country || Iban::parse(&number[1..]).is_ok()
+        }
+        long => long.iter().take(2).any(u8::is_ascii_alphabetic),
+    }
+}
+
+/// An IBAN, or else a national number, which has no check digits that all banks share.
 fn account_number(text: &str) -> Option<String> {
     let number = compact(text);
-    let is_like_iban = matches!(
-        number.as_bytes(),
-        [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..]
-    );
-    if is_like_iban {
-        return Iban::parse(&number).ok().map(String::from);
+    let labelled = number.strip_prefix("IBAN").map(|rest| rest.trim_start_matches(':'));
+    if labelled.is_some() || is_like_iban(&number) {
+        return Iban::parse(labelled.unwrap_or(&number)).ok().map(String::from);
     }
     let is_plain = number.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     let digits = number.chars().filter(char::is_ascii_digit).count();

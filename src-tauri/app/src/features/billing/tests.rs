@@ -403,6 +403,57 @@ fn cancelled_invoice_is_printed_without_a_request_to_pay() {
 }
 
 #[test]
+fn mistyped_iban_is_not_taken_for_a_national_number() {
+    let (firm, _, _) = factory();
+    let signed = |number: &str| match firm.app().call(account(number, &Value::Null)) {
+        Ok(review) => review["records"][0]["private"]["fields"]["account"]["number"].clone(),
+        Err(error) => error["code"].clone(),
+    };
+    let cases = [
+        ("IBAN DE89 3704 0044 0532 0130 00", OLD_IBAN),
+        ("iban：de89-3704-0044-0532-0130-00", OLD_IBAN),
+        ("IBAN DE41 5001 0517 0123 4567 80", "billing.iban"),
+        ("IBAN 364958327710", "billing.iban"),
+        ("E89 3704 0044 0532 0130 00", "billing.iban"),
+        ("0E89 3704 0044 0532 0130 00", "billing.iban"),
+        ("DEO2 1203 0000 0000 2020 51", "billing.iban"),
+        ("NDE89 3704 0044 0532 0130 00", "billing.iban"),
+        ("Konto DE89 3704 0044 0532 0130 01", "billing.iban"),
+        // The check digits of these two are right.
+        ("DE51 3704 0044 0532 0130 0", "billing.iban"),
+        ("CN25 1234 5678 9012 3456 78", "billing.iban"),
+        ("6222 0000 1111 2222", "6222000011112222"),
+        ("NRA 1501 0000 1234 5678", "NRA1501000012345678"),
+        ("OSA 1101 2345 6789 01", "OSA11012345678901"),
+        ("012-875-1-234567-8", "012-875-1-234567-8"),
+    ];
+    let wrong: Vec<_> = cases
+        .iter()
+        .filter(|(typed, expected)| signed(typed) != *expected)
+        .collect();
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[test]
+fn stored_account_that_is_no_iban_is_printed_and_can_be_replaced() {
+    let (firm, _, order) = factory();
+    let number = "DE5137040044053201300";
+    let stored = json!({ "holder": "Ningbo Lamps", "bank": "Harbour Bank", "address": "", "number": number, "bic": "",
+        "currency": null });
+    firm.sign("parties.account-stated.1", json!({}), json!({ "account": stored }));
+    let call = json!({ "call": "paper", "paper": "pro-forma", "subject": order, "language": "en" });
+    assert!(
+        read_pages(&file(&firm, call))
+            .concat()
+            .concat()
+            .concat()
+            .contains(number)
+    );
+    replace_account(&firm);
+    assert_eq!(firm.call(billing(&order))["bank"]["account"]["number"], NEW_IBAN);
+}
+
+#[test]
 fn invoice_with_only_an_amount_is_paid_credited_and_not_billed_again() {
     let (firm, _, order) = factory();
     let buyer = json!({ "partner": firm.subject("partner", "K1") });
