@@ -316,14 +316,16 @@ impl Basis {
     }
 
     /// The period after the shipment's departure, so that credit scores follow a departure that is later than expected.
-    fn after_departure(&self, pending: &PendingView<'_>) -> Option<AfterDeparture> {
+    fn after_departure(&self, pending: &PendingView<'_>) -> Result<Option<AfterDeparture>> {
         let has_member = pending.workspace.node.rule_status().current >= RuleSet::Two;
-        let days = due::days_after_departure(&self.sheet).filter(|_| has_member)?;
-        let shipment = self.shipment.clone()?;
-        let view = packing::shipment_view(pending, &shipment).ok()?;
+        let days = due::days_after_departure(&self.sheet).filter(|_| has_member);
+        let Some((days, shipment)) = days.zip(self.shipment.clone()) else {
+            return Ok(None);
+        };
+        let view = packing::shipment_view(pending, &shipment)?;
         let has_left = matches!(due::departure(&view), Some((_, DepartureBasis::Recorded)));
-        let mode = due::main_mode(&view).filter(|_| !has_left)?;
-        Some(AfterDeparture { shipment, mode, days })
+        let mode = due::main_mode(&view).filter(|_| !has_left);
+        Ok(mode.map(|mode| AfterDeparture { shipment, mode, days }))
     }
 
     fn billable_lines(&self) -> Vec<BillableLine> {
@@ -424,7 +426,7 @@ pub(super) fn prepare(workspace: &Workspace, about: &Subject, input: &BillingInp
         order: order.clone(),
         buyer: (order.owner().map(PartyRef::Party).as_ref() != Some(&view.buyer)).then(|| view.buyer.clone()),
         due: days::end_of(due)?,
-        after_departure: basis.after_departure(&pending),
+        after_departure: basis.after_departure(&pending)?,
     };
     let draft = BillingDraft {
         target: names::row(workspace, &parse_subject(&view.subject)?)?,
