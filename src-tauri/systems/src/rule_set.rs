@@ -101,8 +101,19 @@ impl RuleSet {
         &CONTENTS[self as usize].rules
     }
 
+    /// Rejects an identifier that came with a later set, by the rule that earlier programs name.
+    pub(crate) fn check_identifiers(self, payload: &Payload) -> Result<()> {
+        let profile = profile_of(payload).filter(|_| self < Self::Three);
+        let mut identifiers = profile.iter().flat_map(|profile| &profile.identifiers).enumerate();
+        identifiers.try_for_each(|(index, identifier)| {
+            let field = format!("profile.identifiers.{index}.value");
+            require(!identifier.needs_set_3(), "parties.identifier", &field)
+        })
+    }
+
     /// Rejects a payload that a node with only this rule set could not parse.
     pub(crate) fn check_payload(self, payload: &Payload) -> Result<()> {
+        self.check_identifiers(payload)?;
         check_inline_lines(payload)?;
         check_known_kinds(self.kinds(), payload)?;
         match self {

@@ -6,7 +6,7 @@ use crate::api::{PinnedNetwork, Session};
 use crate::business::alliance::application::{self, MAX_LABEL_CHARS, Offer};
 use crate::business::alliance::setup::{self, JoinAs};
 use crate::business::alliance::{stamps, validators};
-use crate::business::parties::mandates;
+use crate::business::parties::{identifiers, mandates};
 use crate::core::convert::{any_language, decode_base64, saturating_u32};
 use crate::core::keys::ROOT_KEY_NAME;
 use crate::core::workspace::{Identity, LedgerFolder, Workspace};
@@ -125,6 +125,7 @@ pub(crate) fn set_up(
 pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: KeyLock) -> Result<()> {
     let mut stage = lock_first_run(app)?;
     compose::check_profile(&profile)?;
+    identifiers::check_new(&profile, &[], systems::RuleSet::NEWEST)?;
     let founding = NewLedger {
         name,
         lock,

@@ -3,7 +3,7 @@
 use crate::rule_set::deserialize_later_member;
 use crate::shared::amendment::{Amendable, Lifecycle};
 use crate::shared::check;
-use crate::shared::codes::{EuVat, Gln, Lei, Uscc};
+use crate::shared::codes::{EuVat, Gln, Lei, Uscc, has_eori_form};
 use crate::shared::context::{AccessSet, Result, require};
 use crate::shared::goods::LocalText;
 use crate::shared::provenance::Provenance;
@@ -201,6 +201,14 @@ impl Profile {
     }
 }
 
+impl Identifier {
+    /// Whether it is valid only from rule set 3 on.
+    #[must_use]
+    pub fn needs_set_3(&self) -> bool {
+        self.scheme == IdentifierScheme::EuVat && EuVat::parse(&self.value).is_ok_and(|number| number.needs_set_3())
+    }
+}
+
 /// Whether a value is valid for its register and in canonical form.
 fn is_valid_identifier(scheme: IdentifierScheme, value: &str) -> bool {
     match scheme {
@@ -208,15 +216,7 @@ fn is_valid_identifier(scheme: IdentifierScheme, value: &str) -> bool {
         IdentifierScheme::Lei => Lei::parse(value).is_ok_and(|code| code.as_str() == value),
         IdentifierScheme::EuVat => EuVat::parse(value).is_ok_and(|code| code.as_str() == value),
         IdentifierScheme::Gln => Gln::parse(value).is_ok_and(|code| code.as_str() == value),
-        // Regulation (EU) 2015/2446 (EORI): country code and up to 15 characters.
-        IdentifierScheme::Eori => {
-            let bytes = value.as_bytes();
-            (3..=17).contains(&bytes.len())
-                && bytes[..2].iter().all(u8::is_ascii_uppercase)
-                && bytes[2..]
-                    .iter()
-                    .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
-        }
+        IdentifierScheme::Eori => has_eori_form(value),
         // GACC order 253 of 2021: ten digits, the last places may be capital letters.
         IdentifierScheme::CnCustoms => {
             value.len() == 10

@@ -96,6 +96,8 @@ const fn partner_mut(payload: &mut Payload) -> Option<&mut PartnerNamed> {
 /// otherwise be published.
 pub fn seal(opened: &Payload, author: &Party, rules: RuleSet, random: [u8; 16]) -> Result<(Payload, SealedFields)> {
     let written = opened.access_set(author)?.subjects();
+    // No validator sees a sealed identifier, but an earlier program would ignore the whole profile for it.
+    rules.check_identifiers(opened)?;
     let (mut payload, mut fields) = (opened.clone(), SealedFields::new());
     let mut number = None;
     if let Some(partner) = partner_mut(&mut payload) {

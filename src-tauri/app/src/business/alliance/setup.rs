@@ -220,10 +220,12 @@ pub fn join_with_offer(
     Ok(party)
 }
 
-/// Validates a profile, and refuses an unlisted one if the invitation shows that the network would not take it.
+/// Validates a profile, and refuses it if the invitation shows that the network would not take it.
 fn check_profile_for(profile: &Profile, invitation: &Invitation) -> Result<()> {
     compose::check_profile(profile)?;
     let rules = invitation.trusted_state()?.header().map(|header| header.rules);
+    let set = rules.as_ref().and_then(systems::RuleSet::from_hash);
+    crate::business::parties::identifiers::check_new(profile, &[], set.unwrap_or(systems::RuleSet::NEWEST))?;
     match profile.is_unlisted() && rules == Some(systems::RuleSet::One.hash()) {
         true => Err(ErrorCode::UnlistedTooEarly.at("profile.visibility")),
         false => Ok(()),

@@ -2,6 +2,7 @@
 
 mod actions;
 pub(crate) mod home;
+pub(crate) mod identifiers;
 pub(crate) mod kit;
 pub(crate) mod mandates;
 pub mod phrase;
@@ -35,6 +36,7 @@ impl BusinessSystem for Parties {
     }
 
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
+        identifiers::check_payload(workspace, payload)?;
         match payload {
             Payload::RecoveryNamed(named) => kit::require_tested(workspace, &named.key),
             Payload::PartnerNamed(named) if named.profile.is_unlisted() => require_free_number(workspace, named),

@@ -33,10 +33,9 @@ fn is_country(code: &str) -> bool {
     code == "XI" || country_name(code).is_some()
 }
 
-/// A country and up to 15 letters or digits. There is no common check digit.
+/// Whether it is an EORI number, however it is spaced.
 pub(super) fn is_eori(text: &str) -> bool {
-    let code = compact(text);
-    (3..=17).contains(&code.len()) && code.bytes().all(|byte| byte.is_ascii_alphanumeric()) && is_country(&code[..2])
+    systems::shared::codes::is_eori(&compact(text))
 }
 
 /// Reads an MRN: year, country, 13 letters or digits, and a check digit as in ISO 6346. China's number of a declaration

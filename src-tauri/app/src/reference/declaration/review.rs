@@ -6,6 +6,7 @@ use crate::error::{ErrorCode, UserError};
 use systems::customs::checks::are_vague;
 use systems::customs::formats::eu::Declaration;
 use systems::customs::packs::Packs;
+use systems::shared::codes::is_eori;
 use systems::shared::places::country_name;
 
 /// Digits of an HS subheading, which is all that an entry summary declaration takes.
@@ -138,13 +139,7 @@ fn form_problem(form: Form, value: &str) -> Option<UserError> {
         Form::Mask(example) => (is_code && value.len() == example.len(), example),
         Form::Codes(codes) => (codes.contains(&value), codes.first().copied().unwrap_or_default()),
         Form::Country => (country_name(value).is_some(), "CN"),
-        Form::Eori => {
-            let has_country = value.bytes().take(2).all(|byte| byte.is_ascii_uppercase());
-            (
-                is_code && has_country && (3..=17).contains(&value.len()),
-                "DE123456789012345",
-            )
-        }
+        Form::Eori => (is_eori(value), "DE123456789012345"),
     };
     let shown: String = value.chars().take(40).collect();
     (!fits).then(|| {

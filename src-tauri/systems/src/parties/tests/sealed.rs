@@ -126,6 +126,34 @@ fn partner_gets_random_id_under_set_2_only() {
 }
 
 #[test]
+fn newer_vat_numbers_need_set_3_in_clear_and_sealed() {
+    let refused = Some("parties.identifier");
+    for (number, expected) in [
+        ("CY60012345N", [refused, refused, None]),
+        ("CZ7801233540", [refused, refused, None]),
+        ("CY10259033P", [None; 3]),
+        ("CZ8405045330", [None; 3]),
+    ] {
+        let mut profile = json!({"name": {"en": "Weber"}, "country": "CY", "roles": ["buyer"],
+            "identifiers": [{"scheme": "eu-vat", "value": number}]});
+        let clear = payload("updated", json!({"profile": profile}));
+        profile["visibility"] = json!("unlisted");
+        let opened = payload("partner-named", json!({"number": "K-7", "profile": profile}));
+        for (rules, expected) in RuleSet::ALL.into_iter().zip(expected) {
+            let violations = [
+                rules.check_payload(&clear).err(),
+                seal(&opened, &party("M"), rules, [1; 16]).err(),
+            ];
+            assert_eq!(
+                violations.map(|violation| Some(violation?.rule)),
+                [expected; 2],
+                "{number} {rules:?}"
+            );
+        }
+    }
+}
+
+#[test]
 fn sealing_refuses_to_publish_or_replace_a_name() {
     let us = party("M");
     let refusal = |profile: Value, rules| {

@@ -9,6 +9,7 @@ mod bank;
 mod container;
 mod country;
 mod digital_link;
+mod eori;
 mod epc_urn;
 mod gs1;
 mod lei;
@@ -24,6 +25,8 @@ pub use container::ContainerNumber;
 pub use country::CountryCode;
 pub(crate) use country::is_country;
 pub use digital_link::{DigitalLink, normalise};
+pub(crate) use eori::has_eori_form;
+pub use eori::is_eori;
 pub use gs1::{Gln, Gtin, Sscc, mod10_check_digit};
 pub use lei::Lei;
 pub use linters::{LINTERS, Lint};
@@ -166,7 +169,7 @@ mod tests {
         fn parsers_never_panic(text in "(AT|BE|BG|CY|CZ|EL|ES|FR|IE|IT|LT|LV|NL|RO|SE|XI|)[0-9A-Zé+*]{0,14}", any in ".{0,30}") {
             for text in [&text, &any] {
                 let _ = (EuVat::parse(text), EuVat::check_form(text), S10::parse(text), Uscc::parse(text), Lei::parse(text));
-                let _ = (Iban::parse(text), Bic::parse(text));
+                let _ = (Iban::parse(text), Bic::parse(text), is_eori(text));
                 let _ = (Gtin::parse(text), Gln::parse(text), Sscc::parse(text), UnLocode::parse(text));
                 let _ = (ContainerNumber::parse(text), CountryCode::parse(text));
                 for (_, lint) in LINTERS {

@@ -102,6 +102,15 @@ impl EuVat {
         parse_format(text).map(|_| ())
     }
 
+    /// Whether rule sets 1 and 2 take it for invalid.
+    pub(crate) fn needs_set_3(&self) -> bool {
+        self.0.starts_with("CY6")
+            || self
+                .0
+                .strip_prefix("CZ")
+                .is_some_and(vat_checks::has_czech_remainder_ten)
+    }
+
     /// The prefix.
     pub fn prefix(&self) -> &str {
         &self.0[..2]

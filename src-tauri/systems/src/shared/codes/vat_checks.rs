@@ -3,6 +3,8 @@
 //!
 //! Source: the algorithms of the national tax offices, as collected in the Commission's "VIES — VAT number structures and
 //! check algorithms" (TAXUD); verified against the published examples of se-panfilov/jsvat.
+//!
+//! The rules use these checks: a change needs a gate such as `EuVat::needs_set_3`.
 
 /// The value of the digit at `at`; 0 for other characters, which the form has excluded.
 fn digit_at(text: &str, at: usize) -> u32 {
@@ -86,7 +88,8 @@ pub(super) fn cyprus(text: &str) -> bool {
         value => value,
     });
     let letter = char::from_u32(u32::from('A') + values.sum::<u32>() % 26);
-    matches!(text.as_bytes()[0], b'0'..=b'5' | b'9') && !text.starts_with("12") && text.chars().last() == letter
+    // Numbers issued since 27 March 2023 begin with 6.
+    matches!(text.as_bytes()[0], b'0'..=b'6' | b'9') && !text.starts_with("12") && text.chars().last() == letter
 }
 
 pub(super) fn czechia(text: &str) -> bool {
@@ -101,8 +104,16 @@ pub(super) fn czechia(text: &str) -> bool {
             check == last_digit(text)
         }
         (9, _) => parse_number(&text[..2]) <= 53 && has_birth_date(text, &[0, 50]),
-        _ => parse_number(text).is_multiple_of(11) && has_birth_date(text, &[0, 20, 50, 70]),
+        _ => {
+            let is_checked = parse_number(text).is_multiple_of(11) || has_czech_remainder_ten(text);
+            is_checked && has_birth_date(text, &[0, 20, 50, 70])
+        }
     }
+}
+
+/// Whether a birth number of ten digits writes the remainder 10 as the check digit 0.
+pub(super) fn has_czech_remainder_ten(text: &str) -> bool {
+    text.len() == 10 && text.ends_with('0') && parse_number(&text[..9]) % 11 == 10
 }
 
 /// Whether digits 3 to 6 are a month, raised by one of `added`, and a day.

@@ -1,0 +1,117 @@
+//! Checks the identifiers that a user enters. Those that a profile already has pass, so that it stays editable.
+
+use crate::api::View;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result};
+use crate::query::pending::PendingView;
+use systems::parties::records::{Identifier, IdentifierScheme, Profile};
+use systems::parties::sealed::profile_of;
+use systems::shared::codes::is_eori;
+use systems::{Payload, RuleSet};
+
+/// Why a well-formed identifier cannot be entered under these rules.
+pub(crate) fn refusal(identifier: &Identifier, rules: RuleSet) -> Option<ErrorCode> {
+    match identifier.scheme {
+        IdentifierScheme::Eori if !is_eori(&identifier.value) => Some(ErrorCode::EoriCountry),
+        _ => (rules < RuleSet::Three && identifier.needs_set_3()).then_some(ErrorCode::VatTooEarly),
+    }
+}
+
+/// Checks the identifiers of a well-formed profile, except the `stored` ones.
+pub(crate) fn check_new(profile: &Profile, stored: &[Identifier], rules: RuleSet) -> Result<()> {
+    for (index, identifier) in profile.identifiers.iter().enumerate() {
+        if let Some(code) = refusal(identifier, rules).filter(|_| !stored.contains(identifier)) {
+            return Err(code
+                .at(&format!("profile.identifiers.{index}.value"))
+                .with("value", &identifier.value));
+        }
+    }
+    Ok(())
+}
+
+/// Checks the identifiers that a payload adds to our profile or a partner's.
+pub(super) fn check_payload(workspace: &Workspace, payload: &Payload) -> Result<()> {
+    let Some(profile) = profile_of(payload).filter(|profile| !profile.identifiers.is_empty()) else {
+        return Ok(());
+    };
+    let (pending, mut stored) = (PendingView::new(workspace), Vec::new());
+    for subject in payload.access_set(&workspace.party())?.subjects() {
+        if let Some(View::Party(firm) | View::Partner(firm)) = pending.view_with_outbox(&subject)? {
+            stored.extend(firm.profile.identifiers);
+        }
+    }
+    check_new(profile, &stored, workspace.node.rule_status().current)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::features::sign::sign_without_review;
+    use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, test_profile};
+    use serde_json::{Value, json};
+
+    fn profile(scheme: &str, value: &str) -> Value {
+        let mut profile = json!(test_profile());
+        profile["identifiers"] = json!([{ "scheme": scheme, "value": value }]);
+        profile
+    }
+
+    fn partner(scheme: &str, value: &str) -> Value {
+        let mut profile = profile(scheme, value);
+        profile["visibility"] = json!("unlisted");
+        json!({ "kind": "parties.partner-named.1", "body": { "number": "K1", "profile": profile } })
+    }
+
+    fn review(payload: Value) -> Value {
+        json!({ "call": "review", "payloads": [payload] })
+    }
+
+    #[test]
+    fn cypriot_vat_number_since_2023_is_accepted() {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        assert_eq!(
+            call_ok(&app, review(partner("eu-vat", "CY60012345N")))["problems"],
+            json!([])
+        );
+        assert_eq!(
+            call_error_code(&app, review(partner("eu-vat", "CY60012345M"))),
+            "parties.identifier"
+        );
+        let cypriot = serde_json::from_value(profile("eu-vat", "CY60012345N")).unwrap();
+        assert_eq!(
+            super::check_new(&cypriot, &[], systems::RuleSet::Two).unwrap_err().code,
+            "vat-too-early"
+        );
+    }
+
+    #[test]
+    fn new_eori_number_needs_a_country() {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        assert_eq!(call_error_code(&app, review(partner("eori", "QQ1"))), "eori-country");
+        assert_eq!(
+            call_ok(&app, review(partner("eori", "XI123456789000")))["problems"],
+            json!([])
+        );
+        let empty = TestFolder::new();
+        let set_up = json!({ "call": "set-up", "profile": profile("eori", "QQ1"), "passphrase": "correct horse" });
+        assert_eq!(call_error_code(&empty.open(), set_up), "eori-country");
+    }
+
+    #[test]
+    fn partner_with_a_stored_eori_number_without_a_country_opens_and_is_edited() {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        let stored = serde_json::from_value(partner("eori", "QQ1")).unwrap();
+        sign_without_review(&app.workspace().unwrap(), vec![stored]).unwrap();
+        let found = call_ok(&app, json!({ "call": "search", "text": "K1", "limit": 5 }));
+        let mut edit =
+            call_ok(&app, json!({ "call": "open", "subject": found["rows"][0]["subject"] }))["amendment"].take();
+        let profile = &mut edit["body"]["details"]["profile"];
+        assert_eq!(profile["identifiers"][0]["value"], "QQ1");
+        profile["address"] = json!("Ring 1");
+        assert_eq!(call_ok(&app, review(edit.clone()))["problems"], json!([]));
+        edit["body"]["details"]["profile"]["identifiers"][0]["value"] = json!("QQ2");
+        assert_eq!(call_error_code(&app, review(edit)), "eori-country");
+    }
+}
