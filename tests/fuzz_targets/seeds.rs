@@ -352,7 +352,7 @@ fn conformity_seeds() -> Vec<Vec<u8>> {
     let files = [
         include_str!("../../assets/rules/conformity.json"),
         "22.012345, 100.798765, 3.5\n22,112345;100,898765",
-        r#"{"type":"Feature","properties":{"Area":5},"geometry":{"type":"Polygon","coordinates":[[[1,1],[2,1],[2,2],[1,1]]]}}"#,
+        r#"{"type":"Feature","properties":{"Area":5},"geometry":{"type":"Polygon","coordinates":[[[1,1],[2,1],[2,2.000001],[1,1]]]}}"#,
     ];
     files.map(|file| file.as_bytes().to_vec()).to_vec()
 }

@@ -51,7 +51,7 @@ pub fn parse_label(text: &str) -> Option<Vec<(String, String)>> {
 #[must_use]
 pub fn rewrite_plots(text: &str) -> Vec<String> {
     use crate::features::conformity::plots;
-    let all = plots::parse(text).unwrap_or_default();
+    let all = plots::parse(text, "CN").unwrap_or_default();
     all.iter().map(|plot| plots::feature(plot, None, "CN")).collect()
 }
 

@@ -22,6 +22,10 @@ pub enum SupplierClaimKind {
 pub struct LandPlot {
     /// Its name; may be empty.
     pub name: String,
+    /// Its producer, if its file names one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub producer: Option<String>,
     /// Its area, if stated.
     pub hectares: Option<Decimal>,
     /// Longitude and latitude in millionths of a degree: one point, or a closed ring.

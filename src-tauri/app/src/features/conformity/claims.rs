@@ -166,7 +166,7 @@ fn checked_plots(claim: &PlotsClaim, locations: &str, before: Option<PlotsClaim>
         country: claim.country.clone(),
         plots: match before.filter(|_| locations.trim().is_empty()) {
             Some(before) => before.plots,
-            None => plots::parse(locations)?,
+            None => plots::parse(locations, &claim.country)?,
         },
         ..*claim
     })

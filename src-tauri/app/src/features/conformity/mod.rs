@@ -2,6 +2,7 @@
 
 pub(crate) mod claims;
 mod export;
+mod outline;
 pub(crate) mod plots;
 #[cfg(test)]
 mod tests;

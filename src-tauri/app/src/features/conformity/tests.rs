@@ -188,14 +188,14 @@ fn the_rules_can_be_replaced() {
 
 #[test]
 fn plots_are_read_exactly_or_refused() {
-    let typed = plots::parse("纬度\t经度\n22,012345\t100,798765\t3,5\n-0.500001，9.250000\n").unwrap();
+    let typed = plots::parse("纬度\t经度\n22,012345\t100,798765\t3,5\n-0.500001，9.250000\n", "CN").unwrap();
     assert_eq!(typed[0].points, [(100_798_765, 22_012_345)]);
     let second = plots::feature(&typed[1], None, "GA");
     assert!(second.contains("[9.250000,-0.500001]"), "{second}");
-    let outline = plots::parse(OUTLINE).unwrap();
+    let outline = plots::parse(OUTLINE, "CN").unwrap();
     assert_eq!(outline[0].points[2], (101_600_000, 123_457));
     assert_eq!(
-        plots::parse(&plots::feature(&outline[0], Some("A"), "CN")).unwrap(),
+        plots::parse(&plots::feature(&outline[0], None, "CN"), "CN").unwrap(),
         outline
     );
     for (text, code) in [
@@ -209,15 +209,22 @@ fn plots_are_read_exactly_or_refused() {
         (r#"{"type":"FeatureCollection","features":[]}"#, "no-plots"),
         ("22.012345, 100.798765\n".repeat(5_001).as_str(), "too-many-plots"),
     ] {
-        assert_eq!(plots::parse(text).unwrap_err().code, format!("supplier-claim.{code}"));
+        assert_eq!(
+            plots::parse(text, "CN").unwrap_err().code,
+            format!("supplier-claim.{code}")
+        );
     }
 }
 
-fn claim_plots(firm: &Machine, lot: &str, locations: &str) {
+fn plots_call(lot: &str, locations: &str) -> Value {
     let claim = json!({ "declared_by": "Mengla Forestry", "country": "CN", "from": "2026-01-01", "until": "2026-03-31",
         "deforestation_free": true, "plots": [] });
     let input = json!({ "plots": { "claim": claim, "locations": locations } });
-    firm.call(json!({ "call": "supplier-claim-save", "subject": lot, "input": input }));
+    json!({ "call": "supplier-claim-save", "subject": lot, "input": input })
+}
+
+fn claim_plots(firm: &Machine, lot: &str, locations: &str) {
+    firm.call(plots_call(lot, locations));
     firm.wait_until_sent();
 }
 
@@ -244,6 +251,125 @@ fn export(firm: &Machine, lot: &str, format: &str) -> Vec<u8> {
 fn exported_plots(firm: &Machine, lot: &str) -> usize {
     let file: Value = serde_json::from_slice(&export(firm, lot, "geojson")).unwrap();
     file["features"].as_array().unwrap().len()
+}
+
+/// A firm with a lot of sawn oak.
+fn sawmill() -> (Machine, String) {
+    let firm = solo();
+    product(&firm, "Oak", Some("440791"));
+    let oak = lot(&firm, "Oak-1", "Oak", &[]);
+    (firm, oak)
+}
+
+#[test]
+fn a_plot_keeps_its_producer_and_is_never_moved_to_another_country() {
+    let (firm, oak) = sawmill();
+    let file = |country: &str| {
+        let properties = [
+            json!(null),
+            json!({ "ProducerName": "Lesprom", "ProducerCountry": country }),
+        ];
+        let geometry = json!({ "type": "Point", "coordinates": [126.123456, 43.654321] });
+        let features =
+            properties.map(|properties| json!({ "type": "Feature", "properties": properties, "geometry": geometry }));
+        json!({ "type": "FeatureCollection", "features": features }).to_string()
+    };
+    let error = firm.app().call(plots_call(&oak, &file("RU"))).unwrap_err();
+    assert_eq!(error["code"], "supplier-claim.plot-country");
+    assert_eq!(error["values"], json!({ "plot": "2", "value": "RU", "expected": "CN" }));
+    claim_plots(&firm, &oak, &file("cn"));
+    let exported: Value = serde_json::from_slice(&export(&firm, &oak, "geojson")).unwrap();
+    assert_eq!(
+        column(&exported["features"], "/properties/ProducerName"),
+        json!(["Mengla Forestry", "Lesprom"])
+    );
+}
+
+#[test]
+fn digest_binds_producers_and_still_holds_for_a_program_that_drops_them() {
+    let mut claims = json!({ "salt": "00", "emissions": null, "packaging": null, "plots": { "declared_by": null,
+        "country": "CN", "from": "2026-01-01", "until": "2026-03-31", "deforestation_free": true,
+        "plots": [{ "name": "", "hectares": null, "points": [[1, 2]] }] } });
+    let earlier = ledger::Hash::of(&ledger::canonical::to_bytes(&claims).unwrap());
+    let sets = [Some("Lesprom"), None, Some("Other")].map(|producer| {
+        claims["plots"]["plots"][0]["producer"] = json!(producer);
+        serde_json::from_value::<crate::api::SupplierClaimSet>(claims.clone()).unwrap()
+    });
+    let published = [sets[0].digest().unwrap()];
+    assert_eq!(json!(published)[0]["sha256"], json!(earlier));
+    assert_eq!(sets.map(|set| set.has_digest_in(&published)), [true, true, false]);
+}
+
+#[test]
+fn plots_need_a_simple_outline_and_six_decimals() {
+    let (firm, oak) = sawmill();
+    // Each corner is a digit for the east and one for the north.
+    let ring = |corners: &str| {
+        let position = |corner: &str| format!("[126.00{}001,43.00{}001]", &corner[..1], &corner[1..]);
+        let positions: Vec<String> = corners.split(' ').map(position).collect();
+        format!(r#"{{"type":"Polygon","coordinates":[[{}]]}}"#, positions.join(","))
+    };
+    let points = |positions: &str| format!(r#"{{"type":"MultiPoint","coordinates":[{positions}]}}"#);
+    let (crossing, coarse) = ("supplier-claim.plot-crossing", "supplier-claim.plot-decimals");
+    let mut cases = vec![
+        (ring("00 22 20 03 00"), crossing),
+        (ring("00 11 22 00"), crossing),
+        (ring("00 20 40 30 33 00"), crossing),
+        (ring("00 40 44 20 04 00"), crossing),
+        (ring("00 20 11 22 02 11 00"), crossing),
+        (ring("00 20 20 40 44 21 04 00"), ""),
+        (ring("00 10 11 21 20 30 33 03 00"), ""),
+        (points("[126,43]"), coarse),
+        (points("[126.12345,43.12345,310.123456]"), coarse),
+        (points("[126.123456,43.123456],[126.1,43.2]"), coarse),
+        ("43.1234, 126.1234".to_owned(), coarse),
+        (points("[126.123456,43.123456],[126.12345,43.1234]"), ""),
+        (points("[126.500000,43.250000]"), ""),
+    ];
+    cases.retain(|(text, expected)| {
+        let error = firm.app().call(plots_call(&oak, text)).err().unwrap_or_default();
+        error["code"].as_str().unwrap_or_default() != *expected
+    });
+    assert!(cases.is_empty(), "{cases:#?}");
+}
+
+#[test]
+fn plots_are_required_for_the_goods_of_the_amended_annex() {
+    let (rules, _) = crate::query::conformity::rules::load(&solo().app().workspace().unwrap()).unwrap();
+    let required_from = |hs: &&str| {
+        let mut of_plots = rules.pack.rules.iter().filter(|rule| json!(rule.claim) == "plots");
+        json!(of_plots.find(|rule| rule.covers(Some(hs))).map(|rule| rule.from))
+    };
+    for (codes, from) in [
+        (
+            "410150 410411 410712 401012 401211 401699 120110 441911 470710",
+            json!(null),
+        ),
+        (
+            "020610 160250 151321 230660 290545 291570 382311 401110 401290 940360",
+            json!("2026-12-30"),
+        ),
+        ("210111 020621 151620 151800 340111", json!("2027-12-30")),
+    ] {
+        let wrong: Vec<&str> = codes.split(' ').filter(|hs| required_from(hs) != from).collect();
+        assert!(wrong.is_empty(), "{from}: {wrong:?}");
+    }
+}
+
+#[test]
+fn plots_of_an_input_count_when_another_rule_covers_it() {
+    let (firm, oak) = sawmill();
+    let mut pack = firm.call(json!({ "call": "conformity-rules" }))["pack"].take();
+    let rule = |hs: &str| json!({ "id": hs, "market": "EU", "name": { "en": hs }, "source": "", "hs": [hs], "claim": "plots" });
+    pack["rules"] = json!([rule("44"), rule("94")]);
+    firm.call(change(
+        json!({ "change": "pack", "file": encode_base64(pack.to_string().as_bytes()) }),
+    ));
+    product(&firm, "Table", Some("940360"));
+    let tables = lot(&firm, "T-1", "Table", &[&oak]);
+    assert_eq!(gaps(&firm.call(claims(&tables)), "plots"), json!([["Oak-1", false]]));
+    claim_plots(&firm, &oak, OUTLINE);
+    assert_eq!(gaps(&firm.call(claims(&tables)), "plots"), json!([]));
 }
 
 #[test]

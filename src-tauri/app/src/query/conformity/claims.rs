@@ -36,6 +36,9 @@ impl Publication for SupplierFigures {
 #[derive(PartialEq, Serialize, Deserialize)]
 pub(crate) struct ClaimDigest {
     sha256: Hash,
+    /// Of the plots' own producers. `sha256` leaves them out, because earlier programs drop them before they compare.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    producers: Option<Hash>,
 }
 
 impl Publication for ClaimDigest {
@@ -99,8 +102,22 @@ impl SupplierClaimSet {
 
     /// `None` if a text has no canonical form.
     pub(crate) fn digest(&self) -> Option<ClaimDigest> {
-        let sha256 = Hash::of(&ledger::canonical::to_bytes(self).ok()?);
-        Some(ClaimDigest { sha256 })
+        let mut rest = self.clone();
+        let plots = rest.plots.iter_mut().flat_map(|claim| &mut claim.plots);
+        let names: Vec<String> = plots.map(|plot| plot.producer.take().unwrap_or_default()).collect();
+        let producers = Hash::of(format!("{}\n{}", self.salt, names.join("\n")).as_bytes());
+        Some(ClaimDigest {
+            sha256: Hash::of(&ledger::canonical::to_bytes(&rest).ok()?),
+            producers: names.iter().any(|name| !name.is_empty()).then_some(producers),
+        })
+    }
+
+    /// Whether one of these digests is of it. An earlier program passes claims on without the producers.
+    pub(crate) fn has_digest_in(&self, published: &[ClaimDigest]) -> bool {
+        self.digest().is_some_and(|own| {
+            let mut same = published.iter().filter(|digest| digest.sha256 == own.sha256);
+            same.any(|digest| own.producers.is_none() || digest.producers == own.producers)
+        })
     }
 }
 
@@ -152,7 +169,14 @@ pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<Suppli
         let mut exemptions = choices.exemptions.iter();
         let is_exempt = exemptions.any(|one| one.rule == rule.id && one.product == product.as_str());
         if !is_exempt && rules.markets.contains(&rule.market) && rule.is_due(today) && rule.covers(hs.as_deref()) {
-            add_gaps(rule, &root, &nodes, &mut all.gaps);
+            // Inputs may have been listed earlier than what is made of them, and so by another rule.
+            let alike = rules
+                .pack
+                .rules
+                .iter()
+                .filter(|other| (&other.market, other.claim) == (&rule.market, rule.claim));
+            let covers = |hs: Option<&str>| alike.clone().any(|other| other.is_due(today) && other.covers(hs));
+            add_gaps(rule, &covers, &root, &nodes, &mut all.gaps);
         }
     }
     Ok(all)
@@ -160,15 +184,21 @@ pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<Suppli
 
 /// Plots are needed of the first goods in each chain, emissions of the goods and their precursors, and packaging of the
 /// goods alone. An input without an HS code may be a commodity, so it counts for plots.
-fn add_gaps(rule: &ConformityRule, root: &Subject, nodes: &BTreeMap<Subject, Node>, gaps: &mut Vec<SupplierClaimGap>) {
+fn add_gaps(
+    rule: &ConformityRule,
+    covers: &dyn Fn(Option<&str>) -> bool,
+    root: &Subject,
+    nodes: &BTreeMap<Subject, Node>,
+    gaps: &mut Vec<SupplierClaimGap>,
+) {
     // A product has no inputs, and plots differ from lot to lot.
     let is_asked = |kind: &SupplierClaimKind| *kind != SupplierClaimKind::Plots || type_of(root) != "product";
     let Some(kind) = rule.claim.filter(is_asked) else {
         return;
     };
     let is_relevant = |node: &Node| match kind {
-        SupplierClaimKind::Plots => node.goods.hs.is_none() || rule.covers(node.goods.hs.as_deref()),
-        SupplierClaimKind::Emissions => rule.covers(node.goods.hs.as_deref()),
+        SupplierClaimKind::Plots => node.goods.hs.is_none() || covers(node.goods.hs.as_deref()),
+        SupplierClaimKind::Emissions => covers(node.goods.hs.as_deref()),
         SupplierClaimKind::Packaging => false,
     };
     let (mut seen, mut queue) = (BTreeSet::from([root]), VecDeque::from([root]));
@@ -288,7 +318,7 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
         let Some(set) = line.details else { continue };
         let (figures, is_input) = (set.figures(), line.goods.is_input);
         let is_published = |one: &SupplierFigures| published.iter().any(|(_, known)| known == one);
-        if figures.iter().all(is_published) && (is_input || set.digest().is_some_and(|one| digests.contains(&one))) {
+        if figures.iter().all(is_published) && (is_input || set.has_digest_in(&digests)) {
             node.claims.lines.push(SupplierClaimLine {
                 goods: if is_input {
                     behind(line.goods.name, line.goods.hs)
@@ -319,16 +349,20 @@ fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut N
 
 /// The consignor and consignee of each shipment of a lot, where both have a key.
 pub(crate) fn deliveries(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<(Party, Party)>> {
-    let party = |who: &PartyRef| match who {
-        PartyRef::Party(party) => Some(*party),
-        PartyRef::Partner(partner) => workspace.state(partner)?.linked_party(),
+    let party = |who: &PartyRef| -> Result<Option<Party>> {
+        Ok(match who {
+            PartyRef::Party(party) => Some(*party),
+            PartyRef::Partner(partner) => workspace.try_state(partner)?.and_then(|state| state.linked_party()),
+        })
     };
-    let sides = |shipment: &Subject| {
-        let state = workspace.state(shipment)?;
-        let facts = state.shipment()?;
-        party(facts.consignor).zip(party(facts.consignee))
-    };
-    Ok(shipments_of(workspace, lot)?.iter().filter_map(sides).collect())
+    let mut sides = BTreeSet::new();
+    for shipment in shipments_of(workspace, lot)? {
+        let state = workspace.try_state(&shipment)?;
+        if let Some(facts) = state.as_ref().and_then(|state| state.shipment()) {
+            sides.extend(party(facts.consignor)?.zip(party(facts.consignee)?));
+        }
+    }
+    Ok(sides)
 }
 
 /// The position of a text's newest mail, and its parts by number.
