@@ -7,6 +7,7 @@ pub(crate) mod catalog;
 pub(crate) mod codes;
 pub(crate) mod conformity;
 pub(crate) mod consignment;
+pub(crate) mod corrected;
 pub(crate) mod did_web;
 pub(crate) mod disclosed;
 pub(crate) mod disclosures;

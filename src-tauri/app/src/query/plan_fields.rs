@@ -8,6 +8,7 @@ use crate::records::private::readable_fields;
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::logistics::plan::plan_of;
+use systems::shared::corrections::Corrections;
 
 /// Each field from the newest version that has it.
 #[derive(Default)]
@@ -20,8 +21,12 @@ pub(crate) struct PlanFields {
 impl PlanFields {
     pub(crate) fn read(workspace: &Workspace, records: &[DecodedRecord]) -> Result<Self> {
         let mut fields = Self::default();
+        let corrections = Corrections::among(records.iter().map(|record| &record.payload));
         for record in records {
-            match &record.payload {
+            let Some(payload) = corrections.apply(&record.stored.record.id(), &record.payload) else {
+                continue;
+            };
+            match &*payload {
                 Payload::Departed(departed) if !departed.seals.is_empty() => {
                     fields.departure_seals.clone_from(&departed.seals);
                 }

@@ -3,12 +3,12 @@
 use super::events::links::EventLinks;
 use super::origins::nearest_origins;
 use super::timeline::{self, DecodedRecord};
-use super::{disclosed, making, names, rows};
+use super::{corrected, disclosed, making, names, rows};
 use crate::api::{SharedInput, Trace, TraceEdge, TraceFirm, TraceNode};
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::records::subjects::{creating_record, parse_payload};
+use crate::records::subjects::creating_record;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use systems::shared::context::type_of;
@@ -271,7 +271,10 @@ fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<Tra
         _ => return Ok(node),
     };
     let founding = workspace.node.history(subject, 0, 1)?.pop();
-    let founding = founding.and_then(|stored| parse_payload(&stored.record));
+    let founding = Vec::from_iter(founding.map(timeline::decode).transpose()?);
+    let founding = corrected::apply(workspace, founding)?
+        .pop()
+        .map(|decoded| decoded.payload);
     let maker = making::maker(subject, founding.as_ref());
     node.firm = maker.as_ref().map(|maker| trace_firm(workspace, maker)).transpose()?;
     if let (Some(firm), Some(goods)) = (&mut node.firm, disclosed::view(workspace, subject)?) {

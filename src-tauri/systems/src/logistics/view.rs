@@ -1,10 +1,11 @@
 //! Builds the view of a shipment from its state and records.
 
 use super::plan::plan_of;
-use super::records::{CorrectionReason, ExceptionCode, Leg, Package, ShipmentPlanned};
+use super::records::{ExceptionCode, Leg, Package, ShipmentPlanned};
 use super::state::ShipmentState;
 pub use super::state::Stage;
 use crate::shared::context::{CommittedRecord, Entry};
+use crate::shared::corrections::Corrections;
 use crate::shared::goods::{EventTime, Mode, PartyRef, Place};
 use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
@@ -154,6 +155,7 @@ pub fn shipment_view(subject: &Subject, entry: &Entry, committed: &[CommittedRec
         Payload::Packed(record) if record.shipment == *subject => Some(&record.packages),
         _ => None,
     });
+    let corrections = Corrections::among(committed.iter().map(|committed| committed.payload));
     Some(ShipmentView {
         subject: subject.to_string(),
         number: subject_number(subject),
@@ -167,8 +169,8 @@ pub fn shipment_view(subject: &Subject, entry: &Entry, committed: &[CommittedRec
         tracking: plan.tracking.clone(),
         due: plan.due.map(|due| due.to_string()),
         expected: state.current_eta().map(|expected| expected.to_string()),
-        movements: movement_views(subject, committed),
-        custody: custody_chain(state, committed),
+        movements: movement_views(subject, committed, &corrections),
+        custody: custody_chain(state, committed, &corrections),
         offer: offer_view(state, committed),
         packages: packed.flatten().cloned().collect(),
         exceptions: exception_views(state, committed),
@@ -185,10 +187,17 @@ fn filing_view((filing, held): (&Subject, Option<&Hash>)) -> ShipmentFilingView 
 }
 
 /// Movements, oldest first, with corrections applied. Undone movements appear only in the history.
-fn movement_views(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<MovementView> {
+fn movement_views(
+    subject: &Subject,
+    committed: &[CommittedRecord<'_>],
+    corrections: &Corrections,
+) -> Vec<MovementView> {
     let mut found = Vec::new();
     for committed in committed {
-        let mut view = match committed.payload {
+        let Some(payload) = corrections.apply(&committed.record.id(), committed.payload) else {
+            continue;
+        };
+        let mut view = match &*payload {
             Payload::Packed(record) if record.shipment == *subject => {
                 movement_view(committed, "packed", &record.place, &record.at)
             }
@@ -204,21 +213,10 @@ fn movement_views(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<M
                 view
             }
             Payload::Delivered(record) => movement_view(committed, "delivered", &record.place, &record.at),
-            Payload::ShipmentCorrected(record) => {
-                let id = record.record.to_string();
-                if record.reason == CorrectionReason::DidNotOccur {
-                    found.retain(|view: &MovementView| view.record != id);
-                }
-                for view in found.iter_mut().filter(|view| view.record == id) {
-                    view.place = record.place.clone().unwrap_or_else(|| view.place.clone());
-                    view.at = record.at.clone().unwrap_or_else(|| view.at.clone());
-                    view.corrected = true;
-                }
-                continue;
-            }
             _ => continue,
         };
         view.author = committed.record.party().to_string();
+        view.corrected = corrections.concern(&committed.record.id());
         found.push(view);
     }
     // Reported movements come in any order.
@@ -240,7 +238,11 @@ fn movement_view(committed: &CommittedRecord<'_>, event: &str, place: &Place, at
 }
 
 /// The chain of custody, oldest first: the planner, then each acceptance, statement and delivery.
-fn custody_chain(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Vec<CustodyView> {
+fn custody_chain(
+    state: &ShipmentState,
+    committed: &[CommittedRecord<'_>],
+    corrections: &Corrections,
+) -> Vec<CustodyView> {
     let mut found: Vec<CustodyView> = Vec::new();
     for committed in committed {
         let author = PartyRef::Party(*committed.record.party());
@@ -255,7 +257,8 @@ fn custody_chain(state: &ShipmentState, committed: &[CommittedRecord<'_>]) -> Ve
             Payload::HandoverAccepted(record) => (author, record.at.clone(), record.packages, record.remark.clone()),
             Payload::CustodyStated(record) => (record.to.clone(), record.at.clone(), record.packages, None),
             Payload::Delivered(record) if found.last().is_some_and(|last| last.to != state.consignee) => {
-                (state.consignee.clone(), record.at.clone(), record.packages, None)
+                let (_, at) = corrections.place_and_time(&committed.record.id(), &record.place, &record.at);
+                (state.consignee.clone(), at, record.packages, None)
             }
             _ => continue,
         };

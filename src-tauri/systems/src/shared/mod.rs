@@ -7,6 +7,7 @@ pub(crate) mod check;
 pub mod claims;
 pub mod codes;
 pub mod context;
+pub mod corrections;
 pub(crate) mod disclosure;
 pub mod entitlement;
 pub mod facts;

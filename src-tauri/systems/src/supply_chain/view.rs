@@ -1,8 +1,9 @@
 //! Builds the views of products, lots and items from their states and records.
 
-use super::records::{CertificateReference, CorrectionReason, Hazard};
+use super::records::{CertificateReference, Hazard};
 use super::state::{GoodsStatus, first_link};
 use crate::shared::context::{CommittedRecord, Entry, Lookup};
+use crate::shared::corrections::Corrections;
 use crate::shared::goods::{EventTime, LocalText, Outcome, PartyRef, Place, Quantity, Unit};
 use crate::shared::state_parts::{subject_number, subject_owner};
 use crate::{Payload, State};
@@ -212,7 +213,7 @@ pub fn lot_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord<'
         }
         _ => return None,
     };
-    let (place, at) = corrected_place_and_time(committed, &state.founded, place, at);
+    let (place, at) = corrections_among(committed).place_and_time(&state.founded, place, at);
     Some(LotView {
         subject: subject.to_string(),
         number: subject_number(subject),
@@ -251,7 +252,7 @@ pub fn serial_view(
     let Payload::SerialMade(record) = committed.first()?.payload else {
         return None;
     };
-    let (place, at) = corrected_place_and_time(committed, &state.founded, &record.place, &record.at);
+    let (place, at) = corrections_among(committed).place_and_time(&state.founded, &record.place, &record.at);
     let code = first_link(&state.links, "gs1");
     let claims = match code.and_then(lookup).as_deref() {
         Some(State::Code(code)) => code.claimant_count(),
@@ -286,24 +287,8 @@ fn amount_view(subject: &Subject, quantity: &Quantity, committed: &CommittedReco
     }
 }
 
-/// The place and time of creation, with corrections applied.
-fn corrected_place_and_time(
-    committed: &[CommittedRecord<'_>],
-    founded: &ledger::Hash,
-    place: &Place,
-    at: &EventTime,
-) -> (Place, EventTime) {
-    let mut now = (place.clone(), at.clone());
-    for committed in committed {
-        match committed.payload {
-            Payload::GoodsCorrected(record) if record.record == *founded => {
-                now.0 = record.place.clone().unwrap_or(now.0);
-                now.1 = record.at.clone().unwrap_or(now.1);
-            }
-            _ => {}
-        }
-    }
-    now
+fn corrections_among(committed: &[CommittedRecord<'_>]) -> Corrections {
+    Corrections::among(committed.iter().map(|committed| committed.payload))
 }
 
 /// Lots made of this one, each with the amount that went into the processing it came out of.
@@ -364,30 +349,21 @@ fn recall_views(status: &GoodsStatus, committed: &[CommittedRecord<'_>]) -> Vec<
 
 /// Inspections, newest first, with corrections applied and retracted ones omitted.
 fn inspection_views(committed: &[CommittedRecord<'_>]) -> Vec<InspectionView> {
-    let corrections = || {
-        committed.iter().filter_map(|committed| match committed.payload {
-            Payload::GoodsCorrected(record) => Some(record),
-            _ => None,
-        })
-    };
+    let corrections = corrections_among(committed);
     let mut found = Vec::new();
     for committed in committed.iter().rev() {
-        let Payload::Inspected(record) = committed.payload else {
+        let id = committed.record.id();
+        let payload = corrections.apply(&id, committed.payload);
+        let Some(Payload::Inspected(record)) = payload.as_deref() else {
             continue;
         };
-        let id = committed.record.id();
-        let own = || corrections().filter(|correction| correction.record == id);
-        if own().any(|correction| correction.reason == CorrectionReason::DidNotOccur) {
-            continue;
-        }
-        let at = own().filter_map(|correction| correction.at.clone()).next_back();
         found.push(InspectionView {
             record: id.to_string(),
             outcome: record.outcome,
             inspector: record.inspector.clone(),
             author: committed.record.party().to_string(),
             certificate: record.certificate.clone(),
-            at: at.unwrap_or_else(|| record.at.clone()),
+            at: record.at.clone(),
             note: record.note.clone(),
         });
     }

@@ -8,7 +8,7 @@ use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
-use crate::query::{names, packing, timeline, views};
+use crate::query::{corrected, names, packing, timeline, views};
 use crate::records::private::read_private_field;
 use crate::records::publications;
 use crate::reference::gazetteer::known_country;
@@ -412,7 +412,7 @@ fn load_certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certi
         });
     };
     let mut revoked = Vec::new();
-    for decoded in timeline::history(workspace, goods)? {
+    for decoded in corrected::apply(workspace, timeline::history(workspace, goods)?)? {
         let record = &decoded.stored.record;
         match &decoded.payload {
             Payload::Certified(body) => {

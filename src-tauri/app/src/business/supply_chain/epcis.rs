@@ -4,8 +4,8 @@ use crate::core::convert::any_language;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::events::resolver::qualified_number;
-use crate::query::serials;
 use crate::query::timeline::DecodedRecord;
+use crate::query::{corrected, serials};
 use crate::reference::gs1::escape;
 use ledger::{Subject, SubjectParts};
 use serde_json::{Value, json};
@@ -25,10 +25,10 @@ const PACKAGES_PER_EVENT: usize = 50;
 /// Serial numbers in one event of a series.
 const SERIALS_PER_EVENT: usize = 5_000;
 
-/// Builds a capture document from the records that map to events, and validates it by parsing it back.
-pub(crate) fn capture_document(workspace: &Workspace, records: &[DecodedRecord]) -> Result<String> {
+/// Builds a capture document from the corrected records that map to events, and validates it by parsing it back.
+pub(crate) fn capture_document(workspace: &Workspace, records: Vec<DecodedRecord>) -> Result<String> {
     let mut events = Vec::new();
-    for decoded in records {
+    for decoded in &corrected::apply(workspace, records)? {
         match &decoded.payload {
             Payload::EventCaptured(foreign) => {
                 events.push(crate::records::captured::whole(workspace, &decoded.stored.record.id(), foreign)?.text);

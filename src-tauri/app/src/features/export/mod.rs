@@ -155,11 +155,11 @@ fn build_file(
         ("epcis", Some(subject), None) => {
             let subject = parse_subject(&subject)?;
             verify_subject(workspace, &subject)?;
-            let text = epcis::capture_document(workspace, &related_records(workspace, &subject)?)?;
+            let text = epcis::capture_document(workspace, related_records(workspace, &subject)?)?;
             (file_name(&subject, "epcis.json"), text.into_bytes())
         }
         ("epcis", None, Some(record)) => {
-            let text = epcis::capture_document(workspace, &[verified_record(workspace, &record)?])?;
+            let text = epcis::capture_document(workspace, vec![verified_record(workspace, &record)?])?;
             (short_file_name(&record, "epcis.json"), text.into_bytes())
         }
         ("credential", None, Some(record)) => {

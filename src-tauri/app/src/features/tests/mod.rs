@@ -1,5 +1,6 @@
 //! Tests of the home page, lists, record effects and reviews.
 
+mod corrections;
 mod details;
 mod eta;
 mod home;
