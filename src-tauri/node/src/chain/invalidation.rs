@@ -4,6 +4,7 @@ use crate::error::Result;
 use crate::store::Store;
 use ledger::{Hash, Party, Record, Subject};
 use std::collections::BTreeMap;
+use systems::shared::amendment::amended_subject;
 
 /// Identifies a run of consecutive updates by a firm to a subject: the record's turn minus the earlier updates in the
 /// outbox. The value stays the same while updates, by any firm, follow turn by turn; it changes where the author had
@@ -23,8 +24,10 @@ pub struct InvalidatedRecords<'a, T> {
     runs: BTreeMap<UpdateRun<'a>, (u64, T)>,
     /// The number of updates to each subject so far.
     update_counts: BTreeMap<&'a Subject, u64>,
+    /// The subjects with an invalidated amendment, of which each later one is a copy.
+    amended: BTreeMap<&'a Subject, T>,
     /// The record last visited, with its turns.
-    current: Option<(Hash, Vec<(UpdateRun<'a>, u64)>)>,
+    current: Option<(&'a Record, Vec<(UpdateRun<'a>, u64)>)>,
 }
 
 impl<'a, T: Clone> InvalidatedRecords<'a, T> {
@@ -36,6 +39,7 @@ impl<'a, T: Clone> InvalidatedRecords<'a, T> {
             records: BTreeMap::new(),
             runs: BTreeMap::new(),
             update_counts: BTreeMap::new(),
+            amended: BTreeMap::new(),
             current: None,
         }
     }
@@ -49,6 +53,7 @@ impl<'a, T: Clone> InvalidatedRecords<'a, T> {
             *moves += 1;
         }
         let mut why = record.refers().iter().find_map(|id| self.records.get(id)).cloned();
+        why = why.or_else(|| self.amended.get(amended_subject(record)?).cloned());
         for (run, _) in &turns {
             if let Some((from, reason)) = self.runs.get(run)
                 && why.is_none()
@@ -57,14 +62,18 @@ impl<'a, T: Clone> InvalidatedRecords<'a, T> {
                 why = Some(reason.clone());
             }
         }
-        self.current = Some((record.id(), turns));
+        self.current = Some((record, turns));
         Ok(why)
     }
 
     /// Marks the record last visited as invalid.
     pub fn invalidate_current(&mut self, why: &T) {
-        let Some((id, turns)) = self.current.take() else { return };
-        self.records.insert(id, why.clone());
+        let Some((record, turns)) = self.current.take() else {
+            return;
+        };
+        self.records.insert(record.id(), why.clone());
+        self.amended
+            .extend(amended_subject(record).map(|subject| (subject, why.clone())));
         let runs = turns.into_iter().map(|(run, turn)| (run, (turn, why.clone())));
         self.runs.extend(runs);
     }

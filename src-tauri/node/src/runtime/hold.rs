@@ -1,9 +1,10 @@
 //! Holds outbox records back from the validators until their private fields are stored (`docs/protocol.md`, section
-//! 24).
+//! 24), and an amendment until the one before it is confirmed.
 
 use crate::error::Result;
 use ledger::{Hash, Record, Subject};
 use std::collections::BTreeSet;
+use systems::shared::amendment::amended_subject;
 
 /// Decides which records may not be submitted yet.
 pub trait SubmissionGate: Send + Sync {
@@ -15,14 +16,17 @@ pub trait SubmissionGate: Send + Sync {
 pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record]) -> BTreeSet<Hash> {
     let mut held = BTreeSet::new();
     let mut written: BTreeSet<&Subject> = BTreeSet::new();
+    let mut amended = BTreeSet::new();
     for record in outbox {
+        // If a colleague's amendment took the revision of our first, validators would accept our second on top of it.
+        let follows_amendment = amended_subject(record).is_some_and(|subject| !amended.insert(subject));
         let depends = !held.is_empty() && {
             let author = Subject::party(record.party());
             let mut named = record.subjects().iter().chain(record.reads()).chain([&author]);
             named.any(|subject| written.contains(subject)) || record.refers().iter().any(|id| held.contains(id))
         };
         // After a read error the record waits for the next attempt.
-        if depends || gate.holds(record).unwrap_or(true) {
+        if depends || follows_amendment || gate.holds(record).unwrap_or(true) {
             held.insert(record.id());
             written.extend(record.subjects().iter().filter(|subject| !systems::is_sink(subject)));
         }

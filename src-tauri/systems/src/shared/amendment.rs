@@ -7,7 +7,8 @@ use super::check;
 use super::context::{AccessSet, Context, RecordMeta, Result, Rule, require, type_of};
 use super::record_body::{RecordBody, own_subject};
 use super::rules::rule;
-use ledger::{Hash, Party, Subject};
+use crate::KindId;
+use ledger::{Hash, Party, Record, Subject};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
 
@@ -120,6 +121,17 @@ impl<T: Amendable> Amendment<T> {
         )?;
         Ok(state)
     }
+}
+
+/// The product, partner or shipment that a record amends, if it is an amendment.
+#[must_use]
+pub fn amended_subject(record: &Record) -> Option<&Subject> {
+    let kinds = [KindId::ProductAmended, KindId::PartnerAmended, KindId::ShipmentAmended];
+    kinds.iter().find(|kind| kind.text() == record.kind().as_str())?;
+    record
+        .subjects()
+        .iter()
+        .find(|subject| matches!(type_of(subject), "product" | "partner" | "shipment"))
 }
 
 fn next_revision(version: Option<Version>) -> u32 {
