@@ -473,7 +473,11 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             to_json(page::network_page(&*workspace()?)?)
         }
         Call::BringLook { folder } => to_json(migrate::preview(&*workspace()?, &folder)?),
-        Call::Bring { folder, subjects } => to_json(migrate::migrate(&*workspace()?, &folder, &subjects)?),
+        Call::Bring {
+            folder,
+            subjects,
+            passphrase,
+        } => to_json(migrate::migrate(&*workspace()?, &folder, &subjects, passphrase)?),
         Call::Desks {} => to_json(direct_exchange::exchange_page(&*workspace()?)?),
         Call::DeskListen { port, address } => update_direct_exchange(app, |workspace| {
             direct_exchange::listen(workspace, port, address.as_deref())

@@ -3,7 +3,7 @@
 use super::client::Client;
 use super::governance::list_field;
 use super::{CliContext, print_json};
-use crate::output::outln;
+use crate::output::{errln, outln};
 use app::{ErrorCode, Result, UserError};
 use clap::Args;
 use serde_json::{Value, json};
@@ -17,6 +17,9 @@ pub(super) struct MigrateArgs {
     /// Folder of the old ledger; it must not be in use.
     #[arg(long, value_name = "DIR")]
     from: PathBuf,
+    /// File with the old ledger's passphrase, which opens its lists of serial numbers.
+    #[arg(long, value_name = "FILE")]
+    from_passphrase_file: Option<PathBuf>,
     /// Only list what exists and what can be migrated.
     #[arg(long)]
     list: bool,
@@ -40,7 +43,11 @@ pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8> {
     }
     let subjects = args.subject.iter().map(|text| matching_subjects(&page, text));
     let subjects = subjects.collect::<Result<Vec<_>, _>>()?.concat();
-    let done = client.call(json!({ "call": "bring", "folder": from, "subjects": subjects }))?;
+    let mut request = json!({ "call": "bring", "folder": from, "subjects": subjects });
+    if let Some(path) = &args.from_passphrase_file {
+        request["passphrase"] = json!(app::core::files::read_text(path)?.trim_end_matches(['\r', '\n']));
+    }
+    let done = client.call(request)?;
     let refused = done["refused"].as_array().map_or(&[][..], Vec::as_slice);
     if args.json {
         print_json(&done)?;
@@ -83,5 +90,12 @@ fn print_page(context: &CliContext, page: &Value) {
             _ => "terminal.bring-gone",
         };
         outln!("  {}  {}", text_at(line, "/row/number"), context.translate(state, &[]));
+        let labels = match text_at(line, "/labels") {
+            "locked" => "terminal.bring-labels-locked",
+            "missing" => "bring.labels.missing",
+            "stay" => "bring.labels.stay",
+            _ => continue,
+        };
+        errln!("    {}", context.translate(labels, &[]));
     }
 }

@@ -784,6 +784,9 @@ pub enum Call {
         folder: String,
         /// Subjects of the source ledger; empty: all eligible ones.
         subjects: Vec<String>,
+        /// The source ledger's passphrase, which opens its lists of serial numbers.
+        #[ts(optional)]
+        passphrase: Option<String>,
     },
     /// The direct exchange page: contacts, pending records and conflicts. → [`DirectExchangeOverview`]
     Desks {},

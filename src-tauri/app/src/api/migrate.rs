@@ -27,6 +27,11 @@ pub struct MigrationLine {
     pub amount: Option<Quantity>,
     /// Numbers of the subjects that migrate with it.
     pub along: Vec<String>,
+    /// What its labels need: `missing` (migrate it again), `locked` (migrate it with the source ledger's passphrase) or
+    /// `stay` (only the source ledger answers for them).
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub labels: Option<String>,
 }
 
 /// The result of a migration.

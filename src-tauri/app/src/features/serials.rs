@@ -7,6 +7,7 @@ use crate::api::{SerialCheck, SerialSource, SerialsPage, SeriesLine, SignResult}
 use crate::core::convert::{decode_base64, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
+use crate::query::former_labels;
 use crate::query::label_address::{self, Address};
 use crate::query::serial_list as proofs;
 use crate::query::serials::{self, CODE_ALPHABET, CodeSecret, Made};
@@ -14,7 +15,7 @@ use crate::query::shipped_serials;
 use crate::records::compose::PrivateValues;
 use crate::records::details::DetailsReader;
 use crate::reference::serial_ranges::range_from;
-use ledger::Subject;
+use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::HashSet;
 use systems::shared::context::type_of;
@@ -78,7 +79,15 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
     let in_series: u64 = page.series.iter().map(|line| u64::from(line.count)).sum();
     page.serials = saturating_u32(in_series + state.items);
     page.can_issue = is_ours && workspace.node.rule_status().current >= RuleSet::Two;
-    let free = state.units().map(|units| units.saturating_sub(state.serials()));
+    let gone = match former_labels::read(workspace, &goods) {
+        Err(error) if error.code == ErrorCode::DetailsNotHere => None,
+        past => Some(past?.units_gone),
+    };
+    let taken = gone.map(|gone| u64::from(page.serials).saturating_sub(gone).max(state.serials()));
+    let free = state
+        .units()
+        .zip(taken)
+        .map(|(units, taken)| units.saturating_sub(taken));
     page.free = free.filter(|_| is_ours).map(saturating_u32);
     page.next = is_draft.then(|| next_serial(workspace, &goods)).transpose()?;
     Ok(page)
@@ -86,12 +95,19 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
 
 /// The number after all that have the prefix of the lot's last range, or else of the product's newest.
 fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
-    let product = serials::product_of(workspace, lot)?;
-    let lots = product
-        .map(|product| serials::lots_of(workspace, &product))
-        .transpose()?;
+    let Some(product) = serials::product_of(workspace, lot)? else {
+        return Ok(FIRST_SERIAL.to_owned());
+    };
     let mut ends = Vec::new();
-    for other in lots.into_iter().flatten().filter(|other| other.owner() == lot.owner()) {
+    for (first, count) in former_labels::read(workspace, &product)?
+        .serials
+        .into_values()
+        .flatten()
+    {
+        ends.extend(range_from(&first).map(|range| ((false, Time::MIN), range.first + u64::from(count), range)));
+    }
+    let lots = serials::lots_of(workspace, &product)?;
+    for other in lots.into_iter().filter(|other| other.owner() == lot.owner()) {
         let state = lot_state(workspace, &other)?;
         let mut runs: Vec<(Option<SerialRange>, u32)> = Vec::new();
         runs.extend(

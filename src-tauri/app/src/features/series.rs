@@ -72,15 +72,20 @@ pub(crate) fn issue_list(workspace: &Workspace, lot: &Subject, list: Vec<String>
     add_series(workspace, lot, &list, false)
 }
 
+/// Serial numbers as a series of a lot, with the text of their list unless they are a range.
+pub(super) fn series_of(lot: &Subject, list: &[String]) -> Result<(SerialSeries, Option<String>)> {
+    let (count, range) = (check_count(list.len())?, range_of(list));
+    let text = range.is_none().then(|| list.join("\n") + "\n");
+    let root = text.clone().map(|text| SerialList::new(lot, text).root());
+    Ok((SerialSeries { count, range, root }, text))
+}
+
 pub(super) fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], dry_run: bool) -> Result<SeriesLine> {
     let issuing = workspace.extension::<Issuing>();
     let _guard = issuing.0.lock();
-    let count = check_count(list.len())?;
+    check_count(list.len())?;
     check_serials(workspace, lot, list)?;
-    let range = range_of(list);
-    let text = range.is_none().then(|| list.join("\n") + "\n");
-    let root = text.clone().map(|text| SerialList::new(lot, text).root());
-    let series = SerialSeries { count, range, root };
+    let (series, text) = series_of(lot, list)?;
     let payload = Payload::SeriesMade(SeriesMade {
         lot: lot.clone(),
         series: series.clone(),
@@ -89,7 +94,7 @@ pub(super) fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], 
     if let Some(problem) = problems.into_iter().next() {
         return Err(problem);
     }
-    let signed = match root.zip(text) {
+    let signed = match series.root.zip(text) {
         _ if dry_run => None,
         Some((root, text)) => Some(sign_with_list(workspace, lot, payload, &root, &text)?),
         None => Some(review::sign_changes(workspace, vec![(payload, PrivateValues::new())])?),
@@ -100,7 +105,8 @@ pub(super) fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], 
     Ok(line)
 }
 
-fn sign_with_list(
+/// Signs the record of a series, and attaches its list to the lot.
+pub(super) fn sign_with_list(
     workspace: &Workspace,
     lot: &Subject,
     series: Payload,

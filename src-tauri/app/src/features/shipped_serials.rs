@@ -32,7 +32,7 @@ fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Sub
     for (lot, amount) in millionths {
         if lot.owner() == Some(workspace.party())
             && let Some(State::Lot(state)) = workspace.pending_state(&lot)?.as_deref()
-            && state.series.as_ref().is_some_and(|series| series.count > 0)
+            && !serials::series(workspace, &lot)?.is_empty()
         {
             lots.insert(lot, state.units().map(|_| saturating_u32(amount / 1_000_000)));
         }

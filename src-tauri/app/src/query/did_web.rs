@@ -1,11 +1,13 @@
 //! The `did:web` document with which a firm's domain vouches for its party, network and keys.
 
+use super::former_labels::FormerNames;
 use crate::core::keys;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
+use crate::records::details;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use ledger::{Kind, PublicKey};
+use ledger::{Kind, PublicKey, Subject};
 use serde_json::{Value, json};
 use systems::KindId;
 
@@ -23,6 +25,11 @@ pub(crate) fn key_id(did: &str, key: &PublicKey) -> String {
 /// The id of the same key as a `JsonWebKey`: the `kid` of a JOSE header.
 pub(crate) fn jose_key_id(did: &str, key: &PublicKey) -> String {
     format!("{}-jwk", key_id(did, key))
+}
+
+/// The name by which a passport looks for its firm and network in the document.
+pub(crate) fn firm_name(workspace: &Workspace) -> String {
+    format!("urn:sealroad:{}:{}", workspace.node.network(), workspace.party())
 }
 
 /// The document of [`did_web`]. It lists the keys that may now publish details of our goods.
@@ -44,6 +51,11 @@ pub(crate) fn did_document(workspace: &Workspace, base_url: &str) -> Result<Valu
         ]);
     }
     let ids: Vec<&Value> = methods.iter().map(|method| &method["id"]).collect();
+    let former: FormerNames = details::read(workspace, &Subject::party(&party))?.unwrap_or_default();
+    let names: Vec<String> = [party.to_string(), firm_name(workspace)]
+        .into_iter()
+        .chain(former.0)
+        .collect();
     Ok(json!({
         "@context": [
             "https://www.w3.org/ns/did/v1",
@@ -51,7 +63,7 @@ pub(crate) fn did_document(workspace: &Workspace, base_url: &str) -> Result<Valu
             "https://w3id.org/security/jwk/v1",
         ],
         "id": did,
-        "alsoKnownAs": [party, format!("urn:sealroad:{}:{party}", workspace.node.network())],
+        "alsoKnownAs": names,
         "verificationMethod": methods,
         "assertionMethod": ids,
     }))

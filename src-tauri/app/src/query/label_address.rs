@@ -3,16 +3,18 @@
 //! Goods whose GTIN and lot number allow it have a GS1 Digital Link; all others a path of our own. Every directory of an
 //! address is a safe file name, so a static site can hold it.
 
-use super::serials;
+use super::{former_labels, serials, timeline};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::records::details::{self, Change, Details};
 use crate::reference::gs1::{self, Label, escape};
 use ledger::{Subject, ids};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::shared::amendment::amended_subject;
 use systems::shared::annotation::Annotation;
 use systems::shared::context::type_of;
-use systems::{Payload, State};
+use systems::{KindId, Payload, State};
 
 /// Maximum length of a base URL, which keeps codes small enough to print.
 const MAX_BASE_LENGTH: usize = 100;
@@ -148,7 +150,7 @@ impl Address {
     }
 
     /// The directory of our own form, which labels have that were printed before the product had a GTIN.
-    pub(crate) fn own_directory(&self) -> String {
+    fn own_directory(&self) -> String {
         let number = escape(&self.number).replace('_', "%5F").replace('.', "%2E");
         let number = number.replace('~', "%7E").replace('%', "_");
         let kind = if self.is_lot() { "l" } else { "p" };
@@ -158,6 +160,29 @@ impl Address {
     /// The directory of the page, such as `01/GTIN/10/LOT` or `l/3f9a1c-2026_2F11`.
     pub(crate) fn directory(&self) -> String {
         self.gs1_directory().unwrap_or_else(|| self.own_directory())
+    }
+
+    /// Every directory that a label of these goods may name: with each GTIN that the product has had and without, here
+    /// and on an old ledger.
+    pub(crate) fn all_directories(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
+        let mut all = BTreeSet::from([self.directory(), self.own_directory()]);
+        for goods in former_subjects(workspace, &self.goods)? {
+            all.insert(Self { goods, ..self.clone() }.own_directory());
+        }
+        for gtin in all_gtins(workspace, &self.goods)? {
+            // The address of a GTIN alone belongs to the product of ours that has it now.
+            let is_ours = |product: &Subject| product.owner() == self.goods.owner();
+            if self.is_lot() || !products_with(workspace, &gtin)?.iter().any(is_ours) {
+                all.extend(
+                    Self {
+                        gtin: Some(gtin),
+                        ..self.clone()
+                    }
+                    .gs1_directory(),
+                );
+            }
+        }
+        Ok(all)
     }
 
     /// What follows the base URL and a slash. A serial number is `/21/SERIAL` where GS1 and file systems allow it, and
@@ -186,6 +211,46 @@ fn gtin(workspace: &Workspace, product: &Subject) -> Result<Option<String>> {
         Some(State::Product(product)) => product.gtin.clone(),
         _ => None,
     })
+}
+
+/// Every GTIN that a product, or a lot's product, has had.
+pub(crate) fn all_gtins(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<String>> {
+    let product = serials::product_of(workspace, goods)?.unwrap_or_else(|| goods.clone());
+    let mut all = former_labels::read(workspace, &product)?.gtins;
+    all.extend(gtin(workspace, &product)?);
+    for version in timeline::history_of_kinds(workspace, &product, &[KindId::ProductDefined, KindId::ProductAmended])? {
+        let typed = version.payload.product().and_then(|details| details.gtin.as_ref());
+        all.extend(typed.map(|gtin| format!("{gtin:0>14}")));
+    }
+    Ok(all)
+}
+
+/// The subjects that migrated goods had on old ledgers.
+fn former_subjects(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
+    let (owners, number) = (
+        former_labels::owners(workspace, goods)?,
+        ids::decode(serials::local_part(goods)),
+    );
+    Ok(owners
+        .iter()
+        .filter_map(|owner| Subject::owned(type_of(goods), owner, &number).ok())
+        .collect())
+}
+
+/// Our products that were amended while they had a GTIN, or to give it up, the latest first.
+fn former_claimants(workspace: &Workspace, gtin: &str) -> Result<Vec<Subject>> {
+    let Ok(code) = format!("gs1:01/{gtin}").parse::<Subject>() else {
+        return Ok(Vec::new());
+    };
+    let amendments = workspace.node.history_of_kinds(&code, &[KindId::ProductAmended])?;
+    let products = amendments
+        .iter()
+        .rev()
+        .filter_map(|stored| amended_subject(&stored.record));
+    Ok(products
+        .filter(|product| product.owner() == Some(workspace.party()))
+        .cloned()
+        .collect())
 }
 
 /// What a label says, in either form.
@@ -251,16 +316,27 @@ impl LabelData {
         };
         let claimants = self.gtin.as_ref().map(|gtin| products_with(workspace, gtin));
         let claimants = claimants.transpose()?.unwrap_or_default();
-        for goods in candidates {
+        for goods in &candidates {
             let is_it = match &self.mark {
-                Some(wanted) => mark(&goods) == *wanted,
-                // A product keeps its claim to a GTIN that it no longer has.
+                Some(wanted) => mark(goods) == *wanted,
                 None => {
-                    Address::of(workspace, &goods)?.gtin == self.gtin
-                        || serials::product_of(workspace, &goods)?.is_some_and(|product| claimants.contains(&product))
+                    Address::of(workspace, goods)?.gtin == self.gtin
+                        || serials::product_of(workspace, goods)?.is_some_and(|product| claimants.contains(&product))
                 }
             };
             if is_it {
+                return Ok(Some(goods.clone()));
+            }
+        }
+        // The label may be older than a migration or a change of the GTIN.
+        for goods in candidates {
+            let was_it = match &self.gtin {
+                Some(gtin) => all_gtins(workspace, &goods)?.contains(gtin),
+                None => former_subjects(workspace, &goods)?
+                    .iter()
+                    .any(|former| Some(mark(former)) == self.mark),
+            };
+            if was_it {
                 return Ok(Some(goods));
             }
         }
@@ -268,7 +344,7 @@ impl LabelData {
     }
 
     fn find_by_gtin(&self, workspace: &Workspace, gtin: &str) -> Result<Option<Subject>> {
-        for product in products_with(workspace, gtin)? {
+        for product in [products_with(workspace, gtin)?, former_claimants(workspace, gtin)?].concat() {
             let Some(serial) = &self.serial else {
                 return Ok(Some(product));
             };

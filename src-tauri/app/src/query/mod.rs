@@ -14,6 +14,7 @@ pub(crate) mod disclosures;
 pub(crate) mod eta;
 pub(crate) mod events;
 pub(crate) mod evidence;
+pub(crate) mod former_labels;
 pub(crate) mod impact;
 pub(crate) mod label_address;
 pub(crate) mod labels;

@@ -1,6 +1,7 @@
 //! Reads the serial numbers of lots (protocol section 35). A *unit* is a lot and a serial number, whether that is part
 //! of a series or an item of its own.
 
+use super::former_labels;
 use super::serial_list::SerialList;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
@@ -8,6 +9,7 @@ use crate::records::details::{Details, DetailsReader};
 use crate::records::documents;
 use crate::records::private::read_private_field;
 use crate::reference::gs1::escape;
+use crate::reference::serial_ranges::range_from;
 use ledger::{Hash, Subject};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -16,7 +18,7 @@ use std::sync::Arc;
 use systems::projection::AttestedSeries;
 use systems::shared::annotation::Annotation;
 use systems::shared::context::type_of;
-use systems::supply_chain::records::{MAX_SERIALS, SerialSeries};
+use systems::supply_chain::records::{MAX_SERIALS, SerialRange, SerialSeries};
 use systems::{KindId, Payload, State};
 
 /// Crockford's base 32, which has no I, L, O or U to misread.
@@ -27,17 +29,20 @@ const CODE_LENGTH: usize = 8;
 /// The series of a lot that are not withdrawn, oldest first, our unconfirmed ones included.
 pub(crate) fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries>> {
     if let Some(goods) = workspace.node.disclosed_goods(lot)? {
-        return Ok(goods.facts.map(|facts| facts.series).unwrap_or_default());
+        return Ok(goods
+            .facts
+            .map(|facts| former_labels::attested_series(&facts))
+            .unwrap_or_default());
     }
+    let mut found = former_labels::series(workspace, lot)?;
     let has_series = |state: &State| matches!(state, State::Lot(lot) if lot.series.is_some());
     if !workspace.pending_state(lot)?.is_some_and(|state| has_series(&state)) {
-        return Ok(Vec::new());
+        return Ok(found);
     }
     let kinds = [KindId::SeriesMade, KindId::GoodsCorrected];
     let confirmed = workspace.node.history_of_kinds(lot, &kinds)?;
     let mut pending = workspace.node.outbox()?;
     pending.retain(|record| record.subjects().contains(lot));
-    let mut found: Vec<AttestedSeries> = Vec::new();
     for record in confirmed.into_iter().map(|stored| stored.record).chain(pending) {
         match Payload::parse(record.kind(), record.body_json())? {
             Payload::SeriesMade(made) if found.iter().all(|known| known.record != record.id()) => {
@@ -268,15 +273,35 @@ pub(crate) fn item_numbers(workspace: &Workspace, lot: &Subject) -> Result<Vec<S
     Ok(found)
 }
 
-/// One of these serial numbers that a lot of the product has already, with that lot. Lists that are not on this computer
-/// are not compared.
+/// The first of these serial numbers in a range.
+fn first_in_range(range: &SerialRange, count: u32, new: &HashSet<&str>) -> Option<String> {
+    if count as usize > new.len() {
+        let first = new.iter().filter_map(|serial| range.position(serial, count)).min();
+        return first.map(|position| range.serial(position));
+    }
+    (0..count)
+        .map(|position| range.serial(position))
+        .find(|serial| new.contains(serial.as_str()))
+}
+
+/// One of these serial numbers that a lot of the product has already, with its number. Lists that are not on this
+/// computer are not compared.
 fn first_taken(
     workspace: &Workspace,
     product: &Subject,
     new: &HashSet<&str>,
     with_items: bool,
-) -> Result<Option<(String, Subject)>> {
+) -> Result<Option<(String, String)>> {
     let is_new = |serial: &String| new.contains(serial.as_str());
+    for (lot, runs) in former_labels::read(workspace, product)?.serials {
+        let taken = runs.into_iter().find_map(|(first, count)| match range_from(&first) {
+            Some(range) => first_in_range(&range, count, new),
+            None => Some(first).filter(is_new),
+        });
+        if let Some(serial) = taken {
+            return Ok(Some((serial, lot)));
+        }
+    }
     for lot in lots_of(workspace, product)? {
         if lot.owner() != Some(workspace.party()) {
             continue;
@@ -286,11 +311,7 @@ fn first_taken(
         for SerialSeries { count, range, root } in series(workspace, &lot)?.into_iter().map(|one| one.series) {
             taken = match (range, root) {
                 _ if taken.is_some() => break,
-                (Some(range), _) if count as usize > new.len() => {
-                    let first = new.iter().filter_map(|serial| range.position(serial, count)).min();
-                    first.map(|position| range.serial(position))
-                }
-                (Some(range), _) => (0..count).map(|position| range.serial(position)).find(is_new),
+                (Some(range), _) => first_in_range(&range, count, new),
                 (None, Some(root)) => list(workspace, &lot, &root)?
                     .and_then(|list| list.serials().find(|serial| new.contains(*serial)).map(str::to_owned)),
                 (None, None) => None,
@@ -298,7 +319,7 @@ fn first_taken(
         }
         let is_void = || matches!(workspace.state(&lot).as_deref(), Some(State::Lot(lot)) if lot.void);
         if let Some(serial) = taken.filter(|_| !is_void()) {
-            return Ok(Some((serial, lot)));
+            return Ok(Some((serial, ledger::ids::decode(local_part(&lot)))));
         }
     }
     Ok(None)
@@ -315,7 +336,7 @@ pub(crate) fn require_unused(
         return Ok(());
     };
     let error = ErrorCode::SerialsTaken.at("serial").with("value", serial);
-    Err(error.with("lot", ledger::ids::decode(local_part(&lot))))
+    Err(error.with("lot", lot))
 }
 
 /// Notes that labels of a product or lot have been made, so that its address is in strangers' hands.

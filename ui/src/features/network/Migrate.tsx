@@ -1,7 +1,7 @@
 // Migrates products and lots from a company's solo ledger to an alliance: choose the folder, select the goods, see the
 // result.
 
-import { Button, Checkbox, TextInput } from "@mantine/core";
+import { Button, Checkbox, PasswordInput, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { MigrationLine, MigrationPreview, MigrationResult } from "../../api/generated";
@@ -23,6 +23,9 @@ import { routeUrl } from "../../shared/route";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { NetworkTable } from "./NetworkTable";
 
+/** Goods that are here already can be migrated again for their labels. */
+const isReady = ({ state, labels }: MigrationLine) => state === "ready" || (state === "here" && labels !== undefined);
+
 interface MigrationRowProps {
   line: MigrationLine;
   chosen: boolean;
@@ -32,7 +35,7 @@ interface MigrationRowProps {
 function MigrationRow({ line, chosen, choose }: MigrationRowProps) {
   const { t, f } = useLocale();
   const { row, along } = line;
-  const ready = line.state === "ready";
+  const ready = isReady(line);
   return (
     <tr data-testid={`bring-${row.number}`}>
       <td>
@@ -51,6 +54,7 @@ function MigrationRow({ line, chosen, choose }: MigrationRowProps) {
       <td className="sr-right">{ready && line.amount && f.quantity(line.amount)}</td>
       <td>
         {t(`bring.state.${line.state}`)}
+        {line.labels && <Subline>{t(`bring.labels.${line.labels}`)}</Subline>}
         {along.length > 0 && <Subline>{t("bring.along", { numbers: along.join(", ") })}</Subline>}
       </td>
     </tr>
@@ -67,7 +71,7 @@ function GoodsSelection({
   onMigrate(subjects: string[]): void;
 }) {
   const { t } = useLocale();
-  const ready = page.lines.filter((line) => line.state === "ready").map((line) => line.row.subject);
+  const ready = page.lines.filter(isReady).map((line) => line.row.subject);
   const [excluded, setExcluded] = useState<ReadonlySet<string>>(new Set());
   const chosen = ready.filter((subject) => !excluded.has(subject));
   const choose = (subjects: string[], include: boolean) => {
@@ -145,6 +149,7 @@ function MigrationSummary(props: { result: MigrationResult }) {
 function MigrationSteps() {
   const { t } = useLocale();
   const [folder, setFolder] = useState("");
+  const [passphrase, setPassphrase] = useState("");
   const [page, setPage] = useState<MigrationPreview | null>(null);
   const preview = useCallMutation<"bring-look">(setPage);
   const migrate = useCallMutation<"bring">((done) => setPage(done.page));
@@ -180,11 +185,22 @@ function MigrationSteps() {
       {preview.isError && !refused && <ErrorBanner error={preview.error} />}
       <ErrorBanner error={migrate.error} />
       {migrate.data && <MigrationSummary result={migrate.data} />}
+      {page?.lines.some((line) => line.labels === "locked") && (
+        <PasswordInput
+          label={t("bring.passphrase")}
+          value={passphrase}
+          onChange={(e) => setPassphrase(e.currentTarget.value)}
+          maw={420}
+          my="md"
+        />
+      )}
       {page && (
         <GoodsSelection
           page={page}
           busy={migrate.isPending}
-          onMigrate={(subjects) => migrate.mutate({ call: "bring", folder: folder.trim(), subjects })}
+          onMigrate={(subjects) =>
+            migrate.mutate({ call: "bring", folder: folder.trim(), subjects, ...(passphrase && { passphrase }) })
+          }
         />
       )}
     </>

@@ -60,7 +60,9 @@ export async function findUnit(goods: VerifiedGoods, serial: string, data: PageD
   if (goods.item !== null) return isItem(goods, serial) ? goods : null;
   const lot = textAt(goods.lot, "subject");
   const id = toHex(hash(utf8(`${lot}\n${serial}`)));
-  const all = listAt(goods.lot, "series").map((one) => valueAt(one, "series"));
+  const all = [...goods.published("former-series"), ...listAt(goods.lot, "series")].map((one) =>
+    valueAt(one, "series"),
+  );
   if (all.some((series) => isInRange(series, serial) || data.proofs?.some((proof) => isInList(series, id, proof))))
     return goods;
   const fetched = async (series: Json) => {

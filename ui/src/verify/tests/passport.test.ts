@@ -7,7 +7,7 @@ import { answerLabel, readAddress } from "../passport/answer";
 import type { PageData } from "../passport/data";
 import { linkTarget } from "../passport/details-view";
 import { VerifiedGoods } from "../passport/goods";
-import { isInRange } from "../passport/serials";
+import { findUnit, isInRange } from "../passport/serials";
 import { confirmingDomain } from "../passport/trust";
 
 const readFile = (name: string) => readFileSync(new URL(`files/${name}`, import.meta.url), "utf8");
@@ -24,6 +24,17 @@ test("a range has only the serial numbers as they are printed", () => {
   const series = object({ count: 500, range: object({ prefix: "SN", first: 1, digits: 4 }) });
   const serials = ["SN0001", "SN0500", "SN0000", "SN0501", "SN1", "SN00001", "XX0001", "SN1e02"];
   expect(serials.filter((serial) => isInRange(series, serial))).toEqual(["SN0001", "SN0500"]);
+});
+
+test("a series of the old ledger proves its serial numbers", async () => {
+  const series = object({ count: 10, range: object({ prefix: "SN", first: 1, digits: 2 }) });
+  const publications = [object({ topic: "former-series/7", value: object({ series }) })];
+  const goods = Object.assign(VerifiedGoods.verify(evidence) as VerifiedGoods, {
+    item: null,
+    lot: object({ publications }),
+  });
+  expect(await findUnit(goods, "SN10", {}, async () => null)).toBe(goods);
+  expect(await findUnit(goods, "SN11", {}, async () => null)).toBeNull();
 });
 
 test("evidence proves nothing for another lot or serial number, or once altered", async () => {

@@ -1,6 +1,9 @@
 //! Migrates products and lots from a solo ledger to an alliance by signing them again, each record with its provenance.
 //! Existing subjects are skipped, so an interrupted migration can be rerun.
 
+#[cfg(test)]
+mod label_tests;
+mod labels;
 mod rewrite;
 mod source;
 #[cfg(test)]
@@ -36,7 +39,7 @@ fn require_alliance(workspace: &Workspace) -> Result<()> {
 /// Lists what can be migrated from the ledger in `folder`.
 pub(crate) fn preview(workspace: &Workspace, folder: &str) -> Result<MigrationPreview> {
     require_alliance(workspace)?;
-    build_preview(workspace, &SourceLedger::open(folder)?)
+    build_preview(workspace, &SourceLedger::open(folder, None)?)
 }
 
 fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<MigrationPreview> {
@@ -62,6 +65,7 @@ fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<Migrati
         lines.push(MigrationLine {
             row: row.clone(),
             state: skip_reason.unwrap_or("ready").to_owned(),
+            labels: labels::state(workspace, source, &old, skip_reason)?.map(str::to_owned),
             amount: amount.map(|(lot, amount)| Quantity::from_millionths(*amount, lot.unit)),
             along: others
                 .map(|other| match source.partners.get(other) {
@@ -72,7 +76,7 @@ fn build_preview(workspace: &Workspace, source: &SourceLedger) -> Result<Migrati
         });
     }
     Ok(MigrationPreview {
-        network: source.node.genesis().name().to_owned(),
+        network: source.ledger.node.genesis().name().to_owned(),
         lines,
     })
 }
@@ -86,12 +90,17 @@ fn is_migrated(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> R
 }
 
 /// Migrates the chosen products and lots with their dependencies, or all eligible ones if none are chosen.
-pub(crate) fn migrate(workspace: &Workspace, folder: &str, subjects: &[String]) -> Result<MigrationResult> {
+pub(crate) fn migrate(
+    workspace: &Workspace,
+    folder: &str,
+    subjects: &[String],
+    passphrase: Option<String>,
+) -> Result<MigrationResult> {
     require_alliance(workspace)?;
     if workspace.is_locked() {
         return Err(UserError::new(ErrorCode::Locked));
     }
-    let source = SourceLedger::open(folder)?;
+    let source = SourceLedger::open(folder, passphrase)?;
     let all = source.rows.iter().map(|row| &row.subject);
     let chosen: Vec<&String> = if subjects.is_empty() {
         all.collect()
@@ -107,9 +116,10 @@ pub(crate) fn migrate(workspace: &Workspace, folder: &str, subjects: &[String]) 
         let records = sign_batch(workspace, &source, &blob_store, creations, &mut refused)?;
         done.extend(submit_batch(workspace, records, &mut refused)?);
     }
+    let for_labels = labels::carry_over(workspace, &source, &mut refused)?;
     workspace.node.wait_for_views();
     Ok(MigrationResult {
-        records: saturating_u32(done.len() as u64),
+        records: saturating_u32((done.len() + for_labels) as u64),
         refused,
         page: build_preview(workspace, &source)?,
     })
@@ -140,7 +150,7 @@ fn sign_batch(
         if !missing {
             continue;
         }
-        let evidence = match evidence::build(&source.node, about, Vec::new()) {
+        let evidence = match evidence::build(&source.ledger.node, about, Vec::new()) {
             Ok(evidence) => evidence,
             Err(why) => {
                 refused.push(migration_refusal(about, why));
@@ -149,7 +159,7 @@ fn sign_batch(
         };
         let provenance = Provenance {
             evidence: blob_store.put(&evidence)?,
-            network: source.node.network(),
+            network: source.ledger.node.network(),
             record: creation.stored.record.id(),
             time: creation.stored.time,
         };

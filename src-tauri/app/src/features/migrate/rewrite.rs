@@ -48,11 +48,13 @@ fn current_details(source: &SourceLedger, original: &Payload) -> Result<Option<P
         _ => None,
     };
     let entry = subject
-        .map(|subject| source.node.entry(&subject))
+        .map(|subject| source.ledger.node.entry(&subject))
         .transpose()?
         .flatten();
     let version = entry.and_then(|entry| entry.state.version());
-    let stored = version.map(|version| source.node.record(&version.record)).transpose()?;
+    let stored = version
+        .map(|version| source.ledger.node.record(&version.record))
+        .transpose()?;
     Ok(
         match stored
             .flatten()

@@ -2,13 +2,18 @@
 
 use crate::business::alliance::connect::{self, NodeOptions};
 use crate::core::convert::parse_subject;
-use crate::core::workspace::founder;
-use crate::error::{ErrorCode, Result};
+use crate::core::keys::ROOT_KEY_NAME;
+use crate::core::listeners::Listeners;
+use crate::core::workspace::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::records::profiles;
 use crate::records::subjects::created_subjects;
 use ledger::validators::Clock as GenesisClock;
 use ledger::{Hash, Party, Subject};
-use node::{Clock, DataFolder, Invitation, LocalStore, Node, PrivateFields, RowQuery, StoredRecord, SystemClock};
+use node::{
+    AttachmentIndex, BlobStore, Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, PrivateFields,
+    RowQuery, StoredRecord, SystemClock,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
@@ -35,7 +40,7 @@ pub(super) struct CreationRecord {
 
 /// The solo ledger to migrate from, open read-only.
 pub(super) struct SourceLedger {
-    pub(super) node: Node,
+    pub(super) ledger: Workspace,
     pub(super) party: Party,
     /// Creating records of products, partners and lots, oldest first, so dependencies precede their dependants.
     pub(super) creations: Vec<CreationRecord>,
@@ -57,7 +62,7 @@ pub(super) struct SourceLedger {
 
 impl SourceLedger {
     /// Opens the ledger in a folder that no other process has open.
-    pub(super) fn open(text: &str) -> Result<Self> {
+    pub(super) fn open(text: &str, passphrase: Option<String>) -> Result<Self> {
         let path = Path::new(text.trim());
         if !path.is_absolute() {
             return Err(ErrorCode::KeysPathRelative.at("folder").with("value", text));
@@ -78,9 +83,29 @@ impl SourceLedger {
         }
         node.wait_for_views();
         let local_store = Arc::new(LocalStore::open(&folder)?);
+        let party = founder(&node).ok_or_else(not_solo)?;
+        let attachments = AttachmentIndex::open(party, BlobStore::for_folder(&folder), Arc::clone(&local_store))?;
+        let opened = OpenedLedger {
+            node: Arc::new(node),
+            keys: open_keys(&folder, passphrase)?,
+            alliance: None,
+            attachments: Arc::new(attachments),
+        };
+        let identity = Identity {
+            party,
+            key: ROOT_KEY_NAME.to_owned(),
+        };
+        let ledger = Workspace::new(
+            opened,
+            identity,
+            LedgerFolder::Own(&folder),
+            local_store,
+            &Listeners::default(),
+        );
+        let private = Arc::clone(&ledger.private);
         let mut source = Self {
-            party: founder(&node).ok_or_else(not_solo)?,
-            node,
+            party,
+            ledger,
             creations: Vec::new(),
             index_by_subject: BTreeMap::new(),
             lots: BTreeMap::new(),
@@ -91,7 +116,7 @@ impl SourceLedger {
             _folder: folder,
         };
         source.load_goods()?;
-        source.load_partners(&PrivateFields::new(source.party, local_store))?;
+        source.load_partners(&private)?;
         source.calculate_amounts();
         source.group_lots();
         Ok(source)
@@ -106,7 +131,7 @@ impl SourceLedger {
                 limit: PAGE_SIZE,
                 ..RowQuery::default()
             };
-            let page = self.node.rows(&query)?.rows;
+            let page = self.ledger.node.rows(&query)?.rows;
             let last = page.len() < PAGE_SIZE as usize;
             self.rows.extend(page);
             if last {
@@ -154,7 +179,7 @@ impl SourceLedger {
     fn join_reservations(&self, closing: &mut Payload) -> Result<()> {
         let reservations = reservation::bound_by(closing).to_vec();
         for subject in &reservations {
-            for stored in self.node.history(subject, 0, 1)? {
+            for stored in self.ledger.node.history(subject, 0, 1)? {
                 let part = Payload::parse(stored.record.kind(), stored.record.body_json())?;
                 reservation::join(closing, part.reservation().ok_or(ErrorCode::BadRecord)?);
             }
@@ -167,7 +192,7 @@ impl SourceLedger {
             let Some(subject) = creation.created.first() else {
                 continue;
             };
-            let mut versions = profiles::confirmed_versions(&self.node, subject)?;
+            let mut versions = profiles::confirmed_versions(&self.ledger.node, subject)?;
             let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
             profiles::open_with(records, |record| Ok(private.openings(&record.id())?))?;
             let Some(mut partner) = versions.last().and_then(|(_, newest)| newest.partner()).cloned() else {
@@ -185,14 +210,14 @@ impl SourceLedger {
 
     /// Returns the record that created a subject; also stores the state if it is a lot.
     fn load_creation(&mut self, subject: &Subject) -> Result<Option<StoredRecord>> {
-        let Some(entry) = self.node.entry(subject)? else {
+        let Some(entry) = self.ledger.node.entry(subject)? else {
             return Ok(None);
         };
         if let State::Lot(lot) = &*entry.state {
             self.lots.insert(subject.clone(), lot.clone());
-            return Ok(self.node.record(&lot.founded)?);
+            return Ok(self.ledger.node.record(&lot.founded)?);
         }
-        Ok(self.node.history(subject, 0, 1)?.pop())
+        Ok(self.ledger.node.history(subject, 0, 1)?.pop())
     }
 
     /// Calculates the amount to migrate per lot. Outputs are newer than their inputs, so it goes from newest to oldest.
@@ -270,7 +295,7 @@ impl SourceLedger {
             return None;
         }
         let recalled = |subject: &Subject| {
-            let entry = self.node.entry(subject).ok().flatten();
+            let entry = self.ledger.node.entry(subject).ok().flatten();
             entry.is_some_and(|entry| match &*entry.state {
                 State::Product(product) => !product.standing.recalls.is_empty(),
                 State::Lot(lot) => !lot.standing.recalls.is_empty(),
@@ -324,6 +349,19 @@ impl SourceLedger {
             }
         }
         wanted.into_iter().filter_map(|at| self.creations.get(at)).collect()
+    }
+}
+
+/// The keys, if the keychain or a passphrase opens them. Only lists of serial numbers need them.
+fn open_keys(folder: &DataFolder, passphrase: Option<String>) -> Result<Option<Keystore>> {
+    match (Keystore::state(folder), passphrase) {
+        // They may be in another computer's keychain; the preview then calls the lists locked.
+        (KeyState::Keychain, _) => Ok(Keystore::open(folder, &KeyLock::Keychain).ok()),
+        (KeyState::Locked, Some(passphrase)) => {
+            let keys = Keystore::open(folder, &KeyLock::Passphrase(passphrase));
+            keys.map(Some).map_err(|error| UserError::from(error).at("passphrase"))
+        }
+        _ => Ok(None),
     }
 }
 

@@ -142,8 +142,8 @@ fn solo_goods_migrate_once_with_their_evidence() {
         wait_for_empty_outbox(&app);
         done["records"].clone()
     };
-    // Two products, the lot it was made of, and the processing.
-    assert_eq!(migrate(&json!([page["lines"][1]["row"]["subject"]])), 4);
+    // Two products, the lot it was made of, the processing, and three records for the serial number of the item.
+    assert_eq!(migrate(&json!([page["lines"][1]["row"]["subject"]])), 7);
     // Already migrated records are skipped, as when resuming after an interruption.
     assert_eq!(migrate(&json!([])), 1);
     assert_eq!(migrate(&json!([])), 0);

@@ -41,7 +41,7 @@ impl Publication for PublishedContent {
 }
 
 #[derive(Serialize, Deserialize)]
-struct Picture {
+pub(crate) struct Picture {
     base64: String,
 }
 

@@ -37,6 +37,7 @@ pub(super) struct Entry {
     /// Every directory that it has had, since labels with those addresses may exist.
     pub(super) directories: BTreeSet<String>,
     time: Time,
+    /// 0 if the page holds evidence of an old ledger.
     height: u64,
     /// Of the goods, their inputs and their items.
     recalls: BTreeSet<String>,
@@ -65,8 +66,7 @@ impl Entry {
     /// The entry for a page whose evidence is about to be fetched. Whatever happens in between counts as a change.
     pub(super) fn new(workspace: &Workspace, address: &Address, base_url: &str) -> Result<Self> {
         let goods = &address.goods;
-        let mut directories = entry(workspace, goods)?.map(|old| old.directories).unwrap_or_default();
-        directories.extend([address.directory(), address.own_directory()]);
+        let directories = address.all_directories(workspace)?;
         let items = items(workspace, goods)?;
         Ok(Self {
             base_url: base_url.to_owned(),
@@ -83,7 +83,7 @@ impl Entry {
         if open_recalls(workspace, goods, &items)? != self.recalls {
             return Ok(Some(PassportChange::Recall));
         }
-        let mut has_changed = items.len() != self.items;
+        let mut has_changed = items.len() != self.items || self.height == 0;
         for subject in [Some(goods.clone()), own_product(workspace, goods)?].iter().flatten() {
             if workspace
                 .node
@@ -131,6 +131,28 @@ pub(super) fn remember(workspace: &Workspace, pages: &[(Subject, Entry)], folder
     let entries = pages.iter().map(|(goods, entry)| (goods.to_string(), json!(entry)));
     workspace.local_store.put_all(ENTRIES, entries)?;
     Ok(workspace.local_store.put(FOLDER, "last", &json!(folder))?)
+}
+
+/// Takes over the page that migrated goods had on their old ledger, as one that is out of date. If they have a page
+/// here already, that is out of date if `has_changed`.
+pub(crate) fn take_over(
+    workspace: &Workspace,
+    goods: &Subject,
+    old_ledger: &Workspace,
+    old: &Subject,
+    has_changed: bool,
+) -> Result<()> {
+    let page = match entry(workspace, goods)? {
+        Some(here) => has_changed.then_some(here),
+        None => entry(old_ledger, old)?,
+    };
+    let Some(page) = page else { return Ok(()) };
+    let folder = last_folder(workspace)?.or(last_folder(old_ledger)?);
+    remember(
+        workspace,
+        &[(goods.clone(), Entry { height: 0, ..page })],
+        folder.as_deref(),
+    )
 }
 
 pub(super) fn last_folder(workspace: &Workspace) -> Result<Option<String>> {

@@ -11,6 +11,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::review::sign_changes;
 use crate::query::did_web::did_document;
+use crate::query::former_labels;
 use crate::query::label_address::{self, Address, is_plain_segment};
 use crate::query::serial_list::SerialList;
 use crate::query::serials;
@@ -91,11 +92,14 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
 /// Windows and macOS would write two lots whose numbers differ only in case into one directory.
 fn check_case(workspace: &Workspace, address: &Address, base_url: &str) -> Result<()> {
     let directory = address.directory();
+    let collides = |taken: &BTreeSet<String>| taken.iter().any(|other| other.eq_ignore_ascii_case(&directory));
     for (other, entry) in published::all(workspace)? {
-        let collides = entry.directories.iter().any(|one| one.eq_ignore_ascii_case(&directory));
-        if collides && other != address.goods && entry.base_url == base_url {
-            let error = ErrorCode::PassportSameAddress.at("subject");
-            return Err(error.with("value", Address::of(workspace, &other)?.number));
+        if collides(&entry.directories) && other != address.goods && entry.base_url == base_url {
+            // It may have given up the GTIN since it was published.
+            let other = Address::of(workspace, &other)?;
+            if collides(&other.all_directories(workspace)?) {
+                return Err(ErrorCode::PassportSameAddress.at("subject").with("value", other.number));
+            }
         }
     }
     Ok(())
@@ -107,7 +111,7 @@ fn add_passport(workspace: &Workspace, files: &mut SiteFiles, address: &Address,
     let mut data = PageData::of(workspace, goods)?;
     data.base_url = Some(entry.base_url.clone());
     data.url = Some(address.url(&entry.base_url, None));
-    let is_complete = type_of(goods) != "lot" || add_units(workspace, files, address, &mut data)?;
+    let is_complete = type_of(goods) != "lot" || add_units(workspace, files, address, entry, &mut data)?;
     // Last, so that a page that is being served never lacks its files.
     files.add(&format!("{directory}/index.html"), &render(&data)?)?;
     for old in entry.directories.iter().filter(|old| **old != directory) {
@@ -117,20 +121,36 @@ fn add_passport(workspace: &Workspace, files: &mut SiteFiles, address: &Address,
 }
 
 /// Adds what proves the units of a lot, and the forwarders of their addresses unless they are too many.
-fn add_units(workspace: &Workspace, files: &mut SiteFiles, address: &Address, data: &mut PageData) -> Result<bool> {
+fn add_units(
+    workspace: &Workspace,
+    files: &mut SiteFiles,
+    address: &Address,
+    entry: &Entry,
+    data: &mut PageData,
+) -> Result<bool> {
     let (lot, directory) = (&address.goods, address.directory());
     let (series, items) = (serials::series(workspace, lot)?, published::items(workspace, lot)?);
     if items.len() > MAX_ITEMS {
         return Err(ErrorCode::PassportItems.at("subject").with("expected", MAX_ITEMS));
     }
     let count: u64 = series.iter().map(|one| u64::from(one.series.count)).sum();
-    let is_forwarded = address.is_gs1() && count <= MAX_FORWARDED;
+    let gs1_directories: Vec<&String> = entry
+        .directories
+        .iter()
+        .filter(|path| path.starts_with("01/"))
+        .collect();
+    let former = former_labels::series(workspace, lot)?;
+    let is_forwarded = !gs1_directories.is_empty() && count <= MAX_FORWARDED;
     let mut forwarded = BTreeSet::new();
     for one in &series {
         if let Some(root) = &one.series.root {
+            data.has_list_files = true;
+            // A list that is still locked in the old ledger must not keep a recall from being published.
+            if former.contains(one) && serials::list(workspace, lot, root)?.is_none() {
+                continue;
+            }
             let list = serials::require_list(workspace, lot, root)?;
             add_list(files, &format!("{directory}/lists/{root}"), &list)?;
-            data.has_list_files = true;
         }
         if is_forwarded {
             forwarded.extend(serials::numbers(workspace, lot, &one.series)?);
@@ -145,19 +165,19 @@ fn add_units(workspace: &Workspace, files: &mut SiteFiles, address: &Address, da
         data.has_item_files = true;
         forwarded.insert(serial);
     }
-    forwarded.retain(|serial| address.is_gs1() && is_plain_segment(serial));
-    for serial in &forwarded {
-        files.add(&format!("{directory}/21/{serial}/index.html"), SERIAL_FORWARDER)?;
-    }
-    if !forwarded.is_empty() {
+    forwarded.retain(|serial| is_plain_segment(serial));
+    for printed in gs1_directories.iter().filter(|_| !forwarded.is_empty()) {
+        for serial in &forwarded {
+            files.add(&format!("{printed}/21/{serial}/index.html"), SERIAL_FORWARDER)?;
+        }
         // Otherwise a host might list the directory, and so give away random serial numbers.
-        let listing = format!("{directory}/21");
+        let listing = format!("{printed}/21");
         files.add(
             &format!("{listing}/index.html"),
             &directory_forwarder(&listing, &directory),
         )?;
     }
-    Ok(is_forwarded || !address.is_gs1())
+    Ok(is_forwarded || gs1_directories.is_empty())
 }
 
 /// Each file has a run of ids and the path of the first, from which the page derives the path of any of them.

@@ -9,7 +9,7 @@ use crate::features::trusted_networks::TrustStore;
 use crate::features::verify;
 use crate::query::serial_list::{self, LeafProof};
 use crate::query::serial_warnings::SerialWarnings;
-use crate::query::{codes, serials};
+use crate::query::{codes, former_labels, serials};
 use crate::records::publications;
 use ledger::disclosure::Disclosure;
 use ledger::{Subject, ids};
@@ -41,7 +41,7 @@ impl PassportFile {
 
     /// Whether a lot has the serial, by its series and the file's proofs.
     fn is_made(&self, lot: &AttestedGoods, serial: &str) -> bool {
-        lot.series
+        former_labels::attested_series(lot)
             .iter()
             .any(|one| match (&one.series.range, &one.series.root) {
                 (Some(range), _) => range.position(serial, one.series.count).is_some(),

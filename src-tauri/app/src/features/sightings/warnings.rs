@@ -9,7 +9,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::review::sign_changes;
 use crate::query::serial_warnings::{self, SerialWarnings};
-use crate::query::{codes, names};
+use crate::query::{codes, former_labels, names};
 use crate::records::publications;
 use ledger::Subject;
 use std::cmp::Reverse;
@@ -51,7 +51,8 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SightingsPage
     countries.retain(|(_, count)| *count > 0);
     countries.sort_by_key(|(country, count)| (country.is_empty(), Reverse(*count)));
     let state = workspace.pending_state(goods)?;
-    let has_serials = matches!(state.as_deref(), Some(State::Lot(lot)) if lot.series.is_some() || lot.items > 0);
+    let has_serials = matches!(state.as_deref(), Some(State::Lot(lot)) if lot.series.is_some() || lot.items > 0)
+        || !former_labels::series(workspace, goods)?.is_empty();
     Ok(SightingsPage {
         can_mark: has_serials && goods.owner() == Some(workspace.party()),
         countries,

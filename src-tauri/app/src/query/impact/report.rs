@@ -192,10 +192,11 @@ impl<'a> Report<'a> {
     fn series(&self, subject: &Subject, lot: &ReachedLot) -> Result<Vec<SerialSeries>> {
         // The state of a disclosed lot does not count its series.
         let may_have = !self.snapshot.is_ours(subject) || lot.state.as_ref().is_some_and(|lot| lot.series.is_some());
-        if !(lot.is_whole && may_have) {
-            return Ok(Vec::new());
-        }
-        let found = serials::series(self.snapshot.workspace, subject)?;
+        let found = match (lot.is_whole, may_have) {
+            (false, _) => Vec::new(),
+            (true, false) => crate::query::former_labels::series(self.snapshot.workspace, subject)?,
+            (true, true) => serials::series(self.snapshot.workspace, subject)?,
+        };
         Ok(found.into_iter().map(|one| one.series).collect())
     }
 

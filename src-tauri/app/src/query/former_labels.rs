@@ -1,0 +1,108 @@
+//! What migrated goods keep of their old ledger, so that the labels printed there stay valid (decision 0084).
+
+use super::timeline;
+use crate::core::workspace::Workspace;
+use crate::error::{Result, UserError};
+use crate::records::details::{self, Details};
+use crate::records::publications::{self, Publication};
+use ledger::{Party, Subject};
+use node::BlobStore;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::projection::{AttestedGoods, AttestedSeries};
+use systems::shared::annotation::Annotation;
+
+/// The past of one of our products or lots.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct FormerLabels {
+    /// Our parties on old ledgers, from which the marks in its old addresses derive.
+    pub(crate) owners: BTreeSet<Party>,
+    /// The GTINs that a product had there.
+    pub(crate) gtins: BTreeSet<String>,
+    /// The runs of serial numbers that a product's lots had there, by lot number, migrated or not.
+    pub(crate) serials: BTreeMap<String, Vec<(String, u32)>>,
+    /// The numbers of a product's labelled lots there.
+    pub(crate) labelled_lots: BTreeSet<String>,
+    /// The units of a lot that had left its stock, and so are not in its quantity here.
+    pub(crate) units_gone: u64,
+}
+
+impl Details for FormerLabels {
+    const NAME: &'static str = "former_labels";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The names by which the passports of our old ledgers know the firm.
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct FormerNames(pub(crate) BTreeSet<String>);
+
+impl Details for FormerNames {
+    const NAME: &'static str = "former_names";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// A series of the old ledger. It is no series record, as it also covers units that are not in the lot's quantity here.
+impl Publication for AttestedSeries {
+    const TOPIC: &'static str = "former-series";
+}
+
+/// The past of goods; empty unless they were migrated.
+pub(crate) fn read(workspace: &Workspace, goods: &Subject) -> Result<FormerLabels> {
+    Ok(details::read(workspace, goods)?.unwrap_or_default())
+}
+
+/// The series that a lot had on its old ledger.
+pub(crate) fn series(workspace: &Workspace, lot: &Subject) -> Result<Vec<AttestedSeries>> {
+    if !workspace.is_alliance() {
+        return Ok(Vec::new());
+    }
+    Ok(publications::read::<AttestedSeries>(workspace, lot)?
+        .into_values()
+        .collect())
+}
+
+/// All series of a lot in a statement, those of its old ledger first.
+pub(crate) fn attested_series(lot: &AttestedGoods) -> Vec<AttestedSeries> {
+    let own = lot
+        .publications
+        .iter()
+        .filter(|publication| publication.material.is_none());
+    let former = own
+        .filter_map(publications::attested::<AttestedSeries>)
+        .map(|(_, series)| series);
+    former.chain(lot.series.iter().cloned()).collect()
+}
+
+/// The parties that owned goods on old ledgers. If their labels were not migrated, the stored evidence tells.
+pub(crate) fn owners(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Party>> {
+    #[derive(Deserialize)]
+    struct Evidence {
+        about: Subject,
+    }
+    let mut owners = read(workspace, goods)?.owners;
+    if owners.is_empty()
+        && let Some(first) = workspace.node.history(goods, 0, 1)?.pop()
+        && let Some(provenance) = timeline::decode(first)?.payload.provenance()
+        && goods.owner() == Some(workspace.party())
+        && let Some(file) = BlobStore::in_folder(workspace.data_path()).get(&provenance.evidence)?
+    {
+        let evidence: Evidence = serde_json::from_slice(&file).map_err(UserError::bad_reply)?;
+        owners.extend(evidence.about.owner());
+    }
+    Ok(owners)
+}
+
+/// The numbers of a product's labelled lots for which only the old ledger answers.
+pub(crate) fn lots_left_behind(workspace: &Workspace, product: &Subject) -> Result<Vec<String>> {
+    let mut left = Vec::new();
+    for number in read(workspace, product)?.labelled_lots {
+        if let Ok(lot) = Subject::owned("lot", &workspace.party(), &number)
+            && workspace.node.entry(&lot)?.is_none()
+        {
+            left.push(number);
+        }
+    }
+    Ok(left)
+}
