@@ -7,6 +7,7 @@ import { useCall, useRefreshingMutation } from "../api/hooks";
 import { ButtonRow, Facts, Hint, QuietButton, SecondaryButton, Section, SubmitForm } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { cellReader, gramsText, readAmount, readGrams, readSize, sizeText } from "./cartonCells";
+import { ChangedMeanwhile, useConcurrentEdits } from "./form/ConcurrentEdits";
 import { Fields } from "./form/Fields";
 import { decimalToInput } from "./form/numbers";
 import type { Field, FormValues } from "./form/spec";
@@ -27,12 +28,14 @@ function PackingEditor({ view, usual, close }: { view: ProductView; usual?: Usua
   const { t } = useLocale();
   const save = useRefreshingMutation<"set-usual-packing">();
   const [unread, setUnread] = useState<UserError[]>([]);
-  const [values, setValues] = useState<FormValues>({
+  const stored = {
     per_carton: usual ? decimalToInput(usual.per_carton.value, usual.per_carton.scale) : "",
     net_grams: gramsText(usual?.net_grams),
     gross_grams: gramsText(usual?.gross_grams),
     size: sizeText(usual?.size),
-  });
+  };
+  const [values, setValues] = useState<FormValues>(stored);
+  const conflicts = useConcurrentEdits(stored, { values, setValues, busy: save.isPending });
   const submit = () => {
     const problems: UserError[] = [];
     const read = cellReader(problems);
@@ -52,6 +55,7 @@ function PackingEditor({ view, usual, close }: { view: ProductView; usual?: Usua
   return (
     <SubmitForm onSubmit={submit}>
       <Fields kind="packing" fields={FIELDS} {...{ values, problems }} detail={null} me="" set={setValues} />
+      <ChangedMeanwhile conflicts={conflicts} />
       <ErrorBanner error={isAtField ? null : save.error} />
       <ButtonRow style={{ marginTop: 12 }}>
         <Button type="submit" loading={save.isPending} data-testid="usual-packing-save">

@@ -45,6 +45,12 @@ describe("editing a shipment", () => {
     });
   });
 
+  it("keeps a colleague's packages when only the weight was typed", () => {
+    const withCargo = (more: object) => ({ ...body, details: { ...details, cargo: { ...details.cargo, ...more } } });
+    const weigh = (typed: FormValues) => ({ ...typed, cargo: { ...(typed.cargo as FormValues), gross_grams: "9" } });
+    expect(amendedBody(weigh, withCargo({ packages: 111 }))).toEqual(withCargo({ packages: 111, gross_grams: 9000 }));
+  });
+
   it("applies typed values and drops cleared ones", () => {
     const { container: _, ...rest } = details;
     expect(amendedBody((typed) => ({ ...typed, container: "", bill_of_lading: "BL-7" }))).toEqual({

@@ -1,9 +1,10 @@
 // Form definitions for party profiles, partners, mandates and keys.
 
 import type { JsonValue, Profile } from "../../api/generated";
-import { amendmentForm } from "../../shared/form/amendment";
+import { amendmentForm, applyEdits } from "../../shared/form/amendment";
+import { assembleBody } from "../../shared/form/assemble";
 import { NUMBER, REASON, VISIBILITY } from "../../shared/form/commonFields";
-import { asStandalone, type Field, type Form, type FormContext } from "../../shared/form/spec";
+import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../shared/form/spec";
 import type { Body } from "../../shared/payload";
 
 const IDENTIFIER_SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
@@ -44,12 +45,23 @@ function profileOf(from: FormContext): Profile | undefined {
   return view && "profile" in view ? view.profile : undefined;
 }
 
+const OWN_PROFILE_FIELDS = [...PROFILE_FIELDS, VISIBILITY];
+const profileValues = (from: FormContext) => ({ visibility: "public", ...profileOf(from) });
+
+/** Without `opened`, as in a record that is signed again, the form holds the whole profile. */
+function editedProfile(from: FormContext, { opened, profile }: FormValues) {
+  const newest = profileValues(from);
+  return applyEdits(OWN_PROFILE_FIELDS, assembleBody(OWN_PROFILE_FIELDS, newest).body, opened ?? newest, profile);
+}
+
 const updateProfileForm: Form = {
   kind: "parties.updated",
   home: ["parties"],
   routine: true,
-  fields: [{ path: "profile", type: "group", fields: [...PROFILE_FIELDS, VISIBILITY] }],
-  start: (from) => ({ profile: { visibility: "public", ...profileOf(from) } }),
+  fields: [{ path: "profile", type: "group", fields: OWN_PROFILE_FIELDS }],
+  start: (from) => ({ profile: profileValues(from), opened: profileValues(from) }),
+  fixed: (from, values) => ({ profile: editedProfile(from, values).merged as JsonValue }),
+  conflicts: (from, values) => editedProfile(from, values).conflicts,
 };
 
 const partnerForm: Form = {

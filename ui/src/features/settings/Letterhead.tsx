@@ -8,6 +8,7 @@ import type { LetterheadSettings } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { Hint, Section } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../shared/form/ConcurrentEdits";
 import { useLocale } from "../../shared/format";
 import { PictureField } from "../../shared/PictureField";
 import { useSession } from "../../shared/session";
@@ -28,12 +29,12 @@ function LetterheadFields({ stored }: { stored: LetterheadSettings }) {
   const { t } = useLocale();
   const { locked } = useSession();
   const client = useQueryClient();
-  const [edits, setEdits] = useState<Partial<LetterheadSettings>>({});
+  const [shown, setShown] = useState(stored);
   const save = useCallMutation<"letterhead-save">(() => client.invalidateQueries({ queryKey: ["letterhead"] }));
-  const shown = { ...stored, ...edits };
+  const conflicts = useConcurrentEdits(stored, { values: shown, setValues: setShown, busy: save.isPending });
   const sign = (letterhead: LetterheadSettings) => save.mutate({ call: "letterhead-save", letterhead });
   const setPicture = (name: string, content: string) => {
-    setEdits((before) => ({ ...before, [name]: content }));
+    setShown((before) => ({ ...before, [name]: content }));
     sign({ ...shown, [name]: content });
   };
   const textError = TEXTS.find((name) => name === save.error?.field);
@@ -61,11 +62,12 @@ function LetterheadFields({ stored }: { stored: LetterheadSettings }) {
           value={textOf(shown[name])}
           disabled={locked}
           error={save.error && textError === name && errorMessage(t, save.error)}
-          onChange={({ currentTarget: { value } }) => setEdits((before) => ({ ...before, [name]: typed(name, value) }))}
+          onChange={({ currentTarget: { value } }) => setShown((before) => ({ ...before, [name]: typed(name, value) }))}
           onBlur={() => textOf(shown[name]) !== textOf(stored[name]) && sign(shown)}
           data-testid={`letterhead-${name}`}
         />
       ))}
+      <ChangedMeanwhile conflicts={conflicts} />
       {!textError && <ErrorBanner error={save.error} />}
       {save.isSuccess && <Hint role="status">{t("letterhead.saved")}</Hint>}
     </div>

@@ -7,6 +7,7 @@ import type { PassportContact, PassportStatus, PassportText, UserError } from ".
 import { useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Fieldset, Hint, QuietButton, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../shared/form/ConcurrentEdits";
 import { useLocale } from "../../shared/format";
 import { PictureField } from "../../shared/PictureField";
 import "./passport.css";
@@ -46,10 +47,13 @@ function ContactFields(props: {
 export function PassportEditor(props: { product: string; status: PassportStatus; close(): void }) {
   const { t } = useLocale();
   const { product, status, close } = props;
-  const [content, setContent] = useState(status.content);
-  const [picture, setPicture] = useState(status.picture);
+  const stored = { ...status.content, picture: status.picture };
+  const [values, setValues] = useState(stored);
+  const { picture, ...content } = values;
+  const set = (changed: Partial<typeof stored>) => setValues((now) => ({ ...now, ...changed }));
   const [language, setLanguage] = useState<TextLanguage>("en");
   const save = useRefreshingMutation<"passport-save">();
+  const conflicts = useConcurrentEdits(stored, { values, setValues, busy: save.isPending });
   const { error } = save;
   // The error may be in a text that is not on show.
   const showError = ({ field }: UserError) =>
@@ -60,7 +64,12 @@ export function PassportEditor(props: { product: string; status: PassportStatus;
     <SubmitForm onSubmit={submit} className="sr-stack">
       <Hint>{t("passport.edit-why")}</Hint>
       <div className="sr-passport-top">
-        <PictureField id="passport-picture" label={t("passport.picture")} content={picture} onChange={setPicture} />
+        <PictureField
+          id="passport-picture"
+          label={t("passport.picture")}
+          content={picture}
+          onChange={(picture) => set({ picture })}
+        />
         <div className="sr-stack">
           <SegmentedControl
             size="xs"
@@ -77,7 +86,7 @@ export function PassportEditor(props: { product: string; status: PassportStatus;
               resize="vertical"
               value={content[name][language].join("\n")}
               onChange={({ currentTarget: { value } }) =>
-                setContent({ ...content, [name]: { ...content[name], [language]: value.split("\n") } })
+                set({ [name]: { ...content[name], [language]: value.split("\n") } })
               }
               error={error?.field === `${name}.${language}` && errorMessage(t, error)}
               data-testid={`passport-${name}`}
@@ -91,11 +100,12 @@ export function PassportEditor(props: { product: string; status: PassportStatus;
             key={name}
             {...{ name, error }}
             contact={content[name]}
-            set={(contact) => setContent({ ...content, [name]: contact })}
+            set={(contact) => set({ [name]: contact })}
           />
         ))}
       </div>
       {!/^(about|warnings|maker|responsible)\./.test(error?.field ?? "") && <ErrorBanner error={error} />}
+      <ChangedMeanwhile conflicts={conflicts} />
       <ButtonRow>
         <Button type="submit" loading={save.isPending} data-testid="passport-save">
           {t("forms.save")}

@@ -208,3 +208,17 @@ it("adds a product without leaving the lot, which takes its unit", async () => {
   expect(reviewedPayload(transport)).toMatchObject({ body: { number: "WL-9", name: { en: "Lamp" }, unit: "H87" } });
   expect(screen.getAllByRole("combobox", { name: "Quantity: Unit" })[0]).toHaveValue("pcs");
 });
+
+it("shows a field that a colleague changed too, and saves it only through the review", async () => {
+  let newest = { ...lamp, net_grams: 1000 };
+  const open = () => ({ ...productDetail(), amendment: amendmentPayload(newest) });
+  const transport = renderApp(READY_SESSION, PAGE_URL, { open });
+  await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
+  await retype("field-details.net_grams", "2");
+  newest = { ...lamp, net_grams: 3000 };
+  act(() => transport.emit({ event: "touched", subjects: [SUBJECT] }));
+  expect(await screen.findByTestId("changed-meanwhile")).toHaveTextContent(/Net weight.*3/);
+  await userEvent.click(screen.getByTestId("save"));
+  expect(await screen.findByTestId("changes")).toHaveTextContent(/3.*2/);
+  expect(requestsOf(transport, "sign")).toEqual([]);
+});

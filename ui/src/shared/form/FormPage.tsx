@@ -22,6 +22,7 @@ import { useSession } from "../session";
 import { sanctionsWarnings, useSigning } from "../signing";
 import { AttachmentsField } from "./Attachments";
 import { assembleBody, assemblePrivate, isEdited } from "./assemble";
+import { ChangedMeanwhile } from "./ConcurrentEdits";
 import { type Draft, draftMetadata, type PrefillContext, type StoredDraft, useDraft } from "./draft";
 import { Fields, type FieldsProps } from "./Fields";
 import { FormFooter } from "./Footer";
@@ -268,7 +269,8 @@ function FormBody(props: FormBodyProps) {
     else if (record) requestReview(plainReviewCall(record, form.companions?.(start, values) ?? [], files), sign);
     if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);
   };
-  const save = () => submit(signAtOnce);
+  const conflicts = form.conflicts?.(start, values) ?? [];
+  const save = () => submit(conflicts.length > 0 ? undefined : signAtOnce);
   useImmediateReview(props, () => submit());
   useShortcuts({ "ctrl+enter": () => submit(), ...(form.routine && { "ctrl+s": save }) }, !review);
   const change = (next: FormValues, files = attached) => {
@@ -299,6 +301,7 @@ function FormBody(props: FormBodyProps) {
       {start.detail && <SubjectHeading row={start.detail.row} />}
       {!start.detail && <PrefilledSubject kind={form.kind} members={origin.fixed} />}
       <FormErrors failed={unshownError} draftFailed={draft.failed} {...{ problems, form }} />
+      <ChangedMeanwhile conflicts={conflicts} names={start.detail?.names} />
       <AllFields {...{ form, start, values, problems, body, privateBody, checked }} set={change} />
       {form.documents && <AttachmentsField audience={audience} attachments={attached} set={attach} />}
       {form.kind.endsWith(".corrected") && <RecordToCorrect start={start} record={values.record} />}

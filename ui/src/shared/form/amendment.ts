@@ -6,6 +6,7 @@ import type { Body } from "../payload";
 import { bodyOf } from "../payload";
 import { assembleBody } from "./assemble";
 import { toFormValues } from "./fill";
+import { mergeEdits } from "./merge";
 import { type Field, type Form, type FormContext, type FormValues, membersOf } from "./spec";
 
 /** Fields that cannot be amended, because other records refer to them. */
@@ -17,15 +18,18 @@ const currentDetails = (from: FormContext): Body => (from.detail?.amendment ? bo
  * Applies only the fields changed since the form opened to the newest values. This preserves a concurrent edit, and the
  * seconds of an untouched time, which the form does not show.
  */
-function applyEdits(fields: Field[], newest: Body, opened: FormValues, values: FormValues): Body {
-  const entered = assembleBody(fields, values).body;
-  const merged = { ...newest };
-  const changed = fields.filter(({ path }) => JSON.stringify(values[path]) !== JSON.stringify(opened[path]));
-  for (const member of changed.flatMap(membersOf)) {
+export function applyEdits(fields: Field[], newest: Body, opened: unknown, values: unknown) {
+  const asBody = (input: unknown) => assembleBody(fields, (input ?? {}) as FormValues).body;
+  const [before, entered] = [asBody(opened), asBody(values)];
+  const merged = { ...mergeEdits(before, entered, newest).merged };
+  // The members of one field, such as a tariff code and its national digits, change together.
+  const joined = fields.map(membersOf).filter((members) => members.length > 1);
+  for (const member of joined.filter((members) => members.some((name) => before[name] !== entered[name])).flat()) {
     if (member in entered) merged[member] = entered[member];
     else delete merged[member];
   }
-  return merged;
+  // Compared as the form shows it, or the seconds of a time would be a colleague's change.
+  return { merged, conflicts: mergeEdits(before, entered, asBody(toFormValues(fields, newest))).conflicts };
 }
 
 /** The new lifecycle status, if the form was opened only to set it. */
@@ -38,6 +42,13 @@ export function amendmentForm(createForm: Form, kind: string): Form {
     { path: "details", type: "group", fields: details, when: (from) => !newStatus(from) },
     { path: "reason", type: "text", optional: true },
   ];
+  const edited = (from: FormContext, values: FormValues) =>
+    applyEdits(
+      details,
+      (currentDetails(from).details ?? {}) as Body,
+      (values.opened as FormValues | undefined)?.details,
+      values.details,
+    );
   return {
     kind,
     home: createForm.home,
@@ -48,13 +59,8 @@ export function amendmentForm(createForm: Form, kind: string): Form {
       const opened = toFormValues(fields, currentDetails(from));
       return { ...opened, opened };
     },
-    fixed: (from, values) => {
-      const newest = currentDetails(from);
-      const opened = (values.opened ?? {}) as FormValues;
-      const [before, entered] = [(opened.details ?? {}) as FormValues, (values.details ?? {}) as FormValues];
-      const merged = applyEdits(details, (newest.details ?? {}) as Body, before, entered);
-      return { ...applyEdits(fields, newest, opened, values), details: merged as JsonValue };
-    },
+    fixed: (from, values) => ({ ...currentDetails(from), details: edited(from, values).merged as JsonValue }),
+    conflicts: (from, values) => edited(from, values).conflicts,
   };
 }
 
@@ -64,13 +70,18 @@ export function withPrivateTexts(
   paths: string[],
   current: (from: FormContext, path: string) => string | undefined,
 ): Form {
+  const stored = (from: FormContext) => Object.fromEntries(paths.map((path) => [path, current(from, path) ?? ""]));
   return {
     ...form,
     private: paths.map((path) => ({ path, type: "text", optional: true, when: (from) => !newStatus(from) })),
     start: (from) => {
-      const openedPrivate = Object.fromEntries(paths.map((path) => [path, current(from, path) ?? ""]));
+      const openedPrivate = stored(from);
       return { ...form.start?.(from), ...openedPrivate, openedPrivate };
     },
+    conflicts: (from, values) => [
+      ...(form.conflicts?.(from, values) ?? []),
+      ...mergeEdits(values.openedPrivate, values, stored(from)).conflicts,
+    ],
     signedPrivate: (entered, values) => {
       const opened = (values.openedPrivate ?? {}) as FormValues;
       const changed = paths.filter((path) => values[path] !== opened[path]);

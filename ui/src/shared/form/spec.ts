@@ -5,6 +5,7 @@ import { type ComponentType, createContext, type ReactNode } from "react";
 import type { Call, Detail, JsonValue, Payload, Table, UserError } from "../../api/generated";
 import type { Body } from "../payload";
 import type { RouteTarget } from "../route";
+import type { Conflict } from "./merge";
 
 export type FieldType =
   | "text"
@@ -181,6 +182,8 @@ export interface Form {
   deriveValues?(from: FormContext, before: FormValues, next: FormValues): FormValues;
   /** Members that the user does not enter, such as the shipment concerned or the offer answered. */
   fixed?(from: FormContext, values: FormValues): Body;
+  /** The fields that the user has changed, and a colleague too since the form was opened. */
+  conflicts?(from: FormContext, values: FormValues): Conflict[];
   /** Further records that are reviewed and signed together with this one. */
   companions?(from: FormContext, values: FormValues): Payload[];
   /** A call that reviews the record with whatever else the input needs. */

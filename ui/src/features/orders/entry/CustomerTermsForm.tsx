@@ -5,6 +5,7 @@ import { useCall, useSubject } from "../../../api/hooks";
 import { PageHead } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { assembleBody } from "../../../shared/form/assemble";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { toFormValues } from "../../../shared/form/fill";
@@ -65,9 +66,9 @@ function TermsForm({ detail, terms, ...props }: FormPageProps & { detail: Detail
   const { t, f } = useLocale();
   const [{ kind }, about] = [props.form, detail.row.subject];
   const saved = (props.savedDraft as StoredDraft | null)?.values;
-  const form = useCallForm(kind, { about }, props.draft, () =>
-    resumeDraft(saved, toFormValues(FIELDS, terms as unknown as Body)),
-  );
+  const stored = toFormValues(FIELDS, terms as unknown as Body);
+  const form = useCallForm(kind, { about }, props.draft, () => resumeDraft(saved, stored));
+  const conflicts = useConcurrentEdits(stored, form);
   const leave = useSaveAndLeave(form.draft, ["subject", about]);
   const { body, problems } = assembleBody(FIELDS, form.values);
   const next = { ...body, bank_account: terms.bank_account } as CustomerTerms;
@@ -84,6 +85,7 @@ function TermsForm({ detail, terms, ...props }: FormPageProps & { detail: Detail
         me=""
         set={form.change}
       />
+      <ChangedMeanwhile conflicts={conflicts} />
       <SaveFooter {...form} onSave={() => form.submit(send)} onDiscard={() => form.run(leave)} />
     </div>
   );

@@ -10,6 +10,7 @@ import { useShortcuts } from "../../../components/shortcuts";
 import { useActionLabel } from "../../../shared/actionLabel";
 import { BankAccountSelect } from "../../../shared/billing/BankAccounts";
 import { LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
+import { ChangedMeanwhile } from "../../../shared/form/ConcurrentEdits";
 import type { StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { FormFooter } from "../../../shared/form/Footer";
@@ -218,6 +219,7 @@ function OrderForm(props: OrderFormProps) {
       {[...general, ...(draft.failed ? [draft.failed] : [])].map((p) => (
         <Banner key={`${p.code}${p.field}`} tone="refused" title={errorMessage(t, p)} id={`broken-${p.code}`} />
       ))}
+      <ChangedMeanwhile conflicts={form.conflicts} />
       <OrderInputs form={form} kind={kind} detail={props.detail} />
       <FormFooter
         pinned

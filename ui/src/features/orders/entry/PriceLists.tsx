@@ -8,6 +8,7 @@ import { EmptyState, Link, PageFrame, PageHead, Soft } from "../../../components
 import { QueryStatus } from "../../../shared/CallStatus";
 import { CreateButton } from "../../../shared/CreateButton";
 import { assembleBody } from "../../../shared/form/assemble";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { resumeDraft, resumeRows, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { parseWholeNumber } from "../../../shared/form/numbers";
@@ -112,6 +113,10 @@ function PriceListForm({ list, products, ...props }: FormPageProps & { list?: Pr
   };
   const form = useCallForm(kind, { about: null }, props.draft, () => resumeList(savedValues(props), start()));
   const { values } = form;
+  // As with a draft, a list that is gone or has another currency now has nothing to merge with.
+  const stored = list && list.currency === values.opened?.currency ? start() : (values.opened ?? {});
+  const conflicts = useConcurrentEdits(stored, form, { rows: ["product", "quantity"] });
+  const isReplaced = list && values.opened && list.currency !== values.opened.currency && !form.busy;
   const { currency, replaces, rows } = values;
   const set = (next: FormValues) => form.change((now) => ({ ...now, ...next }));
   const leave = useSaveAndLeave(form.draft, home);
@@ -135,6 +140,7 @@ function PriceListForm({ list, products, ...props }: FormPageProps & { list?: Pr
         onChange={(changed) => set({ rows: changed })}
         onCurrency={(other) => set({ currency: other })}
       />
+      <ChangedMeanwhile conflicts={isReplaced ? [{ name: "currency", rows: [], kept: list.currency }] : conflicts} />
       <SaveFooter {...form} onSave={() => form.submit(send)} onDiscard={() => form.run(leave)}>
         {replaces && (
           <Button variant={confirming ? "light" : "subtle"} color="red" onClick={remove} data-testid="delete-list">

@@ -1,6 +1,6 @@
 // Tests the order form: pasted and typed lines, a customer's terms, drafts, and the review of private terms.
 
-import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
+import { act, cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { CatalogProduct, OrderInput, PastedLine } from "../../../api/generated";
@@ -180,6 +180,17 @@ describe("an existing order", () => {
       ],
       delivery: M.DELIVERY,
     });
+  });
+
+  it("takes a colleague's change into the open form of another", async () => {
+    const detail = structuredClone(M.orderDetail());
+    const transport = renderApp(READY_SESSION, url("change-offered"), { ...CORE, open: () => structuredClone(detail) });
+    await screen.findByTestId("field-lines.0.quantity");
+    type("lines.0.quantity", "30");
+    if (detail.view.type === "order") Object.assign(detail.view.lines[1]?.ordered ?? {}, { value: 5, scale: 0 });
+    act(() => transport.emit({ event: "touched", subjects: [M.ORDER] }));
+    await waitFor(() => expect(screen.getByTestId("field-lines.1.quantity")).toHaveValue("5"));
+    expect(screen.getByTestId("field-lines.0.quantity")).toHaveValue("30");
   });
 
   it("is changed from its lines, and keeps a unit price when the quantity changes", async () => {

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { CatalogProduct, Detail, OrderPurpose, Review, UserError } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { call } from "../../../api/host";
+import { useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import type { StoredDraft } from "../../../shared/form/draft";
 import type { FormPageProps, FormValues } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
@@ -96,17 +97,27 @@ function useUsualTerms(
   return query.data;
 }
 
-export function useOrderForm(props: OrderFormProps) {
+/** The form's values as a draft. Those of a change follow what others change in the order meanwhile. */
+function useOrderValues(props: OrderFormProps, me: string) {
   const { f } = useLocale();
-  const me = useSession().party ?? "";
-  const { kind } = props.form;
-  const order = orderOf(props);
+  const purpose = PURPOSES[props.form.kind] ?? "sale";
   const label: ProductLabel = (subject) => ({
     product: decodeURIComponent(subject.slice(subject.lastIndexOf(":") + 1)),
     name: f.local(props.detail?.names[subject]?.name),
   });
-  const start = () => initialValues(props, PURPOSES[kind] ?? "sale", me, label);
-  const form = useCallForm(kind, props.origin, props.draft, start);
+  const opened = purpose === "change" ? subjectValues(props.detail, purpose, me, label) : undefined;
+  const start = (): OrderValues => ({ ...(opened && { opened }), ...initialValues(props, purpose, me, label) });
+  const form = useCallForm(props.form.kind, props.origin, props.draft, start);
+  // Until the prices of a new version arrive, it has no currency.
+  const stored = opened?.currency ? opened : (form.values.opened ?? {});
+  return { ...form, conflicts: useConcurrentEdits(stored, form, { rows: ["product"] }) };
+}
+
+export function useOrderForm(props: OrderFormProps) {
+  const me = useSession().party ?? "";
+  const { kind } = props.form;
+  const order = orderOf(props);
+  const form = useOrderValues(props, me);
   const { values } = form;
   const purpose = purposeOf(kind, values, me, !order);
   const side = order ? (values.seller === me ? "buyer" : "seller") : sideOf(purpose);

@@ -1,0 +1,103 @@
+// Keeps an open form up to date with what colleagues save, and shows the fields that both changed.
+
+import { useLayoutEffect, useRef, useState } from "react";
+import type { JsonValue } from "../../api/generated";
+import { Banner, Facts } from "../../components/Blocks";
+import { joinParts, useLocale } from "../format";
+import { MemberValue, type SubjectNames } from "../RecordBody";
+import { sortedJson } from "../versions";
+import { type Conflict, mergeEdits, type RowIdentities } from "./merge";
+import { decimalToTrimmedInput } from "./numbers";
+
+/** A longer text is a picture. */
+const MAX_SHOWN_LENGTH = 4_000;
+/** Decimal places of stored list prices and temperature limits. */
+const SCALES: Record<string, number> = { price: 4, min: 2, max: 2 };
+const LABEL_AREAS = [
+  "fields",
+  "sales",
+  "letterhead",
+  "passport",
+  "packing.carton",
+  "temperature",
+  "conformity",
+  "edits.field",
+];
+
+/**
+ * Takes each change of the `stored` values into the fields that the user has not changed, and returns the others. A
+ * draft keeps the stored values that it has seen in `opened`.
+ */
+export function useConcurrentEdits<Values extends object>(
+  stored: object,
+  { values, setValues, busy }: { values: Values; setValues(values: Values): void; busy: boolean },
+  identities?: RowIdentities,
+): Conflict[] {
+  const seen = useRef("opened" in values ? values.opened : stored);
+  const [conflicts, setConflicts] = useState<Conflict[]>([]);
+  useLayoutEffect(() => {
+    // While saving, the change is our own.
+    if (busy || sortedJson(seen.current) === sortedJson(stored)) return;
+    const result = mergeEdits(seen.current, values, stored, identities);
+    seen.current = stored;
+    setValues({ ...result.merged, ...("opened" in values && { opened: stored }) });
+    const byField = [...conflicts, ...result.conflicts].map(
+      (field) => [sortedJson([field.name, field.rows]), field] as const,
+    );
+    setConflicts([...new Map(byField).values()]);
+  });
+  return conflicts;
+}
+
+/** Names a field with its row: `Price · LAMP`. */
+export function useConflictLabel(names: SubjectNames): (conflict: Conflict) => string {
+  const { t, f } = useLocale();
+  const rowName = (row: unknown) => {
+    if (typeof row !== "object" || row === null) return String(row ?? "");
+    const { name, party, partner } = row as Record<string, string | undefined>;
+    return name ?? f.local((names[partner ?? `party:${party}`] ?? names[party ?? ""])?.name);
+  };
+  return ({ name, rows }) =>
+    joinParts(
+      t(
+        LABEL_AREAS.map((area) => `${area}.${name}`),
+        name,
+      ),
+      ...rows.map(rowName),
+    );
+}
+
+export function ConflictValue({ name, value, names }: { name: string; value: unknown; names: SubjectNames }) {
+  const { t } = useLocale();
+  if ((value ?? "") === "") return <>{t("common.none")}</>;
+  if (typeof value === "string" && value.length > MAX_SHOWN_LENGTH) return <>…</>;
+  const scale = SCALES[name];
+  if (scale && typeof value === "number")
+    return <>{(value < 0 ? "−" : "") + decimalToTrimmedInput(Math.abs(value), scale)}</>;
+  // An input with a unit or a time zone has its text in `text`.
+  const shown = ((value as { text?: string }).text ?? value) as JsonValue;
+  return <MemberValue name={name} value={shown} names={names} kind="" field={undefined} />;
+}
+
+/** Warns that saving replaces a colleague's values. */
+export function ChangedMeanwhile({ conflicts, names = {} }: { conflicts: Conflict[]; names?: SubjectNames }) {
+  const { t } = useLocale();
+  const label = useConflictLabel(names);
+  const banner = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (conflicts.length > 0) banner.current?.scrollIntoView?.({ block: "center" });
+  }, [conflicts.length]);
+  if (conflicts.length === 0) return null;
+  return (
+    <div ref={banner}>
+      <Banner tone="late" title={t("edits.changed-meanwhile")} id="changed-meanwhile">
+        <Facts
+          items={conflicts.map((field) => [
+            label(field),
+            <ConflictValue key={label(field)} name={field.name} value={field.kept} names={names} />,
+          ])}
+        />
+      </Banner>
+    </div>
+  );
+}
