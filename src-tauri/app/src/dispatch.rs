@@ -15,6 +15,7 @@ use crate::error::{ErrorCode, Result, UserError};
 use crate::features::billing;
 use crate::features::bulk;
 use crate::features::buyers;
+use crate::features::concurrent_edits;
 use crate::features::conformity;
 use crate::features::connection;
 use crate::features::credit_proof;
@@ -478,6 +479,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             subjects,
             passphrase,
         } => to_json(migrate::migrate(&*workspace()?, &folder, &subjects, passphrase)?),
+        Call::EditConflictSeen { id } => to_json(concurrent_edits::notices::mark_seen(&*workspace()?, &id)?),
         Call::Desks {} => to_json(direct_exchange::exchange_page(&*workspace()?)?),
         Call::DeskListen { port, address } => update_direct_exchange(app, |workspace| {
             direct_exchange::listen(workspace, port, address.as_deref())

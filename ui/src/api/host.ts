@@ -119,6 +119,7 @@ export interface Replies {
   trust: G.NetworkPage;
   "bring-look": G.MigrationPreview;
   bring: G.MigrationResult;
+  "edit-conflict-seen": null;
   desks: G.DirectExchangeOverview;
   "desk-listen": G.DirectExchangeOverview;
   "desk-meet": G.DirectExchangeOverview;

@@ -788,6 +788,11 @@ pub enum Call {
         #[ts(optional)]
         passphrase: Option<String>,
     },
+    /// Remove a conflict between two edits from Home on this computer. → `null`
+    EditConflictSeen {
+        /// The `id` of its entry.
+        id: String,
+    },
     /// The direct exchange page: contacts, pending records and conflicts. → [`DirectExchangeOverview`]
     Desks {},
     /// Start listening for peers on this port (0: any free one), or stop. → [`DirectExchangeOverview`]

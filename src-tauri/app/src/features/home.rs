@@ -53,6 +53,7 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
         home.now
             .push(home_entry(code, None, None, &[("count", count.to_string())]));
     }
+    super::concurrent_edits::notices::add_home_entries(workspace, &mut home)?;
     super::tracking::problems::add_home_entry(workspace, &mut home)?;
     messages::add_home_entries(workspace, &mut home)?;
     super::sightings::warnings::add_home_entries(workspace, &mut home)?;

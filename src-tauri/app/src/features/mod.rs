@@ -5,6 +5,7 @@ pub mod attested;
 pub(crate) mod billing;
 pub(crate) mod bulk;
 pub(crate) mod buyers;
+pub(crate) mod concurrent_edits;
 pub(crate) mod conformity;
 pub(crate) mod connection;
 pub mod credit_proof;

@@ -10,7 +10,7 @@ use crate::core::device;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{recall, sealed, sightings, sign};
+use crate::features::{concurrent_edits, recall, sealed, sightings, sign};
 use ledger::{DoubleVote, Subject};
 use std::sync::Weak;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
@@ -74,8 +74,9 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
         if ticks.is_multiple_of(REPORT_STAGGER_TICKS) || last_news != Some(news) {
             last_news = Some(news);
             let caught_up = sealed::catch_up(&workspace).and(recall::mail::catch_up(&workspace));
+            let caught_up = caught_up.and(concurrent_edits::catch_up(&workspace));
             if !std::mem::replace(&mut sharing_failed, caught_up.is_err()) {
-                warn_on_error("exchange profiles, erasures and recalls", caught_up);
+                warn_on_error("exchange profiles, erasures, recalls and edits", caught_up);
             }
         }
         ticks = ticks.wrapping_add(1);

@@ -57,7 +57,7 @@ pub(crate) fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Ve
 /// Reads details, unconfirmed ones included. One reader serves many subjects.
 pub(crate) struct DetailsReader<'a> {
     workspace: &'a Workspace,
-    outbox: Vec<Record>,
+    pub(super) outbox: Vec<Record>,
 }
 
 impl<'a> DetailsReader<'a> {
@@ -104,7 +104,7 @@ impl<'a> DetailsReader<'a> {
         Ok(records.iter().map(Record::id).collect())
     }
 
-    fn newest_with(&self, notes: &Subject, name: &str) -> Result<Option<Record>> {
+    pub(super) fn newest_with(&self, notes: &Subject, name: &str) -> Result<Option<Record>> {
         let has_field = |record: &Record| record.commits().iter().any(|commitment| commitment.name == name);
         let mut pending = self.outbox.iter().rev();
         if let Some(record) = pending.find(|record| record.subjects().contains(notes) && has_field(record)) {

@@ -4,6 +4,7 @@ pub(crate) mod captured;
 pub mod compose;
 pub(crate) mod details;
 pub(crate) mod documents;
+pub(crate) mod edits;
 pub(crate) mod parts;
 pub(crate) mod pieces;
 pub(crate) mod private;

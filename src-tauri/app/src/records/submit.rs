@@ -27,6 +27,7 @@ pub(crate) fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -
         return Ok(workspace.node.submit(records)?);
     };
     let ids: Vec<Hash> = records.iter().map(Record::id).collect();
+    super::edits::note(workspace, &records)?;
     let batch = workspace.node.submit_batch(records)?;
     let mut waited = Duration::ZERO;
     let mut saved = false;

@@ -15,6 +15,7 @@ import { routeUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { BoardCounts } from "./Board";
+import { EditConflict } from "./EditConflict";
 import { BackupNotice, FirstSteps, RecentWork, UsualTasks } from "./Work";
 
 /** Link targets for entries that concern no single subject. */
@@ -148,6 +149,7 @@ function EntryItem({ entry }: { entry: HomeEntry }) {
   return (
     <li className="sr-todo" data-testid={`home-${entry.code}`}>
       {page ? <a href={page}>{inside}</a> : <div>{inside}</div>}
+      {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {isQuotation(entry) && entry.subject && (
         <div>
           <Button

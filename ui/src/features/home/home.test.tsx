@@ -1,6 +1,7 @@
 // Tests the entries of Home.
 
 import { screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { renderApp } from "../../test/render";
@@ -47,4 +48,17 @@ it("names the draft of a form that has no record kind of its own", async () => {
   const entry = { code: "draft", row: null, time: null, values: { kind: "customs.export" }, names: {}, draft: "d1" };
   renderApp(READY_SESSION, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
   expect(await screen.findByTestId("home-draft")).toHaveTextContent("Draft: Export declaration");
+});
+
+it("shows both values of a field that two computers changed", async () => {
+  const fields = JSON.stringify([{ name: "packages", rows: [], kept: 111, dropped: 222 }]);
+  const entry = { code: "edit-conflict", row: lotRow(0), values: { id: "7", fields, names: "{}" }, names: {} };
+  const now = [entry];
+  renderApp(READY_SESSION, "#/", {
+    home: () => ({ now: [...now], waiting: [], watch: [], thread: null }),
+    "edit-conflict-seen": () => now.pop() && null,
+  });
+  expect(await screen.findByTestId("home-edit-conflict")).toHaveTextContent(/Packages.*Kept.*111.*Not saved.*222/);
+  await userEvent.click(screen.getByTestId("edit-conflict-seen"));
+  await waitFor(() => expect(screen.queryByTestId("home-edit-conflict")).toBeNull());
 });

@@ -247,6 +247,7 @@ impl SignedBatch {
     /// Stores the openings of private fields before the records are submitted.
     fn submit(self, workspace: &Workspace, file: &ImportFile) -> Result<SubmittedBatch> {
         private::store_openings(workspace, &self.records, self.salted)?;
+        crate::records::edits::note(workspace, &self.records)?;
         // An amendment without a source file is a correction by hand.
         let rows = self.records.iter().skip(self.partners).zip(&self.rows);
         let sourced =

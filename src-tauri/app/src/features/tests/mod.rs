@@ -1,5 +1,6 @@
 //! Tests of the home page, lists, record effects and reviews.
 
+mod concurrent_edits;
 mod corrections;
 mod details;
 mod eta;
