@@ -106,6 +106,10 @@ fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
     {
         ends.extend(range_from(&first).map(|range| ((false, Time::MIN), range.first + u64::from(count), range)));
     }
+    for (other, SerialSeries { count, range, .. }) in serials::rejected_series(workspace, &product)? {
+        ends.extend(range.map(|range| ((other == *lot, Time::MIN), range.first + u64::from(count), range)));
+    }
+    workspace.node.wait_for_views();
     let lots = serials::lots_of(workspace, &product)?;
     for other in lots.into_iter().filter(|other| other.owner() == lot.owner()) {
         let state = lot_state(workspace, &other)?;

@@ -8,9 +8,11 @@ use crate::error::{ErrorCode, Result};
 use crate::records::details::{Details, DetailsReader};
 use crate::records::documents;
 use crate::records::private::read_private_field;
+use crate::records::subjects::created_subjects;
 use crate::reference::gs1::escape;
 use crate::reference::serial_ranges::range_from;
 use ledger::{Hash, Subject};
+use node::RejectedRecord;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use std::collections::HashSet;
@@ -302,27 +304,65 @@ fn first_taken(
             return Ok(Some((serial, lot)));
         }
     }
+    if with_items {
+        // Lots and items that have just left the outbox are found only through the views.
+        workspace.node.wait_for_views();
+    }
     for lot in lots_of(workspace, product)? {
         if lot.owner() != Some(workspace.party()) {
             continue;
         }
         let items = with_items.then(|| item_numbers(workspace, &lot)).transpose()?;
         let mut taken = items.into_iter().flatten().find(is_new);
-        for SerialSeries { count, range, root } in series(workspace, &lot)?.into_iter().map(|one| one.series) {
-            taken = match (range, root) {
-                _ if taken.is_some() => break,
-                (Some(range), _) => first_in_range(&range, count, new),
-                (None, Some(root)) => list(workspace, &lot, &root)?
-                    .and_then(|list| list.serials().find(|serial| new.contains(*serial)).map(str::to_owned)),
-                (None, None) => None,
-            };
+        for made in series(workspace, &lot)? {
+            if taken.is_none() {
+                taken = first_in_series(workspace, &lot, made.series, new)?;
+            }
         }
         let is_void = || matches!(workspace.state(&lot).as_deref(), Some(State::Lot(lot)) if lot.void);
         if let Some(serial) = taken.filter(|_| !is_void()) {
             return Ok(Some((serial, ledger::ids::decode(local_part(&lot)))));
         }
     }
+    for (lot, series) in rejected_series(workspace, product)? {
+        if let Some(serial) = first_in_series(workspace, &lot, series, new)? {
+            return Ok(Some((serial, ledger::ids::decode(local_part(&lot)))));
+        }
+    }
     Ok(None)
+}
+
+fn first_in_series(
+    workspace: &Workspace,
+    lot: &Subject,
+    series: SerialSeries,
+    new: &HashSet<&str>,
+) -> Result<Option<String>> {
+    let SerialSeries { count, range, root } = series;
+    Ok(match (range, root) {
+        (Some(range), _) => first_in_range(&range, count, new),
+        (None, Some(root)) => list(workspace, lot, &root)?
+            .and_then(|list| list.serials().find(|serial| new.contains(*serial)).map(str::to_owned)),
+        (None, None) => None,
+    })
+}
+
+/// A product's rejected series with their lots. Their labels may be printed, so the numbers stay reserved.
+pub(crate) fn rejected_series(workspace: &Workspace, product: &Subject) -> Result<Vec<(Subject, SerialSeries)>> {
+    let (mut rejected_lots, mut found) = (HashSet::new(), Vec::new());
+    for RejectedRecord { record, .. } in workspace.node.rejected_records()? {
+        if record.kind().as_str() == KindId::SeriesMade.text()
+            && let Payload::SeriesMade(made) = Payload::parse(record.kind(), record.body_json())?
+        {
+            if rejected_lots.contains(&made.lot) || product_of(workspace, &made.lot)?.as_ref() == Some(product) {
+                found.push((made.lot, made.series));
+            }
+        } else if record.reads().contains(product) || record.subjects().contains(product) {
+            let payload = Payload::parse(record.kind(), record.body_json())?;
+            rejected_lots.extend(created_subjects(&payload, record.party()));
+        }
+    }
+    Ok(found)
 }
 
 /// Refuses serial numbers that the product has already.
