@@ -116,6 +116,8 @@ impl RuleSet {
         self.check_identifiers(payload)?;
         check_inline_lines(payload)?;
         check_known_kinds(self.kinds(), payload)?;
+        let is_dated = matches!(payload, Payload::Invoiced(invoice) if invoice.payment_period.is_some());
+        require(!is_dated || self >= Self::Three, "shared.rule-set", "payment_period")?;
         match self {
             Self::One => {
                 if let Payload::PartnerNamed(partner) = payload {

@@ -88,7 +88,7 @@ impl ContractState {
         terms.filter(|term| matches!(term.clause.when, Condition::Unpaid { .. }))
     }
 
-    pub(super) fn track_invoice(&mut self, meta: &RecordMeta<'_>, record: &Invoiced, rules: RuleSet) {
+    pub(super) fn track_invoice(&mut self, meta: &RecordMeta<'_>, record: &Invoiced, now: Time, rules: RuleSet) {
         // If a clause depends on invoices, validation has already rejected this one.
         if self.count_open_invoices() >= MAX_OPEN_INVOICES {
             return;
@@ -106,7 +106,7 @@ impl ContractState {
         let place = self.invoices.partition_point(|known| known.invoice < invoice);
         let tracked = Invoice {
             denied: false,
-            due: record.due,
+            due: record.late_after(now),
             invoice,
             paid: None,
             record: Some(meta.id),

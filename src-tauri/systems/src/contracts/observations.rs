@@ -357,7 +357,7 @@ impl ContractState {
                 }
             }
             Payload::GoodsReceived(record) => self.apply_receipt(meta, record),
-            Payload::Invoiced(record) => self.track_invoice(meta, record, rules),
+            Payload::Invoiced(record) => self.track_invoice(meta, record, now, rules),
             Payload::InvoiceAnswered(record) => {
                 if let Some(invoice) = self.invoice_mut(&record.invoice) {
                     invoice.denied = !record.owed;

@@ -4,6 +4,7 @@ mod actions;
 mod bank_warnings;
 mod buyers;
 mod cargo;
+pub(crate) mod dates;
 pub(crate) mod home;
 pub(crate) mod pictures;
 mod sign_preview;
@@ -13,7 +14,7 @@ mod tests;
 use super::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{Result, UserError};
 use ledger::Record;
 use systems::Payload;
 
@@ -54,6 +55,14 @@ impl BusinessSystem for Marketplace {
             View::Invoice(view) => actions::invoice_pending_actions(view),
             _ => Vec::new(),
         }
+    }
+
+    fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        dates::date_invoice(workspace, payload).map(|()| None)
+    }
+
+    fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
+        Ok(dates::expired_quotation_error(workspace, payload))
     }
 
     fn agreed_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {

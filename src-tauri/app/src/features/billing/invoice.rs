@@ -11,6 +11,7 @@ use crate::api::{
     BillableLine, Billed, BilledLine, BillingDraft, BillingInput, DepartureBasis, DueDeparture, OrderBalance,
     OrderSheet, PaymentTrigger, Shipped,
 };
+use crate::business::marketplace::dates::invoices_are_dated;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
@@ -27,7 +28,7 @@ use chrono::{Days, NaiveDate};
 use ledger::Subject;
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::marketplace::records::{AfterDeparture, Invoiced};
+use systems::marketplace::records::{AfterDeparture, Invoiced, PaymentPeriod};
 use systems::marketplace::state::OrderStage;
 use systems::shared::context::type_of;
 use systems::shared::goods::{PartyRef, Quantity};
@@ -36,6 +37,8 @@ use systems::{Payload, RuleSet};
 
 /// Days from an invoice to a departure that has no date yet. The form and the guide state this number.
 const DAYS_TO_DEPARTURE: u16 = 14;
+/// A period that starts at noon ends on the same day with and without summer time.
+const NOON_MILLIS: i64 = 12 * 60 * 60 * 1000;
 
 /// What earlier invoices bill of an order line, less what was credited. Quantities are in millionths.
 #[derive(Clone, Default)]
@@ -281,6 +284,16 @@ impl Basis {
         problems
     }
 
+    /// The order's payment period. It starts now, or on the day of a backdated invoice if the rules allow that.
+    fn payment_period(&self, workspace: &Workspace, day: NaiveDate) -> Result<PaymentPeriod> {
+        let start = match invoices_are_dated(workspace) && day < days::today(workspace) {
+            true => days::start_of(day)?.time.plus_millis(NOON_MILLIS),
+            false => workspace.clock.now(),
+        };
+        let days = self.book.view.periods.map_or(0, |periods| periods.payment);
+        Ok(PaymentPeriod { start, days })
+    }
+
     /// The due date that the payment schedule gives, the earliest that the order's payment period allows, and the
     /// departure that the schedule waits for.
     fn due_days(
@@ -289,14 +302,8 @@ impl Basis {
         day: NaiveDate,
     ) -> Result<(NaiveDate, NaiveDate, Option<DueDeparture>)> {
         let plus = |day: NaiveDate, days: u16| day.checked_add_days(Days::new(days.into())).unwrap_or(day);
-        let period = self.book.view.periods.map_or(0, |periods| periods.payment);
         // The rule counts days of 24 hours, which summer time may shift over midnight.
-        let earliest = pending
-            .workspace
-            .clock
-            .now()
-            .plus_millis(i64::from(period) * 86_400_000);
-        let earliest = days::day_of(earliest).max(day);
+        let earliest = days::day_of(self.payment_period(pending.workspace, day)?.end()).max(day);
         let net = self.sheet.schedule.iter().map(|part| part.instalment);
         let net = net.filter(|one| one.due == PaymentTrigger::Net);
         let proposed = net.map(|one| plus(day, one.days)).fold(earliest, NaiveDate::max);
@@ -379,7 +386,9 @@ fn next_number(workspace: &Workspace) -> Result<String> {
         let (stem, counter) = numbering::split_counter(number);
         !counter.is_empty() && (stem.contains(&year) || !stem.contains(|c: char| c.is_ascii_digit()))
     };
-    match rows.first().map(|row| row.number.as_str()).filter(is_current) {
+    let unconfirmed = numbering::unconfirmed_numbers(workspace, "invoice")?;
+    let last = unconfirmed.last().or(rows.first().map(|row| &row.number));
+    match last.map(String::as_str).filter(is_current) {
         Some(last) => numbering::next_after(workspace, "invoice", last),
         None => numbering::next_number(workspace, "invoice", "INV"),
     }
@@ -427,6 +436,7 @@ pub(super) fn prepare(workspace: &Workspace, about: &Subject, input: &BillingInp
         buyer: (order.owner().map(PartyRef::Party).as_ref() != Some(&view.buyer)).then(|| view.buyer.clone()),
         due: days::end_of(due)?,
         after_departure: basis.after_departure(&pending)?,
+        payment_period: invoices_are_dated(workspace).then_some(basis.payment_period(workspace, day)?),
     };
     let draft = BillingDraft {
         target: names::row(workspace, &parse_subject(&view.subject)?)?,

@@ -287,3 +287,13 @@ fn inspectors_have_separate_failure_limits() {
         (200, 4)
     );
 }
+
+#[test]
+fn backdated_invoice_earns_a_penalty_no_sooner() {
+    let clause = json!({"when": {"unpaid": {"grace": 0}}, "owes": {"per-day": {"share": 10, "cap": 500}}});
+    let mut harness = ContractHarness::with_clause(&clause);
+    let body = json!({"number": "R1", "order": ORDER, "due": "2026-01-31T12:00:00.000Z",
+        "payment_period": {"start": "2026-01-01T12:00:00.000Z", "days": 30}});
+    harness.apply(&TestEvent("R1".to_owned(), "M", "marketplace.invoiced", body));
+    assert_eq!(harness.contract.invoices[0].due.to_string(), "2026-03-31T12:00:00.000Z");
+}

@@ -267,7 +267,7 @@ impl Deal {
             },
             Payload::Invoiced(record) => DealEventKind::Billed {
                 invoice: own_subject("invoice", committed.record.party(), &record.number).ok()?,
-                due: record.due,
+                due: record.late_after(committed.time),
                 after_departure: record.after_departure.clone(),
             },
             Payload::InvoiceAnswered(record) => DealEventKind::Owed {

@@ -181,6 +181,48 @@ pub struct Invoiced {
     )]
     #[ts(optional)]
     pub after_departure: Option<AfterDeparture>,
+    /// The order's payment period, counted from the invoice's own date; from rule set 3 on.
+    #[serde(
+        default,
+        deserialize_with = "deserialize_later_member",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[ts(optional)]
+    pub payment_period: Option<PaymentPeriod>,
+}
+
+impl Invoiced {
+    /// The deadline that penalties and credit scores hold against the buyer. It has its whole period from the time at
+    /// which the invoice was witnessed, so backdating gains the seller nothing.
+    pub(crate) fn late_after(&self, witnessed: Time) -> Time {
+        let from_witnessed = |period| {
+            PaymentPeriod {
+                start: witnessed,
+                ..period
+            }
+            .end()
+        };
+        self.payment_period.map_or(self.due, from_witnessed).max(self.due)
+    }
+}
+
+/// The time that an invoice must leave for payment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct PaymentPeriod {
+    /// The invoice's date.
+    #[ts(type = "string")]
+    pub start: Time,
+    /// Days of 24 hours; at least those of the order.
+    pub days: u8,
+}
+
+impl PaymentPeriod {
+    /// The earliest due date.
+    #[must_use]
+    pub fn end(self) -> Time {
+        self.start.plus_millis(i64::from(self.days) * 24 * 60 * 60 * 1000)
+    }
 }
 
 /// A payment period that begins when a shipment departs. It can only postpone an invoice's deadline.

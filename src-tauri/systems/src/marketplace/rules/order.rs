@@ -24,7 +24,7 @@ pub(super) fn check(meta: &RecordMeta<'_>, payload: &Payload, ctx: &Context<'_>)
         Payload::Enquired(record) => check_lines(&record.lines, record.parts.as_deref(), "lines", ctx),
         Payload::Quoted(record) => check_quoted(meta, record, ctx),
         Payload::QuotationIssued(record) => {
-            check_quotation(meta, record.until, ctx)?;
+            check_quotation(meta, &record.buyer, record.until, ctx)?;
             check_lines(&record.lines, record.parts.as_deref(), "lines", ctx)
         }
         Payload::OrderPart(part) | Payload::ContractPart(part) => match &part.content {
@@ -117,12 +117,14 @@ fn check_quoted(meta: &RecordMeta<'_>, record: &Quoted, ctx: &Context<'_>) -> Re
     require_seller(meta, order)?;
     // A seller may answer an order with a counter-quotation.
     require_stage(order, &[OrderStage::Enquired, OrderStage::Quoted, OrderStage::Ordered])?;
-    check_quotation(meta, record.until, ctx)?;
+    check_quotation(meta, &order.buyer, record.until, ctx)?;
     check_lines(&record.lines, record.parts.as_deref(), "lines", ctx)
 }
 
-fn check_quotation(meta: &RecordMeta<'_>, until: Time, ctx: &Context<'_>) -> Result<()> {
-    require(until > ctx.time, "marketplace.offer-over", "until")?;
+fn check_quotation(meta: &RecordMeta<'_>, buyer: &PartyRef, until: Time, ctx: &Context<'_>) -> Result<()> {
+    // The seller may have entered a partner's order on it while both waited in the outbox.
+    let may_have_expired = ctx.alliance.rules >= RuleSet::Three && matches!(buyer, PartyRef::Partner(_));
+    require(may_have_expired || until > ctx.time, "marketplace.offer-over", "until")?;
     let named = meta.commitment("prices").is_some();
     require(named, "marketplace.prices", "prices")
 }

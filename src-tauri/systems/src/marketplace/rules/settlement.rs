@@ -4,7 +4,8 @@ use super::order::{
     FULFILMENT_STAGES, acts_for, line_index, order_state, require_buyer, require_seller, require_stage,
 };
 use crate::marketplace::records::{
-    InvoiceAnswered, Invoiced, PaymentConfirmed, RefundAnswered, ReturnAnswered, ReturnAsked, ReturnClosed,
+    InvoiceAnswered, Invoiced, PaymentConfirmed, PaymentPeriod, RefundAnswered, ReturnAnswered, ReturnAsked,
+    ReturnClosed,
 };
 use crate::marketplace::state::{InvoiceState, MAX_RETURNS, OpenReturn, OrderState, ReturnStage, payment_limit};
 use crate::shared::context::{Context, RecordMeta, Result, Rule, Violation, owned_by, require};
@@ -15,7 +16,6 @@ use crate::shared::state_parts::is_party;
 use crate::{Payload, RuleSet, State};
 use ledger::{Hash, Subject};
 
-const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
 /// Total lines across the open returns of an order without parts: twice its maximum.
 const MAX_RETURN_LINES: usize = 40;
 
@@ -43,8 +43,9 @@ fn check_invoiced(meta: &RecordMeta<'_>, record: &Invoiced, ctx: &Context<'_>) -
     require(named, "marketplace.amount", "amount")?;
     let buyer = InvoiceState::from_record(meta, record).is_some_and(|invoice| invoice.payer == order.buyer);
     require(buyer, "marketplace.invoiced-to", "buyer")?;
-    let days = order.periods.map_or(0, |periods| i64::from(periods.payment));
-    let earliest = ctx.time.plus_millis(days * DAY_MILLIS);
+    let days = order.periods.map_or(0, |periods| periods.payment);
+    let stated = record.payment_period.filter(|period| period.days >= days);
+    let earliest = stated.unwrap_or(PaymentPeriod { start: ctx.time, days }).end();
     require(record.due >= earliest, "marketplace.due", "due").map_err(|violation| violation.with("earliest", earliest))
 }
 
@@ -181,7 +182,7 @@ pub(super) const RULES: &[Rule] = &[
     ),
     rule!(
         "marketplace.due",
-        "The due date allows the order's payment period and is not in the past.",
+        "The due date allows the order's payment period, from the invoice's date if it states one, or else from the witnessed time.",
         "Directive 2011/7/EU, Article 3"
     ),
     rule!(

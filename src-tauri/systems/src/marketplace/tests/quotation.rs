@@ -93,3 +93,22 @@ fn rule_set_1_refuses_the_kind_and_both_members() {
     ];
     run(RuleSet::One, steps);
 }
+
+#[test]
+fn expired_quotation_is_recorded_only_for_a_partner_and_from_set_3_on() {
+    let over = "marketplace.offer-over";
+    for (rules, rule) in [(RuleSet::Two, over), (RuleSet::Three, "")] {
+        let steps = vec![
+            advance_days(15),
+            step("", "M", "quotation-issued", issued(json!({"party": "@B"})), over),
+            step(
+                "",
+                "M",
+                "quotation-issued",
+                issued(json!({"partner": "partner:@M:Y"})),
+                rule,
+            ),
+        ];
+        run(rules, steps);
+    }
+}

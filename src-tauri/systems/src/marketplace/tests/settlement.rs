@@ -306,3 +306,32 @@ fn invoice_for_cancelled_order() -> Scenario {
         more,
     )
 }
+
+#[test]
+fn payment_period_counts_from_the_date_of_the_invoice_from_set_3_on() {
+    let dated = |start: &str, days: u8, rule| {
+        let mut body = invoice_body();
+        body["payment_period"] = json!({"start": format!("{start}T12:00:00.000Z"), "days": days});
+        step("", "M", "invoiced", body, rule)
+    };
+    let run = |rules, more| {
+        let periods = json!({"payment": 30, "withdrawal": 0});
+        let mut steps = override_step(trade::agreed_steps(), "ordered", "periods", periods);
+        steps.extend([
+            super::advance_days(365),
+            step("", "M", "invoiced", invoice_body(), "marketplace.due"),
+        ]);
+        run_scenario_in(
+            World::with_rule_set(rules),
+            scenario("witnessed a year later", steps, more),
+        );
+    };
+    run(RuleSet::Two, vec![dated("2026-03-02", 30, "shared.rule-set")]);
+    let steps = vec![
+        dated("2026-03-03", 30, "marketplace.due"),
+        dated("2026-03-02", 29, "marketplace.due"),
+        dated("2026-03-02", 30, ""),
+        expect_state(INVOICE, "/due", json!("2026-04-01T12:00:00.000Z")),
+    ];
+    run(RuleSet::Three, steps);
+}

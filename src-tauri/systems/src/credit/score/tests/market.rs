@@ -185,6 +185,22 @@ impl Market {
         );
     }
 
+    /// An invoice that is dated `start` and payable in `days`.
+    pub(super) fn issue_dated_invoice(&mut self, order: &Order, on: i64, start: i64, days: i64) {
+        let number = crate::shared::state_parts::subject_number(&order.subject);
+        let period = json!({"start": day(start), "days": days});
+        let body =
+            json!({"number": number, "order": order.subject, "due": day(start + days), "payment_period": period});
+        self.submit(
+            &order.seller,
+            on,
+            "marketplace.invoiced",
+            &[&order.invoice()],
+            order,
+            body,
+        );
+    }
+
     /// Like [`Market::issue_invoice`], payable `days` after the order's shipment leaves by rail.
     pub(super) fn issue_invoice_after_departure(&mut self, order: &Order, on: i64, due: i64, days: u16) {
         let number = crate::shared::state_parts::subject_number(&order.subject);

@@ -75,3 +75,12 @@ fn buyer_cannot_postpone_the_departure() {
     market.receive_goods(&order, 41, true);
     assert!(is_overdue(&market, 42));
 }
+
+#[test]
+fn backdated_invoice_is_overdue_no_sooner() {
+    let mut market = Market::with_known(&["B", "K", "R"]);
+    let order = market.place_order("B", "R", 10);
+    market.issue_dated_invoice(&order, 20, 0, 10);
+    market.answer_invoice(&order, 21, true);
+    assert_eq!([35, 36].map(|on| is_overdue(&market, on)), [false, true]);
+}
