@@ -15,9 +15,8 @@ use systems::parties::sealed;
 use systems::shared::stock;
 use systems::{Access, AccessSet, Alliance, BlockContext, Entry, Payload, State, Violation};
 
-/// How long a signed record stays valid while unconfirmed: a week, since an office may be offline that long (at most 30
-/// days, protocol section 3).
-const VALIDITY_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+/// How long a signed record stays valid while unconfirmed: the 30 days that the protocol allows (section 3).
+const VALIDITY_MILLIS: i64 = ledger::limits::UNTIL_MILLIS;
 
 /// A record's private fields by name, visible only to their readers.
 pub type PrivateValues = BTreeMap<String, Value>;
@@ -105,7 +104,8 @@ impl<'a> Composer<'a> {
         Ok(())
     }
 
-    fn state(&self, subject: &Subject) -> Option<Arc<State>> {
+    /// A subject's state as the next draft finds it.
+    pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
         if let Some(state) = self.states.borrow().get(subject) {
             return Some(Arc::clone(state));
         }
@@ -213,7 +213,8 @@ impl<'a> Composer<'a> {
         Ok((draft, salted))
     }
 
-    fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft> {
+    /// Drafts a payload as it is: nothing is split, sealed or committed to.
+    pub(crate) fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft> {
         let mut access_set = payload.access_set_with_subscribers(party, |subject| self.subscribers(subject))?;
         if self.takes_from_stock {
             access_set = stock::take_from_stock(access_set, party, payload)?;

@@ -8,7 +8,7 @@ use crate::types::Outcome;
 use ledger::{Hash, Party, Record, Subject, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::PartyRef;
-use systems::{BlockContext, Entry, Violation};
+use systems::{BlockContext, Entry, KindId, Violation};
 
 /// The confirmation that a pending record awaits.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,6 +51,15 @@ fn answers_missing_record(store: &Store, record: &Record, violation: &Violation)
         }
     }
     Ok(false)
+}
+
+/// Whether a record fails only because time has passed, and has missed no deadline of another firm.
+fn has_only_waited(record: &Record, violation: &Violation) -> bool {
+    let quotations = [KindId::QuotationIssued.text(), KindId::Quoted.text()];
+    match violation.rule {
+        "marketplace.offer-over" => quotations.contains(&record.kind().as_str()),
+        rule => matches!(rule, "node.too-late" | "marketplace.due"),
+    }
 }
 
 /// Other firms' pending records that conflict with `record`: they advance a subject from the same turn or a later one.
@@ -285,7 +294,17 @@ impl Chain {
         for record in self.store.pending_records()? {
             let pending = Candidate::parse(record);
             // A record that the rules no longer allow changes nothing.
-            let _may_be_refused = self.overlay.apply_record(&self.store, &self.network, at, &pending)?;
+            let applied = self.overlay.apply_record(&self.store, &self.network, at, &pending)?;
+            if applied.is_err_and(|violation| has_only_waited(&pending.record, &violation)) {
+                // It will be signed again, so the user must neither miss it nor enter it a second time.
+                let signed = BlockContext {
+                    time: pending.record.claimed(),
+                    ..*at
+                };
+                let _may_be_refused = self
+                    .overlay
+                    .apply_record(&self.store, &self.network, &signed, &pending)?;
+            }
         }
         Ok(())
     }
