@@ -9,7 +9,7 @@ pub use message::{ExchangeMessage, MAX_OPENINGS, MAX_RECORD_BYTES, OpeningVerdic
 
 use crate::chain::execute::{Candidate, node_violation};
 use crate::chain::{InvalidatedRecords, encode_violation};
-use crate::error::Result;
+use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::light::evidence_cache::is_valid_proof;
 use crate::runtime::offline_evidence::adopt_proved_states;
 use crate::runtime::{Driver, Node};
@@ -281,7 +281,7 @@ impl Node {
         self.read(Store::conflicting_records)
     }
 
-    /// Our records that were rejected or withdrawn and await the user's review, oldest first.
+    /// Our records that were rejected or withdrawn and await the user's review, in signing order.
     ///
     /// # Errors
     /// On storage errors.
@@ -295,6 +295,52 @@ impl Node {
     /// On storage errors.
     pub fn dismiss_rejected(&self, id: Hash) -> Result<bool> {
         self.with_driver(move |driver| driver.chain.store.delete_rejected(&id))
+    }
+
+    /// Whether the ledger has passed a rejected record's deadline, and is known not to hold it.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn has_expired_uncommitted(&self, rejected: &RejectedRecord) -> Result<bool> {
+        let Some(head) = self.head().filter(|head| rejected.record.until() < head.time) else {
+            return Ok(false);
+        };
+        // After any other refusal a contact may have submitted it. A light node learns of that by its scan.
+        let is_known =
+            rejected.violates("node.too-late") || !self.is_light()? || self.read(Store::scanned_height)? >= head.height;
+        Ok(is_known && self.record(&rejected.record.id())?.is_none())
+    }
+
+    /// Submits each record in place of the rejected one with the given id. They change places in one transaction, so
+    /// that no crash loses or doubles one. Returns false, and changes nothing, if one is no longer listed as rejected.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn replace_rejected(&self, replacements: Vec<(Hash, Record)>) -> Result<bool> {
+        let records: Vec<Record> = replacements.iter().map(|(_, record)| record.clone()).collect();
+        let is_replaced = self.with_driver(move |driver| {
+            if driver.halt == Some(Halt::Damaged) {
+                return Err(NodeError::Halted(Halt::Damaged));
+            }
+            let store = &driver.chain.store;
+            let transaction = store.connection.unchecked_transaction()?;
+            for (rejected, record) in &replacements {
+                if !store.delete_rejected(rejected)? {
+                    return Ok(false);
+                }
+                store.save_pending(record)?;
+            }
+            transaction.commit()?;
+            Ok(true)
+        })?;
+        if is_replaced {
+            // Nobody awaits the receipts, so a record that is refused is listed again.
+            warn_on_error(
+                "submit records that were signed again",
+                self.submit_batch(records).map(drop),
+            );
+        }
+        Ok(is_replaced)
     }
 
     /// Resolves a conflict with another firm's record. With `accept_peer`, ours is rejected and theirs replaces it as

@@ -4,6 +4,7 @@ use super::{LEDGER_FILE, Sql, Store, hash_column};
 use crate::error::{NodeError, Result};
 use ledger::{Hash, PublicKey, Record, Time};
 use rusqlite::{OptionalExtension, Row, params};
+use serde_json::{Map, Value};
 
 /// Another firm's record that conflicts with one in the outbox.
 #[derive(Clone, Debug)]
@@ -25,10 +26,39 @@ pub struct ConflictingRecord {
 pub struct RejectedRecord {
     /// The record.
     pub record: Record,
-    /// The violated rule, as a JSON object: `rule`, `field`, `values`.
+    /// The violated rule, as a JSON object: `rule`, `field`, `values`; and `place`, its former place in the outbox.
     pub violation: Vec<u8>,
     /// When it was rejected.
     pub at: Time,
+}
+
+impl RejectedRecord {
+    fn stored_member(&self, name: &str) -> Option<Value> {
+        serde_json::from_slice::<Map<String, Value>>(&self.violation)
+            .ok()?
+            .remove(name)
+    }
+
+    /// Whether it was rejected by the rule with this code.
+    #[must_use]
+    pub fn violates(&self, rule: &str) -> bool {
+        self.stored_member("rule").is_some_and(|stored| stored == rule)
+    }
+
+    /// Records that were signed together have the same claimed time. Earlier versions stored no place.
+    fn signing_order(&self) -> (Time, Option<i64>) {
+        (
+            self.record.claimed(),
+            self.stored_member("place").and_then(|place| place.as_i64()),
+        )
+    }
+}
+
+/// Adds a record's place in the outbox to its violation, which repairs and earlier versions carry along unread.
+fn with_place(violation: &[u8], place: i64) -> Option<Vec<u8>> {
+    let mut members: Map<String, Value> = serde_json::from_slice(violation).ok()?;
+    members.insert("place".to_owned(), place.into());
+    serde_json::to_vec(&members).ok()
 }
 
 fn parse_record(bytes: &[u8], what: &str) -> Result<Record> {
@@ -133,6 +163,11 @@ impl Store {
 
     /// Moves a record from the outbox to the rejected records, within the caller's transaction.
     pub(crate) fn save_rejected(&self, record: &Record, why: &[u8], at: Time) -> Result<()> {
+        let place: Option<i64> = self
+            .connection
+            .query_optional("SELECT place FROM pending WHERE id = ?1", [record.id().as_bytes()])?;
+        let placed = place.and_then(|place| with_place(why, place));
+        let why = placed.as_deref().unwrap_or(why);
         self.connection.execute_cached(
             "INSERT OR IGNORE INTO aside VALUES(?1, ?2, ?3, ?4)",
             params![record.id().as_bytes(), record.bytes(), why, at.millis()],
@@ -140,19 +175,22 @@ impl Store {
         self.remove_pending(std::iter::once(record.id()))
     }
 
-    /// The rejected records, oldest first.
+    /// The rejected records in signing order.
     pub(crate) fn rejected_records(&self) -> Result<Vec<RejectedRecord>> {
-        self.connection
-            .query_all("SELECT record, why, at FROM aside ORDER BY at, id", [], |row| {
-                let record: Vec<u8> = row.get(0)?;
-                let why: Vec<u8> = row.get(1)?;
-                let at = time_column(row, 2)?;
-                Ok(RejectedRecord {
-                    record: parse_record(&record, "a record that was set aside")?,
-                    violation: why,
-                    at,
-                })
-            })
+        let mut rejected =
+            self.connection
+                .query_all("SELECT record, why, at FROM aside ORDER BY at, id", [], |row| {
+                    let record: Vec<u8> = row.get(0)?;
+                    let why: Vec<u8> = row.get(1)?;
+                    let at = time_column(row, 2)?;
+                    Ok(RejectedRecord {
+                        record: parse_record(&record, "a record that was set aside")?,
+                        violation: why,
+                        at,
+                    })
+                })?;
+        rejected.sort_by_cached_key(RejectedRecord::signing_order);
+        Ok(rejected)
     }
 
     /// Deletes a rejected record after the user's review. Returns false if there is none.
