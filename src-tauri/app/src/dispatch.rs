@@ -34,6 +34,7 @@ use crate::features::sales;
 use crate::features::sanctions;
 use crate::features::sealed;
 use crate::features::sightings;
+use crate::features::sign_again;
 use crate::features::temperature;
 use crate::features::tracking;
 use crate::features::waybills;
@@ -497,6 +498,16 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::DeskChoose { rival, theirs } => update_direct_exchange(app, |workspace| {
             direct_exchange::resolve_conflict(workspace, &rival, theirs)
         }),
+        Call::SignAgain {
+            ids,
+            overwrite,
+            dry_run,
+        } => to_json(sign_again::sign(
+            &*workspace()?,
+            ids,
+            overwrite == Some(true),
+            dry_run == Some(true),
+        )?),
         Call::AsideDone { id } => {
             update_direct_exchange(app, |workspace| direct_exchange::dismiss_rejected(workspace, &id))
         }

@@ -36,6 +36,7 @@ mod risk;
 mod sanctions;
 mod serve;
 mod serve_epcis;
+mod sign_again;
 mod story;
 mod trace;
 mod update;

@@ -2,7 +2,9 @@
 
 use super::applications::{self, AdmitArgs, EntryArgs, OfferArgs};
 use super::client::Client;
-use super::{CliContext, client, governance, maintenance, migrate, print_json, read_file, validator, write_file};
+use super::{
+    CliContext, client, governance, maintenance, migrate, print_json, read_file, sign_again, validator, write_file,
+};
 use crate::output::outln;
 use app::business::alliance::application::{self, Offer};
 use app::business::alliance::connect::NodeOptions;
@@ -89,6 +91,8 @@ pub(super) enum NetworkCommand {
         /// The invitation.
         file: PathBuf,
     },
+    /// Sign all rejected records again, with their private fields and files.
+    SignAgain(sign_again::SignAgainArgs),
     /// Vote for entries of `network pending`, or to admit a party given as did:key; admission takes more than a third of
     /// the validators' weight.
     Admit(AdmitArgs),
@@ -264,6 +268,7 @@ pub(super) fn run(context: &CliContext, command: NetworkCommand) -> Result<u8> {
         NetworkCommand::Status(JsonFlag { json }) => governance::show_status(context, json),
         NetworkCommand::Invite { out, device, json } => invite(context, &out, device, json),
         NetworkCommand::Trust { file } => trust_invitation(context, &file),
+        NetworkCommand::SignAgain(args) => sign_again::run(context, &args),
         NetworkCommand::Found(args) => found_network(context, &args),
         NetworkCommand::Apply { offer, json } => applications::apply(context, &offer, json),
         NetworkCommand::Pending(JsonFlag { json }) => applications::show_pending(context, json),

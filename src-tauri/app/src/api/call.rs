@@ -843,6 +843,18 @@ pub enum Call {
         /// reaches them first.
         theirs: bool,
     },
+    /// Sign rejected records again, with their private fields and files. → [`SignedAgain`]
+    SignAgain {
+        /// Their RecordIds; none: all.
+        #[ts(optional)]
+        ids: Option<Vec<String>>,
+        /// Also those that replace details which were saved since.
+        #[ts(optional)]
+        overwrite: Option<bool>,
+        /// Only report what would happen.
+        #[ts(optional)]
+        dry_run: Option<bool>,
+    },
     /// Dismiss a rejected record. → [`DirectExchangeOverview`]
     AsideDone {
         /// RecordId.

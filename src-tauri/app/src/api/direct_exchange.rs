@@ -2,7 +2,7 @@
 
 use super::DocumentLine;
 use crate::error::UserError;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use systems::Payload;
@@ -123,4 +123,26 @@ pub struct RejectedRecordLine {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[ts(type = "Record<string, unknown>")]
     pub private: BTreeMap<String, Value>,
+}
+
+/// What signing rejected records again did, or would do.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct SignedAgain {
+    /// The records in signing order.
+    pub records: Vec<SignedAgainLine>,
+}
+
+/// The outcome for one rejected record.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct SignedAgainLine {
+    /// RecordId of the rejected record.
+    pub id: String,
+    /// Its kind, without the version.
+    pub kind: String,
+    /// Table row of what it is about.
+    pub subject: Row,
+    /// Before rule set 3: the later day on which an invoice is now due, or a quotation expires.
+    pub new_date: Option<String>,
+    /// Why it stays rejected; null if it is signed.
+    pub problem: Option<UserError>,
 }

@@ -53,7 +53,7 @@ fn render_bindings() -> String {
     visit!(Draft, Done, CheckResult, Review, SignResult, RecordDetail);
     visit!(Blocks, Records, Verdict, PinnedNetwork, ExportReply);
     visit!(AudienceChoices, ImportPreview, ImportProgress, Fsck);
-    visit!(DirectExchangeOverview, DocumentsPage, AttachedFile);
+    visit!(DirectExchangeOverview, DocumentsPage, AttachedFile, SignedAgain);
     visit!(StoredPicture, PictureReply, NetworkPage, InvitationReply);
     visit!(MigrationPreview, MigrationResult, RepairResult, KeysPage);
     visit!(ShipmentMap, TemperaturePage);

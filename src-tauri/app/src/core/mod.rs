@@ -20,4 +20,6 @@ pub(crate) mod proxy;
 pub(crate) mod saved_views;
 pub(crate) mod secrets;
 pub mod settings;
+#[cfg(test)]
+pub(crate) mod shifted_clock;
 pub mod workspace;

@@ -295,6 +295,9 @@ impl LedgerFolder<'_> {
 
     pub(crate) fn clock(&self) -> Arc<dyn Clock> {
         match self {
+            #[cfg(test)]
+            Self::Own(folder) => Arc::new(super::shifted_clock::ShiftedClock(folder.path().to_path_buf())),
+            #[cfg(not(test))]
             Self::Own(_) => Arc::new(SystemClock),
             Self::Sample(_, clock) => Arc::clone(clock) as Arc<dyn Clock>,
         }

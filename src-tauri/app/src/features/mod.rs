@@ -47,6 +47,7 @@ mod series;
 pub(crate) mod shipped_serials;
 pub mod sightings;
 pub(crate) mod sign;
+pub(crate) mod sign_again;
 pub(crate) mod temperature;
 #[cfg(test)]
 mod tests;

@@ -38,6 +38,12 @@ pub(crate) fn main_subject(record: &Record) -> Result<Subject> {
     about.ok_or_else(|| UserError::new(ErrorCode::BadRecord))
 }
 
+/// Like [`main_subject`], but of an annotation the subject that it is about.
+pub(crate) fn topic(record: &Record) -> Result<Subject> {
+    let about = parse_payload(record).and_then(|payload| Some(payload.annotation()?.about.clone()));
+    about.map_or_else(|| main_subject(record), Ok)
+}
+
 pub(crate) fn parse_payload(record: &Record) -> Option<Payload> {
     Payload::parse(record.kind(), record.body_json()).ok()
 }

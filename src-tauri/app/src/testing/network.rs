@@ -10,6 +10,7 @@ use ledger::Subject;
 use node::{DataFolder, Invitation, KeyLock};
 use serde_json::{Value, json};
 use std::time::Instant;
+use systems::RuleSet;
 
 pub const PASSPHRASE: &str = "correct horse";
 
@@ -104,6 +105,11 @@ pub struct TestNetwork {
 
 impl TestNetwork {
     pub fn new(count: usize) -> Self {
+        Self::under(count, RuleSet::NEWEST)
+    }
+
+    /// A network as the program whose newest rule set this was would have founded it.
+    pub fn under(count: usize, rules: RuleSet) -> Self {
         let lock = KeyLock::Passphrase(PASSPHRASE.to_owned());
         let folders: Vec<TestFolder> = (0..count).map(|_| TestFolder::new()).collect();
         let name = |index: usize| format!("Operator {}", index + 1);
@@ -118,6 +124,9 @@ impl TestNetwork {
             let operator = serde_json::from_value(profile(&name(index), "DE", "forwarder")).unwrap();
             setup::join(&data, &local_store, &lock, &invitation, setup::JoinAs::New(&operator)).unwrap();
             drop((data, local_store));
+            if rules < RuleSet::NEWEST {
+                set_initial_rules(&folder, rules);
+            }
             Machine::new(open_unlocked(&folder), folder)
         };
         let validators: Vec<Machine> = folders.into_iter().enumerate().map(start).collect();
@@ -159,6 +168,19 @@ impl TestNetwork {
         desktop.wait_until_sent();
         desktop
     }
+}
+
+/// Through Python, because only `node` links SQLite.
+fn set_initial_rules(folder: &TestFolder, rules: RuleSet) {
+    let script =
+        "import sqlite3, sys; db = sqlite3.connect(sys.argv[1]); db.execute(sys.argv[2]); db.commit(); db.close()";
+    let statement = format!("REPLACE INTO meta VALUES('initial-rules', x'{}')", rules.hash());
+    let mut python = std::process::Command::new(if cfg!(windows) { "python" } else { "python3" });
+    python
+        .args(["-c", script])
+        .arg(folder.0.join("ledger.db"))
+        .arg(statement);
+    assert!(python.status().unwrap().success());
 }
 
 pub fn profile(name: &str, country: &str, role: &str) -> Value {

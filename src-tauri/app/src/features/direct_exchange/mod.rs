@@ -16,7 +16,7 @@ use crate::query::names::{self, contact_name};
 use crate::query::pending::PendingView;
 use crate::records::parts;
 use crate::records::private;
-use crate::records::subjects::{main_subject, parse_payload};
+use crate::records::subjects::{main_subject, parse_payload, topic};
 use crate::{attachments, business};
 use ledger::{Hash, Party, Record, Subject};
 use node::transport::Address;
@@ -415,12 +415,10 @@ impl<'a> PageContext<'a> {
     fn rejected_lines(&self) -> Result<Vec<RejectedRecordLine>> {
         let mut lines = Vec::new();
         for one in self.workspace.node.rejected_records()? {
-            let subject = names::row(self.workspace, &main_subject(&one.record)?)?;
-            let history = subject
-                .subject
-                .parse()
-                .ok()
-                .map(|subject: Subject| latest_record_id(self.workspace, &subject));
+            let subject = names::row(self.workspace, &topic(&one.record)?)?;
+            // Nothing has taken the place of a record that merely expired.
+            let newest = latest_record_id(self.workspace, &main_subject(&one.record)?)?;
+            let instead = newest.filter(|_| !one.violates("node.too-late"));
             let payload = Payload::parse(one.record.kind(), one.record.body_json())?;
             let opened = crate::query::timeline::unconfirmed_entry(self.workspace, &one.record, payload)?;
             lines.push(RejectedRecordLine {
@@ -429,7 +427,7 @@ impl<'a> PageContext<'a> {
                 subject,
                 why: parse_violation(&one.violation),
                 at: one.at.to_string(),
-                instead: history.transpose()?.flatten().map(|id| id.to_string()),
+                instead: instead.map(|id| id.to_string()),
                 private: opened.private,
             });
         }

@@ -8,6 +8,7 @@ mod home;
 mod lists;
 mod mailbox;
 mod notes;
+mod offline;
 mod parts;
 mod record_effects;
 mod review;

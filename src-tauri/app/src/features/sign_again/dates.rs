@@ -1,0 +1,51 @@
+//! Keeps the dates of a copy where the rules allow it, and otherwise moves them as little as possible.
+
+use super::original::Original;
+use crate::business::marketplace::dates::{invoices_are_dated, payment_period};
+use crate::core::workspace::Workspace;
+use crate::error::Result;
+use crate::query::billing::days;
+use crate::records::compose::Composer;
+use chrono::NaiveDate;
+use ledger::{Subject, Time};
+use std::collections::BTreeSet;
+use systems::Payload;
+
+/// The time that a copy is given to reach a validator.
+const SENDING_MILLIS: i64 = 60 * 60 * 1000;
+
+/// Returns the new day if a date has to move. `entered` are the orders that rejected records enter for partners.
+pub(super) fn adjust(
+    workspace: &Workspace,
+    composer: &Composer<'_>,
+    entered: &BTreeSet<&Subject>,
+    original: &Original,
+    payload: &mut Payload,
+) -> Result<Option<NaiveDate>> {
+    let (record, now) = (original.record(), workspace.clock.now());
+    let is_ordered = record.subjects().iter().any(|subject| entered.contains(subject));
+    match (payload, invoices_are_dated(workspace)) {
+        (Payload::Invoiced(invoice), true) => {
+            // It may have been signed before the switch of rules.
+            let period = payment_period(composer.state(&invoice.order).as_deref(), record.claimed());
+            invoice.payment_period = invoice.payment_period.or(period);
+            Ok(None)
+        }
+        (Payload::Invoiced(invoice), false) => {
+            let period = payment_period(composer.state(&invoice.order).as_deref(), now);
+            period.map_or(Ok(None), |period| postpone(&mut invoice.due, period.end()))
+        }
+        (Payload::QuotationIssued(quotation), false) if is_ordered => postpone(&mut quotation.until, now),
+        (Payload::Quoted(quotation), false) if is_ordered => postpone(&mut quotation.until, now),
+        _ => Ok(None),
+    }
+}
+
+fn postpone(deadline: &mut Time, earliest: Time) -> Result<Option<NaiveDate>> {
+    if *deadline > earliest {
+        return Ok(None);
+    }
+    let day = days::day_of(earliest.plus_millis(SENDING_MILLIS));
+    *deadline = days::end_of(day)?;
+    Ok(Some(day))
+}

@@ -1,0 +1,121 @@
+//! Signs rejected records again, whole and in signing order (docs/decisions/0080-work-that-waits.md).
+
+mod copy;
+mod dates;
+mod newer;
+mod original;
+mod plan;
+mod references;
+
+use super::sealed;
+use crate::api::{SignedAgain, SignedAgainLine};
+use crate::core::logging::warn_on_error;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result};
+use crate::query::names;
+use crate::records::compose::record_openings;
+use crate::records::documents::attachment_index;
+use crate::records::subjects::topic;
+use crate::records::{edits, private};
+use copy::Replacement;
+use ledger::Record;
+use original::Original;
+use parking_lot::Mutex;
+use references::Successors;
+use std::collections::BTreeSet;
+
+/// Held from reading the rejected records until they are replaced.
+#[derive(Default)]
+struct Replacing(Mutex<()>);
+
+/// Signs the rejected records with these ids, or all. One that has a problem stays, with those that build on it.
+pub(crate) fn sign(
+    workspace: &Workspace,
+    ids: Option<Vec<String>>,
+    overwrite: bool,
+    dry_run: bool,
+) -> Result<SignedAgain> {
+    if workspace.is_locked() {
+        return Err(ErrorCode::Locked.into());
+    }
+    let replacing = workspace.extension::<Replacing>();
+    let _guard = replacing.0.lock();
+    let originals = original::load_all(workspace)?;
+    let listed: BTreeSet<String> = originals.iter().map(|original| original.id().to_string()).collect();
+    let chosen = ids.map_or_else(|| listed.clone(), BTreeSet::from_iter);
+    if let Some(unknown) = chosen.difference(&listed).next() {
+        return Err(ErrorCode::RejectedGone.at("ids").with("value", unknown));
+    }
+    let is_chosen = |original: &Original| chosen.contains(&original.id().to_string());
+    let successors = Successors::load(workspace, &originals)?;
+    let mut problems = plan::Problems::new();
+    if !overwrite {
+        let outdated = newer::outdated(workspace, &originals, &successors)?.into_iter();
+        problems.extend(outdated.map(|id| (id, ErrorCode::RejectedNewer.into())));
+    }
+    // What builds on a record that is not chosen must wait for it.
+    let others = originals.iter().filter(|original| !is_chosen(original));
+    problems.extend(others.map(|original| (original.id(), ErrorCode::RejectedDepends.into())));
+    let replacements = plan::replacements(workspace, &originals, &successors, &mut problems)?;
+    let (mut records, mut signed) = (Vec::new(), replacements.iter().peekable());
+    for original in originals.iter().filter(|original| is_chosen(original)) {
+        let replacement = signed.next_if(|next| next.original.id() == original.id());
+        records.push(SignedAgainLine {
+            id: original.id().to_string(),
+            kind: original.record().kind().without_form().to_string(),
+            subject: names::row(workspace, &topic(original.record())?)?,
+            new_date: replacement.and_then(|new| new.date).map(|day| day.to_string()),
+            problem: problems.remove(&original.id()),
+        });
+    }
+    if !dry_run && !replacements.is_empty() {
+        submit(workspace, &replacements, &successors)?;
+    }
+    Ok(SignedAgain { records })
+}
+
+fn submit(workspace: &Workspace, replacements: &[Replacement<'_>], successors: &Successors) -> Result<()> {
+    let copies: Vec<&Replacement<'_>> = replacements
+        .iter()
+        .filter(|new| new.record.id() != new.original.id())
+        .collect();
+    let records: Vec<Record> = copies.iter().map(|copy| copy.record.clone()).collect();
+    let attachments = attachment_index(workspace)?;
+    for Replacement { original, record, .. } in &copies {
+        attachments.attach(record_openings(record.id(), original.files.clone()))?;
+        for name in &original.erased {
+            workspace.private.erase(&record.id(), name)?;
+        }
+    }
+    private::store_openings(
+        workspace,
+        &records,
+        copies.iter().map(|copy| copy.fields.clone()).collect(),
+    )?;
+    successors.save(
+        workspace,
+        copies.iter().map(|copy| (copy.original.record(), copy.record.id())),
+    )?;
+    edits::note(workspace, &records)?;
+    let pairs = replacements.iter().map(|new| (new.original.id(), new.record.clone()));
+    let is_replaced = workspace.node.replace_rejected(pairs.collect())?;
+    for copy in copies {
+        let unused = if is_replaced {
+            copy.original.id()
+        } else {
+            copy.record.id()
+        };
+        let withdrawn = workspace.private.withdraw(&unused).and(attachments.withdraw(&unused));
+        warn_on_error("delete the private fields of a replaced record", withdrawn);
+    }
+    if !is_replaced {
+        return Err(ErrorCode::RejectedGone.into());
+    }
+    if let Some(network) = workspace.network() {
+        network.notify_outbox();
+    }
+    // The background thread tries again once the records are confirmed.
+    warn_on_error("share profiles", sealed::on_signed(workspace, &records));
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}

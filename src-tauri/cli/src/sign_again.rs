@@ -1,0 +1,53 @@
+//! `sealroad network sign-again`: signs the rejected records again.
+
+use super::client::Client;
+use super::{CliContext, print_output};
+use crate::output::outln;
+use app::Result;
+use app::api::SignedAgain;
+use clap::Args;
+use serde_json::json;
+
+/// Arguments of `network sign-again`.
+#[derive(Debug, Args)]
+pub(super) struct SignAgainArgs {
+    /// Only list what would be signed.
+    #[arg(long)]
+    dry_run: bool,
+    /// Also sign records that replace details which were saved since.
+    #[arg(long)]
+    overwrite: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Exits with 1 if a record stays rejected.
+pub(super) fn run(context: &CliContext, args: &SignAgainArgs) -> Result<u8> {
+    let call = json!({ "call": "sign-again", "dry_run": args.dry_run, "overwrite": args.overwrite });
+    let reply: SignedAgain = Client::open_unlocked(context)?.call_as(call)?;
+    let left = reply.records.iter().filter(|line| line.problem.is_some()).count();
+    print_output(&reply, args.json, |reply| {
+        for line in &reply.records {
+            outln!(
+                "{} {}",
+                context.translate(&format!("kinds.{}", line.kind), &[]),
+                line.subject.number
+            );
+            if let Some(problem) = &line.problem {
+                outln!("  {}", problem.message(context.language));
+            }
+            if let Some(day) = &line.new_date {
+                outln!("  {}", context.translate("desks.new-date", &[("day", day)]));
+            }
+        }
+        let key = if args.dry_run {
+            "terminal.sign-again-preview"
+        } else {
+            "terminal.signed-again"
+        };
+        let signed = (reply.records.len() - left).to_string();
+        context.print(key, &[("signed", &signed), ("left", &left.to_string())]);
+    })?;
+    Ok(u8::from(left > 0))
+}
