@@ -50,6 +50,7 @@ const LEDGER_CALLS = [
   "applications",
   "keys",
   "desks",
+  "sign-again",
   "credit",
   "opinions",
   "tender-orders",

@@ -126,6 +126,7 @@ export interface Replies {
   "desk-forget": G.DirectExchangeOverview;
   "desk-choose": G.DirectExchangeOverview;
   "aside-done": G.DirectExchangeOverview;
+  "sign-again": G.SignedAgain;
   mailbox: G.MailboxPage;
   "mailbox-quota": G.MailboxPage;
   "message-send": G.Done;

@@ -239,6 +239,8 @@ function cannedLedgerReply(request: Call): unknown {
       const file = { name: "invitation.json", content, path: null, size: content.length };
       return { file, qr: "█", qr_until: "2026-10-31T08:00:00.000Z" };
     }
+    case "sign-again":
+      return { records: [] };
     case "desks":
     case "desk-listen":
     case "desk-meet":

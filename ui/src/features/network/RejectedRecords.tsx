@@ -1,10 +1,10 @@
-// Lists records signed here that can never be confirmed, with the reason, the record that prevailed and a way to
-// resubmit.
+// Lists the rejected records with their reasons, and signs them again.
 
 import { Button } from "@mantine/core";
 import { useContext, useState } from "react";
 import { errorMessage } from "../../api/errors";
-import type { RejectedRecordLine } from "../../api/generated";
+import type { RejectedRecordLine, SignedAgainLine } from "../../api/generated";
+import { useCall, useRefreshingMutation } from "../../api/hooks";
 import {
   ButtonRow,
   Hint,
@@ -18,9 +18,11 @@ import {
 import { ErrorBanner } from "../../shared/CallStatus";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
+import { PrivateFieldList } from "../../shared/PrivateFields";
 import { type Body, bodyOf, kindOf } from "../../shared/payload";
 import { FormsContext, RecordBody, SubjectLink } from "../../shared/RecordBody";
 import { recordUrl } from "../../shared/route";
+import { useSession } from "../../shared/session";
 import { DIRECT_EXCHANGE_ROUTE, isOnLedger, useExchangeMutation, useRecordTitles } from "./exchangeHelpers";
 
 /** Dismisses a rejected record after one confirmation. */
@@ -64,12 +66,51 @@ function DismissButton({ line, title }: { line: RejectedRecordLine; title: strin
   );
 }
 
-function RejectedRecordCard({ line }: { line: RejectedRecordLine }) {
+/** The private fields that tell a record apart. Sealed details, such as the secret of hidden codes, stay out of sight. */
+function shownFields(line: RejectedRecordLine) {
+  const fields = Object.entries(line.private ?? {});
+  const isAnnotation = kindOf(line.payload).endsWith(".annotated");
+  return Object.fromEntries(fields.filter(([name]) => !isAnnotation || ["amount", "transfer", "text"].includes(name)));
+}
+
+/** What signing a record again comes to, if it is not simply signed as it was. */
+function Outcome({ outcome }: { outcome: SignedAgainLine }) {
+  const { t, f } = useLocale();
+  const mutation = useRefreshingMutation<"sign-again">();
+  if (outcome.new_date) return <Warning>{t("desks.new-date", { day: f.date(outcome.new_date) })}</Warning>;
+  if (!outcome.problem) return null;
+  return (
+    <>
+      <Warning>{errorMessage(t, mutation.data?.records[0]?.problem ?? outcome.problem)}</Warning>
+      <ErrorBanner error={mutation.error} />
+      {outcome.problem.code === "rejected.newer" && (
+        <ButtonRow>
+          <SecondaryButton
+            size="sm"
+            disabled={mutation.isPending}
+            onClick={() => mutation.mutate({ call: "sign-again", ids: [outcome.id], overwrite: true })}
+          >
+            {t("desks.again-anyway")}
+          </SecondaryButton>
+        </ButtonRow>
+      )}
+    </>
+  );
+}
+
+/** A form is for a record that needs a change. It cannot hold an invoice's lines or a bank transfer. */
+function suitsForm(line: RejectedRecordLine, outcome?: SignedAgainLine) {
+  const problem = outcome?.problem?.code;
+  if (line.private?.billed || line.private?.transfer || problem === "rejected.unproved") return false;
+  return line.why.code !== "node.too-late" || problem !== undefined;
+}
+
+function RejectedRecordCard({ line, outcome }: { line: RejectedRecordLine; outcome?: SignedAgainLine }) {
   const { t, f } = useLocale();
   const titles = useRecordTitles();
   const [open, setOpen] = useState(false);
   const kind = kindOf(line.payload);
-  const hasForm = useContext(FormsContext).some((form) => form.kind === kind);
+  const hasForm = useContext(FormsContext).some((form) => form.kind === kind) && suitsForm(line, outcome);
   const names = { [line.subject.subject]: line.subject };
   const title = `${titles.kind(line.payload)}, ${titles.subject(line.subject)}`;
   const resubmit = () => {
@@ -99,6 +140,7 @@ function RejectedRecordCard({ line }: { line: RejectedRecordLine }) {
         </time>
       </div>
       <Warning>{errorMessage(t, line.why)}</Warning>
+      {outcome && outcome.problem?.code !== line.why.code && <Outcome outcome={outcome} />}
       <div className="sr-exchange-foot">
         {line.instead && (
           <Link href={recordUrl(line.instead)} data-testid={`instead-${line.id}`}>
@@ -110,6 +152,7 @@ function RejectedRecordCard({ line }: { line: RejectedRecordLine }) {
         </UnfoldButton>
       </div>
       {open && <RecordBody payload={line.payload} names={names} above={line.subject.subject} />}
+      {open && <PrivateFieldList payload={line.payload} fields={shownFields(line)} names={names} />}
       <ButtonRow>
         {hasForm && (
           <Button
@@ -127,15 +170,57 @@ function RejectedRecordCard({ line }: { line: RejectedRecordLine }) {
   );
 }
 
+/** Says how many records were signed, and which documents have another date now. */
+function SignedSummary({ records }: { records: SignedAgainLine[] }) {
+  const { t, f } = useLocale();
+  const titles = useRecordTitles();
+  return (
+    <div role="status" data-testid="signed-again">
+      <Paragraph>{t("desks.again-done", { number: records.filter((line) => !line.problem).length })}</Paragraph>
+      {records
+        .filter((line) => line.new_date)
+        .map((line) => (
+          <Warning key={line.id}>
+            {titles.subject(line.subject)}: {t("desks.new-date", { day: f.date(line.new_date) })}
+          </Warning>
+        ))}
+    </div>
+  );
+}
+
 export function RejectedRecords({ lines }: { lines: RejectedRecordLine[] }) {
   const { t } = useLocale();
-  if (!lines.length) return null;
+  const { locked } = useSession();
+  const ids = lines.map((line) => line.id);
+  const preview = useCall({ call: "sign-again", ids, dry_run: true }, { enabled: ids.length > 0 && !locked });
+  const mutation = useRefreshingMutation<"sign-again">();
+  const outcomes = new Map(preview.data?.records.map((outcome) => [outcome.id, outcome]));
+  const ready = ids.filter((id) => outcomes.get(id)?.problem === null);
+  const summary = mutation.data && <SignedSummary records={mutation.data.records} />;
+  if (!lines.length) return summary;
+  // The list is about to be refreshed if it names a record that is gone.
+  const previewError = preview.error?.code === "rejected.gone" ? null : preview.error;
   return (
     <Section title={t("desks.aside")} id="desk-aside">
+      {summary}
       <Hint>{t("desks.aside-why")}</Hint>
+      <ErrorBanner error={mutation.error ?? previewError} />
       <div className="sr-stack">
+        {locked && <Hint>{t("errors.locked")}</Hint>}
+        {ready.length > 0 && (
+          <div>
+            <Hint>{t("desks.again-all-why")}</Hint>
+            <Button
+              loading={mutation.isPending}
+              onClick={() => mutation.mutate({ call: "sign-again", ids: ready })}
+              data-testid="sign-all-again"
+            >
+              {t("desks.again-all", { number: ready.length })}
+            </Button>
+          </div>
+        )}
         {lines.map((line) => (
-          <RejectedRecordCard key={line.id} line={line} />
+          <RejectedRecordCard key={line.id} line={line} outcome={outcomes.get(line.id)} />
         ))}
       </div>
     </Section>

@@ -215,6 +215,29 @@ describe("a rejected record", () => {
     );
   });
 
+  it("is signed again with all others in one click, unless it would overwrite newer details", async () => {
+    const user = userEvent.setup();
+    const error = (code: string) => ({ ...M.REJECTED_LINE.why, code });
+    const aside = ["a", "b", "c"].map((id) => ({ ...M.REJECTED_LINE, id, why: error("node.too-late") }));
+    const records = aside.map(({ id, subject }) => ({
+      id,
+      subject,
+      kind: "logistics.handover-accepted",
+      new_date: id === "a" ? "2027-02-03" : null,
+      problem: id === "b" ? error("rejected.newer") : null,
+    }));
+    const transport = renderApp(freshSession, PAGE_URL, { ...withPage({ aside }), "sign-again": () => ({ records }) });
+    const signAll = await screen.findByText("Sign all again (2)");
+    expect(screen.getByTestId("aside-a")).toHaveTextContent(/move its deadline to .*Feb/);
+    await user.click(signAll);
+    expect(await screen.findByTestId("signed-again")).toHaveTextContent("Signed again: 2");
+    await user.click(within(screen.getByTestId("aside-b")).getByText("Sign anyway"));
+    expect(requestsOf(transport, "sign-again").filter((request) => !request.dry_run)).toEqual([
+      { call: "sign-again", ids: ["a", "c"] },
+      { call: "sign-again", ids: ["b"], overwrite: true },
+    ]);
+  });
+
   it("is dismissed only after its copy is signed", async () => {
     const user = userEvent.setup();
     const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
