@@ -13,4 +13,5 @@ mod parts;
 mod record_effects;
 mod review;
 mod temperature;
+mod unreadable;
 mod volumes;

@@ -1,0 +1,259 @@
+//! Tests that what is locked, missing or damaged on this computer is never taken for nothing.
+
+use crate::core::convert::decode_base64;
+use crate::features::review::sign_changes;
+use crate::features::sales::order_changes;
+use crate::features::series::issue_list;
+use crate::testing::network::Machine;
+use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, effect_sentences};
+use rusqlite::Connection;
+use serde_json::{Value, json};
+
+const GTIN: &str = "09521000000018";
+
+/// A firm on its own with the product A and the customer K1.
+fn firm() -> Machine {
+    let folder = TestFolder::new();
+    let firm = Machine::new(app_with_firm(&folder), folder);
+    let product = json!({ "number": "A", "name": { "en": "Lamp" }, "unit": "H87", "gtin": GTIN });
+    firm.sign("supply-chain.product-defined.1", product, json!({}));
+    let profile = json!({ "name": { "en": "Rhine" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
+    firm.sign(
+        "parties.partner-named.1",
+        json!({ "number": "K1", "profile": profile }),
+        json!({}),
+    );
+    firm
+}
+
+fn customer(firm: &Machine) -> Value {
+    json!({ "partner": firm.subject("partner", "K1") })
+}
+
+fn first_record(signed: &Value) -> String {
+    signed["records"][0][0].as_str().unwrap().to_owned()
+}
+
+fn sign(firm: &Machine, call: &str, input: Value) -> String {
+    let review = firm.call(json!({ "call": call, "input": input }));
+    assert_eq!(review["problems"], json!([]));
+    let signed = firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    firm.app().workspace().unwrap().node.wait_for_views();
+    first_record(&signed)
+}
+
+/// An order for USD 1,000.00 with a deposit of 30 %.
+fn sell(firm: &Machine, number: &str) -> String {
+    let workspace = firm.app().workspace().unwrap();
+    let schedule = json!([{ "share": 3_000, "due": "deposit" }, { "share": 7_000, "due": "bl-copy" }]);
+    let line =
+        json!({ "product": { "known": firm.subject("product", "A") }, "quantity": pieces(100), "price": 100_000 });
+    let by = workspace.clock.now().plus_millis(60 * DAY_MILLIS);
+    let input = json!({ "purpose": "sale", "number": number, "party": customer(firm), "currency": "USD", "freight": 0,
+        "lines": [line], "terms": { "schedule": schedule },
+        "delivery": { "incoterm": "CFR", "place": place("Hamburg", "DEHAM"), "by": by } });
+    let changes = order_changes(&workspace, serde_json::from_value(input).unwrap()).unwrap();
+    sign_changes(&workspace, changes).unwrap();
+    workspace.node.wait_for_views();
+    firm.subject("order", number)
+}
+
+/// Invoices a new order of the same number, and returns the invoice's record.
+fn invoice(firm: &Machine, number: &str) -> String {
+    let lines = json!([{ "product": firm.subject("product", "A"), "quantity": pieces(100) }]);
+    sign(
+        firm,
+        "billing-review",
+        json!({ "about": sell(firm, number), "number": number, "lines": lines }),
+    )
+}
+
+fn change_row(firm: &Machine, file: &str, sql: &str, key: &str) {
+    let database = Connection::open(firm.app().workspace().unwrap().path.join(file)).unwrap();
+    assert_eq!(database.execute(sql, [key]).unwrap(), 1);
+}
+
+fn lose_fields(firm: &Machine, record: &str) {
+    change_row(
+        firm,
+        "desk.db",
+        "DELETE FROM desk WHERE space = 'openings' AND key = ?1",
+        record,
+    );
+}
+
+fn damage_fields(firm: &Machine, record: &str) {
+    let sql = "UPDATE desk SET value = '{' WHERE space = 'openings' AND key = ?1";
+    change_row(firm, "desk.db", sql, record);
+}
+
+fn damage_state(firm: &Machine, subject: &str) {
+    change_row(
+        firm,
+        "ledger.db",
+        "UPDATE subjects SET state = x'00' WHERE name = ?1",
+        subject,
+    );
+}
+
+fn invoice_facts(firm: &Machine) -> Value {
+    let list = json!({ "call": "list", "table": "invoices", "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 10, "trade": true });
+    firm.call(list)["trade"].take()
+}
+
+fn account_call(firm: &Machine) -> Value {
+    json!({ "call": "customer-account", "subject": firm.subject("partner", "K1") })
+}
+
+/// The subjects of the entries on Home with this code.
+fn on_home(firm: &Machine, code: &str) -> Value {
+    let home = firm.call(json!({ "call": "home" }));
+    let columns = ["now", "waiting", "watch"].map(|column| home[column].as_array().unwrap());
+    let entries = columns.into_iter().flatten().filter(|entry| entry["code"] == code);
+    entries.map(|entry| entry["subject"].clone()).collect()
+}
+
+#[test]
+fn invoices_are_marked_in_the_list_and_its_file() {
+    let firm = firm();
+    let [_, lost, damaged] = ["R1", "R2", "R3"].map(|number| invoice(&firm, number));
+    let query = json!({ "table": "invoices", "text": "", "chip": "all", "sort": "number", "descending": false });
+    let export = || {
+        let file = firm.call(json!({ "call": "export-list", "query": query, "format": "csv", "language": "en" }));
+        String::from_utf8(decode_base64(file["content"].as_str().unwrap(), "").unwrap()).unwrap()
+    };
+    assert!(!export().contains("Not readable"));
+    lose_fields(&firm, &lost);
+    damage_fields(&firm, &damaged);
+    let facts = invoice_facts(&firm);
+    let reasons = [0, 1, 2].map(|row| facts[row]["unreadable"]["code"].as_str());
+    assert_eq!(reasons, [None, Some("details-not-here"), Some("node.damaged")]);
+    assert_eq!(facts[0]["balance"]["amount"], 100_000);
+    let file = export();
+    let lines: Vec<&str> = file.lines().collect();
+    assert!(
+        lines[0].ends_with("\"Not readable\"") && lines[1].ends_with(','),
+        "{file}"
+    );
+    assert!(
+        lines[2].contains("have not reached") && lines[3].contains("damaged"),
+        "{file}"
+    );
+}
+
+#[test]
+fn a_missing_payment_or_deposit_is_not_taken_for_zero() {
+    let firm = firm();
+    invoice(&firm, "R1");
+    let subjects = [firm.subject("invoice", "R1"), sell(&firm, "SO-2")];
+    let pay = |about: &String| sign(&firm, "payment-review", json!({ "about": about, "amount": 30_000 }));
+    let payments = subjects.each_ref().map(pay);
+    assert_eq!(firm.call(account_call(&firm))["incomplete"], Value::Null);
+    for record in payments {
+        lose_fields(&firm, &record);
+    }
+    let facts = &invoice_facts(&firm)[0];
+    assert_eq!(
+        json!([facts["amount"]["amount"], facts["balance"], facts["unreadable"]["code"]]),
+        json!([100_000, null, "details-not-here"])
+    );
+    assert_eq!(firm.call(account_call(&firm))["incomplete"], 2);
+    assert_eq!(on_home(&firm, "deposit-awaited"), json!([]));
+    assert_eq!(on_home(&firm, "unreadable").as_array().unwrap().len(), 2);
+}
+
+#[test]
+fn one_damaged_invoice_does_not_take_down_home() {
+    let firm = firm();
+    let (damaged, sound) = (invoice(&firm, "R1"), sell(&firm, "SO-2"));
+    damage_fields(&firm, &damaged);
+    assert_eq!(on_home(&firm, "deposit-awaited"), json!([sound]));
+    assert_eq!(on_home(&firm, "unreadable"), json!([firm.subject("order", "R1")]));
+}
+
+#[test]
+fn a_damaged_order_does_not_drop_out_of_the_balance() {
+    let firm = firm();
+    invoice(&firm, "R1");
+    damage_state(&firm, &firm.subject("order", "R1"));
+    assert_eq!(call_error_code(firm.app(), account_call(&firm)), "node.damaged");
+}
+
+#[test]
+fn missing_limits_are_said_on_home_and_in_the_review() {
+    let firm = firm();
+    let limit = json!({ "call": "lending-limit-save", "firm": customer(&firm), "currency": "EUR", "amount": 100 });
+    let limit = first_record(&firm.call(limit));
+    let start = crate::query::billing::days::today(&firm.app().workspace().unwrap());
+    let terms = json!({ "rate": 600, "method": "equal-principal", "start": start.to_string(),
+        "maturity": (start + chrono::Months::new(12)).to_string(), "interval_months": 3 });
+    let loan = |number: &str| {
+        json!({ "other": customer(&firm), "lends": true, "amount": { "amount": 1_200_000, "currency": "EUR" },
+            "terms": terms, "grace_days": 10, "number": number })
+    };
+    let lent = sign(&firm, "loan-review", loan("L-1"));
+    assert_eq!(on_home(&firm, "lending-limits-unchecked"), json!([]));
+    for record in [lent, limit] {
+        lose_fields(&firm, &record);
+        assert_eq!(on_home(&firm, "lending-limits-unchecked"), json!([null]));
+        let review = firm.call(json!({ "call": "loan-review", "input": loan("L-2") }));
+        assert!(effect_sentences(&review).concat().contains("may exceed a limit"));
+        assert_eq!(review["problems"], json!([]));
+    }
+}
+
+fn make_lot(firm: &Machine) -> String {
+    let lot = json!({ "number": "L7", "product": firm.subject("product", "A"), "quantity": pieces(50), "origin": "CN",
+        "place": place("Ningbo", "CNNBO"), "at": { "time": "2026-01-05T08:00:00.000Z", "zone": "+08:00" } });
+    firm.sign("supply-chain.lot-made.1", lot, json!({}));
+    firm.subject("lot", "L7")
+}
+
+#[test]
+fn a_random_serial_asks_to_unlock() {
+    let mut firm = firm();
+    let lot = make_lot(&firm).parse().unwrap();
+    for list in ["Q7 X9K", "S1 S2 S3"] {
+        let serials = list.split(' ').map(str::to_owned).collect();
+        issue_list(&firm.app().workspace().unwrap(), &lot, serials).unwrap();
+    }
+    firm.stop();
+    let app = firm.folder.open();
+    app.workspace().unwrap().node.wait_for_views();
+    let search = |code: &str| call_ok(&app, json!({ "call": "search", "text": code, "limit": 2 }));
+    let codes = [format!("(01){GTIN}(10)L7(21)Q7"), format!("(01){GTIN}(21)Q7")];
+    for code in &codes {
+        let verify = json!({ "call": "verify-code", "code": code });
+        assert_eq!(call_error_code(&app, verify), "serials.locked");
+        let found = search(code);
+        let answer = json!([found["label"]["needs_unlock"], found["unknown"], found["exact"]]);
+        assert_eq!(answer, json!([true, null, null]));
+    }
+    // A range is on the ledger, and needs no key.
+    assert_eq!(search(&format!("(01){GTIN}(10)L7(21)S2"))["label"]["state"], "genuine");
+    call_ok(&app, json!({ "call": "unlock", "passphrase": "correct horse" }));
+    for code in &codes {
+        assert_eq!(search(code)["label"]["state"], "genuine");
+    }
+}
+
+#[test]
+fn damaged_alarms_neither_clear_a_label_nor_are_overwritten() {
+    let firm = firm();
+    let (key, workspace) = (format!("{} F1", make_lot(&firm)), firm.app().workspace().unwrap());
+    let code = format!("(01){GTIN}(10)L7(21)F1");
+    let scan = |country: &str| json!({ "call": "sighting-record", "code": code, "act": "scan", "country": country });
+    firm.call(scan("DE"));
+    let sql = "UPDATE desk SET value = '7' WHERE space = 'serial-alarms' AND key = ?1";
+    change_row(&firm, "desk.db", sql, &key);
+    for call in [json!({ "call": "search", "text": code, "limit": 2 }), scan("PL")] {
+        assert_eq!(call_error_code(firm.app(), call), "node.damaged");
+    }
+    assert_eq!(
+        workspace.local_store.get("serial-alarms", &key).unwrap(),
+        Some(json!(7))
+    );
+    assert_eq!(on_home(&firm, "incomplete"), json!([null]));
+}
