@@ -5,6 +5,7 @@ use super::{attachment_index, decrypt, decryption_key};
 use crate::api::{AttachedFile, Done, ReviewDocument};
 use crate::core::convert::{any_language, decode_base64, saturating_u32};
 use crate::core::keys::DECRYPTION_KEY;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::core::{contacts, drafts};
 use crate::error::{ErrorCode, Result, UserError};
@@ -100,8 +101,7 @@ fn delete_attachment(local_store: &LocalStore, attachments: &AttachmentIndex, id
 }
 
 fn load_attachment(local_store: &LocalStore, id: &str) -> Result<Option<StoredAttachment>> {
-    let value = local_store.get(ATTACHMENTS_NAMESPACE, id)?;
-    Ok(value.and_then(|value| serde_json::from_value(value).ok()))
+    Ok(local_store.get_as(ATTACHMENTS_NAMESPACE, id)?)
 }
 
 /// The attachment ids in a draft's form.
@@ -202,7 +202,9 @@ fn attachment_readers(workspace: &Workspace, us: &Party, payload: &Payload) -> R
             | Payload::DisputeAnswered(_)
     );
     if is_of_dispute || payload.annotation().is_some() {
-        let parties = payload.readers(us, &|subject: &Subject| workspace.pending_state(subject).ok().flatten());
+        let parties = Lookups::run(|lookups| {
+            payload.readers(us, &|subject: &Subject| lookups.value(workspace.pending_state(subject)))
+        })?;
         let cards = contacts::contact_cards(workspace)?.into_iter();
         let theirs = cards
             .filter(|card| parties.contains(&card.party))

@@ -103,7 +103,7 @@ pub(crate) fn check_before_review(workspace: &Workspace, payload: &Payload) -> R
 
 /// The first problem of a record that has passed the rules. `earlier` are the records signed together with it.
 pub(crate) fn check(workspace: &Workspace, record: &Record, earlier: &[Record]) -> Result<Option<UserError>> {
-    let payload = parts::join(workspace, Payload::parse(record.kind(), record.body_json())?, earlier);
+    let payload = parts::join(workspace, Payload::parse(record.kind(), record.body_json())?, earlier)?;
     for system in SYSTEMS {
         if let Some(problem) = system.check(workspace, &payload, earlier)? {
             return Ok(Some(problem));

@@ -17,6 +17,7 @@ pub(crate) mod logging;
 pub(crate) mod memo;
 pub mod platform;
 pub(crate) mod proxy;
+pub(crate) mod reads;
 pub(crate) mod saved_views;
 pub(crate) mod secrets;
 pub mod settings;

@@ -16,8 +16,10 @@ fn key(table: Table) -> String {
 
 /// The views of a table, by name.
 pub(crate) fn all(workspace: &Workspace, table: Table) -> Result<Vec<SavedView>> {
-    let stored = workspace.local_store.get(NAMESPACE, &key(table))?;
-    Ok(serde_json::from_value(stored.unwrap_or_default()).unwrap_or_default())
+    Ok(workspace
+        .local_store
+        .get_as(NAMESPACE, &key(table))?
+        .unwrap_or_default())
 }
 
 fn replace(workspace: &Workspace, table: Table, name: &str, view: Option<SavedView>) -> Result<Vec<SavedView>> {

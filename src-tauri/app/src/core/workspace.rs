@@ -175,7 +175,7 @@ impl Workspace {
         self.identity.read().party
     }
 
-    /// The state of a subject, if there is one that can be read.
+    /// Like [`Self::try_state`], but takes a read error for absence. No amount, stock or recall may depend on it.
     pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<systems::State>> {
         self.try_state(subject).ok()?
     }

@@ -167,7 +167,7 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     for topic in [ORDER_TOPIC, SHIPMENT_TOPIC] {
         for (subject, mut messages) in load(workspace, topic)? {
             messages.retain(|message| message.unread);
-            if !messages.is_empty() && workspace.state(&subject).is_some() {
+            if !messages.is_empty() && workspace.try_state(&subject)?.is_some() {
                 unread.push((subject, messages));
             }
         }

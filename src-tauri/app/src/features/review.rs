@@ -172,7 +172,7 @@ fn review_record(
     salted: &SaltedFields,
 ) -> Result<ReviewRecord> {
     let (record, its_parts) = document.split_last().ok_or(ErrorCode::BadRecord)?;
-    let mut payload = parts::join(workspace, Payload::parse(record.kind(), record.body_json())?, its_parts);
+    let mut payload = parts::join(workspace, Payload::parse(record.kind(), record.body_json())?, its_parts)?;
     let mut subjects = Vec::new();
     for subject in record.subjects() {
         subjects.push(names::row(workspace, subject)?);

@@ -5,6 +5,7 @@ use super::review;
 use super::series::{add_series, check_count, excerpt, line_of};
 use crate::api::{SerialCheck, SerialSource, SerialsPage, SeriesLine, SignResult};
 use crate::core::convert::{decode_base64, saturating_u32};
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::former_labels;
@@ -63,7 +64,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
         subject: goods.to_string(),
         is_digital_link: address.is_gs1(),
         gtin: address.gtin,
-        base_url: label_address::base_url(workspace).unwrap_or_default(),
+        base_url: if_here(label_address::base_url(workspace))?.flatten(),
         hidden_codes: !secrets.is_empty(),
         ..SerialsPage::default()
     };

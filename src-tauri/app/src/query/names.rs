@@ -95,6 +95,15 @@ pub(crate) fn represented_parties(author: &Party, payload: &Payload) -> Vec<Part
         .collect()
 }
 
+/// The party that a partner is linked to, or else the reference itself, so that one firm has one balance and one limit.
+pub(crate) fn resolve(workspace: &Workspace, who: &PartyRef) -> Result<PartyRef> {
+    let linked = match who {
+        PartyRef::Partner(partner) => workspace.try_state(partner)?.and_then(|state| state.linked_party()),
+        PartyRef::Party(_) => None,
+    };
+    Ok(linked.map_or_else(|| who.clone(), PartyRef::Party))
+}
+
 /// Rows for every subject, did:key and known Digital Link that occurs in `values`, keyed by its text.
 pub(crate) fn mentioned_rows(workspace: &Workspace, values: &[serde_json::Value]) -> Result<BTreeMap<String, Row>> {
     let mut texts = BTreeSet::new();

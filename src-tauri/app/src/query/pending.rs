@@ -73,12 +73,24 @@ impl<'a> PendingView<'a> {
         get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
     }
 
-    /// The confirmed state of a subject, or its pending state if it has no confirmed one.
+    /// Like [`Self::try_state`], only for callers that refuse or say so if there is none.
     pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
-        self.workspace.state(subject).or_else(|| {
-            let entry = self.pending_entries().ok()?.get(subject)?;
-            self.workspace.named_state(subject, Arc::clone(&entry.state)).ok()
-        })
+        self.try_state(subject).ok()?
+    }
+
+    /// The confirmed state of a subject, or its pending state if it has no confirmed one.
+    pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+        if let Some(state) = self.workspace.try_state(subject)? {
+            return Ok(Some(state));
+        }
+        let entry = match self.pending_entries() {
+            // A node that has stopped validates nothing, and still shows what is confirmed.
+            Err(_) if self.workspace.node.halt_reason().is_some() => None,
+            entries => entries?.get(subject),
+        };
+        entry
+            .map(|entry| self.workspace.named_state(subject, Arc::clone(&entry.state)))
+            .transpose()
     }
 
     /// The entry of a subject with pending records applied.

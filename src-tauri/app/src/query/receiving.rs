@@ -4,6 +4,7 @@ use super::packing::shipment_view;
 use super::pending::PendingView;
 use super::{names, timeline};
 use crate::api::{GoodsReceipt, RepackedPallet, SignedReceipt};
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::records::details::{self, Details, DetailsReader};
@@ -76,7 +77,9 @@ pub(crate) fn pallets(workspace: &Workspace, shipment: &Subject) -> Result<Vec<R
     let mut found = reader.read::<Repacking>(shipment)?;
     for party in details::other_parties(workspace, shipment)? {
         // What a firm shared before we became a party never reaches us.
-        found = found.or_else(|| reader.read_of(&party, shipment).ok().flatten());
+        if found.is_none() {
+            found = if_here(reader.read_of(&party, shipment))?.flatten();
+        }
     }
     let mut pallets = found.unwrap_or_default().pallets;
     pallets.retain(|pallet| !pallet.marks.is_empty());

@@ -77,7 +77,7 @@ pub(crate) fn decode(stored: StoredRecord) -> Result<DecodedRecord> {
 /// Like [`decode`], and joins a closing record with its parts.
 pub(crate) fn decode_whole(workspace: &Workspace, stored: StoredRecord) -> Result<DecodedRecord> {
     let DecodedRecord { stored, payload } = decode(stored)?;
-    let payload = parts::join(workspace, payload, &[]);
+    let payload = parts::join(workspace, payload, &[])?;
     Ok(DecodedRecord { stored, payload })
 }
 
@@ -220,7 +220,7 @@ pub(crate) fn build_entry(workspace: &Workspace, decoded: &DecodedRecord) -> Res
 
 /// Builds the entry of a local record that is signed but not yet in a block.
 pub(crate) fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload: Payload) -> Result<TimelineEntry> {
-    let payload = parts::join(workspace, payload, &[]);
+    let payload = parts::join(workspace, payload, &[])?;
     let mut entry = base_entry(record, payload, names::party_name(workspace, record.party())?);
     if !entry.committed.is_empty() {
         let mut fields = private::readable_fields(workspace, &record.id())?;

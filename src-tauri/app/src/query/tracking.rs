@@ -2,6 +2,7 @@
 
 use super::timeline::DecodedRecord;
 use crate::api::{ShipmentStatus, StatusKind};
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::records::details::{Details, DetailsReader, other_parties};
@@ -42,7 +43,7 @@ pub(super) fn read_logs(
     let mut entries = reader.read::<StatusLog>(shipment)?.unwrap_or_default().entries;
     for party in others {
         // Theirs may still be on the way.
-        let theirs = reader.read_of::<StatusLog>(&party, shipment).ok().flatten();
+        let theirs = if_here(reader.read_of::<StatusLog>(&party, shipment))?.flatten();
         entries.extend(theirs.unwrap_or_default().entries);
     }
     entries.sort_by_key(|entry| entry.at.time);

@@ -4,6 +4,7 @@ use super::pending::PendingView;
 use super::timeline::{self, DecodedRecord};
 use crate::api::View;
 use crate::core::convert::parse_subject;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use ledger::Subject;
@@ -39,15 +40,26 @@ pub(crate) fn build_view(
     entry: &Entry,
     records: &[DecodedRecord],
 ) -> Result<Option<View>> {
-    let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
     let now = pending.workspace.clock.now();
-    let lookup = |subject: &Subject| pending.state(subject);
+    Lookups::run(|lookups| {
+        view_of(subject, entry, records, now, |other| {
+            lookups.value(pending.try_state(other))
+        })
+    })
+}
+
+fn view_of(
+    subject: &Subject,
+    entry: &Entry,
+    records: &[DecodedRecord],
+    now: ledger::Time,
+    lookup: impl Fn(&Subject) -> Option<std::sync::Arc<State>>,
+) -> Option<View> {
+    let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
     // A large document is shown whole or not at all.
-    let Some(state) = systems::parts::whole_state(&entry.state, &lookup) else {
-        return Ok(None);
-    };
+    let state = systems::parts::whole_state(&entry.state, &lookup)?;
     let entry = &Entry { state, ..*entry };
-    Ok(match &*entry.state {
+    match &*entry.state {
         State::Product(_) => view::product_view(subject, entry, &committed).map(View::Product),
         State::Lot(_) => view::lot_view(subject, entry, &committed).map(View::Lot),
         State::Serial(_) => view::serial_view(subject, entry, &committed, &lookup).map(View::Item),
@@ -89,7 +101,7 @@ pub(crate) fn build_view(
         | State::Member(_)
         | State::Validators(_)
         | State::Validator(_) => None,
-    })
+    }
 }
 
 /// The view of one subject.

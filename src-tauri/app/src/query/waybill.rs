@@ -5,6 +5,7 @@ use super::pending::PendingView;
 use super::plan_fields::PlanFields;
 use super::{names, packing, tracking, views};
 use crate::api::{Measures, NamedAddress, View};
+use crate::core::reads::if_here;
 use crate::error::{ErrorCode, Result};
 pub(crate) use crate::pdf::trade::waybills::{Waybill, WaybillGoods};
 use ledger::{Hash, Subject};
@@ -46,7 +47,7 @@ pub(crate) fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Wayb
         _ => None,
     });
     // A log that is still on its way from another device must not stop a document.
-    let mut statuses = tracking::status_log(workspace, shipment).unwrap_or_default();
+    let mut statuses = if_here(tracking::status_log(workspace, shipment))?.unwrap_or_default();
     let is_open = |id: Hash| view.exceptions.iter().any(|open| open.record == id.to_string());
     statuses.extend(found.records.iter().filter_map(|one| tracking::open_hold(one, is_open)));
     Ok(Waybill {

@@ -5,6 +5,7 @@
 
 use super::compose::PrivateValues;
 use super::private::read_private_field;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Record, Subject};
@@ -49,7 +50,11 @@ pub(crate) fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Ve
     let Some(state) = workspace.pending_state(about)? else {
         return Ok(Vec::new());
     };
-    let mut parties = systems::access::parties(about, &state, &|subject: &Subject| workspace.state(subject));
+    let mut parties = Lookups::run(|lookups| {
+        systems::access::parties(about, &state, &|subject: &Subject| {
+            lookups.value(workspace.try_state(subject))
+        })
+    })?;
     parties.remove(&workspace.party());
     Ok(parties.into_iter().collect())
 }

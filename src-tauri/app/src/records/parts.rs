@@ -1,7 +1,9 @@
 //! Joins a closing record with its parts, so that a large document is read whole (protocol section 30).
 
 use super::subjects::{created_subjects, parse_payload};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
+use crate::error::Result;
 use ledger::{Record, Subject};
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
@@ -17,12 +19,16 @@ pub(crate) fn documents(records: &[Record]) -> impl Iterator<Item = &[Record]> {
 
 /// The whole document of a closing record. Any other payload is returned unchanged, and so is a closing record whose
 /// parts have not arrived. `signed` are the records signed before it that are not submitted yet.
-pub(crate) fn join(workspace: &Workspace, payload: Payload, signed: &[Record]) -> Payload {
+pub(crate) fn join(workspace: &Workspace, payload: Payload, signed: &[Record]) -> Result<Payload> {
+    Lookups::run(|lookups| join_with(workspace, lookups, payload, signed))
+}
+
+fn join_with(workspace: &Workspace, lookups: &Lookups, payload: Payload, signed: &[Record]) -> Payload {
     if !bound_by(&payload).is_empty() {
-        return super::reservations::join(workspace, &payload, signed).unwrap_or(payload);
+        return super::reservations::join(workspace, lookups, &payload, signed).unwrap_or(payload);
     }
     let (unsubmitted, pending) = (OnceCell::new(), OnceCell::new());
-    let confirmed = |part: &Subject| Some(workspace.node.entry(part).ok()??.state);
+    let confirmed = |part: &Subject| Some(lookups.value(workspace.node.entry(part).map_err(Into::into))?.state);
     let in_outbox = |part: &Subject| {
         let entries = pending.get_or_init(|| workspace.node.pending_entries().unwrap_or_default());
         entries.get(part).map(|entry| Arc::clone(&entry.state))

@@ -35,9 +35,9 @@ pub(crate) fn sealed_subject(record: &Record) -> Option<&Subject> {
 
 /// The openings of a record that other firms sent us.
 pub(crate) fn copies(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
-    let stored = workspace.local_store.get(COPIES_NAMESPACE, &record.to_string())?;
-    Ok(stored
-        .and_then(|stored| serde_json::from_value(stored).ok())
+    Ok(workspace
+        .local_store
+        .get_as(COPIES_NAMESPACE, &record.to_string())?
         .unwrap_or_default())
 }
 

@@ -2,6 +2,7 @@
 //! packages and inputs are too large for a state, so they are read from the records.
 
 use super::subjects::{creating_record, parse_payload};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use ledger::{Record, Subject};
 use systems::Payload;
@@ -9,8 +10,8 @@ use systems::shared::reservation::{self, bound_by};
 
 /// The whole document of a closing record; none while one of its reservations has not arrived. `signed` are records
 /// that are not submitted yet.
-pub(super) fn join(workspace: &Workspace, closing: &Payload, signed: &[Record]) -> Option<Payload> {
-    let stored = |subject: &Subject| creating_record(workspace, subject).ok().flatten();
+pub(super) fn join(workspace: &Workspace, lookups: &Lookups, closing: &Payload, signed: &[Record]) -> Option<Payload> {
+    let stored = |subject: &Subject| lookups.value(creating_record(workspace, subject));
     let mut whole = closing.clone();
     for subject in bound_by(closing) {
         let unsubmitted = signed.iter().find(|record| record.subjects().contains(subject));

@@ -8,6 +8,7 @@ use crate::store::{Sql, open_database};
 use ledger::Time;
 use parking_lot::{Mutex, MutexGuard};
 use rusqlite::{Connection, OpenFlags, params};
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::path::Path;
 
@@ -141,6 +142,14 @@ impl LocalStore {
     /// # Errors
     /// If the read fails.
     pub fn get(&self, space: &str, key: &str) -> Result<Option<Value>> {
+        self.get_as(space, key)
+    }
+
+    /// Like [`Self::get`], for a value of a known type.
+    ///
+    /// # Errors
+    /// If the read fails, or the value has another form.
+    pub fn get_as<T: DeserializeOwned>(&self, space: &str, key: &str) -> Result<Option<T>> {
         let text: Option<String> = self
             .connection()
             .query_optional("SELECT value FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
@@ -238,6 +247,14 @@ impl LocalStore {
     /// # Errors
     /// If the read fails.
     pub fn page(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, Value)>> {
+        self.page_as(space, after, limit)
+    }
+
+    /// Like [`Self::page`], for values of a known type.
+    ///
+    /// # Errors
+    /// If the read fails, or a value has another form.
+    pub fn page_as<T: DeserializeOwned>(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, T)>> {
         self.connection().query_all(
             "SELECT key, value FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3",
             params![space, after, limit],
@@ -263,6 +280,14 @@ impl LocalStore {
     /// # Errors
     /// If the read fails.
     pub fn list(&self, space: &str) -> Result<Vec<(String, Value, Time)>> {
+        self.list_as(space)
+    }
+
+    /// Like [`Self::list`], for values of a known type.
+    ///
+    /// # Errors
+    /// If the read fails, or a value has another form.
+    pub fn list_as<T: DeserializeOwned>(&self, space: &str) -> Result<Vec<(String, T, Time)>> {
         let sql = "SELECT key, value, changed FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
         self.connection().query_all(sql, [space], |row| {
             let (key, text): (String, String) = (row.get(0)?, row.get(1)?);
@@ -272,6 +297,8 @@ impl LocalStore {
     }
 }
 
-fn parse(text: &str) -> Result<Value> {
-    serde_json::from_str(text).map_err(|error| NodeError::damaged("desk.db", error))
+fn parse<T: DeserializeOwned>(text: &str) -> Result<T> {
+    // The parser's message may quote the value, which must not reach the log.
+    serde_json::from_str(text)
+        .map_err(|error| NodeError::damaged("desk.db", format!("a value is malformed at column {}", error.column())))
 }

@@ -62,8 +62,7 @@ pub(crate) fn new_application(name: LocalText, country: &str, purpose: Purpose) 
 
 /// Our open application.
 pub fn load(local_store: &LocalStore) -> Result<Option<Applicant>> {
-    let stored = local_store.get(NAMESPACE, APPLICATION_KEY)?;
-    Ok(stored.and_then(|value| serde_json::from_value(value).ok()))
+    Ok(local_store.get_as(NAMESPACE, APPLICATION_KEY)?)
 }
 
 pub(crate) fn save(local_store: &LocalStore, applicant: &Applicant) -> Result<()> {

@@ -4,6 +4,7 @@ use super::sign_preview::ContractPerspective;
 use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
 use crate::business::system::SigningContext;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::pending::PendingView;
@@ -25,7 +26,11 @@ fn replay_order(
     let Some(found) = pending.find(&offer.order)?.filter(|_| has_set_2) else {
         return Ok(None);
     };
-    let whole = systems::parts::whole_state(&found.entry.state, &|part: &Subject| pending.state(part));
+    let whole = Lookups::run(|lookups| {
+        systems::parts::whole_state(&found.entry.state, &|part: &Subject| {
+            lookups.value(pending.try_state(part))
+        })
+    })?;
     let order = whole.as_deref().and_then(State::order);
     let Some(order) = order.filter(|order| order.planned && order.contract.is_none()) else {
         return Ok(None);

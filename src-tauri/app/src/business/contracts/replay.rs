@@ -2,6 +2,7 @@
 
 use crate::api::{ContractReplay, ReplayedRecord};
 use crate::core::convert::{parse_subject, saturating_u32};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::timeline::{self, DecodedRecord};
@@ -31,11 +32,15 @@ pub(crate) fn replay(workspace: &Workspace, contract: &str, height: Option<u32>)
         .take(records.len())
         .map(DecodedRecord::as_committed)
         .collect();
-    let lookup = |subject: &Subject| workspace.state(subject);
+
     let [state, ledger] = [&now, &entry.state].map(|state| Hash::of(&state.to_canonical()).to_string());
     let entry_at_height = Entry { state: then, ..entry };
+    let contract = Lookups::run(|lookups| {
+        let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+        view::contract_view(&subject, &entry_at_height, &committed, time, &lookup)
+    })?;
     Ok(ContractReplay {
-        contract: view::contract_view(&subject, &entry_at_height, &committed, time, &lookup).ok_or_else(unknown)?,
+        contract: contract.ok_or_else(unknown)?,
         height: saturating_u32(height),
         time: time.to_string(),
         records,

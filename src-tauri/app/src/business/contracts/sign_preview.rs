@@ -136,7 +136,7 @@ fn clause_effects(signing: &SigningContext<'_>, subject: &Subject) -> Result<Vec
                 perspective.obligations(clauses(), contract.by),
                 weights::order_prices(workspace, order)?,
             );
-            let counts = weights::contract_weights(workspace, contract);
+            let counts = weights::contract_weights(workspace, contract)?;
             lines.extend(weights::weight_effect(clauses(), &counts, priced));
             return Ok(lines);
         }

@@ -3,6 +3,7 @@
 
 use crate::api::SigningEffect;
 use crate::business::effects::{effect_message, load_order};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::records::private::read_private_field;
@@ -18,12 +19,14 @@ pub(super) fn line_weights(lines: &[Line]) -> Vec<u32> {
 }
 
 /// The weights that a contract uses.
-pub(super) fn contract_weights(workspace: &Workspace, contract: &ContractState) -> Vec<u32> {
+pub(super) fn contract_weights(workspace: &Workspace, contract: &ContractState) -> Result<Vec<u32>> {
     let Some(parts) = &contract.goods.parts else {
-        return contract.goods.shares.clone();
+        return Ok(contract.goods.shares.clone());
     };
-    let lookup = |part: &Subject| workspace.pending_state(part).ok().flatten();
-    line_weights(&systems::parts::order_lines(&parts.lines, &lookup).unwrap_or_default())
+    Lookups::run(|lookups| {
+        let lookup = |part: &Subject| lookups.value(workspace.pending_state(part));
+        line_weights(&systems::parts::order_lines(&parts.lines, &lookup).unwrap_or_default())
+    })
 }
 
 /// The prices of an order, if they are disclosed to us.

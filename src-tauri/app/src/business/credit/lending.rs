@@ -4,6 +4,7 @@ use crate::api::{LoanSchedule, SigningEffect, View};
 use crate::business::effects::effect_message;
 use crate::business::system::SigningContext;
 use crate::core::convert::parse_party;
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::pdf::values;
@@ -95,7 +96,7 @@ fn agreement_effects(
 
 fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Vec<SigningEffect>> {
     // The loan may be signed together with this step.
-    let Ok(loan) = loan::read(&PendingView::new(signing.workspace), &record.loan) else {
+    let Some(loan) = if_here(loan::read(&PendingView::new(signing.workspace), &record.loan))? else {
         return Ok(Vec::new());
     };
     let (state, sheet) = (&loan.state, &loan.sheet);

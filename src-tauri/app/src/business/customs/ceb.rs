@@ -168,8 +168,7 @@ pub(crate) fn save_particulars(workspace: &Workspace, particulars: &Particulars)
 
 /// The particulars that were saved last.
 pub(super) fn saved_particulars(workspace: &Workspace) -> Result<Option<Particulars>> {
-    let saved = workspace.local_store.get(NAMESPACE, PARTICULARS_KEY)?;
-    Ok(saved.and_then(|saved| serde_json::from_value(saved).ok()))
+    Ok(workspace.local_store.get_as(NAMESPACE, PARTICULARS_KEY)?)
 }
 
 /// The default particulars: the last ones used, updated from this consignment and the details of its declaration.

@@ -82,7 +82,7 @@ pub(super) fn undecided_filings(workspace: &Workspace, authority: &Party) -> Res
             let subjects = query_filings(workspace, oldest_first)?;
             for subject in &subjects {
                 // A full node holds the cases of every authority.
-                let is_assigned = workspace.state(subject).is_some_and(|state| match &*state {
+                let is_assigned = workspace.try_state(subject)?.is_some_and(|state| match &*state {
                     State::Filing(filing) => filing.authority == Some(*authority) && (!ended || filing.is_appealed()),
                     _ => false,
                 });
@@ -110,7 +110,7 @@ pub(super) fn closed_filings(workspace: &Workspace, authority: &Party, limit: us
         };
         let subjects = query_filings(workspace, newest)?;
         for subject in &subjects {
-            let is_closed = workspace.state(subject).is_some_and(|state| match &*state {
+            let is_closed = workspace.try_state(subject)?.is_some_and(|state| match &*state {
                 State::Filing(filing) => {
                     filing.authority == Some(*authority) && filing.ended_at().is_some() && !filing.is_appealed()
                 }
@@ -153,7 +153,7 @@ pub(super) fn earlier_declarations(
     for filing in same.iter().chain(own).filter(is_relevant).take(MAX_COMPARED) {
         let (declaration, shipment) = (
             declaration_document(workspace, filing)?,
-            workspace.state(&parse_subject(&filing.shipment)?),
+            workspace.try_state(&parse_subject(&filing.shipment)?)?,
         );
         let mut subscribers = shipment
             .iter()
@@ -184,7 +184,7 @@ pub(super) fn by_transport_document(workspace: &Workspace, document: &str) -> Re
     };
     let mut found = Vec::new();
     for subject in query_filings(workspace, query)? {
-        if matches!(workspace.state(&subject).as_deref(), Some(State::Filing(filing)) if filing.transport_document.eq_ignore_ascii_case(document))
+        if matches!(workspace.try_state(&subject)?.as_deref(), Some(State::Filing(filing)) if filing.transport_document.eq_ignore_ascii_case(document))
         {
             found.extend(load_filing(workspace, &subject)?);
         }

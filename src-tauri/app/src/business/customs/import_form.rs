@@ -93,7 +93,7 @@ pub(super) fn propose(
 fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let (shipment, packs) = (&cargo.shipment, super::rule_files::packs(workspace)?);
     let us = party_details(workspace, &PartyRef::Party(workspace.party()), BorderSide::Europe)?;
-    let country = |who: &PartyRef| names::row(workspace, &names::subject_of(who)).ok()?.country;
+    let country = |who: &PartyRef| names::row(workspace, &names::subject_of(who)).map(|row| row.country);
     let is_member = |code: String| packs.eu.vat_rates.iter().any(|rate| rate.country == code);
     let entering = shipment
         .legs
@@ -114,8 +114,8 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
         ("declarant_name", us.name),
         ("declarant_number", us.number),
         ("declarant_address", us.address),
-        ("exporter_country", country(&shipment.consignor)),
-        ("consignee_country", country(&shipment.consignee)),
+        ("exporter_country", country(&shipment.consignor)?),
+        ("consignee_country", country(&shipment.consignee)?),
         ("additional_type", text("A")),
         ("requested_procedure", text("40")),
         ("previous_procedure", text("00")),

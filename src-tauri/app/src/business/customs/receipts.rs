@@ -7,6 +7,7 @@ use crate::api::{
 };
 use crate::business::home_entries::{MAX_ROWS, home_entry};
 use crate::core::convert::{decode_base64, parse_subject};
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::names;
@@ -27,8 +28,7 @@ const MAX_RECEIPTS: usize = 200;
 type Filings = Vec<(String, String)>;
 
 fn load(workspace: &Workspace, namespace: &str, filing: &str) -> Result<Vec<CustomsReceipt>> {
-    let stored = workspace.local_store.get(namespace, filing)?.unwrap_or_default();
-    Ok(serde_json::from_value(stored).unwrap_or_default())
+    Ok(workspace.local_store.get_as(namespace, filing)?.unwrap_or_default())
 }
 
 fn is_our_export(workspace: &Workspace, filing: &FilingView) -> bool {
@@ -85,7 +85,8 @@ fn matching_filings(
         }
         AnsweredMessage::Declaration | AnsweredMessage::Withdrawal => {
             let subject = Subject::owned("filing", &workspace.party(), &receipt.number).ok();
-            Vec::from_iter(subject.and_then(|subject| find_filing(workspace, subject.as_str()).ok()))
+            let found = subject.map(|subject| if_here(find_filing(workspace, subject.as_str())));
+            Vec::from_iter(found.transpose()?.flatten())
         }
         AnsweredMessage::Waybill | AnsweredMessage::Other => Vec::new(),
     };
@@ -162,7 +163,8 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     for filing in workspace.local_store.newest_keys(OPEN, MAX_ROWS)? {
         let is_active = |view: FilingView| is_our_export(workspace, &view) && view.status != FilingStatus::Withdrawn;
         let newest = load(workspace, OPEN, &filing)?.into_iter().max_by_key(|one| one.at);
-        let Some(receipt) = newest.filter(|_| find_filing(workspace, &filing).is_ok_and(is_active)) else {
+        let view = if_here(find_filing(workspace, &filing))?;
+        let Some(receipt) = newest.filter(|_| view.is_some_and(is_active)) else {
             continue;
         };
         let row = Some(names::row(workspace, &parse_subject(&filing)?)?);

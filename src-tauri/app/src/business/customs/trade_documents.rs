@@ -5,6 +5,7 @@ use super::enclosed::EnclosedFields;
 use super::goods::{self, Goods, creating_record_id};
 use crate::api::{CertificateTerms, DeclarationDetails, View};
 use crate::core::convert::{in_language, parse_subject};
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
@@ -126,7 +127,7 @@ impl Cargo {
         let mut goods = goods::lines_from_packages(workspace, &shipment.packages)?;
         // Masses may be sealed details of the packing. Whoever cannot read them is told that they were not compared.
         if !goods.is_empty()
-            && let Ok(list) = packing::packing_list(workspace, &subject)
+            && let Some(list) = if_here(packing::packing_list(workspace, &subject))?
         {
             let gross = list.with_pallets.gross_grams.map(|grams| Decimal::from_minor(grams, 3));
             waybill.gross = gross.or(waybill.gross);
@@ -199,7 +200,7 @@ impl Cargo {
 
 /// The orders whose goods a shipment carries.
 pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let (state, mut orders) = (workspace.state(shipment), Vec::new());
+    let (state, mut orders) = (workspace.try_state(shipment)?, Vec::new());
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
         if let Some(View::Order(view)) = views::load_view(workspace, order)? {

@@ -18,10 +18,9 @@ pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<()
 
 /// The units that were saved for a line's product, tariff code and sales unit.
 pub(super) fn saved(workspace: &Workspace, line: &DeclaredLine) -> Result<Option<StatutoryUnits>> {
-    let stored = workspace
+    Ok(workspace
         .local_store
-        .get(STORE_NAMESPACE, &StatutoryUnits::blank(line).key())?;
-    Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
+        .get_as(STORE_NAMESPACE, &StatutoryUnits::blank(line).key())?)
 }
 
 /// Loads one entry per product of a declaration; blank if no units were saved.

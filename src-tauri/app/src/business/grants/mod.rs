@@ -9,6 +9,7 @@ pub(crate) use lists::{add_home_entries, grants_of_subject, grants_page};
 
 use super::system::{AvailableAction, BusinessSystem, SigningContext};
 use crate::api::SigningEffect;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use chrono::{Local, NaiveDate};
@@ -53,9 +54,9 @@ fn parties_to(workspace: &Workspace, subject: &Subject) -> Result<BTreeSet<Party
     let Some(state) = workspace.pending_state(subject)? else {
         return Ok(BTreeSet::new());
     };
-    Ok(systems::access::parties(subject, &state, &|other| {
-        workspace.state(other)
-    }))
+    Lookups::run(|lookups| {
+        systems::access::parties(subject, &state, &|other| lookups.value(workspace.try_state(other)))
+    })
 }
 
 /// The action that shares a subject, if we are a party to it and there is anybody to share it with.

@@ -25,11 +25,8 @@ pub(crate) fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> 
             continue;
         };
         // An unconfirmed offer is answered on the direct exchange page.
-        let confirmed = |id: &str| {
-            pending
-                .outbox()
-                .is_ok_and(|outbox| outbox.iter().all(|record| record.id().to_string() != id))
-        };
+        let outbox = pending.outbox()?;
+        let confirmed = |id: &str| outbox.iter().all(|record| record.id().to_string() != id);
         if let Some(offer) = view.offer.as_ref().filter(|offer| confirmed(&offer.record)) {
             let time = Some(offer.at.time.to_string());
             if offer.to == we {

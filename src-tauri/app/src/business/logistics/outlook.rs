@@ -128,7 +128,8 @@ pub(super) fn eta_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEff
         return Ok(Vec::new());
     };
     let pending = PendingView::new(signing.workspace);
-    if matches!(pending.state(&shipment).as_deref(), Some(State::Shipment(state)) if state.expected == Some(arrival)) {
+    if matches!(pending.try_state(&shipment)?.as_deref(), Some(State::Shipment(state)) if state.expected == Some(arrival))
+    {
         return Ok(Vec::new());
     }
     let effect = |risk: ContractAtRisk| {

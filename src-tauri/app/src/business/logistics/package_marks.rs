@@ -21,7 +21,8 @@ fn known_packages(workspace: &Workspace, shipment: &Subject, earlier: &[Record])
     let unconfirmed = unconfirmed
         .filter(|record| record.subjects().contains(shipment))
         .filter_map(parse_payload)
-        .map(|payload| parts::join(workspace, payload, earlier));
+        .map(|payload| parts::join(workspace, payload, earlier))
+        .collect::<Result<Vec<_>>>()?;
     let mut packages = Vec::new();
     for payload in history.into_iter().map(|decoded| decoded.payload).chain(unconfirmed) {
         // A packing also writes the shipments that its goods came with.

@@ -3,6 +3,7 @@
 use crate::api::HomeEntry;
 use crate::business::home_entries::home_entry;
 use crate::core::convert::parse_subject;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::rows::{MAX_ROWS_SCANNED, newest_created_by};
@@ -38,14 +39,17 @@ pub(crate) fn warning_entries(workspace: &Workspace, now: Time) -> Result<Vec<Ho
             found.push(home_entry("cover-ending", Some(row), ends, &[]));
         }
     }
-    let lookup = |subject: &Subject| workspace.state(subject);
+
     for row in newest_created_by(workspace, "listing", &us)? {
         let subject = parse_subject(&row.subject)?;
-        let state = lookup(&subject);
+        let state = workspace.try_state(&subject)?;
         let Some(State::Listing(listing)) = state.as_deref() else {
             continue;
         };
-        let claims = evaluate_claims(&subject, listing, now, &lookup);
+        let claims = Lookups::run(|lookups| {
+            let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+            evaluate_claims(&subject, listing, now, &lookup)
+        })?;
         let lost = claims.iter().filter(|claim| is_unsupported(claim.standing)).count();
         if lost > 0 && listing.is_on_offer() {
             found.push(home_entry(

@@ -112,7 +112,7 @@ fn recalled_at<'a>(
             continue;
         }
         for one in goods.iter().copied() {
-            let links = workspace.state(one).map(|state| state.links()).unwrap_or_default();
+            let links = workspace.try_state(one)?.map(|state| state.links()).unwrap_or_default();
             if named.contains(one) || links.iter().any(|link| named.contains(link)) {
                 blocked.insert(one.clone());
             }
@@ -159,7 +159,7 @@ fn consignee_of(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -
 fn sources_of(workspace: &Workspace, goods: &Subject, received_in: Option<&Subject>) -> Result<Vec<PartyRef>> {
     let firms = goods.owner().into_iter().chain([workspace.party()]);
     let mut sources: Vec<PartyRef> = firms.map(PartyRef::Party).collect();
-    if let Some(State::Lot(lot)) = workspace.state(goods).as_deref()
+    if let Some(State::Lot(lot)) = workspace.try_state(goods)?.as_deref()
         && let Some(Payload::LotMade(made)) = find_record(workspace, &lot.founded).as_ref().and_then(parse_payload)
     {
         sources.extend(made.maker);

@@ -69,7 +69,10 @@ fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<(
         if !handled_goods(workspace, &subject)? {
             continue;
         }
-        let links = workspace.state(&subject).map(|state| state.links()).unwrap_or_default();
+        let links = workspace
+            .try_state(&subject)?
+            .map(|state| state.links())
+            .unwrap_or_default();
         let own_product =
             |source: &str| source.starts_with("product:") && links.iter().any(|link| link.as_str() == source);
         let mut inherited = recalls::inherited_recalls(workspace, &subject)?;
@@ -126,7 +129,7 @@ fn handled_goods(workspace: &Workspace, goods: &Subject) -> Result<bool> {
     if workspace.node.disclosed_goods(goods)?.is_some() {
         for derived in workspace.node.derived_from(goods)? {
             let is_item = derived.as_str().starts_with("item:");
-            if is_involved_in(workspace, &derived) || (is_item && handled_goods(workspace, &derived)?) {
+            if is_involved_in(workspace, &derived)? || (is_item && handled_goods(workspace, &derived)?) {
                 return Ok(true);
             }
         }
@@ -141,36 +144,44 @@ fn handled_goods(workspace: &Workspace, goods: &Subject) -> Result<bool> {
             }
             // A lot is not notified of the shipments of items serialised from it.
             Payload::SerialMade(_) => {
-                let pieces = decoded.stored.record.subjects().iter();
-                let sent = pieces.filter_map(|piece| match &*workspace.state(piece)? {
-                    State::Serial(piece) => piece.shipment().cloned(),
-                    _ => None,
-                });
-                shipments.extend(sent);
+                for piece in decoded.stored.record.subjects() {
+                    if let Some(State::Serial(piece)) = workspace.try_state(piece)?.as_deref() {
+                        shipments.extend(piece.shipment().cloned());
+                    }
+                }
             }
             _ => {}
         }
     }
-    Ok(shipments.iter().any(|shipment| is_involved_in(workspace, shipment)))
+    for shipment in &shipments {
+        if is_involved_in(workspace, shipment)? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Whether we planned, send, hold or receive a shipment, or bought or sold what it carries.
-fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> bool {
+fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     let us = workspace.party();
     if shipment.owner() == Some(us) {
-        return true;
+        return Ok(true);
     }
-    let traded = |order: &Subject| {
-        let state = workspace.state(order);
-        let order = state.as_deref().and_then(State::order);
-        order.is_some_and(|order| order.counterparty(&us).is_some())
+    let state = workspace.try_state(shipment)?;
+    let Some(shipment) = state.as_deref().and_then(State::shipment) else {
+        return Ok(false);
     };
-    let state = workspace.state(shipment);
-    let shipment = state.as_deref().and_then(State::shipment);
-    shipment.is_some_and(|shipment| {
-        let sides = [shipment.consignor, shipment.holder, shipment.consignee];
-        sides.contains(&&PartyRef::Party(us)) || shipment.subscribers.iter().any(traded)
-    })
+    if [shipment.consignor, shipment.holder, shipment.consignee].contains(&&PartyRef::Party(us)) {
+        return Ok(true);
+    }
+    for subscriber in shipment.subscribers {
+        let state = workspace.try_state(subscriber)?;
+        let order = state.as_deref().and_then(State::order);
+        if order.is_some_and(|order| order.counterparty(&us).is_some()) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Whether a product is on one of our orders, or we handled one of these lots of it.
@@ -179,7 +190,7 @@ fn handled_product(workspace: &Workspace, product: &Subject, lots: &[Row]) -> Re
         return Ok(false);
     }
     for row in open(workspace, &["order"], MAX_OPEN_SUBJECTS)?.rows {
-        let state = workspace.state(&parse_subject(&row.subject)?);
+        let state = workspace.try_state(&parse_subject(&row.subject)?)?;
         let order = state.as_deref().and_then(State::order);
         if order.is_some_and(|order| order.lines.iter().any(|line| line.product == *product)) {
             return Ok(true);
@@ -188,7 +199,7 @@ fn handled_product(workspace: &Workspace, product: &Subject, lots: &[Row]) -> Re
     for row in lots {
         let lot = parse_subject(&row.subject)?;
         let is_of_it = workspace
-            .state(&lot)
+            .try_state(&lot)?
             .is_some_and(|state| state.links().contains(product));
         if is_of_it && handled_goods(workspace, &lot)? {
             return Ok(true);

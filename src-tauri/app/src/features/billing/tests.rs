@@ -209,7 +209,7 @@ fn balance_against_documents_is_not_due_or_late_before_the_departure() {
     let invoice = firm.subject("invoice", "R1").parse().unwrap();
     let pending = crate::query::pending::PendingView::new(&workspace);
     let sheet = crate::query::billing::read_invoice(&pending, &invoice).unwrap();
-    let counted_from = crate::query::billing::due::due_by_departure(&pending, &sheet);
+    let counted_from = crate::query::billing::due::due_by_departure(&pending, &sheet).unwrap();
     assert_eq!(counted_from.unwrap().to_string(), day(20));
 }
 

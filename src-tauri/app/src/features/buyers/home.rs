@@ -23,7 +23,7 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     let mut flagged = BTreeSet::new();
     for row in rows::open(workspace, &["opinion", "tender"], MAX_ROWS)?.rows {
         let subject = parse_subject(&row.subject)?;
-        match workspace.state(&subject).as_deref() {
+        match workspace.try_state(&subject)?.as_deref() {
             Some(State::Opinion(flag)) if awaits_reply(workspace, flag)? && flagged.insert(flag.about.clone()) => {
                 let (about, since) = (names::row(workspace, &flag.about)?, Some(flag.time.to_string()));
                 let buyer = names::party_name(workspace, &subject.owner().unwrap_or(us))?;

@@ -6,6 +6,7 @@ use crate::api::{
 };
 use crate::business::home_entries::MAX_OPEN_SUBJECTS;
 use crate::core::convert::parse_subject;
+use crate::core::reads::{Lookups, if_here};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::review::review_changes;
@@ -49,21 +50,23 @@ fn own_orders(workspace: &Workspace, is_wanted: impl Fn(Party, Party, Party) -> 
     let subjects = open.iter().chain(&newest).map(|row| parse_subject(&row.subject));
     let mut subjects = subjects.collect::<Result<BTreeSet<Subject>>>()?;
     let (pending, us) = (PendingView::new(workspace), workspace.party());
-    subjects.retain(|subject| {
-        let state = pending.state(subject);
-        let sides = state
-            .as_deref()
-            .and_then(State::order)
-            .map(|order| (order.buyer, order.seller));
-        matches!((sides, subject.owner()), (Some((PartyRef::Party(buyer), PartyRef::Party(seller))), Some(creator))
+    Lookups::run(|lookups| {
+        subjects.retain(|subject| {
+            let state = lookups.value(pending.try_state(subject));
+            let sides = state
+                .as_deref()
+                .and_then(State::order)
+                .map(|order| (order.buyer, order.seller));
+            matches!((sides, subject.owner()), (Some((PartyRef::Party(buyer), PartyRef::Party(seller))), Some(creator))
             if (us == *buyer || us == *seller) && is_wanted(*buyer, *seller, creator))
-    });
+        });
+    })?;
     Ok(subjects.into_iter().collect())
 }
 
-fn is_pledge_to(workspace: &Workspace, order: &Subject, tender: &Subject) -> bool {
-    let first = creating_record(workspace, order).ok().flatten();
-    matches!(first.as_ref().and_then(parse_payload), Some(Payload::Enquired(first)) if first.group.as_ref() == Some(tender))
+/// Whether the record that created an order pledges it to this tender.
+fn is_pledge_to(first: Option<&ledger::Record>, tender: &Subject) -> bool {
+    matches!(first.and_then(parse_payload), Some(Payload::Enquired(first)) if first.group.as_ref() == Some(tender))
 }
 
 /// The quotations or pledges of a tender of which we are a side. A quotation names the tender as its reference, which
@@ -78,7 +81,9 @@ pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderO
         }
         Some((theirs, _)) => {
             let mut ours = own_orders(workspace, |_, seller, creator| seller == *theirs && creator == us)?;
-            ours.retain(|order| is_pledge_to(workspace, order, &tender));
+            Lookups::run(|lookups| {
+                ours.retain(|order| is_pledge_to(lookups.value(creating_record(workspace, order)).as_ref(), &tender));
+            })?;
             ours
         }
         None => own_orders(workspace, |buyer, seller, creator| {
@@ -88,7 +93,7 @@ pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderO
     let mut found = Vec::new();
     for subject in subjects {
         // The parts of a large order may not have arrived yet.
-        let (Ok(sheet), Some(firm)) = (order_sheet(workspace, &subject), subject.owner()) else {
+        let (Some(sheet), Some(firm)) = (if_here(order_sheet(workspace, &subject))?, subject.owner()) else {
             continue;
         };
         let reference = sheet.terms.reference.as_deref().unwrap_or_default();

@@ -344,7 +344,7 @@ impl<'a> PageContext<'a> {
 
     fn pending_line(&self, record: &Record) -> Result<PendingRecordLine> {
         let payload = Payload::parse(record.kind(), record.body_json())?;
-        let payload = parts::join(self.workspace, payload, &[]);
+        let payload = parts::join(self.workspace, payload, &[])?;
         let id = record.id();
         let to_confirm = self.to_confirm.get(&id).cloned();
         let mine = *record.party() == self.own_party;

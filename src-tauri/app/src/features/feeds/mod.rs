@@ -32,10 +32,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(30);
 struct RoundLock(Mutex<()>);
 
 fn load<T: DeserializeOwned + Default>(workspace: &Workspace, namespace: &str, key: &str) -> Result<T> {
-    let stored = workspace.local_store.get(namespace, key)?;
-    Ok(stored
-        .and_then(|value| serde_json::from_value(value).ok())
-        .unwrap_or_default())
+    Ok(workspace.local_store.get_as(namespace, key)?.unwrap_or_default())
 }
 
 fn store(workspace: &Workspace, key: &str, value: &impl Serialize) -> Result<()> {

@@ -50,7 +50,7 @@ const fn plain_step(loan: Subject, step: LoanStep) -> LoanUpdated {
 /// Reviews a proposal. A loan with a partner without a key is paid out with it, unless it starts later.
 pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Review> {
     let (party, today) = (workspace.party(), days::today(workspace));
-    let (us, other) = (PartyRef::Party(party), resolve(workspace, &input.other));
+    let (us, other) = (PartyRef::Party(party), resolve(workspace, &input.other)?);
     let is_one_sided = matches!(other, PartyRef::Partner(_));
     let schedule = schedule::build(input.amount, input.terms)?;
     let number = match input.number {
@@ -161,13 +161,16 @@ pub(crate) fn save_limit(
     if amount.is_some_and(|amount| !(0..=MAX_BILLED).contains(&amount)) {
         return Err(ErrorCode::BillingAmount.at("amount"));
     }
-    let (firm, subject) = (resolve(workspace, firm), names::subject_of(firm));
+    let (firm, subject) = (resolve(workspace, firm)?, names::subject_of(firm));
     if workspace.pending_state(&subject)?.is_none() {
         return Err(ErrorCode::UnknownSubject.at("firm").with("value", &subject));
     }
     let mut all = read_limits(workspace)?;
-    all.limits
-        .retain(|one| resolve(workspace, &one.firm) != firm || one.limit.currency != currency);
+    for limit in std::mem::take(&mut all.limits) {
+        if resolve(workspace, &limit.firm)? != firm || limit.limit.currency != currency {
+            all.limits.push(limit);
+        }
+    }
     all.limits.extend(amount.map(|amount| Limit {
         firm,
         limit: Money { amount, currency },

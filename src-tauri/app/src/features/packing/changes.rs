@@ -6,6 +6,7 @@ use super::stock::Stock;
 use super::target::Target;
 use super::usual;
 use crate::api::{LotToMake, PackingInput, PackingList};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
@@ -180,13 +181,18 @@ fn pack(
     });
     let home = names::row(workspace, &Subject::party(&workspace.party()))?.country;
     let pending = PendingView::new(workspace);
-    let origin = |product: &Subject| {
-        let origin = trimmed(input.origin.as_ref()).or_else(|| super::stated::origin(&pending, product));
-        origin.or_else(|| home.clone()).unwrap_or_default()
-    };
+
     let mut stock = Stock::load(workspace, &mut target.catalogue, at.time)?;
     stock.reserve(cartons)?;
-    for (lot, made) in stock.cover(workspace, cartons, (&number_of(&planned.shipment), &origin, at.time))? {
+    let new_lots = Lookups::run(|lookups| {
+        let origin = |product: &Subject| {
+            let origin =
+                trimmed(input.origin.as_ref()).or_else(|| lookups.value(super::stated::origin(&pending, product)));
+            origin.or_else(|| home.clone()).unwrap_or_default()
+        };
+        stock.cover(workspace, cartons, (&number_of(&planned.shipment), &origin, at.time))
+    })?;
+    for (lot, made) in new_lots? {
         (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));
         planned.changes.push(public(lot_record(&made, place, &at)));
         planned.made.push(made);

@@ -165,7 +165,7 @@ pub(super) fn read_packing(pending: &PendingView<'_>, target: &Target, input: &P
     let mut cartons = reader.finish(&mut problems);
     for range in cartons.iter_mut().filter(|range| range.details.gross_grams.is_none()) {
         let is_plausible = |gross: &i64| reader.net_grams(range).is_none_or(|net| net <= *gross);
-        let gross = super::stated::gross_grams(pending, range).filter(is_plausible);
+        let gross = super::stated::gross_grams(pending, range)?.filter(is_plausible);
         range.details.gross_grams = gross;
     }
     if reader.containers.len() > MAX_CONTAINERS {

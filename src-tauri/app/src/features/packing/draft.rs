@@ -3,6 +3,7 @@
 use super::target::{Existing, Target};
 use crate::api::{GoodsToShip, PackingDraft, PackingInput, PackingRow, Pallets, UsualPacking};
 use crate::core::convert::{any_language, parse_subject};
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::packing::catalogue::number_of;
@@ -37,8 +38,10 @@ fn open_rows(workspace: &Workspace, goods: &[GoodsToShip]) -> Result<Vec<Packing
         let Some(open) = one.open.as_ref().filter(|open| open.value > 0) else {
             continue;
         };
-        let usual = reader.read::<UsualPacking>(&one.product).ok().flatten();
-        let usual = usual.or_else(|| super::stated::carton(&pending, &one.product));
+        let usual = match if_here(reader.read::<UsualPacking>(&one.product))?.flatten() {
+            None => super::stated::carton(&pending, &one.product)?,
+            usual => usual,
+        };
         let usual = usual.as_ref().filter(|usual| usual.per_carton.unit == one.unit);
         // Less than one usual carton goes into a box of its own, whose mass and size are not known.
         let is_small = usual.is_some_and(|usual| open.millionths() < usual.per_carton.millionths());
@@ -109,7 +112,7 @@ fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subje
     let (us, mut found) = (PartyRef::Party(workspace.party()), None);
     for row in workspace.node.rows(&query)?.rows {
         let shipment = parse_subject(&row.subject)?;
-        let state = workspace.state(&shipment).filter(|_| shipment != target.subject);
+        let state = workspace.try_state(&shipment)?.filter(|_| shipment != target.subject);
         let facts = state.as_ref().and_then(|state| state.shipment());
         match facts.filter(|facts| *facts.consignor == us) {
             Some(facts) if *facts.consignee == target.consignee => {
@@ -161,10 +164,10 @@ fn propose_route(delivery: Option<&Delivery>, last: &[Leg], is_same_customer: bo
 }
 
 /// The customer's reference of an order, or else its number; then its number.
-fn order_references(workspace: &Workspace, order: &Subject) -> [String; 2] {
-    let sheet = sales::order_sheet(workspace, order).ok();
+fn order_references(workspace: &Workspace, order: &Subject) -> Result<[String; 2]> {
+    let sheet = if_here(sales::order_sheet(workspace, order))?;
     let reference = sheet.and_then(|sheet| sheet.terms.reference);
-    [reference.unwrap_or_else(|| number_of(order)), number_of(order)]
+    Ok([reference.unwrap_or_else(|| number_of(order)), number_of(order)])
 }
 
 /// Replaces a word or words, but not a part of a longer one: order `7` is not in `C/NO. 1-70`.
@@ -203,13 +206,13 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
         propose_route(delivery, legs, to_customer.is_some(), draft);
     }
     let order = order.map(|order| parse_subject(&order.subject)).transpose()?;
-    let references = order.map(|order| order_references(workspace, &order));
+    let references = order.map(|order| order_references(workspace, &order)).transpose()?;
     let reference = references.as_ref().map(|[reference, _]| reference);
     draft.input.marks = Some(standard_marks(&draft.consignee, reference, draft.to.as_ref()));
     let Some((shipment, view)) = to_customer else {
         return Ok(());
     };
-    let details = read_packing(workspace, shipment, view).unwrap_or_default();
+    let details = if_here(read_packing(workspace, shipment, view))?.unwrap_or_default();
     draft.input.pallets = details.pallets.map(|pallets| Pallets { count: 0, ..pallets });
     let Some(mut marks) = details.marks_text() else {
         return Ok(());
@@ -218,7 +221,7 @@ fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut Packin
         marks = replace_word(&marks, &format!("{}-{}", first.from, last.to), "1-UP");
     }
     if let (Some(earlier), Some(references)) = (orders_of(workspace, shipment)?.first(), &references) {
-        for (old, new) in order_references(workspace, earlier).iter().zip(references) {
+        for (old, new) in order_references(workspace, earlier)?.iter().zip(references) {
             marks = replace_word(&marks, old, new);
         }
     }

@@ -46,7 +46,7 @@ fn read(workspace: &Workspace, input: &PackingInput) -> Result<(Target, Packing)
     let (mut target, pending) = (Target::load(workspace, &input.subject)?, PendingView::new(workspace));
     if target.orders.is_empty() {
         for row in input.rows.iter().take(checks::MAX_ROWS) {
-            target.catalogue.add_product(&pending, &row.product);
+            target.catalogue.add_product(&pending, &row.product)?;
         }
     }
     let packing = checks::read_packing(&pending, &target, input)?;

@@ -115,7 +115,7 @@ impl Stock {
             let Some((product, unit)) = state.links.iter().find_map(known).filter(|_| is_fit) else {
                 continue;
             };
-            catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&view, &lot, whole));
+            catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&view, &lot, whole)?);
             stock.entry(product).or_default().push_back(StockLot {
                 lot,
                 made: state.at,

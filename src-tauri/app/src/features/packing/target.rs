@@ -54,7 +54,7 @@ impl Target {
             _ => Self::of_shipment(&pending, subject)?,
         };
         for line in target.orders.iter().flat_map(|order| &order.lines) {
-            target.catalogue.add_product(&pending, &parse_subject(&line.product)?);
+            target.catalogue.add_product(&pending, &parse_subject(&line.product)?)?;
         }
         Ok(target)
     }
@@ -74,7 +74,7 @@ impl Target {
             }
         }
         let mut catalogue = Catalogue::default();
-        catalogue.add_packages(pending, &view.packages);
+        catalogue.add_packages(pending, &view.packages)?;
         Ok(Self {
             subject: subject.clone(),
             consignee: view.consignee.clone(),
@@ -114,7 +114,7 @@ impl Target {
         let (pending, mut seen) = (PendingView::new(workspace), std::collections::BTreeSet::new());
         let mut goods = Vec::new();
         for product in products.into_iter().filter(|product| seen.insert(product.clone())) {
-            self.catalogue.add_product(&pending, &product);
+            self.catalogue.add_product(&pending, &product)?;
             let Some(article) = self.catalogue.article(&product) else {
                 continue;
             };

@@ -28,8 +28,8 @@ pub(super) fn remember(workspace: &Workspace, cartons: &[Cartons]) -> Result<Vec
         let is_unknown = || matches!(reader.read::<UsualPacking>(product), Ok(None));
         // A complete imported one stays in force, so that the next import can change it.
         let is_complete = |usual: UsualPacking| usual.gross_grams.is_some() && usual.size.is_some();
-        let is_imported = || stated::carton(&pending, product).is_some_and(is_complete);
-        if changes.len() < MAX_REMEMBERED && seen.insert(product) && is_unknown() && !is_imported() {
+        let is_imported = || stated::carton(&pending, product).map(|usual| usual.is_some_and(is_complete));
+        if changes.len() < MAX_REMEMBERED && seen.insert(product) && is_unknown() && !is_imported()? {
             let usual = UsualPacking {
                 per_carton: each.clone(),
                 net_grams: range.details.net_grams.first().map(|(_, grams)| *grams),
@@ -45,7 +45,10 @@ pub(super) fn remember(workspace: &Workspace, cartons: &[Cartons]) -> Result<Vec
 /// The usual packing of a product, if we have one.
 pub(crate) fn usual(workspace: &Workspace, product: &str) -> Result<Option<UsualPacking>> {
     let product = parse_subject(product)?;
-    Ok(details::read(workspace, &product)?.or_else(|| stated::carton(&PendingView::new(workspace), &product)))
+    match details::read(workspace, &product)? {
+        None => stated::carton(&PendingView::new(workspace), &product),
+        usual => Ok(usual),
+    }
 }
 
 /// Replaces the usual packing of a product.

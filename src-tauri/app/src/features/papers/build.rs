@@ -45,7 +45,7 @@ pub(super) fn type_of(subject: &Subject) -> &str {
 /// Fails for a subject that we do not read.
 pub(super) fn require_known(pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
     let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
-    pending.state(subject).map(drop).ok_or_else(unknown)
+    pending.try_state(subject)?.map(drop).ok_or_else(unknown)
 }
 
 /// The trade document of this type about a subject.

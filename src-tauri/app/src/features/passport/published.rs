@@ -107,8 +107,7 @@ impl Entry {
 }
 
 pub(super) fn entry(workspace: &Workspace, goods: &Subject) -> Result<Option<Entry>> {
-    let stored = workspace.local_store.get(ENTRIES, goods.as_str())?;
-    Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
+    Ok(workspace.local_store.get_as(ENTRIES, goods.as_str())?)
 }
 
 /// Whether this computer has published the passport of goods.
@@ -118,9 +117,8 @@ pub(crate) fn is_published(workspace: &Workspace, goods: &Subject) -> Result<boo
 
 /// Our entries. The sample's firms share one store.
 pub(super) fn all(workspace: &Workspace) -> Result<Vec<(Subject, Entry)>> {
-    let stored = workspace.local_store.list(ENTRIES)?.into_iter();
-    let parsed =
-        stored.filter_map(|(key, value, _)| key.parse::<Subject>().ok().zip(serde_json::from_value(value).ok()));
+    let stored = workspace.local_store.list_as::<Entry>(ENTRIES)?.into_iter();
+    let parsed = stored.filter_map(|(key, entry, _)| Some((key.parse::<Subject>().ok()?, entry)));
     Ok(parsed
         .filter(|(goods, _)| goods.owner() == Some(workspace.party()))
         .collect())

@@ -82,7 +82,7 @@ fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding>
     let is_on_ledger = shipments.all(|one| one.subject.starts_with("shipment:"));
     Ok(RecallHolding {
         language: language_of(workspace, &holder.id, &country)?,
-        has_app: is_on_ledger && mail::party_of(workspace, &holder.id).is_some(),
+        has_app: is_on_ledger && mail::party_of(workspace, &holder.id)?.is_some(),
         amounts: amounts(&holder.lines),
         id: holder.id,
         name: holder.name,

@@ -108,7 +108,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         let mut goods = BTreeSet::new();
         for (one, shipment) in body.lines {
             let is_known = matches!(type_of(&one), "lot" | "item")
-                && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.state(&one).is_some());
+                && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.try_state(&one)?.is_some());
             if is_known && is_from_supplier(workspace, &shipment, &mail.from)? {
                 goods.insert(one);
             }
@@ -150,15 +150,21 @@ impl Answers {
     }
 
     /// What a holder has reported about a recall.
-    pub(super) fn of(&self, workspace: &Workspace, recall: &str, holder: &str) -> Option<&RecallTotals> {
-        self.0.get(&(recall.to_owned(), party_of(workspace, holder)?))
+    pub(super) fn of(&self, workspace: &Workspace, recall: &str, holder: &str) -> Result<Option<&RecallTotals>> {
+        Ok(party_of(workspace, holder)?.and_then(|party| self.0.get(&(recall.to_owned(), party))))
     }
 }
 
 /// The party to which a holder's mail goes.
-pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Option<Party> {
-    let linked = || workspace.state(&holder.parse().ok()?)?.linked_party();
-    holder.parse().ok().or_else(linked).filter(|_| workspace.is_alliance())
+pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Result<Option<Party>> {
+    if !workspace.is_alliance() {
+        return Ok(None);
+    }
+    Ok(match (holder.parse::<Party>(), holder.parse::<Subject>()) {
+        (Ok(party), _) => Some(party),
+        (_, Ok(partner)) => workspace.try_state(&partner)?.and_then(|state| state.linked_party()),
+        _ => None,
+    })
 }
 
 /// What we report to the supplier.
@@ -283,7 +289,7 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
         let page = page::of_case(workspace, &case, &notices, &answers)?;
         let mut recipients: BTreeMap<Party, Vec<&RecallHolding>> = BTreeMap::new();
         for customer in &page.holdings.customers {
-            if let Some(party) = party_of(workspace, &customer.id) {
+            if let Some(party) = party_of(workspace, &customer.id)? {
                 recipients.entry(party).or_default().push(customer);
             }
         }

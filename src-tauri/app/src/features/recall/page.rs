@@ -32,10 +32,11 @@ fn notice_of<'a>(case: &Case, notices: &'a [Notice]) -> Option<&'a Notice> {
 
 fn case_summary(workspace: &Workspace, case: &Case, notices: &[Notice], answers: &Answers) -> Result<RecallSummary> {
     let details = &case.details;
-    let answered = details.customers.iter().filter(|customer| {
-        let reported = answers.of(workspace, &details.id, customer);
-        holdings::answer(case.progress.get(*customer), reported) != RecallAnswer::Awaited
-    });
+    let mut acknowledged = 0;
+    for customer in &details.customers {
+        let reported = answers.of(workspace, &details.id, customer)?;
+        acknowledged += u32::from(holdings::answer(case.progress.get(customer), reported) != RecallAnswer::Awaited);
+    }
     Ok(RecallSummary {
         id: details.id.clone(),
         number: details.number.clone(),
@@ -46,7 +47,7 @@ fn case_summary(workspace: &Workspace, case: &Case, notices: &[Notice], answers:
             .map(|notice| supplier(workspace, notice))
             .transpose()?,
         customers: saturating_u32(details.customers.len() as u64),
-        acknowledged: saturating_u32(answered.count() as u64),
+        acknowledged,
     })
 }
 
@@ -106,7 +107,7 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], an
     );
     let mut holdings = holdings::of_impact(workspace, impact(workspace, &scope)?)?;
     for holder in holdings.customers.iter_mut().chain([&mut holdings.own]) {
-        let reported = answers.of(workspace, &details.id, &holder.id);
+        let reported = answers.of(workspace, &details.id, &holder.id)?;
         holdings::add_progress(holder, case.progress.get(&holder.id), reported);
     }
     Ok(RecallPage {

@@ -7,6 +7,7 @@ use crate::api::{
     SignResult,
 };
 use crate::core::convert::parse_subject;
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::review::{review_changes, sign_changes};
@@ -27,13 +28,16 @@ pub(crate) fn order_draft(
     party: Option<&PartyRef>,
 ) -> Result<OrderDraft> {
     // Terms that have not reached this device only leave the form empty.
-    let known = party.and_then(|party| customer_terms(workspace, party).ok().flatten());
+    let known = if_here(party.map_or(Ok(None), |party| customer_terms(workspace, party)))?.flatten();
     let usual = match known {
         _ if !is_sale(purpose) => CustomerTerms::default(),
         Some(terms) => terms,
         None => last_terms(workspace)?,
     };
-    let lists = usual.price_list.as_ref().and_then(|_| price_lists(workspace).ok());
+    let lists = usual
+        .price_list
+        .as_ref()
+        .map_or(Ok(None), |_| if_here(price_lists(workspace)))?;
     let mut lists = lists.unwrap_or_default().lists.into_iter();
     Ok(OrderDraft {
         number: numbering::next_number(workspace, "order", number_prefix(purpose))?,

@@ -37,9 +37,13 @@ struct Unfinished {
 
 /// All requests with their ids, newest first.
 pub(super) fn requests(workspace: &Workspace) -> Result<Vec<(Hash, Signed<Request>)>> {
-    let stored = workspace.local_store.list(REQUESTS_NAMESPACE)?.into_iter();
-    let parse = |(id, request, _): (String, _, _)| id.parse().ok().zip(serde_json::from_value(request).ok());
-    Ok(stored.filter_map(parse).collect())
+    let stored = workspace
+        .local_store
+        .list_as::<Signed<Request>>(REQUESTS_NAMESPACE)?
+        .into_iter();
+    Ok(stored
+        .filter_map(|(id, request, _)| Some((id.parse().ok()?, request)))
+        .collect())
 }
 
 /// The fields that have been erased, each with the firm that asked for it.

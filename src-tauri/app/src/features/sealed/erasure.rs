@@ -133,7 +133,10 @@ pub(crate) fn preview_erasure(workspace: &Workspace, subject: &str, contact: Opt
     let of_profile = person.fields.iter().filter(|field| is_sealed_field(&field.name));
     let records: BTreeSet<_> = of_profile.map(|field| field.record).collect();
     let mut profiles = person.versions.iter().filter_map(|(_, payload)| profile_of(payload));
-    let backups = list_folder(&workspace.data_path().join(BACKUP_FOLDER)).unwrap_or_default();
+    let backups = match list_folder(&workspace.data_path().join(BACKUP_FOLDER)) {
+        Err(error) if error.code == ErrorCode::FileNotFound => Vec::new(),
+        listed => listed?,
+    };
     Ok(ErasurePreview {
         name: match contact {
             Some(name) => LocalText::in_all_languages(name),

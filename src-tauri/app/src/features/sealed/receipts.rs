@@ -95,10 +95,8 @@ fn copy_holders(workspace: &Workspace, receipts: &[&Signed<Receipt>]) -> Result<
 
 /// All erasures, newest first.
 pub(crate) fn erasure_lines(workspace: &Workspace) -> Result<Vec<ErasureLine>> {
-    let stored = workspace.local_store.list(NAMESPACE)?.into_iter();
-    let receipts: Vec<Signed<Receipt>> = stored
-        .filter_map(|(_, one, _)| serde_json::from_value(one).ok())
-        .collect();
+    let stored = workspace.local_store.list_as::<Signed<Receipt>>(NAMESPACE)?.into_iter();
+    let receipts: Vec<_> = stored.map(|(_, receipt, _)| receipt).collect();
     let mut lines = Vec::new();
     for (id, request) in destroy::requests(workspace)? {
         let request = request.statement;

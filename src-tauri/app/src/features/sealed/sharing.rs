@@ -2,6 +2,7 @@
 
 use super::destroy::{self, OwnedFields};
 use crate::api::FieldId;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::pending::PendingView;
@@ -53,9 +54,9 @@ struct Reader {
 type Readers = BTreeMap<Party, Reader>;
 
 fn load_readers(workspace: &Workspace, subject: &Subject) -> Result<Readers> {
-    let stored = workspace.local_store.get(READERS_NAMESPACE, subject.as_str())?;
-    Ok(stored
-        .and_then(|stored| serde_json::from_value(stored).ok())
+    Ok(workspace
+        .local_store
+        .get_as(READERS_NAMESPACE, subject.as_str())?
         .unwrap_or_default())
 }
 
@@ -82,7 +83,9 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     let mut needs: BTreeMap<Subject, Vec<Introduction>> = BTreeMap::new();
     for record in records.iter().filter(|record| *record.party() == us) {
         let Some(payload) = parse_payload(record) else { continue };
-        for introduction in introductions(&payload, &us, &|subject| states.state(subject)) {
+        for introduction in
+            Lookups::run(|lookups| introductions(&payload, &us, &|subject| lookups.value(states.try_state(subject))))?
+        {
             needs
                 .entry(introduction.profile.clone())
                 .or_default()

@@ -75,7 +75,7 @@ pub(crate) fn take_in(workspace: &Workspace) -> Result<()> {
 
 fn record(workspace: &Workspace, report: &Report, sent: Time) -> Result<()> {
     let (named, serial) = (&report.goods, report.serial.as_str());
-    let is_ours = named.owner() == Some(workspace.party()) && workspace.state(named).is_some();
+    let is_ours = named.owner() == Some(workspace.party()) && workspace.try_state(named)?.is_some();
     let mut lots = match type_of(named) {
         _ if !is_ours || report.act == Act::Claim || !codes::is_serial(serial) => return Ok(()),
         "lot" => vec![named.clone()],

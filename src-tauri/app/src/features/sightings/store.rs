@@ -44,10 +44,7 @@ pub(super) struct Unit<'a> {
 }
 
 fn read<T: DeserializeOwned + Default>(workspace: &Workspace, space: &str, key: &str) -> Result<T> {
-    let stored = workspace.local_store.get(space, key)?;
-    Ok(stored
-        .and_then(|value| serde_json::from_value(value).ok())
-        .unwrap_or_default())
+    Ok(workspace.local_store.get_as(space, key)?.unwrap_or_default())
 }
 
 /// The number of a lot's sightings by country, which is empty where it is not known.
@@ -62,16 +59,15 @@ pub(super) fn open_alarms(
     limit: u32,
 ) -> Result<Vec<(Subject, String, OpenAlarms)>> {
     let prefix = goods.map(|goods| format!("{goods} ")).unwrap_or_default();
-    let page = workspace.local_store.page(ALARMS, &prefix, limit)?.into_iter();
+    let page = workspace
+        .local_store
+        .page_as::<OpenAlarms>(ALARMS, &prefix, limit)?
+        .into_iter();
     let parsed = page
         .filter(|(key, _)| key.starts_with(&prefix))
-        .filter_map(|(key, value)| {
+        .filter_map(|(key, alarms)| {
             let (goods, serial) = key.split_once(' ')?;
-            Some((
-                goods.parse().ok()?,
-                serial.to_owned(),
-                serde_json::from_value(value).ok()?,
-            ))
+            Some((goods.parse().ok()?, serial.to_owned(), alarms))
         });
     Ok(parsed.collect())
 }

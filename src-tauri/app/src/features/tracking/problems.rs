@@ -22,8 +22,7 @@ fn open_ids(workspace: &Workspace) -> Result<Vec<String>> {
 fn read(workspace: &Workspace, ids: &[String]) -> Result<Vec<StatusProblem>> {
     let mut problems: Vec<StatusProblem> = Vec::new();
     for id in ids {
-        let stored = workspace.local_store.get(PROBLEMS, id)?;
-        problems.extend(stored.and_then(|value| serde_json::from_value(value).ok()));
+        problems.extend(workspace.local_store.get_as::<StatusProblem>(PROBLEMS, id)?);
     }
     problems.sort_by(|a, b| {
         (&b.received, a.line.event.row, &a.line.event.time).cmp(&(&a.received, b.line.event.row, &b.line.event.time))

@@ -52,8 +52,8 @@ impl Series {
         let subject = subject.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
         let mut counter: Counter = details::read(workspace, &subject)?.unwrap_or_default();
         // Labels may be on cartons even if their record was rejected, or stayed behind on a solo ledger.
-        let printed = workspace.local_store.get(STORE_NAMESPACE, subject.as_str())?;
-        counter.next = counter.next.max(printed.and_then(|next| next.as_u64()).unwrap_or(1));
+        let printed = workspace.local_store.get_as::<u64>(STORE_NAMESPACE, subject.as_str())?;
+        counter.next = counter.next.max(printed.unwrap_or(1));
         let key = workspace.public_key(&workspace.identity().key);
         Ok(Self {
             stem,
@@ -93,8 +93,7 @@ impl Series {
 pub(crate) fn settings(workspace: &Workspace) -> Result<SsccSettings> {
     let stored = workspace
         .local_store
-        .get(STORE_NAMESPACE, &workspace.party().to_string())?;
-    let stored = stored.and_then(|stored| serde_json::from_value(stored).ok());
+        .get_as::<SsccSettings>(STORE_NAMESPACE, &workspace.party().to_string())?;
     let mut settings: SsccSettings = stored.unwrap_or_default();
     settings.next = match settings.prefix.is_empty() {
         true => 1,

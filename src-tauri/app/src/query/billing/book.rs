@@ -6,6 +6,7 @@ use crate::api::{Billed, InvoiceSheet, PaymentLine, View};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
+use crate::query::names::resolve;
 use crate::query::pending::PendingView;
 use crate::query::timeline::DecodedRecord;
 use ledger::{Party, Subject, Time};
@@ -92,17 +93,6 @@ pub(super) fn order_records(
     })
 }
 
-/// The party that a partner is linked to, or else the reference itself.
-fn resolve(workspace: &Workspace, who: &PartyRef) -> PartyRef {
-    let PartyRef::Partner(partner) = who else {
-        return who.clone();
-    };
-    match workspace.state(partner).as_deref() {
-        Some(State::Partner(state)) => state.linked.map_or_else(|| who.clone(), PartyRef::Party),
-        _ => who.clone(),
-    }
-}
-
 /// The rows of one type that a party has created, newest first, unconfirmed ones included.
 pub(crate) fn rows_by(workspace: &Workspace, subject_type: &str, by: &Party) -> Result<Vec<Row>> {
     let query = RowQuery {
@@ -119,22 +109,26 @@ pub(crate) fn rows_by(workspace: &Workspace, subject_type: &str, by: &Party) -> 
 
 /// The rows of all orders between a seller and a buyer, most recently changed first.
 pub(crate) fn orders_between(pending: &PendingView<'_>, seller: &Party, buyer: &PartyRef) -> Result<Vec<Row>> {
-    let (workspace, buyer) = (pending.workspace, resolve(pending.workspace, buyer));
+    let (workspace, buyer) = (pending.workspace, resolve(pending.workspace, buyer)?);
     let mut rows = rows_by(workspace, "order", seller)?;
     if let PartyRef::Party(buyer) = &buyer
         && buyer != seller
     {
         rows.extend(rows_by(workspace, "order", buyer)?);
     }
-    let mut is_buyer = std::collections::BTreeMap::new();
-    rows.retain(|row| {
-        let state = row.subject.parse().ok().and_then(|order| pending.state(&order));
+    let (mut resolved, mut found) = (std::collections::BTreeMap::new(), Vec::new());
+    for row in rows {
+        let state = pending.try_state(&parse_subject(&row.subject)?)?;
         let Some(State::Order(order)) = state.as_deref() else {
-            return false;
+            continue;
         };
-        let known = is_buyer.entry(order.buyer.clone());
-        order.seller == PartyRef::Party(*seller) && *known.or_insert_with(|| resolve(workspace, &order.buyer) == buyer)
-    });
-    rows.sort_by(|one, other| other.at.cmp(&one.at));
-    Ok(rows)
+        if !resolved.contains_key(&order.buyer) {
+            resolved.insert(order.buyer.clone(), resolve(workspace, &order.buyer)?);
+        }
+        if order.seller == PartyRef::Party(*seller) && resolved.get(&order.buyer) == Some(&buyer) {
+            found.push(row);
+        }
+    }
+    found.sort_by(|left, right| right.at.cmp(&left.at));
+    Ok(found)
 }

@@ -3,6 +3,8 @@
 use super::days::{day_of, day_of_event};
 use crate::api::{DepartureBasis, InvoiceSheet, OrderSheet, PaymentTrigger};
 use crate::core::convert::parse_subject;
+use crate::core::reads::{Lookups, if_here};
+use crate::error::Result;
 use crate::query::pending::PendingView;
 use crate::query::{packing, sales};
 use chrono::{Days, NaiveDate};
@@ -35,17 +37,22 @@ pub(crate) fn departure(view: &ShipmentView) -> Option<(NaiveDate, DepartureBasi
 
 /// The due date that the departure gives as it is known now, which may be later than was expected on the invoice.
 /// `None` if the terms do not wait for it, or we do not read them or the shipment.
-pub(crate) fn due_by_departure(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Option<NaiveDate> {
-    let named = invoice.billed.as_ref()?.shipment.as_deref();
-    let order = sales::order_sheet(pending.workspace, &parse_subject(&invoice.order).ok()?).ok()?;
-    let days = days_after_departure(&order)?;
-    let shipment = match named {
-        Some(named) => parse_subject(named).ok()?,
-        None => {
-            let shipped = packing::shipped_of(pending.workspace, &order.view).ok()?;
-            shipped.shipments.first()?.shipment.clone()
-        }
-    };
-    let (day, _) = departure(&packing::shipment_view(pending, &shipment).ok()?)?;
-    day.checked_add_days(Days::new(days.into()))
+pub(crate) fn due_by_departure(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<Option<NaiveDate>> {
+    Lookups::run(|lookups| {
+        let named = invoice.billed.as_ref()?.shipment.as_deref();
+        let order = lookups.value(if_here(sales::order_sheet(
+            pending.workspace,
+            &parse_subject(&invoice.order).ok()?,
+        )))?;
+        let days = days_after_departure(&order)?;
+        let shipment = match named {
+            Some(named) => parse_subject(named).ok()?,
+            None => {
+                let shipped = lookups.value(if_here(packing::shipped_of(pending.workspace, &order.view)))?;
+                shipped.shipments.first()?.shipment.clone()
+            }
+        };
+        let (day, _) = departure(&lookups.value(if_here(packing::shipment_view(pending, &shipment)))?)?;
+        day.checked_add_days(Days::new(days.into()))
+    })
 }

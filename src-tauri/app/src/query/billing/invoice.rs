@@ -169,7 +169,7 @@ pub(super) fn build_sheet(
     for (_, line) in refunds {
         add_payment(&mut sheet, &mut balance, line);
     }
-    sheet.balance = Some(close_balance(pending, &sheet, balance));
+    sheet.balance = Some(close_balance(pending, &sheet, balance)?);
     Ok(sheet)
 }
 
@@ -253,7 +253,11 @@ fn add_payment(sheet: &mut InvoiceSheet, balance: &mut InvoiceBalance, line: Pay
     }
 }
 
-fn close_balance(pending: &PendingView<'_>, sheet: &InvoiceSheet, mut balance: InvoiceBalance) -> InvoiceBalance {
+fn close_balance(
+    pending: &PendingView<'_>,
+    sheet: &InvoiceSheet,
+    mut balance: InvoiceBalance,
+) -> Result<InvoiceBalance> {
     let is_settled = sheet.standing == InvoiceStatus::Settled && balance.open <= 0;
     let unconfirmed = sheet.payments.iter().filter(|line| !line.confirmed && !is_settled);
     balance.reported = unconfirmed.map(|line| line.amount).sum();
@@ -263,8 +267,9 @@ fn close_balance(pending: &PendingView<'_>, sheet: &InvoiceSheet, mut balance: I
     let until = paid_on.or((balance.open > 0).then_some(today(pending.workspace)));
     let late = until.zip(sheet.due.parse::<NaiveDate>().ok());
     let late = late.filter(|(until, due)| until > due);
-    let late = late.map(|(until, due)| (until, due_by_departure(pending, sheet).unwrap_or(due).max(due)));
+    let by_departure = late.map_or(Ok(None), |_| due_by_departure(pending, sheet))?;
+    let late = late.map(|(until, due)| (until, by_departure.unwrap_or(due).max(due)));
     balance.days_late = late.map_or(0, |(until, due)| u32::try_from((until - due).num_days()).unwrap_or(0));
     balance.paid_on = paid_on.map(|day| day.to_string());
-    balance
+    Ok(balance)
 }

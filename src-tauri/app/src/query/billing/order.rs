@@ -163,14 +163,13 @@ fn financing_request(pending: &PendingView<'_>, invoice: &Subject) -> Result<Opt
         return Ok(None);
     }
     let open = rows::open(pending.workspace, &["finance"], rows::MAX_ROWS_SCANNED)?.rows;
-    let mut asked = open
-        .into_iter()
-        .filter(|row| row.status == "asked")
-        .map(|row| row.subject);
-    Ok(asked.find(|request| {
-        let state = request.parse().ok().and_then(|request| pending.state(&request));
-        matches!(state.as_deref(), Some(systems::State::Finance(finance)) if finance.invoice == *invoice)
-    }))
+    for row in open.into_iter().filter(|row| row.status == "asked") {
+        let state = pending.try_state(&parse_subject(&row.subject)?)?;
+        if matches!(state.as_deref(), Some(systems::State::Finance(finance)) if finance.invoice == *invoice) {
+            return Ok(Some(row.subject));
+        }
+    }
+    Ok(None)
 }
 
 fn balance_in<'a>(balances: &'a mut BTreeMap<String, CustomerBalance>, currency: &str) -> &'a mut CustomerBalance {

@@ -21,7 +21,7 @@ use systems::view::OrderView;
 
 /// The binding orders of a shipment that we can read.
 pub(super) fn agreed_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let (state, mut orders) = (pending.state(shipment), Vec::new());
+    let (state, mut orders) = (pending.try_state(shipment)?, Vec::new());
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for subject in subscribers.filter(|subject| subject.as_str().starts_with("order:")) {
         if let Some(View::Order(order)) = pending.view(subject)?
@@ -73,7 +73,7 @@ fn add_penalty(pending: &PendingView<'_>, order: &OrderView, arrival: Time, risk
     let Some(subject) = order.contract.as_deref().map(parse_subject).transpose()? else {
         return Ok(());
     };
-    if let Some(State::Contract(contract)) = pending.state(&subject).as_deref()
+    if let Some(State::Contract(contract)) = pending.try_state(&subject)?.as_deref()
         && contract.stage == Stage::Binding
     {
         let workspace = pending.workspace;

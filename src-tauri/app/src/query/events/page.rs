@@ -57,7 +57,7 @@ fn named_in<'a>(
     resolver: &mut Resolver<'_>,
     goods: &Subject,
 ) -> Result<Vec<&'a Named>> {
-    let product = serials::product_of(workspace, goods)?.and_then(|product| workspace.state(&product));
+    let product = serials::product_of(workspace, goods)?.map_or(Ok(None), |product| workspace.try_state(&product))?;
     let gtin = match product.as_deref() {
         Some(State::Product(product)) => product.gtin.clone(),
         _ => None,

@@ -80,7 +80,7 @@ pub(super) fn packings(snapshot: &Snapshot<'_>, shipment: &Subject) -> Result<Pa
         if !matches!(&payload, Payload::Packed(packed) if packed.shipment == *shipment) {
             continue;
         }
-        let whole = parts::join(snapshot.workspace, payload, &[]);
+        let whole = parts::join(snapshot.workspace, payload, &[])?;
         found.is_any_ours |= author == snapshot.us;
         found.is_incomplete |= !bound_by(&whole).is_empty();
         if let Payload::Packed(packed) = whole {

@@ -9,6 +9,7 @@ use crate::api::{
     ImpactTotal, RecallImpact,
 };
 use crate::core::convert::{any_language, parse_subject};
+use crate::core::reads::if_here;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::{Language, translate};
 use crate::query::events::event::amount_in;
@@ -152,7 +153,8 @@ impl<'a> Report<'a> {
         let orders = state.tells.iter().skip(state.held.len());
         let sheets = orders
             .clone()
-            .filter_map(|order| sales::order_sheet(self.snapshot.workspace, order).ok());
+            .filter_map(|order| if_here(sales::order_sheet(self.snapshot.workspace, order)).transpose());
+        let sheets = sheets.collect::<Result<Vec<_>>>()?.into_iter();
         // The letter goes to the consignee, who must not learn another buyer's reference.
         let references = sheets
             .filter(|sheet| sheet.view.buyer == state.consignee)

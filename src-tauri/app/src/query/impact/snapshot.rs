@@ -140,7 +140,9 @@ impl<'a> Snapshot<'a> {
         let mut records = confirmed.map(|stored| stored.record).chain(waiting);
         let founding = records.find(|record| record.id() == lot.founded);
         let payload = founding.as_ref().and_then(parse_payload);
-        Ok(payload.map(|payload| parts::join(self.workspace, payload, &[])))
+        payload
+            .map(|payload| parts::join(self.workspace, payload, &[]))
+            .transpose()
     }
 
     /// A subject's records of one kind with their authors, oldest first; closing records are not joined.

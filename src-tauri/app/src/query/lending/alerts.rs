@@ -41,7 +41,7 @@ fn raised(flags: Vec<(LendingAlert, bool)>) -> Vec<LendingAlert> {
 }
 
 fn of_invoice(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<LendingAlert>> {
-    let state = pending.state(invoice);
+    let state = pending.try_state(invoice)?;
     let Some(subject) = state.as_deref().and_then(State::invoice).map(|facts| facts.order) else {
         return Ok(Vec::new());
     };

@@ -94,7 +94,7 @@ fn add_lending_payments(pending: &PendingView<'_>, firms: &mut [AssessedFirm]) -
         let subject = parse_subject(&row.subject)?;
         // A validator holds every firm's.
         let is_named = |state: &State| state.links().contains(&Subject::party(&us));
-        if !pending.state(&subject).is_some_and(|state| is_named(&state)) {
+        if !pending.try_state(&subject)?.is_some_and(|state| is_named(&state)) {
             continue;
         }
         let Some(found) = figures::read(pending, &subject)? else {
@@ -103,10 +103,8 @@ fn add_lending_payments(pending: &PendingView<'_>, firms: &mut [AssessedFirm]) -
         let Some((borrower, debtor)) = book::obligors(&found.view, &us) else {
             continue;
         };
-        for who in std::iter::once(borrower)
-            .chain(debtor)
-            .map(|who| resolve(workspace, &who))
-        {
+        for who in std::iter::once(borrower).chain(debtor) {
+            let who = resolve(workspace, &who)?;
             for assessed in firms.iter_mut().filter(|assessed| assessed.firm.id == who) {
                 for (days_late, is_paid) in &found.payments {
                     assessed.payments.add(*days_late, *is_paid);
@@ -123,13 +121,13 @@ fn answered_inquiry(pending: &PendingView<'_>, about: &PartyRef) -> Result<Optio
         return Ok(None);
     };
     let rows = rows::newest_created_by(pending.workspace, "inquiry", &pending.workspace.party())?;
-    let is_answered = |subject: &String| {
-        let state = subject
-            .parse::<Subject>()
-            .ok()
-            .and_then(|subject| pending.state(&subject));
-        matches!(state.as_deref(), Some(State::Inquiry(inquiry))
-            if inquiry.file == credit_file(party) && matches!(inquiry.stage, Consented | Read | Proved | ProofRead))
-    };
-    Ok(rows.into_iter().map(|row| row.subject).find(is_answered))
+    for row in rows {
+        if let Some(State::Inquiry(inquiry)) = pending.try_state(&parse_subject(&row.subject)?)?.as_deref()
+            && inquiry.file == credit_file(party)
+            && matches!(inquiry.stage, Consented | Read | Proved | ProofRead)
+        {
+            return Ok(Some(row.subject));
+        }
+    }
+    Ok(None)
 }

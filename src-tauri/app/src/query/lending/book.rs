@@ -209,7 +209,7 @@ pub(crate) fn read(pending: &PendingView<'_>, limits: &Limits) -> Result<Lending
 pub(crate) fn limited(workspace: &Workspace, firms: &[PartyRef], currency: &str) -> Result<Vec<LendingExposure>> {
     // A device that may not read the limits can still sign.
     let limits = read_limits(workspace).unwrap_or_default();
-    let firms: Vec<PartyRef> = firms.iter().map(|who| resolve(workspace, who)).collect();
+    let firms: Vec<PartyRef> = firms.iter().map(|who| resolve(workspace, who)).collect::<Result<_>>()?;
     let mut found = read(&PendingView::new(workspace), &limits)?.exposures;
     found.retain(|one| firms.contains(&one.firm.id) && one.limit.is_some());
     let same = found.iter().filter(|one| one.currency == currency);

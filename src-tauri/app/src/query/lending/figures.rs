@@ -3,6 +3,7 @@
 use super::{amount_of, days_after, loan};
 use crate::api::View;
 use crate::core::convert::parse_subject;
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::billing::days;
@@ -102,12 +103,13 @@ impl Figures {
 
     /// A guarantor does not read the order's prices, and so goes by the value that it entered with its offer.
     fn add_guarantee(&mut self, pending: &PendingView<'_>, view: &GuaranteeView) -> Result<()> {
-        let contract = pending.state(&parse_subject(&view.contract)?);
+        let contract = pending.try_state(&parse_subject(&view.contract)?)?;
         let order = contract
             .as_deref()
             .and_then(State::contract)
             .map(|facts| facts.order.clone());
-        let total = order.and_then(|order| sales::order_sheet(pending.workspace, &order).ok()?.total);
+        let sheet = order.map_or(Ok(None), |order| if_here(sales::order_sheet(pending.workspace, &order)))?;
+        let total = sheet.and_then(|sheet| sheet.total);
         let value = total.or(self.amount.take());
         let at_risk = Bps(view.left.0 + view.calls.iter().map(|call| call.open.0).sum::<u32>());
         self.is_open = view.stage == GuaranteeStage::Standing && at_risk > Bps(0);

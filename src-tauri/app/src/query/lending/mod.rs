@@ -9,6 +9,7 @@ pub(crate) mod schedule;
 
 use super::billing::{AMOUNT_FIELD, MAX_BILLED};
 use super::names;
+pub(crate) use super::names::resolve;
 use super::pending::PendingView;
 use super::sales::is_currency;
 use crate::api::{LendingBook, LendingFirm, LoanSheet};
@@ -32,16 +33,8 @@ pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
     book::read(&PendingView::new(workspace), &book::read_limits(workspace)?)
 }
 
-/// The party that a partner is linked to, so that one firm has one exposure and one limit.
-pub(crate) fn resolve(workspace: &Workspace, who: &PartyRef) -> PartyRef {
-    let linked = workspace
-        .state(&names::subject_of(who))
-        .and_then(|state| state.linked_party());
-    linked.map_or_else(|| who.clone(), PartyRef::Party)
-}
-
 fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm> {
-    let id = resolve(workspace, who);
+    let id = resolve(workspace, who)?;
     let name = names::display_name(workspace, &id)?;
     Ok(LendingFirm { id, name })
 }

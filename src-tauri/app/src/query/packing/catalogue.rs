@@ -1,6 +1,7 @@
 //! Looks up the products and origins of packed goods, each once.
 
 use crate::api::View;
+use crate::error::Result;
 use crate::query::pending::PendingView;
 use crate::reference::gazetteer::known_country;
 use ledger::Subject;
@@ -34,24 +35,26 @@ pub(crate) fn number_of(subject: &Subject) -> String {
 }
 
 /// A lot's country of origin. The state of a processed one has it only if its place has a code.
-pub(crate) fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Option<String> {
-    let GoodsFacts::Lot { origin, .. } = state.goods()? else {
-        return None;
-    };
-    let by_place = || match pending.view_with_outbox(lot).ok()?? {
-        View::Lot(lot) => known_country(&lot.place),
+pub(crate) fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Result<Option<String>> {
+    Ok(match state.goods() {
+        Some(GoodsFacts::Lot {
+            origin: Some(origin), ..
+        }) => Some(origin.to_owned()),
+        Some(GoodsFacts::Lot { .. }) => match pending.view_with_outbox(lot)? {
+            Some(View::Lot(lot)) => known_country(&lot.place),
+            _ => None,
+        },
         _ => None,
-    };
-    origin.map(str::to_owned).or_else(by_place)
+    })
 }
 
 impl Catalogue {
     /// Adds a product, if we can read it.
-    pub(crate) fn add_product(&mut self, pending: &PendingView<'_>, product: &Subject) {
+    pub(crate) fn add_product(&mut self, pending: &PendingView<'_>, product: &Subject) -> Result<()> {
         if self.articles.contains_key(product) {
-            return;
+            return Ok(());
         }
-        let state = pending.state(product);
+        let state = pending.try_state(product)?;
         if let Some(facts) = state.as_ref().and_then(|state| state.product()) {
             let article = Article {
                 name: facts.name.clone(),
@@ -61,24 +64,26 @@ impl Catalogue {
             };
             self.articles.insert(product.clone(), article);
         }
+        Ok(())
     }
 
     /// Adds the contents of packages with their products.
-    pub(crate) fn add_packages(&mut self, pending: &PendingView<'_>, packages: &[Package]) {
+    pub(crate) fn add_packages(&mut self, pending: &PendingView<'_>, packages: &[Package]) -> Result<()> {
         for content in packages.iter().flat_map(|package| &package.contents) {
             if self.goods.contains_key(&content.subject) {
                 continue;
             }
-            let state = pending.state(&content.subject);
+            let state = pending.try_state(&content.subject)?;
             let mut links = state.iter().flat_map(|state| state.links());
             let product = links.find(|link| link.as_str().starts_with("product:"));
             let origin = state
                 .as_ref()
-                .and_then(|state| lot_origin(pending, &content.subject, state));
+                .map_or(Ok(None), |state| lot_origin(pending, &content.subject, state))?;
             let product = product.unwrap_or_else(|| content.subject.clone());
-            self.add_product(pending, &product);
+            self.add_product(pending, &product)?;
             self.add_goods(content.subject.clone(), product, origin);
         }
+        Ok(())
     }
 
     /// Adds a lot or item, which need not be on the ledger yet.

@@ -60,7 +60,7 @@ fn holdings(pending: &PendingView<'_>, catalogue: &mut Catalogue, shipment: &Sub
     let Some(View::Shipment(view)) = pending.view_with_outbox(shipment)? else {
         return Ok(holdings);
     };
-    catalogue.add_packages(pending, &view.packages);
+    catalogue.add_packages(pending, &view.packages)?;
     for content in view.packages.iter().flat_map(Package::total_contents) {
         let held = holdings.entry(catalogue.product_of(&content.subject).to_string());
         held.and_modify(|held| *held = plus(held, &content.quantity))

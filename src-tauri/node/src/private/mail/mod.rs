@@ -38,8 +38,8 @@ fn topic_space(topic: &str) -> String {
 /// # Errors
 /// If the local store cannot be read.
 pub fn read_mail(store: &LocalStore, topic: &str) -> Result<Vec<Mail>> {
-    let stored = store.list(&topic_space(topic))?.into_iter();
-    let mut all: Vec<Mail> = (stored.filter_map(|(_, mail, _)| serde_json::from_value(mail).ok())).collect();
+    let stored = store.list_as::<Mail>(&topic_space(topic))?.into_iter();
+    let mut all: Vec<Mail> = stored.map(|(_, mail, _)| mail).collect();
     all.sort_by_key(|mail| (mail.sent, mail.id));
     Ok(all)
 }

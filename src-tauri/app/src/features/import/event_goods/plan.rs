@@ -195,7 +195,7 @@ impl<'a> Planner<'a> {
         let chosen = key.and_then(|key| countries::parse_exact(choice(&self.choices, "origin", key)?));
         let of_product = || {
             let (product, _) = self.resolver.products(lot.name).first()?;
-            let origin = countries::parse_exact(&product_origin(&self.resolver.pending, product)?)?;
+            let origin = countries::parse_exact(&product_origin(&self.resolver.pending, product).ok()??)?;
             Some((origin, Some("mapping.origin-of-product")))
         };
         let assumed = || {

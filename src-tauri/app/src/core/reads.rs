@@ -1,0 +1,54 @@
+//! Keeps a failed read apart from data that is absent.
+
+use crate::error::{ErrorCode, Result, UserError};
+use std::cell::OnceCell;
+
+/// `None` for a subject or sealed details that this device does not hold. Any other error stays one.
+pub(crate) fn if_here<T>(read: Result<T>) -> Result<Option<T>> {
+    match read {
+        Err(error) if error.code == ErrorCode::DetailsNotHere || error.code == ErrorCode::UnknownSubject => Ok(None),
+        read => read.map(Some),
+    }
+}
+
+/// Whether an error concerns one stored value, so that a page can mark it and show the rest.
+pub(crate) fn is_unreadable(error: &UserError) -> bool {
+    error.code == ErrorCode::DetailsNotHere
+        || matches!(error.code.as_str(), "node.damaged" | "node.database" | "node.io")
+}
+
+/// The first error of lookups that cannot return one, such as those that `systems` takes.
+#[derive(Default)]
+pub(crate) struct Lookups(OnceCell<UserError>);
+
+impl Lookups {
+    /// Runs a calculation, and discards its result if one of its lookups has failed.
+    pub(crate) fn run<T>(calculate: impl FnOnce(&Self) -> T) -> Result<T> {
+        let lookups = Self::default();
+        let result = calculate(&lookups);
+        lookups.0.into_inner().map_or(Ok(result), Err)
+    }
+
+    /// The value that was read. An error is kept for the end of [`Self::run`].
+    pub(crate) fn value<T>(&self, read: Result<Option<T>>) -> Option<T> {
+        read.unwrap_or_else(|error| {
+            self.0.get_or_init(|| error);
+            None
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_lookup_fails_the_calculation() {
+        let sum = |reads: [Result<Option<u8>>; 2]| {
+            Lookups::run(|lookups| reads.into_iter().filter_map(|read| lookups.value(read)).sum::<u8>())
+        };
+        let damaged = UserError::relayed("node.damaged");
+        assert_eq!(sum([Ok(None), Ok(Some(2))]), Ok(2));
+        assert_eq!(sum([Err(damaged.clone()), Ok(Some(2))]), Err(damaged));
+    }
+}
