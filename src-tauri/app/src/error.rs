@@ -503,6 +503,7 @@ error_codes! {
     SerialsCount = "serials.count",
     SerialsFirst = "serials.first",
     SerialsInvalid = "serials.invalid",
+    SerialsLocked = "serials.locked",
     SerialsMoreThanPacked = "serials.more-than-packed",
     SerialsNeedLot = "serials.need-lot",
     SerialsNoSeries = "serials.no-series",

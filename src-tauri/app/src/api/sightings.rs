@@ -32,6 +32,10 @@ pub struct LabelAnswer {
     pub is_own: Option<bool>,
     /// Whether it is unknown only because the maker's list of serials is not here.
     pub is_undecided: bool,
+    /// Set if that list is here, but cannot be read until the keys are unlocked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub needs_unlock: Option<bool>,
     /// The open alarms of a unit of ours.
     pub alarms: Vec<SerialAlarm>,
     /// When a unit of ours was first sold or claimed.

@@ -7,7 +7,8 @@ use crate::error::{ErrorCode, Result, UserError};
 use node::transport::RequestError;
 use node::{Invitation, Network, ValidatorDescriptor};
 
-fn running_network(workspace: &Workspace) -> Result<&Network> {
+/// The network, or why there is none.
+pub(crate) fn running_network(workspace: &Workspace) -> Result<&Network> {
     let reason = match workspace.is_alliance() {
         true => ErrorCode::Locked,
         false => ErrorCode::NotInAnAlliance,

@@ -63,6 +63,9 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
     }
     // The ledger also knows recalls of the subject's origins, and recall records that the file omits.
     let mut recalls = codes::collect_recalls(workspace, &resolved.known)?;
+    if resolved.needs_unlock() {
+        return Err(ErrorCode::SerialsLocked.at("code").with("recalls", recalls.len()));
+    }
     if let Some(goods) = &resolved.unknown {
         let code = if goods.r#type == "lot" {
             ErrorCode::UnknownLot

@@ -39,6 +39,8 @@ pub(crate) struct ScannedLabel {
     pub(crate) serial: Option<String>,
     /// Whether it was made; `None` if only its maker can tell.
     pub(crate) is_made: Option<bool>,
+    /// Whether only an encrypted list of serials can tell, and the keys are locked.
+    pub(crate) needs_unlock: bool,
 }
 
 /// Whether a text can be stored and published as a serial number.
@@ -50,15 +52,26 @@ pub(crate) fn is_serial(text: &str) -> bool {
 
 /// Whether a lot has a serial number; `None` if that cannot be decided here.
 pub(crate) fn is_made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Option<bool>> {
-    let made = find_serial(workspace, lot, serial)?;
-    Ok((made != Made::Undecided).then(|| made.is_made()))
+    let made = if_unlocked(serials::made(workspace, lot, serial))?;
+    Ok(made.filter(|made| *made != Made::Undecided).map(|made| made.is_made()))
 }
 
-fn find_serial(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> {
-    match serials::made(workspace, lot, serial) {
-        Err(error) if error.code == ErrorCode::Locked => Ok(Made::Undecided),
-        made => made,
+/// `None` if the read needs the keys, which are locked.
+fn if_unlocked<T>(read: Result<T>) -> Result<Option<T>> {
+    match read {
+        Err(error) if error.code == ErrorCode::Locked => Ok(None),
+        read => read.map(Some),
     }
+}
+
+/// A lot or item, unless a correction voided it.
+fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<Subject>> {
+    let Some(goods) = goods else { return Ok(None) };
+    Ok(match workspace.try_state(&goods)?.as_deref() {
+        Some(State::Lot(lot)) if lot.void => None,
+        Some(State::Serial(item)) if item.void => None,
+        _ => Some(goods),
+    })
 }
 
 /// Completes what the public codes of a label have given with its lot, series or address of our own form.
@@ -70,12 +83,22 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
         let goods = serials::unit_of(workspace, &item)?.map(|(lot, _)| lot);
         // A genuine serial number under another lot's number would escape that lot's recall.
         let is_made = Some(resolved.unknown.is_none() && (lot.is_none() || lot == goods));
-        resolved.label = Some(ScannedLabel { goods, serial, is_made });
+        resolved.label = Some(ScannedLabel {
+            goods,
+            serial,
+            is_made,
+            needs_unlock: false,
+        });
         return Ok(());
     }
-    let is_void = |goods: &Subject| matches!(workspace.state(goods).as_deref(), Some(State::Lot(lot)) if lot.void);
     let goods = match lot {
-        None => data.find(workspace)?.filter(|goods| !is_void(goods)),
+        None => {
+            let Some(found) = if_unlocked(data.find(workspace))? else {
+                resolved.ask_to_unlock(None, serial);
+                return Ok(());
+            };
+            unless_void(workspace, found)?
+        }
         lot => lot,
     };
     if let Some(goods) = goods.as_ref().filter(|goods| !resolved.known.contains(goods)) {
@@ -89,7 +112,10 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
     if let Some(lot) = &goods {
         resolved.unknown = None;
         if let Some(number) = &data.serial {
-            let made = find_serial(workspace, lot, number)?;
+            let Some(made) = if_unlocked(serials::made(workspace, lot, number))? else {
+                resolved.ask_to_unlock(Some(lot.clone()), serial);
+                return Ok(());
+            };
             is_made = (made != Made::Undecided).then(|| made.is_made());
             let product = serials::product_of(workspace, lot)?;
             resolved.unknown = (!made.is_made()).then(|| UnknownGoods {
@@ -108,14 +134,36 @@ fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut Resolved
         .as_ref()
         .is_some_and(|one| one.owner() != Some(workspace.party()));
     let (goods, is_made) = (goods.or(product), is_made.filter(|_| !is_foreign));
-    resolved.label = Some(ScannedLabel { goods, serial, is_made });
+    resolved.label = Some(ScannedLabel {
+        goods,
+        serial,
+        is_made,
+        needs_unlock: false,
+    });
     Ok(())
 }
 
 impl ResolvedCode {
     /// The subject that the code identifies. A product is never substituted for an unknown lot or item.
     pub(crate) fn exact_subject(&self) -> Option<&Subject> {
-        self.known.first().filter(|_| self.unknown.is_none())
+        self.known
+            .first()
+            .filter(|_| self.unknown.is_none() && !self.needs_unlock())
+    }
+
+    /// Whether its serial number cannot be checked until the keys are unlocked.
+    pub(crate) fn needs_unlock(&self) -> bool {
+        self.label.as_ref().is_some_and(|label| label.needs_unlock)
+    }
+
+    fn ask_to_unlock(&mut self, goods: Option<Subject>, serial: Option<String>) {
+        self.unknown = None;
+        self.label = Some(ScannedLabel {
+            goods,
+            serial,
+            is_made: None,
+            needs_unlock: true,
+        });
     }
 }
 
@@ -186,7 +234,7 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
         let mut items = rows.filter(|row| row.r#type == "item" && row.code.as_ref() == Some(&code));
         first = items.next().and_then(|row| row.subject.parse().ok());
     }
-    Ok(first.filter(|piece| !matches!(workspace.state(piece).as_deref(), Some(State::Serial(state)) if state.void)))
+    unless_void(workspace, first)
 }
 
 /// Finds a lot by number, since lots have no public code: first the product owner's, then any other party's lot of that
@@ -195,12 +243,20 @@ fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result
     let rows = workspace.node.search(number, MAX_CANDIDATES)?;
     let numbered = rows.iter().filter(|row| row.r#type == "lot" && row.number == number);
     let others: Vec<Subject> = numbered.filter_map(|row| row.subject.parse().ok()).collect();
-    Ok(products.iter().find_map(|product| {
-        let own = product.owner().and_then(|owner| Subject::owned("lot", &owner, number).ok());
-        own.into_iter().chain(others.iter().cloned()).find(|lot| {
-            matches!(workspace.state(lot).as_deref(), Some(State::Lot(state)) if !state.void && state.links.contains(product))
-        })
-    }))
+    for product in products {
+        let own = product
+            .owner()
+            .and_then(|owner| Subject::owned("lot", &owner, number).ok());
+        for lot in own.into_iter().chain(others.iter().cloned()) {
+            if let Some(State::Lot(state)) = workspace.try_state(&lot)?.as_deref()
+                && !state.void
+                && state.links.contains(product)
+            {
+                return Ok(Some(lot));
+            }
+        }
+    }
+    Ok(None)
 }
 
 /// The deduplicated recalls of these subjects and their ancestors, a subject's own before inherited ones.

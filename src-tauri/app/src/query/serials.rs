@@ -133,10 +133,18 @@ impl Made {
 /// Looks for a serial number among a lot's series and items.
 pub(crate) fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Made> {
     let mut is_decided = workspace.node.disclosed_goods(lot)?.is_none();
+    let mut is_locked = false;
     for one in series(workspace, lot)? {
         let is_in_it = match (&one.series.range, &one.series.root) {
             (Some(range), _) => Some(range.position(serial, one.series.count).is_some()),
-            (None, Some(root)) => list(workspace, lot, root)?.map(|list| list.contains(serial)),
+            (None, Some(root)) => match list(workspace, lot, root) {
+                // It may yet be in a range or an item, which need no key.
+                Err(error) if error.code == ErrorCode::Locked => {
+                    is_locked = true;
+                    None
+                }
+                list => list?.map(|list| list.contains(serial)),
+            },
             (None, None) => None,
         };
         match is_in_it {
@@ -149,6 +157,9 @@ pub(crate) fn made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result
         && matches!(state(workspace, &item)?.as_deref(), Some(State::Serial(it)) if !it.void && it.links.contains(lot))
     {
         return Ok(Made::AsItem(item));
+    }
+    if is_locked {
+        return Err(ErrorCode::Locked.into());
     }
     Ok(if is_decided { Made::Never } else { Made::Undecided })
 }
@@ -319,8 +330,9 @@ fn first_taken(
                 taken = first_in_series(workspace, &lot, made.series, new)?;
             }
         }
-        let is_void = || matches!(workspace.state(&lot).as_deref(), Some(State::Lot(lot)) if lot.void);
-        if let Some(serial) = taken.filter(|_| !is_void()) {
+        if let Some(serial) = taken
+            && !matches!(workspace.try_state(&lot)?.as_deref(), Some(State::Lot(lot)) if lot.void)
+        {
             return Ok(Some((serial, ledger::ids::decode(local_part(&lot)))));
         }
     }

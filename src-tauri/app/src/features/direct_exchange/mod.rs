@@ -12,6 +12,7 @@ use crate::core::convert::{any_language, saturating_u32};
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::features::connection::running_network;
 use crate::query::names::{self, contact_name};
 use crate::query::pending::PendingView;
 use crate::records::parts;
@@ -68,7 +69,7 @@ pub(crate) fn listen(workspace: &Workspace, port: Option<u16>, address: Option<&
     if let Some(text) = address.filter(|text| text.parse::<Address>().is_err()) {
         return Err(ErrorCode::BadAddress.at("address").with("value", text));
     }
-    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
+    let network = running_network(workspace)?;
     let descriptors = Invitation::load(&workspace.path)?.map_or_else(Vec::new, |invitation| invitation.seats);
     if descriptors.iter().any(|descriptor| descriptor.node == *network.key()) {
         // Peers expect the validator on its advertised port.
@@ -95,7 +96,7 @@ pub(crate) fn listen(workspace: &Workspace, port: Option<u16>, address: Option<&
 
 /// Adds a contact from its card.
 pub(crate) fn add_contact(workspace: &Workspace, card: &str) -> Result<()> {
-    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
+    let network = running_network(workspace)?;
     let card = ContactCard::parse(card)?;
     if card.network != workspace.node.network() {
         return Err(ErrorCode::DeskOtherNetwork

@@ -40,6 +40,7 @@ impl Findings<'_> {
             serial: self.serial.map(str::to_owned),
             is_own: None,
             is_undecided: is_made.is_none() && !is_known,
+            needs_unlock: None,
             alarms: Vec::new(),
             sold: None,
         }
@@ -69,11 +70,13 @@ pub(crate) fn answer(workspace: &Workspace, label: &ScannedLabel, is_recalled: b
         is_recalled,
         warnings: &warnings,
     };
+    let answer = findings.answer();
     Ok(LabelAnswer {
+        needs_unlock: (label.needs_unlock && answer.is_undecided).then_some(true),
         is_own,
         alarms,
         sold,
-        ..findings.answer()
+        ..answer
     })
 }
 
@@ -88,7 +91,15 @@ pub(crate) fn record(workspace: &Workspace, code: &str, act: Act, country: Optio
     }
     let label = codes::resolve(workspace, code)?.label;
     let unknown = || ErrorCode::UnknownCode.at("code").with("value", code);
-    let ScannedLabel { goods, serial, is_made } = label.ok_or_else(unknown)?;
+    let ScannedLabel {
+        goods,
+        serial,
+        is_made,
+        needs_unlock,
+    } = label.ok_or_else(unknown)?;
+    if needs_unlock && goods.is_none() {
+        return Err(ErrorCode::Locked.into());
+    }
     let goods = goods.filter(|_| serial.is_some() || is_made == Some(true));
     let (goods, serial) = (goods.ok_or_else(unknown)?, serial.unwrap_or_default());
     if serial.is_empty() && act != Act::Scan {
