@@ -224,6 +224,10 @@ pub struct InvoiceSheet {
     pub credit_notes: Vec<CreditNote>,
     /// The account to pay into; none while a lender is the payee, and in lists of invoices.
     pub bank: Option<BankNotice>,
+    /// Set if this device lacks its amount, or that of a payment or credit note, so that `balance` may be wrong.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_incomplete: Option<bool>,
 }
 
 impl InvoiceSheet {
@@ -256,6 +260,10 @@ pub struct OrderBalance {
     pub deposit_open: i64,
     /// The deposits and their refunds, oldest first.
     pub deposits: Vec<PaymentLine>,
+    /// Set if this device lacks the amount of a deposit, or one of its invoices is incomplete.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_incomplete: Option<bool>,
 }
 
 /// How an invoice's total divides into deposit and balance.
@@ -474,4 +482,8 @@ pub struct CustomerAccount {
     pub orders: Vec<CustomerOrder>,
     /// Its invoices without their lines: open ones first, then newest first.
     pub invoices: Vec<InvoiceSheet>,
+    /// The number of orders of which this device lacks an amount, if any. `balances` may then be wrong.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub incomplete: Option<u32>,
 }

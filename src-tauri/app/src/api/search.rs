@@ -1,6 +1,7 @@
 //! Types of the table listings and the search field.
 
 use super::UnknownGoods;
+use crate::error::UserError;
 use serde::{Deserialize, Serialize};
 use systems::marketplace::view::OfferFilter;
 use systems::shared::money::Money;
@@ -103,6 +104,9 @@ pub enum ListFormat {
 #[derive(Clone, Debug, Default, Serialize, TS)]
 #[ts(optional_fields)]
 pub struct TradeFacts {
+    /// Why amounts or other facts are missing, if this device cannot read them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unreadable: Option<UserError>,
     /// The day of the order or invoice, or on which the lot was made. For a shipment its departure: the actual one, else
     /// the planned one, else the day on which it was entered.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -3,9 +3,10 @@
 
 use super::facts;
 use super::file::{Cell, Sheet};
-use crate::api::{CustomerTerms, ImportValue, Table, View};
+use crate::api::{CustomerTerms, ImportValue, Table, TradeFacts, View};
 use crate::core::convert::{in_language, parse_subject};
-use crate::error::Result;
+use crate::core::reads::{if_here, is_unreadable};
+use crate::error::{ErrorCode, Result};
 use crate::features::import::field_values::{self, FieldEntries, FieldValues, money_value, quantity_value};
 use crate::features::import::terms;
 use crate::i18n::{self, Language};
@@ -39,6 +40,9 @@ const LENDING_COLUMNS: [&str; 7] = [
     "rate",
     "maturity",
 ];
+
+/// The last column of a file in which a row cannot be read in full. It says why.
+const UNREADABLE: &str = "unreadable";
 
 /// The first of these messages that exists.
 fn message(language: Language, keys: [String; 2]) -> String {
@@ -88,6 +92,9 @@ pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], langu
         let used = PLAIN_COLUMNS.into_iter().filter(is_used);
         let used = used.chain(MARKET_COLUMNS.into_iter().chain(LENDING_COLUMNS).filter(is_given));
         columns = used.map(|field| (field, header(field))).collect();
+    }
+    if lines.iter().any(|line| line.contains_key(UNREADABLE)) {
+        columns.push((UNREADABLE, i18n::translate(language, "states.unreadable", &[])));
     }
     let cells = |line: &FieldValues| -> Result<Vec<Cell>> {
         let cell = |(field, _): &(&str, String)| line.get(*field).map_or(Ok(Cell::Empty), |value| reader.cell(value));
@@ -200,7 +207,19 @@ impl Reader<'_> {
 
     /// The lines of the file for a row of the list: one, but for an order one for each of its lines.
     fn lines(&self, row: &Row) -> Result<Vec<FieldValues>> {
-        let (subject, facts) = (parse_subject(&row.subject)?, facts::read(self.pending, row));
+        let facts = facts::read(self.pending, row);
+        let mut line = self.listed_values(row, facts.clone());
+        match self.detailed_lines(row, facts, line.clone()) {
+            Err(error) if is_unreadable(&error) => {
+                line.insert(UNREADABLE.to_owned(), ImportValue::Text(error.message(self.language)));
+                Ok(vec![line])
+            }
+            lines => lines,
+        }
+    }
+
+    /// What the list shows of a row.
+    fn listed_values(&self, row: &Row, facts: TradeFacts) -> FieldValues {
         let is_held = row.transport.as_ref().is_some_and(|transport| transport.held);
         let status = if is_held { "held" } else { &row.status };
         let status = [format!("states.{}.{status}", row.r#type), format!("states.{status}")];
@@ -222,17 +241,26 @@ impl Reader<'_> {
             ("departed", facts.departed.map(ImportValue::Day)),
             ("reference", facts.reference.and_then(text)),
             ("order", facts.order.and_then(text)),
+            (
+                UNREADABLE,
+                facts.unreadable.and_then(|error| text(error.message(self.language))),
+            ),
             ("container", facts.container.and_then(text)),
             ("bill_of_lading", facts.bill_of_lading.and_then(text)),
         ]);
         line.extend(own_number(row).map(|number| ("number".to_owned(), number)));
+        line
+    }
+
+    fn detailed_lines(&self, row: &Row, facts: TradeFacts, mut line: FieldValues) -> Result<Vec<FieldValues>> {
+        let subject = parse_subject(&row.subject)?;
         let entries = match row.r#type.as_str() {
             "order" => return self.order_lines(&subject, line),
             "product" | "shipment" => self.amendable(&subject, &mut line)?,
             "party" | "partner" => self.firm(&subject)?,
             "lot" => self.lot(&subject)?,
             "listing" | "tender" => market_entries(row),
-            "invoice" => self.invoice(&subject),
+            "invoice" => self.invoice(&subject)?,
             "finance" | "loan" | "guarantee" => {
                 // These have no name of their own, and go by that of a side.
                 if ["other", "owner"]
@@ -241,7 +269,7 @@ impl Reader<'_> {
                 {
                     line.remove("name");
                 }
-                [amounts(facts.amount, facts.balance), self.loan(&subject)].concat()
+                [amounts(facts.amount, facts.balance), self.loan(&subject)?].concat()
             }
             _ => Vec::new(),
         };
@@ -272,7 +300,10 @@ impl Reader<'_> {
             ("consignor_country", country(&plan.consignor)?),
             ("consignee_country", country(&plan.consignee)?),
         ];
-        let packed = crate::query::packing::packing_list(self.pending.workspace, subject).ok();
+        let packed = self.read_or_mark(
+            crate::query::packing::packing_list(self.pending.workspace, subject),
+            &mut entries,
+        );
         if let Some(list) = packed.filter(|list| !list.ranges.is_empty()) {
             let goods: Vec<&str> = list
                 .lines
@@ -297,13 +328,24 @@ impl Reader<'_> {
         Ok(entries)
     }
 
+    /// Marks the line if a part of it cannot be read.
+    fn read_or_mark<T>(&self, read: Result<T>, entries: &mut FieldEntries) -> Option<T> {
+        if let Err(error) = &read {
+            entries.push((UNREADABLE, text(error.message(self.language))));
+        }
+        read.ok()
+    }
+
     fn firm(&self, subject: &Subject) -> Result<FieldEntries> {
         let Some(View::Party(firm) | View::Partner(firm)) = self.pending.view_with_outbox(subject)? else {
             return Ok(Vec::new());
         };
-        let usual = self.details.read::<CustomerTerms>(subject).ok().flatten();
+        let mut entries = field_values::profile_entries(&firm.profile);
+        let usual = self
+            .read_or_mark(self.details.read::<CustomerTerms>(subject), &mut entries)
+            .flatten();
         let usual = terms::entries(&usual.unwrap_or_default(), self.language);
-        Ok([field_values::profile_entries(&firm.profile), usual].concat())
+        Ok([entries, usual].concat())
     }
 
     fn lot(&self, subject: &Subject) -> Result<FieldEntries> {
@@ -328,31 +370,31 @@ impl Reader<'_> {
     }
 
     /// The terms and arrears of a loan; nothing for another subject.
-    fn loan(&self, subject: &Subject) -> FieldEntries {
-        let sheet = loan::read(self.pending, subject)
+    fn loan(&self, subject: &Subject) -> Result<FieldEntries> {
+        let sheet = if_here(loan::read(self.pending, subject))?
             .map(|loan| loan.sheet)
             .unwrap_or_default();
         let Some(schedule) = sheet.schedule else {
-            return Vec::new();
+            return Ok(Vec::new());
         };
         let rate = schedule.terms.rate.0;
-        vec![
+        Ok(vec![
             ("overdue", Some(money_value(sheet.overdue, &schedule.amount.currency))),
             (
                 "rate",
                 Some(ImportValue::Number(format!("{}.{:02}", rate / 100, rate % 100))),
             ),
             ("maturity", Some(ImportValue::Day(schedule.terms.maturity))),
-        ]
+        ])
     }
 
-    fn invoice(&self, subject: &Subject) -> FieldEntries {
-        let Ok(sheet) = read_invoice(self.pending, subject) else {
-            return Vec::new();
+    fn invoice(&self, subject: &Subject) -> Result<FieldEntries> {
+        let Some(sheet) = if_here(read_invoice(self.pending, subject))? else {
+            return Ok(Vec::new());
         };
-        let customer = self.row(&names::subject_of(&sheet.buyer)).ok();
+        let customer = self.row(&names::subject_of(&sheet.buyer))?;
         let mut entries = vec![
-            ("customer", customer.and_then(|customer| self.local(&customer.name))),
+            ("customer", self.local(&customer.name)),
             ("due", Some(ImportValue::Day(sheet.due.clone()))),
         ];
         if let Some(balance) = &sheet.balance {
@@ -360,26 +402,26 @@ impl Reader<'_> {
             // Each column adds up: what a credit note frees for another invoice is counted there only.
             let net = balance.total - sheet.credited_total();
             let amount = if sheet.cancelled { 0 } else { balance.total };
-            entries.extend([
-                ("currency", text(&balance.currency)),
-                ("amount", money(amount)),
-                ("net", money(net)),
-                ("cancelled", money(balance.total).filter(|_| sheet.cancelled)),
-                ("deposit", money(net - (balance.amount - balance.credited))),
-                ("credited", money(amount - net + balance.written_off)),
-                ("paid", money(balance.paid)),
-                ("balance", money(balance.open)),
-                ("paid_on", balance.paid_on.clone().map(ImportValue::Day)),
-            ]);
+            entries.extend([("currency", text(&balance.currency)), ("amount", money(amount))]);
+            if sheet.is_incomplete.is_none() {
+                entries.extend([
+                    ("net", money(net)),
+                    ("cancelled", money(balance.total).filter(|_| sheet.cancelled)),
+                    ("deposit", money(net - (balance.amount - balance.credited))),
+                    ("credited", money(amount - net + balance.written_off)),
+                    ("paid", money(balance.paid)),
+                    ("balance", money(balance.open)),
+                    ("paid_on", balance.paid_on.clone().map(ImportValue::Day)),
+                ]);
+            }
         }
-        entries
+        Ok(entries)
     }
 
     /// Freight and the total stand in the first line only, so that their columns add up.
     fn order_lines(&self, subject: &Subject, mut head: FieldValues) -> Result<Vec<FieldValues>> {
-        let Ok(sheet) = sales::order_sheet(self.pending.workspace, subject) else {
-            return Ok(vec![head]);
-        };
+        // The parts of a large order may not have arrived yet.
+        let sheet = if_here(sales::order_sheet(self.pending.workspace, subject))?.ok_or(ErrorCode::DetailsNotHere)?;
         let (customer, seller) = (
             self.row(&names::subject_of(&sheet.view.buyer))?,
             self.row(&names::subject_of(&sheet.view.seller))?,

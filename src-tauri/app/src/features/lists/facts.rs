@@ -2,7 +2,7 @@
 
 use crate::api::{Table, TradeFacts, View};
 use crate::core::convert::parse_subject;
-use crate::error::Result;
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::billing::{days, read_invoice};
 use crate::query::pending::PendingView;
 use crate::query::sales::prices_and_terms;
@@ -41,21 +41,30 @@ pub(super) fn sort_key(column: &str, row: &Row, facts: TradeFacts) -> Option<(St
 }
 
 /// The day by which a row belongs to a period; for one without a date of its own, that of its last change.
-pub(super) fn date_of(pending: &PendingView<'_>, row: &Row) -> NaiveDate {
-    let date = read(pending, row).date.and_then(|date| date.parse().ok());
-    date.unwrap_or_else(|| days::day_of_text(&row.at))
+/// `None` if it cannot be read.
+pub(super) fn date_of(pending: &PendingView<'_>, row: &Row) -> Option<NaiveDate> {
+    let facts = read(pending, row);
+    let date = facts.date.and_then(|date| date.parse().ok());
+    date.or_else(|| facts.unreadable.is_none().then(|| days::day_of_text(&row.at)))
 }
 
-/// The facts of a row. What this device cannot read stays empty, so that one row does not fail the list.
+/// The facts of a row. What this device cannot read is marked, so that one row does not fail the list.
 pub(super) fn read(pending: &PendingView<'_>, row: &Row) -> TradeFacts {
     let facts = parse_subject(&row.subject).and_then(|subject| match row.r#type.as_str() {
         "invoice" => of_invoice(pending, &subject),
-        "shipment" => Ok(of_shipment(pending, row)),
+        "shipment" => of_shipment(pending, row),
         "order" | "lot" => of_view(pending, &subject, row),
         "finance" | "loan" | "guarantee" => of_lending(pending, &subject),
         _ => Ok(TradeFacts::default()),
     });
-    facts.unwrap_or_default()
+    facts.unwrap_or_else(|error| TradeFacts {
+        unreadable: Some(error),
+        ..TradeFacts::default()
+    })
+}
+
+fn not_here_if(is_missing: bool) -> Option<UserError> {
+    is_missing.then(|| ErrorCode::DetailsNotHere.into())
 }
 
 /// Days by which an open order or shipment is late, or will be by its ETA.
@@ -78,14 +87,16 @@ fn of_invoice(pending: &PendingView<'_>, subject: &Subject) -> Result<TradeFacts
         .and_then(|billed| billed.shipment.as_ref()?.parse().ok());
     let shipment = shipment.map(|shipment| names::row(workspace, &shipment)).transpose()?;
     let balance = sheet.balance.as_ref();
+    let complete = balance.filter(|_| sheet.is_incomplete.is_none());
     let money = |amount: i64, currency: &str| Money {
         amount,
         currency: currency.to_owned(),
     };
     Ok(TradeFacts {
         amount: balance.map(|balance| money(balance.total, &balance.currency)),
-        balance: balance.map(|balance| money(balance.open, &balance.currency)),
-        days_late: balance.map(|balance| balance.days_late).filter(|days| *days > 0),
+        unreadable: not_here_if(sheet.is_incomplete.is_some()),
+        balance: complete.map(|balance| money(balance.open, &balance.currency)),
+        days_late: complete.map(|balance| balance.days_late).filter(|days| *days > 0),
         order: Some(names::row(workspace, &parse_subject(&sheet.order)?)?.number),
         container: shipment.as_ref().and_then(|shipment| shipment.code.clone()),
         bill_of_lading: shipment.and_then(|shipment| shipment.bill_of_lading),
@@ -96,6 +107,8 @@ fn of_invoice(pending: &PendingView<'_>, subject: &Subject) -> Result<TradeFacts
 
 fn of_lending(pending: &PendingView<'_>, subject: &Subject) -> Result<TradeFacts> {
     let facts = crate::query::lending::figures::read(pending, subject)?.map(|figures| TradeFacts {
+        // A guarantor need not state a value.
+        unreadable: not_here_if(figures.amount.is_none() && !matches!(figures.view, View::Guarantee(_))),
         amount: figures.amount,
         balance: figures.outstanding,
         days_late: Some(figures.days_late).filter(|days| *days > 0),
@@ -108,22 +121,27 @@ fn joined(texts: impl Iterator<Item = String>) -> Option<String> {
     Some(texts.collect::<Vec<_>>().join(", ")).filter(|text| !text.is_empty())
 }
 
-fn of_shipment(pending: &PendingView<'_>, row: &Row) -> TradeFacts {
+fn of_shipment(pending: &PendingView<'_>, row: &Row) -> Result<TradeFacts> {
     let Some(transport) = &row.transport else {
-        return TradeFacts::default();
+        return Ok(TradeFacts::default());
     };
     let orders = transport.orders.iter().flatten();
     let orders: Vec<Subject> = orders.filter_map(|order| order.parse().ok()).collect();
-    let reference = |order: &Subject| of_view(pending, order, &Row::from_subject(order)).ok()?.reference;
-    TradeFacts {
+    let mut references = Vec::new();
+    if row.reference.is_none() {
+        for order in &orders {
+            references.extend(of_view(pending, order, &Row::from_subject(order))?.reference);
+        }
+    }
+    Ok(TradeFacts {
         date: Some(transport.date.clone()),
         departed: transport.departed.clone(),
         planned: transport.planned.clone(),
         days_late: days_late(pending, row),
         order: joined(orders.iter().map(|order| Row::from_subject(order).number)),
-        reference: (row.reference.clone()).or_else(|| joined(orders.iter().filter_map(reference))),
+        reference: (row.reference.clone()).or_else(|| joined(references.into_iter())),
         ..TradeFacts::default()
-    }
+    })
 }
 
 fn of_view(pending: &PendingView<'_>, subject: &Subject, row: &Row) -> Result<TradeFacts> {
@@ -143,6 +161,7 @@ fn of_view(pending: &PendingView<'_>, subject: &Subject, row: &Row) -> Result<Tr
             let priced = order.prices.as_ref().and_then(|record| record.parse().ok());
             let record = priced.unwrap_or(placed.record.id());
             let (prices, terms) = prices_and_terms(pending.workspace, &record, order.lines.len())?;
+            facts.unreadable = not_here_if(order.prices.is_some() && prices.is_none());
             facts.amount = prices.map(|prices| Money {
                 amount: prices.total(),
                 currency: prices.currency,

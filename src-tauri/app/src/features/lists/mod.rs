@@ -102,7 +102,8 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
         query.days = Some([days.start(), days.end()].map(text));
     } else if let Some(days) = days {
         let mut rows = run(&query)?.rows;
-        rows.retain(|row| days.contains(&facts::date_of(pending, row)));
+        // A row whose date cannot be read may belong to any period.
+        rows.retain(|row| facts::date_of(pending, row).is_none_or(|day| days.contains(&day)));
         query.among = Some(rows.into_iter().map(|row| row.subject).collect());
     }
     if list.table == Table::Invoices && matches!(list.chip.as_str(), "active" | "cancelled") {

@@ -259,7 +259,7 @@ fn given_with(pending: &PendingView<'_>, seller: &Statements, order: &Subject) -
     if let Some((time, Forwarded { account, .. })) = account_of_order(workspace, seller, &view, &records)? {
         let currency = order_currency(workspace, &view)?.unwrap_or_default();
         let deposits = deposits_of(pending, &view, &currency)?;
-        let paid = deposits.first().map(|(time, _)| *time).filter(|_| is_keyless);
+        let paid = deposits.lines.first().map(|(time, _)| *time).filter(|_| is_keyless);
         given.push(Given { time, account, paid });
     }
     for invoice in &view.invoices {

@@ -1,15 +1,15 @@
 //! Reads an order with all its invoices in one pass over its records.
 
-use super::invoice::{annotated_payments, build_sheet};
+use super::invoice::{AnnotatedPayments, annotated_payments, build_sheet};
 use super::view_and_records;
-use crate::api::{Billed, InvoiceSheet, PaymentLine, View};
+use crate::api::{Billed, InvoiceSheet, View};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::names::resolve;
 use crate::query::pending::PendingView;
 use crate::query::timeline::DecodedRecord;
-use ledger::{Party, Subject, Time};
+use ledger::{Party, Subject};
 use node::RowQuery;
 use systems::State;
 use systems::shared::goods::PartyRef;
@@ -58,12 +58,6 @@ impl OrderBook {
             !sheet.cancelled && named.map_or(self.view.shipments.len() == 1, |named| named == shipment)
         })
     }
-
-    /// The deposits that the seller has recorded in this currency, oldest first.
-    pub(crate) fn deposits(&self, pending: &PendingView<'_>, currency: &str) -> Result<Vec<PaymentLine>> {
-        let deposits = deposits_of(pending, &self.view, currency)?;
-        Ok(deposits.into_iter().map(|(_, line)| line).collect())
-    }
 }
 
 /// What an invoice bills, with the sign 1, and what its credit notes take back, with −1.
@@ -72,14 +66,11 @@ pub(crate) fn signed_parts(sheet: &InvoiceSheet) -> impl Iterator<Item = (i64, &
     sheet.billed.iter().map(|billed| (1, billed)).chain(credited)
 }
 
-pub(super) fn deposits_of(
-    pending: &PendingView<'_>,
-    order: &OrderView,
-    currency: &str,
-) -> Result<Vec<(Time, PaymentLine)>> {
+/// The deposits that the seller has recorded in this currency.
+pub(super) fn deposits_of(pending: &PendingView<'_>, order: &OrderView, currency: &str) -> Result<AnnotatedPayments> {
     match &order.seller {
         PartyRef::Party(seller) => annotated_payments(pending, seller, &parse_subject(&order.subject)?, currency),
-        PartyRef::Partner(_) => Ok(Vec::new()),
+        PartyRef::Partner(_) => Ok(AnnotatedPayments::default()),
     }
 }
 

@@ -13,7 +13,7 @@ use crate::query::timeline::{self, DecodedRecord};
 use crate::records::compose::PrivateValues;
 use crate::records::private::readable_fields;
 use chrono::NaiveDate;
-use ledger::{Hash, Party, Subject};
+use ledger::{Hash, Party, Record, Subject};
 use serde::de::DeserializeOwned;
 use systems::Payload;
 use systems::marketplace::records::PaymentConfirmed;
@@ -60,6 +60,12 @@ fn take_billed(fields: &mut PrivateValues, name: &str, money: &Money) -> Option<
     })
 }
 
+/// Whether a record commits to an amount that this device does not hold.
+fn lacks_amount(workspace: &Workspace, record: &Record) -> Result<bool> {
+    Ok(record.commits().iter().any(|field| field.name == AMOUNT_FIELD)
+        && !readable_fields(workspace, &record.id())?.contains_key(AMOUNT_FIELD))
+}
+
 /// The payment in a record's private fields, if it is in this currency.
 fn read_payment(workspace: &Workspace, record: &Hash, currency: &str, day: NaiveDate) -> Result<Option<PaymentLine>> {
     let mut fields = readable_fields(workspace, record)?;
@@ -81,23 +87,37 @@ fn on_day(day: NaiveDate) -> BankTransfer {
     }
 }
 
+/// Payments with the times of their records, oldest first.
+#[derive(Default)]
+pub(super) struct AnnotatedPayments {
+    pub(super) lines: Vec<(ledger::Time, PaymentLine)>,
+    /// Whether there are others, whose amounts this device lacks.
+    pub(super) is_incomplete: bool,
+}
+
 /// The payments that a seller has recorded in annotations: deposits on an order, and refunds.
 pub(super) fn annotated_payments(
     pending: &PendingView<'_>,
     seller: &Party,
     about: &Subject,
     currency: &str,
-) -> Result<Vec<(ledger::Time, PaymentLine)>> {
+) -> Result<AnnotatedPayments> {
     let (workspace, notes) = (pending.workspace, notes_subject(seller, about, true));
     let unconfirmed = timeline::pending_records(workspace, pending.outbox()?, &notes)?;
-    let mut found: Vec<(ledger::Time, PaymentLine)> = Vec::new();
+    let mut found = AnnotatedPayments::default();
     for decoded in timeline::history(workspace, &notes)?.into_iter().chain(unconfirmed) {
         let (record, time) = (&decoded.stored.record, decoded.stored.time);
         let is_payment = record.commits().iter().any(|field| field.name == TRANSFER_FIELD);
         // It may have been confirmed since the outbox was read.
-        if is_payment && found.iter().all(|(_, line)| line.record != record.id().to_string()) {
+        if is_payment
+            && found
+                .lines
+                .iter()
+                .all(|(_, line)| line.record != record.id().to_string())
+        {
             let line = read_payment(workspace, &record.id(), currency, super::days::day_of(time))?;
-            found.extend(line.map(|line| (time, line)));
+            found.is_incomplete |= line.is_none() && lacks_amount(workspace, record)?;
+            found.lines.extend(line.map(|line| (time, line)));
         }
     }
     Ok(found)
@@ -142,8 +162,12 @@ pub(super) fn build_sheet(
         payments: Vec::new(),
         credit_notes: Vec::new(),
         bank: None,
+        is_incomplete: None,
     };
     let (Some(money), Some(seller)) = (money, subject.owner()) else {
+        if let Some(issuing) = records.iter().find(|decoded| decoded.stored.record.id() == issued) {
+            note_missing_amount(workspace, &mut sheet, issuing)?;
+        }
         return Ok(sheet);
     };
     let mut balance = InvoiceBalance {
@@ -153,7 +177,9 @@ pub(super) fn build_sheet(
         currency: money.currency,
         ..InvoiceBalance::default()
     };
-    let mut refunds = annotated_payments(pending, &seller, &subject, &balance.currency)?;
+    let refunds = annotated_payments(pending, &seller, &subject, &balance.currency)?;
+    sheet.is_incomplete = refunds.is_incomplete.then_some(true);
+    let mut refunds = refunds.lines;
     let mut seen = std::collections::BTreeSet::new();
     for decoded in records {
         let record = &decoded.stored.record;
@@ -173,6 +199,13 @@ pub(super) fn build_sheet(
     Ok(sheet)
 }
 
+fn note_missing_amount(workspace: &Workspace, sheet: &mut InvoiceSheet, decoded: &DecodedRecord) -> Result<()> {
+    if lacks_amount(workspace, &decoded.stored.record)? {
+        sheet.is_incomplete = Some(true);
+    }
+    Ok(())
+}
+
 fn apply(
     workspace: &Workspace,
     sheet: &mut InvoiceSheet,
@@ -183,6 +216,9 @@ fn apply(
     match &decoded.payload {
         Payload::InvoicePaid(paid) => {
             let line = read_payment(workspace, &id, &balance.currency, day_of_event(&paid.at))?;
+            if line.is_none() {
+                note_missing_amount(workspace, sheet, decoded)?;
+            }
             sheet.payments.extend(line.map(|line| PaymentLine {
                 confirmed: false,
                 ..line
@@ -190,11 +226,17 @@ fn apply(
         }
         Payload::PaymentConfirmed(record) => {
             let stated = read_payment(workspace, &id, &balance.currency, day_of_event(&record.at))?;
+            if stated.is_none() {
+                note_missing_amount(workspace, sheet, decoded)?;
+            }
             confirm(sheet, balance, (&id, record), stated);
         }
         Payload::Credited(record) => {
             let mut fields = readable_fields(workspace, &id)?;
             let money = take_money(&mut fields).filter(|money| money.currency == balance.currency);
+            if money.is_none() {
+                note_missing_amount(workspace, sheet, decoded)?;
+            }
             if let Some(credited) = money.and_then(|money| take_billed(&mut fields, CREDITED_FIELD, &money)) {
                 balance.credited += credited.payable();
                 // What was waived was never paid, so crediting it is no reason for a refund.

@@ -1,6 +1,6 @@
 //! Sums what an order has invoiced and received in advance, and what a customer owes over all its orders.
 
-use super::book::{OrderBook, orders_between, signed_parts};
+use super::book::{OrderBook, deposits_of, orders_between, signed_parts};
 use super::{MAX_BILLED, bank_of_order, invoice_sheet, pro_rata};
 use crate::api::{
     BillingPage, CustomerAccount, CustomerBalance, CustomerOrder, InvoiceSheet, InvoiceSplit, OrderBalance,
@@ -72,7 +72,9 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
         let counted = schedule.iter().filter(|part| is_counted(part.instalment.due));
         counted.filter_map(|part| part.amount).sum()
     };
-    let deposits = book.deposits(pending, &prices.currency)?;
+    let deposits = deposits_of(pending, &book.view, &prices.currency)?;
+    let is_incomplete = deposits.is_incomplete || book.invoices.iter().any(|sheet| sheet.is_incomplete.is_some());
+    let deposits: Vec<_> = deposits.lines.into_iter().map(|(_, line)| line).collect();
     let received: i64 = deposits.iter().map(|line| line.amount + line.transfer.charges).sum();
     let parts = book.invoices.iter().flat_map(signed_parts);
     let deposit_agreed = sum_of(|due| due == PaymentTrigger::Deposit);
@@ -94,6 +96,7 @@ pub(crate) fn order_balance(pending: &PendingView<'_>, book: &OrderBook) -> Resu
         deposit_used: parts.map(|(sign, part)| sign * part.deposit).sum(),
         deposits,
         currency: prices.currency,
+        is_incomplete: is_incomplete.then_some(true),
     }))
 }
 
@@ -205,9 +208,17 @@ pub(crate) fn customer_account(workspace: &Workspace, customer: &str) -> Result<
         (PendingView::new(workspace), CustomerAccount::default(), BTreeMap::new());
     for row in orders_between(&pending, &workspace.party(), &buyer)? {
         let Some(book) = OrderBook::find(&pending, &parse_subject(&row.subject)?)? else {
+            *account.incomplete.get_or_insert(0) += 1;
             continue;
         };
         let balance = order_balance(&pending, &book)?;
+        let is_incomplete = match &balance {
+            Some(order) => order.is_incomplete.is_some(),
+            None => book.view.prices.is_some() || book.invoices.iter().any(|sheet| sheet.is_incomplete.is_some()),
+        };
+        if is_incomplete {
+            *account.incomplete.get_or_insert(0) += 1;
+        }
         if let Some(order) = &balance {
             let sums = balance_in(&mut balances, &order.currency);
             sums.deposits += order.deposit_received - order.deposit_used;
