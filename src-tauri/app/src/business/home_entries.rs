@@ -1,6 +1,7 @@
 //! Builds the entries of the home page, for all systems.
 
 use crate::api::{Home, HomeEntry};
+use crate::core::reads::is_unreadable;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::rows::open;
@@ -44,4 +45,28 @@ pub(crate) fn open_rows(workspace: &Workspace, types: &[&str], limit: u32, home:
         home.watch.push(home_entry("further", None, None, &[("count", count)]));
     }
     Ok(page.rows)
+}
+
+/// Passes on what was read for a row, or for a whole section. If a stored value cannot be read, Home says so and goes on.
+pub(crate) fn read_or_mark<T>(read: Result<T>, row: Option<&Row>, home: &mut Home) -> Result<Option<T>> {
+    match read {
+        Err(error) if is_unreadable(&error) => {
+            mark_unreadable(row, home);
+            Ok(None)
+        }
+        read => read.map(Some),
+    }
+}
+
+/// Says once that a row cannot be read; without one, that entries may be missing.
+pub(crate) fn mark_unreadable(row: Option<&Row>, home: &mut Home) {
+    let code = if row.is_some() { "unreadable" } else { "incomplete" };
+    let entry = home_entry(code, row.cloned(), None, &[]);
+    if !home
+        .watch
+        .iter()
+        .any(|known| known.code == code && known.subject == entry.subject)
+    {
+        home.watch.push(entry);
+    }
 }

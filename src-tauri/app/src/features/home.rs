@@ -2,7 +2,7 @@
 
 use super::{direct_exchange, mailbox, messages, sample};
 use crate::api::{Home, HomeEntry};
-use crate::business::home_entries::{MAX_OPEN_SUBJECTS, entry_with_party, home_entry, open_rows};
+use crate::business::home_entries::{MAX_OPEN_SUBJECTS, entry_with_party, home_entry, open_rows, read_or_mark};
 use crate::business::system::HomeColumn;
 use crate::business::{self, logistics, marketplace, parties, supply_chain};
 use crate::core::convert::parse_subject;
@@ -28,38 +28,36 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
         thread: tour_entry(workspace)?,
     };
     let now = workspace.clock.now();
-    super::sanctions::add_home_entries(workspace, &mut home)?;
-    logistics::home::add_entries(workspace, now, &mut home)?;
-    logistics::outlook::add_home_entries(workspace, now, &mut home)?;
-    add_answers(workspace, MAX_OPEN_SUBJECTS, &mut home)?;
-    super::billing::add_home_entries(workspace, &mut home)?;
-    super::buyers::add_home_entries(workspace, &mut home)?;
-    super::lending::add_home_entries(workspace, &mut home)?;
-    supply_chain::home::add_entries(workspace, now, &mut home)?;
-    super::passport::published::add_home_entries(workspace, &mut home)?;
-    home.watch.extend(marketplace::home::warning_entries(workspace, now)?);
-    business::alliance::decisions::add_home_entries(workspace, &mut home)?;
-    super::conformity::add_home_entries(workspace, &mut home)?;
-    business::customs::receipts::add_home_entries(workspace, &mut home)?;
-    business::grants::add_home_entries(workspace, &mut home)?;
-    parties::home::add_expiring_keys(workspace, now, &mut home)?;
-    parties::home::add_recovery_tasks(workspace, &mut home)?;
-    for draft in drafts::load_all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
-        let mut line = home_entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
-        line.draft = Some(draft.id);
-        home.now.push(line);
+    let sections = [
+        super::sanctions::add_home_entries(workspace, &mut home),
+        logistics::home::add_entries(workspace, now, &mut home),
+        logistics::outlook::add_home_entries(workspace, now, &mut home),
+        add_answers(workspace, MAX_OPEN_SUBJECTS, &mut home),
+        super::billing::add_home_entries(workspace, &mut home),
+        super::buyers::add_home_entries(workspace, &mut home),
+        super::lending::add_home_entries(workspace, &mut home),
+        supply_chain::home::add_entries(workspace, now, &mut home),
+        super::passport::published::add_home_entries(workspace, &mut home),
+        marketplace::home::warning_entries(workspace, now).map(|entries| home.watch.extend(entries)),
+        business::alliance::decisions::add_home_entries(workspace, &mut home),
+        super::conformity::add_home_entries(workspace, &mut home),
+        business::customs::receipts::add_home_entries(workspace, &mut home),
+        business::grants::add_home_entries(workspace, &mut home),
+        parties::home::add_expiring_keys(workspace, now, &mut home),
+        parties::home::add_recovery_tasks(workspace, &mut home),
+        add_drafts(workspace, &mut home),
+        add_exchange_counts(workspace, &mut home),
+        super::concurrent_edits::notices::add_home_entries(workspace, &mut home),
+        super::tracking::problems::add_home_entry(workspace, &mut home),
+        messages::add_home_entries(workspace, &mut home),
+        super::sightings::warnings::add_home_entries(workspace, &mut home),
+        mailbox::add_home_entry(workspace, &mut home),
+        super::feeds::add_home_entry(workspace, &mut home),
+        super::recall::page::add_home_entries(workspace, &mut home),
+    ];
+    for added in sections {
+        read_or_mark(added, None, &mut home)?;
     }
-    for (code, count) in direct_exchange::action_counts(workspace)? {
-        home.now
-            .push(home_entry(code, None, None, &[("count", count.to_string())]));
-    }
-    super::concurrent_edits::notices::add_home_entries(workspace, &mut home)?;
-    super::tracking::problems::add_home_entry(workspace, &mut home)?;
-    messages::add_home_entries(workspace, &mut home)?;
-    super::sightings::warnings::add_home_entries(workspace, &mut home)?;
-    mailbox::add_home_entry(workspace, &mut home)?;
-    super::feeds::add_home_entry(workspace, &mut home)?;
-    super::recall::page::add_home_entries(workspace, &mut home)?;
     let unsent = workspace.node.outbox()?;
     if let Some(oldest) = unsent.first() {
         let time = Some(oldest.claimed().to_string());
@@ -67,6 +65,23 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
             .push(home_entry("unsent", None, time, &[("count", unsent.len().to_string())]));
     }
     Ok(home)
+}
+
+fn add_drafts(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    for draft in drafts::load_all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
+        let mut line = home_entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
+        line.draft = Some(draft.id);
+        home.now.push(line);
+    }
+    Ok(())
+}
+
+fn add_exchange_counts(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    for (code, count) in direct_exchange::action_counts(workspace)? {
+        home.now
+            .push(home_entry(code, None, None, &[("count", count.to_string())]));
+    }
+    Ok(())
 }
 
 /// Subject types on which one firm can await another's answer.
@@ -88,7 +103,7 @@ pub(crate) fn add_answers(workspace: &Workspace, limit: u32, home: &mut Home) ->
     let pending = PendingView::new(workspace);
     let mut subjects = Vec::new();
     for row in open_rows(workspace, &ANSWERABLE_TYPES, limit, home)? {
-        let view = pending.view(&parse_subject(&row.subject)?)?;
+        let view = read_or_mark(pending.view(&parse_subject(&row.subject)?), Some(&row), home)?.flatten();
         subjects.extend(view.map(|view| (row, view)));
     }
     for (row, view) in subjects {

@@ -143,8 +143,13 @@ fn limit_effects(
         return Ok(Vec::new());
     };
     more.amount = share.of(more.amount);
+    let (book, has_limits) = book::read_for_alerts(&PendingView::new(workspace))?;
+    let exposures = book::limited(workspace, &book, firms, &more.currency)?;
     let mut warnings = Vec::new();
-    for exposure in book::limited(workspace, firms, &more.currency)? {
+    if !has_limits || exposures.iter().any(|exposure| book::is_unchecked(&book, exposure)) {
+        warnings.push(effect_message("consequence.lending-limits-unchecked", []));
+    }
+    for exposure in exposures {
         let (code, amount) = if exposure.currency != more.currency {
             ("consequence.lending-limit-currency", more.amount)
         } else if exposure.exceeds_with(more.amount) {

@@ -1,8 +1,9 @@
 //! Home page entries for overdue invoices and awaited deposits.
 
 use crate::api::{Home, HomeEntry};
-use crate::business::home_entries::{MAX_ROWS, entry_with_party, home_entry};
+use crate::business::home_entries::{MAX_ROWS, entry_with_party, home_entry, mark_unreadable, read_or_mark};
 use crate::core::convert::parse_subject;
+use crate::core::device;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::pdf::values;
@@ -12,6 +13,7 @@ use crate::query::billing::read_invoice;
 use crate::query::pending::PendingView;
 use node::{RowPage, RowQuery};
 use systems::marketplace::view::InvoiceStatus;
+use systems::shared::entitlement::PRICES_SCOPE;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::Row;
@@ -48,8 +50,19 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     };
     let late = rows(workspace, late)?;
     for row in &late.rows {
-        let balance = read_invoice(&pending, &parse_subject(&row.subject)?)?.balance;
-        if let Some(balance) = balance.filter(|balance| balance.open > 0 && balance.days_late > 0) {
+        let sheet = read_invoice(&pending, &parse_subject(&row.subject)?);
+        let Some(sheet) = read_or_mark(sheet, Some(row), home)? else {
+            continue;
+        };
+        if sheet.is_incomplete.is_some() {
+            // A warehouse's computer is not meant to know the amount.
+            if device::may_read(workspace, PRICES_SCOPE)? {
+                mark_unreadable(Some(row), home);
+            }
+        } else if let Some(balance) = sheet
+            .balance
+            .filter(|balance| balance.open > 0 && balance.days_late > 0)
+        {
             let open = (balance.open, balance.currency);
             home.now.push(entry("invoice-overdue", row, row.due.clone(), open));
         }
@@ -71,10 +84,14 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
         let book = OrderBook::find_if(&pending, &parse_subject(&row.subject)?, |order| {
             let is_unpaid = order.invoices.iter().any(|one| one.standing != InvoiceStatus::Settled);
             order.seller == PartyRef::Party(us) && (is_unpaid || order.invoices.is_empty())
-        })?;
-        if let Some(Some(balance)) = book.map(|book| order_balance(&pending, &book)).transpose()?
-            && balance.deposit_open > 0
-        {
+        });
+        let balance = book.and_then(|book| book.map_or(Ok(None), |book| order_balance(&pending, &book)));
+        let Some(balance) = read_or_mark(balance, Some(&row), home)?.flatten() else {
+            continue;
+        };
+        if balance.is_incomplete.is_some() {
+            mark_unreadable(Some(&row), home);
+        } else if balance.deposit_open > 0 {
             let missing = (balance.deposit_open, balance.currency);
             home.waiting.push(entry("deposit-awaited", &row, None, missing));
         }

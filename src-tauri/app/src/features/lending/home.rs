@@ -1,9 +1,10 @@
 //! Home page entries for loans, and for the alerts of the lender's book.
 
 use crate::api::{Home, LendingAlert, LoanSheet};
-use crate::business::home_entries::{MAX_OPEN_SUBJECTS, entry_with_party, open_rows};
+use crate::business::home_entries::{MAX_OPEN_SUBJECTS, entry_with_party, home_entry, open_rows, read_or_mark};
 use crate::business::system::HomeColumn::{self, Now, Waiting, Watch};
 use crate::core::convert::parse_subject;
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::pdf::values;
@@ -29,7 +30,8 @@ type Line = (&'static str, HomeColumn, i64);
 pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let pending = PendingView::new(workspace);
     for row in open_rows(workspace, &["loan"], MAX_OPEN_SUBJECTS, home)? {
-        let Ok(loan) = loan::read(&pending, &parse_subject(&row.subject)?) else {
+        let loan = if_here(loan::read(&pending, &parse_subject(&row.subject)?));
+        let Some(loan) = read_or_mark(loan, Some(&row), home)?.flatten() else {
             continue;
         };
         for (code, column, amount) in loan_lines(workspace, &row, &loan) {
@@ -148,8 +150,14 @@ fn add_cancellations(pending: &PendingView<'_>, home: &mut Home) -> Result<()> {
 /// Arrears, calls and contests have entries of their own.
 fn add_alerts(pending: &PendingView<'_>, home: &mut Home) -> Result<()> {
     let workspace = pending.workspace;
-    // Home opens also on a device that may not read the limits.
-    let book = book::read(pending, &book::read_limits(workspace).unwrap_or_default())?;
+    let (book, has_limits) = book::read_for_alerts(pending)?;
+    let is_unchecked = book
+        .exposures
+        .iter()
+        .any(|exposure| book::is_unchecked(&book, exposure));
+    if is_unchecked || (!has_limits && !book.positions.is_empty()) {
+        home.watch.push(home_entry("lending-limits-unchecked", None, None, &[]));
+    }
     for position in book.positions.iter().filter(|position| position.r#type != "loan") {
         for alert in &position.alerts {
             let code = match alert {

@@ -6,6 +6,7 @@ use crate::api::{
     LendingAgeing, LendingAlert, LendingBook, LendingExposure, LendingFirm, LendingOffer, LendingPosition, View,
 };
 use crate::core::convert::{any_language, parse_party, parse_subject};
+use crate::core::reads::is_unreadable;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::billing::days;
@@ -204,13 +205,31 @@ pub(crate) fn read(pending: &PendingView<'_>, limits: &Limits) -> Result<Lending
     })
 }
 
+/// The book, and whether our limits could be read for it. A device without them can still open Home and sign.
+pub(crate) fn read_for_alerts(pending: &PendingView<'_>) -> Result<(LendingBook, bool)> {
+    match read_limits(pending.workspace) {
+        Err(error) if is_unreadable(&error) => Ok((read(pending, &Limits::default())?, false)),
+        limits => Ok((read(pending, &limits?)?, true)),
+    }
+}
+
+/// Whether an exposure has a limit, and lacks a position whose amount is not known here.
+pub(crate) fn is_unchecked(book: &LendingBook, exposure: &LendingExposure) -> bool {
+    let unknown = book.positions.iter().filter(|position| position.outstanding.is_none());
+    let mut firms = unknown.flat_map(|position| std::iter::once(&position.borrower).chain(&position.debtor));
+    exposure.limit.is_some() && firms.any(|firm| firm.id == exposure.firm.id)
+}
+
 /// The exposures to these firms against which a further amount in this currency is judged: the one in that currency if
 /// it has a limit, and otherwise those with a limit in another.
-pub(crate) fn limited(workspace: &Workspace, firms: &[PartyRef], currency: &str) -> Result<Vec<LendingExposure>> {
-    // A device that may not read the limits can still sign.
-    let limits = read_limits(workspace).unwrap_or_default();
+pub(crate) fn limited(
+    workspace: &Workspace,
+    book: &LendingBook,
+    firms: &[PartyRef],
+    currency: &str,
+) -> Result<Vec<LendingExposure>> {
     let firms: Vec<PartyRef> = firms.iter().map(|who| resolve(workspace, who)).collect::<Result<_>>()?;
-    let mut found = read(&PendingView::new(workspace), &limits)?.exposures;
+    let mut found = book.exposures.clone();
     found.retain(|one| firms.contains(&one.firm.id) && one.limit.is_some());
     let same = found.iter().filter(|one| one.currency == currency);
     let covered: Vec<PartyRef> = same.map(|one| one.firm.id.clone()).collect();
