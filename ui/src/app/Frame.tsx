@@ -19,6 +19,7 @@ import { LockedBanner } from "../shared/Unlock";
 import { AdmissionBanner } from "./Admission";
 import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
+import { ReadFailureBanner } from "./ReadFailure";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
 import { useScanner } from "./scanner";
@@ -233,6 +234,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         {session.sample && <SampleBanner />}
         <LockedBanner />
         <AdmissionBanner />
+        <ReadFailureBanner />
         {session.halted && <HaltBanner code={session.halted} />}
         <main id="page" className="sr-main" tabIndex={-1}>
           {props.children}

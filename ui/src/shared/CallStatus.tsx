@@ -6,10 +6,14 @@ import { asUserError, errorMessage } from "../api/errors";
 import { Banner, SecondaryButton } from "../components/Blocks";
 import { RepairButton } from "./Repair";
 
+/** The errors that have had a banner of their own. */
+export const shownErrors = new WeakSet<object>();
+
 /** Shows a translated error, if there is one, with a retry button if retrying may help. */
 export function ErrorBanner(props: { error: unknown; onRetry?: () => void }) {
   const { t } = useTranslation();
   if (!props.error) return null;
+  if (typeof props.error === "object") shownErrors.add(props.error);
   const error = asUserError(props.error);
   return (
     <Banner tone="refused" title={errorMessage(t, error)} id="problem">

@@ -6,7 +6,8 @@ import { Paragraph } from "../components/Blocks";
 import { useLocale } from "./format";
 
 /** The key of the answer's word; with `-why` that of its explanation. */
-export const labelKey = (label: LabelAnswer) => `sightings.state.${label.is_undecided ? "undecided" : label.state}`;
+export const labelKey = (label: LabelAnswer) =>
+  `sightings.state.${label.needs_unlock ? "locked" : label.is_undecided ? "undecided" : label.state}`;
 
 /** What the answer means, and what else is known of the unit. */
 export function LabelDetails({ label }: { label: LabelAnswer }) {

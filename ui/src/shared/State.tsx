@@ -58,6 +58,7 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   "single-sourced": ["unverified", IconCircleDashed],
   recalled: ["refused", IconAlertTriangle],
   "recall-unknown": ["late", IconQuestionMark],
+  unreadable: ["late", IconQuestionMark],
   ok: ["confirmed", IconCircleCheck],
   planned: ["draft", IconFlag],
   packed: ["signed", IconPackage],

@@ -1,11 +1,12 @@
 // The columns of the lists: their cells, widths and default visibility.
 
 import type { ReactNode } from "react";
+import { errorMessage } from "../api/errors";
 import type { Row, Table as TableName, TradeFacts } from "../api/generated";
 import type { Column } from "../components/Table";
 import { displayNumber, type Formats, useLocale } from "./format";
 import { ListPrice, PicturedName } from "./ListingCells";
-import { RowStates } from "./State";
+import { RowStates, StateChip } from "./State";
 
 /** A row with its date, amounts and references, in the tables that have them. */
 export type ListRow = Row & { trade?: TradeFacts };
@@ -95,6 +96,11 @@ function Name({ row }: { row: Row }) {
   );
 }
 
+function Unreadable({ error }: { error: unknown }) {
+  const { t } = useLocale();
+  return <StateChip state="unreadable" title={errorMessage(t, error)} />;
+}
+
 function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean): ReactNode {
   switch (name) {
     case "number":
@@ -125,6 +131,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
     case "status":
       return (
         <span className="sr-cell-chips">
+          {row.trade?.unreadable && <Unreadable error={row.trade.unreadable} />}
           <RowStates row={row} brief={narrow} problemsFirst={row.type === "shipment"} />
         </span>
       );
@@ -142,7 +149,7 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
     case "amount":
     case "balance": {
       const money = row.trade?.[name];
-      return money && f.money(money);
+      return money ? f.money(money) : row.trade?.unreadable && "?";
     }
     case "days_late":
       return row.trade?.days_late && <span className="sr-warn">{f.number(row.trade.days_late)}</span>;

@@ -22,6 +22,7 @@ import { BackupNotice, FirstSteps, RecentWork, UsualTasks } from "./Work";
 const ENTRY_LINKS: Record<string, string> = {
   "customs-cases": routeUrl(["customs", "desk"]),
   unsent: routeUrl(["ledger"]),
+  incomplete: routeUrl(["settings"]),
   "status-problems": routeUrl(["status"]),
   "conformity-lost": routeUrl(["goods", "conformity"]),
   "conformity-ending": routeUrl(["goods", "conformity"]),

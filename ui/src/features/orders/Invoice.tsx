@@ -15,6 +15,7 @@ import {
   Soft,
   StateRow,
   Subline,
+  Warning,
 } from "../../components/Blocks";
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
@@ -87,6 +88,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
       </StateRow>
       <UnconfirmedNotice detail={detail} />
       <InvoiceAmount detail={detail} balance={sheet?.balance} />
+      {sheet?.is_incomplete && sheet.balance && <Warning role="status">{t("billing.incomplete")}</Warning>}
       {isOpen && <BankWarning notice={sheet?.bank} isSeller={view.seller === party} />}
       <AwaitingAction detail={detail} />
       <Actions

@@ -3,7 +3,7 @@
 import { useState } from "react";
 import type { CustomerAccount, CustomerBalance, CustomerOrder, PaymentHabit } from "../../api/generated";
 import { useCall } from "../../api/hooks";
-import { Facts, Hint, Link, Section, TableHead, UnfoldButton } from "../../components/Blocks";
+import { Facts, Hint, Link, Section, TableHead, UnfoldButton, Warning } from "../../components/Blocks";
 import { amountText, BillTable, InvoiceTable } from "../../shared/billing/Tables";
 import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
@@ -132,6 +132,7 @@ export function CustomerAccountSection({ subject }: { subject: string }) {
   return (
     <Section title={t("billing.balance")} id="customer-account">
       <div className="sr-bill-stack">
+        {!!account.incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
         {balances.length > 0 && <Balances balances={balances} />}
         <Habit habit={habit} />
         {receipts.length > 0 && <ReceiptTable receipts={receipts.slice(0, end)} />}

@@ -49,8 +49,12 @@ async function resolveScan(text: string, previous: Scan[], choice: SightingChoic
   return { ...found, text, row, outcome: state !== "genuine" ? state : isRepeated ? "double" : "ok" };
 }
 
-const titleKey = ({ outcome, answer: { label } }: Scan) =>
-  label && outcome !== "double" ? labelKey(label) : `scan.${outcome}`;
+const NO_ANSWER: SearchResults = { rows: [], read_as: "words", exact: null };
+
+function titleKey({ outcome, answer }: Scan): string {
+  if (answer === NO_ANSWER) return "scan.failed";
+  return answer.label && outcome !== "double" ? labelKey(answer.label) : `scan.${outcome}`;
+}
 
 const isFinal = (scan: Scan | undefined) => scan?.recorded === "sale" || scan?.recorded === "destruction";
 
@@ -103,7 +107,9 @@ export function ScanPage({ sounds, initialCode }: { initialCode: string | null; 
   };
   const counted = new Set(scans.filter((s) => s.outcome !== "unknown").map((s) => s.text));
   const handleScan = async (code: string) => {
-    const scan = await resolveScan(code, scans, choice);
+    // Otherwise the answer to the label before would seem to be for this one.
+    const failed = (error: unknown): Scan => ({ text: code, outcome: "unknown", row: null, answer: NO_ANSWER, error });
+    const scan = await resolveScan(code, scans, choice).catch(failed);
     if (sounds) playScanSound(scan.outcome === "ok" || scan.outcome === "double" ? scan.outcome : "unknown");
     setScans((previous) => [scan, ...previous]);
   };

@@ -321,7 +321,7 @@ function OtherFileResult({ known, file, proof }: OtherFile) {
 
 /** Shows a verification error. An unknown item's lot or product may still be recalled, so recalls are shown too. */
 function VerificationError({ error, code }: { error: unknown; code: string }) {
-  const isOfCode = /^unknown-(code|lot|serial)$/.test(asUserError(error).code);
+  const isOfCode = /^(unknown-(code|lot|serial)|serials\.locked)$/.test(asUserError(error).code);
   const found = useCall({ call: "search", text: code, limit: 1 }, { enabled: isOfCode }).data;
   return (
     <>

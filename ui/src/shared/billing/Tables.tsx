@@ -117,7 +117,13 @@ function InvoiceRow({ invoice }: { invoice: InvoiceSheet }) {
         {late && <small className={balance.open > 0 ? "sr-late-text sr-block" : "sr-soft sr-block"}>{late}</small>}
       </td>
       <td>{balance && f.money({ amount: balance.total, currency: balance.currency })}</td>
-      <td>{balance && amountText(f, balance.open, balance.currency)}</td>
+      <td>
+        {invoice.is_incomplete ? (
+          <StateChip state="unreadable" />
+        ) : (
+          balance && amountText(f, balance.open, balance.currency)
+        )}
+      </td>
     </tr>
   );
 }

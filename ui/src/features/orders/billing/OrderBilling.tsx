@@ -2,7 +2,7 @@
 
 import type { OrderView } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { Banner, ButtonRow, Facts, QuietButton, SecondaryButton, Section } from "../../../components/Blocks";
+import { Banner, ButtonRow, Facts, QuietButton, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { BankAccountButton } from "../../../shared/billing/BankAccounts";
 import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
 import { InvoiceTable, PaymentTable } from "../../../shared/billing/Tables";
@@ -69,6 +69,7 @@ export function OrderBilling({ view }: { view: OrderView }) {
   return (
     <Section title={t("billing.title")} id="order-invoices" actions={actions}>
       <div className="sr-bill-stack">
+        {order?.is_incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
         <Facts
           items={[
             [t("billing.deposit-agreed"), money(order?.deposit_agreed)],
