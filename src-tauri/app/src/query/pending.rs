@@ -73,7 +73,7 @@ impl<'a> PendingView<'a> {
         get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
     }
 
-    /// Like [`Self::try_state`], only for callers that refuse or say so if there is none.
+    /// Like [`Self::try_state`], but takes a read error for absence. No amount, stock or recall may depend on it.
     pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
         self.try_state(subject).ok()?
     }

@@ -5,7 +5,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::packing::catalogue::number_of;
 use crate::query::pending::PendingView;
-use crate::query::{recall_cases, recalls};
+use crate::query::{names, recall_cases, recalls};
 use crate::records::details::{self, Details};
 use crate::records::private::find_record;
 use crate::records::subjects::parse_payload;
@@ -133,10 +133,13 @@ fn blocked_cargo(
     if blocked.is_empty() || details::read(workspace, shipment)?.is_some_and(|allowed: CarriesRecalled| allowed.0) {
         return Ok(None);
     }
-    let consignee = consignee_of(workspace, shipment, earlier)?.map(|who| resolved(workspace, who));
+    let consignee = consignee_of(workspace, shipment, earlier)?
+        .map(|who| names::resolve(workspace, &who))
+        .transpose()?;
     for content in contents().filter(|content| blocked.contains(&content.subject)) {
-        let mut sources = sources_of(workspace, &content.subject, content.received_in.as_ref())?.into_iter();
-        if !sources.any(|source| Some(resolved(workspace, source)) == consignee) {
+        let sources = sources_of(workspace, &content.subject, content.received_in.as_ref())?.into_iter();
+        let sources = sources.map(|source| names::resolve(workspace, &source).map(Some));
+        if !sources.collect::<Result<Vec<_>>>()?.contains(&consignee) {
             let error = ErrorCode::RecallBlockedCargo.with("value", number_of(&content.subject));
             return Ok(Some(error.with("shipment", number_of(shipment))));
         }
@@ -170,13 +173,4 @@ fn sources_of(workspace: &Workspace, goods: &Subject, received_in: Option<&Subje
         sources.extend(state.shipment().map(|facts| facts.consignor.clone()));
     }
     Ok(sources)
-}
-
-/// The party that a partner is linked to, or else the reference itself.
-pub(crate) fn resolved(workspace: &Workspace, who: PartyRef) -> PartyRef {
-    let linked = match &who {
-        PartyRef::Partner(partner) => workspace.state(partner).and_then(|state| state.linked_party()),
-        PartyRef::Party(_) => None,
-    };
-    linked.map_or(who, PartyRef::Party)
 }

@@ -2,6 +2,7 @@
 
 use crate::api::OpinionsPage;
 use crate::core::convert::parse_subject;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::records::subjects::parse_payload;
@@ -72,13 +73,16 @@ fn newest_purchase(workspace: &Workspace, seller: &Party, product: Option<&Subje
     let receipts = workspace
         .node
         .history_of_kinds(&credit_file(&us), &[KindId::GoodsReceived])?;
-    let lookup = |subject: &Subject| workspace.state(subject);
+
     let records = receipts.iter().rev().map(|stored| &stored.record);
     for record in records.filter(|record| record.subjects().contains(&theirs)) {
         let Some(Payload::GoodsReceived(receipt)) = parse_payload(record) else {
             continue;
         };
-        let state = lookup(&receipt.order).and_then(|state| systems::parts::whole_state(&state, &lookup));
+        let state = Lookups::run(|lookups| {
+            let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+            lookup(&receipt.order).and_then(|state| systems::parts::whole_state(&state, &lookup))
+        })?;
         let order = state.as_deref().and_then(State::order);
         if order.is_some_and(|order| order.proves_purchase(&us, seller, product)) {
             return Ok(Some(receipt.order));

@@ -4,11 +4,11 @@ use super::{holdings, page};
 use crate::api::{
     RecallAnswer, RecallHolding, RecallHoldings, RecallPage, RecallStatus, RecallTerms, RecallTotals, SignResult,
 };
-use crate::business::supply_chain::blocking::resolved;
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
+use crate::query::names::resolve;
 use crate::query::recall_cases::{self as cases, Case};
 use crate::query::serials;
 use crate::records::details::other_parties;
@@ -94,7 +94,9 @@ pub(super) struct Notice {
 /// Whether a shipment comes to us, and `from` takes part in it. Any member can send mail that names any shipment.
 fn is_from_supplier(workspace: &Workspace, shipment: &Subject, from: &Party) -> Result<bool> {
     let state = workspace.pending_state(shipment)?;
-    let consignee = state.and_then(|state| Some(resolved(workspace, state.shipment()?.consignee.clone())));
+    let consignee = state
+        .and_then(|state| Some(resolve(workspace, state.shipment()?.consignee)))
+        .transpose()?;
     Ok(consignee == Some(PartyRef::Party(workspace.party())) && other_parties(workspace, shipment)?.contains(from))
 }
 

@@ -2,6 +2,7 @@
 
 use super::event::{Goods, LotName, named_subject};
 use crate::core::convert::parse_subject;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::pending::PendingView;
@@ -90,32 +91,38 @@ impl<'a> Resolver<'a> {
     }
 
     /// The lot with this name, void or not.
-    pub(crate) fn lot(&mut self, name: &LotName) -> Option<Subject> {
+    pub(crate) fn lot(&mut self, name: &LotName) -> Result<Option<Subject>> {
         if let Some(known) = self.lots.get(&name.id) {
-            return known.clone();
+            return Ok(known.clone());
         }
+        let found = Lookups::run(|lookups| self.find_lot(lookups, name))?;
+        self.lots.insert(name.id.clone(), found.clone());
+        Ok(found)
+    }
+
+    fn find_lot(&self, lookups: &Lookups, name: &LotName) -> Option<Subject> {
+        let links_of = |lot: &Subject| match lookups.value(self.pending.try_state(lot)).as_deref() {
+            Some(State::Lot(state)) => Some(state.links.clone()),
+            _ => None,
+        };
         let key = name.product_key().map_or("", String::as_str);
         let numbers = [name.number.clone(), qualified_number(&name.number, key)];
         let of_product = |(product, _): &(Subject, Row)| {
             let owners = [self.pending.workspace.party()].into_iter().chain(product.owner());
             let mut lots = owners.flat_map(|owner| numbers.iter().map(move |one| Subject::owned("lot", &owner, one)));
-            lots.find_map(|lot| {
-                (lot.ok()).filter(|lot| self.lot_state(lot).is_some_and(|it| it.links.contains(product)))
-            })
+            lots.find_map(|lot| (lot.ok()).filter(|lot| links_of(lot).is_some_and(|links| links.contains(product))))
         };
-        let named = named_subject(&name.id).filter(|lot| self.lot_state(lot).is_some());
-        let found = named.or_else(|| self.products(name).iter().find_map(of_product));
-        self.lots.insert(name.id.clone(), found.clone());
-        found
+        let named = named_subject(&name.id).filter(|lot| links_of(lot).is_some());
+        named.or_else(|| self.products(name).iter().find_map(of_product))
     }
 
     /// The lot of goods: as events state it, or for a unit as the ledger does.
     pub(crate) fn lot_of(&mut self, goods: &Goods) -> Result<Option<Subject>> {
         if let Some(name) = &goods.lot {
-            return Ok(self.lot(name));
+            return self.lot(name);
         }
         let (Some(gtin), Some(serial)) = (&goods.gtin, &goods.serial) else {
-            return Ok(named_subject(&goods.id).and_then(|item| self.lot_of_item(&item)));
+            return self.lot_of_item(named_subject(&goods.id));
         };
         let products = self.with_gtin(gtin).iter().map(|(product, _)| product.clone());
         self.find_unit(products.collect(), serial)
@@ -138,22 +145,25 @@ impl<'a> Resolver<'a> {
                 .iter()
                 .find(has_it)
                 .map(|(lot, ..)| lot.clone());
-            let as_item = || self.lot_of_item(&serials::item_subject(&product, &product, serial)?);
-            if let Some(lot) = found.or_else(as_item) {
+            if found.is_some() {
+                return Ok(found);
+            }
+            if let Some(lot) = self.lot_of_item(serials::item_subject(&product, &product, serial))? {
                 return Ok(Some(lot));
             }
         }
         Ok(None)
     }
 
-    fn lot_of_item(&self, item: &Subject) -> Option<Subject> {
-        match self.pending.state(item).as_deref() {
+    fn lot_of_item(&self, item: Option<Subject>) -> Result<Option<Subject>> {
+        let Some(item) = item else { return Ok(None) };
+        Ok(match self.pending.try_state(&item)?.as_deref() {
             Some(State::Serial(state)) if !state.void => {
                 let mut links = state.links.iter();
                 links.find(|link| link.as_str().starts_with("lot:")).cloned()
             }
             _ => None,
-        }
+        })
     }
 
     fn series_of(&mut self, product: &Subject) -> Result<&[LotSeries]> {

@@ -94,7 +94,7 @@ impl<'a> Planner<'a> {
         let names = lots.filter_map(|lot| lot.product_key().cloned().zip(lot.product_name.clone()));
         self.names = names.collect();
         for lot in totals::lots(log, &named) {
-            match self.resolver.lot(lot.name) {
+            match self.resolver.lot(lot.name)? {
                 Some(subject) => self.update_lot(&lot, subject)?,
                 None => new_lots.extend(self.create_lot(&lot)?),
             }
