@@ -1,15 +1,21 @@
 //! Stops a user from agreeing to a private amount that this desktop cannot read. No rule can do so, because validators
 //! see only its commitment.
 
-use super::effects::load_order;
-use crate::api::OrderTerms;
+use super::effects::{effect_message, load_order};
+use crate::api::{OrderTerms, SigningEffect};
 use crate::core::convert::any_language;
+use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::query::billing::book::OrderBook;
+use crate::query::billing::order::order_balance;
+use crate::query::billing::read_invoice;
 use crate::query::names;
+use crate::query::pending::PendingView;
 use crate::query::sales::TERMS_FIELD;
 use crate::records::private::{self, read_private_field};
 use ledger::{Record, Subject};
+use systems::Payload;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::{Money, Prices};
 
@@ -37,4 +43,23 @@ pub(super) fn unread_amount_error(workspace: &Workspace, theirs: &Record) -> Res
         retry: true,
         ..UserError::new(code).with("party", any_language(&sender))
     }))
+}
+
+/// Warns if an invoice, payment or credit note rests on a balance of which this desktop lacks an amount.
+pub(super) fn incomplete_balance_warning(workspace: &Workspace, payload: &Payload) -> Result<Option<SigningEffect>> {
+    let pending = PendingView::new(workspace);
+    let of_invoice = |invoice: &Subject| -> Result<Option<bool>> {
+        Ok(if_here(read_invoice(&pending, invoice))?.and_then(|sheet| sheet.is_incomplete))
+    };
+    let is_incomplete = match payload {
+        Payload::Invoiced(record) => match OrderBook::find(&pending, &record.order)? {
+            Some(book) => order_balance(&pending, &book)?.and_then(|balance| balance.is_incomplete),
+            None => None,
+        },
+        Payload::InvoicePaid(record) => of_invoice(&record.invoice)?,
+        Payload::PaymentConfirmed(record) => of_invoice(&record.invoice)?,
+        Payload::Credited(record) => of_invoice(&record.invoice)?,
+        _ => None,
+    };
+    Ok(is_incomplete.map(|_| effect_message("consequence.balance-incomplete", [])))
 }

@@ -13,6 +13,7 @@ mod tests;
 
 use super::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use crate::api::{SigningEffect, View};
+use crate::business::unread_amount::incomplete_balance_warning;
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
 use ledger::Record;
@@ -85,6 +86,7 @@ impl BusinessSystem for Marketplace {
         let mut effects = bank_warnings::bank_warnings(signing)?;
         effects.extend(sign_preview::signing_effects(signing)?);
         effects.extend(buyers::publicity(signing)?);
+        effects.extend(incomplete_balance_warning(signing.workspace, signing.payload)?);
         Ok(effects)
     }
 }

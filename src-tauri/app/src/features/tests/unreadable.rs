@@ -162,6 +162,17 @@ fn a_missing_payment_or_deposit_is_not_taken_for_zero() {
     assert_eq!(firm.call(account_call(&firm))["incomplete"], 2);
     assert_eq!(on_home(&firm, "deposit-awaited"), json!([]));
     assert_eq!(on_home(&firm, "unreadable").as_array().unwrap().len(), 2);
+    let lines = json!([{ "product": firm.subject("product", "A"), "quantity": pieces(100) }]);
+    for call in [
+        json!({ "call": "payment-review", "input": { "about": subjects[0], "amount": 100 } }),
+        json!({ "call": "billing-review", "input": { "about": subjects[1], "lines": lines } }),
+    ] {
+        assert!(
+            effect_sentences(&firm.call(call))
+                .concat()
+                .contains("is missing on this computer")
+        );
+    }
 }
 
 #[test]

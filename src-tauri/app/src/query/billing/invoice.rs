@@ -188,7 +188,7 @@ pub(super) fn build_sheet(
             for (_, line) in refunds.drain(..earlier) {
                 add_payment(&mut sheet, &mut balance, line);
             }
-            apply(workspace, &mut sheet, &mut balance, decoded)?;
+            apply(workspace, &mut sheet, &mut balance, decoded, records)?;
         }
     }
     sheet.cancelled = sheet.credited_total() >= balance.total.max(1);
@@ -211,14 +211,12 @@ fn apply(
     sheet: &mut InvoiceSheet,
     balance: &mut InvoiceBalance,
     decoded: &DecodedRecord,
+    records: &[DecodedRecord],
 ) -> Result<()> {
     let id = decoded.stored.record.id();
     match &decoded.payload {
         Payload::InvoicePaid(paid) => {
             let line = read_payment(workspace, &id, &balance.currency, day_of_event(&paid.at))?;
-            if line.is_none() {
-                note_missing_amount(workspace, sheet, decoded)?;
-            }
             sheet.payments.extend(line.map(|line| PaymentLine {
                 confirmed: false,
                 ..line
@@ -228,6 +226,11 @@ fn apply(
             let stated = read_payment(workspace, &id, &balance.currency, day_of_event(&record.at))?;
             if stated.is_none() {
                 note_missing_amount(workspace, sheet, decoded)?;
+                // Only a confirmed report counts, so a buyer cannot hide its arrears by withholding an amount.
+                let report = record.payment.filter(|_| !record.whole);
+                if let Some(report) = records.iter().find(|other| Some(other.stored.record.id()) == report) {
+                    note_missing_amount(workspace, sheet, report)?;
+                }
             }
             confirm(sheet, balance, (&id, record), stated);
         }
