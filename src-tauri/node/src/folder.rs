@@ -82,6 +82,11 @@ impl DataFolder {
     pub fn open_for_restore(path: impl Into<PathBuf>) -> Result<Self> {
         let path = path.into();
         std::fs::create_dir_all(&path).map_err(NodeError::io_at("make", &path))?;
+        // A folder that is in use keeps its mode, on which other programs may rely. The log may have been opened first.
+        let is_log = |entry: std::io::Result<std::fs::DirEntry>| entry.is_ok_and(|entry| entry.file_name() == "logs");
+        if std::fs::read_dir(&path).is_ok_and(|mut entries| entries.all(is_log)) {
+            fs::restrict_to_owner(&path);
+        }
         let file = path.join(LOCK_FILE);
         // The file may hold the token of a running instance.
         let lock = fs::private().read(true).create(true).truncate(false).open(&file);

@@ -37,6 +37,17 @@ pub fn create_private_folder(path: &Path) -> io::Result<()> {
     builder.create(path)
 }
 
+/// Lets only its owner use a file or folder, where the file system has modes: those of USB sticks have none.
+pub fn restrict_to_owner(path: &Path) {
+    #[cfg(unix)]
+    {
+        let mode = std::os::unix::fs::PermissionsExt::from_mode(if path.is_dir() { 0o700 } else { 0o600 });
+        let _unsupported = fs::set_permissions(path, mode);
+    }
+    #[cfg(not(unix))]
+    let _inherits_rights = path;
+}
+
 /// Whether Windows refused because the file is open elsewhere.
 #[must_use]
 pub fn is_in_use(error: &io::Error) -> bool {

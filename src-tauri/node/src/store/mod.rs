@@ -79,7 +79,12 @@ const AUTO_CHECKPOINT_PAGES: i64 = 16_000;
 /// # Errors
 /// If it is damaged or was written by a newer build.
 pub fn open_database(path: &Path, file: &'static str, form: i64, migrations: &[&str]) -> Result<Connection> {
+    let is_new = !path.exists();
     let mut connection = Connection::open(path)?;
+    if is_new {
+        // SQLite gives the logs the mode of their database.
+        crate::fs::restrict_to_owner(path);
+    }
     check_schema_version(&connection, file, form)?;
     connection
         .pragma_update(None, "page_size", PAGE_BYTES)
