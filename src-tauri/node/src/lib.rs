@@ -46,8 +46,10 @@ pub use folder::DataFolder;
 pub use folder_format::{observe_update_backups, skip_update_backup};
 pub use folder_link::{FolderGuest, FolderLink, LinkPeer};
 pub use keystore::{KeyLock, KeyState, Keystore};
-pub use maintenance::backup::restore;
+pub use maintenance::backup::{altered_files, check_backup, restore};
 pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
+pub use maintenance::losses::{DocumentUse, FieldGroup, Loss};
+pub use maintenance::recovery::{BackupSources, Recovered, give_up};
 pub use maintenance::repair::{
     RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, repair_with_key, reset_after_fork,
 };
@@ -64,6 +66,7 @@ pub use private::fields::{PrivateFields, PrivateValue};
 pub use private::mail::letter::Mail;
 pub use private::mail::queue::is_file_stored;
 pub use private::mail::{is_mail_unsent, read_mail};
+pub use private::openings::{PROFILE_COPIES_SPACE, check_openings};
 pub use random::random;
 pub use runtime::attest::{Attested, MarketStatement, Question};
 pub use runtime::credit_reports::{CreditQuestion, CreditStatement};

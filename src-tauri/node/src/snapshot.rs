@@ -29,16 +29,31 @@ pub(crate) const OTHER_DATA: [&str; 6] = [
     "documents",
     "carried",
 ];
-const MANIFEST_FILE: &str = "snapshot.json";
+pub(crate) const MANIFEST_FILE: &str = "snapshot.json";
 const NAME_PREFIX: &str = "before-update-";
 const NAME_SUFFIX: &str = ".sealroad-backup";
 const DRAFT_NAME: &str = "before-update.part";
 
+/// The list of the files of a snapshot or backup.
 #[derive(Debug, Serialize, Deserialize)]
-struct Manifest {
+pub(crate) struct Manifest {
     time: Time,
     /// SHA-256 by path, with `/` as separator.
-    files: BTreeMap<String, Hash>,
+    pub files: BTreeMap<String, Hash>,
+}
+
+impl Manifest {
+    /// `None` if the file is missing or is no such list.
+    pub(crate) fn read(file: &Path) -> Option<Self> {
+        let manifest: Self = serde_json::from_slice(&std::fs::read(file).ok()?).ok()?;
+        let is_sound = manifest.files.keys().all(|name| is_data_path(name));
+        is_sound.then_some(manifest)
+    }
+
+    pub(crate) fn write(file: &Path, files: BTreeMap<String, Hash>) -> Result<()> {
+        let time = SystemClock.now();
+        write_atomic(file, &serde_json::to_vec(&Self { time, files }).unwrap_or_default())
+    }
 }
 
 /// A complete copy of a data folder.
@@ -52,10 +67,9 @@ pub struct Snapshot {
 impl Snapshot {
     /// Reads the list of files of a snapshot.
     pub(crate) fn open(path: &Path) -> Option<Self> {
-        let manifest: Manifest = serde_json::from_slice(&std::fs::read(path.join(MANIFEST_FILE)).ok()?).ok()?;
-        let is_sound = manifest.files.keys().all(|name| is_data_path(name));
+        let manifest = Manifest::read(&path.join(MANIFEST_FILE))?;
         let path = path.to_path_buf();
-        is_sound.then_some(Self { path, manifest })
+        Some(Self { path, manifest })
     }
 
     /// The backups that were made before updates of a data folder, newest first.
@@ -114,9 +128,7 @@ impl Snapshot {
             let hash = hash_file(&folder.join(&name))?;
             files.insert(name, hash);
         }
-        let time = SystemClock.now();
-        let manifest = serde_json::to_vec(&Manifest { time, files }).unwrap_or_default();
-        write_atomic(&to.join(MANIFEST_FILE), &manifest)
+        Manifest::write(&to.join(MANIFEST_FILE), files)
     }
 
     /// Copies the files into a new folder, and fails if one is not what was saved.
@@ -193,6 +205,7 @@ fn merge_log(folder: &Path, name: &str) -> Result<()> {
 fn copy_verified(from: &Path, names: &[String], to: &Path) -> Result<Vec<Hash>> {
     let _left_over = fs::remove_folder(to);
     std::fs::create_dir_all(to).map_err(NodeError::io_at("make", to))?;
+    fs::restrict_to_owner(to);
     let mut options = fs::private();
     options.create_new(true);
     let (mut hashes, mut folders) = (Vec::new(), std::collections::BTreeSet::new());

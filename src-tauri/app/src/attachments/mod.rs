@@ -135,6 +135,9 @@ pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<
         .into_iter()
         .find(|attachment| attachment.opening.name == place);
     let attachment = attachment.ok_or_else(unknown)?;
+    workspace
+        .node
+        .check_openings(&id, std::slice::from_ref(&attachment.opening))?;
     let document = &attachment.document;
     let content = decrypt(workspace, &document.hash, &document.name)?;
     if content.len() as u64 != document.size {
@@ -151,7 +154,8 @@ pub(crate) fn contents(workspace: &Workspace, record: &Hash) -> Result<Vec<(node
         .attachments()
         .into_iter()
         .flat_map(|index| index.for_record(record));
-    let open = |Attachment { document, .. }| {
+    let open = |Attachment { document, opening, .. }| {
+        workspace.node.check_openings(record, &[opening])?;
         let content = decrypt(workspace, &document.hash, &document.name)?.to_vec();
         Ok((document, content))
     };

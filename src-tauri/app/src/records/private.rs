@@ -10,6 +10,7 @@ use ledger::{Hash, Opening, Party, Record, RecordDraft};
 use node::{ATTACHMENT_PREFIX, Outcome, PrivateValue, Receipt};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::parties::sealed::PROFILE_FIELD;
@@ -121,10 +122,10 @@ pub(crate) fn discard_refused(workspace: &Workspace, receipts: &[Receipt]) -> Re
 }
 
 /// The openings of a record's private fields that we may read. Filtered by reader, since all sample parties share one
-/// local store.
+/// local store. A value that is not what was signed is an error.
 pub(crate) fn readable_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     let us = workspace.party();
-    let mut openings = workspace.private.openings(record)?;
+    let mut openings = workspace.private.checked_openings(&workspace.node, record)?;
     openings.retain(|opening| {
         PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.contains(&us))
     });
@@ -133,21 +134,21 @@ pub(crate) fn readable_openings(workspace: &Workspace, record: &Hash) -> Result<
 
 /// The private fields of a record that we may read: name → value.
 pub(crate) fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues> {
-    Ok(values_of(&readable_openings(workspace, record)?, |id| {
-        find_record(workspace, id)
-    }))
+    let failure = OnceCell::new();
+    let values = values_of(&readable_openings(workspace, record)?, |id| {
+        workspace.node.known_record(id).unwrap_or_else(|error| {
+            failure.get_or_init(|| error);
+            None
+        })
+    });
+    failure.into_inner().map_or(Ok(values), |error| Err(error.into()))
 }
 
 /// Finds a confirmed or pending record.
 pub(crate) fn find_record(workspace: &Workspace, id: &Hash) -> Option<Record> {
-    let confirmed = workspace.node.record(id).ok().flatten().map(|stored| stored.record);
-    confirmed.or_else(|| {
-        workspace
-            .node
-            .outbox()
-            .ok()?
-            .into_iter()
-            .find(|record| record.id() == *id)
+    workspace.node.known_record(id).unwrap_or_else(|error| {
+        tracing::warn!(code = error.code(), "a record cannot be read");
+        None
     })
 }
 

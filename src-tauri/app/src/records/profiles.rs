@@ -3,9 +3,9 @@
 
 use super::subjects::parse_payload;
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{ErrorCode, Result};
 use ledger::{Hash, Opening, Record, Subject};
-use node::{Node, OpenedName, PrivateValue};
+use node::{LocalStore, Node, OpenedName, PROFILE_COPIES_SPACE, PrivateValue};
 use parking_lot::Mutex;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,8 +13,6 @@ use systems::Payload;
 use systems::parties::sealed::{self, PROFILE_FIELD, SealedFields, is_sealed_field, profile_of};
 use systems::view::has_generated_number;
 
-/// Local store namespace of the openings that other firms sent us, by record.
-const COPIES_NAMESPACE: &str = "profile-copies";
 /// Local store namespace of the subjects with sealed profiles that we read: true once the views have the final name.
 const SUBJECTS_NAMESPACE: &str = "sealed-subjects";
 
@@ -37,7 +35,7 @@ pub(crate) fn sealed_subject(record: &Record) -> Option<&Subject> {
 pub(crate) fn copies(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     Ok(workspace
         .local_store
-        .get_as(COPIES_NAMESPACE, &record.to_string())?
+        .get_as(PROFILE_COPIES_SPACE, &record.to_string())?
         .unwrap_or_default())
 }
 
@@ -48,8 +46,8 @@ pub(crate) fn set_copy(workspace: &Workspace, record: &Hash, name: &str, opening
     held.extend(opening);
     let (store, key) = (&workspace.local_store, record.to_string());
     Ok(match held.is_empty() {
-        true => store.delete(COPIES_NAMESPACE, &key),
-        false => store.put(COPIES_NAMESPACE, &key, &json!(held)),
+        true => store.delete(PROFILE_COPIES_SPACE, &key),
+        false => store.put(PROFILE_COPIES_SPACE, &key, &json!(held)),
     }?)
 }
 
@@ -57,8 +55,14 @@ pub(crate) fn set_copy(workspace: &Workspace, record: &Hash, name: &str, opening
 pub(crate) fn held_openings(workspace: &Workspace, record: &Record) -> Result<Vec<Opening>> {
     let mut openings = match record.commits() {
         [] => Vec::new(),
-        _ if *record.party() == workspace.party() => workspace.private.openings(&record.id())?,
-        _ => copies(workspace, &record.id())?,
+        _ if *record.party() == workspace.party() => {
+            workspace.private.checked_openings(&workspace.node, &record.id())?
+        }
+        _ => {
+            let copies = copies(workspace, &record.id())?;
+            node::check_openings(record, &copies)?;
+            copies
+        }
     };
     openings.retain(|opening| is_sealed_field(&opening.name));
     Ok(openings)
@@ -164,14 +168,21 @@ pub(crate) fn refresh_names(workspace: &Workspace, subjects: &BTreeSet<Subject>,
     let (mut names, mut marks) = (Vec::new(), Vec::new());
     for subject in subjects {
         let mut versions = pending.versions(workspace, subject)?;
+        let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
+        match open_with(records, |record| held_openings(workspace, record)) {
+            // Its own page reports the damage, which must not cost the others their names.
+            Err(error) if error.code == ErrorCode::NodeDamaged => {
+                names.push((subject.clone(), None));
+                continue;
+            }
+            opened => opened?,
+        }
         let is_awaited = match versions.last() {
             Some((newest, _)) if *newest.party() == workspace.party() && commits_to_profile(newest) => {
                 !field_values(&held_openings(workspace, newest)?).contains_key(PROFILE_FIELD)
             }
             _ => false,
         };
-        let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
-        open_with(records, |record| held_openings(workspace, record))?;
         names.push((subject.clone(), opened_name(&versions)));
         let was_awaited = match is_awaited {
             true => !awaited.insert(subject.clone()),
@@ -205,6 +216,15 @@ pub(crate) fn is_read(workspace: &Workspace, subject: &Subject) -> Result<bool> 
         .local_store
         .get(SUBJECTS_NAMESPACE, subject.as_str())?
         .is_some())
+}
+
+/// Makes [`restore_names`] refresh the names that these records seal.
+pub(crate) fn mark_names_outdated(store: &LocalStore, records: &[Record]) -> Result<()> {
+    let subjects = records.iter().filter_map(sealed_subject);
+    Ok(store.put_all(
+        SUBJECTS_NAMESPACE,
+        subjects.map(|subject| (subject.to_string(), json!(false))),
+    )?)
 }
 
 /// Refreshes the names that the views may lack, since they were rebuilt or a record was never confirmed.

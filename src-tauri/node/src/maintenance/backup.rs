@@ -1,15 +1,19 @@
 //! Writes and restores backups of the ledger.
 
+use super::losses::{DocumentUse, EntryReader, Loss};
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
 use crate::folder_format::FORMAT_FILE;
 use crate::fs;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
+use crate::snapshot::{MANIFEST_FILE, Manifest, hash_file};
 use crate::store::blob_store::BlobStore;
-use crate::store::local_store::LocalStore;
+use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use crate::store::{LEDGER_FILE, Store, flush_drive_cache};
+use ledger::Hash;
 use rusqlite::Connection;
 use rusqlite::backup::Backup;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tracing::info;
@@ -19,37 +23,105 @@ use tracing::info;
 const COMPANION_FILES: [&str; 5] = ["desk.db", "keys.sealed", FORMAT_FILE, VALIDATOR_FILE, INVITATION_FILE];
 /// New name for an invitation that does not match the restored ledger.
 const OLD_INVITATION: &str = "network.old";
+/// The list of what belongs in a backup. Those of earlier versions have none.
+const CONTENTS_FILE: &str = "contents.json";
 
-/// Writes a backup to a new folder and verifies the ledger in it by reading all of it back.
-pub fn write(folder: &Path, to: &Path) -> Result<()> {
+/// Writes a backup to a new folder, reads all of it back, and returns what it lacks. A failure leaves nothing behind.
+pub fn write(folder: &Path, to: &Path) -> Result<Vec<Loss>> {
     if to.exists() {
         return Err(NodeError::LedgerExists(to.to_path_buf()));
     }
     // Written under a temporary name, so that an interrupted backup is never mistaken for a complete one.
     let draft = temp_path(to);
     let _absent = fs::remove_folder(&draft);
-    std::fs::create_dir_all(&draft).map_err(NodeError::io_at("make", &draft))?;
-    copy_database(&folder.join(LEDGER_FILE), &draft.join(LEDGER_FILE))?;
-    for name in COMPANION_FILES {
-        let from = folder.join(name);
-        match name {
-            _ if !from.exists() => {}
-            "desk.db" => copy_database(&from, &draft.join(name))?,
-            _ => fs::copy(&from, &draft.join(name)).map_err(NodeError::io(format!("copy {name}")))?,
-        }
+    let written = write_draft(folder, &draft).and_then(|losses| rename_durably(&draft, to).map(|()| losses));
+    match &written {
+        Ok(losses) => info!(to = %to.display(), losses = losses.len(), "backup written"),
+        Err(_) => drop(fs::remove_folder(&draft)),
     }
-    copy_documents(folder, &draft)?;
-    let report = crate::fsck(&draft)?;
+    written
+}
+
+/// Copies in the reverse order of signing, so that no record lacks its private fields and no attachment its content.
+fn write_draft(folder: &Path, draft: &Path) -> Result<Vec<Loss>> {
+    std::fs::create_dir_all(draft).map_err(NodeError::io_at("make", draft))?;
+    fs::restrict_to_owner(draft);
+    let mut files = BTreeMap::new();
+    for name in [LEDGER_FILE].into_iter().chain(COMPANION_FILES) {
+        let (from, to) = (folder.join(name), draft.join(name));
+        match name {
+            _ if !from.try_exists().map_err(NodeError::io_at("read", &from))? => continue,
+            LEDGER_FILE | LOCAL_STORE_FILE => copy_database(&from, &to)?,
+            _ => fs::copy(&from, &to).map_err(NodeError::io(format!("copy {name}")))?,
+        }
+        files.insert(name.to_owned(), hash_file(&to)?);
+    }
+    for hash in copy_documents(folder, draft)? {
+        files.insert(format!("documents/{:.2}/{hash}", hash.to_string()), hash);
+    }
+    Manifest::write(&draft.join(CONTENTS_FILE), files)?;
+    let losses = check_backup(draft)?;
+    fs::sync_folder(draft).map_err(NodeError::io_at("save", draft))?;
+    Ok(losses)
+}
+
+/// The listed files of a backup that are missing, unreadable or changed; `None` if it has no list.
+#[must_use]
+pub fn altered_files(backup: &Path) -> Option<Vec<String>> {
+    let list = [CONTENTS_FILE, MANIFEST_FILE]
+        .into_iter()
+        .find(|name| backup.join(name).exists())?;
+    let Some(Manifest { mut files, .. }) = Manifest::read(&backup.join(list)) else {
+        return Some(vec![list.to_owned()]);
+    };
+    files.retain(|name, saved| !hash_file(&backup.join(name)).is_ok_and(|found| found == *saved));
+    Some(files.into_keys().collect())
+}
+
+/// Checks a backup against its list and its own records, and returns what it lacks.
+///
+/// # Errors
+/// If its ledger is missing or damaged.
+pub fn check_backup(backup: &Path) -> Result<Vec<Loss>> {
+    Store::open_read_only(backup)?;
+    let mut report = crate::fsck(backup)?;
     if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER_FILE) {
         return Err(NodeError::damaged(
             LEDGER_FILE,
-            format!("the backup does not read back: {}", fault.description),
+            format!("the backup: {}", fault.description),
         ));
     }
-    fs::sync_folder(&draft).map_err(NodeError::io_at("save", &draft))?;
-    rename_durably(&draft, to)?;
-    info!(to = %to.display(), "backup written");
-    Ok(())
+    let faults = crate::fsck_keys(backup, None);
+    let mut files: BTreeSet<String> = faults.iter().map(|fault| fault.file.to_owned()).collect();
+    let mut documents: BTreeSet<Hash> = BTreeSet::new();
+    let altered = altered_files(backup);
+    if altered.is_none() && !backup.join("documents").exists() {
+        documents.extend(report.documents.keys());
+    }
+    for path in altered.into_iter().flatten() {
+        let in_documents = path.strip_prefix("documents/").and_then(|rest| rest.split_once('/'));
+        match in_documents.and_then(|(_, name)| name.parse().ok()) {
+            Some(hash) => documents.insert(hash),
+            None => files.insert(path),
+        };
+    }
+    for known in &report.losses {
+        match known {
+            Loss::File(name) => files.remove(name),
+            Loss::Document(document) => documents.remove(&document.hash),
+            Loss::Fields(_) => continue,
+        };
+    }
+    let named = |hash| {
+        Loss::Document(
+            report
+                .documents
+                .remove(&hash)
+                .unwrap_or_else(|| DocumentUse::unnamed(hash)),
+        )
+    };
+    let losses = files.into_iter().map(Loss::File).chain(report.losses);
+    Ok(losses.chain(documents.into_iter().map(named)).collect())
 }
 
 fn temp_path(to: &Path) -> PathBuf {
@@ -58,22 +130,28 @@ fn temp_path(to: &Path) -> PathBuf {
     to.with_file_name(name)
 }
 
-/// Copies the complete documents, still sealed. Partial downloads are fetched again.
-fn copy_documents(from: &Path, to: &Path) -> Result<()> {
+/// Copies the complete documents, still sealed; partial downloads are fetched again. Returns all that belong in the
+/// copy: a damaged one must not prevent it, and is then found to be missing.
+fn copy_documents(from: &Path, to: &Path) -> Result<Vec<Hash>> {
     let (from, to) = (BlobStore::in_folder(from), BlobStore::in_folder(to));
+    let mut expected = Vec::new();
     for hash in from.list()? {
-        // A damaged document is reported by fsck and must not prevent the backup.
-        if let Ok(Some(bytes)) = from.get(&hash) {
-            to.put(&bytes)?;
+        match from.get(&hash) {
+            Ok(Some(bytes)) => expected.push(to.put(&bytes)?),
+            Ok(None) => {}
+            Err(_) => expected.push(hash),
         }
     }
-    Ok(())
+    Ok(expected)
 }
 
 /// Uses SQLite's online backup, which is consistent even during writes.
 fn copy_database(from: &Path, to: &Path) -> Result<()> {
     let source = Connection::open_with_flags(from, rusqlite::OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     let mut target = Connection::open(to)?;
+    // Otherwise the copy of a WAL database needs a shared-memory file, which a full drive refuses as an I/O error.
+    target.pragma_update(None, "locking_mode", "EXCLUSIVE")?;
+    fs::restrict_to_owner(to);
     flush_drive_cache(&target)?;
     // Copy in one step, from one snapshot: an incremental copy restarts whenever another connection writes.
     Backup::new(&source, &mut target)?.run_to_completion(i32::MAX, Duration::ZERO, None)?;
@@ -83,22 +161,15 @@ fn copy_database(from: &Path, to: &Path) -> Result<()> {
 
 /// Restores a backup into a folder without a ledger. Votes are never restored: an existing `votes.db` decides what may
 /// be signed; without it, the operator must confirm that nothing later was signed. If the folder's `local_store` is
-/// already open, it takes over the backup's contents.
+/// already open, it takes over the backup's contents. Returns what the backup lacks.
 ///
 /// # Errors
 /// [`NodeError::LedgerExists`], [`NodeError::NoLedger`], or the backup is damaged.
-pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -> Result<()> {
+pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -> Result<Vec<Loss>> {
     if folder.join(LEDGER_FILE).exists() {
         return Err(NodeError::LedgerExists(folder.to_path_buf()));
     }
-    Store::open_read_only(backup)?;
-    let report = crate::fsck(backup)?;
-    if let Some(fault) = report.faults.iter().find(|fault| fault.file == LEDGER_FILE) {
-        return Err(NodeError::damaged(
-            LEDGER_FILE,
-            format!("the backup: {}", fault.description),
-        ));
-    }
+    let losses = check_backup(backup)?;
     let staged = folder.join(RESTORING_DIR);
     let _left_over = fs::remove_folder(&staged);
     if folder.join(RESTORED_DIR).exists() {
@@ -114,14 +185,20 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
     }
     rename_durably(&staged, &folder.join(RESTORED_DIR))?;
     info!(from = %backup.display(), "restoring backup");
-    finish_restore(folder)
+    finish_restore(folder)?;
+    Ok(losses)
 }
 
 /// Copies the whole backup. The ledger and the invitation are staged until everything else is in place, because either
 /// is misleading without the other.
 fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Option<&LocalStore>) -> Result<()> {
     std::fs::create_dir_all(staged).map_err(NodeError::io_at("make", staged))?;
-    for name in COMPANION_FILES {
+    // A half-copied local store would keep the folder from opening.
+    let has_local_store = EntryReader::open(backup).is_ok();
+    for name in COMPANION_FILES
+        .into_iter()
+        .filter(|name| has_local_store || *name != LOCAL_STORE_FILE)
+    {
         let to = if name == INVITATION_FILE { staged } else { folder };
         if backup.join(name).exists() && !folder.join(name).exists() {
             let bytes = std::fs::read(backup.join(name)).map_err(NodeError::io(format!("read {name}")))?;
@@ -132,6 +209,7 @@ fn stage_restore(backup: &Path, folder: &Path, staged: &Path, local_store: Optio
         retire_invitation(folder)?;
     }
     local_store
+        .filter(|_| has_local_store)
         .map(|local_store| local_store.restore_from(backup))
         .transpose()?;
     crate::store::local_store::note_restored(folder)?;
@@ -158,7 +236,6 @@ fn retire_invitation(folder: &Path) -> Result<()> {
 mod tests {
     use super::*;
     use crate::store::open_database;
-    use ledger::Hash;
     use std::sync::atomic::{AtomicBool, Ordering};
 
     const TEST_SCHEMA: &[&str] = &["CREATE TABLE t(bytes BLOB)"];

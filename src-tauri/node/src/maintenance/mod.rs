@@ -2,6 +2,8 @@
 
 pub mod backup;
 pub mod fsck;
+pub mod losses;
+pub mod recovery;
 pub mod repair;
 pub mod rollback;
 mod rollback_plan;
@@ -11,11 +13,12 @@ use crate::runtime::Node;
 use std::path::Path;
 
 impl Node {
-    /// Writes a backup to a path that does not exist yet, and verifies it by reading it back.
+    /// Writes a backup to a path that does not exist yet, and verifies it by reading it back. Returns what it lacks,
+    /// because that is damaged or missing here.
     ///
     /// # Errors
     /// If it cannot be written or fails verification.
-    pub fn backup(&self, to: &Path) -> Result<()> {
+    pub fn backup(&self, to: &Path) -> Result<Vec<losses::Loss>> {
         self.with_driver(|driver| driver.flush())?;
         backup::write(&self.folder, to)
     }

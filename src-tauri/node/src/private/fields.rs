@@ -10,7 +10,7 @@ use crate::private::openings::{
     ERASED_SPACE, MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
 };
 use crate::runtime::Node;
-use crate::store::local_store::{Change, LocalStore};
+use crate::store::local_store::{Change, LOCAL_STORE_FILE, LocalStore};
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
@@ -20,7 +20,7 @@ use std::collections::btree_map::Entry;
 use std::sync::Arc;
 
 /// Namespace of the openings, by record.
-const OPENINGS_SPACE: &str = "openings";
+pub(crate) const OPENINGS_SPACE: &str = "openings";
 /// Namespace of the peers that openings are disclosed to, by node key.
 const PEERS_SPACE: &str = "openings-desktops";
 /// Namespace prefix, followed by a node key, of the openings that this peer has not acknowledged, by record and name.
@@ -72,9 +72,9 @@ fn is_readable_by(opening: &Opening, party: &Party) -> bool {
 /// A record's openings as stored.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct StoredOpenings {
-    author: Party,
-    openings: Vec<Opening>,
+pub(crate) struct StoredOpenings {
+    pub author: Party,
+    pub openings: Vec<Opening>,
 }
 
 /// A peer that openings are disclosed to.
@@ -130,7 +130,22 @@ impl PrivateFields {
         Ok(desktops.filter_map(read).collect())
     }
 
-    /// The known openings of a record's fields.
+    /// The known openings of a record's fields, compared with its commitments.
+    ///
+    /// # Errors
+    /// [`NodeError::Damaged`] if one is not what was signed.
+    pub fn checked_openings(&self, node: &Node, record: &Hash) -> Result<Vec<Opening>> {
+        let Some(stored) = self.local_store.get(OPENINGS_SPACE, &record.to_string())? else {
+            return Ok(Vec::new());
+        };
+        // The parser's message may quote a private value.
+        let malformed = |_| NodeError::damaged(LOCAL_STORE_FILE, format!("the private fields of record {record}"));
+        let StoredOpenings { openings, .. } = serde_json::from_value(stored).map_err(malformed)?;
+        node.check_openings(record, &openings)?;
+        Ok(openings)
+    }
+
+    /// The openings of a record's fields as they are stored: to delete them, or for a peer, which checks them itself.
     ///
     /// # Errors
     /// If the local store cannot be read.

@@ -1,10 +1,10 @@
 //! Batches and verifies the openings of private fields that desktops disclose to each other, both attachments and plain
 //! values (`docs/protocol.md`, sections 17 and 19).
 
-use crate::error::Result;
+use crate::error::{NodeError, Result};
 use crate::exchange::{MAX_OPENINGS, OpeningVerdict};
 use crate::runtime::Node;
-use crate::store::local_store::LocalStore;
+use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use ledger::{Hash, Opening, Party, Record};
 
 /// Storage quota per firm, for attachments and for values each: 2 GiB.
@@ -14,6 +14,8 @@ const MAX_BATCH_BYTES: usize = 64 * 1024;
 
 /// Namespace of the fields that were erased here, by record and name.
 pub const ERASED_SPACE: &str = "openings-erased";
+/// Namespace of the openings of profiles that other firms sent us, by record.
+pub const PROFILE_COPIES_SPACE: &str = "profile-copies";
 
 /// Whether an opening is accepted, or the code of the rule it violates.
 pub type OpeningCheck = Result<(), &'static str>;
@@ -51,11 +53,47 @@ pub fn is_erased(store: &LocalStore, opening: &Opening) -> Result<bool> {
 
 /// Finds a confirmed or pending record.
 pub fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>> {
-    node.read(|store| match store.record_number(id)? {
-        Some(number) => Ok(Some(store.stored_record(number)?.record)),
-        None if store.is_pending(id)? => Ok(store.pending_records()?.into_iter().find(|record| record.id() == *id)),
-        None => Ok(None),
+    node.read(|store| store.known_record(id))
+}
+
+/// Whether a record commits to an opening.
+pub fn is_committed(record: &Record, opening: &Opening) -> bool {
+    opening.record == record.id() && record.commits().iter().any(|commitment| opening.opens(commitment))
+}
+
+/// Compares stored openings with their record's commitments.
+///
+/// # Errors
+/// [`NodeError::Damaged`] if one is not what was signed.
+pub fn check_openings(record: &Record, openings: &[Opening]) -> Result<()> {
+    let changed = openings.iter().find(|opening| !is_committed(record, opening));
+    changed.map_or(Ok(()), |opening| {
+        let what = format!("{} of record {} is not what was signed", opening.name, record.id());
+        Err(NodeError::damaged(LOCAL_STORE_FILE, what))
     })
+}
+
+impl Node {
+    /// A confirmed or pending record.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn known_record(&self, id: &Hash) -> Result<Option<Record>> {
+        find_record(self, id)
+    }
+
+    /// [`check_openings`] for a confirmed, pending or rejected record. Openings are stored just before their record,
+    /// so those of an unknown one pass.
+    ///
+    /// # Errors
+    /// As [`check_openings`], and on storage errors.
+    pub fn check_openings(&self, id: &Hash, openings: &[Opening]) -> Result<()> {
+        let record = match self.known_record(id)? {
+            None => self.read(|store| store.rejected_by_id(id))?,
+            known => known,
+        };
+        record.map_or(Ok(()), |record| check_openings(&record, openings))
+    }
 }
 
 /// Verifies openings of records by `authors` against their commitments and passes the valid ones to `store`. An opening
@@ -74,7 +112,7 @@ pub fn verify_openings(
         let (id, name) = (opening.record, opening.name.clone());
         let check = if !authors.contains(record.party()) {
             Err("documents.not-theirs")
-        } else if !record.commits().iter().any(|commitment| opening.opens(commitment)) {
+        } else if !is_committed(&record, &opening) {
             Err("documents.not-committed")
         } else {
             store(record.party(), opening)?

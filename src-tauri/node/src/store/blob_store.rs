@@ -207,21 +207,22 @@ impl BlobStore {
     /// The folder cannot be read.
     pub fn list(&self) -> Result<Vec<Hash>> {
         let mut found = Vec::new();
-        let Ok(folders) = std::fs::read_dir(&self.0) else {
-            return Ok(found);
-        };
-        for folder in folders.flatten() {
-            let Ok(files) = std::fs::read_dir(folder.path()) else {
-                continue;
-            };
-            found.extend(
-                files
-                    .flatten()
-                    .filter_map(|file| file.file_name().to_str()?.parse::<Hash>().ok()),
-            );
+        for folder in entries(&self.0)? {
+            let hash = |file: &PathBuf| file.file_name()?.to_str()?.parse::<Hash>().ok();
+            found.extend(entries(&folder)?.iter().filter_map(hash));
         }
         found.sort_unstable();
         Ok(found)
+    }
+}
+
+/// The paths in a folder; none if it is no folder.
+fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
+    let listed: std::io::Result<Vec<PathBuf>> =
+        std::fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    match listed {
+        Err(error) if error.kind() == ErrorKind::NotFound || folder.is_file() => Ok(Vec::new()),
+        other => other.map_err(NodeError::io_at("read", folder)),
     }
 }
 

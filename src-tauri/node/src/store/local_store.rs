@@ -12,6 +12,8 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::path::Path;
 
+/// File name of the local store.
+pub const LOCAL_STORE_FILE: &str = "desk.db";
 /// Namespace and key of the time of the last restore from a backup.
 const RESTORED_AT_KEY: (&str, &str) = ("desk", "restored");
 
@@ -154,6 +156,16 @@ impl LocalStore {
             .connection()
             .query_optional("SELECT value FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
         text.map(|text| parse(&text)).transpose()
+    }
+
+    /// A text that changes with every write outside the namespace `except`.
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn revision(&self, except: &str) -> Result<String> {
+        // A sum, since the newest time misses writes after the clock was set back.
+        let sql = "SELECT count(*) || ' ' || coalesce(sum(changed % 1000000007), 0) FROM desk WHERE space <> ?1";
+        Ok(self.connection().query_value(sql, [except])?)
     }
 
     /// Replaces all contents with those of a backup's local store; does nothing if the backup has none.

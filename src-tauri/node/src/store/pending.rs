@@ -37,6 +37,29 @@ impl Store {
         number.map(|number| Ok(self.stored_record(number)?.record)).transpose()
     }
 
+    /// A confirmed or pending record, also while it is being confirmed.
+    pub(crate) fn known_record(&self, id: &Hash) -> Result<Option<Record>> {
+        self.pinned(|| {
+            self.ids.refresh(&self.connection)?;
+            for number in self.ids.candidate_numbers(&self.connection, id)? {
+                if let Some(record) = self.records_from(number, 1)?.pop().filter(|record| record.id() == *id) {
+                    return Ok(Some(record));
+                }
+            }
+            self.unconfirmed_record("SELECT record FROM pending WHERE id = ?1", id)
+        })
+    }
+
+    pub(crate) fn rejected_by_id(&self, id: &Hash) -> Result<Option<Record>> {
+        self.unconfirmed_record("SELECT record FROM aside WHERE id = ?1", id)
+    }
+
+    fn unconfirmed_record(&self, sql: &str, id: &Hash) -> Result<Option<Record>> {
+        let bytes: Option<Vec<u8>> = self.connection.query_optional(sql, [id.as_bytes()])?;
+        let parsed = bytes.map(|bytes| Record::parse(&bytes)).transpose();
+        parsed.map_err(|error| NodeError::damaged(LEDGER_FILE, format!("outbox: {error}")))
+    }
+
     /// Whether a record waits in the outbox.
     pub(crate) fn is_pending(&self, id: &Hash) -> Result<bool> {
         Ok(self

@@ -9,14 +9,6 @@ use ledger::{Hash, Header, InclusionProof, Record, Subject, Trusted, ValidatorSe
 impl Checker {
     /// Checks a light node's headers, records and subjects. Returns the newest trusted header, if any.
     pub(super) fn check_light(&mut self) -> Result<Option<Header>> {
-        // The node may be running, so read from one snapshot.
-        self.store.begin()?;
-        let checked = self.check_light_snapshot();
-        self.store.roll_back()?;
-        checked
-    }
-
-    fn check_light_snapshot(&mut self) -> Result<Option<Header>> {
         let trusted = self.store.trusted_state()?;
         if trusted.as_ref().map(Trusted::genesis) != Some(&self.genesis) {
             self.report_ledger("what is trusted is of another network");
@@ -90,6 +82,7 @@ impl Checker {
                 return Ok(());
             }
         };
+        self.fields.check(&record, true);
         // An unreadable header was already reported.
         let block = self.store.block(place.height).ok().flatten();
         let is_included = block.is_some_and(|block| {

@@ -9,15 +9,17 @@ mod tables;
 
 pub use records::{RecordChunk, record_chunks};
 pub use side_files::fsck_keys;
+pub(super) use side_files::is_intact_file;
 
+use super::losses::{DocumentUse, FieldAudit, Loss};
 use crate::error::{NodeError, Result};
-use crate::membership::Invitation;
+use crate::membership::{INVITATION_FILE, Invitation};
 use crate::store::{BlockRow, LEDGER_FILE, Sql, Store, TreeCache, VOTES_FILE};
 use ledger::history::Frontier;
-use ledger::{Genesis, Hash, Header, Record, Subject, ValidatorSet};
+use ledger::{Genesis, Hash, Header, Profile, Record, Subject, ValidatorSet};
 use rand::SeedableRng;
 use rand::rngs::StdRng;
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
 
 /// The result of a consistency check.
@@ -31,6 +33,10 @@ pub struct FsckReport {
     pub root: Hash,
     /// The faults found, at most 100.
     pub faults: Vec<FsckFault>,
+    /// All local data that is damaged or missing; none while the ledger itself has faults.
+    pub losses: Vec<Loss>,
+    /// The attached documents that are not among the losses.
+    pub(super) documents: BTreeMap<Hash, DocumentUse>,
 }
 
 /// One inconsistency found by fsck.
@@ -78,6 +84,7 @@ struct Checker {
     store: Store,
     genesis: Genesis,
     faults: Vec<FsckFault>,
+    fields: FieldAudit,
     random: StdRng,
     /// Each subject's history according to the records.
     subjects: HashMap<Subject, SubjectHistory>,
@@ -95,6 +102,8 @@ struct Checker {
 /// # Errors
 /// If there is no trace of a ledger, it was written by a newer Sealroad, or the disk is too full to read it.
 pub fn fsck(folder: &Path) -> Result<FsckReport> {
+    // The node may be running. The snapshot of the views comes first, so that it is not ahead of the ledger's.
+    let views = tables::open_views(folder);
     let store = match open_ledger(folder) {
         Ok(store) => store,
         Err(description) => return Ok(unreadable_report(description?)),
@@ -113,7 +122,9 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
             return Ok(unreadable_report(format!("{description}: {}", recovery_advice(folder))));
         }
     };
-    let mut check = Checker {
+    let is_unshared = genesis.profile() == Profile::Solo && !store.light && !folder.join(INVITATION_FILE).exists();
+    let check = Checker {
+        fields: FieldAudit::new(folder, is_unshared),
         store,
         validators: genesis.validators().clone(),
         set_changes: 0,
@@ -124,6 +135,10 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
         blocks: Frontier::default(),
         previous: None,
     };
+    run_checks(check, folder, views)
+}
+
+fn run_checks(mut check: Checker, folder: &Path, views: Option<Result<rusqlite::Connection>>) -> Result<FsckReport> {
     check.check_pages();
     check.check_schema();
     let light = check.store.light;
@@ -140,8 +155,8 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
             None
         }
     };
-    if check.faults.is_empty() && !light {
-        check.check_views(folder)?;
+    if let Some(views) = views.filter(|_| check.faults.is_empty() && !light) {
+        check.check_views(folder, views)?;
     }
     if !light
         && check.faults.iter().all(|fault| fault.file != LEDGER_FILE)
@@ -157,6 +172,7 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
     check.check_local_store(folder)?;
     check.check_documents(folder);
     check.check_mailbox(folder)?;
+    check.report_losses();
     let root = head.as_ref().map_or(ledger::index::EMPTY, |header| header.index_root);
     let height = head.map_or(0, |header| header.height);
     Ok(FsckReport {
@@ -164,10 +180,12 @@ pub fn fsck(folder: &Path) -> Result<FsckReport> {
         height,
         root,
         faults: check.faults,
+        losses: check.fields.losses,
+        documents: check.fields.documents,
     })
 }
 
-/// Opens the ledger read-only. The error is a fault description, or the error that prevented a diagnosis.
+/// Opens a snapshot of the ledger. The error is a fault description, or the error that prevented a diagnosis.
 fn open_ledger(folder: &Path) -> Result<Store, Result<String>> {
     if !folder.join(LEDGER_FILE).exists() {
         return Err(if LEDGER_TRACES.iter().any(|name| folder.join(name).exists()) {
@@ -179,6 +197,7 @@ fn open_ledger(folder: &Path) -> Result<Store, Result<String>> {
     let opened = Store::open_read_only(folder).and_then(|store| {
         // Unlike other readers, this one looks up every record and subject.
         store.connection.pragma_update(None, "cache_size", -16384)?;
+        store.begin()?;
         Ok(store)
     });
     opened.map_err(|error| {
@@ -199,6 +218,8 @@ fn unreadable_report(description: String) -> FsckReport {
         clean: false,
         height: 0,
         root: ledger::index::EMPTY,
+        losses: Vec::new(),
+        documents: BTreeMap::new(),
         faults: vec![FsckFault {
             file: LEDGER_FILE,
             height: None,
@@ -420,7 +441,7 @@ impl Checker {
             ));
         }
         let expected = head.map_or(ledger::index::EMPTY, |header| header.index_root);
-        let nodes = std::collections::BTreeMap::new();
+        let nodes = BTreeMap::new();
         let Ok(rebuilt) = ledger::index::update(&nodes, &changes);
         if rebuilt.root != expected {
             self.report_fault(
@@ -479,7 +500,10 @@ impl Checker {
                         Some(record) if record.verify_signature().is_err() => {
                             "the signature of this record in the outbox does not verify"
                         }
-                        Some(_) => continue,
+                        Some(record) => {
+                            self.fields.check(&record, false);
+                            continue;
+                        }
                         None => "the outbox holds what is no record under this id",
                     };
                     self.report_fault(LEDGER_FILE, None, Some(id), description);
@@ -504,6 +528,7 @@ impl Checker {
         for list in lists {
             match list {
                 Ok(records) => {
+                    records.iter().for_each(|record| self.fields.check(record, false));
                     for record in records.iter().filter(|record| record.verify_signature().is_err()) {
                         let description = "the signature of this record beside the outbox does not verify";
                         self.report_fault(LEDGER_FILE, None, Some(record.id()), description);

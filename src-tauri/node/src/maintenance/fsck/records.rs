@@ -56,6 +56,7 @@ impl Checker {
             if !self.store.is_indexed(&record.id(), number).unwrap_or(false) {
                 self.report_record((row.height, place), Some(record.id()), "it is not found by its id");
             }
+            self.fields.check(record, true);
             for subject in record.subjects() {
                 let known = self.subjects.entry(subject.clone()).or_default();
                 known.tree.push(&record.id());
@@ -69,8 +70,6 @@ impl Checker {
     /// peers if that block is decided.
     pub(super) fn check_staged_records(&mut self) -> Result<()> {
         let mut lines = Vec::new();
-        // The node may be running, so read from one snapshot.
-        self.store.begin()?;
         let next = self
             .store
             .newest_block(false)?
@@ -78,7 +77,6 @@ impl Checker {
         let staged = self.store.staged_block()?;
         self.store
             .for_each_line(next, u64::MAX, |number, line| lines.push((number, Record::parse(line))))?;
-        self.store.roll_back()?;
         if staged.is_none() && !lines.is_empty() {
             self.report_ledger("records exist after the newest block");
         }

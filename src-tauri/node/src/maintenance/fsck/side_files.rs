@@ -3,15 +3,16 @@
 use super::{Checker, FsckFault, describe_fault};
 use crate::error::{NodeError, Result};
 use crate::keystore::Keystore;
+use crate::maintenance::losses::{DocumentUse, Loss};
 use crate::membership::Invitation;
 use crate::store::blob_store::BlobStore;
+use crate::store::local_store::LOCAL_STORE_FILE;
 use crate::store::mailbox::MAILBOX_FILE;
-use crate::store::{Sql, VOTES_FILE, VoteStore, open_reader};
+use crate::store::{LEDGER_FILE, Sql, VOTES_FILE, VoteStore, open_reader};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags};
 use std::path::Path;
 
-const LOCAL_STORE: &str = "desk.db";
 const KEYSTORE_FILE: &str = "keys.sealed";
 /// Advice for a lost vote log in solo mode: see `Node::confirm_votes_lost`.
 const CONFIRM_ADVICE: &str = "open Sealroad and give your word that this ledger signed nothing later elsewhere; until then nothing new is confirmed";
@@ -19,6 +20,7 @@ const CONFIRM_ADVICE: &str = "open Sealroad and give your word that this ledger 
 const REJOIN_ADVICE: &str =
     "start Sealroad: it follows the others, and votes again when nothing it may have signed can contradict it";
 const BACKUP_ADVICE: &str = "copy it from the newest backup";
+const RECOVERY_ADVICE: &str = "a repair looks for it in the backups";
 
 impl Checker {
     /// The vote log must exist and agree with the ledger. A ledger behind its votes is a restored backup, which the
@@ -67,8 +69,11 @@ impl Checker {
                 (Some(vote), Some(block)) if vote.block != block.id => {
                     "another block was signed at this height".to_owned()
                 }
-                // The newest block has no vote between being stored and being voted for.
-                (None, Some(_)) if alone && height <= certified => {
+                // The newest block has no vote between being stored and being voted for. Old votes may be pruned
+                // during the check.
+                (None, Some(_))
+                    if alone && height <= certified && votes.required_heights(newest)?.contains(&height) =>
+                {
                     format!("the vote at this height is missing: put the file aside, then {CONFIRM_ADVICE}")
                 }
                 _ => continue,
@@ -80,13 +85,14 @@ impl Checker {
 
     /// Checks the local store, which holds drafts, column mappings and the openings of private fields.
     pub(super) fn check_local_store(&mut self, folder: &Path) -> Result<()> {
-        let file = folder.join(LOCAL_STORE);
+        let file = folder.join(LOCAL_STORE_FILE);
         if file.exists()
-            && let Err(error) = verify_local_store(folder)
+            && let Err(error) = verify_local_store(folder, &self.fields.losses)
             && !(has_no_schema(&file) && self.is_new())
         {
             let description = describe_fault(folder, error)?;
-            self.report_fault(LOCAL_STORE, None, None, format!("{description}: {BACKUP_ADVICE}"));
+            self.report_fault(LOCAL_STORE_FILE, None, None, format!("{description}: {BACKUP_ADVICE}"));
+            self.fields.losses.insert(0, Loss::File(LOCAL_STORE_FILE.to_owned()));
         }
         Ok(())
     }
@@ -114,11 +120,53 @@ impl Checker {
 
     pub(super) fn check_documents(&mut self, folder: &Path) {
         let documents = BlobStore::in_folder(folder);
-        for hash in documents.list().unwrap_or_default() {
-            if let Err(error) = documents.get(&hash) {
-                self.report_fault("documents", None, None, error.to_string());
-            }
+        let mut lost = match documents.list() {
+            Ok(stored) => stored,
+            Err(error) => return self.report_fault("documents", None, None, error.to_string()),
+        };
+        lost.retain(|hash| documents.get(hash).is_err());
+        if self.fields.expects_all {
+            lost.extend(
+                self.fields
+                    .documents
+                    .keys()
+                    .filter(|hash| documents.size(hash).is_none()),
+            );
         }
+        for hash in lost {
+            let document = self.fields.documents.remove(&hash);
+            (self.fields.losses).push(Loss::Document(document.unwrap_or_else(|| DocumentUse::unnamed(hash))));
+        }
+    }
+
+    pub(super) fn report_losses(&mut self) {
+        let losses = std::mem::take(&mut self.fields.losses);
+        // Intact values would not match a damaged record.
+        if self.faults.iter().any(|fault| fault.file == LEDGER_FILE) {
+            return;
+        }
+        for loss in &losses {
+            let (file, record, what) = match loss {
+                Loss::File(_) => continue,
+                Loss::Fields(lost) => (LOCAL_STORE_FILE, Some(lost.record.id()), "a private value".to_owned()),
+                Loss::Document(lost) => ("documents", None, format!("document {}", lost.hash)),
+            };
+            let description = format!(
+                "{}: {what} is missing or not what was signed: {RECOVERY_ADVICE}",
+                loss.name()
+            );
+            self.report_fault(file, None, record, description);
+        }
+        self.fields.losses = losses;
+    }
+}
+
+/// Whether a file beside the ledger is there and, as far as it can be checked alone, in order.
+pub fn is_intact_file(folder: &Path, name: &str) -> bool {
+    match name {
+        LOCAL_STORE_FILE => verify_local_store(folder, &[]).is_ok(),
+        KEYSTORE_FILE => Keystore::verify_file(folder, None).is_ok(),
+        _ => folder.join(name).exists(),
     }
 }
 
@@ -149,15 +197,21 @@ fn open_intact(path: &Path, file: &'static str) -> Result<Connection> {
     }
 }
 
-/// Checks the local store's integrity and that every value is JSON.
-fn verify_local_store(folder: &Path) -> Result<()> {
-    let connection = open_intact(&folder.join(LOCAL_STORE), LOCAL_STORE)?;
-    let mut statement = connection.prepare("SELECT space, key, value FROM desk")?;
+/// Checks the local store's integrity and that every value is JSON, apart from those known to be lost.
+fn verify_local_store(folder: &Path, losses: &[Loss]) -> Result<()> {
+    let connection = open_intact(&folder.join(LOCAL_STORE_FILE), LOCAL_STORE_FILE)?;
+    let mut statement = connection.prepare("SELECT space, key, CAST(value AS BLOB) FROM desk")?;
     let mut rows = statement.query([])?;
     while let Some(row) = rows.next()? {
-        let (space, key, value): (String, String, String) = (row.get(0)?, row.get(1)?, row.get(2)?);
-        if serde_json::from_str::<serde::de::IgnoredAny>(&value).is_err() {
-            return Err(NodeError::damaged(LOCAL_STORE, format!("{space} {key} is no JSON")));
+        let (space, key, value): (String, String, Vec<u8>) = (row.get(0)?, row.get(1)?, row.get(2)?);
+        let is_json =
+            str::from_utf8(&value).is_ok_and(|text| serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok());
+        let is_this = |loss: &Loss| matches!(loss, Loss::Fields(lost) if lost.space == space && lost.key == key);
+        if !is_json && !losses.iter().any(is_this) {
+            return Err(NodeError::damaged(
+                LOCAL_STORE_FILE,
+                format!("{space} {key} is no JSON"),
+            ));
         }
     }
     Ok(())
@@ -186,8 +240,8 @@ pub fn fsck_keys(folder: &Path, passphrase: Option<&str>) -> Vec<FsckFault> {
         let advice = "copy it from the newest backup; without it nothing can be signed";
         faults.push(fault(KEYSTORE_FILE, format!("{description}: {advice}")));
     }
-    if !folder.join(LOCAL_STORE).exists() {
-        faults.push(fault(LOCAL_STORE, format!("it is missing: {BACKUP_ADVICE}")));
+    if !folder.join(LOCAL_STORE_FILE).exists() {
+        faults.push(fault(LOCAL_STORE_FILE, format!("it is missing: {BACKUP_ADVICE}")));
     }
     faults
 }

@@ -30,16 +30,24 @@ const AGGREGATED_MEMBERS: [&str; 8] = [
     "transport",
 ];
 
+/// Opens a snapshot of the views. They are derived data: missing ones, or ones due for a rebuild, are not a fault.
+pub(super) fn open_views(folder: &Path) -> Option<Result<Connection>> {
+    let file = folder.join(VIEWS_FILE);
+    let is_built = file.exists() && !folder.join(REBUILD_MARKER).exists() && !has_no_schema(&file);
+    is_built.then(|| {
+        let views = open_reader(&file, VIEWS_FILE, 1)?;
+        views.execute_batch("BEGIN")?;
+        // The first read decides what a transaction sees.
+        views.query_u64("SELECT count(*) FROM progress", [])?;
+        Ok(views)
+    })
+}
+
 impl Checker {
     /// Compares each row with its subject, up to the height that the views have reached, one row at a time.
-    pub(super) fn check_views(&mut self, folder: &Path) -> Result<()> {
-        // Views are derived data: missing ones, or ones due for a rebuild, are not a fault.
-        let file = folder.join(VIEWS_FILE);
-        if !file.exists() || folder.join(REBUILD_MARKER).exists() || has_no_schema(&file) {
-            return Ok(());
-        }
+    pub(super) fn check_views(&mut self, folder: &Path, views: Result<Connection>) -> Result<()> {
         let subjects = std::mem::take(&mut self.subjects);
-        let compared = self.find_mismatch(folder, &subjects);
+        let compared = views.and_then(|views| self.find_mismatch(&views, &subjects));
         self.subjects = subjects;
         let description = match compared {
             Ok(None) => return Ok(()),
@@ -63,10 +71,9 @@ impl Checker {
     /// Describes a difference between the views and the ledger, if any.
     fn find_mismatch(
         &self,
-        folder: &Path,
+        views: &Connection,
         subjects: &std::collections::HashMap<Subject, SubjectHistory>,
     ) -> Result<Option<String>> {
-        let views = open_reader(&folder.join(VIEWS_FILE), VIEWS_FILE, 1)?;
         let progress = views.query_row("SELECT height, code FROM progress", [], |row| {
             Ok((row.get::<_, i64>(0)?, row.get::<_, String>(1)?))
         });
@@ -85,7 +92,7 @@ impl Checker {
         let (mut wrong, mut first, mut expected) = (0_u64, None, 0_u64);
         for (subject, written) in subjects.iter().filter(|(_, written)| written.changed <= view_height) {
             expected += 1;
-            if !row_matches(&views, &self.store, subject, written)? {
+            if !row_matches(views, &self.store, subject, written)? {
                 wrong += 1;
                 first.get_or_insert(subject);
             }
@@ -96,7 +103,6 @@ impl Checker {
             )));
         }
         let rows: i64 = views.query_value("SELECT count(*) FROM rows", [])?;
-        // Rows may be added during the check, also for subjects that the views had not reached.
         let known = subjects.len();
         let count_is_wrong = from_sql_int(rows) < expected
             || (usize::try_from(rows).is_ok_and(|rows| rows > known) && view_height <= self.blocks.count());
@@ -109,7 +115,7 @@ fn row_matches(views: &Connection, store: &Store, subject: &Subject, written: &S
     let Some(stored) = store.subject(subject)? else {
         return Ok(true); // reported by the state check
     };
-    // Modified during the check: the row may be older or newer.
+    // Also reported by the state check.
     if stored.entry.changed != written.changed {
         return Ok(true);
     }

@@ -166,7 +166,12 @@ pub fn repair_with_key(
         votes_reset: false,
         quarantine: None,
     };
-    if report.before.is_empty() {
+    // Local data is brought back from backups, by `recovery`.
+    if report
+        .before
+        .iter()
+        .all(|fault| ["desk.db", "documents"].contains(&fault.file))
+    {
         return Ok(report);
     }
     warn!(faults = report.before.len(), "repairing the ledger");

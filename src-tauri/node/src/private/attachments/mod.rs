@@ -23,7 +23,7 @@ use std::sync::Arc;
 use transport::MAX_DOCUMENT_BYTES;
 
 /// Namespace of the attachments' openings, by record and name.
-const ATTACHMENTS_SPACE: &str = "documents";
+pub(crate) const ATTACHMENTS_SPACE: &str = "documents";
 /// Namespace of each peer's last known restore time, by node key.
 const PEER_RESTORE_SPACE: &str = "documents-desks";
 /// Maximum characters stored of a rule code from a peer.
@@ -58,11 +58,11 @@ pub struct Attachment {
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct StoredAttachment {
+pub(crate) struct StoredAttachment {
     at: Time,
-    author: Party,
+    pub author: Party,
     from: Option<PublicKey>,
-    opening: Opening,
+    pub opening: Opening,
     #[serde(rename = "told")]
     deliveries: BTreeMap<PublicKey, DeliveryStatus>,
 }
