@@ -138,7 +138,9 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         } => to_json(run_logged("join firm", || {
             session::join_firm(app, &invitation, &party, passphrase, label.as_deref())
         })?),
-        Call::Restore { folder } => to_json(run_logged("restore backup", || session::restore(app, &folder))?),
+        Call::Restore { folder, only_whole } => to_json(run_logged("restore backup", || {
+            session::restore(app, &folder, only_whole == Some(true))
+        })?),
         Call::LoadSample {} => to_json(run_logged("load sample", || session::load_sample(app))?),
         Call::LeaveSample {} => to_json(run_logged("leave sample", || session::leave_sample(app))?),
         Call::StepInto { party } => to_json(session::switch_sample_party(app, &party)?),
@@ -449,7 +451,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         )?),
         Call::Backup {} => to_json(backup::write(&*workspace()?, app.folder.path())?),
         Call::Fsck {} => to_json(storage::fsck(app)?),
-        Call::Repair {} => to_json(repair::repair(app)?),
+        Call::Repair { backup, give_up } => to_json(repair::repair(app, backup.as_deref(), give_up == Some(true))?),
         Call::ConfirmVotesLost {} => to_json(session::confirm_votes_lost(app)?),
         Call::Network {} => to_json(page::network_page(&*workspace()?)?),
         Call::ApproveRules {} => {

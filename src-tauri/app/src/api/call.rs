@@ -74,10 +74,14 @@ pub enum Call {
         label: Option<String>,
     },
     /// First run: restore a backup. Its keys stay locked until the passphrase is given or the recovery kit replaces
-    /// them. → [`Session`]
+    /// them. → [`RestoredBackup`]
     Restore {
         /// The backup's folder, an absolute path.
         folder: String,
+        /// Refuse a backup that lacks anything.
+        #[serde(default)]
+        #[ts(optional)]
+        only_whole: Option<bool>,
     },
     /// First run: load the sample company. → [`Session`]
     LoadSample {},
@@ -631,8 +635,7 @@ pub enum Call {
     },
     /// Try to reach each validator. → a list of [`ConnectionResult`]
     TestConnection {},
-    /// Write a backup to `backups` in the data folder and verify it by reading it back. → [`GeneratedFile`] without
-    /// content
+    /// Write a backup to `backups` in the data folder and verify it by reading it back. → [`WrittenBackup`]
     Backup {},
     /// The state of program updates; it sends no request. → [`Updates`]
     Updates {},
@@ -718,9 +721,18 @@ pub enum Call {
     },
     /// Check everything stored. → [`Fsck`]
     Fsck {},
-    /// Close the ledger, repair it from intact data and other validators, and reopen it; emits
+    /// Close the ledger, repair it from intact data, backups and other validators, and reopen it; emits
     /// `{"event":"repair","height":…,"of":…}` per block. → [`RepairResult`]
-    Repair {},
+    Repair {
+        /// A further backup or folder of backups to look in, an absolute path.
+        #[serde(default)]
+        #[ts(optional)]
+        backup: Option<String>,
+        /// Treat the values and documents that no backup holds as erased.
+        #[serde(default)]
+        #[ts(optional)]
+        give_up: Option<bool>,
+    },
     /// The user confirms that our validator key signed no later blocks elsewhere; needed once after restoring a backup
     /// (`halted` is `halt.votes-missing`). → [`Session`]
     ConfirmVotesLost {},

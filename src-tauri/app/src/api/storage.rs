@@ -1,5 +1,6 @@
 //! Reply types of integrity checks, repair and diagnostics.
 
+use super::{GeneratedFile, Session};
 use crate::error::UserError;
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -66,6 +67,10 @@ pub struct RepairResult {
     pub unmended: Option<UserError>,
     /// Folder that holds the damaged files, while it exists.
     pub aside: Option<String>,
+    /// Number of items that came back from backups.
+    pub recovered: u32,
+    /// What no backup held.
+    pub losses: Losses,
 }
 
 /// The state of the daily backups.
@@ -77,4 +82,61 @@ pub struct DailyBackup {
     pub written: Option<String>,
     /// Why the last attempt failed.
     pub failed: Option<UserError>,
+    /// What the last backup, check or restore found damaged or missing, also while daily backups are off.
+    #[serde(default)]
+    pub losses: Losses,
+    /// The file with the passphrase of the keys, which is in no backup.
+    pub passphrase_file: Option<String>,
+}
+
+/// Local data that is damaged or missing.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct Losses {
+    /// How many items.
+    pub count: u32,
+    /// The first 20.
+    pub first: Vec<LostItem>,
+}
+
+/// One damaged or missing item.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct LostItem {
+    /// What it is.
+    pub kind: LossKind,
+    /// A file name; of values, their record's number or kind, its day, and the fields.
+    pub name: String,
+}
+
+/// The kinds of local data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum LossKind {
+    /// A file of the data folder.
+    File,
+    /// Private values of a record.
+    Value,
+    /// An attached document or a picture.
+    Document,
+}
+
+/// A backup that was written.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct WrittenBackup {
+    /// Its folder and size.
+    #[serde(flatten)]
+    pub file: GeneratedFile,
+    /// What it lacks.
+    pub losses: Losses,
+    /// The file with the passphrase of its keys, which is in no backup.
+    pub passphrase_file: Option<String>,
+}
+
+/// The session after a restore.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct RestoredBackup {
+    /// The session.
+    #[serde(flatten)]
+    pub session: Session,
+    /// What the backup lacked.
+    pub losses: Losses,
 }

@@ -60,6 +60,7 @@ fn render_bindings() -> String {
     visit!(CreatedKit, KitTestResult, NextKey, About);
     visit!(Settings, ProxySetting, ConnectionResult);
     visit!(ErasurePreview, ErasureLine, NotesPage, DailyBackup, Updates);
+    visit!(WrittenBackup, RestoredBackup);
     visit!(OrderDraft, OrderSheet, PastedLines, PriceLists);
     collector.visit::<PartyView>();
     collector.visit::<Template>();

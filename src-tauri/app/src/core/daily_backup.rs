@@ -1,12 +1,15 @@
-//! Writes a backup each day into a folder that the user has chosen, and deletes old ones there.
+//! Writes a backup each day, and on closing, into a folder that the user has chosen.
 
 use super::background::BackgroundTask;
-use super::backup::list_folder;
-use super::logging::{run_logged, warn_on_error};
+use super::backup::passphrase_file;
+use super::backup_rotation::Rotation;
+use super::logging::warn_on_error;
+use super::losses;
 use super::workspace::Workspace;
 use crate::api::DailyBackup;
 use crate::error::{ErrorCode, Result, UserError};
 use ledger::Time;
+use node::LocalStore;
 use parking_lot::Mutex;
 use serde_json::json;
 use std::path::Path;
@@ -16,28 +19,44 @@ use std::time::Duration;
 
 const NAMESPACE: &str = "settings";
 const KEY: &str = "daily-backup";
-const EXTENSION: &str = ".sealroad-backup";
-/// Daily backups that are kept.
-const KEPT: usize = 14;
+/// Key of the [`revision`] that the newest backup holds.
+const REVISION_KEY: &str = "daily-backup-revision";
 /// How often the thread looks whether today's backup exists. A terminal command ends before the first look.
 const CHECK_INTERVAL: Duration = Duration::from_secs(120);
+/// The pause after finding the drive full, since each attempt reads all data.
+const FULL_DRIVE_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// Held while a backup is written or its folder changes.
 #[derive(Default)]
 struct BackupLock(Mutex<()>);
 
-/// The chosen folder and the outcome of the last attempt.
-pub(crate) fn status(workspace: &Workspace) -> Result<DailyBackup> {
-    let stored = workspace.local_store.get(NAMESPACE, KEY)?;
-    Ok(stored
-        .and_then(|value| serde_json::from_value(value).ok())
-        .unwrap_or_default())
+/// The stored state. If it cannot be read, that is its failure, and the folder can be chosen again.
+pub(crate) fn load(store: &LocalStore) -> DailyBackup {
+    let damaged = |_| ErrorCode::NodeDamaged.with("file", "desk.db").with("reason", KEY);
+    let stored = match store.get(NAMESPACE, KEY) {
+        Ok(Some(value)) => serde_json::from_value(value).map_err(damaged),
+        Ok(None) => Ok(DailyBackup::default()),
+        Err(error) => Err(error.into()),
+    };
+    stored.unwrap_or_else(|error| DailyBackup {
+        failed: Some(error),
+        ..DailyBackup::default()
+    })
 }
 
-fn save(workspace: &Workspace, status: DailyBackup) -> Result<DailyBackup> {
-    workspace.local_store.put(NAMESPACE, KEY, &json!(status))?;
+/// The chosen folder and the outcome of the last attempt.
+pub(crate) fn status(workspace: &Workspace) -> Result<DailyBackup> {
+    Ok(DailyBackup {
+        losses: losses::load(&workspace.local_store)?,
+        passphrase_file: passphrase_file(workspace),
+        ..load(&workspace.local_store)
+    })
+}
+
+fn save(workspace: &Workspace, state: &DailyBackup) -> Result<DailyBackup> {
+    workspace.local_store.put(NAMESPACE, KEY, &json!(state))?;
     workspace.listeners.emit_session_changed();
-    Ok(status)
+    status(workspace)
 }
 
 /// Chooses the folder, or none to stop. It counts only once today's backup is in it.
@@ -45,7 +64,7 @@ pub(crate) fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<Dail
     let lock = workspace.extension::<BackupLock>();
     let _guard = lock.0.lock();
     let Some(folder) = folder.map(str::trim).filter(|folder| !folder.is_empty()) else {
-        return save(workspace, DailyBackup::default());
+        return save(workspace, &DailyBackup::default());
     };
     let path = Path::new(folder);
     if !path.is_absolute() {
@@ -53,64 +72,82 @@ pub(crate) fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<Dail
     }
     std::fs::create_dir_all(path).map_err(|error| UserError::file(path, &error))?;
     let now = workspace.clock.now();
-    write_for_day(workspace, path, now)?;
+    write_if_due(workspace, path, now, true)?;
     let chosen = DailyBackup {
         folder: Some(folder.to_owned()),
         written: Some(now.to_string()),
-        failed: None,
+        ..DailyBackup::default()
     };
-    save(workspace, chosen)
+    save(workspace, &chosen)
 }
 
 /// Writes the backup of the day of `now` unless it exists, and records the outcome.
 pub(crate) fn run_if_due(workspace: &Workspace, now: Time) -> Result<()> {
+    run(workspace, now, false)
+}
+
+/// Like [`run_if_due`], and also if anything has changed since the newest backup.
+pub(crate) fn run_on_closing(workspace: &Workspace, now: Time) -> Result<()> {
+    run(workspace, now, true)
+}
+
+fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     let lock = workspace.extension::<BackupLock>();
     let _guard = lock.0.lock();
-    let mut status = status(workspace)?;
+    let mut status = load(&workspace.local_store);
     let Some(folder) = status.folder.clone() else {
         return Ok(());
     };
-    match write_for_day(workspace, Path::new(&folder), now) {
+    // A backup that failed on closing is made up for.
+    let must_be_current = must_be_current || status.failed.is_some();
+    match write_if_due(workspace, Path::new(&folder), now, must_be_current) {
         Ok(false) if status.failed.is_none() => return Ok(()),
         Ok(false) => status.failed = None,
         Ok(true) => (status.written, status.failed) = (Some(now.to_string()), None),
         Err(error) => status.failed = Some(error),
     }
-    save(workspace, status).map(drop)
+    save(workspace, &status).map(drop)
 }
 
-/// Returns whether it wrote one. A missing folder is not created: it may be on a drive that is not connected.
-fn write_for_day(workspace: &Workspace, folder: &Path, now: Time) -> Result<bool> {
-    // Several firms and computers may share the folder.
-    let place = format!(
-        "{} {} {}",
-        workspace.node.network(),
-        workspace.party(),
-        workspace.path.display()
-    );
-    let prefix = format!("sealroad-{:.8}-", ledger::Hash::of(place.as_bytes()).to_string());
-    let name = format!("{prefix}{:.10}{EXTENSION}", now.to_string());
-    let names = list_folder(folder)?.into_iter().map(|(name, _)| name);
-    let is_ours =
-        |other: &String| other.starts_with(&prefix) && other.ends_with(EXTENSION) && other.len() == name.len();
-    let mut earlier: Vec<String> = names.filter(is_ours).collect();
-    if earlier.contains(&name) {
-        return Ok(false);
+/// Differs once a record, a draft or other local data has changed.
+fn revision(workspace: &Workspace) -> Result<serde_json::Value> {
+    let last_pending = workspace.node.outbox()?.last().map(ledger::Record::id);
+    Ok(json!([
+        workspace.height(),
+        last_pending,
+        workspace.local_store.revision(NAMESPACE)?
+    ]))
+}
+
+/// Returns whether it wrote one.
+fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current: bool) -> Result<bool> {
+    let (rotation, store) = (Rotation::new(workspace, folder), &workspace.local_store);
+    let mut to = rotation.first_of_day(now);
+    if to.exists() {
+        if !must_be_current || store.get(NAMESPACE, REVISION_KEY)? == Some(revision(workspace)?) {
+            return Ok(false);
+        }
+        to = rotation.on_closing(now);
     }
-    run_logged("daily backup", || Ok(workspace.node.backup(&folder.join(&name))?))?;
-    earlier.sort();
-    for old in earlier.iter().rev().skip(KEPT - 1).map(|old| folder.join(old)) {
-        node::fs::remove_folder(&old).map_err(|error| UserError::file(&old, &error))?;
-    }
+    let saved = revision(workspace)?;
+    let lacking = rotation.write(&to)?;
+    losses::announce(workspace, &lacking);
+    store.put(NAMESPACE, REVISION_KEY, &saved)?;
+    rotation.prune(&to, &lacking)?;
     Ok(true)
 }
 
 /// Starts the thread.
 pub(crate) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
     BackgroundTask::spawn("backup", move |shutdown| {
-        while shutdown.recv_timeout(CHECK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+        let mut pause = CHECK_INTERVAL;
+        while shutdown.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
             warn_on_error("record the daily backup", run_if_due(&workspace, workspace.clock.now()));
+            pause = match load(&workspace.local_store).failed {
+                Some(error) if error.code == ErrorCode::BackupDriveFull => FULL_DRIVE_INTERVAL,
+                _ => CHECK_INTERVAL,
+            };
         }
     })
 }
@@ -118,7 +155,34 @@ pub(crate) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::core::backup::list_folder;
+    use crate::core::backup_rotation::KEPT;
     use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table, product_payload, sign};
+
+    #[test]
+    fn closing_backs_up_only_after_a_change_and_keeps_one_such_backup() {
+        let (data, target, restored) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
+        let app = app_with_firm(&data);
+        let workspace = app.workspace().unwrap();
+        call_ok(&app, json!({ "call": "set-daily-backup", "folder": target.0 }));
+        let close_at = |hour: u8| {
+            run_on_closing(&workspace, format!("2099-01-02T{hour}:00:00.000Z").parse().unwrap()).unwrap();
+            let names = list_folder(&target.0).unwrap().into_iter().map(|(name, _)| name);
+            (names.len(), names.max().unwrap())
+        };
+        assert_eq!(close_at(10), close_at(11));
+        sign(&app, product_payload("P1"));
+        assert_eq!(close_at(12).0, 3);
+        call_ok(
+            &app,
+            json!({ "call": "save-draft", "id": null, "form": {}, "kind": "supply-chain.lot-made" }),
+        );
+        let (count, newest) = close_at(13);
+        assert!(count == 3 && newest.contains("T13"), "{newest}");
+        let other = restored.open();
+        call_ok(&other, json!({ "call": "restore", "folder": target.0.join(newest) }));
+        assert_eq!(other.workspace().unwrap().height(), workspace.height());
+    }
 
     #[test]
     fn keeps_one_backup_a_day_for_two_weeks_and_reports_a_missing_folder() {

@@ -2,7 +2,8 @@
 
 pub mod assets;
 pub(crate) mod background;
-pub(crate) mod backup;
+pub mod backup;
+mod backup_rotation;
 pub(crate) mod contacts;
 pub mod convert;
 pub(crate) mod daily_backup;
@@ -14,6 +15,7 @@ pub(crate) mod keys;
 pub(crate) mod listeners;
 pub mod log_file;
 pub(crate) mod logging;
+pub mod losses;
 pub(crate) mod memo;
 pub mod platform;
 pub(crate) mod proxy;

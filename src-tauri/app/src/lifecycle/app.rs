@@ -4,9 +4,10 @@ use super::updates::{self, UpdateState};
 use super::{passport_link, promotion, startup};
 use crate::business::alliance::connect::NodeOptions;
 use crate::core::background::BackgroundTask;
+use crate::core::daily_backup;
 use crate::core::listeners::{Listener, Listeners};
-use crate::core::logging::run_logged;
-use crate::core::platform::default_folder;
+use crate::core::logging::{run_logged, warn_on_error};
+use crate::core::platform::{default_folder, with_large_stack};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::trusted_networks::TrustStore;
@@ -125,6 +126,14 @@ impl App {
     /// `{"event":"import","import":…}`, `{"event":"session"}` (identity, drafts, settings).
     pub fn subscribe(&self, listener: Listener) {
         self.listeners.add(listener);
+    }
+
+    /// Brings the daily backups up to date before a window or server ends. Home shows a failure at the next start.
+    pub fn back_up_on_closing(&self) {
+        if let Ok(workspace) = self.workspace() {
+            let recorded = with_large_stack(|| daily_backup::run_on_closing(&workspace, workspace.clock.now()));
+            warn_on_error("record the backup on closing", recorded.flatten());
+        }
     }
 
     /// The opened data folder.

@@ -1,27 +1,37 @@
 //! Repairs the open ledger from the UI, as `sealroad repair` does from the CLI, and restarts it after a fork.
 
 use super::app::{App, Stage};
+use super::lost_data::LostDataPlan;
 use super::storage::fault_reply;
 use crate::api::RepairResult;
 use crate::business::alliance::local_state;
 use crate::core::convert::saturating_u32;
 use crate::core::keys::NODE_KEY;
 use crate::core::logging::run_logged;
+use crate::core::losses;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::import;
 use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
 use serde_json::json;
+use std::path::Path;
 
 /// Name of the progress event.
 const PROGRESS_EVENT: &str = "repair";
 
 /// Closes the ledger, repairs it and reopens it. Other calls block meanwhile.
-pub(crate) fn repair(app: &App) -> Result<RepairResult> {
+pub(crate) fn repair(app: &App, backup: Option<&str>, give_up: bool) -> Result<RepairResult> {
+    let backup = backup.map(|path| Path::new(path.trim()));
+    if let Some(relative) = backup.filter(|path| !path.is_absolute()) {
+        return Err(ErrorCode::KeysPathRelative
+            .at("backup")
+            .with("value", relative.display()));
+    }
+    let plan = LostDataPlan::new(backup, give_up)?;
     // Validators give blocks only to a validator's node key, which is at hand if the ledger is unlocked.
     let workspace = app.workspace().ok().filter(|workspace| workspace.is_alliance());
     let keys = workspace.and_then(|workspace| workspace.keys().take());
     let node_key = keys.and_then(|keys| keys.with_all_keys().take(NODE_KEY));
-    while_closed(app, "repair", || run_repair(app, node_key))
+    while_closed(app, "repair", || run_repair(app, node_key, plan))
 }
 
 /// Restarts from the newly stored invitation after the network has forked.
@@ -53,23 +63,24 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
     result
 }
 
-fn run_repair(app: &App, node_key: Option<ledger::SecretKey>) -> Result<RepairResult> {
+fn run_repair(app: &App, node_key: Option<ledger::SecretKey>, plan: LostDataPlan) -> Result<RepairResult> {
     let is_alliance = Invitation::load(app.folder.path())?.is_some();
     let light = is_alliance && !local_state::is_full_node(&app.folder, &app.local_store)?;
-    let report = node::repair_with_key(&app.folder, light, node_key, &mut |height, of| {
+    let mut report = node::repair_with_key(&app.folder, light, node_key, &mut |height, of| {
         let (height, of) = (saturating_u32(height), saturating_u32(of));
         app.listeners
             .emit(&json!({ "event": PROGRESS_EVENT, "height": height, "of": of }));
     })?;
+    let recovered = plan.run(&app.folder, &app.local_store, &mut report.after)?;
     tracing::info!(
         found = report.before.len(),
         clean = report.after.clean,
         "ledger checked after repair"
     );
-    Ok(to_reply(&report))
+    Ok(to_reply(&report, recovered))
 }
 
-fn to_reply(report: &RepairReport) -> RepairResult {
+fn to_reply(report: &RepairReport, recovered: usize) -> RepairResult {
     RepairResult {
         clean: report.after.clean,
         height: saturating_u32(report.after.height),
@@ -83,6 +94,8 @@ fn to_reply(report: &RepairReport) -> RepairResult {
             let height = why.height().map(|height| height.to_string()).unwrap_or_default();
             UserError::relayed(why.code()).with("height", height)
         }),
+        recovered: saturating_u32(recovered as u64),
+        losses: losses::summary(&report.after.losses),
         aside: report.quarantine.as_ref().map(|folder| folder.display().to_string()),
     }
 }

@@ -2,15 +2,16 @@
 
 use super::app::{App, Stage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
-use crate::api::{PinnedNetwork, Session};
+use crate::api::{PinnedNetwork, RestoredBackup, Session};
 use crate::business::alliance::application::{self, MAX_LABEL_CHARS, Offer};
 use crate::business::alliance::setup::{self, JoinAs};
 use crate::business::alliance::{stamps, validators};
 use crate::business::parties::{identifiers, mandates};
+use crate::core::backup::require_whole;
 use crate::core::convert::{any_language, decode_base64, saturating_u32};
 use crate::core::keys::ROOT_KEY_NAME;
 use crate::core::workspace::{Identity, LedgerFolder, Workspace};
-use crate::core::{drafts, settings};
+use crate::core::{drafts, losses, settings};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::{import, sample, sign};
 use crate::query::views;
@@ -85,18 +86,22 @@ pub(crate) fn join_firm(
 }
 
 /// Restores a backup and opens its ledger, read-only until its keys are unlocked or replaced.
-pub(crate) fn restore(app: &App, folder: &str) -> Result<Session> {
+pub(crate) fn restore(app: &App, folder: &str, only_whole: bool) -> Result<RestoredBackup> {
     let backup = Path::new(folder.trim());
     if !backup.is_absolute() {
         return Err(ErrorCode::KeysPathRelative.at("folder").with("value", folder));
     }
-    {
-        let mut stage = lock_first_run(app)?;
-        node::restore(backup, app.folder.path(), Some(&app.local_store))
-            .map_err(|error| UserError::from(error).at("folder"))?;
-        *stage = app.stage_on_disk()?;
+    let mut stage = lock_first_run(app)?;
+    if only_whole {
+        require_whole(backup).map_err(|error| error.at("folder"))?;
     }
-    notify_session_changed(app)
+    let lacking = node::restore(backup, app.folder.path(), Some(&app.local_store))
+        .map_err(|error| UserError::from(error).at("folder"))?;
+    let losses = losses::save(&app.local_store, &lacking);
+    *stage = app.stage_on_disk()?;
+    drop(stage);
+    let session = notify_session_changed(app)?;
+    Ok(RestoredBackup { session, losses })
 }
 
 /// Creates our own ledger and registers the firm on it, or applies to the network of an invitation.

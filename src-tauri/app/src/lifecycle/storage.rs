@@ -3,7 +3,7 @@
 use super::app::{App, Stage};
 use super::startup;
 use crate::api::{About, Fault, Fsck};
-use crate::core::backup::{BACKUP_FOLDER, list_folder};
+use crate::core::backup::{BACKUP_FOLDER, EXTENSION, list_folder};
 use crate::core::convert::saturating_u32;
 use crate::error::Result;
 use crate::features::sample;
@@ -21,7 +21,12 @@ pub(crate) fn fsck(app: &App) -> Result<Fsck> {
         Some(folder) => (folder, Some(sample::PASSPHRASE)),
         None => (app.folder.path(), None),
     };
-    Ok(fsck_report(workspace.node.fsck()?, node::fsck_keys(folder, passphrase)))
+    let (mut report, key_faults) = (workspace.node.fsck()?, node::fsck_keys(folder, passphrase));
+    report
+        .losses
+        .extend(key_faults.iter().map(|fault| node::Loss::File(fault.file.to_owned())));
+    crate::core::losses::announce(&workspace, &report.losses);
+    Ok(fsck_report(report, key_faults))
 }
 
 /// Checks the integrity of a ledger that is not open.
@@ -57,9 +62,7 @@ pub(crate) fn support_info(app: &App) -> Result<About> {
     let mut folder = app.folder.path().to_path_buf();
     let mut daily_backup = None;
     if let Stage::Ready(workspace) = &*app.stage.read() {
-        daily_backup = crate::core::daily_backup::status(workspace)
-            .ok()
-            .and_then(|status| status.written);
+        daily_backup = crate::core::daily_backup::load(&workspace.local_store).written;
         folder = workspace.sample_path().map_or(folder, Path::to_path_buf);
     }
     let mut sizes = BTreeMap::new();
@@ -72,6 +75,7 @@ pub(crate) fn support_info(app: &App) -> Result<About> {
     let last_backup = if backups.exists() {
         list_folder(&backups)?
             .into_iter()
+            .filter(|(name, _)| name.ends_with(EXTENSION))
             .filter_map(|(_, data)| modified_time(&data))
             .max()
     } else {

@@ -8,4 +8,5 @@ mod reading;
 
 mod screens;
 mod statements;
+mod stored_data;
 mod views;

@@ -1,0 +1,90 @@
+//! The part of a repair that brings private values and documents back from backups, or gives them up.
+
+use crate::core::backup::{BACKUP_FOLDER, EXTENSION, list_folder};
+use crate::core::{daily_backup, losses};
+use crate::error::{ErrorCode, Result};
+use crate::records::profiles;
+use node::{BackupSources, DataFolder, FsckReport, LocalStore, Loss};
+use std::path::{Path, PathBuf};
+
+/// Where a repair looks for lost data, and what becomes of the rest.
+pub struct LostDataPlan {
+    backups: Vec<PathBuf>,
+    gives_up: bool,
+}
+
+impl LostDataPlan {
+    /// `from` is a backup, or a folder of backups, besides those that the data folder knows of.
+    ///
+    /// # Errors
+    /// If there is no backup.
+    pub fn new(from: Option<&Path>, gives_up: bool) -> Result<Self> {
+        let backups = from.map_or(Ok(Vec::new()), backups_at)?;
+        match from {
+            Some(from) if backups.is_empty() => {
+                Err(ErrorCode::BackupNotFound.at("backup").with("path", from.display()))
+            }
+            _ => Ok(Self { backups, gives_up }),
+        }
+    }
+
+    /// Deals with the losses in the report of a closed ledger, and updates it. Returns how many came back.
+    ///
+    /// # Errors
+    /// If the data folder cannot be read or written.
+    pub fn run(self, folder: &DataFolder, store: &LocalStore, report: &mut FsckReport) -> Result<usize> {
+        let mut count = 0;
+        if report.losses.iter().any(|loss| !matches!(loss, Loss::File(_))) {
+            let sources = BackupSources::open(&self.with_known_backups(folder, store)?);
+            // That a document is lost shows only once its attachment is back.
+            for _ in 0..2 {
+                let recovered = sources.recover(folder, store, &report.losses)?;
+                if recovered.records.is_empty() && recovered.documents == 0 {
+                    break;
+                }
+                count += recovered.records.len() + recovered.documents;
+                profiles::mark_names_outdated(store, &recovered.records)?;
+                *report = node::fsck(folder.path())?;
+            }
+            if self.gives_up {
+                node::give_up(folder, store, &report.losses)?;
+                *report = node::fsck(folder.path())?;
+            }
+        }
+        losses::save(store, &report.losses);
+        Ok(count)
+    }
+
+    fn with_known_backups(&self, folder: &DataFolder, store: &LocalStore) -> Result<Vec<PathBuf>> {
+        let mut backups = self.backups.clone();
+        let own = Some(folder.path().join(BACKUP_FOLDER)).filter(|own| own.exists());
+        for place in own
+            .into_iter()
+            .chain(daily_backup::load(store).folder.map(PathBuf::from))
+        {
+            match backups_at(&place) {
+                Ok(found) => backups.extend(found),
+                // Nothing is given up because a drive is not connected.
+                Err(error) if self.gives_up => return Err(error),
+                Err(error) => tracing::warn!(code = error.code, "a folder of backups cannot be read"),
+            }
+        }
+        Ok(backups)
+    }
+}
+
+/// The backups in a folder, and the folder itself if it is one.
+fn backups_at(folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut backups = Vec::new();
+    for (name, _) in list_folder(folder)? {
+        if name.ends_with(EXTENSION) {
+            backups.push(folder.join(name));
+        } else if name == "desk.db" || name == "documents" {
+            backups.push(folder.to_path_buf());
+        }
+    }
+    backups.sort();
+    backups.dedup();
+    backups.reverse();
+    Ok(backups)
+}
