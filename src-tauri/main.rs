@@ -139,7 +139,19 @@ fn open_window(data: Option<PathBuf>) -> tauri::Result<()> {
             window.manage(state);
             Ok(())
         })
-        .run(context)
+        .build(context)?
+        .run(|handle, event| {
+            if matches!(event, tauri::RunEvent::Exit) {
+                back_up_on_closing(handle);
+            }
+        });
+    Ok(())
+}
+
+fn back_up_on_closing(handle: &AppHandle) {
+    if let Some(AppState(Ok(app))) = handle.try_state::<AppState>().as_deref() {
+        app.back_up_on_closing();
+    }
 }
 
 fn create_windows(handle: &AppHandle) -> tauri::Result<()> {
@@ -182,6 +194,8 @@ fn open_app(data: Option<&Path>, handle: &AppHandle) -> AppState {
 /// Hands an installer to the system. Windows cannot replace a running program, so there this one ends.
 fn open_installer(handle: &AppHandle, installer: &Path) -> std::io::Result<()> {
     let installer = std::path::absolute(installer)?;
+    // Now, so that the installer need not wait for it.
+    back_up_on_closing(handle);
     tauri_plugin_opener::open_path(installer, None::<&str>).map_err(std::io::Error::other)?;
     if cfg!(windows) {
         handle.exit(0);

@@ -88,6 +88,7 @@ pub(super) fn serve_app(app: Arc<App>, port: u16, metrics_port: Option<u16>, rea
     let ended = runtime.block_on(run(Arc::clone(&app), port, metrics_port, ready));
     // Let running calls finish before closing the ledger, which joins its own threads.
     drop(runtime);
+    app.back_up_on_closing();
     drop(app);
     ended
 }

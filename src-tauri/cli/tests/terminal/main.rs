@@ -525,6 +525,33 @@ fn serve_exits_cleanly_on_sigterm() {
 }
 
 #[test]
+#[cfg_attr(not(unix), ignore = "needs Unix: signals")]
+fn serve_backs_up_the_days_work_when_it_ends() {
+    let folder = TempFolder::new();
+    let [data, drive, sheet] = ["data", "drive", "products.csv"].map(|name| folder.path_of(name));
+    let import = |number: &str| {
+        std::fs::write(&sheet, format!("SKU,Name,Unit\n{number},Cover,pcs\n")).unwrap();
+        assert!(
+            sealroad(&["import", &sheet, "--as", "products", "--data", &data])
+                .status
+                .success()
+        );
+    };
+    import("001");
+    let mut server = Server::start(&data);
+    let choose = serde_json::json!({ "call": "set-daily-backup", "folder": drive });
+    server.post(&server.address, &server.token, &choose.to_string());
+    import("002");
+    Command::new("kill")
+        .arg(server.child.id().to_string())
+        .status()
+        .unwrap();
+    assert_eq!(server.child.wait().unwrap().code(), Some(0));
+    let backups = std::fs::read_dir(&drive).unwrap().map(|entry| entry.unwrap().path());
+    assert_eq!(node::fsck(&backups.max().unwrap()).unwrap().height, 3);
+}
+
+#[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /dev/full")]
 fn broken_pipe_succeeds_but_failed_output_is_an_error() {
     let folder = TempFolder::new();
