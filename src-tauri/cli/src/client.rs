@@ -13,7 +13,7 @@ use std::time::Duration;
 
 /// A ledger created from the CLI stores its passphrase in this file, readable only by its owner, like a server's host
 /// key: access to the folder gives access to the keys. The desktop UI never does this.
-const PASSPHRASE_FILE: &str = "terminal-passphrase";
+const PASSPHRASE_FILE: &str = app::core::backup::PASSPHRASE_FILE;
 /// Minimum passphrase length, as `set-up` enforces it.
 const MIN_PASSPHRASE_CHARS: usize = 8;
 /// Timeout for the liveness probe of a running instance.

@@ -134,9 +134,15 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Repair what `fsck` finds, from intact local data and other validators: exit 0 clean, 1 faults remain, 2 cannot
-    /// be attempted.
+    /// Repair what `fsck` finds, from intact local data, backups and other validators: exit 0 clean, 1 faults remain,
+    /// 2 cannot be attempted.
     Repair {
+        /// Also look for lost values and documents in this backup, or folder of backups.
+        #[arg(long, value_name = "DIR")]
+        from: Option<PathBuf>,
+        /// Treat the values and documents that no backup holds as erased. This cannot be undone.
+        #[arg(long)]
+        give_up: bool,
         /// Print JSON.
         #[arg(long)]
         json: bool,
@@ -267,6 +273,9 @@ enum Command {
     Restore {
         /// The backup's folder.
         folder: PathBuf,
+        /// Refuse a backup that lacks anything.
+        #[arg(long)]
+        only_whole: bool,
         /// Confirm that this ledger signed nothing after the backup was made; otherwise it is read-only.
         #[arg(long)]
         nothing_later: bool,
@@ -409,7 +418,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             json,
         } => verify::run(context, &file, anchor.as_deref(), not_before, json),
         Command::Fsck { json } => maintenance::fsck(context, json),
-        Command::Repair { json } => repair::run(context, json),
+        Command::Repair { from, give_up, json } => repair::run(context, from.as_deref(), give_up, json),
         Command::Import(import) => import_export::import(context, &import),
         Command::Template(template) => import_export::write_template(context, &template),
         Command::Export(export) => import_export::export(context, &export),
@@ -444,7 +453,11 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         } => validator::run(context, NodeOptions { port, views }, nothing_later, metrics_port),
         Command::Status { json } => governance::show_status(context, json),
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
-        Command::Restore { folder, nothing_later } => maintenance::restore(context, &folder, nothing_later),
+        Command::Restore {
+            folder,
+            only_whole,
+            nothing_later,
+        } => maintenance::restore(context, &folder, only_whole, nothing_later),
         Command::Update { command } => update::run(context, &command),
         Command::Rollback { to, discard, json } => update::roll_back(context, to.as_deref(), discard, json),
         Command::Story { out, json } => story::run(context, out.as_deref(), json),

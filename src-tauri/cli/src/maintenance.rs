@@ -4,16 +4,16 @@ use super::client::{self, Client};
 use super::governance::{list_field, text_field};
 use super::{CliContext, print_json, read_file};
 use crate::output::outln;
+use app::core::backup::{PASSPHRASE_FILE, require_whole};
+use app::core::losses;
 use app::features::sample;
 use app::lifecycle::storage;
 use app::{ErrorCode, Result, UserError};
 use node::{DataFolder, Invitation};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-/// The passphrase file of a ledger created from the CLI (see `client`).
-const PASSPHRASE_FILE: &str = "terminal-passphrase";
 /// The advice message for each damaged or missing file.
 const FSCK_ADVICE: [(&str, &str); 6] = [
     ("ledger.db", "terminal.fsck-do.ledger.db"),
@@ -184,31 +184,69 @@ pub(super) fn backup(context: &CliContext, out: Option<&Path>) -> Result<u8> {
         }
         None => path.to_owned(),
     };
-    context.print("terminal.backup-written", &[("path", &path)]);
+    if list_field(&written["losses"], "first").next().is_some() {
+        context.print("terminal.backup-incomplete", &[("path", &path)]);
+        print_losses(context, &written["losses"]);
+    } else {
+        context.print("terminal.backup-written", &[("path", &path)]);
+    }
+    if let Some(file) = written["passphrase_file"].as_str() {
+        context.eprint("backups.passphrase-file", &[("path", file)]);
+    }
     Ok(0)
 }
 
-/// Moves a folder; to another disk or into an existing folder by copying.
+fn print_losses(context: &CliContext, losses: &Value) {
+    context.eprint("losses.title", &[("total", &text_field(losses, "count"))]);
+    for item in list_field(losses, "first") {
+        let code = format!("losses.kinds.{}", text_field(item, "kind"));
+        context.eprint(&code, &[("name", &text_field(item, "name"))]);
+    }
+    context.eprint("terminal.losses-do", &[]);
+}
+
+/// Moves a backup; to another disk or into an existing folder by copying.
 fn move_folder(from: &Path, to: &Path) -> Result<()> {
     // Windows would replace a file with the folder.
     if !to.exists() && node::fs::rename(from, to).is_ok() {
         return Ok(());
     }
-    node::fs::copy_folder(from, to, &[]).map_err(|error| UserError::file(to, &error))?;
+    let is_new = !to.exists();
+    let copied = node::fs::copy_folder(from, to, &[]).map_err(|error| UserError::file(to, &error));
+    let verified = copied.and_then(|()| match node::altered_files(to) == node::altered_files(from) {
+        true => Ok(()),
+        false => Err(ErrorCode::BackupCopyDiffers.with("path", to.display())),
+    });
+    match verified {
+        Ok(()) if is_new => node::fs::restrict_to_owner(to),
+        Err(_) if is_new => drop(node::fs::remove_folder(to)),
+        _ => {}
+    }
+    verified?;
     node::fs::remove_folder(from).map_err(|error| UserError::file(from, &error))
 }
 
 /// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
 /// later was signed.
-pub(super) fn restore(context: &CliContext, file: &Path, nothing_later: bool) -> Result<u8> {
+pub(super) fn restore(context: &CliContext, file: &Path, only_whole: bool, nothing_later: bool) -> Result<u8> {
+    if only_whole {
+        require_whole(file)?;
+    }
     let folder = context.folder()?;
     let held = DataFolder::open_for_restore(&folder)?;
-    node::restore(file, held.path(), None)?;
+    let lacking = node::restore(file, held.path(), None)?;
     drop(held);
+    if !lacking.is_empty() {
+        print_losses(context, &json!(losses::summary(&lacking)));
+    }
     if nothing_later {
         let client = Client::open_unlocked(context)?;
         client.request("confirm-votes-lost")?;
     }
-    context.print("terminal.restored", &[("folder", &folder.display().to_string())]);
+    let code = match lacking.is_empty() {
+        true => "terminal.restored",
+        false => "terminal.restored-incomplete",
+    };
+    context.print(code, &[("folder", &folder.display().to_string())]);
     Ok(0)
 }

@@ -4,17 +4,20 @@ use super::{CliContext, print_json};
 use crate::output::outln;
 use app::business::alliance::connect::read_node_key;
 use app::business::alliance::local_state::is_full_node;
+use app::lifecycle::lost_data::LostDataPlan;
 use app::lifecycle::storage;
 use app::{ErrorCode, Result};
 use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 /// Interval between progress messages.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Repairs the ledger in the data folder, or the sample's inside it. It must not be in use.
-pub(super) fn run(context: &CliContext, json: bool) -> Result<u8> {
+pub(super) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json: bool) -> Result<u8> {
+    let plan = LostDataPlan::new(from, give_up)?;
     let data = context.folder()?;
     let invitation = Invitation::load(&data)?;
     let place = match invitation {
@@ -28,18 +31,23 @@ pub(super) fn run(context: &CliContext, json: bool) -> Result<u8> {
     let whole = node::LocalStore::open(&folder).map(|context| is_full_node(&folder, &context));
     let light = invitation.is_some() && matches!(whole, Ok(Ok(false)));
     let node_key = read_node_key(&folder, super::client::known_passphrase(context, &place)?);
-    let report = node::repair_with_key(&folder, light, node_key, &mut |height, of| {
+    let mut report = node::repair_with_key(&folder, light, node_key, &mut |height, of| {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {
             last = Instant::now();
             let values = [("height", &*height.to_string()), ("of", &*of.to_string())];
             context.eprint("terminal.repair-block", &values);
         }
     })?;
+    // A local store that cannot be opened is among the faults.
+    let recovered = match node::LocalStore::open(&folder) {
+        Ok(store) => plan.run(&folder, &store, &mut report.after)?,
+        Err(_) => 0,
+    };
     let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);
     if json {
-        print_json(&report_json(&report, &descriptors))?;
+        print_json(&report_json(&report, &descriptors, recovered))?;
     } else {
-        print_report(context, &report, &descriptors);
+        print_report(context, &report, &descriptors, recovered);
     }
     Ok(u8::from(!report.after.clean))
 }
@@ -60,7 +68,7 @@ fn fault_json(fault: &FsckFault) -> Value {
     })
 }
 
-fn report_json(report: &RepairReport, descriptors: &[ValidatorDescriptor]) -> Value {
+fn report_json(report: &RepairReport, descriptors: &[ValidatorDescriptor], recovered: usize) -> Value {
     let faults = |faults: &[FsckFault]| faults.iter().map(fault_json).collect::<Vec<_>>();
     let repaired = report.repaired_blocks.iter().map(|repaired| {
         let records: Vec<String> = repaired.records.iter().map(ToString::to_string).collect();
@@ -84,11 +92,12 @@ fn report_json(report: &RepairReport, descriptors: &[ValidatorDescriptor]) -> Va
         "lost": report.lost_records,
         "votes_anew": report.votes_reset,
         "unmended": report.failure.map(|why| json!({ "code": why.code(), "height": why.height() })),
+        "recovered": recovered,
         "aside": report.quarantine,
     })
 }
 
-fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[ValidatorDescriptor]) {
+fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[ValidatorDescriptor], recovered: usize) {
     if !report.before.is_empty() {
         context.print("terminal.repair-found", &[]);
     }
@@ -127,7 +136,13 @@ fn print_report(context: &CliContext, report: &RepairReport, descriptors: &[Vali
         let height = why.height().map(|height| height.to_string()).unwrap_or_default();
         context.print(why.code(), &[("height", &height)]);
     }
+    if recovered > 0 {
+        context.print("losses.recovered", &[("total", &recovered.to_string())]);
+    }
     print_outcome(context, report);
+    if !report.after.losses.is_empty() {
+        context.print("terminal.repair-still-lost", &[]);
+    }
 }
 
 fn print_outcome(context: &CliContext, report: &RepairReport) {

@@ -181,6 +181,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "home",
           "drafts",
           "updates",
+          "daily-backup",
           "receipts",
           "applications",
           "keys",

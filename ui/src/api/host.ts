@@ -9,7 +9,7 @@ export interface Replies {
   "set-up": G.Session;
   "found-network": G.Session;
   "join-firm": G.Session;
-  restore: G.Session;
+  restore: G.RestoredBackup;
   "load-sample": G.Session;
   "leave-sample": G.Session;
   "step-into": G.Session;
@@ -143,7 +143,7 @@ export interface Replies {
   "kit-forget": G.KeysPage;
   "next-root": G.NextKey;
   recover: G.Review;
-  backup: G.GeneratedFile;
+  backup: G.WrittenBackup;
   feeds: G.FeedsPage;
   sightings: G.SightingsPage;
   opinions: G.OpinionsPage | null;

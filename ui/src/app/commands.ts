@@ -95,7 +95,10 @@ function useFileCommands() {
     keepOpen: true,
   });
   const message = backup.data
-    ? t("settings.backed-up", { name: backup.data.path ?? backup.data.name, size: f.bytes(backup.data.size) })
+    ? t(backup.data.losses.count > 0 ? "backups.incomplete" : "settings.backed-up", {
+        name: backup.data.path ?? backup.data.name,
+        size: f.bytes(backup.data.size),
+      })
     : file.saved && t("common.saved-as", { name: file.saved });
   const forget = () => {
     file.reset();

@@ -1,14 +1,15 @@
 // Repairs a damaged ledger from wherever the damage is reported: a button, progress and a summary of the result.
 
-import { Button } from "@mantine/core";
+import { Button, Checkbox, TextInput } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { asUserError, errorMessage } from "../api/errors";
 import type { RepairResult } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
 import { listen } from "../api/host";
-import { Paragraph } from "../components/Blocks";
+import { Paragraph, SubmitForm } from "../components/Blocks";
 import { useLocale } from "./format";
+import { LossesBanner } from "./Losses";
 
 /**
  * Query key that holds the result until it is read. A repair reopens the ledger, which unmounts the page with the
@@ -62,12 +63,43 @@ export function RepairButton() {
   );
 }
 
+/** The ways on when no known backup holds what is lost: another backup, or doing without. */
+function StillLostForm() {
+  const { t } = useLocale();
+  const client = useQueryClient();
+  const [backup, setBackup] = useState("");
+  const [givesUp, setGivesUp] = useState(false);
+  const mutation = useCallMutation<"repair">((result) => client.setQueryData(REPAIR_RESULT_KEY, result));
+  return (
+    <SubmitForm
+      onSubmit={() => mutation.mutate({ call: "repair", backup: backup.trim() || undefined, give_up: givesUp })}
+    >
+      <TextInput
+        label={t("losses.other-backup")}
+        value={backup}
+        error={mutation.error && errorMessage(t, mutation.error)}
+        onChange={(event) => setBackup(event.currentTarget.value)}
+      />
+      <Checkbox
+        my={8}
+        label={t("losses.give-up")}
+        checked={givesUp}
+        onChange={(event) => setGivesUp(event.currentTarget.checked)}
+      />
+      <Button size="xs" type="submit" loading={mutation.isPending} data-testid="repair-again">
+        {t("repair.do")}
+      </Button>
+    </SubmitForm>
+  );
+}
+
 /** Describes the repair's result as sentences. */
 function useRepairSummary(result: RepairResult): string[] {
   const { t, f } = useLocale();
   const sentences = [
     result.unmended && errorMessage(t, result.unmended),
     result.given > 0 && t("repair.given", { count: result.given }),
+    result.recovered > 0 && t("losses.recovered", { total: f.number(result.recovered) }),
     result.begun_again && t("repair.begun-again"),
     result.votes_anew && t("repair.votes"),
     result.lost > 0 && t("repair.lost", { count: result.lost }),
@@ -92,6 +124,9 @@ export function RepairSummary({ result }: { result: RepairResult }) {
       {sentences.map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
+      <LossesBanner losses={result.losses}>
+        <StillLostForm />
+      </LossesBanner>
       {!result.clean && (
         <ul>
           {result.left.map((fault) => (

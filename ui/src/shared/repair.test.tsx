@@ -3,7 +3,7 @@
 import { act, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
-import { READY_SESSION, REPAIR_RESULT } from "../test/mock-core";
+import { FIRST_RUN_SESSION, READY_SESSION, REPAIR_RESULT } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
 const DAMAGE_ERROR = {
@@ -40,4 +40,35 @@ it("repairs a damaged ledger and shows progress and result", async () => {
   await userEvent.click(screen.getByTestId("mended-on"));
   expect(await screen.findByTestId("search-field")).toBeVisible();
   expect(requestsOf(transport, "repair")).toHaveLength(1);
+});
+
+it("names a damaged attachment on Home, and gives it up only after a confirmation", async () => {
+  const losses = { count: 1, first: [{ kind: "document" as const, name: "report.pdf" }] };
+  const transport = renderApp(READY_SESSION, "#/", {
+    "daily-backup": () => ({ folder: "/usb", written: null, failed: null, losses, passphrase_file: null }),
+    repair: () => ({ ...REPAIR_RESULT, clean: false, losses }),
+  });
+  expect(await screen.findByTestId("losses")).toHaveTextContent("report.pdf");
+  await userEvent.click(screen.getByTestId("repair"));
+  await userEvent.type(await screen.findByLabelText(/Another backup/), "/old");
+  await userEvent.click(screen.getByTestId("repair-again"));
+  await userEvent.click(screen.getByLabelText(/Give up/));
+  await userEvent.click(screen.getByTestId("repair-again"));
+  expect(requestsOf(transport, "repair").slice(1)).toEqual([
+    { call: "repair", backup: "/old", give_up: false },
+    { call: "repair", backup: "/old", give_up: true },
+  ]);
+});
+
+it("says what a backup lacks before restoring it", async () => {
+  const transport = renderApp(FIRST_RUN_SESSION, "#/", {
+    restore: () => {
+      throw { code: "backup-incomplete", field: "folder", values: { total: "1", names: "desk.db" }, retry: false };
+    },
+  });
+  await userEvent.click(await screen.findByTestId("first-run-restore"));
+  await userEvent.type(await screen.findByTestId("field-folder"), "/usb{Enter}");
+  expect(await screen.findByText(/incomplete.*desk\.db/)).toBeVisible();
+  await userEvent.click(screen.getByTestId("restore-anyway"));
+  expect(requestsOf(transport, "restore")).toMatchObject([{ only_whole: true }, { only_whole: false }]);
 });

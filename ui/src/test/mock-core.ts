@@ -197,6 +197,8 @@ export const REPAIR_RESULT: RepairResult = {
   votes_anew: false,
   lost: 0,
   unmended: null,
+  recovered: 0,
+  losses: { count: 0, first: [] },
   aside: null,
 };
 
@@ -296,7 +298,7 @@ function cannedKeysReply(request: Call): unknown {
     case "updates":
       return NO_UPDATES;
     case "daily-backup":
-      return { folder: null, written: null, failed: null };
+      return { folder: null, written: null, failed: null, losses: { count: 0, first: [] }, passphrase_file: null };
     case "keys":
     case "kit-forget":
       return KEYS_PAGE;

@@ -121,6 +121,41 @@ fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
 }
 
 #[test]
+fn backup_and_restore_say_what_is_not_in_the_backup() {
+    let folder = TempFolder::new();
+    let [data, whole, half, to] = ["data", "whole", "half", "to"].map(|name| folder.path_of(name));
+    run(&[
+        "import",
+        &product_csv(&folder, "001"),
+        "--as",
+        "products",
+        "--data",
+        &data,
+    ]);
+    let hash = node::BlobStore::in_folder(Path::new(&data))
+        .put(b"a picture")
+        .unwrap()
+        .to_string();
+    let assert_warns = |arguments: &[&str], about: &str| {
+        let (code, text) = code_and_stderr(&run(arguments));
+        assert!(code == Some(0) && text.contains(about), "{about}: {text}");
+    };
+    assert_warns(&["backup", "--out", &whole, "--data", &data], "terminal-passphrase");
+    flip_byte(&Path::new(&data).join("documents").join(&hash[..2]).join(&hash), 0);
+    assert_warns(&["backup", "--out", &half, "--data", &data], &hash);
+    delete(&Path::new(&half).join("desk.db"));
+    assert_fails_with(
+        &run(&["restore", &half, "--only-whole", "--data", &to]),
+        &["desk.db", &hash],
+    );
+    assert_warns(&["restore", &half, "--data", &to], "desk.db");
+    assert_eq!(run(&["repair", "--data", &data]).status.code(), Some(1));
+    let repaired = run(&["repair", "--from", &whole, "--data", &data, "--json"]);
+    assert_eq!(stdout_json(&repaired)["recovered"], 1);
+    assert_eq!(fsck(&data).0, Some(0));
+}
+
+#[test]
 fn passphrase_file_may_be_utf16() {
     let folder = TempFolder::new();
     let (data, file) = (create_ledger(&folder), folder.path_of("passphrase.txt"));

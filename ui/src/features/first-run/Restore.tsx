@@ -15,13 +15,13 @@ export function RestoreForm(props: { onBack(): void }) {
   const [folder, setFolder] = useState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"restore">(enter);
-  const submit = () => {
+  const submit = (onlyWhole: boolean) => {
     setSubmitted(true);
-    if (folder.trim()) mutation.mutate({ call: "restore", folder: folder.trim() });
+    if (folder.trim()) mutation.mutate({ call: "restore", folder: folder.trim(), only_whole: onlyWhole });
   };
   const refused = mutation.error?.field === "folder" ? errorMessage(t, mutation.error) : null;
   return (
-    <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-restore">
+    <SubmitForm onSubmit={() => submit(true)} className="sr-set-up" data-testid="form-restore">
       <h1>{t("first.restore")}</h1>
       <Lead>{t("first.restore-lead")}</Lead>
       {mutation.isError && !refused && <ErrorBanner error={mutation.error} />}
@@ -41,6 +41,11 @@ export function RestoreForm(props: { onBack(): void }) {
         <Button type="submit" loading={mutation.isPending} data-testid="restore-do">
           {t("first.restore-do")}
         </Button>
+        {mutation.error?.code === "backup-incomplete" && (
+          <QuietButton onClick={() => submit(false)} data-testid="restore-anyway">
+            {t("first.restore-anyway")}
+          </QuietButton>
+        )}
         <QuietButton onClick={props.onBack}>{t("common.back")}</QuietButton>
       </FormFoot>
     </SubmitForm>

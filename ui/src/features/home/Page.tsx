@@ -16,7 +16,7 @@ import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { BoardCounts } from "./Board";
 import { EditConflict } from "./EditConflict";
-import { BackupNotice, FirstSteps, RecentWork, UsualTasks } from "./Work";
+import { BackupNotice, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
 
 /** Link targets for entries that concern no single subject. */
 const ENTRY_LINKS: Record<string, string> = {
@@ -236,6 +236,7 @@ export function HomePage() {
         {!session.locked && <ImportButton label={t("import.title")} id="home-import" />}
       </PageHead>
       <QueryStatus query={home} />
+      <LossesNotice />
       <BackupNotice />
       {home.data?.thread && <TourCard entry={home.data.thread} />}
       {home.data && <FirstSteps />}

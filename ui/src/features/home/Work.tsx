@@ -1,10 +1,13 @@
 // The part of Home that follows the firm's roles: its usual tasks, its newest work, and its first steps.
 
 import { Button } from "@mantine/core";
+import { errorMessage } from "../../api/errors";
 import { useCall } from "../../api/hooks";
 import { Banner, Link, PlainList, Section, Soft, SoftParagraph } from "../../components/Blocks";
 import { useMainPages } from "../../shared/authority";
 import { joinParts, useLocale } from "../../shared/format";
+import { LossesBanner } from "../../shared/Losses";
+import { RepairButton } from "../../shared/Repair";
 import { routeUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
@@ -113,6 +116,18 @@ export function RecentWork() {
   );
 }
 
+/** Names what the last backup, check or restore found damaged or missing. */
+export function LossesNotice() {
+  const { sample } = useSession();
+  const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
+  if (sample || !data) return null;
+  return (
+    <LossesBanner losses={data.losses}>
+      <RepairButton />
+    </LossesBanner>
+  );
+}
+
 /** Warns of a failed daily backup, and asks for a folder once there is something to lose. */
 export function BackupNotice() {
   const { t } = useLocale();
@@ -123,7 +138,7 @@ export function BackupNotice() {
   if (data.failed) {
     return (
       <Banner tone="refused" title={t("backups.failed")} id="home-backup">
-        {link}
+        {errorMessage(t, data.failed)} {link}
       </Banner>
     );
   }

@@ -47,6 +47,9 @@ export function DailyBackupSection() {
           {errorMessage(t, data.failed)}
         </Banner>
       )}
+      {data.passphrase_file && (
+        <Banner tone="late" title={t("backups.passphrase-file", { path: data.passphrase_file })} />
+      )}
       {data.written && (
         <p role="status" data-testid="backup-written">
           {t("backups.written", { time: f.time(data.written) })}

@@ -22,6 +22,7 @@ import { ErrorBanner } from "../../shared/CallStatus";
 import { currentTime } from "../../shared/clock";
 import { ExportResult } from "../../shared/ExportDialog";
 import { useLocale } from "../../shared/format";
+import { LossesBanner } from "../../shared/Losses";
 import { RepairButton } from "../../shared/Repair";
 import { routeUrl, subjectUrl } from "../../shared/route";
 import { SsccForm } from "../../shared/SsccSettings";
@@ -188,9 +189,13 @@ function MaintenanceSection() {
       <ErrorBanner error={backup.error} />
       {backup.data && (
         <p role="status" data-testid="backup-done">
-          {t("settings.backed-up", { name: backup.data.path ?? backup.data.name, size: f.bytes(backup.data.size) })}
+          {t(backup.data.losses.count > 0 ? "backups.incomplete" : "settings.backed-up", {
+            name: backup.data.path ?? backup.data.name,
+            size: f.bytes(backup.data.size),
+          })}
         </p>
       )}
+      {backup.data && <LossesBanner losses={backup.data.losses}>{!sample && <RepairButton />}</LossesBanner>}
       <ErrorBanner error={fsck.error} />
       {fsck.data?.clean && (
         <p role="status" data-testid="fsck-clean">
