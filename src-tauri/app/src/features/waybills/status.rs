@@ -55,9 +55,12 @@ fn sides(row: &Row) -> impl Iterator<Item = &LocalText> {
 fn imported_customers(workspace: &Workspace) -> Result<Vec<(Hash, String)>> {
     let customer = |opening: &Opening| {
         let private = (opening.name == "customer").then(|| PrivateValue::from_opening(opening))??;
-        Some((opening.record, private.value.as_str()?.to_owned()))
+        let name = private.value.as_str()?.to_owned();
+        let checked = (workspace.node).check_openings(&opening.record, std::slice::from_ref(opening));
+        Some(checked.map(|()| (opening.record, name)))
     };
-    Ok(workspace.private.find_own(&workspace.party(), customer)?)
+    let customers = workspace.private.find_own(&workspace.party(), customer)?;
+    Ok(customers.into_iter().collect::<Result<_, node::NodeError>>()?)
 }
 
 /// The names for which there may be a report, sorted.
