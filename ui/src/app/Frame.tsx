@@ -1,6 +1,7 @@
 // The application shell: navigation rail on the left, search on top, status line at the bottom.
 
-import { Button, Select, Tooltip, useComputedColorScheme } from "@mantine/core";
+import { Button, Tooltip, useComputedColorScheme } from "@mantine/core";
+import { Select } from "../components/Select";
 import { IconBarcode, IconKeyboard, IconSearch, IconSun } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";

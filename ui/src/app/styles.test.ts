@@ -19,7 +19,7 @@ function listSourceFiles(folder: string): string[] {
 }
 
 /** Splits an import list into names. */
-const splitNames = (list: string) => list.split(",").map((name) => name.trim());
+const splitNames = (list: string) => list.split(",").map((name) => name.trim().replace(/ as \w+$/, ""));
 
 /** The components that a source file imports from Mantine. */
 function mantineImports(text: string): string[] {

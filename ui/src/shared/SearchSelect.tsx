@@ -1,7 +1,8 @@
 // A searchable select for people who type and go on: text that names one option selects it, and other text is
 // reported. A plain `Select` drops both.
 
-import { Button, MultiSelect, type MultiSelectProps, Select, type SelectProps } from "@mantine/core";
+import { Button, type MultiSelectProps, type SelectProps } from "@mantine/core";
+import { distinctOptions, MultiSelect, Select } from "../components/Select";
 import { type KeyboardEvent, useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
 
@@ -82,7 +83,7 @@ export function SearchSelect({ data, onChange, onSearch, isSearching, add, ...pr
   const [hasLeft, setHasLeft] = useState(false);
   if (input.over !== value) setInput({ text: "", over: value });
   const typed = input.text.trim();
-  const choices = data.map((one) => (typeof one === "string" ? { value: one, label: one } : one));
+  const choices = distinctOptions(data).map((entry) => (typeof entry === "string" ? { value: entry, label: entry } : entry));
   const isAnswered = typed !== "" && !isSearching;
   const match = isAnswered && hasLeft ? typedChoice(choices, typed) : undefined;
   const choose = (next: string | null) => {
@@ -145,7 +146,7 @@ export function SearchMultiSelect(props: SearchMultiSelectProps) {
   const { t } = useTranslation();
   const [unpicked, setUnpicked] = useState("");
   const take = (text: string) => {
-    const match = text ? typedChoice(props.data, text) : undefined;
+    const match = text ? typedChoice(distinctOptions(props.data), text) : undefined;
     if (match) props.onChange([...new Set([...props.value, match.value])]);
     else setUnpicked(text);
   };

@@ -1,6 +1,7 @@
 // The dialog that saves the status report for one customer.
 
-import { Button, Select } from "@mantine/core";
+import { Button } from "@mantine/core";
+import { Select } from "../components/Select";
 import { useLocalStorage } from "@mantine/hooks";
 import { useState } from "react";
 import { useCall, useCallMutation, useSubject } from "../api/hooks";

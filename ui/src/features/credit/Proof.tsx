@@ -1,7 +1,8 @@
 // Credit proofs on the credit pages: entering a threshold, saving a proof as a file, and the proof that answers an
 // inquiry.
 
-import { Autocomplete, Button, Select, TextInput } from "@mantine/core";
+import { Button, TextInput } from "@mantine/core";
+import { Autocomplete, Select } from "../../components/Select";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { InquiryView, Purpose, UserError } from "../../api/generated";

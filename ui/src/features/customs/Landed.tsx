@@ -1,8 +1,9 @@
 // Shows the landed cost: each charge with its legal source, and inputs to explore alternatives.
 
-import { Select, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import type { Charge, LandedCost, LandedCostOptions, Papers } from "../../api/generated";
 import { Section, Soft, SoftParagraph, Subline, Warning } from "../../components/Blocks";
+import { Select } from "../../components/Select";
 import { parseDecimal } from "../../shared/form/numbers";
 import { joinParts, useLocale } from "../../shared/format";
 import { SearchSelect } from "../../shared/SearchSelect";

@@ -1,10 +1,11 @@
 // Customs valuation: the form field for the Incoterm and costs, and the steps from invoice price to customs value.
 
-import { Select, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { createContext, useContext } from "react";
 import { errorMessage } from "../../api/errors";
 import type { CaseFile, JsonValue, UserError, Valuation, ValuationCost } from "../../api/generated";
 import { Facts, Hint } from "../../components/Blocks";
+import { Select } from "../../components/Select";
 import { INCOTERMS } from "../../shared/form/commonFields";
 import type { CustomField, CustomFieldProps, ParsedField } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";

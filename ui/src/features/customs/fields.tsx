@@ -1,10 +1,11 @@
 // Custom form fields for customs declarations and their responses.
 
-import { Input, Radio, Select, TextInput } from "@mantine/core";
+import { Input, Radio, TextInput } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
 import type { FilingView, JsonValue, LocalText } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Digits, Hint } from "../../components/Blocks";
+import { Select } from "../../components/Select";
 import { decimalToInput, parseDecimal } from "../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, FormContext, ParsedField } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";

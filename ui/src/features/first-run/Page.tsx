@@ -1,12 +1,13 @@
 // The first-run screen: try the sample company, set up a firm, join or found an alliance, or restore a backup.
 
-import { Loader, Select } from "@mantine/core";
+import { Loader } from "@mantine/core";
 import { IconAffiliate, IconBuildingFactory2, IconCompass } from "@tabler/icons-react";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { useCallMutation } from "../../api/hooks";
 import { Lead, UnfoldButton } from "../../components/Blocks";
 import { useStepFocus } from "../../components/focus";
+import { Select } from "../../components/Select";
 import { ErrorBanner } from "../../shared/CallStatus";
 import type { Invitation } from "./invitation";
 import { InvitationDrop, JoinFlow } from "./Join";

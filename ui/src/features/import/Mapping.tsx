@@ -1,8 +1,8 @@
 // The grid that maps the file's columns to fields and lists unread columns.
 
-import { Select } from "@mantine/core";
 import type { ImportPreview, Mapping } from "../../api/generated";
 import { Section, Warning } from "../../components/Blocks";
+import { Select } from "../../components/Select";
 import { useLocale } from "../../shared/format";
 
 /** Sample rows shown under the columns: only one, so that the preview below stays in view. */

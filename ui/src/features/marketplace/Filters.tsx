@@ -1,10 +1,11 @@
 // Filters for the listings table: origin, tariff chapter, seller's country, backed claims and rating.
 
-import { Button, Select } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { ClaimAbout, OfferFilter } from "../../api/generated";
 import { useCall } from "../../api/hooks";
+import { Select } from "../../components/Select";
 import { countryChoices } from "../../shared/form/countries";
 import { useLocale } from "../../shared/format";
 import { CLAIM_TOPICS } from "./forms";

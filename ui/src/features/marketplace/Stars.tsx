@@ -1,7 +1,7 @@
 // Star ratings from one to five: the form field and the average of a listing.
 
-import { Select } from "@mantine/core";
 import { errorMessage } from "../../api/errors";
+import { Select } from "../../components/Select";
 import type { CustomField, CustomFieldProps } from "../../shared/form/spec";
 import { useLocale } from "../../shared/format";
 

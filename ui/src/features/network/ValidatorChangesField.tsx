@@ -1,12 +1,13 @@
 // Form field for the lines of a validator-set proposal: add or remove a validator, change its weight or replace its
 // key.
 
-import { Autocomplete, Button, FileButton, Select, TextInput } from "@mantine/core";
+import { Button, FileButton, TextInput } from "@mantine/core";
 import { IconFileImport, IconPlus } from "@tabler/icons-react";
 import { errorMessage } from "../../api/errors";
 import type { NetworkPage, UserError, ValidatorEndpoint } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { useListEntryFocus } from "../../components/focus";
+import { Autocomplete, Select } from "../../components/Select";
 import { FieldError, RemoveButton } from "../../shared/controls";
 import type { CustomFieldProps } from "../../shared/form/spec";
 import { shortId, useLocale } from "../../shared/format";

@@ -1,6 +1,6 @@
 // Lists, adds, corrects and withdraws the company's bank accounts: in Settings, and wherever a document needs one.
 
-import { Button, Select, TextInput } from "@mantine/core";
+import { Button, TextInput } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
@@ -8,6 +8,7 @@ import type { BankAccount, OwnBankAccount, UserError } from "../../api/generated
 import { useCall } from "../../api/hooks";
 import { call } from "../../api/host";
 import { ButtonRow, Hint, QuietButton, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
+import { Select } from "../../components/Select";
 import { ErrorBanner } from "../CallStatus";
 import { Dialog } from "../controls";
 import { joinParts, localText, useLocale } from "../format";

@@ -1,11 +1,11 @@
 // Place input that searches UN/LOCODE by code or by name in any language, and also accepts free text.
 
-import { Autocomplete } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import type { Place, PlaceMatch } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Subline } from "../../components/Blocks";
+import { Autocomplete } from "../../components/Select";
 import { joinParts, useLocale } from "../format";
 import { baseInputProps, type FieldControl } from "./pickers";
 

@@ -1,9 +1,9 @@
 // Input for a customs tariff code, typed directly or found by searching its description.
 
-import { Autocomplete } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import type { TariffLine } from "../../api/generated";
 import { useCall } from "../../api/hooks";
+import { Autocomplete } from "../../components/Select";
 import { useLocale } from "../format";
 import { describeTariffLine, formatTariffCode } from "../Tariff";
 import { baseInputProps, type FieldControl } from "./pickers";

@@ -1,6 +1,7 @@
 // Form inputs for times, quantities, parties, subjects and multilingual text.
 
-import { ActionIcon, Autocomplete, Button, Textarea, type TextareaProps, TextInput } from "@mantine/core";
+import { ActionIcon, Button, Textarea, type TextareaProps, TextInput } from "@mantine/core";
+import { Autocomplete } from "../../components/Select";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconClock, IconX } from "@tabler/icons-react";
 import { useState } from "react";

@@ -1,12 +1,13 @@
 // Changes one field of the selected products or partners, with a preview of who changes.
 
-import { Button, Select, TextInput } from "@mantine/core";
+import { Button, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Role, RowChange, RowEdits, UserError } from "../../api/generated";
 import { call } from "../../api/host";
 import { ButtonRow, Hint, PlainList, QuietButton, Soft } from "../../components/Blocks";
+import { Select } from "../../components/Select";
 import { ErrorBanner } from "../CallStatus";
 import { Dialog } from "../controls";
 import { countryChoices } from "../form/countries";

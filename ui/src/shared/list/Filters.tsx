@@ -1,6 +1,7 @@
 // The filters of a list by text, pasted numbers and customer, and the line that shows and removes those in force.
 
-import { Button, CloseButton, Popover, Select, Textarea, TextInput } from "@mantine/core";
+import { Button, CloseButton, Popover, Textarea, TextInput } from "@mantine/core";
+import { Select } from "../../components/Select";
 import { IconClipboardList, IconSearch } from "@tabler/icons-react";
 import { type ClipboardEvent, type RefObject, useState } from "react";
 import { useCall } from "../../api/hooks";

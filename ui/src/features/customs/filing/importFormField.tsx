@@ -1,11 +1,12 @@
 // The private field `import_form`: what H1, H7 and the entry summary need beyond the filing. It asks for what is
 // missing or malformed, and shows the rest as text until the user wants to change it.
 
-import { Select, TextInput } from "@mantine/core";
+import { TextInput } from "@mantine/core";
 import { createContext, useContext, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { DataElement, FilingData } from "../../../api/generated";
 import { Facts, Fieldset, Hint, UnfoldButton } from "../../../components/Blocks";
+import { Select } from "../../../components/Select";
 import { CountryField } from "../../../shared/form/Fields";
 import type { CustomField, CustomFieldProps } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";

@@ -1,6 +1,6 @@
 // The form of an invoice or a credit note. The core proposes and calculates everything; the user only corrects it.
 
-import { Checkbox, Select, Textarea } from "@mantine/core";
+import { Checkbox, Textarea } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { BillingDraft, Review, Row, UserError } from "../../../api/generated";
@@ -8,6 +8,7 @@ import { useCall, useLastError } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Banner, Hint, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
+import { Select } from "../../../components/Select";
 import { useShortcuts } from "../../../components/shortcuts";
 import { BankAccountSelect } from "../../../shared/billing/BankAccounts";
 import { amountText, BilledSums, BillTable, priceDigits } from "../../../shared/billing/Tables";

@@ -1,12 +1,13 @@
 // The form of a deposit, a payment or a refund. For a customer without a key it is signed in one step.
 
-import { Checkbox, Select } from "@mantine/core";
+import { Checkbox } from "@mantine/core";
 import { useState } from "react";
 import type { BillingPage, Detail, PaymentInput, PaymentLine, Review, UserError } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Hint, PageHead } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
+import { Select } from "../../../components/Select";
 import { useShortcuts } from "../../../components/shortcuts";
 import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";

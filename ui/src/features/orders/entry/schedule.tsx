@@ -1,9 +1,9 @@
 // The field for a payment schedule: a usual one in one pick, or any other as a small grid.
 
-import { Select } from "@mantine/core";
 import { useMemo, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { Instalment, JsonValue, PaymentTrigger, UserError } from "../../../api/generated";
+import { Select } from "../../../components/Select";
 import { assembleBody } from "../../../shared/form/assemble";
 import { decimalToTrimmedInput } from "../../../shared/form/numbers";
 import type { CustomField, CustomFieldProps, Field } from "../../../shared/form/spec";

@@ -1,9 +1,10 @@
 // The fields of the labels dialog.
 
-import { Checkbox, FileButton, Select, Textarea, TextInput } from "@mantine/core";
+import { Checkbox, FileButton, Textarea, TextInput } from "@mantine/core";
 import type { LabelFormat, LabelSymbol } from "../../../api/generated";
 import { ButtonRow, Hint, SecondaryButton } from "../../../components/Blocks";
 import { base64Of } from "../../../components/FileDrop";
+import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import type { LabelForm, Mode } from "./useLabelForm";
