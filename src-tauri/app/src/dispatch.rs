@@ -53,7 +53,7 @@ use crate::query::catalog;
 use crate::query::eta;
 use crate::query::sales::{customer_terms, order_sheet};
 use crate::query::tracking::status_log;
-use crate::query::{impact, trace, views};
+use crate::query::{impact, parties, trace};
 use crate::reference::{gazetteer, tariff};
 use serde::Serialize;
 use serde_json::Value;
@@ -215,7 +215,10 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::RecallEnd { id, note, withdrawn } => to_json(recall::review_end(&*workspace()?, &id, &note, withdrawn)?),
         Call::RecallAllow { shipment, allowed } => to_json(recall::allow_shipment(&*workspace()?, &shipment, allowed)?),
         Call::Epc { id } => to_json(crate::query::events::page::page(&*workspace()?, &id)?),
-        Call::Parties {} => to_json(views::party_views(&*workspace()?)?),
+        Call::Parties { members } => to_json(parties::all(&*workspace()?, members == Some(true))?),
+        Call::PartyChoices { text, with_key } => {
+            to_json(parties::choices(&*workspace()?, &text, with_key == Some(true))?)
+        }
         Call::ErasePreview { subject, contact } => {
             to_json(sealed::preview_erasure(&*workspace()?, &subject, contact.as_deref())?)
         }

@@ -37,6 +37,7 @@ const LEDGER_CALLS = [
   "sightings",
   "sanctions-screen",
   "parties",
+  "party-choices",
   "order-products",
   "customer-terms",
   "price-lists",

@@ -35,6 +35,7 @@ export interface Replies {
   "recall-end": G.Review;
   "recall-allow": G.SignResult;
   parties: G.PartyView[];
+  "party-choices": G.PartyChoices;
   "erase-preview": G.ErasurePreview;
   erase: G.ErasureLine[];
   erasures: G.ErasureLine[];

@@ -8,7 +8,7 @@ import { useLocale } from "./format";
 /** Names a did:key by the directory of this ledger; any other text stays as it is. */
 function useNameOf(): (id: string) => string {
   const { f } = useLocale();
-  const parties = useCall({ call: "parties" }).data;
+  const parties = useCall({ call: "parties", members: true }).data;
   return (id) => f.local(parties?.find((one) => one.party === id)?.profile.name) || id;
 }
 

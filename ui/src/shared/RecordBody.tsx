@@ -20,6 +20,7 @@ import { Digits, Facts, Link, Mono, Subline } from "../components/Blocks";
 import type { Field, Form } from "./form/spec";
 import { displayNumber, type Formats, idOf, joinParts, nameOf, useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
+import { useFirm } from "./partySearch";
 import { type Body, bodyOf, kindName, kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
 import { TariffCode } from "./Tariff";
@@ -46,13 +47,12 @@ export function SubjectLink({ names, id }: { id: string; names: SubjectNames }) 
   const { t, f } = useLocale();
   const known = names[id];
   const isParty = id.startsWith("did:key:") || /^part(y|ner):/.test(id);
-  const parties = useCall({ call: "parties" }, { enabled: !known && isParty });
+  const party = useFirm(!known && isParty ? id : null);
   // Goods first mentioned in a draft are missing from `names`, so they are fetched.
   const goods = useCall({ call: "open", subject: id }, { enabled: !known && /^(product|lot):/.test(id) });
   const row = known ?? goods.data?.row;
-  const party = parties.data?.find((p) => p.party === id || p.subject === id);
   const code = useCodeText();
-  const name = party && !row ? f.local(party.profile.name) : code(nameOf(id, { [id]: row }, f.language));
+  const name = party && !row ? f.local(party.name) : code(nameOf(id, { [id]: row }, f.language));
   const subject = row?.subject ?? (id.startsWith("did:key:") ? `party:${id}:self` : id);
   // Hide numbers that mean nothing to users: a party's key, an event's hash, and that of a per-party singleton.
   const readableNumber = row && row.type !== "event" && displayNumber(row);

@@ -2,9 +2,9 @@
 // reported. A plain `Select` drops both.
 
 import { Button, type MultiSelectProps, type SelectProps } from "@mantine/core";
-import { distinctOptions, MultiSelect, Select } from "../components/Select";
 import { type KeyboardEvent, useEffect, useState } from "react";
 import { useTranslation } from "react-i18next";
+import { distinctOptions, MultiSelect, Select } from "../components/Select";
 
 export interface Choice {
   value: string;
@@ -72,10 +72,12 @@ interface SearchSelectProps extends Omit<SelectProps, "data" | "value" | "onChan
   onSearch?(text: string): void;
   /** `data` does not answer the typed text yet. */
   isSearching?: boolean;
+  /** `data` lacks some matches, so a part of a name may fit others too. */
+  hasMore?: boolean;
   add?: AddOption;
 }
 
-export function SearchSelect({ data, onChange, onSearch, isSearching, add, ...props }: SearchSelectProps) {
+export function SearchSelect({ data, onChange, onSearch, isSearching, hasMore, add, ...props }: SearchSelectProps) {
   const { t } = useTranslation();
   const { value } = props;
   const [shown, setShown] = useState("");
@@ -83,9 +85,12 @@ export function SearchSelect({ data, onChange, onSearch, isSearching, add, ...pr
   const [hasLeft, setHasLeft] = useState(false);
   if (input.over !== value) setInput({ text: "", over: value });
   const typed = input.text.trim();
-  const choices = distinctOptions(data).map((entry) => (typeof entry === "string" ? { value: entry, label: entry } : entry));
+  const choices = distinctOptions(data).map((entry) =>
+    typeof entry === "string" ? { value: entry, label: entry } : entry,
+  );
   const isAnswered = typed !== "" && !isSearching;
-  const match = isAnswered && hasLeft ? typedChoice(choices, typed) : undefined;
+  const exact = typed ? exactChoices(choices, typed) : [];
+  const match = isAnswered && hasLeft ? typedChoice(hasMore ? exact : choices, typed) : undefined;
   const choose = (next: string | null) => {
     setInput({ text: "", over: value });
     if (next === ADD_OPTION) add?.start(typed);
@@ -93,9 +98,9 @@ export function SearchSelect({ data, onChange, onSearch, isSearching, add, ...pr
   };
   useEffect(() => onSearch?.(typed), [onSearch, typed]);
   useEffect(() => match && choose(match.value));
-  const exact = typed ? exactChoices(choices, typed) : [];
   const adding = add && isAnswered && exact.length === 0 ? [{ value: ADD_OPTION, label: add.label(typed) }] : [];
-  const found = [...new Set([...exact, ...(onSearch || !typed ? choices : containing(choices, typed))])];
+  const isSearched = !typed || (onSearch && !isSearching);
+  const found = [...new Set([...exact, ...(isSearched ? choices : containing(choices, typed))])];
   const unpicked = isAnswered && hasLeft && !match && (
     <>
       {t("forms.not-picked", { text: typed })}{" "}
@@ -106,8 +111,8 @@ export function SearchSelect({ data, onChange, onSearch, isSearching, add, ...pr
       )}
     </>
   );
-  // With a value, the input must show what will be saved.
-  const keepsText = hasLeft && typed !== "" && value === null;
+  // With a value, the input must show what will be saved once it is left. Until then no reply replaces the text.
+  const keepsText = typed !== "" && (!hasLeft || value === null);
   return (
     <Select
       searchable
@@ -117,7 +122,7 @@ export function SearchSelect({ data, onChange, onSearch, isSearching, add, ...pr
       filter={({ limit }) => [...found.slice(0, limit), ...adding]}
       error={unpicked || props.error}
       data-unpicked={typed ? true : undefined}
-      searchValue={keepsText ? typed : shown}
+      searchValue={keepsText ? input.text : shown}
       onSearchChange={setShown}
       onInput={(event) => {
         setInput({ text: event.currentTarget.value, over: value });

@@ -1,6 +1,16 @@
 // A mock core with canned replies, for tests only.
 
-import type { Call, Detail, RepairResult, Row, Session, TariffLine, TimelineEntry, Verdict } from "../api/generated";
+import type {
+  Call,
+  Detail,
+  PartyChoice,
+  RepairResult,
+  Row,
+  Session,
+  TariffLine,
+  TimelineEntry,
+  Verdict,
+} from "../api/generated";
 import type { CoreEvent, Transport } from "../api/host";
 import { CLERK_KEY, KEYS_PAGE, RECOVERY_KIT } from "../features/keys/fixtures";
 import { EXCHANGE_PAGE } from "../features/network/direct-exchange.fixtures";
@@ -66,6 +76,13 @@ export const READY_SESSION: Session = {
   unsent: 4,
   key_store: "file",
 };
+
+/** Answers a search among these firms, by identifier, name or alias. */
+export function partyChoices(firms: Array<Pick<PartyChoice, "id" | "name"> & Partial<PartyChoice>>, text: string) {
+  const found = firms.filter((firm) => JSON.stringify(Object.values(firm)).toLowerCase().includes(text.toLowerCase()));
+  const choices = found.slice(0, 50).map((firm) => ({ number: null, country: null, aliases: [], ...firm }));
+  return { choices, more: found.length > choices.length, next_number: "P-0001" };
+}
 
 export function lotRow(n: number): Row {
   return {
@@ -355,6 +372,8 @@ function cannedReply(request: Call, session: Session): unknown {
       );
     case "locate":
       return request.places.map(() => ({ point: null, zone: null }));
+    case "party-choices":
+      return partyChoices([{ id: ME, name: PROFILE.name }], request.text);
     case "parties":
       return [PARTY];
     case "drafts":

@@ -285,8 +285,22 @@ pub enum Call {
         /// The subject of a lot or item, or an EPC URI or GS1 Digital Link.
         id: String,
     },
-    /// Parties and partners for pick lists. → `PartyView[]`
-    Parties {},
+    /// All parties, and all partners that are not archived. → `PartyView[]`
+    Parties {
+        /// Leaves out the partners.
+        #[serde(default)]
+        #[ts(optional)]
+        members: Option<bool>,
+    },
+    /// Searches all firms for a picker. → `PartyChoices`
+    PartyChoices {
+        /// Words of a name or number, a did:key or a subject; empty for the first firms by name.
+        text: String,
+        /// Leaves out the partners that are linked to no member.
+        #[serde(default)]
+        #[ts(optional)]
+        with_key: Option<bool>,
+    },
     /// What erasing a person would destroy, and who holds copies. → [`ErasurePreview`]
     ErasePreview {
         /// Our own party, or one of our partners.

@@ -63,6 +63,7 @@ fn render_bindings() -> String {
     visit!(WrittenBackup, RestoredBackup);
     visit!(OrderDraft, OrderSheet, PastedLines, PriceLists);
     collector.visit::<PartyView>();
+    collector.visit::<super::PartyChoices>();
     collector.visit::<Template>();
     visit!(ContestableEntry);
     visit!(RecordEffects, ContractReplay, CreditPage, DepositModelPage);

@@ -8,16 +8,13 @@ use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::BTreeMap;
 
-/// Products offered for lines.
-const MAX_PRODUCTS: u32 = 20_000;
-
 /// The active products that we know, the seller's first: a trader also sells those of other firms.
 pub(crate) fn products(workspace: &Workspace, seller: Option<Party>) -> Result<Vec<CatalogProduct>> {
     let query = RowQuery {
         type_filter: vec!["product".to_owned()],
         chip: "active".to_owned(),
         sort: "number".to_owned(),
-        limit: MAX_PRODUCTS,
+        limit: u32::MAX,
         ..RowQuery::default()
     };
     let mut rows = workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;

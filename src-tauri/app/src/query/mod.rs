@@ -24,6 +24,7 @@ pub mod names;
 pub(crate) mod numbering;
 mod origins;
 pub(crate) mod packing;
+pub(crate) mod parties;
 pub(crate) mod pending;
 pub(crate) mod plan_fields;
 pub(crate) mod positions;

@@ -3,18 +3,13 @@
 use super::pending::PendingView;
 use super::timeline::{self, DecodedRecord};
 use crate::api::View;
-use crate::core::convert::parse_subject;
 use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use ledger::Subject;
-use node::RowQuery;
 use systems::marketplace::state::ListingState;
 use systems::parties::view::PartyView;
 use systems::{Entry, State, view};
-
-/// Maximum parties in a pick list.
-const MAX_PARTIES: u32 = 500;
 
 /// The view of a subject with its pending records applied.
 pub(crate) fn view_with_pending(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
@@ -122,22 +117,6 @@ pub(crate) fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Opt
         Some(View::Party(view) | View::Partner(view)) => Some(view),
         _ => None,
     })
-}
-
-/// Parties and partners for pick lists.
-pub(crate) fn party_views(workspace: &Workspace) -> Result<Vec<PartyView>> {
-    let query = RowQuery {
-        type_filter: vec!["party".to_owned(), "partner".to_owned()],
-        sort: "name".to_owned(),
-        limit: MAX_PARTIES,
-        ..RowQuery::default()
-    };
-    let mut views = Vec::new();
-    let rows = workspace.node.rows(&query)?.rows;
-    for row in rows.iter().filter(|row| row.status != "archived") {
-        views.extend(party_view(workspace, &parse_subject(&row.subject)?)?);
-    }
-    Ok(views)
 }
 
 /// Maximum number of a listing's newest records that are read: it may have a hundred thousand reviews.

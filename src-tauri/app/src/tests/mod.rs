@@ -4,6 +4,7 @@ mod amendments;
 mod audiences;
 mod calls;
 mod missing_private_fields;
+mod parties;
 mod reading;
 
 mod screens;

@@ -54,11 +54,13 @@ export function ThresholdFields(props: { value: ThresholdInput; set(value: Thres
 }
 
 /** The verifier that a proof names for each listed firm: a member's key, else the name. Namesakes show their keys. */
-function useVerifiers(): Map<string, string> {
+function useVerifiers(text: string): Map<string, string> {
   const { f } = useLocale();
   const me = useSession().party;
-  const firms = (useCall({ call: "parties" }).data ?? []).filter((one) => one.party !== me);
+  const firms = (useCall({ call: "parties", members: true }).data ?? []).filter((one) => one.party !== me);
   const named = firms.map(({ party, profile }) => ({ party, name: f.local(profile.name) }));
+  const found = useCall({ call: "party-choices", text }, { keepPrevious: true }).data?.choices ?? [];
+  for (const { name, number } of found) if (number !== null) named.push({ party: null, name: f.local(name) });
   const counts = new Map<string, number>();
   for (const { name } of named) counts.set(name, (counts.get(name) ?? 0) + 1);
   return new Map(
@@ -73,7 +75,7 @@ function ProofForm() {
   const { t } = useLocale();
   const [threshold, setThreshold] = useState(NO_THRESHOLD);
   const [verifier, setVerifier] = useState("");
-  const verifiers = useVerifiers();
+  const verifiers = useVerifiers(verifier);
   const [purpose, setPurpose] = useState<Purpose>("trade");
   const [challenge, setChallenge] = useState("");
   const prove = useCallMutation<"credit-prove">(({ file, check }) => check.holds && saveFile(file.name, file.content));

@@ -4,7 +4,7 @@ import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { CreditRole, Detail, GrantLine, PartyView } from "../../api/generated";
-import { ENTRY, lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
+import { ENTRY, lotDetail, lotRow, ME, partyChoices, READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 
 const BANK = "did:key:z6MkbankBankBankBankBankBankBankBankBankBankBankBa";
@@ -38,7 +38,7 @@ describe("grants", () => {
     const user = userEvent.setup();
     const transport = renderApp(READY_SESSION, subjectUrl(LOT), {
       open: () => ({ ...lotDetail(LOT), actions: [{ kind: "grants.given", refused: null }] }),
-      parties: () => [BANK_VIEW],
+      "party-choices": ({ text }) => partyChoices([{ id: BANK, name: BANK_VIEW.profile.name }], text),
     });
     await user.click(await screen.findByTestId("action-grants.given"));
     expect(await screen.findByTestId("field-subject")).toHaveTextContent("Lot L-0");
@@ -52,7 +52,7 @@ describe("grants", () => {
   it("are listed and ended in one place", async () => {
     const transport = renderApp(READY_SESSION, "#/sharing", {
       grants: () => ({ available: true, given: [grantLine(ME, "in-force")], received: [] }),
-      parties: () => [BANK_VIEW],
+      "party-choices": ({ text }) => partyChoices([{ id: BANK, name: BANK_VIEW.profile.name }], text),
     });
     const table = await screen.findByTestId("table-grants-given");
     await waitFor(() => expect(table).toHaveTextContent(/Lot L-0.*Silk Bank.*In force.*until it is ended/));

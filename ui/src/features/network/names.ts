@@ -8,7 +8,7 @@ import { shortId, useLocale } from "../../shared/format";
 export function usePartyName(): (party: string) => string {
   const { f } = useLocale();
   const page = useCall({ call: "network" }).data;
-  const parties = useCall({ call: "parties" }).data;
+  const parties = useCall({ call: "parties", members: true }).data;
   return (party) => {
     const known = parties?.find((p) => p.party === party)?.profile.name;
     const listed = page?.members.find((m) => m.party === party) ?? page?.validators.find((v) => v.party === party);

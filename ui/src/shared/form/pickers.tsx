@@ -1,13 +1,14 @@
 // Form inputs for times, quantities, parties, subjects and multilingual text.
 
 import { ActionIcon, Button, Textarea, type TextareaProps, TextInput } from "@mantine/core";
-import { Autocomplete } from "../../components/Select";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconClock, IconX } from "@tabler/icons-react";
 import { useState } from "react";
+import { errorMessage } from "../../api/errors";
 import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Warning } from "../../components/Blocks";
+import { Autocomplete } from "../../components/Select";
 import { displayNumber, joinParts, useLocale } from "../format";
 import { type AddOption, SearchMultiSelect, SearchSelect } from "../SearchSelect";
 import { useLocalClock } from "./localClock";
@@ -91,7 +92,7 @@ export function QuantityField(c: FieldControl) {
 /** Selects several other parties that have their own keys. */
 export function PartiesField(c: FieldControl & { me: string; preferredRole?: string }) {
   const { t, f } = useLocale();
-  const parties = useCall({ call: "parties" });
+  const parties = useCall({ call: "parties", members: true });
   const others = (parties.data ?? []).flatMap(({ party, profile }) => {
     const role = profile.roles.find((one) => one === c.preferredRole);
     const label = joinParts(f.local(profile.name), role && t(`values.roles.${role}`));
@@ -103,32 +104,33 @@ export function PartiesField(c: FieldControl & { me: string; preferredRole?: str
       {...baseInputProps(c)}
       data={data}
       value={(c.value as string[]) ?? []}
+      limit={50}
       onChange={c.set}
       nothingFoundMessage={t("forms.nothing-found")}
     />
   );
 }
 
-function useSubjectSearch(from: readonly Table[], text: string): { rows: Row[]; isSearching: boolean } {
-  const [debounced] = useDebouncedValue(text, 150);
-  const listRequest = (table: Table | undefined) =>
-    ({
-      call: "list",
-      table: table ?? "lots",
-      text: debounced,
-      chip: "all",
-      sort: "at",
-      descending: true,
-      offset: 0,
-      limit: 30,
-    }) as const;
-  const a = useCall(listRequest(from[0]), { keepPrevious: true });
-  const b = useCall(listRequest(from[1]), { keepPrevious: true, enabled: from.length > 1 });
-  const c = useCall(listRequest(from[2]), { keepPrevious: true, enabled: from.length > 2 });
-  const results = [a, b, c].slice(0, from.length);
+const NEWEST_FIRST = { call: "list", chip: "all", sort: "at", descending: true, offset: 0, limit: 30 } as const;
+
+/** The rows with exactly this number, however old, and the newest that contain the text. */
+function useTableSearch(table: Table | undefined, text: string) {
+  const request = { ...NEWEST_FIRST, table: table ?? "lots", text };
+  const newest = useCall(request, { keepPrevious: true, enabled: table !== undefined });
+  const hasMore = text !== "" && (newest.data?.total ?? 0) > NEWEST_FIRST.limit;
+  const exact = useCall({ ...request, filter: { numbers: [text] } }, { enabled: table !== undefined && hasMore });
+  if (!table) return [];
+  return hasMore ? [exact, newest] : [newest];
+}
+
+function useSubjectSearch(from: readonly Table[], typed: string) {
+  const [text] = useDebouncedValue(typed, 150);
+  const results = [useTableSearch(from[0], text), useTableSearch(from[1], text), useTableSearch(from[2], text)].flat();
   return {
     rows: results.flatMap((result) => result.data?.rows ?? []).filter((row) => row.status !== "archived"),
-    isSearching: debounced !== text || results.some((result) => result.isPending || result.isPlaceholderData),
+    isSearching: text !== typed || results.some((result) => !result.isSuccess || result.isPlaceholderData),
+    hasMore: results.some(({ data }) => data && data.total > data.rows.length),
+    error: results.find((result) => result.error)?.error,
   };
 }
 
@@ -199,7 +201,7 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
   const known = [...c.known, ...picked];
   // A value from a draft has no row yet to take its label from.
   const unknown = value && known.every((row) => row.subject !== value) ? numberIn(value) : "";
-  const { rows, isSearching } = useSubjectSearch(c.from, text || unknown);
+  const { rows, isSearching, hasMore, error } = useSubjectSearch(c.from, text || unknown);
   // Rows that other fields of the form know would otherwise come before the ones that were searched for.
   const matches = (row: Row) => row.subject === value || label(row).toLowerCase().includes(text.trim().toLowerCase());
   const all = new Map([...known.filter(matches), ...rows].map((row) => [row.subject, row]));
@@ -215,6 +217,8 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
       value={value}
       onSearch={setText}
       isSearching={isSearching}
+      hasMore={hasMore}
+      error={error ? errorMessage(t, error) : c.error}
       add={c.add}
       limit={40}
       placeholder={c.placeholder ?? f.local(c.searchFor)}

@@ -1,13 +1,13 @@
 // The filters of a list by text, pasted numbers and customer, and the line that shows and removes those in force.
 
 import { Button, CloseButton, Popover, Textarea, TextInput } from "@mantine/core";
-import { Select } from "../../components/Select";
 import { IconClipboardList, IconSearch } from "@tabler/icons-react";
 import { type ClipboardEvent, type RefObject, useState } from "react";
-import { useCall } from "../../api/hooks";
 import { IconButton } from "../../components/Blocks";
 import { CopyTextButton } from "../controls";
 import { joinParts, useLocale } from "../format";
+import { usePartySearch } from "../partySearch";
+import { SearchSelect } from "../SearchSelect";
 import type { ListChoices } from "./choices";
 
 /** Shorter words are parts of one number, as in `TBJU 347514 0`. */
@@ -96,24 +96,24 @@ export function NumbersFilter({ choices }: { choices: ListChoices }) {
 
 /** Chooses a shipper or consignee. The firms are loaded only once they are needed. */
 export function PartyFilter({ choices }: { choices: ListChoices }) {
-  const { t, f } = useLocale();
+  const { t } = useLocale();
   const [wanted, setWanted] = useState(false);
   const party = choices.query.filter?.party;
-  const { data } = useCall({ call: "parties" }, { enabled: wanted || party !== undefined });
+  const { select } = usePartySearch(party ?? null, { enabled: wanted });
   return (
-    <Select
+    <SearchSelect
+      {...select}
       size="xs"
       w={170}
-      searchable
       clearable
       clearButtonProps={{ "aria-label": t("lists.remove-filter") }}
       comboboxProps={{ width: 300, position: "bottom-start" }}
       placeholder={t("lists.party")}
       aria-label={t("lists.party")}
-      data={(data ?? []).map((firm) => ({ value: firm.subject, label: f.local(firm.profile.name) }))}
-      value={party ?? null}
       onFocus={() => setWanted(true)}
-      onChange={(chosen) => choices.show({ party: chosen ?? undefined })}
+      onChange={(chosen) =>
+        choices.show({ party: chosen?.startsWith("did:key:") ? `party:${chosen}:self` : (chosen ?? undefined) })
+      }
       data-testid="filter-party"
     />
   );

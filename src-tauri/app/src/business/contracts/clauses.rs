@@ -3,7 +3,7 @@
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
-use crate::query::views;
+use crate::query::parties;
 use ledger::{Party, Subject};
 use systems::contracts::records::Clause;
 use systems::contracts::templates::{self, Template};
@@ -26,7 +26,7 @@ pub(crate) fn clause_templates(workspace: &Workspace, order: &str) -> Result<Vec
     let (by, sides) = with_order(workspace, order, |order| {
         (order.deadline, [order.buyer.clone(), order.seller.clone()])
     })?;
-    let mut inspectors = views::party_views(workspace)?
+    let mut inspectors = parties::all(workspace, true)?
         .into_iter()
         .filter(|party| party.profile.roles.contains(&Role::Inspector))
         .filter_map(|party| party.party?.parse::<Party>().ok());

@@ -15,6 +15,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::billing::{days, mark_cancelled};
 use crate::query::lending::figures::mark_answered;
+use crate::query::parties::include_linked_partners;
 use crate::query::pending::PendingView;
 use crate::query::positions::show_reported_places;
 use chrono::{Datelike as _, NaiveDate};
@@ -89,6 +90,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
         ..RowQuery::default()
     };
     check_filter(list)?;
+    include_linked_partners(workspace, &mut query)?;
     let days = list.period.as_ref().map(days_of).transpose()?;
     if let Some(days) = days.as_ref().filter(|_| list.table == Table::Shipments) {
         // Only years of four digits sort as text.

@@ -5,7 +5,7 @@ use super::log::EventLog;
 use super::resolver::Resolver;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::query::views;
+use crate::query::parties;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::State;
@@ -181,7 +181,7 @@ fn short_id(id: &str) -> &str {
 /// The parties and partners that state a GLN.
 pub(crate) fn firms_by_gln(workspace: &Workspace) -> Result<BTreeMap<String, PartyRef>> {
     let mut firms = BTreeMap::new();
-    for view in views::party_views(workspace)? {
+    for view in parties::all(workspace, false)? {
         let Ok(subject) = view.subject.parse::<Subject>() else {
             continue;
         };

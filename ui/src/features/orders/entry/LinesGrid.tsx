@@ -139,18 +139,21 @@ function useUnknownProducts({ products, seller, layout }: LinesGridProps) {
   return { find, mayCreate, suggested, note };
 }
 
-function Suggestions({ id, products }: { id: string; products: CatalogProduct[] }) {
+/** The web view searches the list itself, so only a catalogue that is too long for it is searched here. */
+function Suggestions({ id, products, typed }: { id: string; products: CatalogProduct[]; typed: string }) {
   const { f } = useLocale();
-  return useMemo(
-    () => (
+  const text = products.length > MAX_SUGGESTIONS ? typed.trim().toLowerCase() : "";
+  return useMemo(() => {
+    const labelOf = ({ number, name }: CatalogProduct) => `${number} · ${f.local(name)}`;
+    const found = products.filter((product) => labelOf(product).toLowerCase().includes(text));
+    return (
       <datalist id={id}>
-        {products.slice(0, MAX_SUGGESTIONS).map(({ subject, number, name }) => (
-          <option key={subject} value={number} label={`${number} · ${f.local(name)}`} />
+        {found.slice(0, MAX_SUGGESTIONS).map((product) => (
+          <option key={product.subject} value={product.number} label={labelOf(product)} />
         ))}
       </datalist>
-    ),
-    [id, products, f],
-  );
+    );
+  }, [id, products, text, f]);
 }
 
 export function LinesGrid(props: LinesGridProps) {
@@ -160,7 +163,9 @@ export function LinesGrid(props: LinesGridProps) {
   const columns = useColumns(props, list);
   const { last, failed, read } = useBlockReader(props);
   const { find, mayCreate, suggested, note } = useUnknownProducts(props);
+  const [typed, setTyped] = useState("");
   const edit = (row: GridRow, key: string, text: string) => {
+    if (key === "product") setTyped(text);
     const product = key === "product" ? find(text) : undefined;
     return editLine(row, key, text, product, f.local(product?.name));
   };
@@ -191,7 +196,7 @@ export function LinesGrid(props: LinesGridProps) {
     <Section title={t("fields.lines")} actions={actions} id="lines">
       {filled.length === 0 && <Hint>{t("sales.paste-hint")}</Hint>}
       <Grid {...{ path, columns, rows, problems, onChange, edit, note }} label={t("fields.lines")} onPaste={paste} />
-      <Suggestions id={list} products={props.products} />
+      <Suggestions id={list} products={props.products} typed={typed} />
       <FieldError error={failed ?? problems.find(({ field }) => field === path)} />
       {last && (
         <PasteReport

@@ -106,6 +106,13 @@ describe("a new order", () => {
     expect(screen.getByTestId("review-internal")).toHaveTextContent(/^Only we can read this.*Internal noteSlow$/);
   });
 
+  it("finds a product at the end of a long catalogue", async () => {
+    const others = Array.from({ length: 2000 }, (_, n) => ({ ...LAMP, subject: `product:${n}`, number: `A-${n}` }));
+    await openSale({ "order-products": () => [...others, LAMP] });
+    type("lines.0.product", "lt-1");
+    expect(document.querySelector("datalist option")).toHaveValue(LAMP.number);
+  });
+
   it("asks about every pasted cell that is not certain", async () => {
     const line = (more: Partial<PastedLine>) => ({
       product: null,

@@ -1,11 +1,12 @@
 // The prices of our listings, from which a quotation starts if the customer has no price list.
 
+import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { Row } from "../../../api/generated";
-import { useCall } from "../../../api/hooks";
+import { call } from "../../../api/host";
 import { minorDigits } from "../../../shared/money";
 
-const MAX_LISTINGS = 500;
+const PAGE_ROWS = 500;
 /** Unit prices have four decimals. */
 const PRICE_DIGITS = 4;
 
@@ -19,8 +20,17 @@ export function listedPrices(listings: Row[], currency: string): Map<string, num
   return new Map(prices);
 }
 
+async function listingsOf(by: string): Promise<Row[]> {
+  const query = { by, text: "", chip: "on-offer", sort: "number", descending: false, limit: PAGE_ROWS };
+  const rows: Row[] = [];
+  for (;;) {
+    const page = await call({ call: "list", table: "listings", ...query, offset: rows.length });
+    rows.push(...page.rows);
+    if (page.rows.length < PAGE_ROWS || rows.length >= page.total) return rows;
+  }
+}
+
 export function useListedPrices(by: string, currency: string, enabled: boolean): Map<string, number> {
-  const page = { text: "", chip: "on-offer", sort: "at", descending: true, offset: 0, limit: MAX_LISTINGS };
-  const rows = useCall({ call: "list", table: "listings", by, ...page }, { enabled }).data?.rows;
+  const rows = useQuery({ queryKey: ["list", "listings", by], queryFn: () => listingsOf(by), enabled }).data;
   return useMemo(() => listedPrices((enabled && rows) || [], currency), [enabled, rows, currency]);
 }
