@@ -22,11 +22,11 @@ import "../features/network/direct-exchange.css";
 import "../features/network/network.css";
 import { MantineProvider, useMantineColorScheme } from "@mantine/core";
 import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query";
-import { Component, type ReactNode, Suspense, useEffect } from "react";
+import { type ReactNode, Suspense, useEffect } from "react";
 import { useTranslation } from "react-i18next";
 import type { Settings } from "../api/generated";
 import { useCall, useCallMutation, useCoreEvents } from "../api/hooks";
-import { ErrorBanner } from "../shared/CallStatus";
+import { ErrorBoundary } from "../shared/ErrorBoundary";
 import { lazyComponent } from "../shared/feature";
 import { RepairSummary, useRepairResult } from "../shared/Repair";
 import { SessionProvider } from "../shared/session";
@@ -39,23 +39,11 @@ import { cssVariablesResolver, theme } from "./theme";
 // Loaded lazily, since a firm sees it only once.
 const FirstRun = lazyComponent(async () => (await import("../features/first-run/Page")).FirstRun);
 
-/** Top-level error boundary. User input survives in the drafts. */
-class ErrorBoundary extends Component<{ children: ReactNode }, { error: unknown }> {
-  override state: { error: unknown } = { error: null };
-  static getDerivedStateFromError(error: unknown) {
-    return { error };
-  }
-  override render() {
-    if (this.state.error === null) return this.props.children;
-    return (
-      <main className="sr-first">
-        <div className="sr-first-box">
-          <ErrorBanner error={this.state.error} onRetry={() => window.location.reload()} />
-        </div>
-      </main>
-    );
-  }
-}
+const wholeWindow = (content: ReactNode) => (
+  <main className="sr-first">
+    <div className="sr-first-box">{content}</div>
+  </main>
+);
 
 function useSettings() {
   const client = useQueryClient();
@@ -92,24 +80,8 @@ function AppContent() {
     [settings.scheme, setColorScheme],
   );
   const setLanguage = (next: string) => change({ ...settings, language: next });
-  if (repairResult) {
-    return (
-      <main className="sr-first">
-        <div className="sr-first-box">
-          <RepairSummary result={repairResult} />
-        </div>
-      </main>
-    );
-  }
-  if (session.isError) {
-    return (
-      <main className="sr-first">
-        <div className="sr-first-box">
-          <QueryError query={session} />
-        </div>
-      </main>
-    );
-  }
+  if (repairResult) return wholeWindow(<RepairSummary result={repairResult} />);
+  if (session.isError) return wholeWindow(<QueryError query={session} />);
   if (!session.data) return <LoadingSkeleton />;
   const current = i18n.language as Language;
   if (session.data.stage === "first-run") {
@@ -139,7 +111,7 @@ export function App(props: { client: QueryClient; env?: "test" | "default" }) {
         defaultColorScheme="auto"
         env={props.env}
       >
-        <ErrorBoundary>
+        <ErrorBoundary frame={wholeWindow} onRetry={() => window.location.reload()}>
           <AppContent />
         </ErrorBoundary>
       </MantineProvider>

@@ -4,10 +4,11 @@ import { Button } from "@mantine/core";
 import { Suspense, useLayoutEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
 import type { Detail, Settings } from "../api/generated";
-import { useCall } from "../api/hooks";
+import { useCall, useHasLoaded } from "../api/hooks";
 import { EmptyState, PageFrame, PageHead } from "../components/Blocks";
 import { focusPage } from "../components/focus";
 import { QueryStatus } from "../shared/CallStatus";
+import { ErrorBoundary } from "../shared/ErrorBoundary";
 import { lazyComponent } from "../shared/feature";
 import { FormsContext } from "../shared/RecordBody";
 import { navigate, type Route, useRoute } from "../shared/route";
@@ -41,7 +42,9 @@ function DraftPage({ id }: { id: string }) {
   const drafts = useCall({ call: "drafts" });
   // The draft changes while the user types; the form starts from its value when the page was opened.
   const opened = useRef<{ id: string; kind: string; form: unknown } | null>(null);
-  if (!drafts.isSuccess) return <QueryStatus query={drafts} />;
+  // A cached draft may lack what was typed last.
+  const hasLoaded = useHasLoaded(drafts);
+  if (!drafts.isSuccess || !hasLoaded) return <QueryStatus query={drafts} />;
   if (opened.current?.id !== id) opened.current = drafts.data.find((d) => d.id === id) ?? null;
   const draft = opened.current;
   const form = FORMS.find((f) => f.kind === draft?.kind);
@@ -114,11 +117,14 @@ function CurrentPage(props: PagesProps) {
   const address = parts.join("/");
   const formKey = useFormKey(`${address} ${query.get("about")}`, query.get("draft"));
   useScrollReset(address);
+  const parameters = [...query].filter(([name]) => name !== "draft").join();
   // No fallback: pages load locally, so a spinner would only flicker.
   return (
-    <Suspense key={parts[0]} fallback={null}>
-      <RouteSwitch {...props} parts={parts} query={query} formKey={formKey} />
-    </Suspense>
+    <ErrorBoundary resetKey={`${formKey} ${parameters}`} frame={(message) => <div className="sr-page">{message}</div>}>
+      <Suspense key={parts[0]} fallback={null}>
+        <RouteSwitch {...props} parts={parts} query={query} formKey={formKey} />
+      </Suspense>
+    </ErrorBoundary>
   );
 }
 

@@ -1,5 +1,6 @@
 // The command palette: searches subjects by number, name or scanned code, along with pages and available commands.
 
+import { ErrorBoundary } from "../shared/ErrorBoundary";
 import { Modal, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type KeyboardEvent, useEffect, useState } from "react";
@@ -249,10 +250,12 @@ export function Palette(props: PaletteProps) {
     >
       <SearchField text={text} active={hits[at] ? `hit-${at}` : undefined} onPress={press} onText={reset} />
       <ErrorBanner error={found.error} />
-      {debouncedText && <ScanWarnings found={found.data} />}
+<ErrorBoundary resetKey={debouncedText}>
+{debouncedText && <ScanWarnings found={found.data} />}
       <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />
       {nothing && <p className="sr-soft sr-read-as">{t("search.nothing", { text: debouncedText })}</p>}
       <HitList hits={hits} at={at} onEnter={enter} />
+</ErrorBoundary>
       {search.isPending && <LoadingSkeleton lines={1} />}
     </Modal>
   );

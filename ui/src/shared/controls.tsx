@@ -1,5 +1,6 @@
 // Controls with translated labels that several pages use.
 
+import { ErrorBoundary } from "./ErrorBoundary";
 import {
   Button,
   type ButtonProps,
@@ -58,14 +59,16 @@ export function CopyTextButton({ text, label, ...rest }: ButtonProps & { text: s
 }
 
 /** A modal dialog. Its header has no role, so that it does not become a second page banner landmark. */
-export function Dialog(props: ModalProps) {
+export function Dialog({ children, ...props }: ModalProps) {
   const { t } = useTranslation();
   return (
     <Modal
       closeButtonProps={{ "aria-label": t("common.close") }}
       attributes={{ header: { role: "none" } }}
       {...props}
-    />
+    >
+<ErrorBoundary>{children}</ErrorBoundary>
+</Modal>
   );
 }
 

@@ -89,6 +89,7 @@ export function useDraft(
   const latest = useRef({ values, dirty, rest: metadata });
   latest.current = { values, dirty, rest: metadata };
   const mounted = useRef(true);
+  const openedAt = useRef(window.location.hash);
   const saveQueue = useRef<Promise<void>>(Promise.resolve());
   const closed = useRef(false);
   const savedInput = useRef<string | null>(null);
@@ -102,8 +103,10 @@ export function useDraft(
       try {
         const form = { ...latest.current.rest, values: latest.current.values } as JsonValue;
         const draft = await call({ call: "save-draft", id: id.current, form, kind });
+        // An error has replaced the form before its first save, and trying again must find the draft.
+        const isInterrupted = id.current === null && !closed.current && window.location.hash === openedAt.current;
         id.current = draft.id;
-        if (mounted.current) writeDraftIdToUrl(kind, draft.id);
+        if (mounted.current || isInterrupted) writeDraftIdToUrl(kind, draft.id);
         setSaved(draft.changed);
         setFailed(null);
         client.invalidateQueries({ queryKey: ["drafts"] });

@@ -1,6 +1,6 @@
 // Adds a logger's file to a shipment, sets its limits and removes series, with a preview of the result.
 
-import { Button, Modal, NativeSelect, TextInput } from "@mantine/core";
+import { Button, NativeSelect, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { LoggerFile, LoggerFileReport, TemperatureInput, TemperaturePage } from "../../../api/generated";
@@ -8,6 +8,7 @@ import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, QuietButton, SubmitForm, Warning } from "../../../components/Blocks";
 import { base64Of, FileDrop } from "../../../components/FileDrop";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { parseDegrees } from "./readings";
 import { SeriesView } from "./Series";
@@ -86,14 +87,7 @@ export function TemperatureDialog(props: { subject: string; page: TemperaturePag
   const page = preview.data ?? props.page;
   const names = f.list(page.readers.map(f.local));
   return (
-    <Modal
-      opened
-      onClose={props.close}
-      title={t("temperature.title")}
-      size={820}
-      closeOnClickOutside={false}
-      closeButtonProps={{ "aria-label": t("common.close") }}
-    >
+    <Dialog opened onClose={props.close} title={t("temperature.title")} size={820} closeOnClickOutside={false}>
       <SubmitForm
         className="sr-temperature-form"
         onSubmit={() => save.mutate({ call: "temperature-save", input }, { onSuccess: props.close })}
@@ -127,6 +121,6 @@ export function TemperatureDialog(props: { subject: string; page: TemperaturePag
           <QuietButton onClick={props.close}>{t("forms.leave")}</QuietButton>
         </ButtonRow>
       </SubmitForm>
-    </Modal>
+    </Dialog>
   );
 }
