@@ -1,4 +1,4 @@
-//! The Tauri desktop shell: one command and one event. All use cases live in `app`; this file only passes values
+//! The Tauri desktop shell: two commands and one event. All use cases live in `app`; this file only passes values
 //! between it and the web view.
 
 #![cfg_attr(not(debug_assertions), windows_subsystem = "windows")]
@@ -12,9 +12,12 @@ use std::{
     sync::Arc,
 };
 
-use app::{App, ErrorCode, Options, UserError, core::platform};
+use app::{
+    App, ErrorCode, Options, UserError,
+    core::{downloads, platform},
+};
 use serde_json::{Value, json};
-use tauri::{AppHandle, Builder, Emitter, Manager, State, WebviewWindowBuilder, webview::DownloadEvent};
+use tauri::{AppHandle, Builder, Emitter, Manager, State};
 
 /// The Tauri event that notifies the page of changes.
 const CHANGE_EVENT: &str = "sealroad";
@@ -32,6 +35,16 @@ async fn call(state: State<'_, AppState>, request: Value) -> Result<Value, Value
     tauri::async_runtime::spawn_blocking(move || app.call(request))
         .await
         .unwrap_or_else(|error| Err(internal_error(&error)))
+}
+
+/// Saves a file and returns its path. It is no call, because `sealroad serve` leaves saving to the browser.
+#[tauri::command]
+async fn save_file(name: String, content: String) -> Result<String, Value> {
+    match tauri::async_runtime::spawn_blocking(move || downloads::save(&name, &content)).await {
+        Ok(Ok(path)) => Ok(path.display().to_string()),
+        Ok(Err(error)) => Err(json!(error)),
+        Err(error) => Err(internal_error(&error)),
+    }
 }
 
 /// The error returned to the page when a request is aborted by an internal fault.
@@ -123,23 +136,17 @@ fn open_window(data: Option<PathBuf>) -> tauri::Result<()> {
         // With `--data`, each folder may have its own window; the folder lock prevents two on the same one.
         Some(_) => builder,
     };
-    let mut context = tauri::generate_context!();
-    // Only a window that we create ourselves takes a download handler.
-    for window in &mut context.config_mut().app.windows {
-        window.create = false;
-    }
     builder
         .plugin(tauri_plugin_window_state::Builder::new().build())
         .plugin(tauri_plugin_dialog::init())
         .plugin(tauri_plugin_opener::init())
-        .invoke_handler(tauri::generate_handler![call])
+        .invoke_handler(tauri::generate_handler![call, save_file])
         .setup(move |window| {
-            create_windows(window.handle())?;
             let state = open_app(data.as_deref(), window.handle());
             window.manage(state);
             Ok(())
         })
-        .build(context)?
+        .build(tauri::generate_context!())?
         .run(|handle, event| {
             if matches!(event, tauri::RunEvent::Exit) {
                 back_up_on_closing(handle);
@@ -152,19 +159,6 @@ fn back_up_on_closing(handle: &AppHandle) {
     if let Some(AppState(Ok(app))) = handle.try_state::<AppState>().as_deref() {
         app.back_up_on_closing();
     }
-}
-
-fn create_windows(handle: &AppHandle) -> tauri::Result<()> {
-    for config in &handle.config().app.windows {
-        let window = WebviewWindowBuilder::from_config(handle, config)?.on_download(|_, event| {
-            if let DownloadEvent::Requested { destination, .. } = event {
-                *destination = platform::download_path(destination);
-            }
-            true
-        });
-        window.build()?;
-    }
-    Ok(())
 }
 
 /// Opens the ledger and forwards its events to the page.

@@ -273,6 +273,8 @@ export type CoreEvent =
 export interface Transport {
   send(request: G.Call): Promise<unknown>;
   listen(listener: (event: CoreEvent) => void): () => void;
+  /** Saves base64 content in the download folder and returns the path. Only the window can. */
+  save?(name: string, content: string): Promise<string>;
 }
 
 let transport: Promise<Transport> | null = null;
@@ -309,6 +311,9 @@ export function listen(listener: (event: CoreEvent) => void): () => void {
     stop?.();
   };
 }
+
+/** How the window saves a file; undefined in a browser. */
+export const fileSaver = async () => (await getTransport()).save;
 
 /** A browser cannot name a folder of the machine. */
 export const canPickFolder = isTauri;

@@ -13,6 +13,7 @@ export const tauriTransport: Transport = {
       throw asUserError(problem);
     }
   },
+  save: (name, content) => invoke<string>("save_file", { name, content }),
   listen(listener) {
     const subscription = listen<CoreEvent>("sealroad", (event) => listener(event.payload));
     return () => {

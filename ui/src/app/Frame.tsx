@@ -1,7 +1,6 @@
 // The application shell: navigation rail on the left, search on top, status line at the bottom.
 
 import { Button, Tooltip, useComputedColorScheme } from "@mantine/core";
-import { Select } from "../components/Select";
 import { IconBarcode, IconKeyboard, IconSearch, IconSun } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";
@@ -9,11 +8,13 @@ import type { Settings } from "../api/generated";
 import { resetQueriesForParty, useCallMutation, useRefreshingMutation } from "../api/hooks";
 import { Banner, IconButton, Paragraph, SecondaryButton, Soft } from "../components/Blocks";
 import { focusPage } from "../components/focus";
+import { Select } from "../components/Select";
 import { useShortcuts } from "../components/shortcuts";
 import { ErrorBanner } from "../shared/CallStatus";
 import { useLocale } from "../shared/format";
 import { RepairButton } from "../shared/Repair";
 import { navigate, routeUrl, useRoute } from "../shared/route";
+import { dismissSavedFiles, SaveNotice } from "../shared/saving";
 import { useSession } from "../shared/session";
 import { SigningStrip } from "../shared/signing";
 import { LockedBanner } from "../shared/Unlock";
@@ -219,8 +220,9 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
   });
   const page = parts.slice(0, 2).join("/");
   useEffect(() => {
-    // Clear the scanned code when the page changes.
+    // Clear the notices when the page changes.
     if (page !== undefined) setScannedCode(null);
+    dismissSavedFiles();
   }, [page]);
   const lookUp = (text: string) => navigate(["scan"], { code: text });
   useScanner((text) => (busy ? setScannedCode(text) : lookUp(text)), !searching);
@@ -243,6 +245,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         {scannedCode && busy && (
           <ScanNotice text={scannedCode} onLookUp={() => lookUp(scannedCode)} onClose={() => setScannedCode(null)} />
         )}
+        <SaveNotice />
         <SigningStrip />
       </div>
       <StatusLine />

@@ -1,6 +1,5 @@
 // The command palette: searches subjects by number, name or scanned code, along with pages and available commands.
 
-import { ErrorBoundary } from "../shared/ErrorBoundary";
 import { Modal, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type KeyboardEvent, useEffect, useState } from "react";
@@ -10,11 +9,13 @@ import { Soft } from "../components/Blocks";
 import { GROUP_SEPARATOR, isSeparator } from "../components/scannerInput";
 import { useMatchingCases } from "../shared/authority";
 import { ErrorBanner, LoadingSkeleton } from "../shared/CallStatus";
+import { ErrorBoundary } from "../shared/ErrorBoundary";
 import { ExportDialog } from "../shared/ExportDialog";
 import { displayNumber, joinParts, useLocale } from "../shared/format";
 import { recordUrl, routeUrl, subjectUrl } from "../shared/route";
 import { ScanWarnings } from "../shared/ScanWarnings";
 import { RowStates } from "../shared/State";
+import { SaveNotice } from "../shared/saving";
 import { type Command, type CommandsProps, matchesQuery, useCommands } from "./commands";
 import { loadAllLanguages } from "./i18n";
 
@@ -174,6 +175,7 @@ function PaletteFeedback({ commands, readAs }: { commands: ReturnType<typeof use
     <>
       <ExportDialog exporter={commands.file} />
       <ErrorBanner error={commands.error} />
+      <SaveNotice />
       {commands.message && (
         <p role="status" className="sr-read-as" data-testid="palette-said">
           {commands.message}
@@ -250,12 +252,12 @@ export function Palette(props: PaletteProps) {
     >
       <SearchField text={text} active={hits[at] ? `hit-${at}` : undefined} onPress={press} onText={reset} />
       <ErrorBanner error={found.error} />
-<ErrorBoundary resetKey={debouncedText}>
-{debouncedText && <ScanWarnings found={found.data} />}
-      <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />
-      {nothing && <p className="sr-soft sr-read-as">{t("search.nothing", { text: debouncedText })}</p>}
-      <HitList hits={hits} at={at} onEnter={enter} />
-</ErrorBoundary>
+      <ErrorBoundary resetKey={debouncedText}>
+        {debouncedText && <ScanWarnings found={found.data} />}
+        <PaletteFeedback commands={commands} readAs={debouncedText && found.data ? found.data.read_as : "words"} />
+        {nothing && <p className="sr-soft sr-read-as">{t("search.nothing", { text: debouncedText })}</p>}
+        <HitList hits={hits} at={at} onEnter={enter} />
+      </ErrorBoundary>
       {search.isPending && <LoadingSkeleton lines={1} />}
     </Modal>
   );

@@ -99,12 +99,12 @@ function useFileCommands() {
         name: backup.data.path ?? backup.data.name,
         size: f.bytes(backup.data.size),
       })
-    : file.saved && t("common.saved-as", { name: file.saved });
+    : null;
   const forget = () => {
     file.reset();
     backup.reset();
   };
-  return { commands, message: message ?? null, error: backup.error ?? file.error, forget, file };
+  return { commands, message, error: backup.error ?? file.error, forget, file };
 }
 
 /** Links to the forms that need no subject. */

@@ -99,11 +99,12 @@ describe("the command palette", () => {
       READY_SESSION,
       `#/subject/${encodeURIComponent(lotRow(0).subject)}`,
     );
-    transport.overrides.export = () => ({ name: "lot.json", path: "exports/lot.json", content: null, size: 4 });
+    transport.overrides.export = () => ({ name: "lot.json", path: null, content: "e30=", size: 2 });
+    transport.save = async (name) => `exports/${name}`;
     await type("evidence");
     await user.keyboard("{Enter}");
     await user.click(await screen.findByTestId("export-confirm"));
-    expect(await screen.findByTestId("palette-said")).toHaveTextContent("exports/lot.json");
+    expect(await screen.findByTestId("exported")).toHaveTextContent("exports/lot.json");
     expect(requestsOf(transport, "export").at(-1)).toMatchObject({
       subject: lotRow(0).subject,
       record: null,

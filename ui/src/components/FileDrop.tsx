@@ -1,4 +1,4 @@
-// A file drop zone, with helpers for reading files as base64 and saving downloads.
+// A file drop zone, with helpers for reading files as base64.
 
 import { Button, FileButton } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
@@ -11,27 +11,6 @@ export async function base64Of(file: Blob): Promise<string> {
   // Convert in chunks, because the number of function arguments is limited.
   for (let at = 0; at < bytes.length; at += 0x8000) text += String.fromCharCode(...bytes.subarray(at, at + 0x8000));
   return btoa(text);
-}
-
-/** Saves base64 content as a download. */
-export function saveFile(name: string, content: string): void {
-  const bytes = fromBase64(content);
-  const address = URL.createObjectURL(new Blob([bytes]));
-  const link = document.createElement("a");
-  link.href = address;
-  link.download = name;
-  link.click();
-  URL.revokeObjectURL(address);
-}
-
-/** WebKit drops a download that has not begun when the next is requested. */
-const DOWNLOAD_PAUSE_MS = 500;
-
-/** Saves several files, one after the other. */
-export function saveFiles(files: Array<{ name: string; content: string }>): void {
-  const [first, ...rest] = files;
-  if (first) saveFile(first.name, first.content);
-  if (rest.length > 0) setTimeout(() => saveFiles(rest), DOWNLOAD_PAUSE_MS);
 }
 
 /** A drop zone with a button that opens the file picker. */

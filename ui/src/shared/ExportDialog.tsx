@@ -76,7 +76,7 @@ function HowToOpen() {
             {t(`exports.save-${format}`)}
           </Button>
         ))}
-        <ExportResult exporter={exporter} id="export-extra-saved" />
+        <ExportResult exporter={exporter} />
       </div>
     </Section>
   );
@@ -138,18 +138,12 @@ export function ExportDialog(props: { exporter: ExportState }) {
   );
 }
 
-/** Renders the outcome of an export request: the confirmation dialog, then the file name or the error. */
-export function ExportResult({ exporter, id }: { exporter: ExportState; id?: string }) {
-  const { t } = useLocale();
-  const { saved, error, unconfirmed } = exporter;
+/** Renders the outcome of an export request: the confirmation dialog or the error. */
+export function ExportResult({ exporter }: { exporter: ExportState }) {
+  const { error, unconfirmed } = exporter;
   return (
     <>
       <ExportDialog exporter={exporter} />
-      {saved && (
-        <span role="status" className="sr-soft" data-testid={id ?? "exported"}>
-          {t("common.saved-as", { name: saved })}
-        </span>
-      )}
       {!unconfirmed && <ErrorBanner error={error} />}
     </>
   );

@@ -4,10 +4,10 @@ import { Button, Popover, TextInput } from "@mantine/core";
 import { IconCalendar, IconDownload } from "@tabler/icons-react";
 import type { ListPeriod, ListQuery } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
-import { saveFile } from "../components/FileDrop";
 import { ErrorBanner } from "./CallStatus";
 import { currentTime } from "./clock";
 import { useLocale } from "./format";
+import { saveFile } from "./saving";
 
 export const PRESETS = ["this-month", "last-month", "this-year", "last-year"] as const;
 type Preset = (typeof PRESETS)[number];
@@ -117,11 +117,6 @@ export function ExportButtons(props: { query: ListQuery; disabled: boolean; ofSe
           {t(`lists.export.${format}`)}
         </Button>
       ))}
-      {save.data && (
-        <span role="status" className="sr-soft">
-          {t("lists.export.saved", { name: save.data.name })}
-        </span>
-      )}
       <ErrorBanner error={save.error} />
     </>
   );

@@ -7,12 +7,12 @@ import { type ReactNode, useState } from "react";
 import type { PaperChoice, PaperGap, PdfKind } from "../api/generated";
 import { useCall, useCallMutation } from "../api/hooks";
 import { Link, SecondaryButton } from "../components/Blocks";
-import { saveFile } from "../components/FileDrop";
 import { ErrorBanner } from "./CallStatus";
 import { ExportResult } from "./ExportDialog";
 import { formPageUrl } from "./form/open";
 import { useLocale } from "./format";
 import { routeUrl, subjectUrl } from "./route";
+import { saveFile } from "./saving";
 import { useExport } from "./useExport";
 import "./papers.css";
 
@@ -65,9 +65,8 @@ function DocumentSet({ shipment, language }: { shipment: string; language: strin
       >
         {t("papers.set")}
       </SecondaryButton>
-      {(made.data || made.error) && (
-        <div className="sr-paper-result" role="status" data-testid="document-set-made">
-          {made.data && t("common.saved-as", { name: made.data.name })}
+      {made.error && (
+        <div className="sr-paper-result">
           <ErrorBanner error={made.error} />
         </div>
       )}
@@ -176,7 +175,7 @@ function AllDocuments(props: {
           )}
         </Menu.Dropdown>
       </Menu>
-      <ExportResult exporter={exporter} id="paper-made" />
+      <ExportResult exporter={exporter} />
     </>
   );
 }

@@ -6,9 +6,9 @@ import { errorMessage } from "../api/errors";
 import type { PassportStatus } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { ButtonRow, Hint, Paragraph, Warning } from "../components/Blocks";
-import { saveFile } from "../components/FileDrop";
 import { ErrorBanner } from "./CallStatus";
 import { useLocale } from "./format";
+import { saveFile } from "./saving";
 
 function PublishFields({ subject, status }: { subject: string; status: PassportStatus }) {
   const { t } = useLocale();
@@ -23,7 +23,7 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
       { onSuccess: ({ archive }) => archive && saveFile(archive.name, archive.content) },
     );
   const errorAt = (field: string) => error?.field === field && errorMessage(t, error);
-  const target = { name: site?.archive?.name ?? sent?.out, url: status.base_url };
+  const target = { name: sent?.out, url: status.base_url };
   return (
     <div className="sr-stack">
       <Hint>{t("passport.publish-why")}</Hint>

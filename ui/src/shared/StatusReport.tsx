@@ -1,18 +1,18 @@
 // The dialog that saves the status report for one customer.
 
 import { Button } from "@mantine/core";
-import { Select } from "../components/Select";
 import { useLocalStorage } from "@mantine/hooks";
 import { useState } from "react";
 import { useCall, useCallMutation, useSubject } from "../api/hooks";
 import { ButtonRow, Hint, SecondaryButton } from "../components/Blocks";
-import { saveFile } from "../components/FileDrop";
+import { Select } from "../components/Select";
 import { ErrorBanner } from "./CallStatus";
 import { Dialog } from "./controls";
 import { useLocale } from "./format";
 import { LANGUAGE_PAIRS, LANGUAGES } from "./PdfMenu";
 import { useRoute } from "./route";
 import { SearchSelect } from "./SearchSelect";
+import { saveFile } from "./saving";
 
 const FORMATS = ["pdf", "xlsx", "html"] as const;
 /** Suggestions shown at once; typing narrows them. */
@@ -65,11 +65,6 @@ export function StatusReportDialog({ likely, onClose }: { likely: string[]; onCl
             </Button>
           ))}
         </ButtonRow>
-        {made.data && (
-          <Hint role="status" data-testid="report-made">
-            {t("common.saved-as", { name: made.data.name })}
-          </Hint>
-        )}
       </div>
     </Dialog>
   );

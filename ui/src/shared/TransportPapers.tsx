@@ -7,7 +7,6 @@ import { useRef, useState } from "react";
 import type { AttachedFile, TransportPaper } from "../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../api/hooks";
 import { SecondaryButton, Warning } from "../components/Blocks";
-import { saveFile } from "../components/FileDrop";
 import { ErrorBanner } from "./CallStatus";
 import { Dialog } from "./controls";
 import { useAttachmentUpload } from "./form/Attachments";
@@ -15,6 +14,7 @@ import { useLocale } from "./format";
 import { LANGUAGE_PAIRS, LANGUAGES, LanguageOptions, Option } from "./PdfMenu";
 import { SsccForm } from "./SsccSettings";
 import { StatusReportDialog } from "./StatusReport";
+import { saveFile } from "./saving";
 import { useSession } from "./session";
 import "./papers.css";
 
@@ -106,11 +106,10 @@ function Outcome({ printer: { made, make } }: { printer: Printer }) {
       </Dialog>
     );
   }
-  if (!made.data && !made.error) return null;
   const boxes = (made.data?.incomplete_boxes ?? []).map((box) => t(`waybills.box.${box}`));
+  if (boxes.length === 0 && !made.error) return null;
   return (
     <div className="sr-paper-result" role="status" data-testid="transport-made">
-      {made.data && t("common.saved-as", { name: made.data.name })}
       {boxes.length > 0 && <Warning>{t("waybills.incomplete", { boxes: f.list(boxes) })}</Warning>}
       <ErrorBanner error={made.error} />
     </div>

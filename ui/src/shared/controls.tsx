@@ -1,6 +1,5 @@
 // Controls with translated labels that several pages use.
 
-import { ErrorBoundary } from "./ErrorBoundary";
 import {
   Button,
   type ButtonProps,
@@ -15,7 +14,9 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../api/errors";
 import type { UserError } from "../api/generated";
 import { IconButton, Link } from "../components/Blocks";
+import { ErrorBoundary } from "./ErrorBoundary";
 import { recordUrl } from "./route";
+import { SaveNotice } from "./saving";
 
 export const MIN_PASSPHRASE_LENGTH = 8;
 
@@ -62,13 +63,10 @@ export function CopyTextButton({ text, label, ...rest }: ButtonProps & { text: s
 export function Dialog({ children, ...props }: ModalProps) {
   const { t } = useTranslation();
   return (
-    <Modal
-      closeButtonProps={{ "aria-label": t("common.close") }}
-      attributes={{ header: { role: "none" } }}
-      {...props}
-    >
-<ErrorBoundary>{children}</ErrorBoundary>
-</Modal>
+    <Modal closeButtonProps={{ "aria-label": t("common.close") }} attributes={{ header: { role: "none" } }} {...props}>
+      <ErrorBoundary>{children}</ErrorBoundary>
+      <SaveNotice />
+    </Modal>
   );
 }
 

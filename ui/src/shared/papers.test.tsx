@@ -28,13 +28,13 @@ it("saves the whole set in one action, in the remembered language, and links wha
     "paper-set": () => FILE,
   });
   await userEvent.click(await screen.findByTestId("make-document-set"));
-  expect(await screen.findByTestId("document-set-made")).toHaveTextContent(FILE.name);
+  expect(await screen.findByTestId("exported")).toHaveTextContent(FILE.name);
   expect(screen.getByTestId("paper-gap-bank")).toHaveAttribute("href", "#/settings");
   await userEvent.click(screen.getByTestId("papers"));
   await userEvent.click(await screen.findByTestId("paper-xlsx"));
   await userEvent.click(screen.getByTestId("paper-language-de"));
   await userEvent.click(screen.getByTestId("paper-sales-contract"));
-  await screen.findByTestId("paper-made");
+  await screen.findByTestId("exported");
   expect(requestsOf(transport, "paper-set")).toEqual([
     { call: "paper-set", shipment: "shipment:S-1", language: "en+zh" },
   ]);

@@ -3,7 +3,7 @@
 import { useState } from "react";
 import type { Call, ExportReply } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
-import { saveFile } from "../components/FileDrop";
+import { saveFile } from "./saving";
 
 export type ExportCall = Extract<Call, { call: "export" | "paper" }>;
 export type ExportState = ReturnType<typeof useExport>;
@@ -14,16 +14,11 @@ const SUBJECTLESS_FORMATS = ["anchor", "verifier"];
 const AUDIENCE_FORMATS = ["evidence", "credential"];
 
 export function useExport(about: { subject?: string | null; record?: string | null } = {}) {
-  const [saved, setSaved] = useState<string | null>(null);
   const [confirms, setConfirms] = useState(true);
-  const save = (file: ExportReply) => {
-    if (file.content) saveFile(file.name, file.content);
-    setSaved(file.path ?? file.name);
-  };
+  const save = (file: ExportReply) => saveFile(file.name, file.content);
   const audiences = useCallMutation<"audiences">();
   const mutation = useCallMutation<ExportCall["call"]>();
   const reset = () => {
-    setSaved(null);
     audiences.reset();
     mutation.reset();
   };
@@ -54,5 +49,5 @@ export function useExport(about: { subject?: string | null; record?: string | nu
   const unconfirmed = call &&
     (audiences.data || (confirms && file?.disclosure)) && { call, file, audiences: audiences.data };
   const [pending, error] = [audiences.isPending || mutation.isPending, audiences.error ?? mutation.error];
-  return { run, request, chooseAudience, confirm, reset, unconfirmed, pending, error, saved };
+  return { run, request, chooseAudience, confirm, reset, unconfirmed, pending, error };
 }

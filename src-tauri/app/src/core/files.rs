@@ -112,7 +112,7 @@ pub(crate) fn resolve_destination(workspace: &Workspace, to: Option<&str>) -> Re
     Ok(place)
 }
 
-fn remove_partial(path: &Path) {
+pub(super) fn remove_partial(path: &Path) {
     if let Err(error) = node::fs::remove_file(path) {
         tracing::warn!(kind = ?error.kind(), "a partly written file could not be removed");
     }

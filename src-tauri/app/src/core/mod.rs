@@ -8,6 +8,7 @@ pub(crate) mod contacts;
 pub mod convert;
 pub(crate) mod daily_backup;
 pub(crate) mod device;
+pub mod downloads;
 pub(crate) mod drafts;
 pub mod files;
 pub(crate) mod import_history;

@@ -7,8 +7,6 @@ use std::path::{Path, PathBuf};
 const MAX_NAME_BYTES: usize = 200;
 /// A longer ending is no extension, and is cut like the rest.
 const MAX_EXTENSION_BYTES: usize = 16;
-/// Names tried for a file before the first is used again.
-const MAX_NAME_ATTEMPTS: u32 = 1000;
 /// The stack of a main thread on Linux and macOS. Windows gives it 1 MiB.
 const STACK_BYTES: usize = 8 << 20;
 
@@ -50,26 +48,34 @@ fn windows_folder(local: Option<PathBuf>, roaming: Option<PathBuf>) -> Option<Pa
 pub(crate) fn download_folder() -> Option<PathBuf> {
     let usual = dirs::home_dir().map(|home| home.join("Downloads"));
     let candidates = [path_variable("XDG_DOWNLOAD_DIR"), dirs::download_dir(), usual];
-    candidates.into_iter().flatten().find(|path| path.is_dir())
-}
-
-/// Where the window saves a file that the web view would save at `proposed`. Without a configured download folder the
-/// web view takes the working directory.
-#[must_use]
-pub fn download_path(proposed: &Path) -> PathBuf {
-    match (download_folder().or_else(dirs::home_dir), proposed.file_name()) {
-        (Some(folder), Some(name)) => unused_path(&folder, &name.to_string_lossy()),
-        _ => proposed.to_path_buf(),
-    }
+    candidates
+        .into_iter()
+        .flatten()
+        .find(|path| path.is_absolute() && path.is_dir())
 }
 
 /// A path in the folder for a file of about this name that replaces no other.
 pub(crate) fn unused_path(folder: &Path, name: &str) -> PathBuf {
+    let mut number = 1;
+    while is_taken(&numbered_path(folder, name, number)) {
+        number += 1;
+    }
+    numbered_path(folder, name, number)
+}
+
+/// The path of the first, second or a later file of a name: `list.csv`, `list (2).csv`.
+pub(super) fn numbered_path(folder: &Path, name: &str, number: u64) -> PathBuf {
     let name = portable_name(name);
     let (stem, extension) = split_extension(&name);
-    let numbered = (2..MAX_NAME_ATTEMPTS).map(|number| folder.join(format!("{stem} ({number}){extension}")));
-    let mut paths = std::iter::once(folder.join(&name)).chain(numbered);
-    paths.find(|path| !path.exists()).unwrap_or_else(|| folder.join(&name))
+    match number {
+        1 => folder.join(&name),
+        _ => folder.join(format!("{stem} ({number}){extension}")),
+    }
+}
+
+/// Unlike `exists`, this also counts a link that leads nowhere.
+pub(super) fn is_taken(path: &Path) -> bool {
+    path.symlink_metadata().is_ok()
 }
 
 /// The nearest name that every system stores as it is. The protocol's rule for the names of attachments is frozen, and
@@ -145,6 +151,19 @@ mod tests {
             assert!(path.to_str().unwrap().ends_with(ending), "{path:?}");
             std::fs::write(path, "").unwrap();
         }
+    }
+
+    #[test]
+    fn thousandth_file_of_a_name_replaces_no_file() {
+        let folder = TestFolder::new();
+        std::fs::create_dir_all(&folder.0).unwrap();
+        for name in (2..1000)
+            .map(|n| format!("list ({n}).csv"))
+            .chain(["list.csv".to_owned()])
+        {
+            std::fs::write(folder.0.join(name), "").unwrap();
+        }
+        assert_eq!(unused_path(&folder.0, "list.csv"), folder.0.join("list (1000).csv"));
     }
 
     #[test]

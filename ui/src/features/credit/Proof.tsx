@@ -2,17 +2,17 @@
 // inquiry.
 
 import { Button, TextInput } from "@mantine/core";
-import { Autocomplete, Select } from "../../components/Select";
 import { useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { InquiryView, Purpose, UserError } from "../../api/generated";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { ButtonRow, Hint, SecondaryButton, Section, SoftParagraph, SubmitForm } from "../../components/Blocks";
-import { saveFile } from "../../components/FileDrop";
+import { Autocomplete, Select } from "../../components/Select";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { ProofOutcome } from "../../shared/CreditProof";
 import { Dialog } from "../../shared/controls";
 import { joinParts, shortId, useLocale } from "../../shared/format";
+import { saveFile } from "../../shared/saving";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { useGrants } from "./Consent";
@@ -89,7 +89,7 @@ function ProofForm() {
     return (
       <>
         <ProofOutcome check={prove.data.check} own />
-        {prove.data.check.holds && <p role="status">{t("credit-proof.saved", { name: prove.data.file.name })}</p>}
+        {prove.data.check.holds && <p role="status">{t("credit-proof.send")}</p>}
       </>
     );
   return (

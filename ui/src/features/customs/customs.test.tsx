@@ -275,7 +275,7 @@ describe("messages for China's customs", () => {
     expect(sheet.getByText(/Nothing saved/)).toBeTruthy();
     fireEvent.change(sheet.getByLabelText(/Port of destination/), { target: { value: "2314" } });
     fireEvent.click(sheet.getByTestId("ceb-make"));
-    expect(await sheet.findByText(/1 message saved/)).toBeTruthy();
+    expect(await sheet.findByText(/1 message made/)).toBeTruthy();
     expect(saved).toEqual(["CEB603-S-7-unsigned.xml"]);
     expect(sheet.queryByText("Customs require this field. Fill it in.")).toBeNull();
   });

@@ -1,11 +1,11 @@
 // Invites another computer of the company, and lists those that ask for signing authority.
 
 import { useCallMutation } from "../../api/hooks";
-import { Hint, SecondaryButton, Section, Soft } from "../../components/Blocks";
-import { saveFile } from "../../components/FileDrop";
+import { Hint, SecondaryButton, Section } from "../../components/Blocks";
 import { PendingDecisions, useApplications } from "../../shared/Applications";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
+import { saveFile } from "../../shared/saving";
 
 export function AddComputer() {
   const { t } = useLocale();
@@ -18,8 +18,7 @@ export function AddComputer() {
         <Hint>{t("joining.add-computer-why")}</Hint>
         <SecondaryButton onClick={() => invite.mutate({ call: "invite", device: true })} data-testid="invite-device">
           {t("network.invite-save")}
-        </SecondaryButton>{" "}
-        {invite.data && <Soft role="status">{t("common.saved-as", { name: invite.data.file.name })}</Soft>}
+        </SecondaryButton>
         <ErrorBanner error={invite.error} />
       </Section>
     </>

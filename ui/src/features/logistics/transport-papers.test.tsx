@@ -53,7 +53,7 @@ it("asks for the GS1 prefix at the first labels, and then prints them", async ()
   });
   await choose("transport-labels");
   await userEvent.type(await screen.findByTestId("sscc-prefix"), "0614141{Enter}");
-  expect(await screen.findByTestId("transport-made")).toHaveTextContent(FILE.name);
+  expect(await screen.findByTestId("exported")).toHaveTextContent(FILE.name);
   expect(requestsOf(transport, "sscc-save")).toMatchObject([{ settings: { prefix: "0614141" }, take_over: false }]);
   expect(requestsOf(transport, "transport-paper").at(-1)).toMatchObject({ paper: "labels", shipments: [SUBJECT] });
 });
@@ -87,7 +87,7 @@ it("proposes the shipment's customer for a status report", async () => {
   });
   await choose("transport-report");
   await userEvent.click(await screen.findByTestId("report-html"));
-  await screen.findByTestId("report-made");
+  await screen.findByTestId("exported");
   expect(requestsOf(transport, "status-report")).toEqual([
     { call: "status-report", customer: "Weber", language: "en", format: "html" },
   ]);

@@ -14,7 +14,6 @@ import {
   Section,
   StateRow,
 } from "../../components/Blocks";
-import { saveFile } from "../../components/FileDrop";
 import { Actions } from "../../shared/Actions";
 import { ErrorBanner, QueryError } from "../../shared/CallStatus";
 import { openForm } from "../../shared/form/open";
@@ -22,6 +21,7 @@ import { type Formats, joinParts, useLocale } from "../../shared/format";
 import { SubjectLink, type SubjectNames } from "../../shared/RecordBody";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
+import { saveFile } from "../../shared/saving";
 import { useSession } from "../../shared/session";
 import { TimelineSection } from "../../shared/Timeline";
 import { PLEDGE_KIND, PRICE_KIND } from "./buyerForms";

@@ -1,14 +1,15 @@
 // Dialog that creates an invitation for a new member, as a file and as a QR code.
 
 import { Button } from "@mantine/core";
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useMemo } from "react";
 import { useCallMutation } from "../../api/hooks";
-import { ButtonRow, Hint, Paragraph, Soft, SoftParagraph } from "../../components/Blocks";
-import { fromBase64, saveFile } from "../../components/FileDrop";
+import { ButtonRow, Hint, Paragraph, SoftParagraph } from "../../components/Blocks";
+import { fromBase64 } from "../../components/FileDrop";
 import { QrCode } from "../../components/QrCode";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { Dialog } from "../../shared/controls";
 import { useLocale } from "../../shared/format";
+import { saveFile } from "../../shared/saving";
 
 /** The QR code's content: the invitation minified and without its checkpoint, which would not fit. */
 function toQrText(content: string): string {
@@ -25,20 +26,13 @@ function toQrText(content: string): string {
 /** `admits`: the network has admission, so the recipient must apply. */
 export function InviteDialog({ open, admits, onClose }: { open: boolean; admits: boolean; onClose(): void }) {
   const { t, f } = useLocale();
-  const [saved, setSaved] = useState<string | null>(null);
   const { mutate, ...mutation } = useCallMutation<"invite">();
   useEffect(() => {
-    setSaved(null);
     if (open) mutate({ call: "invite" });
   }, [open, mutate]);
   const invited = mutation.data;
   const file = invited?.file;
   const text = useMemo(() => (file?.content ? toQrText(file.content) : ""), [file]);
-  const save = () => {
-    if (!file) return;
-    saveFile(file.name, file.content);
-    setSaved(file.name);
-  };
   return (
     <Dialog opened={open} onClose={onClose} title={t("network.invite")} size="lg">
       <div className="sr-stack sr-net-invite" data-testid="invite">
@@ -53,10 +47,9 @@ export function InviteDialog({ open, admits, onClose }: { open: boolean; admits:
         {invited && !invited.qr && <Hint>{t("network.qr-too-long")}</Hint>}
         {file && (
           <ButtonRow>
-            <Button onClick={save} data-testid="invite-save">
+            <Button onClick={() => saveFile(file.name, file.content)} data-testid="invite-save">
               {t("network.invite-save")}
             </Button>
-            {saved && <Soft role="status">{t("common.saved-as", { name: saved })}</Soft>}
           </ButtonRow>
         )}
         <SoftParagraph>{t(admits ? "network.invite-next" : "open.invite-next")}</SoftParagraph>

@@ -6,10 +6,10 @@ import { errorMessage } from "../../api/errors";
 import type { NetworkPage, OwnApplication, UserError } from "../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../api/hooks";
 import { Banner, ButtonRow, Note, Paragraph, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
-import { saveFile } from "../../components/FileDrop";
 import { ApplicationStatus } from "../../shared/Applications";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
+import { saveFile } from "../../shared/saving";
 import { useSession } from "../../shared/session";
 
 /** Message keys for the consequences of opening a ledger. */

@@ -227,7 +227,7 @@ describe("invitation", () => {
     expect(screen.getByTestId("invite")).toHaveTextContent("until 31 Oct 2026");
     await user.click(screen.getByTestId("invite-save"));
     expect(saved).toEqual(["blob:invitation"]);
-    expect(screen.getByTestId("invite")).toHaveTextContent("Saved as invitation.json");
+    expect(await within(screen.getByRole("dialog")).findByTestId("exported")).toHaveTextContent("invitation.json");
   });
 
   const invitationFile = (text: string) => new File([text], "invitation.json", { type: "application/json" });

@@ -53,5 +53,5 @@ export function useFirstSteps(view: OrderView): { before?: ReactNode; hasMain?: 
       )}
     </>
   );
-  return { before, hasMain: isFirst || awaitsDeposit, after: <ExportResult exporter={exporter} id="pro-forma-made" /> };
+  return { before, hasMain: isFirst || awaitsDeposit, after: <ExportResult exporter={exporter} /> };
 }

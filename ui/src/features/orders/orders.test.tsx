@@ -116,7 +116,7 @@ describe("order page", () => {
     await user.click(await screen.findByTestId("papers"));
     await user.click(await screen.findByTestId("paper-language-zh"));
     await user.click(screen.getByTestId("paper-order-confirmation"));
-    expect(await screen.findByTestId("paper-made")).toHaveTextContent(file.name);
+    expect(await screen.findByTestId("exported")).toHaveTextContent(file.name);
     expect(requestsOf(transport, "paper")).toEqual([
       { call: "paper", paper: "order-confirmation", subject: M.ORDER, language: "zh", evidence: false },
     ]);

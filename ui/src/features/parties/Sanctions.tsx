@@ -16,10 +16,11 @@ import {
   SubmitForm,
   Warning,
 } from "../../components/Blocks";
-import { base64Of, FileDrop, saveFile } from "../../components/FileDrop";
+import { base64Of, FileDrop } from "../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { joinParts, useLocale } from "../../shared/format";
 import { SanctionsHitList } from "../../shared/SanctionsHits";
+import { saveFile } from "../../shared/saving";
 
 /** A list that keeps less than this share of its entries may be a partial file. */
 const USUAL_SHARE_KEPT = 0.9;

@@ -2,13 +2,20 @@
 
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
 import { lotRow, READY_SESSION } from "../../test/mock-core";
 import { renderApp, requestsOf } from "../../test/render";
 
 const LOT = lotRow(0).subject;
 const EXPORT_ANCHOR_CALL = { call: "export", subject: null, record: null, as: "anchor" };
-const overrides = { export: ({ as }: { as: string }) => ({ name: `${as}.json`, path: null, content: null, size: 1 }) };
+const overrides = {
+  export: ({ as }: { as: string }) => ({ name: `${as}.json`, path: null, content: "e30=", size: 1 }),
+};
+
+beforeEach(() => {
+  Object.assign(URL, { createObjectURL: () => "blob:x", revokeObjectURL: () => undefined });
+  vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(() => undefined);
+});
 
 it("exports the anchor without a subject and evidence with one", async () => {
   const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, overrides);

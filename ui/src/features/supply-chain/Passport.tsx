@@ -5,12 +5,12 @@ import { useState } from "react";
 import type { LocalText, PassportShipment } from "../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Hint, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../components/Blocks";
-import { saveFile } from "../../components/FileDrop";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { ChineseNames } from "../../shared/ChineseNames";
 import { Dialog } from "../../shared/controls";
 import { useLocale } from "../../shared/format";
 import { PublishPassport } from "../../shared/PublishPassport";
+import { saveFile } from "../../shared/saving";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { PassportEditor } from "./PassportEditor";
@@ -96,7 +96,7 @@ export function PassportSection({ subject, owner, goods }: PassportProps) {
             )}
           </ButtonRow>
         </WhenUnlocked>
-        {file.data && <Hint role="status">{t("passport.file-saved", { name: file.data.name })}</Hint>}
+        {file.data && <Hint role="status">{t("passport.file-use")}</Hint>}
         {file.data && <ChineseNames goods={goods} />}
         <ErrorBanner error={file.error} />
       </div>

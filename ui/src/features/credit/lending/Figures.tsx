@@ -4,11 +4,11 @@ import { IconAlertTriangle, IconDownload } from "@tabler/icons-react";
 import type { ReactNode } from "react";
 import type { LendingAlert, LoanSchedule } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
-import { ButtonRow, SecondaryButton, Soft, Subline } from "../../../components/Blocks";
+import { ButtonRow, SecondaryButton, Subline } from "../../../components/Blocks";
 import { Chip } from "../../../components/Chip";
-import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
+import { saveFile } from "../../../shared/saving";
 
 interface FigureTableProps {
   /** The headers; those after the first `texts` are of figures. */
@@ -96,7 +96,6 @@ export function Export({ loan }: { loan?: string }) {
   const save = useCallMutation<"lending-export">((file) => saveFile(file.name, file.content));
   return (
     <ButtonRow>
-      {save.data && <Soft role="status">{t("lists.export.saved", { name: save.data.name })}</Soft>}
       <ErrorBanner error={save.error} />
       {(["xlsx", "csv"] as const).map((format) => (
         <SecondaryButton

@@ -5,8 +5,8 @@ import { useTranslation } from "react-i18next";
 import type { DeclarationInput } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { SecondaryButton } from "../../../components/Blocks";
-import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { saveFile } from "../../../shared/saving";
 
 /** `subject` is a filing, or a shipment with the `input` so far. */
 export function FormFiles({ subject, input }: { subject: string; input?: () => DeclarationInput }) {

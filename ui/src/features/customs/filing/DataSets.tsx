@@ -4,10 +4,10 @@ import { IconDownload } from "@tabler/icons-react";
 import type { DataElement, FilingFormat } from "../../../api/generated";
 import { useCall, useCallMutation } from "../../../api/hooks";
 import { Hint, SecondaryButton, Soft, TableHead } from "../../../components/Blocks";
-import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner, QueryError } from "../../../shared/CallStatus";
 import { ExportResult } from "../../../shared/ExportDialog";
 import { useLocale } from "../../../shared/format";
+import { saveFile } from "../../../shared/saving";
 import { useExport } from "../../../shared/useExport";
 import { Gaps, isFaulty, keyOf, useElementTexts } from "./elements";
 

@@ -17,10 +17,11 @@ import {
   Subline,
   Warning,
 } from "../../../components/Blocks";
-import { base64Of, saveFile } from "../../../components/FileDrop";
+import { base64Of } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { routeUrl } from "../../../shared/route";
+import { saveFile } from "../../../shared/saving";
 
 export const RULES_PATH = ["customs", "rules"];
 

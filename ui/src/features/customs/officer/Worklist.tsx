@@ -8,11 +8,12 @@ import type { WorklistPage, WorklistQuery } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, EmptyState, Hint, QuietButton, SecondaryButton } from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
-import { base64Of, saveFile } from "../../../components/FileDrop";
+import { base64Of } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { replaceRoute, useRoute } from "../../../shared/route";
+import { saveFile } from "../../../shared/saving";
 import { CaseTable } from "./CaseTable";
 
 const PAGE_CASES = 200;
@@ -53,7 +54,6 @@ function FileButtons({ query, opening }: { query: WorklistQuery; opening: Openin
           {t(`lists.export.${format}`)}
         </SecondaryButton>
       ))}
-      {save.data && <Hint role="status">{t("lists.export.saved", { name: save.data.name })}</Hint>}
       <ErrorBanner error={save.error} />
     </>
   );

@@ -6,11 +6,12 @@ import type { ConformityChange, GoodsConformity } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import * as B from "../../../components/Blocks";
 import { FilterChip } from "../../../components/Chip";
-import { base64Of, saveFile } from "../../../components/FileDrop";
+import { base64Of } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { ConformityChip, isExpiring, useConformityText } from "../../../shared/Conformity";
 import { joinParts, useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
+import { saveFile } from "../../../shared/saving";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { CertificateDialog } from "./Certificates";
 

@@ -45,7 +45,7 @@ function Saved({ form: { print, page }, onBack }: { form: LabelForm; onBack(): v
   return (
     <div className="sr-stack">
       <Paragraph role="status" data-testid="labels-saved">
-        <strong>{t("labels.saved", { total: f.number(count), name: file.name })}</strong>{" "}
+        <strong>{t("labels.in-file", { total: f.number(count) })}</strong>{" "}
         {file.name.endsWith(".pdf") && t("labels.full-size")} {next && t("labels.more-follow", { next })}
       </Paragraph>
       <ButtonRow>

@@ -16,7 +16,6 @@ import {
   Section,
   StateRow,
 } from "../../../components/Blocks";
-import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { ChineseNames } from "../../../shared/ChineseNames";
 import { Dialog } from "../../../shared/controls";
@@ -25,6 +24,7 @@ import { joinParts, useLocale } from "../../../shared/format";
 import { LANGUAGES } from "../../../shared/PdfMenu";
 import { PublishPassport } from "../../../shared/PublishPassport";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
+import { saveFile } from "../../../shared/saving";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { EndDialog, ProgressDialog } from "./Dialogs";
 import { AffectedLots, Holders } from "./Holdings";
@@ -214,7 +214,6 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
         <ChineseNames goods={[own, ...customers].flatMap((one) => one.amounts.map(({ name }) => name))} />
       )}
       <ErrorBanner error={made.error} />
-      {made.data && <Hint role="status">{t("common.saved-as", { name: made.data.name })}</Hint>}
       {holder && <ProgressDialog {...{ id, holder }} isOwn={holder.id === own.id} onClose={() => setHolder(null)} />}
       {withdrawn !== null && (
         <EndDialog

@@ -3,10 +3,10 @@
 import type { RecallReview, RecallScope, RecallTerms } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { Facts, Hint, SecondaryButton, Section, Warning } from "../../../components/Blocks";
-import { saveFile } from "../../../components/FileDrop";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
+import { saveFile } from "../../../shared/saving";
 import { AffectedLots, Holders } from "./Holdings";
 
 export const RECALL_KIND = "supply-chain.recalled";
