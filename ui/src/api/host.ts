@@ -279,7 +279,7 @@ export interface Transport {
 
 let transport: Promise<Transport> | null = null;
 
-function isTauri(): boolean {
+export function isTauri(): boolean {
   return typeof window !== "undefined" && "__TAURI_INTERNALS__" in window;
 }
 

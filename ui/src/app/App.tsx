@@ -31,6 +31,7 @@ import { lazyComponent } from "../shared/feature";
 import { RepairSummary, useRepairResult } from "../shared/Repair";
 import { SessionProvider } from "../shared/session";
 import { SigningProvider } from "../shared/signing";
+import { useWithoutBrowserDefaults } from "./browserDefaults";
 import { Frame } from "./Frame";
 import { i18next, LANGUAGES, type Language, languageFor, loadLanguage } from "./i18n";
 import { Pages } from "./Pages";
@@ -103,6 +104,7 @@ function AppContent() {
 }
 
 export function App(props: { client: QueryClient; env?: "test" | "default" }) {
+  useWithoutBrowserDefaults();
   return (
     <QueryClientProvider client={props.client}>
       <MantineProvider
