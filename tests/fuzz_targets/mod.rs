@@ -15,6 +15,7 @@ pub mod fixture;
 mod mailbox;
 mod messages;
 mod profiles;
+mod proxy;
 mod recalls;
 mod risk;
 mod sanctions;
@@ -82,6 +83,7 @@ pub const TARGETS: &[Target] = &[
     Target { name: "recall", description: "a supplier's recall notice, a customer's answer", max_len: 16 * KIB, max_memory: 8 * MIB, run: recalls::fuzz_recall },
     Target { name: "sanctions", description: "a sanctions list: CSV, XLSX, XML; the names in it", max_len: 8 * KIB, max_memory: 512 * MIB, run: sanctions::fuzz_sanctions },
     Target { name: "update", description: "the manifest of an update, its signature", max_len: 8 * KIB, max_memory: 8 * MIB, run: updates::fuzz_update },
+    Target { name: "proxy", description: "Windows' proxy setting", max_len: KIB, max_memory: 8 * MIB, run: proxy::fuzz_proxy },
     Target { name: "label", description: "a scanned GS1 label", max_len: 4 * KIB, max_memory: MIB, run: files::fuzz_label },
     Target { name: "lines", description: "order lines pasted from a spreadsheet or a mail", max_len: 4 * KIB, max_memory: 16 * MIB, run: files::fuzz_order_lines },
     Target { name: "temperatures", description: "a temperature logger's file: CSV, XLSX, EPCIS", max_len: 8 * KIB, max_memory: 512 * MIB, run: files::fuzz_temperatures },

@@ -46,6 +46,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "risk" => super::risk::seeds(),
         "sanctions" => super::sanctions::seeds(),
         "update" => super::updates::seeds(),
+        "proxy" => super::proxy::seeds(),
         "lines" => order_line_seeds(),
         "label" => label_seeds(),
         "temperatures" => temperature_seeds(),

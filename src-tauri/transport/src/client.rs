@@ -16,6 +16,7 @@ use super::min_throughput::MinThroughput;
 use super::peers::{BanStatus, PeerBook, RequestFailure};
 use super::proxy::Proxy;
 use super::tls::{HandshakeFault, TlsIdentity};
+use super::windows_proxy::WindowsProxy;
 use super::wire::{CREDENTIALS_HEADER, Limits, NETWORK_HEADER, Path, Refusal, Route, VERSION, VERSION_HEADER};
 
 /// Maximum peers with pooled connections.
@@ -261,6 +262,8 @@ impl PeerClient {
             builder = builder.no_proxy();
         } else if let Some(proxy) = &*self.proxy.lock() {
             builder = builder.proxy(proxy.to_reqwest().map_err(|error| broken(&error))?);
+        } else if let Some(proxy) = WindowsProxy::current() {
+            builder = builder.proxy(proxy);
         }
         let agent = builder.build().map_err(|error| broken(&error))?;
         if agents.len() >= MAX_POOLED_PEERS {

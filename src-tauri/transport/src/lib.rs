@@ -21,6 +21,7 @@ mod slots;
 mod tls;
 mod wake;
 mod web;
+mod windows_proxy;
 mod wire;
 
 pub use address::{Address, AddressError};
@@ -33,6 +34,7 @@ pub use proxy::Proxy;
 pub use reply::{LongPollSender, PeerRequest, PeerService, Reply, ReplyBody, Screening};
 pub use slots::SlotStats;
 pub use web::{WebClient, WebResponse, WebUrl};
+pub use windows_proxy::WindowsProxy;
 pub use wire::{Limits, MAX_CHUNK_BYTES, MAX_DOCUMENT_BYTES, Path, ROUTES, Refusal, Role, Route};
 
 use std::collections::BTreeMap;

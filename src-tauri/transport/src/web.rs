@@ -9,6 +9,7 @@ use tokio::runtime::Runtime;
 
 use super::client::{RequestError, classify_error};
 use super::proxy::Proxy;
+use super::windows_proxy::WindowsProxy;
 
 /// Time limit of a request, including its response.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -98,6 +99,8 @@ pub(crate) fn client_builder(url: &WebUrl, proxy: Option<&Proxy>) -> Result<reqw
         builder = builder.no_proxy();
     } else if let Some(proxy) = proxy {
         builder = builder.proxy(proxy.to_reqwest().map_err(broken)?);
+    } else if let Some(proxy) = WindowsProxy::current() {
+        builder = builder.proxy(proxy);
     }
     Ok(builder)
 }
