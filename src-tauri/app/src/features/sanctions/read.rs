@@ -72,7 +72,12 @@ pub(crate) fn read(bytes: &[u8]) -> Result<ListFile> {
         _ => {
             // OFAC ends its files with the end-of-file character of DOS.
             let end = bytes.trim_ascii_end().strip_suffix(b"\x1a");
-            read_table(&read_sheets(end.unwrap_or(bytes), usize::MAX)?)?
+            let bytes = end.unwrap_or(bytes);
+            let cleaned = without_controls(bytes);
+            read_table(&read_sheets(
+                cleaned.as_ref().map_or(bytes, String::as_bytes),
+                usize::MAX,
+            )?)?
         }
     };
     file.entries.iter_mut().for_each(tidy);
@@ -81,6 +86,21 @@ pub(crate) fn read(bytes: &[u8]) -> Result<ListFile> {
         return Err(ErrorCode::SanctionsFormat.into());
     }
     Ok(file)
+}
+
+/// A text in UTF-8 without its control characters, which are slips of the publisher and no sign of a damaged download.
+/// Those above ASCII stand for characters of Windows-1252. None for any other file.
+fn without_controls(bytes: &[u8]) -> Option<String> {
+    let text = std::str::from_utf8(bytes).ok().filter(|text| !text.contains('\0'))?;
+    let printable = |c: char| match u8::try_from(c) {
+        Ok(byte) if c.is_control() && !c.is_whitespace() => {
+            let encoded = [byte];
+            let (meant, _) = encoding_rs::WINDOWS_1252.decode_without_bom_handling(&encoded);
+            meant.chars().find(|meant| !meant.is_control()).unwrap_or(' ')
+        }
+        _ => c,
+    };
+    Some(text.chars().map(printable).collect())
 }
 
 /// Puts each text on one line of bounded length, and drops empty and repeated names.
