@@ -9,6 +9,7 @@ use crate::query::names;
 use crate::records::private::{read_private_field, readable_fields};
 use crate::reference::declaration::elements::{Column, ENTERED, element};
 use crate::reference::gazetteer::known_country;
+use crate::reference::spelling::spelling_key;
 use ledger::Hash;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -37,6 +38,14 @@ fn newest_record(filing: &FilingView) -> Option<Hash> {
     parse_record_id(&filing.versions.last()?.record)
 }
 
+/// Whether two declarations mean the same firm or person, and not a namesake.
+fn is_same_firm(earlier: &NamedParty, now: &NamedParty) -> bool {
+    let agree =
+        |old: &Option<String>, new: &Option<String>| Some(spelling_key(old.as_ref()?) == spelling_key(new.as_ref()?));
+    let is_confirmed = agree(&earlier.number, &now.number).or_else(|| agree(&earlier.address, &now.address));
+    earlier.name.is_some() && earlier.name == now.name && is_confirmed != Some(false)
+}
+
 /// The entries for a new declaration: what the records state, and what our earlier filings had. `own` are those
 /// filings, newest first.
 pub(super) fn propose(
@@ -58,10 +67,8 @@ pub(super) fn propose(
             .and_then(|value| serde_json::from_value(value).ok());
         earlier.extend(form.map(|form| (persons.unwrap_or_default(), form)));
     }
-    let same = |one: &Option<NamedParty>, other: &Option<NamedParty>| {
-        one.as_ref()
-            .zip(other.as_ref())
-            .is_some_and(|(one, other)| one.name.is_some() && one.name == other.name)
+    let same = |earlier: &Option<NamedParty>, now: &Option<NamedParty>| {
+        (earlier.as_ref().zip(now.as_ref())).is_some_and(|(earlier, now)| is_same_firm(earlier, now))
     };
     let exporter = earlier.iter().find(|one| same(&one.0.exporter, &persons.exporter));
     let importer = earlier.iter().find(|one| same(&one.0.consignee, &persons.consignee));
@@ -217,4 +224,23 @@ fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
         .into_iter()
         .filter(|(_, value)| !value.is_null() && *value != json!([]));
     known.map(|(name, value)| element(name, value)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_namesake_lends_no_entries() {
+        let named = |number: Option<&str>, address: &str| NamedParty {
+            name: Some("Anna Roth".to_owned()),
+            number: number.map(str::to_owned),
+            address: Some(address.to_owned()),
+            phone: None,
+        };
+        let earlier = named(Some("DE1"), "Ring 1");
+        assert!(is_same_firm(&earlier, &named(None, "RING 1")));
+        assert!(!is_same_firm(&earlier, &named(None, "Weg 2")));
+        assert!(!is_same_firm(&earlier, &named(Some("DE2"), "Ring 1")));
+    }
 }
