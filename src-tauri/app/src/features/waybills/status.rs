@@ -14,7 +14,7 @@ use crate::query::billing::days::today;
 use crate::query::{names, rows, shipments};
 use crate::records::private::find_record;
 use ledger::{Hash, Opening, Subject, Time};
-use node::PrivateValue;
+use node::{PrivateValue, RowQuery};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::view::{Row, RowFilter};
@@ -63,6 +63,51 @@ fn imported_customers(workspace: &Workspace) -> Result<Vec<(Hash, String)>> {
     Ok(customers.into_iter().collect::<Result<_, node::NodeError>>()?)
 }
 
+/// One of several partners of ours with the same name.
+struct Namesake {
+    who: PartyRef,
+    name: String,
+    /// The name with the country or, if that does not tell it apart, the number.
+    label: String,
+}
+
+/// Our partners that share a name, by its [`name_key`].
+fn namesakes(workspace: &Workspace) -> Result<BTreeMap<String, Vec<Namesake>>> {
+    let query = RowQuery {
+        type_filter: vec!["partner".to_owned()],
+        by: workspace.party().to_string(),
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let partners = workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
+    let (mut by_name, mut all) = (
+        BTreeMap::<String, Vec<(&Row, &str)>>::new(),
+        BTreeMap::<_, Vec<_>>::new(),
+    );
+    for row in &partners {
+        let distinct: BTreeMap<String, &str> = row.name.texts().map(|name| (name_key(name), name)).collect();
+        for (key, name) in distinct {
+            by_name.entry(key).or_default().push((row, name));
+        }
+    }
+    for (key, named) in by_name.iter().filter(|(_, named)| named.len() > 1) {
+        for (row, name) in named {
+            let is_alone = named
+                .iter()
+                .filter(|(other, _)| other.country == row.country)
+                .nth(1)
+                .is_none();
+            let mark = row.country.as_ref().filter(|country| is_alone && !country.is_empty());
+            all.entry(key.clone()).or_default().push(Namesake {
+                who: PartyRef::Partner(parse_subject(&row.subject)?),
+                name: (*name).to_owned(),
+                label: format!("{name} ({})", mark.unwrap_or(&row.number)),
+            });
+        }
+    }
+    Ok(all)
+}
+
 /// The names for which there may be a report, sorted.
 pub(crate) fn customers(workspace: &Workspace) -> Result<Vec<String>> {
     let language = settings::language(&workspace.local_store)?;
@@ -71,7 +116,13 @@ pub(crate) fn customers(workspace: &Workspace) -> Result<Vec<String>> {
         names::party_name(workspace, &workspace.party())?,
     );
     let firms = rows.iter().flat_map(sides).filter(|name| **name != us);
-    let mut all: BTreeSet<String> = firms.map(|name| in_language(name, language).to_owned()).collect();
+    let (namesakes, mut all) = (namesakes(workspace)?, BTreeSet::new());
+    for name in firms.map(|name| in_language(name, language)).collect::<BTreeSet<_>>() {
+        match namesakes.get(&name_key(name)) {
+            Some(several) => all.extend(several.iter().map(|namesake| namesake.label.clone())),
+            None => all.extend([name.to_owned()]),
+        }
+    }
     all.extend(imported_customers(workspace)?.into_iter().map(|(_, name)| name));
     let distinct: BTreeMap<String, String> = all.into_iter().map(|name| (name_key(&name), name)).collect();
     Ok(distinct.into_values().filter(|name| !name.is_empty()).collect())
@@ -91,7 +142,13 @@ pub(super) fn customers_of(workspace: &Workspace, waybill: &Waybill) -> Result<V
         PartyRef::Party(workspace.party()),
     );
     let others = firms(waybill).into_iter().filter(|(who, _)| **who != us);
-    let others = others.map(|(_, name)| in_language(name, language).to_owned());
+    let namesakes = namesakes(workspace)?;
+    let others = others.map(|(who, name)| {
+        let name = in_language(name, language);
+        let mut several = namesakes.get(&name_key(name)).into_iter().flatten();
+        let found = several.find(|namesake| namesake.who == *who);
+        found.map_or(name, |namesake| namesake.label.as_str()).to_owned()
+    });
     Ok(waybill
         .customer
         .clone()
@@ -137,8 +194,16 @@ fn shipments_of(workspace: &Workspace, key: &str) -> Result<Vec<Waybill>> {
 /// The status report for one customer.
 pub(crate) fn report(workspace: &Workspace, request: &StatusReportRequest) -> Result<GeneratedFile> {
     let (issuer, key) = (issuer(workspace, &request.language)?, name_key(&request.customer));
-    let waybills = shipments_of(workspace, &key)?;
-    let named = waybills.iter().flat_map(firms).filter(|(_, name)| is_named(name, &key));
+    let mut several = namesakes(workspace)?.into_values().flatten();
+    let chosen = several.find(|namesake| name_key(&namesake.label) == key);
+    let key = chosen.as_ref().map_or(key, |namesake| name_key(&namesake.name));
+    let is_meant = |who: &PartyRef| chosen.as_ref().is_none_or(|namesake| namesake.who == *who);
+    let mut waybills = shipments_of(workspace, &key)?;
+    waybills.retain(|waybill| firms(waybill).iter().any(|(who, _)| is_meant(who)));
+    let named = waybills
+        .iter()
+        .flat_map(firms)
+        .filter(|(who, name)| is_meant(who) && is_named(name, &key));
     let named: BTreeMap<String, &LocalText> = named.map(|(who, name)| (names::id_of(who), name)).collect();
     if waybills.is_empty() || named.len() > 1 {
         let code = match waybills.is_empty() {
