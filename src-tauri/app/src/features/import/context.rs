@@ -5,7 +5,7 @@ use super::existing::field_label;
 use super::matching::PartnerDirectory;
 use super::rows::RowParser;
 use super::vocabulary::spelling_key;
-use super::{ImportFile, countries, notes, partners, places, streets, table};
+use super::{ImportFile, countries, notes, places, streets, table};
 use crate::api::{ImportNote, ImportQuestion, ImportReport, ImportValue};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
@@ -17,7 +17,7 @@ use chrono::NaiveDate;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::parties::records::{PartnerNamed, Profile, Role};
+use systems::parties::records::{PartnerNamed, Profile};
 use systems::shared::goods::{LocalText, PartyRef, Place, Unit};
 
 /// A partner that the import creates.
@@ -66,8 +66,8 @@ pub(super) struct Context<'a> {
     pub(super) is_repeated: bool,
     pub(super) profile: Profile,
     pub(super) firms: PartnerDirectory,
-    /// By the spelling key of the name.
-    new_partners: BTreeMap<String, NewPartner>,
+    /// The spelling keys of the names that several firms of the file have, each after the field that shows it.
+    pub(super) namesakes: BTreeSet<(&'static str, String)>,
     products: Vec<Product>,
     /// Positions in `products` by rank and key; see [`product_keys`].
     product_index: BTreeMap<(usize, String), BTreeSet<usize>>,
@@ -122,7 +122,7 @@ impl<'a> Context<'a> {
             is_repeated,
             profile: own.profile,
             firms,
-            new_partners: BTreeMap::new(),
+            namesakes: BTreeSet::new(),
             products,
             product_index,
             notes: BTreeMap::new(),
@@ -151,52 +151,6 @@ impl<'a> Context<'a> {
             _ => row.add_error(field, &text, "import.product-ambiguous"),
         }
         None
-    }
-
-    /// Our firm or the partner that a cell names; else a new partner. `number` is the partner's number, if the sheet has it.
-    pub(super) fn firm(
-        &mut self,
-        row: &mut RowParser<'_>,
-        field: &str,
-        number: Option<String>,
-        (role, country): (Role, String),
-    ) -> Result<Option<Firm>> {
-        let Some(name) = row.text(field).or_else(|| number.clone()) else {
-            return Ok(None);
-        };
-        let mut record = partners::new_partner(&name, role, country);
-        let who = match self.firms.find(&record, number.as_deref())[..] {
-            [] => None,
-            [only] => Some(only.clone()),
-            _ => {
-                row.add_error(field, &name, "import.firm-ambiguous");
-                return Ok(None);
-            }
-        };
-        if let Some(who) = who {
-            let stored = names::row(self.workspace, &names::subject_of(&who))?;
-            return Ok(Some(Firm {
-                who,
-                name: stored.name,
-                country: stored.country.unwrap_or_default(),
-                new: None,
-            }));
-        }
-        let key = spelling_key(&name);
-        let new = match self.new_partners.get(&key) {
-            Some(new) => new.clone(),
-            None => {
-                record.number = number.unwrap_or(record.number);
-                self.firms.create(record, &self.workspace.party())?
-            }
-        };
-        self.new_partners.insert(key, new.clone());
-        Ok(Some(Firm {
-            who: PartyRef::Partner(new.subject.clone()),
-            name: new.record.profile.name.clone(),
-            country: new.record.profile.country.clone(),
-            new: Some(new),
-        }))
     }
 
     /// The town in a firm's address, else its country.
@@ -259,6 +213,15 @@ impl<'a> Context<'a> {
         };
         self.questions.insert(field, question);
         used
+    }
+
+    /// Reports a stored lot or order with other goods. In a repeated file that is no error, since it may have been
+    /// changed here since.
+    pub(super) fn report_other_contents(&self, row: &mut RowParser<'_>, number: &str) {
+        match self.is_repeated {
+            true => row.warn("number", number, "import.stored-differs"),
+            false => row.add_error("number", number, "import.stored-differs"),
+        }
     }
 
     /// Whether the user takes the file's value in this conflict.

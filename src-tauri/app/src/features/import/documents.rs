@@ -45,6 +45,8 @@ pub(super) struct Document {
     pub(super) partner: Option<NewPartner>,
     /// None if there is nothing to sign.
     pub(super) build: Option<Build>,
+    /// Records that refer to those of `build` by their ids, and so are signed after them.
+    pub(super) follow_up: Option<Build>,
 }
 
 impl Document {
@@ -54,6 +56,19 @@ impl Document {
             differences: Some(Vec::new()),
             ..Self::default()
         }
+    }
+
+    /// One that no import changes. Each `kept` field gets a warning with its stored value, and the document then does
+    /// not count as unchanged.
+    pub(super) fn keeping(group: &mut RowGroup<'_>, kept: Vec<(&'static str, String)>) -> Option<Self> {
+        let unchanged = kept.is_empty().then(Self::unchanged);
+        for (field, stored) in kept {
+            let at = group.rows.iter().position(|row| row.cell(field).is_some());
+            let row = &mut group.rows[at.unwrap_or_default()];
+            let stored = if stored.is_empty() { "—".to_owned() } else { stored };
+            row.warn_of_stored(field, &row.text(field).unwrap_or_default(), "import.value-kept", stored);
+        }
+        unchanged
     }
 
     /// One that is refused for a reason that no cell shows.
@@ -126,6 +141,7 @@ pub(super) fn plan(
             false => rows.push(reader.row(*number, cells)),
         }
     }
+    let mut identical = 0;
     for mut group in groups::group_rows(&mut context, sheet, rows) {
         let document = match sheet {
             SheetKind::Partners => profile::read(&mut context, &mut group)?,
@@ -139,7 +155,12 @@ pub(super) fn plan(
         remarks.extend(report_remarks(group, language, report));
         match document.map(|document| Document { id, rows, ..document }) {
             Some(document) if document.build.is_some() => unchecked.push(document),
-            Some(document) => add_to_preview(&document, &mut values),
+            Some(document) => {
+                if document.differences.as_ref().is_some_and(Vec::is_empty) {
+                    identical += document.rows.len();
+                }
+                add_to_preview(&document, &mut values);
+            }
             None => {}
         }
     }
@@ -155,7 +176,7 @@ pub(super) fn plan(
     questions::explain_warnings(&questions, language, &mut report.doubtful);
     (report.notes).extend(notes::from_cell_remarks(&remarks, &context.file.mapping, language));
     questions.extend(context.finish(report));
-    summarize(&values, language, report);
+    summarize(&values, identical, language, report);
     Ok(DocumentPlan {
         ready,
         values,
@@ -181,7 +202,8 @@ fn report_remarks(group: RowGroup<'_>, language: Language, report: &mut ImportRe
     notes
 }
 
-fn summarize(values: &ImportValues, language: Language, report: &mut ImportReport) {
+/// `identical` counts the rows that are stored as the file has them, which those with a conflict are not.
+fn summarize(values: &ImportValues, identical: usize, language: Language, report: &mut ImportReport) {
     report.accepted = values.new + values.changed;
     report.refused.sort_by_key(|problem| problem.row);
     report.doubtful.sort_by_key(|problem| problem.row);
@@ -192,7 +214,7 @@ fn summarize(values: &ImportValues, language: Language, report: &mut ImportRepor
         let rows = rows.filter(|row| row.changes.iter().any(|change| change.applied == applied));
         table::join_names(rows.map(|row| row.id.clone()))
     };
-    let unchanged = (values.unchanged > 0).then(|| values.unchanged.to_string());
+    let unchanged = (identical > 0).then(|| identical.to_string());
     for (code, value) in [
         ("import.documents-refused", table::join_names(whole.into_iter())),
         ("import.rows-amended", with(true)),
@@ -310,15 +332,30 @@ pub(super) fn sign(
 ) -> Result<Vec<RowProblem>> {
     let sign = |documents: &[Document]| sign_changes(workspace, changes_of(workspace, documents)?);
     if let Ok(signed) = sign(batch) {
-        return on_signed(signed).map(|()| Vec::new());
+        on_signed(signed)?;
+        return sign_follow_ups(workspace, batch).map(|()| Vec::new());
     }
     let mut refused = Vec::new();
     for document in batch {
         let alone = std::slice::from_ref(document);
         match first_problem(workspace, alone)? {
             Some(problem) => refused.extend(document.refusal(&problem, language)),
-            None => on_signed(sign(alone)?)?,
+            None => {
+                on_signed(sign(alone)?)?;
+                sign_follow_ups(workspace, alone)?;
+            }
         }
     }
     Ok(refused)
+}
+
+fn sign_follow_ups(workspace: &Workspace, signed: &[Document]) -> Result<()> {
+    let mut changes = Vec::new();
+    for build in signed.iter().filter_map(|document| document.follow_up.as_ref()) {
+        changes.extend(build(workspace)?);
+    }
+    if !changes.is_empty() {
+        sign_changes(workspace, changes)?;
+    }
+    Ok(())
 }

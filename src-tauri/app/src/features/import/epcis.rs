@@ -59,6 +59,7 @@ pub(super) fn read(bytes: &[u8]) -> ParsedDocument {
                     payload: Payload::EventCaptured(record),
                     private,
                     partners: vec![],
+                    clues: Vec::new(),
                     warnings: warnings.remove(&row).unwrap_or_default(),
                 });
                 parsed.whole.push((row, event));
@@ -140,9 +141,5 @@ pub(super) fn reject_whole_document(report: &mut ImportReport, language: Languag
 fn to_remark(finding: &Finding) -> Remark {
     let shown = |text: &str, or: &str| if text.is_empty() { or } else { text }.to_owned();
     // The pointer to the whole document is empty (RFC 6901); show a slash instead.
-    Remark {
-        field: shown(&finding.path, "/"),
-        value: shown(&finding.value, "—"),
-        code: finding.code,
-    }
+    Remark::new(&shown(&finding.path, "/"), &shown(&finding.value, "—"), finding.code)
 }

@@ -7,7 +7,7 @@ use super::history::FieldHistory;
 use super::matching::PartnerDirectory;
 use super::partners::COUNTRY_NEEDED;
 use super::rows::{Remark, ValidRow};
-use super::{ImportFile, amend, notes, row_problem};
+use super::{ImportFile, amend, notes, row_problem, shipment_firms};
 use crate::api::{ImportChange, ImportNote, ImportOptions, ImportReport, ImportValue};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -70,10 +70,12 @@ pub(super) fn reconcile(
         let current = found
             .as_ref()
             .and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records));
-        let ambiguous = directory
-            .lock()
-            .resolve(&mut row, current.as_ref().and_then(plan_of), language)?;
-        report.doubtful.extend(ambiguous);
+        let stored = current.as_ref().and_then(plan_of);
+        let doubts = shipment_firms::resolve(workspace, &mut directory.lock(), &mut row, stored)?;
+        let doubts = doubts
+            .iter()
+            .map(|doubt| row_problem(row.row, &row.id, doubt, language));
+        report.doubtful.extend(doubts);
         // For scripts, the first ETA is the date promised to the customer; later ones do not change it.
         if let Payload::ShipmentPlanned(plan) = &mut row.payload
             && file.options.eta_only != Some(true)

@@ -1,12 +1,15 @@
 //! Reads a row of a list of lots.
 
 use super::context::{Context, Firm};
+use super::document_firms::FirmCells;
 use super::documents::Document;
 use super::field_values::{self, FieldValues};
 use super::groups::RowGroup;
-use super::zones;
+use super::rows::RowParser;
+use super::{legs, zones};
 use crate::api::{ImportValue, View};
 use crate::error::Result;
+use crate::query::billing::days;
 use crate::query::pending::PendingView;
 use crate::records::compose::PrivateValues;
 use chrono::{NaiveDate, NaiveTime};
@@ -15,6 +18,7 @@ use systems::Payload;
 use systems::parties::records::Role;
 use systems::shared::goods::{EventTime, PartyRef, Place};
 use systems::supply_chain::records::LotMade;
+use systems::view::LotView;
 
 /// A new lot. One that is stored is never changed, since its quantity may have been used.
 pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
@@ -25,32 +29,32 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         }
         return Ok(None);
     }
-    let (row, us) = (group.first(), context.workspace.party());
+    let row = group.first();
     let number = row.require("number").and_then(|_| row.parse_code("number"));
     let product = context.product(row);
     let quantity = row.require("quantity").and(product.as_ref());
     let quantity = quantity.and_then(|product| row.parse_quantity("quantity", product.unit));
     let (day, place) = (row.parse_day("made"), row.parse_place("place"));
     let origin = row.parse_country("origin");
-    let new_maker = (Role::Manufacturer, origin.clone().unwrap_or_default());
-    let maker = context.firm(row, "maker", None, new_maker)?;
-    let maker = maker.filter(|maker| maker.who != PartyRef::Party(us));
+    let stored = stored_lot(context, number.as_deref())?;
+    let maker = read_maker(context, row, origin.as_deref(), stored.as_ref())?;
     if day.is_some_and(|day| day > context.today) {
         row.add_error("made", &row.text("made").unwrap_or_default(), "import.day-ahead");
     }
     let (Some(number), Some(product), Some(quantity), false) = (number, product, quantity, row.has_errors()) else {
         return Ok(None);
     };
-    if let Ok(subject) = Subject::owned("lot", &us, &number)
-        && let Some(View::Lot(stored)) = PendingView::new(context.workspace).view_with_outbox(&subject)?
-    {
+    if let Some(stored) = stored {
         let is_same = stored.product == product.subject.as_str()
             && stored.made.millionths_in(quantity.unit) == quantity.millionths_in(quantity.unit);
-        if !is_same && !context.is_repeated {
-            row.add_error("number", &number, "import.stored-differs");
+        if !is_same {
+            context.report_other_contents(row, &number);
+            return Ok(None);
         }
-        return Ok(Some(Document::unchanged()));
+        let kept = other_values(context, &stored, day, place, origin, maker);
+        return Ok(Document::keeping(group, kept));
     }
+    let maker = maker.filter(|maker| maker.who != PartyRef::Party(context.workspace.party()));
     let (place, origin) = place_and_origin(context, place, origin, maker.as_ref());
     let day = day.unwrap_or_else(|| {
         context.state_default("made", &context.today.to_string());
@@ -84,6 +88,62 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         build: Some(Box::new(move |_| Ok(vec![(lot.clone(), PrivateValues::new())]))),
         ..Document::default()
     }))
+}
+
+fn stored_lot(context: &Context<'_>, number: Option<&str>) -> Result<Option<LotView>> {
+    let Some(Ok(subject)) = number.map(|number| Subject::owned("lot", &context.workspace.party(), number)) else {
+        return Ok(None);
+    };
+    Ok(match PendingView::new(context.workspace).view_with_outbox(&subject)? {
+        Some(View::Lot(stored)) => Some(stored),
+        _ => None,
+    })
+}
+
+fn read_maker(
+    context: &mut Context<'_>,
+    row: &mut RowParser<'_>,
+    origin: Option<&str>,
+    stored: Option<&LotView>,
+) -> Result<Option<Firm>> {
+    let cells = FirmCells {
+        field: "maker",
+        role: Role::Manufacturer,
+        number: None,
+        country: origin.unwrap_or_default().to_owned(),
+        is_seat: false,
+        stored: stored.and_then(|stored| stored.maker.as_ref()),
+    };
+    context.firm(row, &cells)
+}
+
+/// The fields that the row states differently, each with its stored value.
+fn other_values(
+    context: &Context<'_>,
+    stored: &LotView,
+    day: Option<NaiveDate>,
+    place: Option<Place>,
+    origin: Option<String>,
+    maker: Option<Firm>,
+) -> Vec<(&'static str, String)> {
+    let (mut kept, made) = (Vec::new(), days::day_of_event(&stored.at));
+    if day.is_some_and(|day| day != made) {
+        kept.push(("made", made.to_string()));
+    }
+    if place.is_some_and(|place| !legs::same_place(&place, &stored.place)) {
+        kept.push(("place", stored.place.name.clone()));
+    }
+    if origin.is_some() && origin != stored.origin {
+        kept.push(("origin", stored.origin.clone().unwrap_or_default()));
+    }
+    let made_by = stored
+        .maker
+        .clone()
+        .unwrap_or(PartyRef::Party(context.workspace.party()));
+    if maker.is_some_and(|maker| maker.who != made_by) {
+        kept.push(("maker", context.firms.labels(&[made_by])));
+    }
+    kept
 }
 
 /// What the row leaves out is taken from the maker, else from our firm.

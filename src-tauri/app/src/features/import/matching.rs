@@ -1,45 +1,62 @@
-//! Matches firm names in a sheet to our own firm or our existing partners.
+//! The directory of our own firm and our partners, in which imports look up the firms that a sheet names.
 
-use super::context::NewPartner;
-use super::partners::{COUNTRY_NEEDED, SHIPMENT_SIDES};
-use super::rows::ValidRow;
-use crate::api::RowProblem;
+use super::context::{Firm, NewPartner};
+use super::likeness::Particulars;
 use crate::core::convert::{any_language, in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::i18n::{self, Language};
+use crate::i18n::Language;
 use crate::query::names;
-use crate::reference::spelling;
+use crate::query::pending::PendingView;
+use crate::reference::spelling::spelling_key;
 use ledger::{Party, Subject};
 use node::RowQuery;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::logistics::records::ShipmentPlanned;
+use systems::RuleSet;
 use systems::parties::records::{PartnerNamed, Visibility};
-use systems::parties::sealed::partner_id;
-use systems::shared::goods::PartyRef;
-use systems::{Payload, RuleSet};
+use systems::parties::sealed::{partner_id, profile_of};
+use systems::shared::goods::{LocalText, PartyRef};
 
-const PARTNER_AMBIGUOUS: &str = "import.partner-ambiguous";
+/// The warning on a row that gets a firm although something speaks against it.
+pub(super) const FIRM_ASSUMED: &str = "import.firm-assumed";
+/// The warning on a row that creates a partner with the name of a known one.
+pub(super) const NAMESAKE_CREATED: &str = "import.namesake-created";
+/// Firms that one warning names.
+const MAX_DESCRIBED: usize = 5;
 
+#[derive(Default)]
 struct KnownParty {
+    name: LocalText,
+    /// Empty for our own firm.
+    number: String,
+    /// Empty if it is not known.
+    country: String,
     /// Its name and number, as a warning lists it.
     label: String,
     archived: bool,
     /// The user gave it its number.
     is_numbered: bool,
+    /// The firm of this file that it stands for, by its number or row.
+    claimant: Option<String>,
+    /// Set if this file creates it.
+    new: Option<Box<NewPartner>>,
 }
 
 /// Our own firm and our partners.
 #[derive(Default)]
 pub(super) struct PartnerDirectory {
     firms: BTreeMap<PartyRef, KnownParty>,
-    /// By the [`spelling::key`] of each current name and of each partner's number.
+    /// By the [`spelling_key`] of each current name and of each partner's number.
     by_key: BTreeMap<String, BTreeSet<PartyRef>>,
     /// Our partners by their exact number, which the subject of a sealed one does not show.
     by_number: BTreeMap<String, PartyRef>,
-    /// Our party, if new partners are sealed.
-    sealing_party: Option<Party>,
+    /// Read when a row needs them.
+    particulars: BTreeMap<PartyRef, Particulars>,
+    /// The numbers that [`Self::create`] has given out.
+    new_numbers: BTreeSet<String>,
+    /// Whether new partners are sealed.
+    is_sealing: bool,
     /// The random ids of the partners that this file creates, by number.
     new_ids: BTreeMap<String, String>,
 }
@@ -54,7 +71,7 @@ impl PartnerDirectory {
         };
         workspace.node.wait_for_views();
         let mut all = Self {
-            sealing_party: (workspace.node.rule_status().current >= RuleSet::Two).then_some(us),
+            is_sealing: workspace.node.rule_status().current >= RuleSet::Two,
             ..Self::default()
         };
         for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
@@ -68,136 +85,196 @@ impl PartnerDirectory {
             } else {
                 continue;
             };
-            let keys = row.name.texts().map(spelling::spelling_key);
-            for key in keys
-                .chain([spelling::spelling_key(number)])
-                .filter(|key| !key.is_empty())
-            {
-                all.by_key.entry(key).or_default().insert(who.clone());
-            }
-            all.by_number.insert(number.to_owned(), who.clone());
-            let archived = row.status == "archived";
-            let is_numbered = !number.is_empty() && row.generated_number != Some(true);
-            all.firms.insert(
-                who,
-                KnownParty {
-                    label,
-                    archived,
-                    is_numbered,
-                },
-            );
+            let known = KnownParty {
+                archived: row.status == "archived",
+                is_numbered: !number.is_empty() && row.generated_number != Some(true),
+                number: number.to_owned(),
+                country: row.country.unwrap_or_default(),
+                name: row.name,
+                label,
+                ..KnownParty::default()
+            };
+            all.insert(who, known);
         }
         Ok(all)
     }
 
-    /// The firms that match a name. `derived` is the partner that an import would create for it, which may have been
-    /// renamed since.
-    fn candidates(&self, name: &str, derived: &PartyRef, stored: Option<&PartyRef>) -> Vec<(&PartyRef, &KnownParty)> {
-        let named = self.by_key.get(&spelling::spelling_key(name)).into_iter().flatten();
-        let all: BTreeSet<&PartyRef> = named.chain([derived]).collect();
-        let mut found: Vec<_> = all.iter().filter_map(|who| self.firms.get_key_value(*who)).collect();
-        if stored.is_some_and(|stored| found.iter().any(|(who, _)| *who == stored)) {
-            found.retain(|(who, _)| Some(*who) == stored);
-        } else if found.iter().any(|(_, known)| !known.archived) {
-            found.retain(|(_, known)| !known.archived);
+    fn insert(&mut self, who: PartyRef, known: KnownParty) {
+        let keys = known.name.texts().chain([known.number.as_str()]).map(spelling_key);
+        for key in keys.filter(|key| !key.is_empty()) {
+            self.by_key.entry(key).or_default().insert(who.clone());
         }
-        found
+        self.by_number.insert(known.number.clone(), who.clone());
+        self.firms.insert(who, known);
     }
 
-    /// The firms that a row means: the partner with its number, else those with one of its names and no other number.
-    /// `named` is the partner that an import would create for the name.
-    pub(super) fn find(&self, named: &PartnerNamed, number: Option<&str>) -> Vec<&PartyRef> {
-        if let Some(who) = number.and_then(|number| self.by_number.get(number)) {
-            return vec![who];
-        }
-        let keys = named.profile.name.texts().map(spelling::spelling_key);
+    /// Lets the later rows of a file find a partner that it creates.
+    pub(super) fn add_new(&mut self, new: NewPartner, is_numbered: bool) -> PartyRef {
+        let (who, profile) = (PartyRef::Partner(new.subject.clone()), &new.record.profile);
+        let known = KnownParty {
+            name: profile.name.clone(),
+            number: new.record.number.clone(),
+            country: profile.country.clone(),
+            label: format!("{} ({})", any_language(&profile.name), new.record.number),
+            is_numbered,
+            new: Some(Box::new(new)),
+            ..KnownParty::default()
+        };
+        self.insert(who.clone(), known);
+        who
+    }
+
+    pub(super) fn with_number(&self, number: &str) -> Option<PartyRef> {
+        self.by_number.get(number).cloned()
+    }
+
+    /// The firms with one of the names of `named`, and those that an import created for it and that were renamed since.
+    /// If the row has a `number`, which no partner has, those with a number of the user's are other firms.
+    pub(super) fn named_like(&self, named: &PartnerNamed, number: Option<&str>) -> Vec<PartyRef> {
+        let keys = named.profile.name.texts().map(spelling_key);
         let by_name = keys.filter_map(|key| self.by_key.get(&key)).flatten();
-        let all: BTreeSet<&PartyRef> = by_name.chain(self.by_number.get(&named.number)).collect();
-        let mut found: Vec<_> = all.iter().filter_map(|who| self.firms.get_key_value(*who)).collect();
-        found.retain(|(_, known)| number.is_none() || !known.is_numbered);
-        if found.iter().any(|(_, known)| !known.archived) {
-            found.retain(|(_, known)| !known.archived);
+        let created = [0, 1].map(|attempt| self.by_number.get(&derived_number(named, attempt)));
+        let mut all: BTreeSet<&PartyRef> = by_name.chain(created.into_iter().flatten()).collect();
+        all.retain(|who| number.is_none() || !self.is_numbered(who));
+        all.into_iter().cloned().collect()
+    }
+
+    /// Whether a cell of names holds the number of the only firm that it fits.
+    pub(super) fn is_number_of(&self, named: &[PartyRef], text: &str) -> bool {
+        let [only] = named else { return false };
+        let is_text = |known: &str| spelling_key(known) == spelling_key(text);
+        (self.firms.get(only)).is_some_and(|known| is_text(&known.number) && !known.name.texts().any(is_text))
+    }
+
+    /// The firms that a country does not rule out. An earlier country counts, or a file would make a namesake of each
+    /// partner that was corrected since.
+    pub(super) fn possible_in(
+        &mut self,
+        workspace: &Workspace,
+        named: &[PartyRef],
+        country: &str,
+    ) -> Result<Vec<PartyRef>> {
+        let mut possible = Vec::new();
+        for who in named {
+            let fits = country.is_empty() || ["", country].contains(&self.country(who));
+            if fits || self.particulars(workspace, who)?.has_country(country) {
+                possible.push(who.clone());
+            }
         }
-        found.into_iter().map(|(who, _)| who).collect()
+        Ok(possible)
     }
 
-    pub(super) fn has_number(&self, number: &str) -> bool {
-        self.by_number.contains_key(number)
+    /// The active firms if there are any, and of those the ones in this country.
+    pub(super) fn likeliest(&self, firms: &[PartyRef], country: &str) -> Vec<PartyRef> {
+        let rank = |who: &PartyRef| (self.is_active(who), !country.is_empty() && self.country(who) == country);
+        let best = firms.iter().map(rank).max();
+        firms.iter().filter(|who| Some(rank(who)) == best).cloned().collect()
     }
 
-    /// A partner as it is to be signed, with its subject.
-    pub(super) fn create(&mut self, partner: PartnerNamed, us: &Party) -> Result<NewPartner> {
-        // A number that is too long for a subject is refused with its row when the record is checked.
-        let subject = Subject::owned("partner", us, &partner.number).unwrap_or_else(|_| Subject::party(us));
-        let mut who = PartyRef::Partner(subject);
-        let record = self.seal(partner, &mut who)?;
-        Ok(NewPartner {
-            subject: names::subject_of(&who),
-            record,
+    /// What all versions of a firm's profile state.
+    pub(super) fn particulars(&mut self, workspace: &Workspace, who: &PartyRef) -> Result<&Particulars> {
+        let unread = match self.particulars.entry(who.clone()) {
+            Entry::Occupied(read) => return Ok(read.into_mut()),
+            Entry::Vacant(unread) => unread,
+        };
+        let found = PendingView::new(workspace).find_with_outbox(&names::subject_of(who))?;
+        let (records, mut all) = (found.iter().flat_map(|found| &found.records), Particulars::default());
+        for profile in records.filter_map(|record| profile_of(&record.payload)) {
+            all.add_profile(profile);
+        }
+        Ok(unread.insert(all))
+    }
+
+    /// Notes which firm of the file a known one stands for, so that no namesake gets it too. Returns whether the claimant
+    /// is new.
+    pub(super) fn claim(&mut self, who: &PartyRef, claimant: Option<&str>, country: &str) -> bool {
+        let Some(known) = self.firms.get_mut(who) else {
+            return false;
+        };
+        if known.country.is_empty() {
+            country.clone_into(&mut known.country);
+        }
+        claimant.is_some_and(|claimant| known.claimant.replace(claimant.to_owned()).is_none())
+    }
+
+    pub(super) fn is_free_for(&self, who: &PartyRef, claimant: Option<&str>) -> bool {
+        let earlier = self.firms.get(who).and_then(|known| known.claimant.as_deref());
+        earlier.zip(claimant).is_none_or(|(earlier, later)| earlier == later)
+    }
+
+    pub(super) fn country(&self, who: &PartyRef) -> &str {
+        self.firms.get(who).map_or("", |known| known.country.as_str())
+    }
+
+    pub(super) fn is_numbered(&self, who: &PartyRef) -> bool {
+        self.firms.get(who).is_some_and(|known| known.is_numbered)
+    }
+
+    pub(super) fn is_active(&self, who: &PartyRef) -> bool {
+        self.firms.get(who).is_some_and(|known| !known.archived)
+    }
+
+    pub(super) fn firm(&self, who: &PartyRef) -> Option<Firm> {
+        self.firms.get(who).map(|known| Firm {
+            who: who.clone(),
+            name: known.name.clone(),
+            country: known.country.clone(),
+            new: known.new.as_deref().cloned(),
         })
     }
 
-    /// Substitutes known firms into a shipment and leaves in `row.partners` only those to be created. A firm of the
-    /// `stored` shipment is preferred if it matches. Returns a warning for each ambiguous name.
-    pub(super) fn resolve(
-        &mut self,
-        row: &mut ValidRow,
-        stored: Option<&ShipmentPlanned>,
-        language: Language,
-    ) -> Result<Vec<RowProblem>> {
-        let mut warnings = Vec::new();
-        let Payload::ShipmentPlanned(plan) = &mut row.payload else {
-            return Ok(warnings);
-        };
-        let ends = [
-            (&mut plan.consignor, stored.map(|plan| &plan.consignor)),
-            (&mut plan.consignee, stored.map(|plan| &plan.consignee)),
-        ];
-        for ((side, (who, stored)), partner) in SHIPMENT_SIDES.iter().zip(ends).zip(std::mem::take(&mut row.partners)) {
-            let name = any_language(&partner.profile.name);
-            if let Some(known) = self.by_number.get(&partner.number) {
-                who.clone_from(known);
-            }
-            match self.candidates(name, who, stored).as_slice() {
-                [] => {}
-                [(only, _)] => *who = (*only).clone(),
-                several => {
-                    let labels: Vec<&str> = several.iter().map(|(_, known)| known.label.as_str()).collect();
-                    warnings.push(RowProblem {
-                        row: row.row,
-                        id: row.id.clone(),
-                        field: side.name_field.to_owned(),
-                        value: name.to_owned(),
-                        code: PARTNER_AMBIGUOUS.to_owned(),
-                        reason: i18n::translate(
-                            language,
-                            PARTNER_AMBIGUOUS,
-                            &[("value", name), ("firms", &labels.join("; "))],
-                        ),
-                    });
-                }
-            }
-            if self.firms.contains_key(who) {
-                row.warnings
-                    .retain(|warning| warning.field != side.country_field || warning.code != COUNTRY_NEEDED);
-            } else {
-                row.partners.push(self.seal(partner, who)?);
-            }
-        }
-        Ok(warnings)
+    /// The names and numbers of firms.
+    pub(super) fn labels(&self, firms: &[PartyRef]) -> String {
+        let known = firms.iter().filter_map(|who| self.firms.get(who));
+        known.map(|known| known.label.as_str()).collect::<Vec<_>>().join("; ")
     }
 
-    /// Under rule set 2, makes a new partner unlisted and gives it a random id, to which `who` then refers.
-    fn seal(&mut self, mut partner: PartnerNamed, who: &mut PartyRef) -> Result<PartnerNamed> {
-        let Some(us) = self.sealing_party else {
-            return Ok(partner);
-        };
-        let id = match self.new_ids.entry(partner.number.clone()) {
+    /// The names, numbers and countries of the first firms.
+    pub(super) fn describe(&self, firms: &[PartyRef]) -> String {
+        let known = firms.iter().filter_map(|who| self.firms.get(who)).take(MAX_DESCRIBED);
+        let texts = known.map(|known| match known.country.as_str() {
+            "" => known.label.clone(),
+            country => format!("{}, {country}", known.label),
+        });
+        texts.collect::<Vec<_>>().join("; ")
+    }
+
+    /// A number for a partner that has none in the sheet. A later namesake in a file leaves the plain one to the first.
+    pub(super) fn free_number(&self, partner: &PartnerNamed, is_namesake: bool) -> String {
+        let mut numbers = (u32::from(is_namesake)..u32::MAX).map(|attempt| derived_number(partner, attempt));
+        let is_free = |number: &String| !self.by_number.contains_key(number) && !self.new_numbers.contains(number);
+        numbers.find(is_free).unwrap_or_default()
+    }
+
+    /// A new partner with the sheet's number, or else a free one.
+    pub(super) fn create(&mut self, mut partner: PartnerNamed, number: Option<&str>, us: &Party) -> Result<NewPartner> {
+        partner.number = number.map_or_else(|| self.free_number(&partner, false), str::to_owned);
+        self.new_numbers.insert(partner.number.clone());
+        self.seal(partner, us)
+    }
+
+    /// A partner as it is to be signed. From rule set 2 it is unlisted and has a random id, the same for one number.
+    pub(super) fn seal(&mut self, mut record: PartnerNamed, us: &Party) -> Result<NewPartner> {
+        if !self.is_sealing {
+            // A number that is too long for a subject is refused with its row when the record is checked.
+            let subject = Subject::owned("partner", us, &record.number).unwrap_or_else(|_| Subject::party(us));
+            return Ok(NewPartner { subject, record });
+        }
+        let id = match self.new_ids.entry(record.number.clone()) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(new) => new.insert(partner_id(node::random()?)),
         };
-        *who = PartyRef::Partner(parse_subject(&format!("partner:{us}:{id}"))?);
-        (partner.id, partner.profile.visibility) = (Some(id.clone()), Some(Visibility::Unlisted));
-        Ok(partner)
+        let subject = parse_subject(&format!("partner:{us}:{id}"))?;
+        (record.id, record.profile.visibility) = (Some(id.clone()), Some(Visibility::Unlisted));
+        Ok(NewPartner { subject, record })
+    }
+}
+
+/// The number derived from a partner's name, then those for its namesakes. The ending marks all of them as generated.
+pub(super) fn derived_number(partner: &PartnerNamed, attempt: u32) -> String {
+    match (attempt, partner.profile.country.as_str()) {
+        (0, _) => partner.number.clone(),
+        (1, country) if !country.is_empty() => format!("{country}-{}", partner.number),
+        (_, country) => format!("{country}{attempt}-{}", partner.number),
     }
 }

@@ -11,6 +11,7 @@ mod countries;
 mod currencies;
 mod dates;
 mod detect;
+mod document_firms;
 mod documents;
 pub(crate) mod duty_rates;
 mod epcis;
@@ -23,6 +24,7 @@ mod history;
 mod immutable_fields;
 mod job;
 mod legs;
+mod likeness;
 pub(crate) mod logger;
 mod lot;
 mod matching;
@@ -39,6 +41,7 @@ mod preview;
 mod problems;
 mod product;
 mod profile;
+mod profile_match;
 mod questions;
 mod ready;
 mod route;
@@ -47,10 +50,12 @@ mod run;
 mod schedule;
 pub(crate) mod serial_list;
 mod shipment;
+mod shipment_firms;
 pub(crate) mod status;
 mod status_layout;
 mod status_sheet;
 mod status_words;
+mod stored_order;
 mod streets;
 mod survey;
 pub(crate) mod table;
@@ -318,6 +323,7 @@ fn sheet_key(sheet: SheetKind, headers: &[String]) -> String {
 
 fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String]) -> Result<Option<Mapping>> {
     let stored = local_store.get(MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
+    // An error would block these headers for good. The preview shows the guessed mapping, which then replaces this one.
     let stored: Option<Mapping> = stored.and_then(|value| serde_json::from_value(value).ok());
     let Some(mut stored) = stored.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
         return Ok(None);
@@ -366,16 +372,18 @@ fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<
 /// The file a record was taken from.
 pub(crate) fn source_file(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>> {
     let Some(decoded) = decoded else { return Ok(None) };
-    let stored = workspace
-        .local_store
-        .get(SOURCES_NAMESPACE, &decoded.stored.record.id().to_string())?;
-    Ok(stored.and_then(|value| serde_json::from_value(value).ok()))
+    let record = decoded.stored.record.id().to_string();
+    Ok(workspace.local_store.get_as(SOURCES_NAMESPACE, &record)?)
 }
 
 /// When this exact file was imported before.
 fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option<String>> {
-    let stored = local_store.get(IMPORTED_NAMESPACE, &file.imported_file_key())?;
-    Ok(stored.and_then(|value| value.get("when")?.as_str().map(str::to_owned)))
+    #[derive(serde::Deserialize)]
+    struct Imported {
+        when: String,
+    }
+    let stored: Option<Imported> = local_store.get_as(IMPORTED_NAMESPACE, &file.imported_file_key())?;
+    Ok(stored.map(|imported| imported.when))
 }
 
 /// The preview without its id and values.
@@ -475,6 +483,7 @@ fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowPr
     let label = i18n::catalog(language).get(&format!("import.fields.{}", remark.field));
     let values = BTreeMap::from([
         ("value".to_owned(), remark.value.clone()),
+        ("stored".to_owned(), remark.stored.clone()),
         ("field".to_owned(), label.unwrap_or(&remark.field).clone()),
     ]);
     RowProblem {

@@ -1,17 +1,17 @@
 //! Reads the rows of one order of a customer.
 
 use super::context::{Context, Firm};
+use super::document_firms::FirmCells;
 use super::documents::Document;
 use super::field_values;
 use super::groups::RowGroup;
 use super::order_lines::{self, Line, MONEY_FIELDS};
 use super::questions::{CURRENCIES, INCOTERMS};
-use super::vocabulary::spelling_key;
+use super::stored_order::{self, Status};
 use super::{terms, zones};
-use crate::api::{CustomerTerms, ImportValue, OrderInput, OrderPurpose, OrderTerms, PriceLists};
+use crate::api::{CustomerTerms, ImportValue, OrderInput, OrderPurpose, OrderSheet, OrderTerms, PriceLists};
 use crate::error::Result;
 use crate::features::sales::order_changes;
-use crate::i18n::{self, Language};
 use crate::query::billing::days;
 use crate::query::{names, sales, views};
 use crate::records::details;
@@ -27,44 +27,49 @@ use systems::shared::order_terms::Incoterm;
 
 /// Time from today to the delivery of an order that states no date.
 const DEFAULT_LEAD_TIME: TimeDelta = TimeDelta::days(30);
-/// Statuses of what is not an order, beside our own words for them.
-const NO_ORDER: &str =
-    "canceled draft quotation quotationsent quote angebot entwurf storniert 草稿 报价 报价单 作废 取消";
 
-fn is_no_order(status: &str) -> bool {
-    let key = spelling_key(status);
-    let is_ours = |state: &str| {
-        let word = |language| spelling_key(&i18n::translate(language, &format!("states.{state}"), &[]));
-        [Language::En, Language::Zh, Language::De].map(word).contains(&key)
-    };
-    NO_ORDER.split(' ').any(|word| word == key)
-        || ["enquired", "quoted", "declined", "cancelled"].into_iter().any(is_ours)
-}
-
-/// A new order. One that is stored is never changed, since it binds both sides.
+/// A new order. One that is stored binds both sides, so a file can cancel it but not change it.
 pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
-    if (group.rows.iter()).all(|row| row.text("status").is_none_or(|status| is_no_order(&status)))
-        && group.first().cell("status").is_some()
-    {
+    let stored = match Subject::owned("order", &context.workspace.party(), &group.id) {
+        Ok(subject) if context.workspace.pending_state(&subject)?.is_some() => {
+            Some(sales::order_sheet(context.workspace, &subject)?)
+        }
+        _ => None,
+    };
+    let status = Status::read(group);
+    if status == Status::Order {
+        return read_order(context, group, stored);
+    }
+    let Some(stored) = stored.filter(|stored| !stored_order::has_status(stored, status)) else {
         context.note("import.no-orders", group.id.clone());
         return Ok(None);
+    };
+    match read_customer(context, group, Some(&stored))? {
+        Some(customer) if customer.who == stored.view.buyer => {
+            stored_order::apply_status(context, group, &stored, status)
+        }
+        Some(_) => {
+            context.report_other_contents(group.first(), &stored.view.number);
+            Ok(None)
+        }
+        None => Ok(None),
     }
+}
+
+fn read_order(
+    context: &mut Context<'_>,
+    group: &mut RowGroup<'_>,
+    stored: Option<OrderSheet>,
+) -> Result<Option<Document>> {
     let number = group
         .first()
         .require("number")
         .and_then(|_| group.first().parse_code("number"));
-    let customer = read_customer(context, group)?;
+    let customer = read_customer(context, group, stored.as_ref())?;
     let mut stated = terms::read(group);
     let usual = match customer.as_ref().filter(|customer| customer.new.is_none()) {
         Some(customer) => sales::customer_terms(context.workspace, &customer.who)?.unwrap_or_default(),
         None => CustomerTerms::default(),
-    };
-    let subject = (number.as_ref()).and_then(|number| Subject::owned("order", &context.workspace.party(), number).ok());
-    let stored = match subject {
-        Some(subject) if context.workspace.pending_state(&subject)?.is_some() => {
-            Some(sales::order_sheet(context.workspace, &subject)?)
-        }
-        _ => None,
     };
     let has_prices = (group.rows.iter()).any(|row| MONEY_FIELDS.iter().any(|field| row.given_text(field).is_some()));
     let written = order_lines::written_currency(context, group).map(str::to_owned);
@@ -86,20 +91,13 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
     };
     let lines = order_lines::merge(context, group, &mut rows);
     if let Some(stored) = stored {
-        let is_same = stored.view.buyer == customer.who
-            && stored.lines.len() == lines.len()
-            && lines.iter().all(|line| {
-                let found = stored.lines.iter().find(|old| old.product == line.product.subject);
-                found.is_some_and(|old| {
-                    old.quantity.millionths_in(line.quantity.unit) == line.quantity.millionths_in(line.quantity.unit)
-                        && (!has_prices
-                            || (old.amount, stored.currency.as_ref()) == (line.total(&currency), Some(&currency)))
-                })
-            });
-        if !is_same && !context.is_repeated {
-            group.first().add_error("number", &number, "import.stored-differs");
+        let currency = has_prices.then_some(currency.as_str());
+        if stored.view.buyer != customer.who || !stored_order::has_lines(&stored, &lines, currency) {
+            context.report_other_contents(group.first(), &number);
+            return Ok(None);
         }
-        return Ok(Some(Document::unchanged()));
+        let kept = stored_order::other_terms(group, &stored, &stated, context.language);
+        return Ok(Document::keeping(group, kept));
     }
     stated.currency = has_prices.then_some(currency);
     let order = NewOrder {
@@ -113,14 +111,27 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
     order.complete(context, group).map(Some)
 }
 
-fn read_customer(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Firm>> {
+fn read_customer(
+    context: &mut Context<'_>,
+    group: &mut RowGroup<'_>,
+    stored: Option<&OrderSheet>,
+) -> Result<Option<Firm>> {
     let country = group.stating("customer_country").parse_country("customer_country");
     let number = group.stating("customer_number").given_code("customer_number");
     let row = group.stating("customer");
-    if number.as_ref().is_none_or(|number| !context.firms.has_number(number)) && row.require("customer").is_none() {
+    let numbered = number.as_ref().and_then(|number| context.firms.with_number(number));
+    if numbered.is_none() && row.require("customer").is_none() {
         return Ok(None);
     }
-    context.firm(row, "customer", number, (Role::Buyer, country.unwrap_or_default()))
+    let cells = FirmCells {
+        field: "customer",
+        role: Role::Buyer,
+        number,
+        country: country.unwrap_or_default(),
+        is_seat: true,
+        stored: stored.map(|stored| &stored.view.buyer),
+    };
+    context.firm(row, &cells)
 }
 
 fn choose_currency(

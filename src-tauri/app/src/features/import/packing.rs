@@ -4,14 +4,17 @@ use super::context::Context;
 use super::documents::Document;
 use super::groups::RowGroup;
 use super::packing_rows::read_row;
-use super::vocabulary;
+use super::{table, vocabulary};
 use crate::api::{Container, ImportChange, ImportValue, PackingDraft, PackingInput, PackingList, PackingRow, Pallets};
+use crate::core::convert::parse_subject;
 use crate::error::Result;
 use crate::features::packing;
 use crate::i18n;
+use crate::query::names;
 use crate::query::packing::{packing_list, shipped};
 use ledger::Subject;
 use node::RowQuery;
+use std::collections::BTreeSet;
 use systems::logistics::records::Leg;
 use systems::shared::goods::Mode;
 
@@ -53,19 +56,23 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
     let mut document = Document::default();
     if is_planned {
         let stored = packing_list(workspace, &subject)?;
-        if is_same(&stored, &list) {
-            return Ok(Some(Document::unchanged()));
-        }
         if !stored.ranges.is_empty() {
-            let applied = context.overwrites(group.first().line, "cartons");
-            document.differences = Some(vec![repacking(&stored, &list, applied)]);
-            if !applied {
+            let changes = repacking(context, group, &stored, &list)?;
+            let is_applied = changes.iter().any(|change| change.applied);
+            document.differences = Some(changes);
+            if !is_applied {
                 return Ok(Some(document));
             }
         }
     } else {
-        if number.is_none() && is_shipped_already(context, &subject, &list)? {
-            return Ok(Some(Document::unchanged()));
+        if number.is_none()
+            && let Some(stored) = shipped_already(context, &subject, &list)?
+        {
+            let kept = differences(context, group, &stored, &list)?.into_iter();
+            return Ok(Document::keeping(
+                group,
+                kept.map(|(field, old, _)| (field, old)).collect(),
+            ));
         }
         context.note(
             "import.shipments-planned",
@@ -98,15 +105,13 @@ fn find(context: &Context<'_>, subject_type: &str, number: Option<&str>) -> Resu
         text: number.to_owned(),
         reader: Some(context.workspace.party()),
         open: true,
-        limit: 500,
+        limit: u32::MAX,
         ..RowQuery::default()
     };
     let mut rows = context.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
     rows.retain(|row| row.number == number);
-    Ok(rows
-        .pop()
-        .filter(|_| rows.is_empty())
-        .and_then(|row| row.subject.parse().ok()))
+    let only = rows.pop().filter(|_| rows.is_empty());
+    only.map(|row| parse_subject(&row.subject)).transpose()
 }
 
 fn find_order(context: &Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Subject>> {
@@ -202,24 +207,116 @@ fn is_same(stored: &PackingList, new: &PackingList) -> bool {
 }
 
 /// A list without a shipment's number is recognised by its contents.
-fn is_shipped_already(context: &mut Context<'_>, order: &Subject, list: &PackingList) -> Result<bool> {
+fn shipped_already(context: &mut Context<'_>, order: &Subject, list: &PackingList) -> Result<Option<PackingList>> {
+    let mut all = Vec::new();
     for part in shipped(context.workspace, order)?.shipments {
-        if context.is_repeated || is_same(&packing_list(context.workspace, &part.shipment)?, list) {
-            let row = crate::query::names::row(context.workspace, &part.shipment)?;
-            context.note("import.packed-already", row.number);
-            return Ok(true);
-        }
+        all.push((packing_list(context.workspace, &part.shipment)?, part.shipment));
     }
-    Ok(false)
+    all.retain(|(stored, _)| context.is_repeated || is_same(stored, list));
+    let distance = |stored: &PackingList| (!is_same(stored, list), stored.containers != list.containers);
+    let Some((stored, shipment)) = all.into_iter().min_by_key(|(stored, _)| distance(stored)) else {
+        return Ok(None);
+    };
+    context.note(
+        "import.packed-already",
+        names::row(context.workspace, &shipment)?.number,
+    );
+    Ok(Some(stored))
 }
 
-fn repacking(stored: &PackingList, new: &PackingList, applied: bool) -> ImportChange {
-    let cartons = |list: &PackingList| Some(ImportValue::Number(list.totals.packages.to_string()));
-    ImportChange {
-        field: "cartons".to_owned(),
-        old: cartons(stored),
-        new: cartons(new),
-        conflict: true,
-        applied,
+/// The values of a packing that its totals do not show, by field.
+fn particulars(list: &PackingList) -> [(&'static str, BTreeSet<String>); 7] {
+    let (containers, ranges) = (|| list.containers.iter(), || list.ranges.iter());
+    let numbers = || {
+        ranges()
+            .map(|range| format!("{}-{}", range.first, range.last))
+            .collect::<BTreeSet<_>>()
+    };
+    [
+        (
+            "container",
+            containers().filter_map(|container| container.number.clone()).collect(),
+        ),
+        (
+            "container_type",
+            containers().filter_map(|container| container.kind.clone()).collect(),
+        ),
+        (
+            "seal",
+            containers().filter_map(|container| container.seal.clone()).collect(),
+        ),
+        ("marks", list.marks.iter().cloned().collect()),
+        (
+            "pallet",
+            ranges()
+                .filter_map(|range| Some(format!("{} ({})", range.pallet?, range.first)))
+                .collect(),
+        ),
+        ("carton_numbers", numbers()),
+        ("carton_from", numbers()),
+    ]
+}
+
+/// The fields that the rows state differently, each with the stored value and theirs.
+fn differences(
+    context: &Context<'_>,
+    group: &RowGroup<'_>,
+    stored: &PackingList,
+    new: &PackingList,
+) -> Result<Vec<(&'static str, String, String)>> {
+    if !is_same(stored, new) {
+        return Ok(vec![(
+            "cartons",
+            stored.totals.packages.to_string(),
+            new.totals.packages.to_string(),
+        )]);
     }
+    let (mut found, text) = (Vec::new(), |values: BTreeSet<String>| {
+        table::join_names(values.into_iter())
+    });
+    for ((field, old), (_, stated)) in particulars(stored).into_iter().zip(particulars(new)) {
+        if old != stated && group.rows.iter().any(|row| row.given_text(field).is_some()) {
+            found.push((field, text(old), text(stated)));
+        }
+    }
+    let stated: BTreeSet<String> = group.rows.iter().filter_map(|row| row.given_text("lot")).collect();
+    let contents = stored.ranges.iter().flat_map(|range| &range.contents);
+    let mut lots = BTreeSet::new();
+    for lot in contents
+        .flat_map(|content| &content.goods)
+        .filter(|_| !stated.is_empty())
+    {
+        lots.insert(names::row(context.workspace, lot)?.number);
+    }
+    if !stated.is_subset(&lots) {
+        found.push(("lot", text(lots), text(stated)));
+    }
+    Ok(found)
+}
+
+/// The changes to a stored packing. It is replaced whole, so the first is the conflict that decides for all.
+fn repacking(
+    context: &Context<'_>,
+    group: &RowGroup<'_>,
+    stored: &PackingList,
+    new: &PackingList,
+) -> Result<Vec<ImportChange>> {
+    let found = differences(context, group, stored, new)?;
+    let first = found.first().map(|(field, ..)| *field);
+    let applied = first.is_some_and(|field| context.overwrites(group.rows[0].line, field));
+    let change = |(field, old, new): (&str, String, String)| {
+        let value = if field == "cartons" {
+            ImportValue::Number
+        } else {
+            ImportValue::Text
+        };
+        ImportChange {
+            field: field.to_owned(),
+            old: Some(value(old)),
+            new: Some(value(new)),
+            conflict: first == Some(field),
+            applied,
+        }
+    };
+    Ok(found.into_iter().map(change).collect())
 }

@@ -2,6 +2,8 @@
 //! its legal form.
 
 use super::countries;
+use super::likeness::is_company;
+use super::matching::derived_number;
 use super::rows::{Importer, RowParser};
 use super::vocabulary::{countries_of_legal_form, is_han};
 use crate::reference::spelling;
@@ -22,6 +24,7 @@ pub(super) struct ShipmentSide {
     /// The field of the firm's country.
     pub(super) country_field: &'static str,
     place_field: &'static str,
+    address_field: &'static str,
     role: Role,
 }
 
@@ -31,12 +34,14 @@ pub(super) const SHIPMENT_SIDES: [ShipmentSide; 2] = [
         name_field: "consignor",
         country_field: "consignor_country",
         place_field: "from",
+        address_field: "from_address",
         role: Role::Exporter,
     },
     ShipmentSide {
         name_field: "consignee",
         country_field: "consignee_country",
         place_field: "to",
+        address_field: "to_address",
         role: Role::Buyer,
     },
 ];
@@ -44,12 +49,28 @@ pub(super) const SHIPMENT_SIDES: [ShipmentSide; 2] = [
 /// The firms of a file with their countries, by [`normalised_name`].
 pub(super) type PartnerCountries = BTreeMap<String, MentionedPartner>;
 
-/// A firm that appears in a file.
+/// A name that appears in a file.
+#[derive(Default)]
 pub(super) struct MentionedPartner {
     /// As its first row spells it.
     name: String,
-    /// Its country, and whether that was stated and not taken from a place.
-    country: Option<(String, bool)>,
+    /// The countries that rows state for it, in their order. Each is another firm.
+    stated: Vec<String>,
+    /// The country that its first place suggests.
+    suggested: Option<String>,
+    /// The spelling key of its first pickup or delivery address.
+    address: Option<String>,
+}
+
+/// How sure the country of a row's firm is.
+pub(super) struct FirmClues {
+    pub(super) is_stated_in_row: bool,
+    /// Otherwise it is taken from a place.
+    pub(super) is_stated_in_file: bool,
+    /// An earlier row has a firm of this name in another country.
+    pub(super) is_namesake: bool,
+    /// The row may mean another firm than the other rows with its name and country.
+    pub(super) is_doubtful: bool,
 }
 
 /// Normalises a name so that its spelling variants are equal.
@@ -74,21 +95,58 @@ impl RowParser<'_> {
             let Some(name) = self.text(side.name_field) else {
                 continue;
             };
+            let mentioned = known.entry(normalised_name(&name)).or_insert(MentionedPartner {
+                name,
+                ..MentionedPartner::default()
+            });
             let stated = self
-                .text(side.country_field)
-                .and_then(|text| countries::parse_exact(&text));
-            let mentioned = known
-                .entry(normalised_name(&name))
-                .or_insert(MentionedPartner { name, country: None });
-            let found = match (&mentioned.country, stated) {
-                (None | Some((_, false)), Some(country)) => Some((country, true)),
-                (None, None) => self
-                    .country_at(side.place_field)
-                    .map(|country| (home_country(&mentioned.name, country), false)),
-                _ => None,
-            };
-            mentioned.country = found.or(mentioned.country.take());
+                .stated_country(side)
+                .filter(|country| !mentioned.stated.contains(country));
+            mentioned.stated.extend(stated);
+            if mentioned.suggested.is_none() {
+                let of_place = self.country_at(side.place_field);
+                mentioned.suggested = of_place.map(|country| home_country(&mentioned.name, country));
+            }
+            if mentioned.address.is_none() {
+                mentioned.address = self.address_key(side);
+            }
         }
+    }
+
+    fn stated_country(&self, side: &ShipmentSide) -> Option<String> {
+        countries::parse_exact(&self.text(side.country_field)?)
+    }
+
+    fn address_key(&self, side: &ShipmentSide) -> Option<String> {
+        Some(spelling::spelling_key(&self.given_text(side.address_field)?))
+    }
+
+    /// The country of this row's firm. A place makes no namesake, since firms use the ports of other countries.
+    fn country_of(&self, side: &ShipmentSide, mentioned: &MentionedPartner) -> (Option<String>, FirmClues) {
+        let stated = self.stated_country(side);
+        let suggested = self
+            .country_at(side.place_field)
+            .map(|country| home_country(&mentioned.name, country));
+        let country = (stated.as_ref())
+            .or(suggested.as_ref().filter(|country| mentioned.stated.contains(country)))
+            .or(mentioned.stated.first())
+            .or(mentioned.suggested.as_ref())
+            .cloned();
+        let is_elsewhere = suggested.is_some() && suggested != country && suggested != mentioned.suggested;
+        let is_namesake = mentioned
+            .stated
+            .first()
+            .is_some_and(|first| Some(first) != country.as_ref());
+        let address = self.address_key(side);
+        let has_other_address = address.is_some() && address != mentioned.address && !is_company(&mentioned.name);
+        let clues = FirmClues {
+            is_stated_in_row: stated.is_some(),
+            is_stated_in_file: !mentioned.stated.is_empty(),
+            is_namesake,
+            is_doubtful: (has_other_address && !is_namesake)
+                || (stated.is_none() && (is_elsewhere || mentioned.stated.len() > 1)),
+        };
+        (country, clues)
     }
 
     fn country_at(&self, field: &str) -> Option<String> {
@@ -104,7 +162,7 @@ impl RowParser<'_> {
         side: &ShipmentSide,
         known: &PartnerCountries,
         importer: &Importer,
-    ) -> Option<(PartyRef, PartnerNamed)> {
+    ) -> Option<(PartyRef, (PartnerNamed, FirmClues))> {
         let name = self.text(side.name_field)?;
         if name.chars().count() > MAX_NAME_CHARS {
             self.warn(side.name_field, &name, "import.cut-short");
@@ -115,19 +173,19 @@ impl RowParser<'_> {
         {
             self.add_error(side.country_field, &text, "import.country-unknown");
         }
-        let mentioned = known.get(&normalised_name(&name));
-        let country = mentioned.and_then(|mentioned| Some(mentioned.country.as_ref()?.0.clone()));
+        let mentioned = known.get(&normalised_name(&name))?;
+        let (country, clues) = self.country_of(side, mentioned);
         // A missing place is already reported as an error.
         if country.is_none() && self.text(side.place_field).is_some() {
             self.warn(side.country_field, &name, COUNTRY_NEEDED);
         }
-        let spelt = mentioned.map_or(&name, |mentioned| &mentioned.name);
-        let partner = new_partner(spelt, side.role, country.unwrap_or_default());
-        let Ok(subject) = Subject::owned("partner", &importer.party, &partner.number) else {
+        let partner = new_partner(&mentioned.name, side.role, country.unwrap_or_default());
+        let number = derived_number(&partner, clues.is_namesake.into());
+        let Ok(subject) = Subject::owned("partner", &importer.party, &number) else {
             self.add_error(side.name_field, &name, "shared.subject-long");
             return None;
         };
-        Some((PartyRef::Partner(subject), partner))
+        Some((PartyRef::Partner(subject), (partner, clues)))
     }
 }
 

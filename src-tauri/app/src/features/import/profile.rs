@@ -5,6 +5,7 @@ use super::documents::Document;
 use super::field_values::{self, FieldValues, IDENTIFIER_FIELDS};
 use super::groups::RowGroup;
 use super::history::FieldHistory;
+use super::profile_match::{self, ProfileMatch};
 use super::rows::RowParser;
 use super::vocabulary::{self, spelling_key};
 use super::{countries, partners, terms};
@@ -33,22 +34,23 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         return Ok(None);
     }
     let mut record = partners::new_partner(any_language(&profile.name), Role::Buyer, String::new());
-    record.profile.name = profile.name.clone();
-    let found: Vec<PartyRef> = context
-        .firms
-        .find(&record, number.as_deref())
-        .into_iter()
-        .cloned()
-        .collect();
-    match &found[..] {
-        [] => {}
-        [PartyRef::Party(_)] => return Ok(Some(Document::unchanged())),
-        [PartyRef::Partner(subject)] => return amend(context, group.first().line, subject, &profile, &usual).map(Some),
-        _ => {
-            let name = any_language(&profile.name);
-            group.first().add_error("name", name, "import.firm-ambiguous");
+    record.profile = profile.clone();
+    match profile_match::find(context, group, &record, number.as_deref())? {
+        Some(ProfileMatch {
+            who: PartyRef::Partner(subject),
+            is_unlikely,
+        }) => {
+            return amend(context, group.first().line, &subject, &profile, &usual, is_unlikely).map(Some);
+        }
+        Some(_) if merged(&context.profile, &profile, &[]) == context.profile => {
+            return Ok(Some(Document::unchanged()));
+        }
+        Some(_) => {
+            context.note("import.own-firm", group.id.clone());
             return Ok(None);
         }
+        None if group.has_errors() => return Ok(None),
+        None => {}
     }
     if profile.roles.is_empty() {
         profile.roles.push(Role::Buyer);
@@ -68,8 +70,10 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
             .clone()
             .map(|number| ("number".to_owned(), ImportValue::Text(number))),
     );
-    (record.number, record.profile) = (number.unwrap_or(record.number), profile);
-    let new = context.firms.create(record, &context.workspace.party())?;
+    record.profile = profile;
+    let new = context
+        .firms
+        .create(record, number.as_deref(), &context.workspace.party())?;
     let subject = new.subject.clone();
     let build = move |workspace: &Workspace| match usual == CustomerTerms::default() {
         true => Ok(Vec::new()),
@@ -118,7 +122,7 @@ fn read_profile(context: &Context<'_>, group: &mut RowGroup<'_>) -> Profile {
     }
     for row in &mut group.rows {
         profile.roles.extend(row.parse_roles());
-        merge_contacts(row.parse_contacts(), &mut profile);
+        merge_contacts(&row.parse_contacts(), &mut profile, false);
     }
     normalize(&mut profile);
     profile
@@ -185,13 +189,18 @@ impl RowParser<'_> {
     }
 }
 
-fn merge_contacts(persons: Vec<ContactPerson>, profile: &mut Profile) {
-    for new in persons {
-        let all = profile.contacts.get_or_insert_default();
-        match all
-            .iter_mut()
-            .find(|old| spelling_key(&old.name) == spelling_key(&new.name))
-        {
+/// Persons of one name with different e-mail addresses are two, unless `is_update` and each side has only one.
+fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: bool) {
+    for new in persons.iter().cloned() {
+        let (all, name) = (profile.contacts.get_or_insert_default(), spelling_key(&new.name));
+        let is_named = |person: &ContactPerson| spelling_key(&person.name) == name;
+        let is_only = |list: &[ContactPerson]| list.iter().filter(|person| is_named(person)).count() == 1;
+        let is_changed = is_update && is_only(persons) && is_only(all);
+        let email = |person: &ContactPerson| person.email.as_deref().map(str::to_lowercase);
+        let same = all.iter().position(|old| is_named(old) && email(old) == email(&new));
+        let fits = |old: &ContactPerson| is_named(old) && (is_changed || old.email.is_none() || new.email.is_none());
+        let place = same.or_else(|| all.iter().position(fits));
+        match place.and_then(|place| all.get_mut(place)) {
             Some(old) => {
                 old.position = new.position.or(old.position.take());
                 old.email = new.email.or(old.email.take());
@@ -246,7 +255,7 @@ fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
         email: person.email.clone().filter(|_| takes("email")),
         phone: person.phone.clone().filter(|_| takes("phone")),
     });
-    merge_contacts(persons.collect(), &mut all);
+    merge_contacts(&persons.collect::<Vec<_>>(), &mut all, true);
     normalize(&mut all);
     all
 }
@@ -274,6 +283,7 @@ fn amend(
     subject: &Subject,
     new: &Profile,
     usual: &CustomerTerms,
+    may_be_another: bool,
 ) -> Result<Document> {
     let (workspace, language) = (context.workspace, context.language);
     let Some(found) = PendingView::new(workspace).find_with_outbox(subject)? else {
@@ -298,7 +308,8 @@ fn amend(
     let mut differences = Vec::new();
     for (field, value) in values(&merged(&stored, new, &[]), &merged_terms(&stored_terms, usual, &[])) {
         if old.get(&field) != Some(&value) {
-            let conflict = edited.contains(field.as_str())
+            let conflict = may_be_another
+                || edited.contains(field.as_str())
                 || history.had_value(&field, &value)
                 || term_values.contains_key(&field);
             differences.push(ImportChange {

@@ -3,6 +3,7 @@
 use super::conventions::Conventions;
 use super::fields::{CellType, Field, SheetKind, lacks_agreed_date};
 use super::groups::RowGroup;
+use super::partners::FirmClues;
 use super::survey::{Survey, VariantGroups};
 use super::table::{self, Cell, Row, Table};
 use super::values::{self, Decimal};
@@ -28,6 +29,8 @@ pub(crate) struct Remark {
     pub(crate) value: String,
     /// Message code.
     pub(crate) code: &'static str,
+    /// The stored value or firm that the message names, if any.
+    pub(crate) stored: String,
 }
 
 impl Remark {
@@ -37,7 +40,12 @@ impl Remark {
             field: field.to_owned(),
             value: value.to_owned(),
             code,
+            stored: String::new(),
         }
+    }
+
+    pub(super) fn with_stored(self, stored: String) -> Self {
+        Self { stored, ..self }
     }
 }
 
@@ -53,6 +61,8 @@ pub(crate) struct ValidRow {
     pub(crate) private: PrivateValues,
     /// Partners that must be created first.
     pub(crate) partners: Vec<PartnerNamed>,
+    /// What the sheet says of consignor and consignee; empty for other rows.
+    pub(super) clues: Vec<FirmClues>,
     /// Its warnings.
     pub(crate) warnings: Vec<Remark>,
 }
@@ -370,13 +380,15 @@ impl<'a> RowParser<'a> {
         }
         parsed.notes.append(&mut self.notes);
         match parsed_row {
-            Some((payload, partners)) if self.errors.is_empty() => {
+            Some((payload, firms)) if self.errors.is_empty() => {
+                let (partners, clues) = firms.into_iter().unzip();
                 parsed.valid.push(ValidRow {
                     row: number,
                     id,
                     payload,
                     private,
                     partners,
+                    clues,
                     warnings: self.warnings,
                 });
             }
@@ -466,6 +478,15 @@ impl<'a> RowParser<'a> {
 
     pub(super) fn warn(&mut self, field: &str, value: &str, code: &'static str) {
         self.warnings.push(Remark::new(field, value, code));
+    }
+
+    pub(super) fn push_error(&mut self, error: Remark) {
+        self.errors.push(error);
+    }
+
+    /// A warning that names a stored value or firm.
+    pub(super) fn warn_of_stored(&mut self, field: &str, value: &str, code: &'static str, stored: String) {
+        self.warnings.push(Remark::new(field, value, code).with_stored(stored));
     }
 
     /// A remark that the report gives once for all rows.

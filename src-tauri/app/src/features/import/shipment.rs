@@ -1,6 +1,6 @@
 //! Parses a shipment row into a payload, turning its firms into partners and its places into a route.
 
-use super::partners::{PartnerCountries, SHIPMENT_SIDES};
+use super::partners::{FirmClues, PartnerCountries, SHIPMENT_SIDES};
 use super::questions::MODE_ASSUMED;
 use super::rows::{Importer, ParsedSheet, Remark, RowParser};
 use super::values::stored_decimal;
@@ -27,7 +27,7 @@ impl RowParser<'_> {
         &mut self,
         importer: &Importer,
         countries: &PartnerCountries,
-    ) -> Option<(Payload, Vec<PartnerNamed>)> {
+    ) -> Option<(Payload, Vec<(PartnerNamed, FirmClues)>)> {
         let (from, to) = (self.parse_place("from"), self.parse_place("to"));
         let (consignor, sender) = self.parse_partner(&SHIPMENT_SIDES[0], countries, importer).unzip();
         let (consignee, receiver) = self.parse_partner(&SHIPMENT_SIDES[1], countries, importer).unzip();

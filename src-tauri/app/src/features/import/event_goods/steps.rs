@@ -80,10 +80,8 @@ pub(super) fn is_managed(workspace: &Workspace, lot: &Subject, state: &LotState)
 }
 
 fn given_quantities(workspace: &Workspace, lot: &Subject) -> Result<Vec<i64>> {
-    let stored = workspace.local_store.get(LOTS_NAMESPACE, lot.as_str())?;
-    Ok(stored
-        .and_then(|value| serde_json::from_value(value).ok())
-        .unwrap_or_default())
+    let stored: Option<Vec<i64>> = workspace.local_store.get_as(LOTS_NAMESPACE, lot.as_str())?;
+    Ok(stored.unwrap_or_default())
 }
 
 impl GoodsPlan {

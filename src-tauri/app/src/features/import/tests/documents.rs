@@ -12,13 +12,13 @@ use serde_json::{Value, json};
 
 const PRODUCTS: &str = "货号,品名,单位,净重(kg)\n007,台灯,件,1.2\nL-2,吊灯,件,2\nC-1,电线,米,\n";
 
-fn with_products(folder: &TestFolder) -> App {
+pub(super) fn with_products(folder: &TestFolder) -> App {
     let app = app_with_firm(folder);
     run(&app, "products", PRODUCTS, json!({}));
     app
 }
 
-fn look(app: &App, kind: &str, text: &str, options: Value) -> Value {
+pub(super) fn look(app: &App, kind: &str, text: &str, options: Value) -> Value {
     let file = STANDARD.encode(text);
     call_ok(
         app,
@@ -27,7 +27,7 @@ fn look(app: &App, kind: &str, text: &str, options: Value) -> Value {
 }
 
 /// The report of an import, which must be that of its preview.
-fn run(app: &App, kind: &str, text: &str, options: Value) -> Value {
+pub(super) fn run(app: &App, kind: &str, text: &str, options: Value) -> Value {
     let seen = look(app, kind, text, options);
     let done = import(app, &seen, json!([]));
     assert_eq!(done["state"], "done", "{done}");
@@ -35,7 +35,7 @@ fn run(app: &App, kind: &str, text: &str, options: Value) -> Value {
     done["report"].clone()
 }
 
-fn assert_accepted(report: &Value, rows: u32) {
+pub(super) fn assert_accepted(report: &Value, rows: u32) {
     assert_eq!(
         (&report["accepted"], &report["refused"]),
         (&json!(rows), &json!([])),
@@ -43,13 +43,13 @@ fn assert_accepted(report: &Value, rows: u32) {
     );
 }
 
-fn problems(list: &Value) -> Vec<String> {
+pub(super) fn problems(list: &Value) -> Vec<String> {
     let text =
         |one: &Value| format!("{} {} {} {}", one["row"], one["field"], one["code"], one["value"]).replace('"', "");
     list.as_array().unwrap().iter().map(text).collect()
 }
 
-fn note_values(report: &Value, code: &str) -> Vec<String> {
+pub(super) fn note_values(report: &Value, code: &str) -> Vec<String> {
     let notes = report["notes"]
         .as_array()
         .unwrap()
@@ -59,7 +59,7 @@ fn note_values(report: &Value, code: &str) -> Vec<String> {
 }
 
 /// Imports a file again, once as it is and once saved anew, and checks that nothing is signed.
-fn assert_repeat_changes_nothing(app: &App, kind: &str, text: &str, options: &Value) {
+pub(super) fn assert_repeat_changes_nothing(app: &App, kind: &str, text: &str, options: &Value) {
     let height = app.workspace().unwrap().height();
     for again in [text.to_owned(), format!("{text}\n")] {
         assert_accepted(&run(app, kind, &again, options.clone()), 0);
@@ -67,7 +67,7 @@ fn assert_repeat_changes_nothing(app: &App, kind: &str, text: &str, options: &Va
     assert_eq!(app.workspace().unwrap().height(), height);
 }
 
-fn own(app: &App, subject_type: &str, number: &str) -> Subject {
+pub(super) fn own(app: &App, subject_type: &str, number: &str) -> Subject {
     Subject::owned(subject_type, &app.workspace().unwrap().party(), number).unwrap()
 }
 

@@ -1,12 +1,14 @@
 //! Tests of imports.
 
 mod cells;
+mod changed_documents;
 mod documents;
 mod epcis;
 mod existing;
 mod files;
 mod long;
 mod malformed;
+mod namesakes;
 mod places;
 mod preview;
 pub(crate) mod run;

@@ -127,8 +127,8 @@ fn stop_with_namesakes_is_the_one_on_the_way_by_land() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
     let sheet = "Shipment,Shipper,Consignee,From,Via,To,Mode\n\
-        1,A,B,Xi'an,Brest / Malaszewicze,Duisburg,rail\n2,A,B,Paris,Brest,Madrid,road\n\
-        3,A,B,Ningbo,Brest,Hamburg,sea\n4,A,B,Xi'an,Brest,Madrid,rail\n";
+        1,A,B,Xi'an,Brest / Malaszewicze,Duisburg,rail\n2,C,D,Paris,Brest,Madrid,road\n\
+        3,A,B,Ningbo,Brest,Hamburg,sea\n4,A,D,Xi'an,Brest,Madrid,rail\n";
     let done = import(&app, &preview(&app, "s.csv", sheet.as_bytes(), None), json!([]));
     let stops = [1, 2, 3, 4].map(|number| {
         let subject = format!("shipment:{}:{number}", app.workspace().unwrap().identity().party);

@@ -14,7 +14,7 @@ struct ImportFixture {
 }
 
 /// The bytes of a named fixture, or of the text itself if it contains line breaks.
-fn file_bytes(file: &str) -> Vec<u8> {
+pub(super) fn file_bytes(file: &str) -> Vec<u8> {
     if file.contains('\n') {
         return file.as_bytes().to_vec();
     }

@@ -1,0 +1,104 @@
+//! Finds or creates the customer of an order and the maker of a lot.
+
+use super::context::{Context, Firm};
+use super::matching::{FIRM_ASSUMED, NAMESAKE_CREATED};
+use super::partners;
+use super::rows::{Remark, RowParser};
+use super::vocabulary::spelling_key;
+use crate::core::convert::any_language;
+use crate::error::Result;
+use systems::parties::records::{PartnerNamed, Role};
+use systems::shared::goods::PartyRef;
+
+/// What a document says of a firm beside its name.
+pub(super) struct FirmCells<'a> {
+    /// The field of the name.
+    pub(super) field: &'static str,
+    pub(super) role: Role,
+    pub(super) number: Option<String>,
+    /// Empty if it is not known.
+    pub(super) country: String,
+    /// Whether the country is the firm's own, and not only that of its goods.
+    pub(super) is_seat: bool,
+    /// The firm of the stored document, which is preferred if it fits.
+    pub(super) stored: Option<&'a PartyRef>,
+}
+
+impl Context<'_> {
+    /// Our firm or the partner that a row names; else a new partner.
+    pub(super) fn firm(&mut self, row: &mut RowParser<'_>, cells: &FirmCells<'_>) -> Result<Option<Firm>> {
+        let Some(name) = row.text(cells.field).or_else(|| cells.number.clone()) else {
+            return Ok(None);
+        };
+        let record = partners::new_partner(&name, cells.role, cells.country.clone());
+        let numbered = (cells.number.as_deref()).and_then(|number| Some((number, self.firms.with_number(number)?)));
+        let Some((number, who)) = numbered else {
+            return self.firm_by_name(row, cells, record);
+        };
+        let known = std::slice::from_ref(&who);
+        let is_renamed = !self.firms.named_like(&record, None).contains(&who);
+        let is_abroad = self
+            .firms
+            .possible_in(self.workspace, known, &cells.country)?
+            .is_empty();
+        if is_renamed && is_abroad {
+            let error = Remark::new("customer_number", number, "import.number-of-another");
+            row.push_error(error.with_stored(self.firms.describe(known)));
+            return Ok(None);
+        }
+        if is_renamed || is_abroad {
+            row.warn_of_stored(cells.field, &name, FIRM_ASSUMED, self.firms.describe(known));
+        }
+        Ok(self.firms.firm(&who))
+    }
+
+    fn firm_by_name(
+        &mut self,
+        row: &mut RowParser<'_>,
+        cells: &FirmCells<'_>,
+        record: PartnerNamed,
+    ) -> Result<Option<Firm>> {
+        let (name, number) = (any_language(&record.profile.name).to_owned(), cells.number.as_deref());
+        let mut named = self.firms.named_like(&record, number);
+        named.retain(|who| self.firms.is_free_for(who, number));
+        let seat = match cells.is_seat && !self.firms.is_number_of(&named, &name) {
+            true => cells.country.as_str(),
+            false => "",
+        };
+        let fitting = self.firms.possible_in(self.workspace, &named, seat)?;
+        if let Some(stored) = cells.stored.filter(|stored| fitting.contains(stored)) {
+            self.firms.claim(stored, number, seat);
+            return Ok(self.firms.firm(stored));
+        }
+        let found = self.firms.likeliest(&fitting, &cells.country);
+        let who = match &found[..] {
+            [] => {
+                if !named.is_empty() && cells.stored.is_none() {
+                    row.warn_of_stored(cells.field, &name, NAMESAKE_CREATED, self.firms.describe(&named));
+                }
+                let new = self.firms.create(record, number, &self.workspace.party())?;
+                let who = self.firms.add_new(new, number.is_some());
+                return Ok(self.firms.firm(&who));
+            }
+            [only] => only,
+            _ => {
+                row.add_error(cells.field, &name, "import.firm-ambiguous");
+                return Ok(None);
+            }
+        };
+        let is_abroad = !cells.country.is_empty() && !["", cells.country.as_str()].contains(&self.firms.country(who));
+        let varies = |field: &'static str| self.namesakes.contains(&(field, spelling_key(&name)));
+        let is_open =
+            number.is_none() && (varies("customer_number") || (seat.is_empty() && varies("customer_country")));
+        if (is_abroad || is_open) && matches!(who, PartyRef::Partner(_)) {
+            row.warn_of_stored(cells.field, &name, FIRM_ASSUMED, self.firms.describe(&found));
+        }
+        if self.firms.claim(who, number, seat) {
+            self.note(
+                "import.numbers-unknown",
+                format!("{name} ({})", number.unwrap_or_default()),
+            );
+        }
+        Ok(self.firms.firm(who))
+    }
+}
