@@ -494,6 +494,7 @@ error_codes! {
     SalesSchedule = "sales.schedule",
     SalesTooManyLines = "sales.too-many-lines",
     SanctionsAliasesFirst = "sanctions.aliases-first",
+    SanctionsDamaged = "sanctions.damaged",
     SanctionsFormat = "sanctions.format",
     SanctionsNoLists = "sanctions.no-lists",
     SanctionsNote = "sanctions.note",

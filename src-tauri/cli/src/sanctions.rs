@@ -43,11 +43,11 @@ enum SanctionsCommand {
         /// Its name.
         name: String,
     },
-    /// Screen names, or else all partners: exit 0 if there is no open hit, 1 if there is one.
+    /// Screen names, or else all partners and documents: exit 0 if there is no open hit, 1 if there is one.
     Screen {
         /// The names, each in quotation marks.
         names: Vec<String>,
-        /// Screen the parties of this declaration, shipment, order or loan.
+        /// Screen every firm that this document names.
         #[arg(long, conflicts_with = "names")]
         subject: Option<String>,
     },

@@ -80,7 +80,9 @@ function OpenHit({ hit, title, here }: { hit: SanctionsHit; title: string; here?
             {t("sanctions.clear")}
           </SecondaryButton>
           {hit.subject && hit.subject !== here && (
-            <Link href={subjectUrl(hit.subject)}>{t("sanctions.open-partner")}</Link>
+            <Link href={subjectUrl(hit.subject)}>
+              {t(/^(party|partner):/.test(hit.subject) ? "sanctions.open-partner" : "sanctions.open-document")}
+            </Link>
           )}
         </ButtonRow>
       )}
@@ -123,7 +125,7 @@ export function SanctionsHitList({ hits, here }: { hits: SanctionsHit[]; here?: 
   );
 }
 
-/** The hits of these names, or of a subject's parties; nothing if there are none. */
+/** The hits of these names, or of the firms that a subject names; nothing if there are none. */
 export function SanctionsHits({ subject, names }: { subject?: string; names?: string[] }) {
   const { data, error } = useCall({ call: "sanctions-screen", names: names ?? null, subject: subject ?? null });
   return data ? <SanctionsHitList hits={data.hits} here={subject} /> : <ErrorBanner error={error} />;

@@ -15,10 +15,12 @@ export const SIGN_KEY_QUIET_MS = 200;
 const CONFIRMATION_MS = 8_000;
 
 /** The open sanctions hits of a review. A form that signs in one step shows the review if there are any. */
-export const sanctionsWarnings = (review: Review) =>
-  review.records
-    .flatMap((record) => record.consequences)
-    .filter((effect) => effect.code === "consequence.sanctions-hit");
+export function sanctionsWarnings(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  const hits = effects.filter((effect) => effect.code === "consequence.sanctions-hit");
+  // Several records of one review may name the same firm.
+  return [...new Map(hits.map((hit) => [JSON.stringify(hit), hit])).values()];
+}
 
 export interface SignRequest {
   review: string;

@@ -1572,7 +1572,7 @@ pub enum Call {
         /// Its name.
         list: String,
     },
-    /// Screen names, else the parties of a subject, else all partners. → [`SanctionsScreening`]
+    /// Screen names, else the firms of a subject, else all partners and documents. → [`SanctionsScreening`]
     SanctionsScreen {
         /// Any names.
         names: Option<Vec<String>>,

@@ -52,7 +52,7 @@ pub struct SanctionsHit {
     pub id: String,
     /// The screened name.
     pub name: String,
-    /// The party or partner that has it, if any.
+    /// The party or partner that has it, or a document that states it, if any.
     pub subject: Option<String>,
     /// The list's name.
     pub list: String,

@@ -1,25 +1,26 @@
-//! Screens names, partners and the parties of a document against the imported sanctions lists.
+//! Screens names, partners and the firms on a document against the imported sanctions lists.
 
 use super::billing::days;
-use super::{names, rows, views};
-use crate::api::{SanctionsHit, SanctionsList, SanctionsScreening, View};
-use crate::core::convert::{parse_party, parse_subject, saturating_u32};
+use super::named_firms::{NamedFirms, names_in};
+use super::pending::PendingView;
+use super::{names, rows, shipments};
+use crate::api::{SanctionsHit, SanctionsList, SanctionsScreening};
+use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
-use crate::error::{Result, UserError};
-use crate::records::private::read_private_field;
+use crate::error::{ErrorCode, Result, UserError};
+use crate::records::private::find_record;
+use crate::records::subjects::main_subject;
 use crate::reference::sanctions::NameIndex;
 use crate::reference::spelling::spelling_key;
 use chrono::NaiveDate;
 use ledger::{Hash, Subject};
+use node::PrivateValue;
 use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::collections::{BTreeSet, HashMap};
-use systems::customs::trade_documents::Persons;
-use systems::customs::view::FilingView;
-use systems::shared::goods::{LocalText, PartyRef};
-use systems::view::Row;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use systems::view::{Row, RowFilter};
 
 /// Local store namespace of the [`Catalogue`] and of each list's entries, which are written together.
 pub(crate) const LISTS_NAMESPACE: &str = "sanctions-lists";
@@ -89,7 +90,11 @@ impl Screener {
     fn load(workspace: &Workspace, catalogue: &Catalogue) -> Result<Self> {
         let (mut all, mut owners) = (Vec::new(), Vec::new());
         for list in &catalogue.lists {
-            for entry in entries(workspace, &list.name)? {
+            let listed = entries(workspace, &list.name)?;
+            if listed.len() != list.entries as usize {
+                return Err(ErrorCode::SanctionsDamaged.with("value", &list.name));
+            }
+            for entry in listed {
                 owners.extend((0..entry.names.len()).map(|place| (all.len(), place)));
                 all.push((list.name.clone(), entry));
             }
@@ -142,14 +147,30 @@ impl Screener {
 /// Somebody to screen, with all their names.
 struct Screened {
     subject: Option<String>,
-    name: LocalText,
+    names: Vec<String>,
+}
+
+impl Screened {
+    /// A text on a document. An address after the name would outweigh it, so the beginning is screened alone too.
+    fn stated(text: &str) -> Self {
+        let ends = [
+            text.find([',', '，', ';', '；', '\n']),
+            text.find(|c: char| c.is_ascii_digit()),
+        ];
+        let beginnings = ends.into_iter().flatten().map(|end| text[..end].trim());
+        let names = beginnings.chain([text]).filter(|name| !name.is_empty());
+        Self {
+            subject: None,
+            names: names.map(str::to_owned).collect(),
+        }
+    }
 }
 
 impl From<Row> for Screened {
     fn from(row: Row) -> Self {
         Self {
             subject: Some(row.subject),
-            name: row.name,
+            names: row.name.texts().map(str::to_owned).collect(),
         }
     }
 }
@@ -158,7 +179,7 @@ impl From<&str> for Screened {
     fn from(name: &str) -> Self {
         Self {
             subject: None,
-            name: LocalText::in_all_languages(name),
+            names: vec![name.to_owned()],
         }
     }
 }
@@ -168,20 +189,21 @@ fn screen(workspace: &Workspace, who: impl FnOnce() -> Result<Vec<Screened>>) ->
     let catalogue = catalogue(workspace)?;
     let all = if catalogue.lists.is_empty() { Vec::new() } else { who()? };
     let (cache, mut hits) = (workspace.extension::<Mutex<Screener>>(), Vec::new());
-    for one in &all {
+    for firm in &all {
         let mut screener = cache.lock();
         if screener.revision != catalogue.revision {
             *screener = Screener::load(workspace, &catalogue)?;
         }
-        let mut own: Vec<SanctionsHit> = one.name.texts().flat_map(|name| screener.hits(name)).collect();
+        let mut own: Vec<SanctionsHit> = firm.names.iter().flat_map(|name| screener.hits(name)).collect();
         // Of a firm's names in several languages, the most similar one stands for all.
         own.sort_by_key(|hit| std::cmp::Reverse(hit.score));
         let mut seen = BTreeSet::new();
         own.retain(|hit| seen.insert([hit.list.clone(), hit.reference.clone(), hit.entry.clone()]));
         for mut hit in own {
             let cleared = workspace.local_store.get(CLEARANCES_NAMESPACE, &hit.id)?;
+            // An unreadable clearance leaves the hit open, and is replaced by clearing it again.
             hit.cleared = cleared.and_then(|cleared| serde_json::from_value(cleared).ok());
-            hit.subject.clone_from(&one.subject);
+            hit.subject.clone_from(&firm.subject);
             hits.push(hit);
         }
     }
@@ -199,69 +221,121 @@ pub(crate) fn screen_names(workspace: &Workspace, texts: &[&str]) -> Result<Sanc
     screen(workspace, || Ok(texts.map(Screened::from).collect()))
 }
 
-/// Screens our partners that are not archived, and the other firms of the network.
-pub(crate) fn screen_partners(workspace: &Workspace) -> Result<SanctionsScreening> {
-    screen(workspace, || {
-        let us = workspace.party();
-        let mut all = rows::newest_with_outbox(workspace, &["party", "partner"], "active", u32::MAX)?;
+/// Our partners that are not archived, and the other firms of the network.
+fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
+    let (us, mut all) = (workspace.party(), Vec::new());
+    for row in rows::newest_with_outbox(workspace, &["party", "partner"], "active", u32::MAX)? {
         // A validator also holds other firms' partners.
-        all.retain(|row| {
-            let owner = row.subject.parse::<Subject>().ok().and_then(|subject| subject.owner());
-            (owner == Some(us)) == (row.r#type == "partner")
-        });
-        Ok(all.into_iter().map(Screened::from).collect())
+        if (parse_subject(&row.subject)?.owner() == Some(us)) == (row.r#type == "partner") {
+            all.push(Screened::from(row));
+        }
+    }
+    Ok(all)
+}
+
+/// Screens the [`partners`].
+pub(crate) fn screen_partners(workspace: &Workspace) -> Result<SanctionsScreening> {
+    screen(workspace, || partners(workspace))
+}
+
+/// The document of one of these records that still states a name; a later version may have replaced it.
+fn document_stating(pending: &PendingView<'_>, records: &[Hash], name: &str) -> Result<Option<Subject>> {
+    for id in records {
+        let Some(record) = find_record(pending.workspace, id) else {
+            continue;
+        };
+        let (document, mut firms) = (main_subject(&record)?, NamedFirms::default());
+        firms.add(pending, &document)?;
+        if firms.stated.contains(name) {
+            return Ok(Some(document));
+        }
+    }
+    Ok(None)
+}
+
+/// The carriers of open shipments, and the names that we have entered on documents, each with one such document if it
+/// has a hit.
+fn stated_on_documents(workspace: &Workspace) -> Result<BTreeMap<String, Option<String>>> {
+    let entered = workspace.private.find_own(&workspace.party(), |opening| {
+        let names = names_in(&opening.name, &PrivateValue::from_opening(opening)?.value);
+        (!names.is_empty()).then_some((names, opening.record))
+    })?;
+    let mut records = BTreeMap::<String, Vec<Hash>>::new();
+    for (names, record) in entered {
+        for name in names {
+            records.entry(name).or_default().push(record);
+        }
+    }
+    let hits = screen(workspace, || {
+        Ok(records.keys().map(|text| Screened::stated(text)).collect())
+    })?
+    .hits;
+    let listed: BTreeSet<String> = hits.into_iter().map(|hit| hit.name).collect();
+    let (pending, mut all) = (PendingView::new(workspace), BTreeMap::new());
+    for (text, records) in records {
+        if Screened::stated(&text).names.iter().all(|name| !listed.contains(name)) {
+            all.insert(text, None);
+        } else if let Some(document) = document_stating(&pending, &records, &text)? {
+            all.insert(text, Some(document.to_string()));
+        }
+    }
+    for row in shipments::matching(workspace, RowFilter::default(), "open", u32::MAX)?.rows {
+        if let Some(carrier) = row.transport.and_then(|transport| transport.carrier) {
+            all.insert(carrier, Some(row.subject));
+        }
+    }
+    Ok(all)
+}
+
+/// Screens the partners and the names on our documents. It reads all our private fields, which is too slow for Home.
+pub(crate) fn screen_all(workspace: &Workspace) -> Result<SanctionsScreening> {
+    screen(workspace, || {
+        let mut all = partners(workspace)?;
+        let mut known = own_names(workspace)?;
+        known.extend(all.iter().flat_map(|firm| &firm.names).map(|name| spelling_key(name)));
+        for (text, subject) in stated_on_documents(workspace)? {
+            if known.insert(spelling_key(&text)) {
+                all.push(Screened {
+                    subject,
+                    ..Screened::stated(&text)
+                });
+            }
+        }
+        Ok(all)
     })
 }
 
-/// The names of exporter and consignee that a declaration states. They need not be those of its shipment.
-fn declared_names(workspace: &Workspace, filing: &FilingView) -> Result<Vec<String>> {
-    let Some(record) = filing.versions.last().and_then(|one| one.record.parse::<Hash>().ok()) else {
-        return Ok(Vec::new());
-    };
-    let persons: Option<Persons> = read_private_field(workspace, &record, "persons")?;
-    let stated = persons.into_iter().flat_map(|all| [all.exporter, all.consignee]);
-    Ok(stated.flatten().filter_map(|one| one.name).collect())
+/// The spelling keys of our firm's names and of an empty one, which are not screened.
+fn own_names(workspace: &Workspace) -> Result<BTreeSet<String>> {
+    let name = names::party_name(workspace, &workspace.party())?;
+    Ok(name.texts().chain([""]).map(spelling_key).collect())
 }
 
-/// The parties and partners that a subject is between. Names that it merely states are added to `stated`.
-fn parties_of(workspace: &Workspace, subject: &Subject, stated: &mut Vec<String>) -> Result<Vec<Subject>> {
-    let sides: Vec<PartyRef> = match views::view_with_pending(workspace, subject)? {
-        Some(View::Party(_) | View::Partner(_)) => return Ok(vec![subject.clone()]),
-        Some(View::Filing(filing)) => {
-            stated.extend(declared_names(workspace, &filing)?);
-            let mut all = parties_of(workspace, &parse_subject(&filing.shipment)?, stated)?;
-            all.extend(parse_party(&filing.owner).as_ref().map(names::subject_of));
-            return Ok(all);
-        }
-        Some(View::Order(order)) => vec![order.buyer, order.seller],
-        Some(View::Shipment(shipment)) => vec![shipment.consignor, shipment.consignee],
-        Some(View::Loan(loan)) => vec![loan.lender, loan.borrower],
-        Some(View::Finance(finance)) => parse_party(&finance.seller).into_iter().chain(finance.payer).collect(),
-        _ => Vec::new(),
-    };
-    Ok(sides.iter().map(names::subject_of).collect())
-}
-
-/// Screens these parties and partners, or those of these orders, shipments, declarations, loans and financings. Our own
-/// firm is left out.
-pub(crate) fn screen_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<SanctionsScreening> {
+/// Screens the firms that `collect` adds, except our own.
+pub(crate) fn screen_firms(
+    workspace: &Workspace,
+    collect: impl FnOnce(&mut NamedFirms, &PendingView<'_>) -> Result<()>,
+) -> Result<SanctionsScreening> {
     screen(workspace, || {
-        let (mut parties, mut stated) = (BTreeSet::new(), Vec::new());
-        for subject in subjects {
-            parties.extend(parties_of(workspace, subject, &mut stated)?);
-        }
-        let us = Subject::party(&workspace.party());
-        let (mut all, mut known) = (Vec::new(), BTreeSet::new());
-        for party in &parties {
+        let mut firms = NamedFirms::default();
+        collect(&mut firms, &PendingView::new(workspace))?;
+        firms.parties.remove(&Subject::party(&workspace.party()));
+        let (mut all, mut known) = (Vec::new(), own_names(workspace)?);
+        for party in &firms.parties {
             let row = names::row(workspace, party)?;
             known.extend(row.name.texts().map(spelling_key));
-            if *party != us {
-                all.push(Screened::from(row));
-            }
+            all.push(Screened::from(row));
         }
-        stated.retain(|name| known.insert(spelling_key(name)));
-        all.extend(stated.iter().map(|name| Screened::from(name.as_str())));
+        firms.stated.retain(|text| known.insert(spelling_key(text)));
+        all.extend(firms.stated.iter().map(|text| Screened::stated(text)));
         Ok(all)
+    })
+}
+
+/// Screens these parties and partners, or the firms that these documents name.
+pub(crate) fn screen_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<SanctionsScreening> {
+    screen_firms(workspace, |firms, pending| {
+        subjects.iter().try_for_each(|subject| firms.add(pending, subject))
     })
 }
 

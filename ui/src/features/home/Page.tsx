@@ -29,6 +29,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "tickets-open": routeUrl(["goods", "service"]),
   "mailbox-full": routeUrl(["network"]),
   "feeds-failed": routeUrl(["feeds"]),
+  "sanctions-damaged": routeUrl(["parties", "sanctions"]),
   "sanctions-hits": routeUrl(["parties", "sanctions"]),
   "sanctions-outdated": routeUrl(["parties", "sanctions"]),
   "sanctions-screening": routeUrl(["parties", "sanctions"]),

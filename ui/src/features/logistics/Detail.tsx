@@ -14,6 +14,7 @@ import { bodyOf } from "../../shared/payload";
 import { RecallBanners, RecallUnknown } from "../../shared/Recalls";
 import { ReceiveButton, ShipmentReceipts } from "../../shared/Receipts";
 import { PartyLink, type SubjectNames } from "../../shared/RecordBody";
+import { SanctionsHits } from "../../shared/SanctionsHits";
 import { RowStates, StateChip } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { shipmentField } from "../../shared/shipmentFields";
@@ -213,6 +214,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
         pdfs={view.packages.length > 0 ? ["packing-list"] : []}
       />
       <DetailTop>
+        <SanctionsHits subject={view.subject} />
         <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
         {row.recall_unknown && <RecallUnknown />}
         {delivered && <DeliverySummary move={delivered} due={view.due} />}

@@ -23,6 +23,7 @@ import { BankWarning } from "../../shared/billing/BankNotice";
 import { idOf, joinParts, nameOf, useLocale } from "../../shared/format";
 import { PartyLink, SubjectLink } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
+import { SanctionsHits } from "../../shared/SanctionsHits";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
@@ -98,6 +99,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
         pdfs={["invoice"]}
       />
       <DetailTop>
+        <SanctionsHits subject={view.subject} />
         {view.lender && view.standing !== "settled" && (
           <Banner tone="signed" id="pledged" title={t(pledged, { name: name(view.lender) })}>
             {t("orders.pledged-why")}{" "}

@@ -9,6 +9,7 @@ import { currentTime } from "../../shared/clock";
 import { idOf, nameOf, useLocale } from "../../shared/format";
 import { LocalTime } from "../../shared/LocalTime";
 import { PartyLink } from "../../shared/RecordBody";
+import { SanctionsHits } from "../../shared/SanctionsHits";
 import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
@@ -142,6 +143,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         pdfs={availablePdfs(view, quoted)}
       />
       <DetailTop>
+        <SanctionsHits subject={view.subject} />
         <OrderBankNotice view={view} />
         {pricesHidden && <PricesHiddenBanner by={nameOf(other, detail.names, f.language)} />}
         {view.in_vain && view.shipments.every((sent) => sent.counted || !sent.arrived) && (

@@ -131,6 +131,8 @@ export function SanctionsPage() {
   const { t } = useLocale();
   const query = useCall({ call: "sanctions-screen", names: null, subject: null });
   const screening = query.data;
+  // Asked apart, so that a list can be replaced while screening runs or fails.
+  const lists = useCall({ call: "sanctions-screen", names: [], subject: null }).data?.lists;
   return (
     <PageFrame layout="narrow">
       <PageHead title={t("sanctions.title")} subtitle={t("sanctions.lead")} />
@@ -141,7 +143,7 @@ export function SanctionsPage() {
           <PartnersSection screening={screening} />
         </>
       )}
-      {screening && <ListsSection lists={screening.lists} />}
+      {lists && <ListsSection lists={lists} />}
     </PageFrame>
   );
 }

@@ -22,7 +22,7 @@ it("warns of a doubtful list, explains a hit and clears it", async () => {
     "sanctions-clear": () => ({}),
   });
   expect((await screen.findByTestId("sanctions-hit")).textContent).toMatch(/UKRAINE.*subrilow ≈ zubrilov.*DOB 1961/);
-  expect(screen.getByTestId("sanctions-list").textContent).toMatch(/30 days old.*900 entries.*aliases/);
+  expect((await screen.findByTestId("sanctions-list")).textContent).toMatch(/30 days old.*900 entries.*aliases/);
   fireEvent.click(screen.getByTestId("sanctions-clear"));
   fireEvent.change(screen.getByTestId("sanctions-note"), { target: { value: "Born 1990" } });
   fireEvent.click(screen.getByTestId("sanctions-clear-save"));

@@ -15,7 +15,9 @@ use crate::features::lists::file::{Cell, Sheet};
 use crate::features::lists::sheet_file;
 use crate::i18n;
 use crate::query::names;
-use crate::query::sanctions::{CLEARANCES_NAMESPACE, catalogue, screen_names, screen_partners, screen_subjects};
+use crate::query::sanctions::{
+    CLEARANCES_NAMESPACE, catalogue, screen_all, screen_names, screen_partners, screen_subjects,
+};
 use ledger::Hash;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -38,7 +40,7 @@ const COLUMNS: [&str; 9] = [
     "note",
 ];
 
-/// Screens the names, else the parties of the subject, else all partners.
+/// Screens the names, else the firms of the subject, else all partners and the names on our documents.
 pub(crate) fn screen(
     workspace: &Workspace,
     texts: Option<&[String]>,
@@ -57,7 +59,7 @@ pub(crate) fn screen(
             }
             screen_subjects(workspace, &[subject])
         }
-        (None, None) => screen_partners(workspace),
+        (None, None) => screen_all(workspace),
     }
 }
 
@@ -83,9 +85,9 @@ pub(crate) fn clear(workspace: &Workspace, hit: &str, note: Option<&str>) -> Res
     Ok(Done {})
 }
 
-/// The hits of all partners as a file, cleared ones included.
+/// The hits of all partners and documents as a file, cleared ones included.
 pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) -> Result<GeneratedFile> {
-    let (language, screening) = (parse_language(language)?, screen_partners(workspace)?);
+    let (language, screening) = (parse_language(language)?, screen_all(workspace)?);
     let row = |hit: &SanctionsHit| {
         let list = screening.lists.iter().find(|list| list.name == hit.list);
         let cleared = hit.cleared.as_ref();
@@ -122,7 +124,14 @@ pub(crate) fn add_home_entries(workspace: &Arc<Workspace>, home: &mut Home) -> R
         home.watch.push(home_entry("sanctions-screening", None, None, &[]));
         return Ok(());
     }
-    let (mut hits, mut seen) = (screen_partners(workspace)?.open_hits(), BTreeSet::new());
+    let screening = match screen_partners(workspace) {
+        Err(error) if error.code == ErrorCode::SanctionsDamaged => {
+            home.now.push(home_entry("sanctions-damaged", None, None, &[]));
+            return Ok(());
+        }
+        screening => screening?,
+    };
+    let (mut hits, mut seen) = (screening.open_hits(), BTreeSet::new());
     hits.retain(|hit| seen.insert(hit.subject.clone()));
     if hits.len() > MAX_ON_HOME {
         let values = [("count", hits.len().to_string())];

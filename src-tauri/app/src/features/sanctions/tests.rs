@@ -3,6 +3,7 @@
 use super::read::read;
 use crate::App;
 use crate::core::convert::{decode_base64, encode_base64};
+use crate::features::import::tests::run as sheets;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, sign};
@@ -214,4 +215,160 @@ fn a_light_desktop_screens_a_buyer_a_sealed_partner_and_the_names_in_a_declarati
     office.wait_until(&screen, "the declared consignee's hit", |found| {
         found["hits"][0]["reference"] == "37"
     });
+}
+
+fn import_sheet(app: &App, kind: &str, text: &str) {
+    let seen = sheets::preview(app, "a.csv", text.as_bytes(), Some(kind));
+    assert_eq!(sheets::import(app, &seen, json!([]))["report"]["refused"], json!([]));
+}
+
+fn firm_with_lists() -> Machine {
+    let folder = TestFolder::new();
+    let firm = Machine::new(app_with_firm(&folder), folder);
+    firm.call(import("sdn.csv", SDN));
+    firm.call(import("list.xml", EU));
+    sign(firm.app(), product_payload("P"));
+    firm
+}
+
+/// The entries that a subject hits, sorted.
+fn entries_hit(firm: &Machine, subject: Option<String>) -> Vec<String> {
+    let found = firm.call(json!({ "call": "sanctions-screen", "subject": subject }));
+    let hits = found["hits"].as_array().unwrap().iter();
+    let mut entries: Vec<String> = hits.map(|hit| hit["reference"].as_str().unwrap().to_owned()).collect();
+    entries.sort();
+    entries
+}
+
+/// Reviews and signs, and returns the number of warnings.
+fn sign_with_warnings(firm: &Machine, call: &str, input: &Value) -> usize {
+    let review = firm.call(json!({ "call": call, "input": input }));
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    review.to_string().matches("consequence.sanctions-hit").count()
+}
+
+#[test]
+fn every_firm_named_on_a_shipment_is_screened() {
+    let firm = firm_with_lists();
+    let import_with = |number: &str, column: &str, text: &str| {
+        let row = format!("{number};Maker;Shop;CNSHG;DEHAM;sea;{text}");
+        let sheet = format!("Shipment;Shipper;Consignee;From;To;Mode;{column}\n{row}\n");
+        import_sheet(firm.app(), "shipments", &sheet);
+        entries_hit(&firm, Some(firm.subject("shipment", number)))
+    };
+    assert_eq!(import_with("S1", "Carrier", "Dandong Lanxiu Trade"), ["36"]);
+    assert_eq!(import_with("S2", "Customer", "Juri Subrilow"), ["37"]);
+    assert_eq!(entries_hit(&firm, None), ["36", "37"]);
+    assert!(import_with("S2", "Customer", "Weber").is_empty());
+    assert_eq!(entries_hit(&firm, None), ["36"]);
+    let address = "Wolkenbrück Maschinen GmbH, Halle 7, Tor West, Am Alten Hafen 12, 20457 Hamburg, Germany";
+    for (number, column) in [
+        ("S3", "Notify party"),
+        ("S4", "Delivery address"),
+        ("S5", "Pickup address"),
+    ] {
+        assert_eq!(import_with(number, column, address), ["EU.9.9"], "{column}");
+    }
+    let mut edit = firm.call(json!({ "call": "open", "subject": firm.subject("shipment", "S2") }))["amendment"].take();
+    for (carrier, is_listed) in [("Maersk", false), ("Dandong Lanxiu Trade", true)] {
+        edit["body"]["details"]["carrier"] = json!(carrier);
+        assert_eq!(
+            is_warned(&firm, "logistics.shipment-amended.1", &edit["body"]),
+            is_listed
+        );
+    }
+}
+
+#[test]
+fn the_delivery_address_and_notify_party_of_an_order_are_screened() {
+    let firm = firm_with_lists();
+    let sheet = "Order No,Customer,SKU,Qty,Incoterm\nO-0,Weber,P,5,EXW\n";
+    import_sheet(firm.app(), "orders", sheet);
+    let buyer = firm.call(json!({ "call": "open", "subject": firm.subject("order", "O-0") }))["view"]["buyer"].take();
+    let sides = json!({ "buyer": buyer, "seller": { "party": firm.party } });
+    let payload =
+        json!({ "kind": "marketplace.order-entered.1", "body": order(&firm.subject("product", "P"), &sides) });
+    let terms = json!({ "ship_to": { "name": "Dandong Lanxiu Trade", "address": "Road 1" },
+        "notify": { "name": "Juri Subrilow", "address": "Road 2" } });
+    let review = firm.call(json!({ "call": "review", "payloads": [payload], "private": [{ "terms": terms }] }));
+    assert_eq!(review.to_string().matches("consequence.sanctions-hit").count(), 2);
+    firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    import_sheet(
+        firm.app(),
+        "packing",
+        "Order No,Shipment No.,Item No.,CTNS,Qty\nO-1,S,P,1,5\n",
+    );
+    for subject in [
+        Some(firm.subject("order", "O-1")),
+        Some(firm.subject("shipment", "S")),
+        None,
+    ] {
+        assert_eq!(entries_hit(&firm, subject), ["36", "37"]);
+    }
+}
+
+#[test]
+fn a_deposit_invoice_and_payment_of_a_listed_buyer_are_warned_of() {
+    let firm = firm_with_lists();
+    let sheet = "Order No,Customer,SKU,Qty,Unit price,Incoterm\nO-1,Dandong Lanxiu Trade,P,5,$10,EXW\n";
+    import_sheet(firm.app(), "orders", sheet);
+    let (order, invoice) = (firm.subject("order", "O-1"), firm.subject("invoice", "I-1"));
+    let warnings = [
+        ("payment-review", json!({ "about": order, "amount": 1_000 })),
+        ("billing-review", json!({ "about": order, "number": "I-1" })),
+        ("payment-review", json!({ "about": invoice, "amount": 1_000 })),
+    ];
+    assert_eq!(
+        warnings.map(|(call, input)| sign_with_warnings(&firm, call, &input)),
+        [1, 1, 1]
+    );
+    assert_eq!(entries_hit(&firm, Some(invoice)), ["36"]);
+}
+
+#[test]
+fn a_control_character_in_a_name_is_no_damage() {
+    let file = read("Name\nLan\u{92}an Trade\n\u{8a}ubrex\u{1f}Oil\n".as_bytes()).unwrap();
+    let names: Vec<&str> = file.entries.iter().map(|entry| entry.names[0].as_str()).collect();
+    assert_eq!(names, ["Lan’an Trade", "Šubrex Oil"]);
+    let mut book = rust_xlsxwriter::Workbook::new();
+    book.add_worksheet()
+        .write_column(0, 0, ["Name", "Lan\u{92}an"])
+        .unwrap();
+    assert_eq!(
+        read(&book.save_to_buffer().unwrap()).unwrap().entries[0].names,
+        ["Lan’an"]
+    );
+    assert_eq!(
+        read(b"\xef\xbb\xbfName\nLan\xffan\n").unwrap_err().code,
+        "sanctions.row"
+    );
+}
+
+#[test]
+#[ignore = "needs SEALROAD_CORPUS"]
+fn the_consolidated_screening_list_is_read() {
+    let corpus = std::env::var_os("SEALROAD_CORPUS").expect("SEALROAD_CORPUS is not set");
+    let text = std::fs::read_to_string(std::path::Path::new(&corpus).join("sanctions-more/csl.csv")).unwrap();
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    assert_eq!(call_ok(&app, import("csl.csv", &text))["entries"], 115);
+    let found = hits(&app, "Gui'an New District Huawei Investment");
+    assert!(found[0]["entry"].as_str().unwrap().starts_with("Gui’an New District"));
+}
+
+#[test]
+fn a_list_that_lost_its_entries_is_an_error_until_it_is_imported_again() {
+    use crate::query::sanctions::{LISTS_NAMESPACE, entries_key};
+    let firm = firm_with_lists();
+    let workspace = firm.app().workspace().unwrap();
+    import_sheet(firm.app(), "partners", "Company,Country\nWeber,DE\n");
+    workspace
+        .local_store
+        .delete(LISTS_NAMESPACE, &entries_key("OFAC SDN"))
+        .unwrap();
+    let screen = json!({ "call": "sanctions-screen", "names": ["Juri Subrilow"] });
+    assert_eq!(call_error_code(firm.app(), screen), "sanctions.damaged");
+    assert_eq!(on_home(&firm, "now", "sanctions-damaged"), 1);
+    firm.call(import("sdn.csv", SDN));
+    assert_eq!(hits(firm.app(), "Juri Subrilow").len(), 1);
 }

@@ -19,7 +19,7 @@ import { idOf, joinParts, nameOf, useLocale } from "../../../shared/format";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { replaceRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
-import { useSigning } from "../../../shared/signing";
+import { sanctionsWarnings, useSigning } from "../../../shared/signing";
 import { dayText, moneyText, Parser, subjectOf, TextField, useTyped } from "./inputs";
 import { DEPOSIT_KIND, REFUND_KIND } from "./kinds";
 
@@ -166,8 +166,9 @@ function PaymentForm(props: PaymentFormProps) {
   const isRoutine = buyer !== null && "partner" in buyer;
   const send = async (atOnce: boolean): Promise<UserError[]> => {
     const prepared = await call({ call: "payment-review", input: assembled.input });
-    if (!atOnce) setReview(prepared);
-    if (!atOnce || prepared.problems.length > 0) return prepared.problems;
+    const needsReview = !atOnce || sanctionsWarnings(prepared).length > 0;
+    if (needsReview) setReview(prepared);
+    if (needsReview || prepared.problems.length > 0) return prepared.problems;
     await draft.close((id) => signing.sign({ review: prepared.review, draft: id, kind, count: 1 }));
     replaceRoute(["subject", about]);
     return [];

@@ -105,6 +105,23 @@ describe("payment form", () => {
     expect(requestsOf(transport, "payment-review")[0]?.input).toMatchObject({ amount: 97_500, charges: 2_500 });
   });
 
+  it("shows the review instead of signing in one step if the customer has a sanctions hit", async () => {
+    const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
+    const values = { screened: "Lanxiu", listed: "LANXIU", list: "EU" };
+    const consequences = [{ code: "consequence.sanctions-hit", values, names: {} }];
+    const records = review({}).records.flatMap((record) =>
+      ["a", "b"].map((text) => ({ ...record, text, consequences })),
+    );
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+      open: () => M.invoiceDetail(sides),
+      billing: invoicePage(sides),
+      "payment-review": () => ({ ...review({}), records }),
+    });
+    await userEvent.click(await screen.findByTestId("save"));
+    expect(await screen.findByTestId("review-sanctions")).toHaveTextContent("Lanxiu resembles");
+    expect(requestsOf(transport, "sign")).toEqual([]);
+  });
+
   it("warns the buyer of an unsigned and changed account up to the review", async () => {
     const user = userEvent.setup();
     const bank: BankNotice = { account: ACCOUNT, standing: "unsigned", changed_from: "DE89370400440532013000" };
