@@ -1887,7 +1887,15 @@ folder: string,
 /**
  * Subjects of the source ledger; empty: all eligible ones.
  */
-subjects: Array<string>, } | { "call": "desks", } | { "call": "desk-listen", 
+subjects: Array<string>, 
+/**
+ * The source ledger's passphrase, which opens its lists of serial numbers.
+ */
+passphrase?: string, } | { "call": "edit-conflict-seen", 
+/**
+ * The `id` of its entry.
+ */
+id: string, } | { "call": "desks", } | { "call": "desk-listen", 
 /**
  * The port; none: outbound connections only.
  */
@@ -8787,6 +8795,10 @@ due: string,
  */
 standing: InvoiceStatus, 
 /**
+ * Whether credit notes take back all of it. The ledger knows no amounts, so `standing` does not say.
+ */
+cancelled: boolean, 
+/**
  * The did:key of the payee while it is pledged.
  */
 lender: string | null, 
@@ -9213,6 +9225,10 @@ export type LandPlot = {
  * Its name; may be empty.
  */
 name: string, 
+/**
+ * Its producer, if its file names one.
+ */
+producer?: string, 
 /**
  * Its area, if stated.
  */
@@ -10527,7 +10543,12 @@ amount: Quantity | null,
 /**
  * Numbers of the subjects that migrate with it.
  */
-along: Array<string>, };
+along: Array<string>, 
+/**
+ * What its labels need: `missing` (migrate it again), `locked` (migrate it with the source ledger's passphrase) or
+ * `stay` (only the source ledger answers for them).
+ */
+labels?: string, };
 
 export type MigrationPreview = { 
 /**
