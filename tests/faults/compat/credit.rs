@@ -1,7 +1,7 @@
 //! Tests that a member's desktop calculates credit scores itself and has no grants under rule set 1, and needs
 //! validators and consent after the switch.
 
-use super::reading::switch_to_set_2;
+use super::reading::switch_to_newest_set;
 use super::upgrade::alliance_fixture;
 use super::{PASSPHRASE, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, validator_dir, wait_until};
@@ -51,7 +51,7 @@ fn scores_need_consent_from_the_switch_on() {
     assert_eq!(call(&review)["problems"][0]["code"], "shared.rule-set");
     assert_eq!(call(&json!({ "call": "grants" }))["available"], false);
 
-    switch_to_set_2(&scratch);
+    switch_to_newest_set(&scratch);
     wait_for(credit(&us), &|page| page["attested"]["current"] == true);
     assert_eq!(call(&credit(&other))["code"], "credit-no-consent");
     wait_for(review, &|review| review["problems"] == json!([]));

@@ -38,11 +38,15 @@ fn comparison_allows_only_additions() {
 
 #[test]
 fn every_command_keeps_its_flags() {
-    let scratch = extract_fixtures("released-flags");
-    let commands = read_json(&scratch, "flags.json");
-    assert_eq!(commands.as_object().unwrap().len(), 56);
+    assert_flags_remain(&extract_fixtures("released-flags"), 56);
+}
+
+/// Checks the `count` commands of a fixture's `flags.json`.
+pub fn assert_flags_remain(scratch: &ScratchDir, count: usize) {
+    let commands = read_json(scratch, "flags.json");
+    assert_eq!(commands.as_object().unwrap().len(), count);
     for (command, flags) in commands.as_object().unwrap() {
-        let output = run(&scratch, &format!("{command} -h"));
+        let output = run(scratch, &format!("{command} -h"));
         assert!(output.status.success(), "{command}: {output:?}");
         let help = String::from_utf8(output.stdout).unwrap();
         for flag in flags.as_array().unwrap() {
@@ -75,10 +79,14 @@ pub fn assert_commands_repeat(scratch: &ScratchDir, count: usize) {
 
 #[test]
 fn call_replies_keep_their_members() {
-    let scratch = extract_fixtures("released-calls");
-    let calls = read_json(&scratch, "calls.json");
-    assert_eq!(calls.as_array().unwrap().len(), 23);
-    let app = open_workspace(&scratch, "firm");
+    assert_calls_repeat(&extract_fixtures("released-calls"), 23);
+}
+
+/// Makes the `count` calls of a fixture's `calls.json` and compares their replies with the stored ones.
+pub fn assert_calls_repeat(scratch: &ScratchDir, count: usize) {
+    let calls = read_json(scratch, "calls.json");
+    assert_eq!(calls.as_array().unwrap().len(), count);
+    let app = open_workspace(scratch, "firm");
     for call in calls.as_array().unwrap() {
         let (request, old) = (&call["request"], &call["reply"]);
         let new = app.call(request.clone()).unwrap();

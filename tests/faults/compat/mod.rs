@@ -1,10 +1,11 @@
-//! Backward compatibility tests: data stored by the first release still opens and can be extended, and scripts written
+//! Backward compatibility tests: data stored by each release still opens and can be extended, and scripts written
 //! against it still work.
 
 mod credit;
 mod interface;
 mod reading;
 mod rollback;
+mod second_release;
 mod set_2;
 mod upgrade;
 

@@ -131,7 +131,7 @@ fn register_firms(scratch: &ScratchDir, invitation: &Invitation, traffic: &mut T
     }
 }
 
-pub fn switch_to_set_2(scratch: &ScratchDir) {
+pub fn switch_to_newest_set(scratch: &ScratchDir) {
     let dirs = (0..VALIDATORS).map(|at| validator_dir(scratch.path(), at));
     for data in dirs.clone().take(3) {
         run_json(scratch, &format!("network approve-rules --json --data {data}"));
@@ -163,7 +163,7 @@ fn readers_are_checked_from_the_switch_on() {
     let everywhere = || routes_that_serve(&stranger, &old[0]) == [Path::Blocks, Path::Follow, Path::Evidence];
     wait_until(everywhere, || format!("{:?}", routes_that_serve(&stranger, &old[0])));
 
-    switch_to_set_2(&scratch);
+    switch_to_newest_set(&scratch);
     assert_eq!(routes_that_serve(&stranger, &old[0]), []);
     assert_eq!(routes_that_serve(&device_of(COMPETITOR), &old[0]), []);
     let own_device = device_of(SHIPPER);

@@ -1,4 +1,4 @@
-//! Tests the upgrade of ledgers of the first release to rule set 2.
+//! Tests the upgrade of ledgers of the first release to the newest rule set.
 
 use super::{extract_fixtures, open_workspace, run, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
@@ -65,10 +65,10 @@ fn solo_ledger_is_backed_up_once_and_upgraded() {
     run_json(&scratch, "import products.csv --as products --json --data firm");
     assert_eq!(rule_set_history(&firm), [RuleSet::One, RuleSet::NEWEST]);
     // The first release refuses this format, and so cannot append blocks under set 1.
-    assert_eq!(format_version(&firm), Value::Integer(7));
+    assert_eq!(format_version(&firm), Value::Integer(8));
     let root = run_json(&scratch, "fsck --json --data firm")["root"].clone();
     assert_eq!(force_rebuild(&scratch, "firm"), root);
-    assert_eq!(format_version(&firm), Value::Integer(7));
+    assert_eq!(format_version(&firm), Value::Integer(8));
 }
 
 #[test]

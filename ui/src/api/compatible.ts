@@ -1,8 +1,9 @@
-// Compile-time check that every call of the first release is still a valid call.
+// Compile-time check that every call of each release is still a valid call.
 
 import type { Call } from "./generated";
 import type { Call as ReleasedCall } from "./generated/released";
+import type { Call as SecondReleaseCall } from "./generated/released-5fc36cd6";
 
 type AssertCall<T extends Call> = T;
 
-export type ReleasedCallsStillValid = AssertCall<ReleasedCall>;
+export type ReleasedCallsStillValid = AssertCall<ReleasedCall | SecondReleaseCall>;
