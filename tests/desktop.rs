@@ -6,11 +6,10 @@ use node::{DataFolder, KeyLock, Keystore};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
+use test_support::TIMEOUT;
 
 /// The passphrase of every test keystore.
 pub const PASSPHRASE: &str = "only to try it out";
-/// Generous, because the machine may be loaded.
-const TIMEOUT: Duration = Duration::from_secs(90);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A data folder, and the application while it runs.

@@ -7,8 +7,7 @@ use std::{
     path::{Path, PathBuf},
     process::{Command, Output, Stdio},
 };
-
-use crate::processes::ProcessGroup;
+use test_support::ProcessGroup;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 

@@ -14,8 +14,8 @@ use tokio::time;
 use crate::TestResult;
 use crate::alliance::Alliance;
 use crate::desktop::Desktop;
-use crate::processes::TempFolder;
 use crate::two_windows::{admission_party, fill_company_form, open_invitation, wait_until_registered};
+use test_support::TempFolder;
 
 /// Warm-up before measuring, while caches fill and rendering memory is released.
 const WARM_UP: Duration = Duration::from_secs(15);
@@ -27,7 +27,7 @@ const COMPANY_NAME: &str = "Rheinbett Trading";
 #[tokio::test]
 #[ignore = "long: watches two windows for 75 s each"]
 async fn measures_idle_window_against_empty_window() -> TestResult {
-    let folder = TempFolder::new("idle")?;
+    let folder = TempFolder::new("idle");
     let program = Path::new(env!("CARGO_BIN_EXE_sealroad-desktop"));
     let empty = program.with_file_name("examples").join("empty-window");
     if !empty.exists() {

@@ -8,9 +8,9 @@ use serde_json::Value;
 use crate::{
     TestResult,
     desktop::{Desktop, Language},
-    processes::TempFolder,
     scanner::scan_packages,
 };
+use test_support::TempFolder;
 
 /// Indices of the parties in the sample's identity switcher.
 pub const EXPORTER: usize = 0;
@@ -65,7 +65,7 @@ async fn sample_delivery_in_chinese() -> TestResult {
 }
 
 async fn run_journey(language: Language) -> TestResult {
-    let folder = TempFolder::new(language.tag())?;
+    let folder = TempFolder::new(language.tag());
     let desktop = Desktop::start(folder.path()).await?;
     load_sample(&desktop, language).await?;
     if language == Language::En {

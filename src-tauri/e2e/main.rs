@@ -8,10 +8,6 @@ mod desktop;
 mod idle;
 mod journey;
 mod keyboard;
-#[expect(dead_code, reason = "the tests of nodes need more of it")]
-#[path = "../../tests/ports.rs"]
-mod ports;
-mod processes;
 mod scanner;
 mod scenario;
 mod screen;
@@ -23,12 +19,13 @@ mod two_windows;
 use std::error::Error;
 
 use desktop::Desktop;
+use test_support::TempFolder;
 
 type TestResult = Result<(), Box<dyn Error>>;
 
 #[tokio::test]
 async fn window_opens_on_empty_folder() -> TestResult {
-    let folder = processes::TempFolder::new("opens")?;
+    let folder = TempFolder::new("opens");
     let desktop = Desktop::start(folder.path()).await?;
     desktop.wait_for("first-run-sample").await?;
     desktop.wait_for("first-run-setup").await?;
@@ -40,7 +37,7 @@ async fn window_opens_on_empty_folder() -> TestResult {
 
 #[tokio::test]
 async fn csp_blocks_fetch_from_other_origin() -> TestResult {
-    let folder = processes::TempFolder::new("csp")?;
+    let folder = TempFolder::new("csp");
     let desktop = Desktop::start(folder.path()).await?;
     desktop.wait_for("first-run").await?;
     let answer = desktop

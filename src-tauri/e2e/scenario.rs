@@ -26,9 +26,9 @@ use crate::TestResult;
 use crate::alliance::Alliance;
 use crate::desktop::{Desktop, Language, TIMEOUT};
 use crate::keyboard::{ARROW_DOWN, ARROW_UP, CONTROL, ENTER};
-use crate::processes::TempFolder;
 use crate::screen_audit::{self, ScreenAudit};
 use crate::two_windows::{admission_party, fill_company_form, open_invitation, wait_until_registered};
+use test_support::TempFolder;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -89,7 +89,7 @@ async fn every_screen_is_captured_and_passes_axe() -> TestResult {
 }
 
 async fn play_scripts(scripts: &[(&str, &str)], mut audit: Option<&mut ScreenAudit>) -> TestResult {
-    let folder = TempFolder::new("story")?;
+    let folder = TempFolder::new("story");
     let mut alliance = Alliance::create(folder.path())?;
     let mut companies = BTreeMap::new();
     for (role, name, country, language) in PARTICIPANTS {

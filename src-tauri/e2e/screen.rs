@@ -7,8 +7,7 @@ use std::{
     path::{Path, PathBuf},
     process::{Command, Stdio},
 };
-
-use crate::processes::ProcessGroup;
+use test_support::ProcessGroup;
 
 /// A private X server on a free display number.
 pub struct Display {

@@ -4,12 +4,12 @@ use crate::{
     TestResult,
     desktop::{Desktop, Language},
     journey::{CARRIER, EXPORTER, act_as, export_evidence, load_sample, verify_file},
-    processes::TempFolder,
 };
+use test_support::TempFolder;
 
 #[tokio::test]
 async fn captures_main_pages_in_three_languages() -> TestResult {
-    let folder = TempFolder::new("tour")?;
+    let folder = TempFolder::new("tour");
     let desktop = Desktop::start(folder.path()).await?;
     let tours = Language::ALL.map(|language| ScreenshotTour {
         desktop: &desktop,

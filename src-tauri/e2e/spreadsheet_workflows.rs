@@ -10,7 +10,7 @@ use crate::browser::Chromium;
 use crate::desktop::{Desktop, Language};
 use crate::journey::export_evidence;
 use crate::keyboard::CONTROL;
-use crate::processes::TempFolder;
+use test_support::TempFolder;
 
 /// A simulated user. Each click and each filled field counts as an action.
 struct User {
@@ -139,7 +139,7 @@ impl User {
 
 #[tokio::test]
 async fn exporter_ships_lot_and_phone_shows_origin() -> TestResult {
-    let folder = TempFolder::new("own-exporter")?;
+    let folder = TempFolder::new("own-exporter");
     let user = User::set_up(&folder, Language::Zh, "宁波明辉照明").await?;
     user.click("begin-import").await?;
     user.import("exporter-products.xlsx").await?;
@@ -265,7 +265,7 @@ async fn verify_on_phone(folder: &TempFolder, evidence: &Path) -> TestResult {
 
 #[tokio::test]
 async fn forwarder_reimports_sheet_and_edits_shipments() -> TestResult {
-    let folder = TempFolder::new("own-forwarder")?;
+    let folder = TempFolder::new("own-forwarder");
     let user = User::set_up(&folder, Language::En, "Silk Freight Xi'an").await?;
     // The second file moves 41 ETAs, and its one new row has a wrong check digit.
     for (file, eta) in [
@@ -293,7 +293,7 @@ async fn forwarder_reimports_sheet_and_edits_shipments() -> TestResult {
 
 #[tokio::test]
 async fn forwarder_imports_the_rail_operators_status_sheet() -> TestResult {
-    let folder = TempFolder::new("own-statuses")?;
+    let folder = TempFolder::new("own-statuses");
     let user = User::set_up(&folder, Language::En, "Silk Freight Xi'an").await?;
     for (file, goal) in [("forwarder-shipments.xlsx", 5), ("rail-status.xlsx", 4)] {
         user.click("nav-shipments").await?;

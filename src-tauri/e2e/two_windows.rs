@@ -9,8 +9,8 @@ use crate::{
     alliance::Alliance,
     desktop::{Desktop, Language},
     journey::{export_evidence, verify_file},
-    processes::TempFolder,
 };
+use test_support::TempFolder;
 
 /// Screenshots go to `target/screenshots/alliance`.
 const SCREENSHOT_DIR: &str = "alliance";
@@ -31,7 +31,7 @@ const EXPECTED_STEPS: [&str; 7] = [
 
 #[tokio::test]
 async fn shipment_crosses_alliance_between_two_windows() -> TestResult {
-    let folder = TempFolder::new("alliance")?;
+    let folder = TempFolder::new("alliance");
     let alliance = Alliance::create(folder.path())?;
     let exporter = Company::join(&folder, &alliance, "exporter", Language::Zh, EXPORTER_NAME, "CN").await?;
     let buyer = Company::join(&folder, &alliance, "buyer", Language::En, BUYER_NAME, "DE").await?;

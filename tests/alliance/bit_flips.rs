@@ -2,13 +2,14 @@
 
 mod light;
 
-use crate::common::{Alliance, TempFolder};
+use crate::common::Alliance;
 use crate::sqlite_pages::{PAGE_SIZE, PageMap};
 use crate::start_alliance;
 use rusqlite::Connection;
 use rusqlite::types::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
+use test_support::TempFolder;
 
 /// Seed for the positions of the flips.
 const SEED: u64 = 20_261_121;

@@ -9,30 +9,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
-use sealroad_tests::ports::reserve_address;
+use test_support::TempFolder;
+use test_support::ports::reserve_address;
 
 /// The polling interval when waiting for a condition.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(5);
-
-/// A temporary folder that is deleted on drop.
-pub struct TempFolder(pub PathBuf);
-
-impl TempFolder {
-    pub fn new(name: &str) -> Self {
-        let unique = format!("sealroad-{name}-{}", hex(&node::random::<8>().unwrap()));
-        Self(std::env::temp_dir().join(unique))
-    }
-}
-
-impl Drop for TempFolder {
-    fn drop(&mut self) {
-        let _gone = std::fs::remove_dir_all(&self.0);
-    }
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}
 
 pub fn vote_key(at: usize) -> SecretKey {
     SecretKey::from_seed(&[u8::try_from(at).unwrap() + 10; 32])
@@ -185,7 +166,11 @@ impl Alliance {
         };
         let started = std::time::Instant::now();
         while running.height() < height {
-            assert!(started.elapsed().as_secs() < 60, "it stays at {}", running.height());
+            assert!(
+                started.elapsed() < test_support::TIMEOUT,
+                "it stays at {}",
+                running.height()
+            );
             std::thread::park_timeout(POLL_INTERVAL);
         }
         running.stop();
@@ -261,7 +246,7 @@ impl Alliance {
                 return low.unwrap_or(0);
             }
             assert!(
-                started.elapsed().as_secs() < 60,
+                started.elapsed() < test_support::TIMEOUT,
                 "heights stay {heights:?}, awaited {min_height}"
             );
             std::thread::park_timeout(POLL_INTERVAL);

@@ -1,7 +1,7 @@
 //! Tests light nodes over real HTTPS: followed subjects are complete, submitted records are confirmed, and the node
 //! never rolls back.
 
-use crate::common::{Alliance, POLL_INTERVAL, RunningNode};
+use crate::common::{Alliance, RunningNode};
 use bench::traffic::RECORDS_PER_SHIPMENT;
 use ledger::{Checkpoint, Record, RecordDraft, SecretKey, Subject, Time, Trust, Trusted, Verdict};
 use node::transport::Limits;
@@ -9,16 +9,7 @@ use node::{Clock, DataFolder, Halt, Network, NetworkConfig, Node, Options, Outco
 use sealroad_tests::peer_client::random_key;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::time::Instant;
-
-/// Polls until the condition holds; panics after 60 seconds.
-pub fn wait_until(description: &str, mut condition: impl FnMut() -> bool) {
-    let started = Instant::now();
-    while !condition() {
-        assert!(started.elapsed().as_secs() < 60, "{description}");
-        std::thread::park_timeout(POLL_INTERVAL);
-    }
-}
+use test_support::wait_until;
 
 /// A trust root made from the alliance's latest header.
 pub fn latest_trust_root(alliance: &Alliance) -> Trusted {

@@ -238,7 +238,7 @@ fn outbox_is_confirmed_after_restart() {
     let node = &alliance.validators[1].as_ref().unwrap().node;
     let started = std::time::Instant::now();
     while ids.iter().any(|id| node.record_position(id).unwrap().is_none()) {
-        assert!(started.elapsed().as_secs() < 60, "the outbox was forgotten");
+        assert!(started.elapsed() < test_support::TIMEOUT, "the outbox was forgotten");
         std::thread::park_timeout(POLL_INTERVAL);
     }
     assert_ledgers_consistent(alliance);

@@ -1,13 +1,13 @@
 //! Tests pre-proposals, which announce a block's records before it is built. Validators can vote from the pre-proposal
 //! alone, and also without it.
 
-use crate::common::TempFolder;
 use bench::traffic::Traffic;
 use ledger::Record;
 use node::sans_io::PeerMessage;
 use node::{DataFolder, Node};
 use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT};
 use std::cell::Cell;
+use test_support::TempFolder;
 
 /// Prepares the data folders of four new validators and the batches that register their firms.
 pub fn prepare_validators(name: &str) -> (TempFolder, Traffic, Vec<Vec<Record>>) {

@@ -123,7 +123,7 @@ fn sync_progress_reaches_peer_height() {
             assert!(others.highest >= height, "{others:?}");
             break;
         }
-        assert!(started.elapsed().as_secs() < 60, "{others:?} {here}");
+        assert!(started.elapsed() < test_support::TIMEOUT, "{others:?} {here}");
         std::thread::park_timeout(POLL_INTERVAL);
     }
     drop(node);

@@ -1,6 +1,5 @@
 //! Tests the switch between rule sets among four validators, in simulated time.
 
-use crate::common::TempFolder;
 use crate::preproposal::{confirm_batches, prepare_validators};
 use ledger::commit::{CommitSignature, precommit_bytes};
 use ledger::{CommitCertificate, Hash, Header};
@@ -10,6 +9,7 @@ use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT, vo
 use std::cell::Cell;
 use std::time::Duration;
 use systems::RuleSet;
+use test_support::TempFolder;
 
 /// Four validators with some blocks under set 1.
 fn start_with_set_1<'a>(name: &str, seen: impl FnMut(SimEvent<'_>) + 'a) -> (TempFolder, Alliance<'a>) {

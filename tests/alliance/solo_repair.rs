@@ -1,6 +1,6 @@
 //! Tests repair of a solo ledger: data derived from blocks is rebuilt, and other damage is reported.
 
-use crate::common::{TempFolder, vote_key};
+use crate::common::vote_key;
 use crate::rebuild::{delete_database, dump_table};
 use bench::traffic::Traffic;
 use ledger::{Clock as GenesisClock, Genesis, Party, Profile, Record, Validator, ValidatorSet};
@@ -8,6 +8,7 @@ use node::{Clock, DataFolder, Halt, Node, RepairFailure, RepairReport, SystemClo
 use rusqlite::{Connection, params};
 use std::path::Path;
 use std::sync::Arc;
+use test_support::TempFolder;
 
 fn open(path: &Path) -> Node {
     let folder = DataFolder::open(path).unwrap();

@@ -9,6 +9,7 @@ use node::transport::{Path, encode_frames};
 use sealroad_tests::peer_client::PeerClient;
 use serde_json::json;
 use std::collections::BTreeMap;
+use test_support::TempFolder;
 
 const OFFENDER: usize = 3;
 
@@ -112,7 +113,7 @@ fn assert_double_vote_recorded(kind: VoteKind) {
     testnet.stop(OFFENDER);
     testnet.recall_lot("dyes");
     let descriptors = vec![testnet.descriptors[0].clone(), testnet.descriptors[1].clone()];
-    let folder = crate::testnet::TempFolder::new("double-light");
+    let folder = TempFolder::new("double-light");
     let light = testnet.start_light(&folder, descriptors);
     let subject = Subject::validator(&vote_key(OFFENDER).public());
     light.node.follow(vec![subject.clone()]).unwrap();

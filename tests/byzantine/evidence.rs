@@ -1,10 +1,11 @@
 //! Tests that a light node verifies evidence fetched from peers before it passes it on.
 
 use crate::byzantine_peer::{ByzantinePeer, Tamper};
-use crate::testnet::{TempFolder, Testnet};
+use crate::testnet::Testnet;
 use ledger::{Anchor, Subject, Trust, Verdict};
 use node::transport::{Path, Reply};
 use std::sync::{Arc, Mutex};
+use test_support::TempFolder;
 
 /// Tampers with the text of evidence responses.
 fn tamper_evidence(tamper: impl Fn(String) -> String + Send + Sync + 'static) -> Tamper {

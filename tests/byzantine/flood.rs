@@ -1,7 +1,7 @@
 //! Tests the defences against oversized responses, slow responses and floods of connections or requests.
 
 use crate::byzantine_peer::ByzantinePeer;
-use crate::testnet::{TempFolder, Testnet, wait};
+use crate::testnet::{Testnet, wait};
 use bytes::Bytes;
 use node::transport::{Limits, Path, Reply};
 use sealroad_tests::peer_client::PeerClient;
@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
+use test_support::TempFolder;
 
 /// Size in MiB of the oversized response.
 const RESPONSE_MIB: usize = 512;

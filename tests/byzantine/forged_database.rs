@@ -2,9 +2,10 @@
 //! hashes and record signatures in it are valid; only the quorum is missing.
 
 use crate::byzantine_peer::sign_certificate;
-use crate::testnet::{TempFolder, Testnet, VALIDATORS, vote_key, wait};
+use crate::testnet::{Testnet, VALIDATORS, vote_key, wait};
 use ledger::Header;
 use std::path::Path;
+use test_support::TempFolder;
 
 /// Replaces every block's certificate with one by these signers and returns the number of blocks.
 fn recertify(ledger: &Path, signers: &[usize]) -> usize {

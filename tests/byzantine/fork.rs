@@ -2,11 +2,12 @@
 //! weight is Byzantine, and that it can recover.
 
 use crate::byzantine_peer::{ByzantinePeer, certify_header, tamper_headers, tamper_pages};
-use crate::testnet::{LightNode, TempFolder, Testnet, wait};
+use crate::testnet::{LightNode, Testnet, wait};
 use ledger::light::Certified;
 use ledger::{Hash, Header, Record, Subject};
 use node::{DataFolder, Halt, Invitation, Node, SystemClock};
 use std::sync::Arc;
+use test_support::TempFolder;
 
 /// Starts a peer that answers with a block conflicting with the client's trusted one, certified by `signers`.
 pub fn start_forking_peer(testnet: &Testnet, signers: &'static [usize]) -> ByzantinePeer {

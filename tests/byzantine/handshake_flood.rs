@@ -4,7 +4,7 @@
 use crate::byzantine_peer::{ByzantinePeer, Tamper, certify_header, fake_successor, tamper_headers, tamper_pages};
 use crate::direct_sync::raw_client::RawClient;
 use crate::flood::resident_kib;
-use crate::testnet::{LightNode, TempFolder, Testnet, VALIDATORS, wait};
+use crate::testnet::{LightNode, Testnet, VALIDATORS, wait};
 use bytes::Bytes;
 use ledger::Header;
 use ledger::light::page::HeadersTold;
@@ -17,6 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
+use test_support::TempFolder;
 
 /// Connections held open per validator: more than any allows for one address.
 const HELD_CONNECTIONS: usize = 300;

@@ -2,12 +2,13 @@
 
 use crate::byzantine_peer::{ByzantinePeer, Tamper, certify_header, fake_successor, sign_certificate, tamper_headers};
 use crate::forgery_tests;
-use crate::testnet::{TempFolder, Testnet, vote_key};
+use crate::testnet::{Testnet, vote_key};
 use bytes::Bytes;
 use ledger::Hash;
 use ledger::light::Certified;
 use ledger::light::page::HeadersAsked;
 use node::transport::{Path, PeerRequest, Reply};
+use test_support::TempFolder;
 
 /// Replaces the newest header in a response.
 fn tamper_head(tamper: impl Fn(Certified) -> Certified + Send + Sync + 'static) -> Tamper {

@@ -1,13 +1,14 @@
 //! Tests a light node against excessive or withheld hints, which carry no proof.
 
 use crate::byzantine_peer::{ByzantinePeer, tamper_pages, tamper_reader_pages};
-use crate::testnet::{LightNode, TempFolder, Testnet, wait};
+use crate::testnet::{LightNode, Testnet, wait};
 use ledger::Subject;
 use node::sans_io::WithheldSubject;
 use node::transport::{Path, Reply};
 use serde_json::json;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
+use test_support::TempFolder;
 
 pub fn fake_subject(number: u64) -> Subject {
     Subject::code("container", &format!("AAAU{number:07}")).unwrap()

@@ -22,7 +22,8 @@ mod set_changes;
 mod testnet;
 
 use byzantine_peer::{ByzantinePeer, Tamper};
-use testnet::{TempFolder, Testnet};
+use test_support::TempFolder;
+use testnet::Testnet;
 
 /// Asserts that a light node connected only to a Byzantine peer refuses the forgery with this code, accepts nothing
 /// false and penalises the peer; restarted with an honest validator added, it converges.

@@ -4,11 +4,12 @@ use crate::byzantine_peer::{
     ByzantinePeer, Tamper, certify_header, fake_successor, tamper_headers, tamper_page_json, tamper_pages,
 };
 use crate::forgery_tests;
-use crate::testnet::{TempFolder, Testnet, wait};
+use crate::testnet::{Testnet, wait};
 use ledger::light::page::{Page, Proved, Shown};
 use ledger::{Hash, IndexProof, RecordDraft, SecretKey, State, Subject};
 use serde_json::Value;
 use std::sync::{Arc, Mutex};
+use test_support::TempFolder;
 
 fn flip_bit(hash: &mut Hash) {
     hash.0[7] ^= 1;

@@ -1,21 +1,18 @@
 //! Tests that validators running as real processes detect a double voter and record the offence by themselves.
 
 use crate::double_vote::vote_twice;
-use crate::testnet::TempFolder;
 use ledger::{Party, SecretKey};
 use node::{DataFolder, Invitation, KeyLock, Keystore};
 use sealroad_tests::desktop::PASSPHRASE;
 use sealroad_tests::peer_client::PeerClient;
-use sealroad_tests::ports::reserve_range;
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
-use std::time::Duration;
+use test_support::ports::reserve_range;
+use test_support::{TIMEOUT, TempFolder};
 
 const OFFENDER: usize = 3;
-/// Generous, because each status query spawns a process and the machine may be loaded.
-const TIMEOUT: Duration = Duration::from_secs(120);
 
 fn cli_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"));

@@ -1,13 +1,14 @@
 //! Tests how a light node learns that validators refuse its records.
 
 use crate::byzantine_peer::{ByzantinePeer, tamper_reader_pages};
-use crate::testnet::{BUYER, LightNode, TempFolder, Testnet, wait};
+use crate::testnet::{BUYER, LightNode, Testnet, wait};
 use ledger::{Hash, Record};
 use node::sans_io::RefusedRecord;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::time::Instant;
+use test_support::TempFolder;
 
 /// More than a page reports.
 const REFUSED_LOTS: usize = 70;

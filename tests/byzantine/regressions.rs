@@ -3,10 +3,11 @@
 use crate::byzantine_peer::{ByzantinePeer, certify_header, fake_successor, tamper_pages};
 use crate::fork::start_forking_peer;
 use crate::hints::{fake_subject, plan_new_shipment, request_until, wait_for_lot_records};
-use crate::testnet::{LightNode, TempFolder, Testnet, wait};
+use crate::testnet::{LightNode, Testnet, wait};
 use node::transport::Reply;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use test_support::TempFolder;
 
 /// Waits until the light node has counted a refusal against the peer.
 fn wait_for_refusal(light: LightNode, byzantine: &ByzantinePeer) {

@@ -1,10 +1,11 @@
 //! Tests light nodes across a validator set change, with honest and Byzantine peers.
 
 use crate::byzantine_peer::{ByzantinePeer, Tamper, certify_header, fake_successor, sign_certificate, tamper_headers};
-use crate::testnet::{TempFolder, Testnet, vote_key};
+use crate::testnet::{Testnet, vote_key};
 use ledger::light::Certified;
 use node::{Clock as _, SystemClock};
 use serde_json::json;
+use test_support::TempFolder;
 
 /// Votes a validator out of the set.
 pub fn remove_validator(testnet: &Testnet, leaver: usize) {

@@ -10,39 +10,22 @@ use ledger::{
 use node::transport::{Address, Limits};
 use node::{Clock, DataFolder, Network, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
 use sealroad_tests::peer_client::{PeerClient, random_key};
-use sealroad_tests::ports::reserve_address;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::{Duration, Instant};
 use systems::{Access, Payload};
+use test_support::ports::reserve_address;
+use test_support::{TIMEOUT, TempFolder};
 
 /// The number of validators.
 pub const VALIDATORS: usize = 4;
 /// The company whose light nodes are tested: the consignee of the shipment. It is granted the lot, and the products of
 /// the other operators.
 pub const BUYER: usize = 1;
-/// Upper bound for awaited events.
-const TIMEOUT: Duration = Duration::from_secs(60);
 /// Interval for polling a condition and waking a light node.
 const POLL_INTERVAL: Duration = Duration::from_millis(40);
-
-/// A temporary folder, deleted on drop.
-pub struct TempFolder(pub PathBuf);
-
-impl TempFolder {
-    pub fn new(name: &str) -> Self {
-        let unique = u64::from_be_bytes(node::random().unwrap());
-        Self(std::env::temp_dir().join(format!("sealroad-liars-{name}-{unique:x}")))
-    }
-}
-
-impl Drop for TempFolder {
-    fn drop(&mut self) {
-        let _removed = std::fs::remove_dir_all(&self.0);
-    }
-}
 
 pub fn vote_key(at: usize) -> SecretKey {
     SecretKey::from_seed(&[u8::try_from(at).unwrap() + 10; 32])

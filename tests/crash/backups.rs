@@ -1,10 +1,11 @@
 //! Tests restoring a backup, both into an empty folder and next to votes that are newer than the backup.
 
 use crate::common::{LoadGenerator, confirmed_ids, create_ledger, open};
-use crate::support::{ScratchDir, assert_healthy, assert_records_stored, populate, query_rows};
+use crate::support::{assert_healthy, assert_records_stored, populate, query_rows};
 use node::{Clock, DataFolder, FRESH_VOTE_MARKER, Halt, LocalStore, NodeError, Outcome, SystemClock};
 use rusqlite::types::Value;
 use std::path::Path;
+use test_support::TempFolder;
 
 fn read_votes(ledger: &Path) -> Vec<Vec<Value>> {
     query_rows(
@@ -25,7 +26,7 @@ fn read_blocks(ledger: &Path) -> Vec<Vec<Value>> {
 /// A vote key that was unused at backup time may have signed since. Treating it as fresh would risk double signing.
 #[test]
 fn restore_clears_fresh_vote_key_marker() {
-    let scratch = ScratchDir::new("fresh");
+    let scratch = TempFolder::new("fresh");
     let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
     create_ledger(&ledger);
     let fresh_marker = |path: &Path| {
@@ -45,7 +46,7 @@ fn restore_clears_fresh_vote_key_marker() {
 
 #[test]
 fn restored_node_halts_until_vote_loss_is_confirmed() {
-    let scratch = ScratchDir::new("backup");
+    let scratch = TempFolder::new("backup");
     let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
@@ -86,7 +87,7 @@ fn restored_node_halts_until_vote_loss_is_confirmed() {
 
 #[test]
 fn backup_older_than_votes_never_signs() {
-    let scratch = ScratchDir::new("older");
+    let scratch = TempFolder::new("older");
     let (ledger, backup) = (scratch.join("ledger"), scratch.join("backup"));
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
@@ -141,7 +142,7 @@ fn backup_older_than_votes_never_signs() {
 /// finishes the move.
 #[test]
 fn interrupted_restore_is_completed() {
-    let scratch = ScratchDir::new("cut-restore");
+    let scratch = TempFolder::new("cut-restore");
     let (ledger, backup, restored) = (scratch.join("ledger"), scratch.join("backup"), scratch.join("restored"));
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
@@ -164,7 +165,7 @@ fn interrupted_restore_is_completed() {
 
 #[test]
 fn damaged_backup_is_not_restored() {
-    let scratch = ScratchDir::new("bad-backup");
+    let scratch = TempFolder::new("bad-backup");
     let (ledger, backup) = (scratch.join("ledger"), scratch.join("backup"));
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();

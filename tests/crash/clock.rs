@@ -1,11 +1,11 @@
 //! Tests block times when the system clock is set back.
 
 use crate::common::{LoadGenerator, confirmed_ids, genesis, vote_key};
-use crate::support::ScratchDir;
 use ledger::{Clock as GenesisClock, Time};
 use node::{Clock, DataFolder, Node, SystemClock};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
+use test_support::TempFolder;
 
 struct ManualClock(AtomicI64);
 
@@ -18,7 +18,7 @@ impl Clock for ManualClock {
 #[test]
 fn witnessed_time_increases_when_clock_goes_back() {
     const HOUR_MILLIS: i64 = 3_600_000;
-    let scratch = ScratchDir::new("clock");
+    let scratch = TempFolder::new("clock");
     let folder = DataFolder::open(scratch.join("ledger")).unwrap();
     let start = SystemClock.now();
     let clock = Arc::new(ManualClock(AtomicI64::new(start.millis())));

@@ -1,14 +1,13 @@
 //! Tests that database corruption is detected and reported without a panic.
 
 use crate::common::{LoadGenerator, create_ledger, open, vote_key};
-use crate::support::{
-    ScratchDir, SeededRng, as_text, column_names, copy_folder, is_long_run, populate, query_rows, table_names,
-};
+use crate::support::{SeededRng, as_text, column_names, copy_folder, is_long_run, populate, query_rows, table_names};
 use node::{Clock, DataFolder, Node, NodeError, SystemClock};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params};
 use std::path::Path;
 use std::sync::Arc;
+use test_support::TempFolder;
 
 /// Creates a small closed ledger, fully checkpointed, with a non-empty outbox.
 fn create_small_ledger(ledger: &Path) {
@@ -34,7 +33,7 @@ fn uninitialised_local_store_and_views_are_not_damage() {
         let report = node::fsck(ledger).unwrap();
         report.faults.iter().map(|fault| fault.file).collect()
     };
-    let scratch = ScratchDir::new("unfinished");
+    let scratch = TempFolder::new("unfinished");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     let views = Connection::open(ledger.join("views.db")).unwrap();
@@ -160,7 +159,7 @@ fn corrupt_random_row(file: &Path, table: &str, column: &str, rng: &mut SeededRn
 
 #[test]
 fn detects_every_changed_value() {
-    let scratch = ScratchDir::new("values");
+    let scratch = TempFolder::new("values");
     let ledger = scratch.join("ledger");
     create_small_ledger(&ledger);
     let mut rng = SeededRng::new("changed values");
@@ -223,7 +222,7 @@ fn exceeds_max_height(file: &Path) -> bool {
 
 #[test]
 fn detects_every_bit_flip_that_changes_content() {
-    let scratch = ScratchDir::new("bits");
+    let scratch = TempFolder::new("bits");
     let ledger = scratch.join("ledger");
     create_small_ledger(&ledger);
     let mut rng = SeededRng::new("flipped bits");

@@ -1,9 +1,10 @@
 //! Tests that a full disk or a failed write loses no acknowledged record.
 
 use crate::common::{create_ledger, open};
-use crate::support::{ScratchDir, assert_healthy, assert_records_stored, child_command, parse_acks, populate};
+use crate::support::{assert_healthy, assert_records_stored, child_command, parse_acks, populate};
 use node::{Clock, SystemClock};
 use std::process::{Command, Output};
+use test_support::TempFolder;
 
 fn summarize_output(output: &Output) -> String {
     let (out, err) = (
@@ -16,7 +17,7 @@ fn summarize_output(output: &Output) -> String {
 
 /// Runs a script on a 6 MiB tmpfs in its own namespace, where an unprivileged user can mount and no mount is left
 /// behind.
-fn run_on_small_disk(script: &str, scratch: &ScratchDir) -> Output {
+fn run_on_small_disk(script: &str, scratch: &TempFolder) -> Output {
     Command::new("unshare")
         .args(["--user", "--map-root-user", "--mount", "sh", "-c"])
         .arg(format!("mount -t tmpfs -o size=6m sealroad \"$1\" && {script}"))
@@ -30,7 +31,7 @@ fn run_on_small_disk(script: &str, scratch: &ScratchDir) -> Output {
 #[test]
 #[ignore = "needs mount namespaces"]
 fn recovers_from_full_disk_without_loss() {
-    let scratch = ScratchDir::new("disk");
+    let scratch = TempFolder::new("disk");
     for point in ["BeforeBlock", "AfterBlock", "AfterVote"] {
         let output = run_on_small_disk(&format!("exec \"$2\" full-disk \"$1\" {point}"), &scratch);
         assert!(output.status.success(), "{}", summarize_output(&output));
@@ -42,7 +43,7 @@ fn recovers_from_full_disk_without_loss() {
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn failed_writes_lose_no_acknowledged_record() {
-    let scratch = ScratchDir::new("limit");
+    let scratch = TempFolder::new("limit");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     // The limit is in 512-byte blocks. SIGXFSZ is ignored, since a full disk does not raise it.

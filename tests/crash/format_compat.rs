@@ -3,11 +3,12 @@
 //! `SEALROAD_FREEZE=1` regenerates the fixture; do that only while format 1 is unreleased.
 
 use crate::common::{LoadGenerator, confirmed_ids, genesis, vote_key};
-use crate::support::{ScratchDir, populate};
+use crate::support::populate;
 use ledger::{Clock as GenesisClock, Hash, Time};
 use node::{DataFolder, Halt, Node, SimulatedClock};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use test_support::TempFolder;
 
 /// 2026-01-01T00:00:00Z.
 const START_MILLIS: i64 = 1_767_225_600_000;
@@ -30,7 +31,7 @@ fn expected_values() -> (u64, Hash, Hash) {
 }
 
 fn regenerate_fixture() {
-    let scratch = ScratchDir::new("freeze");
+    let scratch = TempFolder::new("freeze");
     let folder = DataFolder::open(scratch.join("ledger")).unwrap();
     let clock = Arc::new(SimulatedClock::new(start_time()));
     let node = Node::create(
@@ -61,7 +62,7 @@ fn opens_ledger_of_format_1() {
     let size = std::fs::metadata(fixture_dir().join("ledger.db")).unwrap().len();
     assert!(size < MAX_FIXTURE_BYTES, "{size} bytes");
     let (height, root, record) = expected_values();
-    let scratch = ScratchDir::new("frozen");
+    let scratch = TempFolder::new("frozen");
     let path = scratch.join("ledger");
     std::fs::create_dir_all(&path).unwrap();
     std::fs::copy(fixture_dir().join("ledger.db"), path.join("ledger.db")).unwrap();

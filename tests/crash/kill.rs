@@ -1,13 +1,12 @@
 //! Tests that `kill -9` at random moments under load loses no acknowledged record.
 
 use crate::common::{create_ledger, open};
-use crate::support::{
-    ScratchDir, SeededRng, assert_healthy, assert_records_stored, child_command, is_long_run, parse_acks,
-};
+use crate::support::{SeededRng, assert_healthy, assert_records_stored, child_command, is_long_run, parse_acks};
 use ledger::Hash;
 use std::io::{BufRead, BufReader, Read};
 use std::path::Path;
 use std::process::Stdio;
+use test_support::TempFolder;
 
 /// Minimum number of acknowledgements before each kill, and the maximum number added at random.
 const MIN_ACKS: usize = 1000;
@@ -45,7 +44,7 @@ fn kill_loses_no_acknowledged_record() {
     let mut count = 0;
     let mut survived = 0;
     while survived < kills {
-        let scratch = ScratchDir::new("kill");
+        let scratch = TempFolder::new("kill");
         let ledger = scratch.join("ledger");
         create_ledger(&ledger);
         let mut logged = Vec::new();

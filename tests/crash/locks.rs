@@ -1,12 +1,13 @@
 //! Tests the conditions for opening a data folder: passphrase, folder lock, vote key and format version.
 
 use crate::common::{create_ledger, genesis, open, vote_key};
-use crate::support::{ScratchDir, assert_healthy, populate};
+use crate::support::{assert_healthy, populate};
 use ledger::Clock as GenesisClock;
 use node::{Clock, DataFolder, Halt, KeyLock, KeyState, Keystore, LocalStore, Node, NodeError, SystemClock};
 use rusqlite::Connection;
 use std::path::Path;
 use std::sync::Arc;
+use test_support::TempFolder;
 
 fn passphrase_lock(text: &str) -> KeyLock {
     KeyLock::Passphrase(text.to_owned())
@@ -21,7 +22,7 @@ fn expect_error<T>(result: Result<T, NodeError>) -> NodeError {
 
 #[test]
 fn keystore_opens_only_with_its_passphrase() {
-    let scratch = ScratchDir::new("keys");
+    let scratch = TempFolder::new("keys");
     let folder = DataFolder::open(scratch.path()).unwrap();
     let right = passphrase_lock("corner boards in place");
     assert_eq!(Keystore::state(&folder), KeyState::None);
@@ -47,7 +48,7 @@ fn keystore_opens_only_with_its_passphrase() {
 
 #[test]
 fn damaged_keystore_yields_no_keys() {
-    let scratch = ScratchDir::new("bad-keys");
+    let scratch = TempFolder::new("bad-keys");
     let folder = DataFolder::open(scratch.path()).unwrap();
     let right = passphrase_lock("wrapped and strapped");
     Keystore::create(&folder, &right)
@@ -105,7 +106,7 @@ fn damaged_keystore_yields_no_keys() {
 
 #[test]
 fn data_folder_is_locked_exclusively() {
-    let scratch = ScratchDir::new("in-use");
+    let scratch = TempFolder::new("in-use");
     let ledger = scratch.join("ledger");
     let empty = DataFolder::open(&ledger).unwrap();
     assert!(!empty.has_ledger());
@@ -130,7 +131,7 @@ fn data_folder_is_locked_exclusively() {
 
 #[test]
 fn node_without_vote_key_is_read_only() {
-    let scratch = ScratchDir::new("no-key");
+    let scratch = TempFolder::new("no-key");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();
@@ -149,7 +150,7 @@ fn set_format_version(file: &Path, version: i64) {
 
 #[test]
 fn newer_format_is_refused_and_left_unchanged() {
-    let scratch = ScratchDir::new("newer");
+    let scratch = TempFolder::new("newer");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     // Without a block no rule set is in force, and the ledger keeps the format of its tables.
@@ -178,7 +179,7 @@ fn newer_format_is_refused_and_left_unchanged() {
 
 #[test]
 fn brief_lock_holder_does_not_block_startup() {
-    let scratch = ScratchDir::new("looked");
+    let scratch = TempFolder::new("looked");
     // In some iterations the folder is still locked when the second thread opens it.
     for _ in 0..50 {
         let brief_lock = DataFolder::open(scratch.path()).unwrap();

@@ -1,14 +1,13 @@
 //! Tests recovery from a crash before and after each write of a block commit.
 
 use crate::common::{create_ledger, open};
-use crate::support::{
-    ScratchDir, assert_healthy, assert_records_stored, child_command, parse_acks, populate, query_rows,
-};
+use crate::support::{assert_healthy, assert_records_stored, child_command, parse_acks, populate, query_rows};
 use ledger::Hash;
 use node::{Clock, SavePoint, SystemClock};
 use rusqlite::types::Value;
 use std::collections::BTreeMap;
 use std::path::Path;
+use test_support::TempFolder;
 
 const SAVE_POINTS: [SavePoint; 4] = [
     SavePoint::BeforeBlock,
@@ -101,7 +100,7 @@ fn assert_not_rewritten(earlier: &DiskState, later: &DiskState) {
 }
 
 fn check_recovery_at(point: SavePoint) {
-    let scratch = ScratchDir::new("save-point");
+    let scratch = TempFolder::new("save-point");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     let mut logged = Vec::new();

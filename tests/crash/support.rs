@@ -5,33 +5,8 @@ use ledger::{Hash, Time};
 use node::Node;
 use rusqlite::Connection;
 use rusqlite::types::Value;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
-
-/// A temporary folder that is removed on drop.
-pub struct ScratchDir(PathBuf);
-
-impl ScratchDir {
-    pub fn new(name: &str) -> Self {
-        let path = std::env::temp_dir().join(format!("sealroad-crash-{name}-{}", Hash(node::random().unwrap())));
-        std::fs::create_dir_all(&path).unwrap();
-        Self(path)
-    }
-
-    pub fn path(&self) -> &Path {
-        &self.0
-    }
-
-    pub fn join(&self, name: &str) -> PathBuf {
-        self.0.join(name)
-    }
-}
-
-impl Drop for ScratchDir {
-    fn drop(&mut self) {
-        let _left = std::fs::remove_dir_all(&self.0);
-    }
-}
 
 /// The child process of these tests.
 pub fn child_command() -> Command {

@@ -1,11 +1,12 @@
 //! Tests that the derived views and the search index can be rebuilt at any time.
 
 use crate::common::{create_ledger, open};
-use crate::support::{ScratchDir, assert_healthy, populate, query_rows};
+use crate::support::{assert_healthy, populate, query_rows};
 use node::{Clock, SystemClock};
 use rusqlite::Connection;
 use rusqlite::types::Value;
 use std::path::Path;
+use test_support::TempFolder;
 
 /// All view rows without their row ids, which only reflect insertion order, followed by the progress row.
 fn read_view_rows(ledger: &Path) -> Vec<Vec<Value>> {
@@ -39,7 +40,7 @@ fn build_views(ledger: &Path) -> (Vec<Vec<Value>>, Vec<String>) {
 
 #[test]
 fn missing_or_damaged_views_are_rebuilt_identically() {
-    let scratch = ScratchDir::new("views");
+    let scratch = TempFolder::new("views");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();

@@ -5,19 +5,14 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::time::Duration;
 
-use super::ports::reserve_range;
 use fantoccini::elements::Element;
 use fantoccini::{Client, ClientBuilder, Locator};
 use serde_json::{Value, json};
-
-use crate::processes::ProcessGroup;
+use test_support::ports::reserve_range;
+use test_support::{ProcessGroup, TIMEOUT};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
-
-/// How long to wait for an element before failing.
-const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// No sandbox, which is unavailable to root in a container, and no background network access.
 const CHROMIUM_FLAGS: [&str; 10] = [
@@ -88,7 +83,7 @@ impl Chromium {
 
     /// Waits for an element that matches the selector.
     pub async fn find(&self, selector: &str) -> Result<Element> {
-        let found = self.page.wait().at_most(WAIT_TIMEOUT);
+        let found = self.page.wait().at_most(TIMEOUT);
         let found = found.for_element(Locator::Css(selector)).await;
         Ok(found.map_err(|error| format!("no {selector} on the page: {error}"))?)
     }
@@ -117,7 +112,7 @@ impl Chromium {
     /// Waits until the verdict lists a fact with this text.
     pub async fn wait_for_fact(&self, text: &str) -> Result<()> {
         let xpath = format!("//dd[text()='{text}']");
-        let found = self.page.wait().at_most(WAIT_TIMEOUT);
+        let found = self.page.wait().at_most(TIMEOUT);
         let found = found.for_element(Locator::XPath(&xpath)).await;
         found.map_err(|error| format!("no verdict on {text}: {error}"))?;
         Ok(())

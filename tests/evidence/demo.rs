@@ -4,8 +4,7 @@
 use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-
-use crate::processes::TempFolder;
+use test_support::TempFolder;
 
 /// The output of one demo run. Its folder is removed on drop.
 pub struct Demo {
@@ -26,7 +25,7 @@ impl Demo {
 
     /// Runs the demo. With `persist`, its ledger stays on disk and can be extended.
     pub fn run_with(name: &str, persist: bool) -> Self {
-        let folder = TempFolder::new(&format!("demo-{name}")).unwrap();
+        let folder = TempFolder::new(&format!("demo-{name}"));
         let mut program = Command::new(env!("CARGO_BIN_EXE_sealroad-terminal"));
         program.args(["demo", "--out"]).arg(folder.path());
         if persist {

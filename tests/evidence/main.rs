@@ -11,12 +11,9 @@ mod demo;
 mod forgeries;
 mod migrated;
 mod passport_page;
-#[path = "../../src-tauri/e2e/processes.rs"]
-mod processes;
 mod trade;
 mod verify_page;
 
-use sealroad_tests::ports;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::path::{Path, PathBuf};

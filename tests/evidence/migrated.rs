@@ -6,20 +6,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::Subject;
 use serde_json::{Value, json};
-
-/// A temporary folder that is removed on drop.
-struct ScratchDir(std::path::PathBuf);
-
-impl Drop for ScratchDir {
-    fn drop(&mut self) {
-        std::fs::remove_dir_all(&self.0).unwrap_or_default();
-    }
-}
+use test_support::TempFolder;
 
 #[test]
 fn all_verifiers_accept_migrated_record() {
-    let name = format!("sealroad-brought-{}", std::process::id());
-    let folder = ScratchDir(std::env::temp_dir().join(name));
+    let folder = TempFolder::new("migrated");
     let options = Options {
         data: Some(folder.0.join("ledger")),
     };

@@ -14,7 +14,7 @@ use node::{Clock, SystemClock};
 use serde_json::{Value, json};
 
 use crate::browser::Chromium;
-use crate::processes::{ProcessGroup, TempFolder};
+use test_support::{ProcessGroup, TempFolder};
 
 type TestResult<T = ()> = Result<T, Box<dyn Error>>;
 
@@ -36,7 +36,7 @@ struct Factory {
 
 impl Factory {
     fn new() -> TestResult<Self> {
-        let folder = TempFolder::new("passport")?;
+        let folder = TempFolder::new("passport");
         fs::create_dir_all(folder.path().join("site"))?;
         let mut command = Command::new("python3");
         command.args(["-u", "-m", "http.server", "--bind", "127.0.0.1", "0"]);

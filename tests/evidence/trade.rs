@@ -1,7 +1,6 @@
 //! End-to-end test of the trade that `sealroad story` runs. It checks the effects of each record, verifies the settled
 //! contract's evidence with three verifiers, and rebuilds a validator's derived data from its records.
 
-use crate::processes::TempFolder;
 use crate::{VerifyCase, verify_in_python, verify_in_rust, verify_in_typescript, without_checks};
 use ledger::Hash;
 use node::{DataFolder, Node, SystemClock};
@@ -12,6 +11,7 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::Arc;
+use test_support::TempFolder;
 
 /// Record kinds that must occur in this order; others may occur in between.
 const EXPECTED_STEPS: [&str; 33] = [
@@ -95,7 +95,7 @@ fn run_cli(arguments: &[&str]) -> Output {
 
 #[test]
 fn full_trade_runs_verifies_and_rebuilds_from_records() {
-    let folder = TempFolder::new("trade").unwrap();
+    let folder = TempFolder::new("trade");
     let output = run_cli(&["story", "--json", "--out", folder.path().to_str().unwrap()]);
     let story: Value = serde_json::from_slice(&output.stdout)
         .unwrap_or_else(|error| panic!("{error}: {}", String::from_utf8_lossy(&output.stderr)));

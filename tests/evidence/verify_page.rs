@@ -15,8 +15,8 @@ use serde_json::Value;
 use crate::bit_flips::flip_bit;
 use crate::browser::Chromium;
 use crate::demo::Demo;
-use crate::processes::TempFolder;
 use crate::{SeededRng, ui_artifact, verify_in_rust};
+use test_support::TempFolder;
 
 type TestResult = Result<(), Box<dyn Error>>;
 
@@ -96,7 +96,7 @@ async fn chromium_reports_consistent_without_anchor_and_accepted_with_it() -> Te
 /// Evidence of an alliance: certificates of four validators, whose set has changed twice since the genesis.
 #[tokio::test]
 async fn chromium_verifies_across_validator_set_changes() -> TestResult {
-    let folder = TempFolder::new("page-sets")?;
+    let folder = TempFolder::new("page-sets");
     let page = open(folder.path()).await?;
     page.select_option("#language", "en").await?;
     page.upload("add-anchor", &vector_path("anchor.json")).await?;
@@ -151,7 +151,7 @@ async fn chromium_refuses_flipped_bit_for_same_reason_as_rust() -> TestResult {
 
 #[tokio::test]
 async fn chromium_verifies_evidence_of_hundred_records() -> TestResult {
-    let folder = TempFolder::new("page-hundred")?;
+    let folder = TempFolder::new("page-hundred");
     let (evidence, anchor) = write_large_evidence(folder.path());
     let page = open(folder.path()).await?;
     page.upload("add-anchor", &anchor).await?;

@@ -3,8 +3,8 @@
 use crate::processes::{
     VALIDATORS, ValidatorProcess, admit, create_network, query_height, validator_dir, vote_to_admit, wait_until,
 };
-use crate::support::ScratchDir;
 use std::process::Command;
+use test_support::TempFolder;
 
 /// The command prefix that shifts a program's wall clock; monotonic timers are unaffected.
 ///
@@ -37,9 +37,9 @@ fn require_faketime() {
 }
 
 /// Starts an alliance in which the listed validators have the given clock offsets.
-fn start_skewed_alliance(name: &str, offsets: &[(usize, &str)]) -> (ScratchDir, Vec<ValidatorProcess>) {
+fn start_skewed_alliance(name: &str, offsets: &[(usize, &str)]) -> (TempFolder, Vec<ValidatorProcess>) {
     require_faketime();
-    let scratch = ScratchDir::new(name);
+    let scratch = TempFolder::new(name);
     create_network(scratch.path(), None);
     let start = |at: usize| {
         let offset = offsets.iter().find(|(who, _)| *who == at).map(|(_, offset)| *offset);

@@ -1,10 +1,11 @@
 //! Tests that records resubmitted repeatedly and concurrently are committed exactly once.
 
 use crate::common::{LoadGenerator, confirmed_ids, create_ledger, open};
-use crate::support::{ScratchDir, assert_healthy};
+use crate::support::assert_healthy;
 use ledger::Hash;
 use node::{Clock, Outcome, SystemClock};
 use std::collections::BTreeMap;
+use test_support::TempFolder;
 
 /// Simulates clients that retry: the number of concurrent senders, and the attempts of each.
 const SENDERS: usize = 4;
@@ -12,7 +13,7 @@ const ATTEMPTS: usize = 6;
 
 #[test]
 fn resubmitted_records_are_committed_once() {
-    let scratch = ScratchDir::new("again");
+    let scratch = TempFolder::new("again");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     let opened = open(&ledger).unwrap();

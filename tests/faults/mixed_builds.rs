@@ -5,10 +5,11 @@
 use crate::processes::{
     VALIDATORS, ValidatorProcess, admit, create_network, is_refused_by, query_height, validator_dir, wait_until,
 };
-use crate::support::{ScratchDir, query_rows};
+use crate::support::query_rows;
 use rusqlite::types::Value;
 use serde::Deserialize;
 use std::path::Path;
+use test_support::TempFolder;
 
 /// The older build under test, as described in `builds.json`.
 #[derive(Deserialize)]
@@ -35,7 +36,7 @@ fn format_version(data: &str) -> i64 {
 
 #[test]
 fn older_build_writes_older_format() {
-    let scratch = ScratchDir::new("form");
+    let scratch = TempFolder::new("form");
     create_network(scratch.path(), None);
     let older = read_older_build();
     assert!(
@@ -50,7 +51,7 @@ fn older_build_writes_older_format() {
 #[ignore = "needs SEALROAD_OTHER_BUILD: `cargo xtask builds` sets it"]
 fn validators_of_two_builds_agree() {
     let other = std::env::var("SEALROAD_OTHER_BUILD").expect("SEALROAD_OTHER_BUILD is not set");
-    let scratch = ScratchDir::new("builds");
+    let scratch = TempFolder::new("builds");
     // The older build creates the network, because it refuses the newer build's format.
     create_network(scratch.path(), Some(&other));
     let dir_of = |at: usize| validator_dir(scratch.path(), at);

@@ -1,9 +1,9 @@
 //! Tests network partitions with four validators in separate network namespaces, whose links go down silently.
 
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, height_with, run_json, sealroad_command, wait_until};
-use crate::support::ScratchDir;
 use std::process::{Command, Stdio};
 use std::time::Instant;
+use test_support::TempFolder;
 
 /// A virtual network: two switches with two machines each, and one link between them.
 struct VirtualNetwork {
@@ -90,13 +90,13 @@ struct Cluster {
     data: Vec<String>,
     running: Vec<ValidatorProcess>,
     machines: VirtualNetwork,
-    _scratch: ScratchDir,
+    _scratch: TempFolder,
 }
 
 impl Cluster {
     fn start(name: &str) -> Self {
         let machines = VirtualNetwork::new();
-        let scratch = ScratchDir::new(name);
+        let scratch = TempFolder::new(name);
         let path = |file: String| scratch.join(&file).display().to_string();
         let descriptors: Vec<String> = (1..=VALIDATORS).map(|at| path(format!("seat-{at}.json"))).collect();
         let data: Vec<String> = (1..=VALIDATORS).map(|at| path(format!("data-{at}"))).collect();

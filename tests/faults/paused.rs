@@ -3,12 +3,12 @@
 use crate::processes::{
     VALIDATORS, ValidatorProcess, create_network, query_height, run_json, validator_dir, wait_until,
 };
-use crate::support::ScratchDir;
+use test_support::TempFolder;
 
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /proc")]
 fn paused_validator_does_not_stall_others_and_catches_up() {
-    let scratch = ScratchDir::new("paused");
+    let scratch = TempFolder::new("paused");
     create_network(scratch.path(), None);
     let running: Vec<ValidatorProcess> = (0..VALIDATORS)
         .map(|at| ValidatorProcess::start(&validator_dir(scratch.path(), at)))

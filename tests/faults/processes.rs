@@ -1,14 +1,13 @@
 //! Helpers that run validators and CLI commands as processes of the real binary.
 
-use sealroad_tests::ports::reserve_range;
 use serde_json::Value;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
+use test_support::TIMEOUT;
+use test_support::ports::reserve_range;
 
-/// Timeout for an expected condition, generous enough for a busy machine.
-const WAIT_TIMEOUT: Duration = Duration::from_secs(90);
 pub const VALIDATORS: usize = 4;
 
 /// Builds a `sealroad` command, run through the wrapper program if one is given.
@@ -143,7 +142,7 @@ pub fn height_with(wrapper: &[String], data: &str) -> u64 {
 pub fn wait_until(condition: impl Fn() -> bool, describe_failure: impl Fn() -> String) {
     let started = Instant::now();
     while !condition() {
-        assert!(started.elapsed() < WAIT_TIMEOUT, "{}", describe_failure());
+        assert!(started.elapsed() < TIMEOUT, "{}", describe_failure());
         // Each poll starts processes, which compete with the validators for the CPU.
         std::thread::sleep(Duration::from_millis(100));
     }

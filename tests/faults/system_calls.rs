@@ -2,12 +2,13 @@
 
 use crate::common::{create_ledger, open};
 use crate::support::{
-    ScratchDir, SeededRng, assert_healthy, assert_records_stored, child_command, is_long_run, parse_acks, query_rows,
+    SeededRng, assert_healthy, assert_records_stored, child_command, is_long_run, parse_acks, query_rows,
 };
 use ledger::Hash;
 use rusqlite::types::Value;
 use std::path::Path;
 use std::process::{Command, Output};
+use test_support::TempFolder;
 
 /// The kill hits one of this many first writes of the driver thread, which does thousands during a test.
 const MAX_WRITE_INDEX: usize = 800;
@@ -69,7 +70,7 @@ fn kill_at_any_write_or_sync_loses_nothing_acknowledged() {
     let mut rng = SeededRng::new("system calls");
     let kills = if is_long_run() { 200 } else { 6 };
     let (mut logged, mut killed) = (Vec::new(), 0);
-    let scratch = ScratchDir::new("system-calls");
+    let scratch = TempFolder::new("system-calls");
     let ledger = scratch.join("ledger");
     create_ledger(&ledger);
     for kill in 0..kills {
@@ -95,7 +96,7 @@ fn failed_sync_is_reported_and_confirms_nothing() {
     // All syncs fail from this one on, because the driver's first may be a directory sync, whose failure SQLite
     // ignores.
     for when in [1, 2, 4, 7, 12] {
-        let scratch = ScratchDir::new("sync");
+        let scratch = TempFolder::new("sync");
         let ledger = scratch.join("ledger");
         create_ledger(&ledger);
         let fault = format!("error=EIO:when={when}+");

@@ -8,8 +8,9 @@ use node::DataFolder;
 use node::sans_io::{DecidedBlock, Driver, DriverConfig, PeerMessage, Timeouts};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::{Arc, OnceLock};
+use test_support::TempFolder;
 
 /// The validator that receives the fuzzed messages.
 pub const RECEIVING_VALIDATOR: usize = VALIDATOR_COUNT - 1;
@@ -66,7 +67,7 @@ pub fn read_vector(name: &str) -> Vec<u8> {
 }
 
 fn build_fixture() -> FuzzFixture {
-    let scratch = ScratchDir::new();
+    let scratch = TempFolder::new("fixture");
     let genesis = sim_alliance::alliance_genesis();
     let messages = run_alliance(&scratch.0, &genesis);
     let mut driver = Driver::open(DriverConfig {
@@ -182,22 +183,4 @@ fn seal_documents(reader: &[u8; 32]) -> Vec<(Vec<u8>, Vec<u8>)> {
         .into_iter()
         .map(|content| (seal(&content, &[5; 32], &[public], &mut random).unwrap(), content))
         .collect()
-}
-
-/// A temporary folder, removed on drop.
-struct ScratchDir(PathBuf);
-
-impl ScratchDir {
-    fn new() -> Self {
-        let name = format!("sealroad-strangers-{}", Hash(node::random().unwrap()));
-        let path = std::env::temp_dir().join(name);
-        std::fs::create_dir_all(&path).unwrap();
-        Self(path)
-    }
-}
-
-impl Drop for ScratchDir {
-    fn drop(&mut self) {
-        let _removed = std::fs::remove_dir_all(&self.0);
-    }
 }

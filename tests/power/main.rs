@@ -19,13 +19,13 @@ mod upgrade;
 mod validators;
 
 use disk::{SeededRng, Survival};
-use ledger::Hash;
 use log::Step;
 use std::fs::File;
 use std::io::{BufRead, BufReader};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use test_support::TempFolder;
 
 /// Cuts tested in parallel.
 const THREADS: usize = 2;
@@ -58,36 +58,15 @@ fn record_task(task: &[&str]) -> Vec<Step> {
         .collect()
 }
 
-/// A temporary folder, removed on drop.
-struct ScratchDir(PathBuf);
-
 /// Creates a temporary folder, in memory if possible; it needs no durability.
-fn scratch_dir(name: &str) -> ScratchDir {
+fn scratch_dir(name: &str) -> TempFolder {
     let memory = Path::new("/dev/shm");
     let base = if memory.is_dir() {
         memory.to_path_buf()
     } else {
         std::env::temp_dir()
     };
-    let path = base.join(format!("sealroad-power-{name}-{}", Hash(node::random().unwrap())));
-    std::fs::create_dir_all(&path).unwrap();
-    ScratchDir(path)
-}
-
-impl ScratchDir {
-    fn path(&self) -> &Path {
-        &self.0
-    }
-
-    fn join(&self, name: &str) -> PathBuf {
-        self.0.join(name)
-    }
-}
-
-impl Drop for ScratchDir {
-    fn drop(&mut self) {
-        let _removed = std::fs::remove_dir_all(&self.0);
-    }
+    TempFolder::inside(&base, name)
 }
 
 fn is_long_run() -> bool {

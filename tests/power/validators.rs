@@ -2,13 +2,14 @@
 
 use crate::disk::{self, Files, IgnoredSyncs, PowerCut, SeededRng, Survival};
 use crate::log::{ExternalEvent, Step};
-use crate::{SURVIVAL_MODES, ScratchDir, choose_seed, is_long_run, record_task, run_parallel, scratch_dir};
+use crate::{SURVIVAL_MODES, choose_seed, is_long_run, record_task, run_parallel, scratch_dir};
 use ledger::{Hash, PublicKey, Record, VoteKind};
 use node::sans_io::{Message, PeerMessage};
 use sealroad_tests::sim_alliance::{self, Alliance, SimEvent, VALIDATOR_COUNT, vote_key};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use test_support::TempFolder;
 
 /// Cut points in the normal run.
 const CUT_POINTS: usize = 24;
@@ -127,7 +128,7 @@ struct PowerLoss {
     seed: u64,
 }
 
-fn restore_folders(recording: &Recording, loss: &PowerLoss) -> ScratchDir {
+fn restore_folders(recording: &Recording, loss: &PowerLoss) -> TempFolder {
     let scratch = scratch_dir("validators");
     for (at, files) in recording.files_after(loss).iter().enumerate() {
         disk::write_files(files, &scratch.join(&sim_alliance::validator_folder(at)));

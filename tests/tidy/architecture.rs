@@ -31,6 +31,8 @@ pub mod crate_edges {
             &["ledger", "systems", "node", "app", "bench", "sim"],
         ),
         ("src-tauri/xtask/Cargo.toml", &[]),
+        ("src-tauri/no-bindings/Cargo.toml", &[]),
+        ("tests/support/Cargo.toml", &[]),
         (
             "tests/Cargo.toml",
             &[

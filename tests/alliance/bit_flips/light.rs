@@ -1,10 +1,8 @@
 //! Tests that fsck locates bit flips in a light node's ledger, where each record is stored separately.
 
 use super::{FlipTrial, SEED, SplitMix64, dump_tables, merge_recent_entries, round_count};
-use crate::common::{TempFolder, vote_key};
-use crate::light::{
-    latest_trust_root, matches_validator, prepare_light_node, start_light_node, subjects_of, wait_until,
-};
+use crate::common::vote_key;
+use crate::light::{latest_trust_root, matches_validator, prepare_light_node, start_light_node, subjects_of};
 use crate::sqlite_pages::{PAGE_SIZE, PageMap};
 use crate::start_alliance;
 use node::SystemClock;
@@ -12,6 +10,7 @@ use rusqlite::{Connection, params};
 use std::ops::Range;
 use std::path::Path;
 use std::sync::Arc;
+use test_support::{TempFolder, wait_until};
 
 /// Number of bit flips per page kind.
 const FLIPS_PER_KIND: usize = 3;

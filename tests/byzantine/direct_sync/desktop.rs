@@ -2,7 +2,7 @@
 
 use super::author::RecordSigner;
 use super::exchange_client::{ExchangeClient, ExchangeRequest};
-use crate::testnet::{RunningNode, TempFolder, Testnet, wait};
+use crate::testnet::{RunningNode, Testnet, wait};
 use ledger::{Hash, PublicKey, Record, SecretKey, Subject};
 use node::transport::{Address, Limits};
 use node::{Contact, DataFolder, Head, NetworkConfig, Node, Options, SystemClock, ValidatorDescriptor};
@@ -10,6 +10,7 @@ use std::net::Ipv4Addr;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
+use test_support::TempFolder;
 
 /// The desktop's own firm, by its index in the generated traffic.
 pub const OWN_FIRM: usize = 1;

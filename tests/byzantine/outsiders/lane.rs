@@ -1,17 +1,18 @@
 //! An alliance of two validator processes that log everything, and the desktops that join it.
 
 use crate::processes::{Process, run_json};
-use crate::testnet::{TempFolder, wait};
+use crate::testnet::wait;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::{Hash, Party, PublicKey};
 use node::Invitation;
 use rusqlite::{Connection, OpenFlags};
 use sealroad_tests::desktop::Desktop;
-use sealroad_tests::ports::reserve_range;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+use test_support::TempFolder;
+use test_support::ports::reserve_range;
 
 /// Each is needed for a quorum, so that both see every record and message.
 pub const VALIDATORS: usize = 2;

@@ -16,6 +16,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use systems::projection::AttestedFacts;
+use test_support::wait_until;
 use trade::{CUSTOMERS, MADE, MAKER, SUPPLIER, customer, customer_name, lot, shipment};
 
 /// What the paths of one record add in a full block of a ledger with 2^30 blocks, at 67 bytes a hash.
@@ -228,7 +229,7 @@ fn assert_survives_one_faulty_validator(alliance: &Alliance, maker: &Machine, fi
         limits: Limits::default(),
     };
     let _transport = Transport::start(config, Arc::clone(&liar) as Arc<dyn PeerService>).unwrap();
-    network::wait_until("the liar is asked", || {
+    wait_until("the liar is asked", || {
         assert_eq!(ask().unwrap(), file.statement, "one lies");
         std::thread::park_timeout(std::time::Duration::from_millis(200));
         liar.was_asked.load(Ordering::Relaxed)

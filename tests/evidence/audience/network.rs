@@ -1,19 +1,18 @@
 //! Four validators on loopback, desktops of their members, and records signed directly.
 
-use crate::processes::TempFolder;
 use ledger::{
     Anchor, DeviceCertificate, Genesis, Hash, Party, Profile, Record, RecordDraft, SecretKey, Subject, Trusted,
     Validator, ValidatorSet,
 };
 use node::transport::{Address, Limits};
 use node::{Clock, DataFolder, Network, NetworkConfig, Node, Options, Outcome, SystemClock, ValidatorDescriptor};
-use sealroad_tests::ports::reserve_address;
 use serde_json::Value;
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
 use systems::shared::stock::take_from_stock;
 use systems::{Access, Payload};
+use test_support::ports::reserve_address;
+use test_support::{TempFolder, wait_until};
 
 pub const OPERATORS: [&str; 4] = ["Operator 0", "Operator 1", "Operator 2", "Operator 3"];
 
@@ -35,15 +34,6 @@ pub fn node_key(name: &str) -> SecretKey {
 
 pub fn subject(subject_type: &str, owner: &str, number: &str) -> Subject {
     Subject::owned(subject_type, &party(owner), number).unwrap()
-}
-
-#[track_caller]
-pub fn wait_until(what: &str, is_done: impl Fn() -> bool) {
-    let started = Instant::now();
-    while !is_done() {
-        assert!(started.elapsed().as_secs() < 90, "{what}");
-        std::thread::park_timeout(Duration::from_millis(10));
-    }
 }
 
 /// A node with its connection.
@@ -92,7 +82,7 @@ impl Alliance {
             descriptors: descriptors.collect(),
             addresses,
             genesis: Genesis::new("Rail lane", Profile::Alliance, clock, now, [3; 16], set).unwrap(),
-            folder: TempFolder::new("audience").unwrap(),
+            folder: TempFolder::new("audience"),
         };
         for (at, name) in OPERATORS.into_iter().enumerate() {
             let folder = DataFolder::open(alliance.folder.path().join(name)).unwrap();

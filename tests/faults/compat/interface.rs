@@ -1,9 +1,9 @@
 //! Tests that the commands, flags, exit codes and JSON of the first release still hold. Only additions are allowed.
 
 use super::{extract_fixtures, open_workspace, read_json, run};
-use crate::support::ScratchDir;
 use serde_json::{Value, json};
 use std::mem::discriminant;
+use test_support::TempFolder;
 
 /// The paths at which `new` lacks a member of `old` or has another type; with `exact`, also another value.
 fn breaking_changes(old: &Value, new: Option<&Value>, exact: bool, path: &str) -> Vec<String> {
@@ -42,7 +42,7 @@ fn every_command_keeps_its_flags() {
 }
 
 /// Checks the `count` commands of a fixture's `flags.json`.
-pub fn assert_flags_remain(scratch: &ScratchDir, count: usize) {
+pub fn assert_flags_remain(scratch: &TempFolder, count: usize) {
     let commands = read_json(scratch, "flags.json");
     assert_eq!(commands.as_object().unwrap().len(), count);
     for (command, flags) in commands.as_object().unwrap() {
@@ -61,7 +61,7 @@ fn ledger_roots_and_evidence_verdicts_are_unchanged() {
 }
 
 /// Runs the `count` commands of a fixture's `commands.json` and compares their results with the stored ones.
-pub fn assert_commands_repeat(scratch: &ScratchDir, count: usize) {
+pub fn assert_commands_repeat(scratch: &TempFolder, count: usize) {
     let commands = read_json(scratch, "commands.json");
     assert_eq!(commands.as_array().unwrap().len(), count);
     for command in commands.as_array().unwrap() {
@@ -83,7 +83,7 @@ fn call_replies_keep_their_members() {
 }
 
 /// Makes the `count` calls of a fixture's `calls.json` and compares their replies with the stored ones.
-pub fn assert_calls_repeat(scratch: &ScratchDir, count: usize) {
+pub fn assert_calls_repeat(scratch: &TempFolder, count: usize) {
     let calls = read_json(scratch, "calls.json");
     assert_eq!(calls.as_array().unwrap().len(), count);
     let app = open_workspace(scratch, "firm");

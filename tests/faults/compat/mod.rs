@@ -10,43 +10,43 @@ mod set_2;
 mod upgrade;
 
 use crate::processes::sealroad_command;
-use crate::support::ScratchDir;
 use serde_json::Value;
 use std::process::Output;
+use test_support::TempFolder;
 
 const PASSPHRASE: &str = "only to try it out";
 
 /// Extracts a fresh copy of the fixtures of the first release.
-fn extract_fixtures(name: &str) -> ScratchDir {
+fn extract_fixtures(name: &str) -> TempFolder {
     extract("302a253.zip", name)
 }
 
-fn extract(archive: &str, name: &str) -> ScratchDir {
-    let scratch = ScratchDir::new(name);
+fn extract(archive: &str, name: &str) -> TempFolder {
+    let scratch = TempFolder::new(name);
     let archive = std::fs::File::open(format!("{}/fixtures/released/{archive}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     zip::ZipArchive::new(archive).unwrap().extract(scratch.path()).unwrap();
     scratch
 }
 
-fn read_json(scratch: &ScratchDir, file: &str) -> Value {
+fn read_json(scratch: &TempFolder, file: &str) -> Value {
     serde_json::from_slice(&std::fs::read(scratch.join(file)).unwrap()).unwrap()
 }
 
 /// Runs the CLI in the fixture folder.
-fn run(scratch: &ScratchDir, line: &str) -> Output {
+fn run(scratch: &TempFolder, line: &str) -> Output {
     let arguments: Vec<&str> = line.split_whitespace().collect();
     let mut command = sealroad_command(&[], &arguments);
     command.current_dir(scratch.path()).output().unwrap()
 }
 
 /// Runs a command that must succeed and parses its JSON output.
-fn run_json(scratch: &ScratchDir, line: &str) -> Value {
+fn run_json(scratch: &TempFolder, line: &str) -> Value {
     let output = run(scratch, line);
     assert!(output.status.success(), "{line}: {output:?}");
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
-fn open_workspace(scratch: &ScratchDir, folder: &str) -> app::App {
+fn open_workspace(scratch: &TempFolder, folder: &str) -> app::App {
     let data = Some(scratch.join(folder));
     let app = app::App::open(app::Options { data }).unwrap();
     let unlock = serde_json::json!({ "call": "unlock", "passphrase": PASSPHRASE });

@@ -4,7 +4,6 @@
 use super::run_json;
 use super::upgrade::{alliance_fixture, rule_set_history};
 use crate::processes::{VALIDATORS, ValidatorProcess, validator_dir, wait_until};
-use crate::support::ScratchDir;
 use bench::traffic::Traffic;
 use bytes::Bytes;
 use ledger::light::page::{Known, PageRequest};
@@ -14,6 +13,7 @@ use node::{Clock as _, DataFolder, Invitation, Network, NetworkConfig, Node, Opt
 use sealroad_tests::peer_client::PeerClient;
 use std::sync::Arc;
 use systems::RuleSet;
+use test_support::TempFolder;
 
 /// The firms, by their index in the generated traffic.
 const SHIPPER: usize = 0;
@@ -31,7 +31,7 @@ struct LightDesktop {
 }
 
 impl LightDesktop {
-    fn start(scratch: &ScratchDir, invitation: &Invitation, party: Party, device: Option<DeviceCertificate>) -> Self {
+    fn start(scratch: &TempFolder, invitation: &Invitation, party: Party, device: Option<DeviceCertificate>) -> Self {
         let folder = DataFolder::open(scratch.join("desktop")).unwrap();
         if !folder.has_ledger() {
             Node::prepare_light(&folder, &invitation.trusted_state().unwrap()).unwrap();
@@ -103,7 +103,7 @@ fn routes_that_serve(client: &PeerClient, record: &Record) -> Vec<Path> {
 }
 
 /// Admits the first three firms, and registers them and their products.
-fn register_firms(scratch: &ScratchDir, invitation: &Invitation, traffic: &mut Traffic) {
+fn register_firms(scratch: &TempFolder, invitation: &Invitation, traffic: &mut Traffic) {
     for party in traffic.operators(3) {
         for at in 0..2 {
             let data = validator_dir(scratch.path(), at);
@@ -131,7 +131,7 @@ fn register_firms(scratch: &ScratchDir, invitation: &Invitation, traffic: &mut T
     }
 }
 
-pub fn switch_to_newest_set(scratch: &ScratchDir) {
+pub fn switch_to_newest_set(scratch: &TempFolder) {
     let dirs = (0..VALIDATORS).map(|at| validator_dir(scratch.path(), at));
     for data in dirs.clone().take(3) {
         run_json(scratch, &format!("network approve-rules --json --data {data}"));

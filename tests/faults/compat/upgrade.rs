@@ -2,15 +2,16 @@
 
 use super::{extract_fixtures, open_workspace, run, run_json};
 use crate::processes::{VALIDATORS, ValidatorProcess, admit, query_height, validator_dir, wait_until};
-use crate::support::{ScratchDir, query_rows};
+use crate::support::query_rows;
 use ledger::{Hash, Header};
 use node::sans_io::{BftEvent, Candidate, Driver, DriverConfig, Timeouts};
 use rusqlite::types::Value;
-use sealroad_tests::ports::reserve_range;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 use systems::RuleSet;
+use test_support::TempFolder;
+use test_support::ports::reserve_range;
 
 fn read_headers(folder: &Path) -> Vec<Header> {
     let rows = query_rows(
@@ -37,7 +38,7 @@ fn format_version(folder: &Path) -> Value {
 }
 
 /// Corrupts the states so that `repair` must revalidate every block. Returns the resulting root.
-pub fn force_rebuild(scratch: &ScratchDir, folder: &str) -> serde_json::Value {
+pub fn force_rebuild(scratch: &TempFolder, folder: &str) -> serde_json::Value {
     let ledger = rusqlite::Connection::open(scratch.join(folder).join("ledger.db")).unwrap();
     assert!(ledger.execute("UPDATE subjects SET turn = turn + 1", []).unwrap() > 0);
     drop(ledger);
@@ -114,7 +115,7 @@ fn replaying_released_blocks_yields_identical_headers() {
 }
 
 /// A new node that has validated every block of a fixture's story.
-pub fn replay_story(scratch: &ScratchDir) -> Driver {
+pub fn replay_story(scratch: &TempFolder) -> Driver {
     let source = open_follower(&scratch.join("story/validator-1"));
     let anchor = ledger::Anchor::parse(&std::fs::read(scratch.join("story/anchor.json")).unwrap()).unwrap();
     let folder = scratch.join("new");
@@ -138,7 +139,7 @@ pub fn replay_story(scratch: &ScratchDir) -> Driver {
 }
 
 /// Extracts the fixture alliance and moves it to free ports.
-pub fn alliance_fixture(name: &str) -> ScratchDir {
+pub fn alliance_fixture(name: &str) -> TempFolder {
     let (scratch, first) = (extract_fixtures(name), reserve_range(4));
     for at in 0..VALIDATORS {
         for name in ["network.json", "seat.json"] {

@@ -217,11 +217,11 @@ mod tests {
         let party = Subject::party(&workspace.party());
         let started = Instant::now();
         while workspace.node.entry(&party).unwrap().is_none() {
-            assert!(started.elapsed().as_secs() < 60, "it registers by itself");
+            assert!(started.elapsed() < test_support::TIMEOUT, "it registers by itself");
             std::thread::park_timeout(POLL_INTERVAL);
         }
         while !report_double_vote(&workspace, &proof).unwrap() {
-            assert!(started.elapsed().as_secs() < 60, "the double vote is recorded");
+            assert!(started.elapsed() < test_support::TIMEOUT, "the double vote is recorded");
             std::thread::park_timeout(POLL_INTERVAL);
         }
         let page = call_ok(&app, json!({ "call": "network" }));

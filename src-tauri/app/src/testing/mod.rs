@@ -2,9 +2,6 @@
 
 pub(crate) mod network;
 pub(crate) mod pdf;
-#[path = "../../../../tests/ports.rs"]
-#[allow(dead_code)]
-pub(crate) mod ports;
 pub(crate) mod proxy;
 pub(crate) mod trade;
 pub(crate) mod volumes;
@@ -20,6 +17,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
+pub(crate) use test_support::ports;
 
 /// Polling interval.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(5);

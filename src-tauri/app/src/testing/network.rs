@@ -64,7 +64,7 @@ impl Machine {
             let reply = self.app().call(call.clone());
             match reply {
                 Ok(reply) if predicate(&reply) => return reply,
-                _ => assert!(started.elapsed().as_secs() < 60, "{what}: {reply:#?}"),
+                _ => assert!(started.elapsed() < test_support::TIMEOUT, "{what}: {reply:#?}"),
             }
             std::thread::park_timeout(10 * POLL_INTERVAL);
         }

@@ -52,7 +52,7 @@ fn refusal_of(machine: &Machine, kind: &str, body: &Value) -> Value {
 fn wait_for(what: &str, holds: impl Fn() -> bool) {
     let started = Instant::now();
     while !holds() {
-        assert!(started.elapsed().as_secs() < 60, "{what}");
+        assert!(started.elapsed() < test_support::TIMEOUT, "{what}");
         std::thread::park_timeout(10 * POLL_INTERVAL);
     }
 }

@@ -3,34 +3,9 @@
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
-use std::path::PathBuf;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
-
-/// Upper bound for awaited events, generous enough for a loaded machine.
-const TIMEOUT: Duration = Duration::from_secs(120);
-
-/// A temporary folder, deleted on drop.
-pub struct TempFolder(pub PathBuf);
-
-impl TempFolder {
-    pub fn new() -> Self {
-        let name = format!("sealroad-network-{}", hex::encode(node::random::<8>().unwrap()));
-        let path = std::env::temp_dir().join(name);
-        std::fs::create_dir_all(&path).unwrap();
-        Self(path)
-    }
-
-    pub fn path_of(&self, name: &str) -> String {
-        self.0.join(name).display().to_string()
-    }
-}
-
-impl Drop for TempFolder {
-    fn drop(&mut self) {
-        std::fs::remove_dir_all(&self.0).unwrap_or_default();
-    }
-}
+use test_support::{TIMEOUT, TempFolder};
 
 /// Sets the environment that every test process uses.
 pub fn with_test_env(command: &mut Command) -> &mut Command {
@@ -187,7 +162,7 @@ pub struct Alliance {
 
 impl Alliance {
     pub fn create(count: usize) -> Self {
-        let folder = TempFolder::new();
+        let folder = TempFolder::new("common");
         let founded = run_json(&[
             "network",
             "new",
@@ -196,7 +171,7 @@ impl Alliance {
             "--validators",
             &count.to_string(),
             "--port",
-            &crate::ports::reserve_range(u16::try_from(count).unwrap()).to_string(),
+            &test_support::ports::reserve_range(u16::try_from(count).unwrap()).to_string(),
             "--dir",
             &folder.path_of("lane"),
             "--json",

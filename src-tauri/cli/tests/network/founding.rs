@@ -1,11 +1,11 @@
 //! Founds a network of four from the terminal with one invitation, and adds a second computer, passing no id.
 
-use crate::common::{NodeProcess, TempFolder, run_json, sealroad, split_args, wait_for_status};
-use crate::ports::reserve_address;
+use crate::common::{NodeProcess, run_json, sealroad, split_args, wait_for_status};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
+use test_support::ports::reserve_address;
+use test_support::{TIMEOUT, TempFolder};
 
-const TIMEOUT: Duration = Duration::from_secs(120);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 fn command(line: &str, data: &str) -> Value {
@@ -38,7 +38,7 @@ fn wait_for_pending(data: &str, count: usize) -> Vec<Value> {
 
 #[test]
 fn four_operators_found_a_network_with_one_invitation() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("founding");
     let [bern, invitation] = ["bern", "invitation.json"].map(|name| folder.path_of(name));
     let found = format!(
         "network found --name Bern --address {} --out {invitation}",
@@ -76,7 +76,7 @@ fn four_operators_found_a_network_with_one_invitation() {
 
 #[test]
 fn second_computer_gets_its_mandate_by_name() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("founding");
     let [bern, sales, invitation] = ["bern", "sales", "invitation.json"].map(|name| folder.path_of(name));
     let found = format!(
         "network found --name Bern --address {} --out {invitation}",
@@ -98,7 +98,7 @@ fn second_computer_gets_its_mandate_by_name() {
 
 #[test]
 fn firm_joins_an_open_network_whose_founder_sets_the_difficulty() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("founding");
     let [bern, wien, invitation] = ["bern", "wien", "invitation.json"].map(|name| folder.path_of(name));
     let address = reserve_address();
     let found = format!("network found --name Bern --address {address} --out {invitation} --open --difficulty 9");

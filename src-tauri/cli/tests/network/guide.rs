@@ -1,6 +1,6 @@
 //! Runs the shell blocks of the user guide verbatim.
 
-use crate::common::{TempFolder, run_json, with_test_env};
+use crate::common::{run_json, with_test_env};
 use std::io::Read as _;
 use std::os::unix::fs::symlink;
 use std::os::unix::process::CommandExt as _;
@@ -8,6 +8,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::sync::mpsc::channel;
 use std::time::Duration;
+use test_support::TempFolder;
 
 /// Time limit for a whole guide page.
 const TIMEOUT: Duration = Duration::from_secs(240);
@@ -78,7 +79,7 @@ fn run_page(page: &str, folder: &TempFolder) -> String {
 
 #[test]
 fn network_guide_founds_four_validators_and_two_desktops() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("guide");
     let text = run_page("network.md", &folder);
     let at = |name: &str| folder.path_of(&format!("{TRIAL_DIR}/{name}"));
     for data in ["jilin", "rheinbett"] {
@@ -99,7 +100,7 @@ fn network_guide_founds_four_validators_and_two_desktops() {
 
 #[test]
 fn keys_guide_makes_kit_and_recovers_lost_machine() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("guide");
     run_page("keys.md", &folder);
     let data = folder.path_of(&format!("{TRIAL_DIR}/found"));
     let page = run_json(&["keys", "show", "--json", "--data", &data]);

@@ -1,7 +1,8 @@
 //! Tests a validator on port 443, in a network namespace of its own.
 
-use crate::common::{TempFolder, with_test_env};
+use crate::common::with_test_env;
 use std::process::Command;
+use test_support::TempFolder;
 
 /// Founds a network on port 443 and waits until a member is admitted through it. `$0` is the program.
 const SCRIPT: &str = r#"
@@ -24,7 +25,7 @@ wait_for '"$0" status --lang en --data member | grep "admitted  Rheinbett"'
 #[test]
 #[ignore = "needs network namespaces"]
 fn member_joins_a_validator_on_port_443() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("https-port");
     let output = with_test_env(&mut Command::new("unshare"))
         .args([
             "--map-root-user",

@@ -12,16 +12,14 @@ mod guide;
 mod https_port;
 mod keys;
 mod monitoring;
-#[path = "../../../../tests/ports.rs"]
-mod ports;
 mod proxy;
 mod solo_to_alliance;
 
 use common::{
-    Alliance, NodeProcess, TempFolder, has_name, member_status, node_status, run_json, sealroad, split_args,
-    wait_for_status,
+    Alliance, NodeProcess, has_name, member_status, node_status, run_json, sealroad, split_args, wait_for_status,
 };
 use serde_json::{Value, json};
+use test_support::TempFolder;
 
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: signals")]
@@ -96,7 +94,7 @@ fn tolerates_one_outage_and_loses_nothing_with_two() {
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn founds_network_from_validator_files_and_stops_cleanly() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let mut validator_files = Vec::new();
     for name in ["bern", "wien"] {
         let (data, out) = (folder.path_of(name), folder.path_of(&format!("{name}.json")));
@@ -173,7 +171,7 @@ fn fifth_validator_is_voted_in_and_replaces_stopped_one() {
         ["lane/invitation.json", "fifth", "fifth.json"].map(|name| alliance.folder.path_of(name));
     let command_line = format!(
         "network seat --name fifth --address {} --data {data} --out {descriptor}",
-        ports::reserve_address()
+        test_support::ports::reserve_address()
     );
     assert!(sealroad(&split_args(&command_line)).status.success(), "{command_line}");
     let joined = format!("network join {file} --data {data} --name Fifth --country DE --json");

@@ -1,10 +1,11 @@
 //! Tests a validator's health and metrics routes and the log file.
 
-use crate::common::{Alliance, NodeProcess, TempFolder, sealroad};
+use crate::common::{Alliance, NodeProcess, sealroad};
 use serde_json::{Value, json};
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
 use std::path::Path;
+use test_support::TempFolder;
 
 /// Returns the status code and body of a GET request to the metrics port.
 fn http_get(validator: &NodeProcess, path: &str, host: Option<&str>) -> (u16, String) {
@@ -77,7 +78,7 @@ fn validator_reports_health_and_metrics() {
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn log_is_pruned_and_holds_no_secret_at_any_level() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("monitoring");
     let data = folder.path_of("data");
     let logs = Path::new(&data).join("logs");
     std::fs::create_dir_all(&logs).unwrap();
@@ -107,7 +108,7 @@ fn log_is_pruned_and_holds_no_secret_at_any_level() {
 
 #[test]
 fn short_commands_log_only_on_request() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("monitoring");
     let out = folder.path_of("products.xlsx");
     let template = ["template", "--as", "products", "--out", &out];
     let quiet = sealroad(&template);

@@ -21,7 +21,7 @@ pub struct ThrottlingProxy {
 impl ThrottlingProxy {
     /// Starts a proxy to `target` that forwards at most `limit` response bytes.
     pub fn start(target: SocketAddr, limit: u64) -> Self {
-        let listener = TcpListener::bind(crate::ports::reserve_address()).unwrap();
+        let listener = TcpListener::bind(test_support::ports::reserve_address()).unwrap();
         let address = listener.local_addr().unwrap();
         let budget: SharedBudget = Arc::new((Mutex::new(ByteBudget { forwarded: 0, limit }), Condvar::new()));
         let shared = Arc::clone(&budget);

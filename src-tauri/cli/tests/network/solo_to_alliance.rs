@@ -1,10 +1,10 @@
 //! Tests that a solo ledger can be opened, joined by a second company and validated by both.
 
 use crate::common::{
-    NodeProcess, TempFolder, has_name, member_status, node_status, run_json, sealroad, split_args, wait_for_status,
+    NodeProcess, has_name, member_status, node_status, run_json, sealroad, split_args, wait_for_status,
 };
-use crate::ports;
 use serde_json::{Value, json};
+use test_support::{TempFolder, ports};
 
 /// Imports a product, through the running instance if there is one.
 fn import_product(folder: &TempFolder, data: &str, number: &str) {
@@ -30,7 +30,7 @@ fn verify_evidence(desktop: &NodeProcess, evidence: &Value) -> Value {
 
 #[test]
 fn second_company_joins_opened_ledger_as_validator() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("solo-to-alliance");
     let [bern, wien, validator_file, invitation] =
         ["bern", "wien", "wien.json", "invitation.json"].map(|name| folder.path_of(name));
     import_product(&folder, &bern, "001");

@@ -1,11 +1,12 @@
 //! Tests `sealroad conformity`.
 
-use super::{TempFolder, sealroad, stdout_json};
+use super::{sealroad, stdout_json};
 use serde_json::json;
+use test_support::TempFolder;
 
 #[test]
 fn products_are_checked_against_rules_that_can_be_replaced() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("conformity");
     let [data, sheet, file] = ["data", "in.csv", "rules.json"].map(|name| folder.path_of(name));
     let run = |words: &[&str], code: i32| {
         let output = sealroad(&[words, &["--data", data.as_str()][..]].concat());

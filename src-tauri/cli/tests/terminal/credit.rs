@@ -1,9 +1,10 @@
 //! Tests the `credit` CLI commands: a company's score and the ranking of parties that rate each other.
 
-use super::{TempFolder, object_keys, sealroad, stdout_json};
+use super::{object_keys, sealroad, stdout_json};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use test_support::TempFolder;
 
 /// Generates ratings of companies `name0`, `name1`, … that trust their neighbours mutually.
 fn mutual_ratings(name: &str, count: usize) -> String {
@@ -17,7 +18,7 @@ fn mutual_ratings(name: &str, count: usize) -> String {
 
 #[test]
 fn collusion_ring_ranks_below_trusted_parties() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("credit");
     let (file, bad) = (folder.path_of("ratings.csv"), folder.path_of("bad.csv"));
     let ratings = mutual_ratings("firm", 40) + &mutual_ratings("ring", 12) + "firm1,thief,-10,3\nfirm2,thief,-8,3.5\n";
     std::fs::write(&file, &ratings).unwrap();
@@ -48,7 +49,7 @@ fn collusion_ring_ranks_below_trusted_parties() {
 
 #[test]
 fn score_lists_its_reasons_in_stable_format() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("credit");
     let data = folder.path_of("data");
     let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");

@@ -1,8 +1,9 @@
 //! Tests the customs CLI commands on third-party files and on a declaration of the sample company.
 
-use super::{TempFolder, object_keys, sealroad, stdout_json};
+use super::{object_keys, sealroad, stdout_json};
 use serde_json::{Value, json};
 use std::path::Path;
+use test_support::TempFolder;
 
 /// Returns the findings, asserting that each has exactly the members that scripts rely on.
 fn checked_findings(report: &Value) -> &Vec<Value> {
@@ -52,7 +53,7 @@ fn ceb_export_validates_against_published_schema() {
     };
     // The second filing is the sample's own.
     for (number, mode) in [("cn9610", "9610"), ("XR-0117", "9710"), ("cn9810", "9810")] {
-        let folder = TempFolder::new();
+        let folder = TempFolder::new("customs");
         let data = folder.path_of("data");
         let filings = file_declaration(&data, &format!("cn{mode}"), in_ten_digits);
         let (filing, out) = (format!("{filings}:{number}"), folder.path_of(mode));
@@ -70,7 +71,7 @@ fn ceb_export_validates_against_published_schema() {
 
 #[test]
 fn filing_is_checked_and_exported_as_ceb() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("customs");
     let (data, out) = (folder.path_of("data"), folder.path_of("out"));
     let filing = file_declaration(&data, "cn9710", |declaration| {
         declaration["gross_grams"] = json!(414_000)
@@ -114,7 +115,7 @@ fn filing_is_checked_and_exported_as_ceb() {
 
 #[test]
 fn check_rejects_file_that_is_no_customs_message() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("customs");
     let other = folder.path_of("letter.txt");
     std::fs::write(&other, "Dear customs").unwrap();
     assert_eq!(sealroad(&["customs", "check", &other, "--json"]).status.code(), Some(2));
@@ -159,7 +160,7 @@ fn finds_tariff_codes_by_keywords() {
 
 #[test]
 fn wco_file_receipts_and_rules_pass_through_the_commands() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("customs");
     let data = folder.path_of("data");
     let filings = file_declaration(&data, "eu-h1", |_| ());
     let run = |args: &[&str]| sealroad(&[&["customs"], args, &["--data", &data]].concat());

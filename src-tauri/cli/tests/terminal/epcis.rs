@@ -1,16 +1,17 @@
 //! Tests the EPCIS routes of `sealroad serve` with a client that others wrote.
 
-use super::{Server, TempFolder, sealroad, stdout_json};
+use super::{Server, sealroad, stdout_json};
 use serde_json::json;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpStream;
 use std::process::Command;
+use test_support::TempFolder;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 #[test]
 fn outside_client_captures_and_queries() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("epcis");
     let (data, file) = (
         folder.path_of("data"),
         format!("{ROOT}/tests/fixtures/import/files/epcis-1.2.xml"),

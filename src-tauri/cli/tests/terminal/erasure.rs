@@ -1,10 +1,11 @@
 //! Tests `sealroad erase` and `sealroad erasures` on an imported partner.
 
-use super::{TempFolder, sealroad, stdout_json};
+use super::{sealroad, stdout_json};
+use test_support::TempFolder;
 
 #[test]
 fn erase_shows_first_and_destroys_only_when_confirmed() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("erasure");
     let (data, file) = (folder.path_of("data"), folder.path_of("sheet.csv"));
     let sheet = "Shipment;Shipper;Consignee;From;To;Mode;Remarks\nS1;My firm;Ottilie Quandt;CNSHG;DEHAM;sea;Call Ottilie Quandt\n";
     std::fs::write(&file, sheet).unwrap();

@@ -1,11 +1,12 @@
 //! Tests `sealroad feeds`, and DCSA files in `import` and `export`.
 
-use super::{TempFolder, sealroad, stdout_json};
+use super::{sealroad, stdout_json};
 use serde_json::json;
+use test_support::TempFolder;
 
 #[test]
 fn a_dcsa_file_in_the_watched_folder_is_imported_and_exported_again() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("feeds");
     let [data, sheet, inbox, out] = ["data", "in.csv", "inbox", "out.json"].map(|name| folder.path_of(name));
     let run = |words: &[&str], code: i32| {
         let output = sealroad(&[words, &["--data", data.as_str()][..]].concat());

@@ -1,10 +1,11 @@
 //! Tests `sealroad serials` and `sealroad labels`.
 
-use super::{TempFolder, sealroad_command, stdout_json};
+use super::{sealroad_command, stdout_json};
+use test_support::TempFolder;
 
 #[test]
 fn imported_lot_gets_serials_and_labels() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("labels");
     let run = |line: &str| {
         let mut command = sealroad_command(&Vec::from_iter(line.split(' ')));
         command.args(["--data", "data"]).current_dir(&folder.0);

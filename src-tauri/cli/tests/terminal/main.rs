@@ -22,31 +22,9 @@ mod verify;
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Child, Command, Output, Stdio};
-
-struct TempFolder(PathBuf);
-
-impl TempFolder {
-    fn new() -> Self {
-        let path = std::env::temp_dir().join(format!(
-            "sealroad-terminal-{}",
-            hex::encode(node::random::<8>().unwrap())
-        ));
-        std::fs::create_dir_all(&path).unwrap();
-        Self(path)
-    }
-
-    fn path_of(&self, name: &str) -> String {
-        self.0.join(name).display().to_string()
-    }
-}
-
-impl Drop for TempFolder {
-    fn drop(&mut self) {
-        std::fs::remove_dir_all(&self.0).unwrap_or_default();
-    }
-}
+use test_support::TempFolder;
 
 fn sealroad_command(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_sealroad"));
@@ -74,7 +52,7 @@ fn object_keys(value: &Value) -> Vec<&str> {
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: pdftotext")]
 fn demo_leaves_an_invoice_a_label_and_a_passport() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let out = folder.path_of("out");
     let demo = sealroad(&["demo", "--out", &out, "--documents"]);
     assert!(demo.status.success(), "{demo:?}");
@@ -93,7 +71,7 @@ fn demo_leaves_an_invoice_a_label_and_a_passport() {
 
 #[test]
 fn verify_exits_with_right_codes_on_demo_evidence() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let (out, data) = (folder.path_of("out"), folder.path_of("data"));
     let demo = sealroad(&["demo", "--out", &out, "--data", &data, "--play"]);
     assert!(demo.status.success(), "{demo:?}");
@@ -143,7 +121,7 @@ fn verify_exits_with_right_codes_on_demo_evidence() {
 
 #[test]
 fn verify_prints_recall_first() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let (data, file) = (folder.path_of("data"), folder.path_of("lot.json"));
     let demo = sealroad(&["demo", "--out", &folder.path_of("out"), "--data", &data]);
     assert!(demo.status.success(), "{demo:?}");
@@ -207,7 +185,7 @@ fn verify_prints_recall_first() {
 
 #[test]
 fn each_demo_has_its_own_network() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     for name in ["one", "two"] {
         assert!(sealroad(&["demo", "--out", &folder.path_of(name)]).status.success());
     }
@@ -228,7 +206,7 @@ fn each_demo_has_its_own_network() {
 
 #[test]
 fn import_into_new_folder_prints_stable_report() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let (data, file) = (folder.path_of("data"), folder.path_of("products.csv"));
     std::fs::write(&file, "SKU,Name,Unit\n001,Cover,pcs\n002,Case,boxes\n").unwrap();
     let dry = sealroad(&[
@@ -276,7 +254,7 @@ fn import_into_new_folder_prints_stable_report() {
 
 #[test]
 fn restores_backup_into_another_folder() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let (data, out, other) = (
         folder.path_of("data"),
         folder.path_of("backup"),
@@ -367,7 +345,7 @@ impl Drop for Server {
 
 #[test]
 fn serve_requires_its_token_and_host() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let data = folder.path_of("data");
     let server = Server::start(&data);
     let session = r#"{"call":"session"}"#;
@@ -407,7 +385,7 @@ fn serve_requires_its_token_and_host() {
 
 #[test]
 fn serve_rejects_bad_requests_before_reading_body() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let server = Server::start(&folder.path_of("data"));
     let own = format!("host: {}\r\n", server.address);
     let status_line = |lines: &str| {
@@ -438,7 +416,7 @@ fn serve_rejects_bad_requests_before_reading_body() {
 #[test]
 fn interrupted_ledger_creation_resumes() {
     for leftover in ["0123456789abcdef0123456789abcdef", ""] {
-        let folder = TempFolder::new();
+        let folder = TempFolder::new("main");
         std::fs::create_dir_all(folder.0.join("data")).unwrap();
         std::fs::write(folder.0.join("data/terminal-passphrase"), leftover).unwrap();
         std::fs::write(folder.0.join("p.csv"), "number,name,unit\nP-1,Cup,pcs\n").unwrap();
@@ -464,7 +442,7 @@ fn interrupted_ledger_creation_resumes() {
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: /dev/zero")]
 fn rejects_endless_input_and_failed_write_keeps_old_file() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let (out, data) = (folder.path_of("out"), folder.path_of("data"));
     assert!(sealroad(&["demo", "--out", &out, "--data", &data]).status.success());
     let endless = sealroad(&["verify", "/dev/zero", "--json"]);
@@ -483,7 +461,7 @@ fn rejects_endless_input_and_failed_write_keeps_old_file() {
 
 #[test]
 fn serve_sends_security_headers_on_every_response() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let server = Server::start(&folder.path_of("data"));
     let session = server.post(&server.address, &server.token, r#"{"call":"session"}"#);
     let verify_page = server.get("/verify.html");
@@ -514,7 +492,7 @@ fn serve_sends_security_headers_on_every_response() {
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn serve_exits_cleanly_on_sigterm() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let mut server = Server::start(&folder.path_of("data"));
     let signalled = Command::new("kill")
         .args(["-TERM", &server.child.id().to_string()])
@@ -527,7 +505,7 @@ fn serve_exits_cleanly_on_sigterm() {
 #[test]
 #[cfg_attr(not(unix), ignore = "needs Unix: signals")]
 fn serve_backs_up_the_days_work_when_it_ends() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let [data, drive, sheet] = ["data", "drive", "products.csv"].map(|name| folder.path_of(name));
     let import = |number: &str| {
         std::fs::write(&sheet, format!("SKU,Name,Unit\n{number},Cover,pcs\n")).unwrap();
@@ -554,7 +532,7 @@ fn serve_backs_up_the_days_work_when_it_ends() {
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /dev/full")]
 fn broken_pipe_succeeds_but_failed_output_is_an_error() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("main");
     let out = folder.path_of("out");
     assert!(sealroad(&["demo", "--out", &out]).status.success());
     let (evidence, anchor) = (format!("{out}/evidence.json"), format!("{out}/anchor.json"));

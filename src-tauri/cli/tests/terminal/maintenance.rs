@@ -1,9 +1,10 @@
 //! Tests the CLI's messages and exit codes for backups, corrupt files and passphrases.
 
-use super::{TempFolder, sealroad_command, stdout_json};
+use super::{sealroad_command, stdout_json};
 use serde_json::Value;
 use std::path::Path;
 use std::process::Output;
+use test_support::TempFolder;
 
 const PASSPHRASE: &str = "correct horse";
 
@@ -67,7 +68,7 @@ fn fsck(data: &str) -> (Option<i32>, Value) {
 
 #[test]
 fn restored_ledger_confirms_only_with_nothing_later_flag() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let backup = folder.path_of("backup");
     let written = run(&["backup", "--out", &backup, "--data", &data]);
@@ -108,7 +109,7 @@ fn restored_ledger_confirms_only_with_nothing_later_flag() {
 
 #[test]
 fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let (data, out) = (create_ledger(&folder), folder.path_of("U 盘"));
     let hash = node::BlobStore::in_folder(Path::new(&data))
         .put(b"a bill of lading")
@@ -122,7 +123,7 @@ fn backup_with_documents_is_copied_where_it_cannot_be_moved() {
 
 #[test]
 fn backup_and_restore_say_what_is_not_in_the_backup() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let [data, whole, half, to] = ["data", "whole", "half", "to"].map(|name| folder.path_of(name));
     run(&[
         "import",
@@ -157,7 +158,7 @@ fn backup_and_restore_say_what_is_not_in_the_backup() {
 
 #[test]
 fn passphrase_file_may_be_utf16() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let (data, file) = (create_ledger(&folder), folder.path_of("passphrase.txt"));
     let text = format!("\u{feff}{PASSPHRASE}\r\n");
     std::fs::write(
@@ -181,7 +182,7 @@ fn passphrase_file_may_be_utf16() {
 
 #[test]
 fn corrupt_backup_is_reported_and_not_restored() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let (backup, to) = (folder.path_of("backup"), folder.path_of("to"));
     run(&["backup", "--out", &backup, "--data", &data]);
@@ -204,7 +205,7 @@ fn corrupt(file: &Path) {
 
 #[test]
 fn corrupt_ledger_is_reported_by_fsck_and_on_open() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let file = Path::new(&data).join("ledger.db");
     let whole = std::fs::read(&file).unwrap();
@@ -223,7 +224,7 @@ fn corrupt_ledger_is_reported_by_fsck_and_on_open() {
 
 #[test]
 fn corrupt_views_are_rebuilt_silently() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     std::fs::write(Path::new(&data).join("views.db"), vec![0xa5; 40_000]).unwrap();
     let imported = import_product(&folder, &data, "002");
@@ -237,7 +238,7 @@ fn corrupt_views_are_rebuilt_silently() {
 
 #[test]
 fn ledger_without_usable_keys_is_read_only() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let file = product_csv(&folder, "002");
     let import = ["import", &file, "--as", "products", "--data", &data, "--json"];
@@ -361,7 +362,7 @@ fn copy_all(from: &Path, to: &Path) {
 
 #[test]
 fn fsck_names_each_damaged_or_missing_company_file() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let (data, file) = (folder.path_of("data"), product_csv(&folder, "001"));
     // The passphrase is stored in the data folder, so that `fsck` can open the keys.
     let imported = run(&["import", &file, "--as", "products", "--data", &data, "--json"]);
@@ -371,7 +372,7 @@ fn fsck_names_each_damaged_or_missing_company_file() {
 
 #[test]
 fn fsck_names_each_damaged_or_missing_sample_file() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = folder.path_of("data");
     let app = app::App::open(app::Options {
         data: Some(data.clone().into()),
@@ -384,7 +385,7 @@ fn fsck_names_each_damaged_or_missing_sample_file() {
 
 #[test]
 fn tampered_views_are_rebuilt() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     execute_sql(&Path::new(&data).join("views.db"), "UPDATE rows SET name = 'TAMPERED'");
     assert_eq!(faulty_files(&data), ["views.db"]);
@@ -401,7 +402,7 @@ fn tampered_views_are_rebuilt() {
 
 #[test]
 fn commands_create_nothing_without_a_ledger() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let (data, out) = (folder.path_of("none"), folder.path_of("anchor.json"));
     for arguments in [
         ["fsck", "--json"].as_slice(),
@@ -416,7 +417,7 @@ fn commands_create_nothing_without_a_ledger() {
 
 #[test]
 fn generated_passphrase_location_is_printed_once() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = folder.path_of("data");
     let args = [
         "network",
@@ -436,7 +437,7 @@ fn generated_passphrase_location_is_printed_once() {
 
 #[test]
 fn prints_invitation_network_id_before_joining() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let (dir, file) = (folder.path_of("lane"), folder.path_of("lane/invitation.json"));
     let new = [
         "network",
@@ -460,7 +461,7 @@ fn prints_invitation_network_id_before_joining() {
 
 #[test]
 fn invalid_evidence_is_not_written() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let views = rusqlite::Connection::open(Path::new(&data).join("views.db")).unwrap();
     let subject: String = views
@@ -481,7 +482,7 @@ fn invalid_evidence_is_not_written() {
 
 #[test]
 fn export_rejects_conflicting_or_incomplete_options() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let (out, nowhere) = (folder.path_of("out.json"), folder.path_of("nowhere/out.json"));
     let export = |arguments: &[&str]| run(&[&["export", "--data", &data], arguments].concat());
@@ -524,7 +525,7 @@ fn run_in_mount_namespace(script: &str, data: &str, point: &str) -> Output {
 #[test]
 #[ignore = "needs mount namespaces"]
 fn reads_from_read_only_folder() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let (point, out) = (folder.path_of("point"), folder.path_of("anchor.json"));
     let script = format!(
@@ -540,7 +541,7 @@ fn reads_from_read_only_folder() {
 #[test]
 #[ignore = "needs mount namespaces"]
 fn full_disk_is_not_reported_as_damage() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
     let script = "mount -t tmpfs -o size=1m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
     let output = run_in_mount_namespace(script, &data, &folder.path_of("point"));

@@ -1,10 +1,11 @@
 //! Tests `sealroad passport serve`: whose ledger it serves as others open and close the folder, and what it refuses.
 
-use super::{Server, TempFolder, sealroad, sealroad_command};
+use super::{Server, sealroad, sealroad_command};
 use serde_json::{Value, json};
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::process::Stdio;
+use test_support::TempFolder;
 
 const LABEL: &str = "/01/09521000000018/10/L7/21/S1";
 
@@ -107,7 +108,7 @@ fn assert_refusals(public: &Server) {
 
 #[test]
 fn passports_stay_current_whoever_has_the_folder_open() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("passport-server");
     let data = folder.path_of("data");
     let office = Server::start(&data);
     let lot = publish_lot(&office, &folder.path_of("site"));

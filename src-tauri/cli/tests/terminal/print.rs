@@ -1,8 +1,9 @@
 //! Tests `sealroad print`.
 
-use super::{TempFolder, sealroad_command};
+use super::sealroad_command;
 use std::path::Path;
 use std::process::Output;
+use test_support::TempFolder;
 
 fn unlocked(data: &str, arguments: &[&str]) -> Output {
     let mut command = sealroad_command(arguments);
@@ -32,7 +33,7 @@ fn import_order(folder: &TempFolder, data: &str) -> String {
 
 #[test]
 fn ending_chooses_the_format_and_a_refusal_writes_nothing() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("print");
     let data = folder.path_of("data");
     let order = import_order(&folder, &data);
     let print = |document: &str, language: &str, name: &str| {
@@ -75,7 +76,7 @@ fn ending_chooses_the_format_and_a_refusal_writes_nothing() {
 
 #[test]
 fn transport_documents_are_chosen_by_number_train_or_customer() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("print");
     let (data, sheet) = (folder.path_of("data"), folder.path_of("in.csv"));
     let rows = "Job No,Shipper,Consignee,Mode,Train No,POL,POD,Commodity,Pkgs\n\
         S-1,Longteng,Weber,Rail,X8153,Xi'an,Duisburg,Lamps,2\nS-2,Huaxin,Becker,Rail,X8153,Xi'an,Duisburg,Discs,3\n";

@@ -1,10 +1,11 @@
 //! Tests `sealroad risk` as a script uses it.
 
-use super::{TempFolder, sealroad};
+use super::sealroad;
+use test_support::TempFolder;
 
 #[test]
 fn scores_come_in_input_order_and_add_up() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("risk");
     let [history, new, model, data] = ["history.csv", "new.csv", "model.json", "data"].map(|name| folder.path_of(name));
     let rows = (0..80).map(|row| {
         format!(

@@ -1,10 +1,11 @@
 //! Tests `sealroad sanctions`.
 
-use super::{TempFolder, sealroad, stdout_json};
+use super::{sealroad, stdout_json};
+use test_support::TempFolder;
 
 #[test]
 fn sanctions_screening_exits_with_1_on_a_hit_and_fails_without_a_list() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("sanctions");
     let [data, file] = ["data", "denied.csv"].map(|name| folder.path_of(name));
     let run = |words: &[&str], code: i32| {
         let output = sealroad(&[&["sanctions"][..], words, &["--data", data.as_str()][..]].concat());

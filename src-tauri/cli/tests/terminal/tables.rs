@@ -1,10 +1,11 @@
 //! Tests `sealroad import` of orders and `sealroad export --table`.
 
-use super::{TempFolder, sealroad, sealroad_command, stdout_json};
+use super::{sealroad, sealroad_command, stdout_json};
+use test_support::TempFolder;
 
 #[test]
 fn orders_are_imported_and_exported_without_the_passphrase() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("tables");
     let (data, file, out) = (
         folder.path_of("data"),
         folder.path_of("in.csv"),
@@ -41,7 +42,7 @@ fn orders_are_imported_and_exported_without_the_passphrase() {
 
 #[test]
 fn a_status_sheet_is_imported_and_a_conflict_needs_overwrite() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("tables");
     let (data, file) = (folder.path_of("data"), folder.path_of("in.csv"));
     let import = |kind: &str, text: &str, flag: &str| {
         std::fs::write(&file, text).unwrap();

@@ -1,11 +1,12 @@
 //! Tests `sealroad trace` and `sealroad recall`.
 
-use super::{TempFolder, sealroad, sealroad_command, stdout_json};
+use super::{sealroad, sealroad_command, stdout_json};
 use serde_json::json;
+use test_support::TempFolder;
 
 #[test]
 fn a_lot_is_traced_and_its_recall_listed_by_number_and_signed_only_with_the_passphrase() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("trace");
     let (data, file) = (folder.path_of("data"), folder.path_of("in.csv"));
     for (kind, text) in [
         ("products", "SKU,Name,Unit\n007,Lamp,pcs\n"),
@@ -55,7 +56,7 @@ fn a_lot_is_traced_and_its_recall_listed_by_number_and_signed_only_with_the_pass
 
 #[test]
 fn letters_are_written_with_a_recall_and_again_without_signing_another() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("trace");
     let [data, file, letters, again, nowhere] =
         ["data", "in.csv", "letters.zip", "again.zip", "missing/letters.zip"].map(|name| folder.path_of(name));
     let run = |arguments: &[&str], code: i32| {

@@ -1,10 +1,11 @@
 //! Tests `sealroad update` against a release that the `minisign` program has signed.
 
-use super::{TempFolder, sealroad, stdout_json};
+use super::{sealroad, stdout_json};
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use test_support::TempFolder;
 
 fn fixture(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/fixtures/update");
@@ -31,7 +32,7 @@ fn serve_release() -> String {
 
 #[test]
 fn manifest_is_written_as_it_was_signed() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("update");
     let signed = std::fs::read(fixture("update.json")).unwrap();
     let (out, notes) = (folder.path_of("update.json"), folder.path_of("notes.txt"));
     std::fs::write(&notes, "Imports are faster.\n").unwrap();
@@ -51,9 +52,7 @@ fn manifest_is_written_as_it_was_signed() {
 #[test]
 fn file_beside_the_program_names_the_source() {
     // On the disk of the build, where the program can be linked rather than copied.
-    let name = format!("installed-{}", std::process::id());
-    let folder = TempFolder(Path::new(env!("CARGO_TARGET_TMPDIR")).join(name));
-    std::fs::create_dir_all(&folder.0).unwrap();
+    let folder = TempFolder::inside(Path::new(env!("CARGO_TARGET_TMPDIR")), "installed");
     let program = folder.path_of(&format!("sealroad{}", std::env::consts::EXE_SUFFIX));
     std::fs::hard_link(env!("CARGO_BIN_EXE_sealroad"), &program).unwrap();
     let key = std::fs::read_to_string(fixture("minisign.pub")).unwrap();

@@ -1,12 +1,13 @@
 //! Tests `sealroad verify` on evidence inside a passport or a PDF.
 
-use super::{TempFolder, sealroad_command, stdout_json};
+use super::{sealroad_command, stdout_json};
+use test_support::TempFolder;
 
 const PACKING_LIST: &[u8] = include_bytes!("../../../../ui/src/verify/tests/files/packing-list.pdf");
 
 #[test]
 fn verify_reads_passports_and_pdfs() {
-    let folder = TempFolder::new();
+    let folder = TempFolder::new("verify");
     let run = |line: &str| {
         let mut command = sealroad_command(&Vec::from_iter(line.split(' ')));
         command.args(["--data", "data"]).current_dir(&folder.0);

@@ -31,7 +31,7 @@ fn wait_until(app: &App, call: &Value, what: &str, predicate: impl Fn(&Value) ->
         if predicate(&answer) {
             return answer;
         }
-        assert!(started.elapsed().as_secs() < 60, "{what}: {answer:#}");
+        assert!(started.elapsed() < test_support::TIMEOUT, "{what}: {answer:#}");
         std::thread::park_timeout(POLL_INTERVAL);
     }
 }
@@ -306,7 +306,7 @@ fn cached_evidence_proves_subject_to_new_peer_offline() {
     let product = Subject::owned("product", &firm.identity().party, "P-S-2").unwrap();
     let cached = [shipment.parse().unwrap(), product];
     while cached.iter().any(|one| firm.node.cached_evidence(one).is_none()) {
-        assert!(started.elapsed().as_secs() < 60, "evidence is cached");
+        assert!(started.elapsed() < test_support::TIMEOUT, "evidence is cached");
         std::thread::park_timeout(POLL_INTERVAL);
     }
     drop(firm);

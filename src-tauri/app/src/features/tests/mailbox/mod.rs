@@ -36,7 +36,7 @@ fn days_from_now(days: i64) -> String {
 fn wait_for(what: &str, mut is_done: impl FnMut() -> bool) {
     let started = Instant::now();
     while !is_done() {
-        assert!(started.elapsed().as_secs() < 60, "{what}");
+        assert!(started.elapsed() < test_support::TIMEOUT, "{what}");
         std::thread::park_timeout(10 * POLL_INTERVAL);
     }
 }

@@ -314,7 +314,7 @@ fn opening_that_mismatches_commitment_is_refused() {
     fixture.add_contact();
     let started = Instant::now();
     while fixture.state.lock().unwrap().opening_replies.len() < 4 {
-        assert!(started.elapsed().as_secs() < 60, "every opening gets a reply");
+        assert!(started.elapsed() < test_support::TIMEOUT, "every opening gets a reply");
         std::thread::park_timeout(POLL_INTERVAL);
     }
     let replies = fixture.state.lock().unwrap().opening_replies.clone();

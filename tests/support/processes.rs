@@ -1,11 +1,7 @@
-//! Child processes and temporary folders that are cleaned up with their test.
+//! Child processes that are cleaned up with their test.
 
-use std::{
-    env, fs, io,
-    path::{Path, PathBuf},
-    process::{self, Child, ChildStdout, Command, Stdio},
-    sync::atomic::{AtomicU32, Ordering},
-};
+use std::io;
+use std::process::{Child, ChildStdout, Command, Stdio};
 
 /// A child in its own process group. A watchdog shell kills the group when its standard input closes: on drop, and also
 /// when the test process is killed. On Windows the child's tree is killed on drop only.
@@ -61,33 +57,5 @@ impl Drop for ProcessGroup {
                 .status(),
         };
         let _ended = self.child.wait();
-    }
-}
-
-/// A temporary folder, removed on drop.
-pub struct TempFolder(PathBuf);
-
-impl TempFolder {
-    pub fn new(name: &str) -> io::Result<Self> {
-        static COUNTER: AtomicU32 = AtomicU32::new(0);
-        let unique = format!(
-            "sealroad-{name}-{}-{}",
-            process::id(),
-            COUNTER.fetch_add(1, Ordering::Relaxed)
-        );
-        let folder = env::temp_dir().join(unique);
-        fs::create_dir_all(&folder)?;
-        Ok(Self(folder))
-    }
-
-    pub fn path(&self) -> &Path {
-        &self.0
-    }
-}
-
-impl Drop for TempFolder {
-    fn drop(&mut self) {
-        // The system removes later any files that are still open.
-        let _removed = fs::remove_dir_all(&self.0);
     }
 }

@@ -1,0 +1,25 @@
+//! What the tests of all crates share: temporary folders, ports, child processes and waiting.
+
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+mod folder;
+pub mod ports;
+mod processes;
+mod wait;
+
+pub use folder::TempFolder;
+pub use processes::ProcessGroup;
+pub use wait::{TIMEOUT, poll, wait_until};
+
+#[cfg(test)]
+mod tests {
+    use std::net::{Ipv4Addr, UdpSocket};
+
+    #[test]
+    fn skips_port_reserved_by_another_test() {
+        let next = super::ports::reserve_range(1) + 1;
+        // Whether this bind succeeds or another process holds the port, it is taken.
+        let _reserved = UdpSocket::bind((Ipv4Addr::LOCALHOST, next));
+        assert_ne!(super::ports::reserve_range(1), next);
+    }
+}
