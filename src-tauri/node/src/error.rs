@@ -27,6 +27,9 @@ pub enum NodeError {
     /// The disk is full: nothing was lost, but nothing new can be stored until space is freed.
     #[error("the disk is full")]
     DiskFull,
+    /// The tables lack the newest records, because indexing fails; it resumes by itself.
+    #[error("the views are not current")]
+    NotIndexed,
     /// A file cannot be read or written.
     #[error("{what}: {source}")]
     Io {
@@ -214,6 +217,7 @@ impl NodeError {
             Self::NoLedger(_) => "node.no-ledger",
             Self::LedgerExists(_) => "node.ledger-exists",
             Self::DiskFull => "node.disk-full",
+            Self::NotIndexed => "node.not-indexed",
             Self::Io { .. } => "node.io",
             Self::Database(_) => "node.database",
             Self::Damaged { .. } => "node.damaged",
@@ -288,6 +292,7 @@ impl NodeError {
             Self::Halted(halt) => vec![("halt", halt.code().to_owned())],
             Self::Unknown(what) | Self::Withheld(what) => vec![("value", what.clone())],
             Self::DiskFull
+            | Self::NotIndexed
             | Self::WrongPassphrase
             | Self::PassphraseTooShort
             | Self::Busy
@@ -312,7 +317,13 @@ impl NodeError {
     pub const fn is_retryable(&self) -> bool {
         matches!(
             self,
-            Self::InUse { .. } | Self::NotAttested | Self::DiskFull | Self::Io { .. } | Self::Busy | Self::Unreachable
+            Self::InUse { .. }
+                | Self::NotAttested
+                | Self::DiskFull
+                | Self::NotIndexed
+                | Self::Io { .. }
+                | Self::Busy
+                | Self::Unreachable
         )
     }
 }

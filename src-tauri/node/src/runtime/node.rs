@@ -449,6 +449,12 @@ impl Node {
         (self.views.height(), self.views_target())
     }
 
+    /// Whether indexing has failed and not caught up since. Queries then fail with [`NodeError::NotIndexed`].
+    #[must_use]
+    pub fn are_views_stale(&self) -> bool {
+        self.views.is_stale()
+    }
+
     /// Waits until the views show the newest block of this moment.
     pub fn wait_for_views(&self) {
         if self.has_views {

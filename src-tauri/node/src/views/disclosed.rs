@@ -54,7 +54,7 @@ fn store(views: &Connection, goods: &DisclosedGoods) -> Result<bool> {
 impl Views {
     /// What a disclosure says of a lot or item.
     pub fn disclosed_goods(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
-        self.read(|views| disclosed_goods(views, subject))
+        self.read_unindexed(|views| disclosed_goods(views, subject))
     }
 
     /// All subjects whose rows come from disclosures.

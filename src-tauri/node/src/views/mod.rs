@@ -56,6 +56,11 @@ const BURST_PAUSE: Duration = Duration::from_millis(250);
 /// The changes of at most this many blocks are queued in memory; further blocks are re-read from the ledger.
 const MAX_QUEUED_BLOCKS: usize = 16;
 
+/// The pause after a failed attempt, unless a caller is waiting.
+const RETRY_PAUSE: Duration = Duration::from_secs(5);
+/// How long a query waits for stale views. It is bounded because the query may hold a lock that the indexer needs.
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);
+
 /// Subjects per transaction on a light node; one sync response has fewer.
 const LIGHT_SUBJECTS_PER_BATCH: u32 = 2_048;
 
@@ -72,8 +77,12 @@ struct IndexProgress {
     stopped: bool,
     /// Number of callers waiting for a height.
     waiters: usize,
-    /// The indexer thread failed and exited; the tables stay as they are, and their height shows that they are stale.
-    failed: bool,
+    /// Indexing failed and has not caught up since.
+    is_stale: bool,
+    /// Counts the waits for a height. Each makes a failed indexer try again.
+    requests: u64,
+    /// The value of `requests` when the last failed attempt began.
+    failed_requests: u64,
 }
 
 /// The views of a ledger.
@@ -124,7 +133,8 @@ impl Views {
         // A light node has no blocks; it counts the sync responses that delivered records.
         let newest = match ledger.light {
             true => ledger.response_sequence()?,
-            false => ledger.newest_block(true)?.map_or(0, |block| block.height),
+            // A block that still lacks its certificate counts already.
+            false => ledger.newest_block(false)?.map_or(0, |block| block.height),
         };
         let indexed_height = match stored_height(folder, &network) {
             Some(indexed_height) if indexed_height <= newest => indexed_height,
@@ -176,15 +186,38 @@ impl Views {
         self.progress().indexed_height
     }
 
-    /// Waits until a height is indexed, or the indexer has stopped or failed.
+    /// Whether indexing has failed and not caught up since.
+    pub fn is_stale(&self) -> bool {
+        self.progress().is_stale
+    }
+
+    /// Waits until a height is indexed, the indexer has stopped, or a fresh attempt has failed.
     pub fn wait_for(&self, height: u64) {
-        let mut progress = self.progress();
+        self.wait_at_most(self.progress(), height, Duration::MAX);
+    }
+
+    /// Returns whether the height was reached.
+    fn wait_at_most(&self, mut progress: MutexGuard<'_, IndexProgress>, height: u64, timeout: Duration) -> bool {
         progress.waiters += 1;
+        progress.requests += 1;
+        let request = progress.requests;
         self.progress_changed.notify_all();
-        while progress.indexed_height < height && !progress.stopped && !progress.failed {
-            self.progress_changed.wait(&mut progress);
-        }
+        let is_open = |progress: &mut IndexProgress| {
+            progress.indexed_height < height && !progress.stopped && progress.failed_requests < request
+        };
+        self.progress_changed.wait_while_for(&mut progress, is_open, timeout);
         progress.waiters -= 1;
+        progress.indexed_height >= height
+    }
+
+    /// Fails if the views are stale and cannot catch up now.
+    fn require_current(&self) -> Result<()> {
+        let progress = self.progress();
+        let height = progress.target_height;
+        match !progress.is_stale || self.wait_at_most(progress, height, CATCH_UP_TIMEOUT) {
+            true => Ok(()),
+            false => Err(NodeError::NotIndexed),
+        }
     }
 
     pub fn add_listener(&self, listener: CommitListener) {
@@ -196,24 +229,38 @@ impl Views {
         let mut connections = None;
         let mut after_burst = false;
         while let Some(batch) = self.next_batch(after_burst) {
+            let (requests, target_height) = (batch.requests, batch.target_height);
             match self.index_batch(&mut connections, batch) {
                 Ok(committed) => {
                     after_burst = committed.subjects.len() > BURST_SUBJECTS;
-                    self.progress().indexed_height = committed.height;
+                    let mut progress = self.progress();
+                    progress.indexed_height = committed.height;
+                    progress.is_stale &= committed.height < target_height;
+                    drop(progress);
                     self.progress_changed.notify_all();
                     for listener in self.listeners.read().iter() {
                         listener(&committed);
                     }
                 }
-                Err(error) => {
-                    error!(%error, "indexing failed; the views are rebuilt at the next start");
-                    self.mark_damaged();
-                    self.progress().failed = true;
-                    self.progress_changed.notify_all();
-                    return;
-                }
+                Err(error) => self.pause_after_failure(&error, requests),
             }
         }
+    }
+
+    /// Answers the callers that waited for a failed attempt. The next one reads its blocks from the ledger.
+    fn pause_after_failure(&self, error: &NodeError, requests: u64) {
+        if !matches!(error, NodeError::DiskFull) {
+            self.mark_damaged();
+        }
+        let mut progress = self.progress();
+        if !std::mem::replace(&mut progress.is_stale, true) {
+            error!(%error, "indexing failed; queries are refused until it succeeds");
+        }
+        progress.failed_requests = requests;
+        self.progress_changed.notify_all();
+        let is_unwanted = |progress: &mut IndexProgress| !progress.stopped && progress.requests == requests;
+        self.progress_changed
+            .wait_while_for(&mut progress, is_unwanted, RETRY_PAUSE);
     }
 
     /// Waits for the next batch; after a burst, lets more blocks accumulate first.
@@ -241,6 +288,7 @@ impl Views {
             indexed_height,
             target_height,
             fresh,
+            requests: progress.requests,
         })
     }
 
@@ -294,7 +342,14 @@ impl Views {
         Ok(reader)
     }
 
+    /// Queries what the indexer derives.
     fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
+        self.require_current()?;
+        self.read_unindexed(run_query)
+    }
+
+    /// Queries what does not depend on the indexer's progress.
+    fn read_unindexed<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
         let lock = || self.readers.lock();
         let reader = lock().pop();
         let reader = reader.map_or_else(|| self.open_for_queries(), Ok)?;
@@ -326,6 +381,8 @@ struct IndexBatch {
     target_height: u64,
     /// The known changes of the blocks right after `indexed_height`.
     fresh: Vec<BlockChanges>,
+    /// The waits that this attempt answers.
+    requests: u64,
 }
 
 /// The indexer thread's database connections.

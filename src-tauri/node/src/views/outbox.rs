@@ -109,6 +109,7 @@ impl Views {
         if touched.is_empty() {
             return self.read(|views| run_query(&Tables(views)));
         }
+        self.require_current()?;
         let _writing = self.write_lock.lock();
         let mut views = open_writer(&self.folder.join(VIEWS_FILE))?;
         views.busy_timeout(BUSY_TIMEOUT)?;

@@ -24,7 +24,7 @@ impl Views {
 
     /// The opened name of a subject.
     pub fn opened_name(&self, subject: &Subject) -> Result<Option<OpenedName>> {
-        self.read(|views| names::opened_name(views, subject))
+        self.read_unindexed(|views| names::opened_name(views, subject))
     }
 
     /// Stores or removes names and rewrites the rows that show them. Returns the subjects of those rows.

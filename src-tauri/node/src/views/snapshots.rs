@@ -9,7 +9,7 @@ use rusqlite::params;
 impl Views {
     /// The snapshot of a subject, if it was saved by the same `code` version.
     pub fn snapshot(&self, subject: &Subject, code: &str) -> Result<Option<Vec<u8>>> {
-        self.read(|views| {
+        self.read_unindexed(|views| {
             Ok(views.query_optional(
                 "SELECT body FROM folded WHERE subject = ?1 AND code = ?2",
                 params![subject.as_str(), code],
