@@ -92,7 +92,11 @@ fn submit_until_error(node: &Node, load: &mut LoadGenerator, acknowledged: &mut 
         let batch = load.next_shipments(1);
         match node.submit(batch.clone()) {
             Ok(receipts) => {
-                let ids = confirmed_ids(&receipts);
+                // A block that found no room for its certificate is acknowledged as signed.
+                let ids = match receipts.iter().all(|receipt| receipt.outcome == node::Outcome::Signed) {
+                    true => receipts.iter().map(|receipt| receipt.id).collect(),
+                    false => confirmed_ids(&receipts),
+                };
                 print_acks(&ids);
                 acknowledged.extend(ids);
             }

@@ -54,6 +54,7 @@ use crate::query::eta;
 use crate::query::sales::{customer_terms, order_sheet};
 use crate::query::tracking::status_log;
 use crate::query::{impact, parties, trace};
+use crate::records::submit::reporting_stored_records;
 use crate::reference::{gazetteer, tariff};
 use serde::Serialize;
 use serde_json::Value;
@@ -77,7 +78,7 @@ fn parse_and_dispatch(app: &App, request: Value) -> Result<Value> {
         ErrorCode::BadCall.with("what", error)
     })?;
     let started = Instant::now();
-    let reply = dispatch(app, call);
+    let reply = reporting_stored_records(|| dispatch(app, call));
     let elapsed = started.elapsed();
     match &reply {
         Ok(_) => tracing::debug!(call = tag, ?elapsed, "call answered"),

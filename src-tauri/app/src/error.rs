@@ -350,6 +350,7 @@ error_codes! {
     NoSuchParty = "no-such-party",
     NoThread = "no-thread",
     NodeDamaged = "node.damaged",
+    NodeDiskFull = "node.disk-full",
     NodeInUse = "node.in-use",
     NodeNoKeychain = "node.no-keychain",
     NodeNoKeys = "node.no-keys",
@@ -464,7 +465,9 @@ error_codes! {
     RejectedNewer = "rejected.newer",
     RejectedUnproved = "rejected.unproved",
     RejectedWithdrawn = "rejected.withdrawn",
+    PartlySigned = "partly-signed",
     ReviewGone = "review-gone",
+    SigningUncertain = "signing-uncertain",
     ReviewSize = "review-size",
     RiskColumn = "risk.column",
     RiskLabel = "risk.label",
@@ -680,6 +683,18 @@ impl UserError {
     #[must_use]
     pub fn bad_reply(error: impl ToString) -> Self {
         ErrorCode::BadReply.with("what", error)
+    }
+
+    /// Whether this computer's storage failed, so that the input is not at fault.
+    #[must_use]
+    pub fn is_storage_failure(&self) -> bool {
+        let of_node = ["node.database", "node.io", "node.not-indexed"].contains(&self.code.as_str());
+        let codes = [
+            ErrorCode::DiskFull,
+            ErrorCode::NodeDiskFull,
+            ErrorCode::SigningUncertain,
+        ];
+        of_node || codes.into_iter().any(|code| self.code == code)
     }
 
     /// The localised message.

@@ -236,8 +236,9 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
 fn ensure_not_halted(client: &Client) -> Result<()> {
     let session = client.request("session")?;
     match session["halted"].as_str() {
+        // After these two, the rows that were reported are in blocks.
+        None | Some("halt.disk-full" | "halt.not-indexed") => Ok(()),
         Some(halt) => Err(ErrorCode::ImportUnconfirmed.with("halt", halt)),
-        None => Ok(()),
     }
 }
 

@@ -35,7 +35,7 @@ pub enum Outcome {
         /// Index in the block, from 0.
         index: u32,
     },
-    /// In the outbox: this node may not confirm now.
+    /// Stored, in the outbox or in a solo block that awaits its certificate: this node cannot confirm now.
     Signed,
     /// It violates a rule.
     Refused(Violation),

@@ -218,7 +218,10 @@ function useSignAndLeave({ review, draft, kind, resubmits, after, query }: Revie
       await signing.sign({ review: review.review, draft, kind, count: review.records.length, resubmits });
       replaceRoute(after, query);
     } catch (problem) {
-      setFailed(asUserError(problem));
+      const error = asUserError(problem);
+      // The review stays open after a passing fault, such as a full disk.
+      started.current = !error.retry;
+      setFailed(error);
       setBusy(false);
     }
   };

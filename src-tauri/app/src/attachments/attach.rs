@@ -42,6 +42,7 @@ struct StoredAttachment {
 }
 
 /// The attachments of a record under review.
+#[derive(Clone)]
 pub(crate) struct ReviewAttachments {
     attached: Vec<String>,
     documents: Vec<DocumentMetadata>,
@@ -345,7 +346,7 @@ pub(crate) struct SubmittedAttachments {
 
 impl SubmittedAttachments {
     /// The record was accepted: deletes the form's temporary copies.
-    pub(crate) fn on_accepted(self, workspace: &Workspace) -> Result<()> {
+    pub(crate) fn on_accepted(&self, workspace: &Workspace) -> Result<()> {
         for hash in &self.sealed {
             workspace.local_store.delete(REVIEW_NAMESPACE, &hash.to_string())?;
         }

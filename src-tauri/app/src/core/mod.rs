@@ -11,6 +11,7 @@ pub(crate) mod device;
 pub mod downloads;
 pub(crate) mod drafts;
 pub mod files;
+pub(crate) mod follow_up;
 pub(crate) mod import_history;
 pub(crate) mod keys;
 pub(crate) mod listeners;

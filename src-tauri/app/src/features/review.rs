@@ -6,6 +6,7 @@ use crate::attachments::attach::{self, ReviewAttachments};
 use crate::business;
 use crate::core::contacts;
 use crate::core::convert::short_hash;
+use crate::core::follow_up;
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result};
@@ -14,6 +15,7 @@ use crate::records::compose::{self, PrivateValues, SaltedFields};
 use crate::records::details::Change;
 use crate::records::parts;
 use crate::records::private::{self, find_record, is_internal, values_of};
+use crate::records::profiles;
 use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
 use ledger::{Party, Record, RecordDraft, SecretKey};
 use node::PrivateValue;
@@ -216,22 +218,48 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
         let index = reviews.iter().position(|(id, _)| id == review);
         reviews.remove(index.ok_or(ErrorCode::ReviewGone)?).1
     };
+    let signed = submit_reviewed(workspace, &prepared, draft);
+    if signed.as_ref().is_err_and(|error| error.retry) {
+        // Another attempt signs the same bytes, which can count only once.
+        workspace
+            .extension::<OpenReviews>()
+            .lock()
+            .push((review.to_owned(), prepared));
+    }
+    signed
+}
+
+/// Takes back the sealed names that were shown in advance for records that were then not stored.
+fn restore_names(workspace: &Workspace, records: &[Record]) {
+    let subjects: BTreeSet<_> = records.iter().filter_map(profiles::sealed_subject).cloned().collect();
+    follow_up::run(workspace, "restore names", move |workspace| {
+        profiles::refresh_names(workspace, &subjects, &[])
+    });
+}
+
+fn submit_reviewed(workspace: &Workspace, prepared: &PreparedReview, draft: Option<&str>) -> Result<SignResult> {
     let records = prepared.sign(workspace)?;
     let problems = find_problems(workspace, &records)?;
     if let Some(first) = problems.into_iter().next() {
         return Err(first);
     }
-    let attachments = match (prepared.attachments, records.last()) {
+    let attachments = match (prepared.attachments.clone(), records.last()) {
         (Some(attachments), Some(record)) => Some(attachments.persist(workspace, record)?),
         _ => None,
     };
-    private::store_openings(workspace, &records, prepared.salted)?;
     // After an error other than a rule violation the records may still be pending, so their private fields stay stored.
-    let submitted = submit_with_timeout(workspace, records.clone())?;
+    let submitted = private::store_openings(workspace, &records, prepared.salted.clone())
+        .and_then(|()| submit_with_timeout(workspace, records.clone()))
+        .inspect_err(|_| restore_names(workspace, &records))?;
     private::discard_refused(workspace, &submitted)?;
     let mut signed = match (signed_from_receipts(submitted), attachments) {
         (Ok(signed), None) => signed,
-        (Ok(signed), Some(attachments)) => attachments.on_accepted(workspace).map(|()| signed)?,
+        (Ok(signed), Some(attachments)) => {
+            follow_up::run(workspace, "delete copies of attachments", move |workspace| {
+                attachments.on_accepted(workspace)
+            });
+            signed
+        }
         (Err(error), None) => return Err(error),
         (Err(error), Some(attachments)) => return attachments.on_refused(workspace).and(Err(error)),
     };
@@ -242,8 +270,10 @@ pub(crate) fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> 
     warn_on_error("share profiles", super::sealed::on_signed(workspace, &records));
     // Wait for the views, so that the next query sees the signed records.
     workspace.node.wait_for_views();
-    if let Some(draft) = draft {
-        attach::discard_draft(workspace, draft)?;
+    if let Some(draft) = draft.map(str::to_owned) {
+        follow_up::run(workspace, "discard a signed draft", move |workspace| {
+            attach::discard_draft(workspace, &draft).map(drop)
+        });
     }
     Ok(signed)
 }

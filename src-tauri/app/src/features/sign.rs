@@ -6,7 +6,7 @@ use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::records::compose::{Composer, PrivateValues, SaltedFields};
 use crate::records::subjects::parse_payload;
-use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
+use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout, take_receipts};
 use crate::records::{parts, private};
 use ledger::{Record, RecordDraft};
 use systems::Payload;
@@ -80,7 +80,8 @@ pub(crate) fn sign_payloads(workspace: &Workspace, payloads: &[Payload]) -> Resu
 
 /// Signs and submits without a review, for ledger creation and scripted stories.
 pub(crate) fn sign_without_review(workspace: &Workspace, payloads: Vec<Payload>) -> Result<SignResult> {
-    let signed = signed_from_receipts(workspace.node.submit(sign_payloads(workspace, &payloads)?)?)?;
+    let records = sign_payloads(workspace, &payloads)?;
+    let signed = signed_from_receipts(take_receipts(workspace.node.submit(records))?)?;
     workspace.node.wait_for_views();
     Ok(signed)
 }

@@ -5,6 +5,7 @@ use super::{passport_link, promotion, startup};
 use crate::business::alliance::connect::NodeOptions;
 use crate::core::background::BackgroundTask;
 use crate::core::daily_backup;
+use crate::core::follow_up;
 use crate::core::listeners::{Listener, Listeners};
 use crate::core::logging::{run_logged, warn_on_error};
 use crate::core::platform::{default_folder, with_large_stack};
@@ -160,6 +161,7 @@ impl App {
         match &*self.stage.read() {
             Stage::Ready(workspace) => {
                 workspace.sync_clock();
+                follow_up::retry(workspace);
                 Ok(Arc::clone(workspace))
             }
             Stage::FirstRun => Err(UserError::new(ErrorCode::FirstRun)),

@@ -3,15 +3,56 @@
 use super::compose::Signer;
 use crate::api::SignResult;
 use crate::core::workspace::{Identity, Workspace};
-use crate::error::Result;
+use crate::error::{ErrorCode, Result};
 use ledger::{Hash, Record, RecordDraft};
-use node::{Outcome, Receipt};
+use node::{NodeError, Outcome, Receipt};
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
 pub(crate) fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraft]) -> Result<Vec<Record>> {
     let signer = Signer::new(workspace, identity);
     drafts.iter().map(|draft| signer.sign(draft.clone())).collect()
+}
+
+thread_local! {
+    /// How many records this thread has had stored. A call, like an import, runs on one thread.
+    static STORED_RECORDS: Cell<usize> = const { Cell::new(0) };
+}
+
+/// Runs a use case. If storage fails after it has stored records, the error says that these count, so that nobody
+/// enters them again.
+pub(crate) fn reporting_stored_records<T>(use_case: impl FnOnce() -> Result<T>) -> Result<T> {
+    let before = STORED_RECORDS.get();
+    use_case().map_err(|error| {
+        let stored = STORED_RECORDS.get() - before;
+        match stored > 0 && error.is_storage_failure() && error.code != ErrorCode::SigningUncertain {
+            true => ErrorCode::PartlySigned
+                .with("records", stored)
+                .with("cause", error.code),
+            false => error,
+        }
+    })
+}
+
+/// Every answer of the node to a submission passes through here, to be counted.
+pub(crate) fn take_receipts(answer: Result<Vec<Receipt>, NodeError>) -> Result<Vec<Receipt>> {
+    let receipts = answer.map_err(|error| match error {
+        // After a failed write or sync, only the next start shows what reached the disk.
+        NodeError::Database(_) | NodeError::Io { .. } => ErrorCode::SigningUncertain.with("what", error),
+        other => other.into(),
+    })?;
+    let mut is_cut_short = false;
+    for receipt in &receipts {
+        match &receipt.outcome {
+            Outcome::Confirmed { .. } | Outcome::Signed => STORED_RECORDS.set(STORED_RECORDS.get() + 1),
+            Outcome::Refused(violation) => is_cut_short |= violation.rule == NodeError::DiskFull.code(),
+        }
+    }
+    match is_cut_short {
+        true => Err(NodeError::DiskFull.into()),
+        false => Ok(receipts),
+    }
 }
 
 /// How long to wait for a BFT decision; a later one shows in the record's status.
@@ -24,7 +65,7 @@ pub(crate) const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// records are then stored in the outbox and pending.
 pub(crate) fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
     let Some(network) = workspace.network() else {
-        return Ok(workspace.node.submit(records)?);
+        return take_receipts(workspace.node.submit(records));
     };
     let ids: Vec<Hash> = records.iter().map(Record::id).collect();
     super::edits::note(workspace, &records)?;
@@ -32,8 +73,8 @@ pub(crate) fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -
     let mut waited = Duration::ZERO;
     let mut saved = false;
     loop {
-        if let Some(receipts) = batch.wait_for(POLL_INTERVAL)? {
-            return Ok(receipts);
+        if let Some(receipts) = batch.wait_for(POLL_INTERVAL).transpose() {
+            return take_receipts(receipts);
         }
         waited += POLL_INTERVAL;
         if !saved {
@@ -48,7 +89,7 @@ pub(crate) fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -
                 id,
                 outcome: Outcome::Signed,
             };
-            return Ok(ids.into_iter().map(signed).collect());
+            return take_receipts(Ok(ids.into_iter().map(signed).collect()));
         }
     }
 }

@@ -2,9 +2,10 @@
 //! once.
 //!
 //! Safety depends on the write order: the block is durable before its vote is signed, the vote before the certificate,
-//! and the certificate before any caller is notified. [`Driver::open`] recovers from a crash between any two steps.
+//! and the certificate before a record is called confirmed.
+//! [`Driver::open`] recovers from a crash between any two steps.
 
-use crate::chain::execute::Candidate;
+use crate::chain::execute::{Candidate, node_violation};
 use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS};
 use crate::error::{Halt, NodeError, Result};
 use crate::failpoint::SavePoint;
@@ -82,6 +83,13 @@ fn block_sized_chunks(mut rest: &[Arc<Candidate>]) -> impl Iterator<Item = &[Arc
     })
 }
 
+fn uncertified(outcome: Outcome) -> Outcome {
+    match outcome {
+        Outcome::Confirmed { .. } => Outcome::Signed,
+        other => other,
+    }
+}
+
 impl Driver {
     /// Switches to solo mode if this node may vote, and certifies the newest block if a crash left it uncertified.
     pub(crate) fn enter_solo_mode(&mut self) -> Result<()> {
@@ -138,19 +146,36 @@ impl Driver {
     /// Confirms records, or stores them in the outbox if this node is halted.
     ///
     /// # Errors
-    /// On storage errors; only records already in blocks are then stored.
+    /// On storage errors. [`NodeError::DiskFull`] means that none of the records is stored; if some are, the others are
+    /// refused with its code.
     pub fn submit(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>> {
         let mut outcomes = Vec::with_capacity(candidates.len());
-        if self.halt == Some(Halt::DiskFull) {
-            self.certify_newest()?;
-        }
         for chunk in block_sized_chunks(candidates) {
-            match self.halt {
-                None | Some(Halt::DiskFull) => outcomes.extend(self.produce_block(chunk)?),
-                Some(_) => outcomes.extend(self.save_to_outbox(chunk)?),
+            let stored = match self.halt {
+                None | Some(Halt::DiskFull) => self.produce_block(chunk),
+                Some(_) => self.save_to_outbox(chunk),
+            };
+            match stored {
+                Ok(stored) => outcomes.extend(stored),
+                Err(NodeError::DiskFull) => return self.outcomes_on_full_disk(candidates, outcomes),
+                Err(error) => return Err(error),
             }
         }
         Ok(outcomes)
+    }
+
+    /// Completes the `outcomes` of the first candidates. A later one may be stored from an earlier attempt.
+    fn outcomes_on_full_disk(&self, candidates: &[Arc<Candidate>], mut outcomes: Vec<Outcome>) -> Result<Vec<Outcome>> {
+        for candidate in candidates.iter().skip(outcomes.len()) {
+            outcomes.push(match self.chain.store.record_number(&candidate.record.id())? {
+                Some(_) => Outcome::Signed,
+                None => Outcome::Refused(node_violation(NodeError::DiskFull.code(), "", "")),
+            });
+        }
+        match outcomes.iter().all(|outcome| matches!(outcome, Outcome::Refused(_))) {
+            true => Err(NodeError::DiskFull),
+            false => Ok(outcomes),
+        }
     }
 
     /// In solo mode, confirms the outbox after start-up or after a halt ends. In BFT mode the outbox is resubmitted
@@ -169,15 +194,18 @@ impl Driver {
 
     /// Produces one block from all the candidates that the rules allow.
     fn produce_block(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>> {
+        self.resume_after_full_disk()?;
         let time = self.chain.next_block_time(self.config.clock.now());
         // One transaction covers the reads too; otherwise each would lock and unlock the file.
         self.chain.store.begin()?;
         match self.build_and_commit(time, candidates) {
             Ok((outcomes, None)) => Ok(outcomes),
-            Ok((outcomes, Some(header))) => {
-                self.certify_or_halt(&header)?;
-                Ok(outcomes)
-            }
+            Ok((outcomes, Some(header))) => match self.certify_or_halt(&header) {
+                Ok(()) => Ok(outcomes),
+                // The block is stored and will be certified. An error would make the user enter its records again.
+                Err(NodeError::DiskFull) => Ok(outcomes.into_iter().map(uncertified).collect()),
+                Err(error) => Err(error),
+            },
             Err(error) => {
                 error!(%error, "failed to store a block");
                 // Nothing of this block was stored. The OS may have discarded pages it failed to write, including those
@@ -219,7 +247,8 @@ impl Driver {
             Mode::Solo(Some(voter)) => voter.certify(&self.chain, header),
             Mode::Solo(None) | Mode::Bft(_) | Mode::Light(_) => Err(NodeError::Halted(Halt::NoVoteKey)),
         };
-        if let Err(error) = &outcome {
+        // A disk that stays full is logged once.
+        if let (Err(error), None) = (&outcome, self.halt) {
             error!(%error, height = header.height, "failed to certify a block");
         }
         self.halt = match &outcome {
@@ -233,6 +262,14 @@ impl Driver {
     }
 
     /// Certifies the newest block if a full disk left it without a certificate.
+    pub(super) fn resume_after_full_disk(&mut self) -> Result<()> {
+        match (&self.mode, self.halt) {
+            (Mode::Solo(Some(_)), Some(Halt::DiskFull)) => self.certify_newest(),
+            _ => Ok(()),
+        }
+    }
+
+    /// Certifies the newest block if it has no certificate.
     fn certify_newest(&mut self) -> Result<()> {
         let newest = self.chain.store.block(self.chain.height())?;
         let waiting = newest.filter(|block| block.certificate.is_none());

@@ -379,9 +379,15 @@ impl Writer<'_> {
     }
 
     fn flush(&mut self) {
-        if let Err(error) = self.driver.flush() {
-            error!(%error, "failed to flush the subject index");
-            self.driver.halt = Some(Halt::Damaged);
+        match self.driver.resume_after_full_disk().and_then(|()| self.driver.flush()) {
+            // A full disk damages nothing; the next pause tries again.
+            Ok(()) | Err(NodeError::DiskFull) => {}
+            Err(error) => {
+                error!(%error, "failed to finish pending writes");
+                self.driver.halt = Some(Halt::Damaged);
+            }
+        }
+        if *self.shared.halt.read() != self.driver.halt {
             publish_status(&self.driver, self.shared);
         }
     }
@@ -621,6 +627,9 @@ fn clone_error(error: &NodeError) -> NodeError {
             what: what.clone(),
             source: source.kind().into(),
         },
+        NodeError::Database(rusqlite::Error::SqliteFailure(code, text)) => {
+            NodeError::Database(rusqlite::Error::SqliteFailure(*code, text.clone()))
+        }
         other => NodeError::Unknown(other.to_string()),
     }
 }

@@ -317,7 +317,8 @@ fn first_problem(workspace: &Workspace, documents: &[Document]) -> Result<Option
     };
     match sign() {
         Ok(records) => Ok(find_problems(workspace, &records)?.into_iter().next()),
-        // A missing key is an error of the import, not of its rows.
+        // A missing key or a full disk is an error of the import, not of its rows.
+        Err(error) if error.is_storage_failure() => Err(error),
         Err(error) if error.code == ErrorCode::Locked || error.code == ErrorCode::NoKey => Err(error),
         Err(error) => Ok(Some(error)),
     }
@@ -331,9 +332,13 @@ pub(super) fn sign(
     on_signed: &dyn Fn(SignResult) -> Result<()>,
 ) -> Result<Vec<RowProblem>> {
     let sign = |documents: &[Document]| sign_changes(workspace, changes_of(workspace, documents)?);
-    if let Ok(signed) = sign(batch) {
-        on_signed(signed)?;
-        return sign_follow_ups(workspace, batch).map(|()| Vec::new());
+    match sign(batch) {
+        Ok(signed) => {
+            on_signed(signed)?;
+            return sign_follow_ups(workspace, batch).map(|()| Vec::new());
+        }
+        Err(error) if error.is_storage_failure() => return Err(error),
+        Err(_) => {}
     }
     let mut refused = Vec::new();
     for document in batch {

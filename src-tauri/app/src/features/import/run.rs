@@ -9,11 +9,13 @@ use super::plan::{ImportPlan, plan_import};
 use super::ready::ReadyRow;
 use super::{ImportContent, ImportFile, mark_imported, save_source, status};
 use crate::api::{CorrectedCell, Mapping, RowProblem, SignResult};
+use crate::core::follow_up;
 use crate::core::logging::run_logged;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
 use crate::records::private;
+use crate::records::submit::{reporting_stored_records, take_receipts};
 use ledger::Record;
 use node::{BatchTicket, Outcome};
 use serde_json::json;
@@ -58,7 +60,8 @@ pub(super) fn start(
                 .listeners
                 .emit(&json!({ "event": "import", "import": import }))
         };
-        match run_logged("import", || run_import(&workspace, &worker, &corrections, &notify)) {
+        let run = || reporting_stored_records(|| run_import(&workspace, &worker, &corrections, &notify));
+        match run_logged("import", run) {
             Ok(state) => worker.update_progress(|progress| {
                 tracing::info!(state, accepted = progress.report.accepted, "import ended");
                 progress.state = state.to_owned();
@@ -93,7 +96,8 @@ fn run_import(
         job.update_progress(|progress| {
             (progress.done, progress.of, progress.report) = (report.accepted, report.accepted, report)
         });
-        return mark_imported(workspace, &file).map(|()| "done");
+        remember_file(workspace, file);
+        return Ok("done");
     }
     let basis = PlanBasis::now(workspace, &file, corrections)?;
     let mut plan = match job.take_plan(basis.as_ref()) {
@@ -117,6 +121,12 @@ fn run_import(
     finish_import(workspace, job, &file, plan.goods)
 }
 
+fn remember_file(workspace: &Workspace, file: ImportFile) {
+    follow_up::run(workspace, "remember an imported file", move |workspace| {
+        mark_imported(workspace, &file)
+    });
+}
+
 /// Signs the goods of an EPCIS file, whose events are stored by now, and remembers the file.
 fn finish_import(
     workspace: &Workspace,
@@ -134,7 +144,7 @@ fn finish_import(
         report.accepted > 0 || report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS)
     };
     if is_imported {
-        mark_imported(workspace, file)?;
+        remember_file(workspace, file.clone());
     }
     // Wait for the indexes, so that the imported rows are visible once `done` is reported.
     workspace.node.wait_for_views();
@@ -264,7 +274,7 @@ impl SignedBatch {
 impl SubmittedBatch {
     /// Waits for the outcome and adds it to the job's progress.
     fn settle(self, workspace: &Workspace, job: &ImportJob) -> Result<()> {
-        let receipts = self.ticket.wait()?;
+        let receipts = take_receipts(self.ticket.wait())?;
         private::discard_refused(workspace, &receipts)?;
         let refused: Vec<RowProblem> = receipts
             .into_iter()

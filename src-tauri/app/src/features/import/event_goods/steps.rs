@@ -230,8 +230,10 @@ impl GoodsPlan {
         };
         for batch in steps.chunks(BATCH_SIZE) {
             remember_quantities(workspace, batch)?;
-            if sign(batch).is_ok() {
-                continue;
+            match sign(batch) {
+                Ok(_) => continue,
+                Err(error) if error.is_storage_failure() => return Err(error),
+                Err(_) => {}
             }
             for step in batch {
                 let alone = std::slice::from_ref(step);
@@ -242,8 +244,10 @@ impl GoodsPlan {
             }
         }
         for series in std::mem::take(&mut self.series) {
-            if let Err(error) = issue_list(workspace, &series.lot, series.serials) {
-                self.refuse(&[series.line], &error);
+            match issue_list(workspace, &series.lot, series.serials) {
+                Ok(_) => {}
+                Err(error) if error.is_storage_failure() => return Err(error),
+                Err(error) => self.refuse(&[series.line], &error),
             }
         }
         Ok(())
