@@ -380,6 +380,7 @@ error_codes! {
     NotTheSample = "not-the-sample",
     OnlyABackup = "only-a-backup",
     OpenAlready = "open-already",
+    OpenLedgerAhead = "open-ledger-ahead",
     OpenNotSynced = "open.not-synced",
     OtherRules = "other-rules",
     OutputLost = "output-lost",

@@ -68,6 +68,7 @@ impl Client {
     /// generated passphrase stored in the folder.
     pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool> {
         let session = self.request("session")?;
+        super::clock::warn_of_jump(context, &session);
         let folder = context.folder()?;
         match session["stage"].as_str() {
             Some("first-run") if create => self.create_ledger(context, &folder),

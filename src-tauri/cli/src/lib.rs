@@ -2,6 +2,7 @@
 
 mod applications;
 mod client;
+mod clock;
 mod conformity;
 mod contract;
 mod credit;
@@ -263,6 +264,8 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
+    /// Show whether this computer's clock has jumped, or confirm its date: exit 0 plausible, 1 jumped.
+    Clock(clock::ClockArgs),
     /// Write a backup and verify it.
     Backup {
         /// Folder to write, which must not exist; defaults to one in `backups` of the data folder.
@@ -419,6 +422,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         } => verify::run(context, &file, anchor.as_deref(), not_before, json),
         Command::Fsck { json } => maintenance::fsck(context, json),
         Command::Repair { from, give_up, json } => repair::run(context, from.as_deref(), give_up, json),
+        Command::Clock(args) => clock::run(context, &args),
         Command::Import(import) => import_export::import(context, &import),
         Command::Template(template) => import_export::write_template(context, &template),
         Command::Export(export) => import_export::export(context, &export),

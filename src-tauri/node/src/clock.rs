@@ -2,11 +2,18 @@
 
 use ledger::Time;
 use parking_lot::Mutex;
+use std::sync::LazyLock;
+use std::time::{Duration, Instant};
 
 /// A source of the current time. Tests and the sample company supply their own.
 pub trait Clock: Send + Sync {
     /// The current UTC time, to the millisecond.
     fn now(&self) -> Time;
+
+    /// The time since some fixed moment, sleep included, which setting the clock does not change; `None` if unknown.
+    fn uptime(&self) -> Option<Duration> {
+        None
+    }
 }
 
 /// The machine's clock.
@@ -16,6 +23,16 @@ pub struct SystemClock;
 impl Clock for SystemClock {
     fn now(&self) -> Time {
         Time::from_millis(chrono::Utc::now().timestamp_millis()).unwrap_or(Time::MIN)
+    }
+
+    fn uptime(&self) -> Option<Duration> {
+        static STARTED: LazyLock<Instant> = LazyLock::new(Instant::now);
+        // Elsewhere `Instant` stands still during sleep, which would make a weekend look like a jump.
+        if cfg!(windows) {
+            return Some(STARTED.elapsed());
+        }
+        let seconds = std::fs::read_to_string("/proc/uptime").ok()?;
+        Some(Duration::from_secs(seconds.split('.').next()?.parse().ok()?))
     }
 }
 

@@ -1,5 +1,6 @@
 //! The node's error type and halt reasons, grouped by what the caller can do about them.
 
+use crate::calendar::day_of;
 use crate::membership::BadInvitation;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -112,6 +113,14 @@ pub enum NodeError {
     /// The node confirms nothing new.
     #[error("halted: {0:?}")]
     Halted(Halt),
+    /// The clock has jumped; nothing is signed until it is corrected or confirmed.
+    #[error("the clock shows {now}, and the newest record is of {last}")]
+    ClockJump {
+        /// What the clock shows.
+        now: ledger::Time,
+        /// The time of the newest record.
+        last: ledger::Time,
+    },
     /// The invitation is unusable.
     #[error("invitation: {0}")]
     BadInvitation(#[from] BadInvitation),
@@ -239,6 +248,7 @@ impl NodeError {
             Self::NoKeychain(_) => "node.no-keychain",
             Self::Halted(_) => "node.halted",
             Self::BadInvitation(bad) => bad.code(),
+            Self::ClockJump { .. } => "node.clock-jump",
             Self::Busy => "node.busy",
             Self::Stopped => "node.stopped",
             Self::Unreachable => "node.unreachable",
@@ -289,6 +299,9 @@ impl NodeError {
             }
             Self::NoKeychain(reason) => vec![("reason", reason.clone())],
             Self::BadInvitation(bad) => bad.values(),
+            Self::ClockJump { now, last } => {
+                vec![("now", day_of(*now).to_string()), ("last", day_of(*last).to_string())]
+            }
             Self::Halted(halt) => vec![("halt", halt.code().to_owned())],
             Self::Unknown(what) | Self::Withheld(what) => vec![("value", what.clone())],
             Self::DiskFull

@@ -69,6 +69,7 @@ pub use private::mail::{is_mail_unsent, read_mail};
 pub use private::openings::{PROFILE_COPIES_SPACE, check_openings};
 pub use random::random;
 pub use runtime::attest::{Attested, MarketStatement, Question};
+pub use runtime::clock_check::ClockJump;
 pub use runtime::credit_reports::{CreditQuestion, CreditStatement};
 pub use runtime::light::client::LightStatus;
 pub use runtime::metrics::NodeMetrics;

@@ -2,7 +2,7 @@
 
 use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Result, Rule, Violation};
 use crate::shared::rules as common;
-use crate::shared::{amendment, propagation, provenance, reservation, stock};
+use crate::shared::{amendment, dating, propagation, provenance, reservation, stock};
 use crate::{Payload, alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain};
 use ledger::{Party, Record, Subject};
 use std::collections::BTreeMap;
@@ -134,6 +134,11 @@ fn check_in_order(record: &Record, validated: &ValidatedPayload, ctx: &Context<'
         alliance::rules::require_membership(&meta, &membership, &validators, ctx)?;
     }
     parties::rules::require_mandate(record, &author, payload, ctx)?;
+    // The mandate is judged at the block's time, as verifiers of evidence do.
+    let ctx = &Context {
+        time: dating::effective_time(record, ctx.time),
+        ..*ctx
+    };
     stock::check(record, payload, ctx)?;
     common::check_existence(record, accesses, ctx, withheld)?;
     common::check_turns(record, accesses, ctx)?;

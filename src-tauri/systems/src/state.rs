@@ -247,6 +247,8 @@ pub fn apply(
     payload: &Payload,
     at: &BlockContext<'_>,
 ) -> State {
+    let time = crate::shared::dating::effective_time(record, at.time);
+    let at = &BlockContext { time, ..*at };
     transition(state, subject, &RecordMeta::from_record(record), payload, at)
 }
 

@@ -109,6 +109,8 @@ export interface Replies {
   "set-proxy": G.ProxySetting;
   "test-connection": G.ConnectionResult[];
   "confirm-votes-lost": G.Session;
+  "confirm-clock": G.Session;
+  "set-clock-check": G.Session;
   network: G.NetworkPage;
   "open-to-others": G.NetworkPage;
   "seat-make": G.GeneratedFile;

@@ -19,6 +19,7 @@ import { useSession } from "../shared/session";
 import { SigningStrip } from "../shared/signing";
 import { LockedBanner } from "../shared/Unlock";
 import { AdmissionBanner } from "./Admission";
+import { ClockBanner } from "./ClockBanner";
 import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
 import { ReadFailureBanner } from "./ReadFailure";
@@ -238,6 +239,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         <LockedBanner />
         <AdmissionBanner />
         <ReadFailureBanner />
+        <ClockBanner />
         {session.halted && <HaltBanner code={session.halted} />}
         <main id="page" className="sr-main" tabIndex={-1}>
           {props.children}

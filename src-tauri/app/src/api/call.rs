@@ -750,6 +750,13 @@ pub enum Call {
     /// The user confirms that our validator key signed no later blocks elsewhere; needed once after restoring a backup
     /// (`halted` is `halt.votes-missing`). → [`Session`]
     ConfirmVotesLost {},
+    /// Confirm that this computer's date is right (`clock_jump` is present). → [`Session`]
+    ConfirmClock {},
+    /// Set whether a jump of the clock stops signing on a solo ledger. → [`Session`]
+    SetClockCheck {
+        /// If false, a jump is only reported.
+        enabled: bool,
+    },
     /// Network status: validators, sync progress and peers. → [`NetworkPage`]
     Network {},
     /// As a validator's operator, approve the newest rule set, after a backup. → [`NetworkPage`]

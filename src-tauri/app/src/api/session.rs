@@ -54,6 +54,25 @@ pub struct Session {
     /// Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
     /// if it is not halted.
     pub halted: Option<String>,
+    /// Present while the clock of a solo ledger is implausible.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub clock_jump: Option<ClockJump>,
+    /// On a solo ledger: whether a jump of the clock stops signing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub checks_clock: Option<bool>,
+}
+
+/// A jump of this computer's clock.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ClockJump {
+    /// What the clock shows.
+    pub now: String,
+    /// The time of the newest record.
+    pub last: String,
+    /// Whether calls that sign fail with `node.clock-jump` until the clock is corrected or confirmed.
+    pub stops_signing: bool,
 }
 
 /// Settings.

@@ -211,6 +211,15 @@ impl Workspace {
         self.node.head().map_or(0, |head| head.height)
     }
 
+    /// The time as of which a block shows the business: its own, or the present if a wrong clock has put a solo ledger
+    /// ahead.
+    pub(crate) fn as_of(&self, block_time: Time) -> Time {
+        match !self.is_alliance() && self.node.future_block_time().is_some() {
+            true => block_time.min(self.clock.now()),
+            false => block_time,
+        }
+    }
+
     /// Switches the signing identity (sample only).
     pub(crate) fn switch_identity(&self, identity: Identity) {
         *self.identity.write() = identity;

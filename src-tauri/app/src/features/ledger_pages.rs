@@ -202,7 +202,7 @@ fn proof_steps(workspace: &Workspace, stored: &StoredRecord) -> Result<Vec<Proof
             record.party(),
             record.kind(),
             stored.height,
-            stored.time,
+            stored.witnessed,
         )
     });
     let mut mandate = proof_step(

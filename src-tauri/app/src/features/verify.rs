@@ -243,7 +243,7 @@ fn build_contract_view(evidence: &Evidence, entry: &Entry, lookup: &Lookup<'_>) 
             record: &shown.record,
             payload,
             height: shown.height,
-            time: witnessed_time(evidence, shown)?,
+            time: systems::shared::dating::effective_time(&shown.record, witnessed_time(evidence, shown)?),
         })
     });
     let committed: Vec<CommittedRecord<'_>> = committed.collect::<Option<_>>()?;

@@ -1,6 +1,7 @@
 //! Manages the session: first run, restoring, unlocking, the sample company, and the state shown in the status bar.
 
 use super::app::{App, Stage};
+use super::health;
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use crate::api::{PinnedNetwork, RestoredBackup, Session};
 use crate::business::alliance::application::{self, MAX_LABEL_CHARS, Offer};
@@ -142,6 +143,7 @@ pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: K
         &app.listeners,
         founding,
     )?;
+    workspace.node.set_clock_check(true)?;
     sign::sign_without_review(&workspace, vec![Payload::Registered(Registered { profile })])?;
     *stage = Stage::Ready(workspace);
     Ok(())
@@ -225,6 +227,18 @@ pub(crate) fn reopen(
 /// Records the user's confirmation that no later blocks exist, so that a restored ledger produces blocks again.
 pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session> {
     app.workspace()?.node.confirm_votes_lost()?;
+    notify_session_changed(app)
+}
+
+/// Records the user's confirmation that this computer's date is right.
+pub(crate) fn confirm_clock(app: &App) -> Result<Session> {
+    app.workspace()?.node.confirm_clock()?;
+    notify_session_changed(app)
+}
+
+/// Sets whether a jump of the clock stops signing.
+pub(crate) fn set_clock_check(app: &App, enabled: bool) -> Result<Session> {
+    app.workspace()?.node.set_clock_check(enabled)?;
     notify_session_changed(app)
 }
 
@@ -362,9 +376,9 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.stamping = stamps::progress(workspace)?;
     session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
-    // A missing vote key is already reported by `locked`.
-    let halted = workspace.node.halt_reason().filter(|_| !session.locked);
-    session.halted = halted.map(|halt| halt.code().to_owned());
+    session.halted = health::halt_code(workspace).map(str::to_owned);
+    session.clock_jump = health::clock_jump(workspace)?;
+    session.checks_clock = (!session.shared).then(|| workspace.node.checks_clock()).transpose()?;
     Ok(())
 }
 

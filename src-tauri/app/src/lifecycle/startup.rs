@@ -1,7 +1,7 @@
 //! Creates and opens ledgers, and starts their background tasks.
 
 use super::app::Stage;
-use super::{background, reservations};
+use super::{background, health, reservations};
 use crate::attachments::attach;
 use crate::business;
 use crate::business::alliance::connect::{self, NodeOptions};
@@ -267,6 +267,11 @@ fn assemble_workspace(
         let started = crate::features::feeds::start(Arc::downgrade(&workspace));
         warn_on_error(
             "start the status feeds",
+            started.map(|task| workspace.add_background(task)),
+        );
+        let started = health::start(Arc::downgrade(&workspace));
+        warn_on_error(
+            "watch disk and clock",
             started.map(|task| workspace.add_background(task)),
         );
         let started = reservations::start(Arc::downgrade(&workspace));

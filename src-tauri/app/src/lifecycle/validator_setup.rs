@@ -127,6 +127,10 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
             return Err(UserError::new(ErrorCode::OpenAlready));
         }
         ensure_not_halted(&workspace)?;
+        if let Some(time) = workspace.node.future_block_time() {
+            // A shared ledger makes no block until then.
+            return Err(ErrorCode::OpenLedgerAhead.with("day", node::calendar::day_of(time)));
+        }
         let party = workspace.party();
         app.local_store.put(NAMESPACE, PARTY_KEY, &json!(party.to_string()))?;
         let name = own_identity(&workspace)?.map(|(name, _)| setup::validator_label(&name));

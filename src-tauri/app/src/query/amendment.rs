@@ -63,13 +63,15 @@ pub(crate) fn view_at(workspace: &Workspace, subject: &Subject, time: Option<Tim
     let Some(entry) = workspace.node.entry(subject)? else {
         return Ok(None);
     };
-    let mut records = views::view_records(workspace, subject, &entry)?;
-    records.retain(|record| {
+    let mut records = Vec::new();
+    for record in views::view_records(workspace, subject, &entry)? {
         let edits = matches!(
             record.payload,
             Payload::ProductAmended(_) | Payload::PartnerAmended(_) | Payload::Updated(_)
         );
-        !edits || time.is_none_or(|time| record.stored.time <= time)
-    });
+        if !edits || time.map_or(Ok(true), |time| workspace.node.existed_at(&record.stored, time))? {
+            records.push(record);
+        }
+    }
     views::build_view(&PendingView::new(workspace), subject, &entry, &records)
 }

@@ -207,7 +207,7 @@ pub(crate) fn build_entries(workspace: &Workspace, records: &[DecodedRecord]) ->
 /// Builds the entry of one confirmed record, without backlinks.
 pub(crate) fn build_entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry> {
     let mut entry = unconfirmed_entry(workspace, &decoded.stored.record, decoded.payload.clone())?;
-    entry.witnessed = Some(decoded.stored.time.to_string());
+    entry.witnessed = Some(decoded.stored.witnessed.to_string());
     entry.height = Some(saturating_u32(decoded.stored.height));
     entry.status = "confirmed".to_owned();
     entry.suspected = is_key_suspected(workspace, &decoded.stored)?;
@@ -331,6 +331,7 @@ pub(crate) fn pending_records(
         height,
         index,
         time: record.claimed(),
+        witnessed: record.claimed(),
         record: record.clone(),
     });
     stored.map(|stored| decode_whole(workspace, stored)).collect()

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::sealed;
-use systems::shared::stock;
+use systems::shared::{dating, stock};
 use systems::{Access, AccessSet, Alliance, BlockContext, Entry, Payload, State, Violation};
 
 /// How long a signed record stays valid while unconfirmed: the 30 days that the protocol allows (section 3).
@@ -36,6 +36,8 @@ pub struct Composer<'a> {
     /// The entries that the outbox changes. Reading them replays the whole outbox, so it is done once.
     pending: OnceCell<BTreeMap<Subject, Entry>>,
     takes_from_stock: bool,
+    /// Whether the records count at their own time, because the block time lies in the future.
+    dates_itself: bool,
     turns: HashMap<Subject, u64>,
 }
 
@@ -56,6 +58,7 @@ impl<'a> Composer<'a> {
         let has_validators = matches!(node.entry(&Subject::validators()), Ok(Some(_)));
         Self {
             takes_from_stock: stock::is_in_force(&alliance, has_validators),
+            dates_itself: dating::allows_self_dating(&alliance, has_validators) && node.future_block_time().is_some(),
             alliance,
             clock,
             node,
@@ -243,7 +246,10 @@ impl<'a> Composer<'a> {
             seen,
             refers: access_set.refers,
             claimed,
-            until: claimed.plus_millis(VALIDITY_MILLIS),
+            until: claimed.plus_millis(match self.dates_itself {
+                true => dating::SELF_DATED_MILLIS,
+                false => VALIDITY_MILLIS,
+            }),
             nonce: node::random()?,
             body: payload.body(),
             commits: Vec::new(),

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::num::NonZeroUsize;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
+use systems::shared::dating;
 use systems::{BlockContext, Context, Entry, State, ValidatedPayload, Violation, Withheld};
 
 /// Subjects cached in memory between blocks.
@@ -131,7 +132,10 @@ impl Overlay {
             Ok(payload) => payload,
             Err(violation) => return Ok(Err(violation.clone())),
         };
-        if let Some(violation) = envelope_violation(record, network, at.time) {
+        let dates_itself = dating::is_self_dated(record, at.time)
+            && dating::allows_self_dating(at.alliance, self.entry(store, &Subject::validators())?.is_some());
+        let time = if dates_itself { record.claimed() } else { at.time };
+        if let Some(violation) = envelope_violation(record, network, time) {
             return Ok(Err(violation));
         }
         let mut entries = BTreeMap::new();

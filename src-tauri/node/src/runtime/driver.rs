@@ -11,6 +11,7 @@ use crate::error::{Halt, NodeError, Result, warn_on_error};
 use crate::failpoint::Failpoint;
 use crate::light::LightClient;
 use crate::reading::ReaderIndex;
+use crate::runtime::clock_check::ClockCheck;
 use crate::runtime::solo::SoloVoter;
 use crate::store::{REFETCHED_KEY, Store, StoredBlock, VoteStore};
 use crate::types::Outcome;
@@ -71,6 +72,7 @@ pub struct Driver {
     /// The party whose refused records are stored for review; `None` if no party is set.
     party: Option<Party>,
     pub(crate) reader_index: Arc<ReaderIndex>,
+    pub(super) clock_check: Arc<ClockCheck>,
     pub(crate) config: DriverConfig,
 }
 
@@ -133,6 +135,7 @@ impl Driver {
             settled: Vec::new(),
             party: None,
             reader_index: Arc::new(ReaderIndex::in_folder(&config.folder)),
+            clock_check: Arc::default(),
             config,
         };
         if matches!(driver.mode, Mode::Solo(_)) && (driver.is_solo() || driver.lacks_own_certificate()?) {
@@ -303,12 +306,17 @@ impl Driver {
         Ok(confirmed.collect())
     }
 
+    /// A write after a hole in the WAL would not be recovered.
+    pub(super) fn require_undamaged(&self) -> Result<()> {
+        match self.halt {
+            Some(Halt::Damaged) => Err(NodeError::Halted(Halt::Damaged)),
+            _ => Ok(()),
+        }
+    }
+
     /// Stores those of our records that are not yet in a block in the outbox.
     pub(crate) fn save_to_outbox(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>> {
-        if self.halt == Some(Halt::Damaged) {
-            // A write after a hole in the WAL would not be recovered.
-            return Err(NodeError::Halted(Halt::Damaged));
-        }
+        self.require_undamaged()?;
         let store = &self.chain.store;
         let transaction = store.connection.unchecked_transaction()?;
         let mut outcomes = Vec::with_capacity(candidates.len());
@@ -327,6 +335,7 @@ impl Driver {
 
     /// Validates records as in the next block; nothing is stored.
     pub fn check(&mut self, candidates: &[Candidate]) -> Result<Vec<Result<(), systems::Violation>>> {
+        self.require_plausible_clock(candidates)?;
         let checked = self.chain.check(self.config.clock.now(), candidates)?;
         if self.light().is_some() && self.checks_reading() {
             // The answer brings the subject or shows that it is withheld; either lets a later check go further.

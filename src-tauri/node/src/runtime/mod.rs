@@ -2,6 +2,7 @@
 //! blocks in solo, BFT or light mode.
 
 pub mod attest;
+pub mod clock_check;
 mod credit_files;
 pub mod credit_reports;
 mod disclosed;

@@ -7,6 +7,7 @@ use crate::failpoint::Failpoint;
 use crate::folder::DataFolder;
 use crate::light::evidence_cache::EvidenceCache;
 use crate::reading::ReaderIndex;
+use crate::runtime::clock_check::ClockCheck;
 use crate::runtime::credit_reports::CreditCache;
 use crate::runtime::driver::{Driver, DriverConfig};
 use crate::runtime::offline_evidence::reload_proved_states;
@@ -94,6 +95,7 @@ pub struct Node {
     evidence_cache: EvidenceCache,
     pub(crate) reader_index: Arc<ReaderIndex>,
     pub(crate) clock: Arc<dyn Clock>,
+    pub(super) clock_check: Arc<ClockCheck>,
     backlog: Arc<AtomicUsize>,
     threads: Mutex<Vec<JoinHandle<()>>>,
 }
@@ -129,7 +131,7 @@ impl Node {
         if driver.light().is_some() {
             reload_proved_states(&mut driver, &evidence_cache)?;
         }
-        let genesis = driver.chain.genesis.clone();
+        let (genesis, clock_check) = (driver.chain.genesis.clone(), Arc::clone(&driver.clock_check));
         let (reader_index, clock) = (Arc::clone(&driver.reader_index), Arc::clone(&driver.config.clock));
         info!(folder = %path.display(), network = %genesis.network(), height = driver.height(), mode = driver.mode.name(), "node started");
         let shared = Arc::new(SharedState::default());
@@ -184,6 +186,7 @@ impl Node {
             evidence_cache,
             reader_index,
             clock,
+            clock_check,
             backlog,
             threads: Mutex::new(threads),
         })

@@ -149,6 +149,7 @@ impl Driver {
     /// On storage errors. [`NodeError::DiskFull`] means that none of the records is stored; if some are, the others are
     /// refused with its code.
     pub fn submit(&mut self, candidates: &[Arc<Candidate>]) -> Result<Vec<Outcome>> {
+        self.require_plausible_clock(candidates)?;
         let mut outcomes = Vec::with_capacity(candidates.len());
         for chunk in block_sized_chunks(candidates) {
             let stored = match self.halt {
@@ -187,6 +188,11 @@ impl Driver {
         let pending = self.chain.store.pending_records()?;
         let candidates: Vec<Arc<Candidate>> = pending.into_iter().map(|one| Arc::new(Candidate::parse(one))).collect();
         for chunk in block_sized_chunks(&candidates) {
+            match self.require_plausible_clock(chunk) {
+                // They wait until the clock is confirmed, or for the next start.
+                Err(NodeError::ClockJump { .. }) => break,
+                checked => checked?,
+            }
             self.produce_block(chunk)?;
         }
         Ok(())

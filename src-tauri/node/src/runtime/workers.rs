@@ -622,6 +622,7 @@ fn clone_error(error: &NodeError) -> NodeError {
             file,
             what: what.clone(),
         },
+        NodeError::ClockJump { now, last } => NodeError::ClockJump { now: *now, last: *last },
         NodeError::Halted(halt) => NodeError::Halted(*halt),
         NodeError::Io { what, source } => NodeError::Io {
             what: what.clone(),

@@ -21,8 +21,10 @@ pub struct StoredRecord {
     pub height: u64,
     /// Its index in the block, from 0.
     pub index: u32,
-    /// The witnessed time.
+    /// The time at which it counts: the witnessed time, unless it is self-dated.
     pub time: Time,
+    /// The time of its block.
+    pub witnessed: Time,
 }
 
 /// A block without its records.
@@ -293,11 +295,13 @@ impl Store {
                     None => self.position_of(*number)?,
                 };
                 block = Some(row);
+                let record = record?;
                 found.push(StoredRecord {
-                    record: record?,
+                    time: systems::shared::dating::effective_time(&record, row.time),
+                    record,
                     height: row.height,
                     index,
-                    time: row.time,
+                    witnessed: row.time,
                 });
             }
         }
@@ -330,6 +334,23 @@ impl Store {
             }
         }
         Ok(())
+    }
+
+    /// The time of the first self-dated record that begins a block above `height`.
+    pub(crate) fn next_self_dated_time(&self, height: u64) -> Result<Option<Time>> {
+        // While the ledger is ahead of the clock, its blocks are a millisecond apart.
+        let mut statement = self.connection.prepare_cached(
+            "SELECT later.first FROM blocks later JOIN blocks earlier ON earlier.height = later.height - 1
+             WHERE later.height > ?1 AND later.count > 0 AND later.time = earlier.time + 1 ORDER BY later.height",
+        )?;
+        let mut rows = statement.query([to_sql_int(height)])?;
+        while let Some(row) = rows.next()? {
+            let stored = self.stored_record(from_sql_int(row.get(0)?))?;
+            if stored.time < stored.witnessed {
+                return Ok(Some(stored.time));
+            }
+        }
+        Ok(None)
     }
 
     /// The records of a block, in order.

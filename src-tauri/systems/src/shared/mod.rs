@@ -8,6 +8,7 @@ pub mod claims;
 pub mod codes;
 pub mod context;
 pub mod corrections;
+pub mod dating;
 pub(crate) mod disclosure;
 pub mod entitlement;
 pub mod facts;

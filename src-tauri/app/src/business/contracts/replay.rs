@@ -57,7 +57,7 @@ fn height_and_time(workspace: &Workspace, height: Option<u32>, decoded: &[Decode
     let height = height.map_or(newest, u64::from);
     let unknown = || ErrorCode::UnknownBlock.at("height").with("value", height);
     if let Some(block) = workspace.node.block(height)? {
-        return Ok((height, block.header.time));
+        return Ok((height, workspace.as_of(block.header.time)));
     }
     let last = decoded
         .iter()

@@ -77,7 +77,7 @@ pub(super) fn for_record(workspace: &Workspace, decoded: &DecodedRecord) -> Resu
         "id": format!("urn:sealroad:record:{}", stored.record.id()),
         "network": workspace.node.network(),
         "height": stored.height,
-        "witnessed": stored.time,
+        "witnessed": stored.witnessed,
         "record": record,
     });
     issue(workspace, claims, None)

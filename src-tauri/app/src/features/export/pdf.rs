@@ -145,7 +145,7 @@ fn source_list(
         network: genesis.name().to_owned(),
         network_id: workspace.node.network(),
         height: head.height,
-        time: head.time,
+        time: workspace.as_of(head.time),
         utc_offset: |time| utc_offset_seconds(&chrono::Local, time),
         records,
         evidence_omitted: false,

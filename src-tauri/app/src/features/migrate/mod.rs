@@ -161,7 +161,8 @@ fn sign_batch(
             evidence: blob_store.put(&evidence)?,
             network: source.ledger.node.network(),
             record: creation.stored.record.id(),
-            time: creation.stored.time,
+            // The rules refuse a time in the future, which a wrong clock may have left.
+            time: creation.stored.time.min(workspace.clock.now()),
         };
         let payload = rewrite::migrated_payload(workspace, source, creation, provenance)?;
         let (none, now) = (PrivateValues::new(), workspace.clock.now());

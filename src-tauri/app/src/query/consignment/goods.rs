@@ -37,9 +37,14 @@ pub(super) fn line(
     let Some(View::Product(view)) = views::build_view(pending, product, &found.entry, &found.records)? else {
         return Ok(line);
     };
-    let records = found.records.iter().rev();
-    let mut earlier = records.filter(|record| issued.is_some_and(|issued| record.stored.time <= issued));
-    let then = earlier.find_map(|record| record.payload.product());
+    let mut then = None;
+    for record in &found.records {
+        if let (Some(version), Some(issued)) = (record.payload.product(), issued)
+            && pending.workspace.node.existed_at(&record.stored, issued)?
+        {
+            then = Some(version);
+        }
+    }
     line.measures.net_grams = net_grams(&view, quantity);
     line.origins.extend(listed_origin(pending, &view)?);
     line.name = then.map_or(view.name, |then| then.name.clone());

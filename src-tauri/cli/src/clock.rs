@@ -1,0 +1,54 @@
+//! `sealroad clock`: shows or confirms a jump of this computer's clock, and sets whether one stops signing.
+
+use super::client::Client;
+use super::{CliContext, print_output};
+use app::Result;
+use serde_json::{Value, json};
+
+/// Arguments of `sealroad clock`.
+#[derive(Debug, clap::Args)]
+pub(super) struct ClockArgs {
+    /// Confirm that this computer's date is right.
+    #[arg(long)]
+    confirm: bool,
+    /// Whether a jump of the clock stops signing until it is confirmed.
+    #[arg(long, value_parser = ["on", "off"])]
+    check: Option<String>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Runs the command.
+pub(super) fn run(context: &CliContext, args: &ClockArgs) -> Result<u8> {
+    let client = Client::open_readable(context)?;
+    if let Some(check) = &args.check {
+        client.call(json!({ "call": "set-clock-check", "enabled": check == "on" }))?;
+    }
+    let session = client.request(if args.confirm { "confirm-clock" } else { "session" })?;
+    let (jump, checks) = (&session["clock_jump"], session["checks_clock"] == true);
+    print_output(&json!({ "check": checks, "jump": jump }), args.json, |_| {
+        match jump.is_null() {
+            true => context.print("terminal.clock-plausible", &[]),
+            false => context.print_fields("terminal.clock-jump", jump, &["now", "last"]),
+        }
+        context.print(
+            if checks {
+                "terminal.clock-check-on"
+            } else {
+                "terminal.clock-check-off"
+            },
+            &[],
+        );
+    })?;
+    Ok(u8::from(!jump.is_null()))
+}
+
+/// Warns of a jump that does not stop the command.
+pub(super) fn warn_of_jump(context: &CliContext, session: &Value) {
+    let jump = &session["clock_jump"];
+    if jump["stops_signing"] == false {
+        let times = ["now", "last"].map(|name| (name, jump[name].as_str().unwrap_or_default()));
+        context.eprint("terminal.clock-jump", &times);
+    }
+}

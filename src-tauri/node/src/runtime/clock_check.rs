@@ -1,0 +1,203 @@
+//! Notices implausible jumps of the clock of a solo ledger, which has no other validator to contradict it.
+
+use crate::chain::execute::Candidate;
+use crate::clock::Clock;
+use crate::error::{NodeError, Result};
+use crate::runtime::driver::{Driver, Mode};
+use crate::runtime::node::Node;
+use crate::store::{BlockRow, Store, StoredRecord};
+use ledger::{Genesis, Time};
+use parking_lot::Mutex;
+use std::borrow::Borrow;
+use std::time::Duration;
+use systems::shared::dating::is_self_dated;
+
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+/// A clock may be set by this much, as for a wrong time zone.
+const TOLERANCE_MILLIS: i64 = DAY_MILLIS;
+/// The longest pause between two records that passes for a holiday.
+const LONGEST_PAUSE_MILLIS: i64 = 60 * DAY_MILLIS;
+/// A clock that goes back into a gap of more than a weekend between two blocks undoes the jump that made the gap.
+const SHORTEST_GAP_MILLIS: i64 = 3 * DAY_MILLIS;
+/// Earlier releases refused every record with the clock this far behind, so asking then stops no working script.
+const ALWAYS_ASK_BEHIND_MILLIS: i64 = 7 * DAY_MILLIS;
+/// From this lead over the clock on, the newest block lies in the future.
+const AHEAD_MILLIS: i64 = 60_000;
+
+/// In `meta`: present if a jump stops signing.
+const ENABLED_KEY: &str = "clock-check";
+/// In `meta`: the height and the time at which the user last confirmed the clock.
+const CONFIRMED_KEY: &str = "clock-confirmed";
+
+/// An implausible reading of the clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClockJump {
+    /// What the clock shows.
+    pub now: Time,
+    /// The time of the newest record.
+    pub last: Time,
+    /// Whether nothing is signed until the clock is corrected or confirmed.
+    pub stops_signing: bool,
+}
+
+/// The last plausible reading of the clock, with the machine's uptime then.
+#[derive(Default)]
+pub struct ClockCheck(Mutex<Option<(Time, Duration)>>);
+
+impl ClockCheck {
+    fn find_jump(&self, store: &Store, genesis: &Genesis, clock: &dyn Clock) -> Result<Option<ClockJump>> {
+        let newest = store.newest_block(false)?;
+        let Some(newest) = newest.filter(|_| genesis.clock() == ledger::Clock::System) else {
+            return Ok(None);
+        };
+        let mut reading = self.0.lock();
+        let (now, uptime) = (clock.now(), clock.uptime());
+        // While the program runs, the uptime tells a jump from a holiday.
+        let has_leapt = reading.zip(uptime).is_some_and(|((then, uptime_then), uptime)| {
+            let elapsed = i64::try_from(uptime.saturating_sub(uptime_then).as_millis()).unwrap_or(i64::MAX);
+            (now.millis() - then.millis()).saturating_sub(elapsed) > TOLERANCE_MILLIS
+        });
+        let longest = if has_leapt {
+            TOLERANCE_MILLIS
+        } else {
+            LONGEST_PAUSE_MILLIS
+        };
+        let follows = |time: Time| (-TOLERANCE_MILLIS..=longest).contains(&(now.millis() - time.millis()));
+        // The record is read only if its block's time does not settle the matter.
+        let last = match newest.count == 0 || (now.millis() - newest.time.millis()).abs() <= TOLERANCE_MILLIS {
+            true => newest.time,
+            false => store.stored_record(newest.first + newest.count - 1)?.time,
+        };
+        if follows(last) || confirmed_time(store, newest.height)?.is_some_and(follows) {
+            *reading = uptime.map(|uptime| (now, uptime));
+            return Ok(None);
+        }
+        let asks = store.meta(ENABLED_KEY)?.is_some() || last.millis() - now.millis() > ALWAYS_ASK_BEHIND_MILLIS;
+        let is_correction = last == newest.time && undoes_a_jump(store, genesis, &newest, now)?;
+        Ok(Some(ClockJump {
+            now,
+            last,
+            stops_signing: asks && !is_correction,
+        }))
+    }
+}
+
+/// When the clock was confirmed, unless a block was made since.
+fn confirmed_time(store: &Store, height: u64) -> Result<Option<Time>> {
+    let stored = store.meta(CONFIRMED_KEY)?;
+    // If it is unreadable, the user is asked again.
+    let confirmed = stored.and_then(|bytes| serde_json::from_slice::<(u64, Time)>(&bytes).ok());
+    Ok(confirmed.filter(|(at, _)| *at == height).map(|(_, time)| time))
+}
+
+fn undoes_a_jump(store: &Store, genesis: &Genesis, newest: &BlockRow, now: Time) -> Result<bool> {
+    let (first, end) = store.numbers_between(Some(now), Some(now.plus_millis(SHORTEST_GAP_MILLIS)), None)?;
+    Ok((genesis.created()..newest.time).contains(&now) && first == end)
+}
+
+impl Driver {
+    fn clock_jump(&self) -> Result<Option<ClockJump>> {
+        match self.mode {
+            Mode::Solo(_) => self
+                .clock_check
+                .find_jump(&self.chain.store, &self.chain.genesis, &*self.config.clock),
+            Mode::Bft(_) | Mode::Light(_) => Ok(None),
+        }
+    }
+
+    /// Fails if these records would get their time from a clock that has jumped.
+    pub(super) fn require_plausible_clock<C: Borrow<Candidate>>(&self, candidates: &[C]) -> Result<()> {
+        let Some(ClockJump {
+            now,
+            last,
+            stops_signing: true,
+        }) = self.clock_jump()?
+        else {
+            return Ok(());
+        };
+        // Block time does not follow a clock that goes back.
+        match now > last
+            || candidates
+                .iter()
+                .any(|candidate| is_self_dated(&candidate.borrow().record, last))
+        {
+            true => Err(NodeError::ClockJump { now, last }),
+            false => Ok(()),
+        }
+    }
+}
+
+impl Node {
+    /// The jump that the clock of a solo ledger has made, unless it was confirmed.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn clock_jump(&self) -> Result<Option<ClockJump>> {
+        self.read_pinned(|store| self.clock_check.find_jump(store, self.genesis(), &*self.clock))
+    }
+
+    /// Saves the user's word that the clock is right, and confirms the records that waited for it.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn confirm_clock(&self) -> Result<()> {
+        self.with_driver(|driver| {
+            driver.require_undamaged()?;
+            let confirmed = serde_json::json!([driver.height(), driver.wall_time()]).to_string();
+            driver.chain.store.set_meta(CONFIRMED_KEY, confirmed.as_bytes())?;
+            driver.confirm_pending()
+        })
+    }
+
+    /// Whether a jump of the clock stops signing, rather than only being reported.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn checks_clock(&self) -> Result<bool> {
+        self.read(|store| Ok(store.meta(ENABLED_KEY)?.is_some()))
+    }
+
+    /// Sets [`Node::checks_clock`].
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn set_clock_check(&self, enabled: bool) -> Result<()> {
+        self.with_driver(move |driver| {
+            driver.require_undamaged()?;
+            match enabled {
+                true => driver.chain.store.set_meta(ENABLED_KEY, b""),
+                false => driver.chain.store.delete_meta(ENABLED_KEY),
+            }
+        })
+    }
+
+    /// The time of the newest block, if it lies in the future.
+    #[must_use]
+    pub fn future_block_time(&self) -> Option<Time> {
+        let head = self
+            .head()
+            .filter(|_| self.genesis().clock() == ledger::Clock::System)?;
+        (head.time > self.clock.now().plus_millis(AHEAD_MILLIS)).then_some(head.time)
+    }
+
+    /// Whether a record existed at `time`, the time of another record. One that was signed with the clock ahead is
+    /// older than the self-dated records after it, whatever its own time says.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn existed_at(&self, stored: &StoredRecord, time: Time) -> Result<bool> {
+        if stored.time <= time || self.genesis().profile() != ledger::Profile::Solo {
+            return Ok(stored.time <= time);
+        }
+        self.read_pinned(|store| {
+            let (first, end) = store.numbers_between(Some(time), Some(time.plus_millis(1)), None)?;
+            let is_block_time = first < end;
+            if store.light || is_block_time {
+                return Ok(false);
+            }
+            Ok(store
+                .next_self_dated_time(stored.height)?
+                .is_some_and(|next| next <= time))
+        })
+    }
+}
