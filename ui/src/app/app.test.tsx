@@ -182,6 +182,17 @@ describe("draft, review, sign", () => {
     expect(await screen.findByTestId("field-note")).toHaveValue("all good");
   });
 
+  it("signs the same review again after a full disk", async () => {
+    const user = userEvent.setup();
+    const sign = () => Promise.reject({ code: "node.disk-full", field: null, values: {}, retry: true });
+    const transport = renderApp(READY_SESSION, inspect, { sign });
+    await toReview(user);
+    await user.click(screen.getByTestId("sign"));
+    expect(await screen.findByTestId("signing-failed")).toHaveTextContent("was not saved");
+    await user.click(screen.getByTestId("sign"));
+    expect(requestsOf(transport, "sign")).toHaveLength(2);
+  });
+
   it("says what to do if a trade moves on during the review, and then signs a new one", async () => {
     const user = userEvent.setup();
     const sign = () => Promise.reject({ code: "shared.hearers", field: "subjects", values: {}, retry: false });

@@ -233,7 +233,7 @@ export function ReviewScreen(props: ReviewProps) {
   const session = useSession();
   const { review } = props;
   const { sign, busy, failed } = useSignAndLeave(props);
-  const canSign = review.problems.length === 0 && !failed;
+  const canSign = review.problems.length === 0 && (!failed || failed.retry);
   useEffect(() => {
     document.getElementById("page")?.scrollTo?.(0, 0);
   }, []);
