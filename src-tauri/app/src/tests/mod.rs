@@ -3,6 +3,7 @@
 mod amendments;
 mod audiences;
 mod calls;
+mod faults;
 mod missing_private_fields;
 mod parties;
 mod reading;

@@ -385,3 +385,7 @@ pub fn node_violation(rule: &'static str, field: &str, value: &str) -> Violation
 pub fn is_missing_dependency(violation: &Violation) -> bool {
     matches!(violation.rule, "shared.no-such-subject" | "shared.stale")
 }
+
+#[cfg(test)]
+#[path = "execute_tests.rs"]
+mod tests;

@@ -2,8 +2,8 @@
 //! once.
 //!
 //! Safety depends on the write order: the block is durable before its vote is signed, the vote before the certificate,
-//! and the certificate before a record is called confirmed.
-//! [`Driver::open`] recovers from a crash between any two steps.
+//! and the certificate before a record is called confirmed. [`Driver::open`] recovers from a crash between any two
+//! steps.
 
 use crate::chain::execute::{Candidate, node_violation};
 use crate::chain::{Chain, MAX_BLOCK_BYTES, MAX_BLOCK_RECORDS};

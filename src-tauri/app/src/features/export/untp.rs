@@ -46,7 +46,7 @@ pub(super) fn export(workspace: &Workspace, named: Option<&str>, is_enveloped: b
     let evidence = disclosures::build(workspace, &target.about, &Audience::Public, Vec::new())?;
     let file = Disclosure::parse(&evidence).map_err(UserError::bad_reply)?;
     let facts = AttestedFacts::of(&file.statement).map_err(UserError::bad_reply)?;
-    let mut shown = facts.disclosed_goods(file.head.time).into_iter();
+    let mut shown = facts.disclosed_goods(workspace.as_of(file.head.time)).into_iter();
     let goods = shown.find(|one| one.subject == target.about);
     let product = product(workspace, &target, &facts, &goods.ok_or(ErrorCode::ExportUntpSubject)?)?;
     let (key, entries) = credential::issuer(workspace, Some(&evidence))?;
