@@ -1195,7 +1195,11 @@ label?: string, } | { "call": "restore",
 /**
  * The backup's folder, an absolute path.
  */
-folder: string, } | { "call": "load-sample", } | { "call": "leave-sample", } | { "call": "step-into", 
+folder: string, 
+/**
+ * Refuse a backup that lacks anything.
+ */
+only_whole?: boolean, } | { "call": "load-sample", } | { "call": "leave-sample", } | { "call": "step-into", 
 /**
  * did:key.
  */
@@ -1401,7 +1405,19 @@ allowed: boolean, } | { "call": "epc",
 /**
  * The subject of a lot or item, or an EPC URI or GS1 Digital Link.
  */
-id: string, } | { "call": "parties", } | { "call": "erase-preview", 
+id: string, } | { "call": "parties", 
+/**
+ * Leaves out the partners.
+ */
+members?: boolean, } | { "call": "party-choices", 
+/**
+ * Words of a name or number, a did:key or a subject; empty for the first firms by name.
+ */
+text: string, 
+/**
+ * Leaves out the partners that are linked to no member.
+ */
+with_key?: boolean, } | { "call": "erase-preview", 
 /**
  * Our own party, or one of our partners.
  */
@@ -1835,7 +1851,15 @@ difference?: string,
 /**
  * Ids of attached files, at most 8.
  */
-attached: Array<string>, } | { "call": "fsck", } | { "call": "repair", } | { "call": "confirm-votes-lost", } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
+attached: Array<string>, } | { "call": "fsck", } | { "call": "repair", 
+/**
+ * A further backup or folder of backups to look in, an absolute path.
+ */
+backup?: string, 
+/**
+ * Treat the values and documents that no backup holds as erased.
+ */
+give_up?: boolean, } | { "call": "confirm-votes-lost", } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
 /**
  * Where others reach this machine, `host:port`.
  */
@@ -1940,7 +1964,19 @@ rival: string,
  * True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
  * reaches them first.
  */
-theirs: boolean, } | { "call": "aside-done", 
+theirs: boolean, } | { "call": "sign-again", 
+/**
+ * Their RecordIds; none: all.
+ */
+ids?: Array<string>, 
+/**
+ * Also those that replace details which were saved since.
+ */
+overwrite?: boolean, 
+/**
+ * Only report what would happen.
+ */
+dry_run?: boolean, } | { "call": "aside-done", 
 /**
  * RecordId.
  */
@@ -4721,7 +4757,11 @@ orders: Array<CustomerOrder>,
 /**
  * Its invoices without their lines: open ones first, then newest first.
  */
-invoices: Array<InvoiceSheet>, };
+invoices: Array<InvoiceSheet>, 
+/**
+ * The number of orders of which this device lacks an amount, if any. `balances` may then be wrong.
+ */
+incomplete?: number, };
 
 export type CustomerBalance = { 
 /**
@@ -4957,7 +4997,15 @@ written: string | null,
 /**
  * Why the last attempt failed.
  */
-failed: UserError | null, };
+failed: UserError | null, 
+/**
+ * What the last backup, check or restore found damaged or missing, also while daily backups are off.
+ */
+losses: Losses, 
+/**
+ * The file with the passphrase of the keys, which is in no backup.
+ */
+passphrase_file: string | null, };
 
 export type DataElement = { 
 /**
@@ -8821,7 +8869,11 @@ credit_notes: Array<CreditNote>,
 /**
  * The account to pay into; none while a lender is the payee, and in lists of invoices.
  */
-bank: BankNotice | null, };
+bank: BankNotice | null, 
+/**
+ * Set if this device lacks its amount, or that of a payment or credit note, so that `balance` may be wrong.
+ */
+is_incomplete?: boolean, };
 
 export type InvoiceSplit = { 
 /**
@@ -8917,7 +8969,11 @@ due: string,
 /**
  * The departure that the payment terms count from, if it is still to come; from rule set 2 on.
  */
-after_departure?: AfterDeparture, };
+after_departure?: AfterDeparture, 
+/**
+ * The order's payment period, counted from the invoice's own date; from rule set 3 on.
+ */
+payment_period?: PaymentPeriod, };
 
 export type Journey = { 
 /**
@@ -9098,6 +9154,10 @@ is_own: boolean | null,
  * Whether it is unknown only because the maker's list of serials is not here.
  */
 is_undecided: boolean, 
+/**
+ * Set if that list is here, but cannot be read until the keys are unlocked.
+ */
+needs_unlock?: boolean, 
 /**
  * The open alarms of a unit of ours.
  */
@@ -10031,6 +10091,28 @@ zone_assumed: boolean,
  * Readings without a usable time or value.
  */
 skipped: number, };
+
+export type LossKind = "file" | "value" | "document";
+
+export type Losses = { 
+/**
+ * How many items.
+ */
+count: number, 
+/**
+ * The first 20.
+ */
+first: Array<LostItem>, };
+
+export type LostItem = { 
+/**
+ * What it is.
+ */
+kind: LossKind, 
+/**
+ * A file name; of values, their record's number or kind, its day, and the fields.
+ */
+name: string, };
 
 export type LotMade = { 
 /**
@@ -11144,7 +11226,11 @@ deposit_open: number,
 /**
  * The deposits and their refunds, oldest first.
  */
-deposits: Array<PaymentLine>, };
+deposits: Array<PaymentLine>, 
+/**
+ * Set if this device lacks the amount of a deposit, or one of its invoices is incomplete.
+ */
+is_incomplete?: boolean, };
 
 export type OrderConfirmed = { 
 /**
@@ -12664,6 +12750,42 @@ profile: Profile,
  */
 brought?: Provenance, };
 
+export type PartyChoice = { 
+/**
+ * The member's did:key, or the partner's subject.
+ */
+id: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * The number of a partner without a key.
+ */
+number: string | null, 
+/**
+ * Its country.
+ */
+country: string | null, 
+/**
+ * Names and numbers of our linked partners that match the text.
+ */
+aliases: Array<string>, };
+
+export type PartyChoices = { 
+/**
+ * Each firm once: exact matches first, then by name.
+ */
+choices: Array<PartyChoice>, 
+/**
+ * Whether further firms match.
+ */
+more: boolean, 
+/**
+ * A number that none of our partners has.
+ */
+next_number: string, };
+
 export type PartyRef = { "party": string } | { "partner": string };
 
 export type PartyView = { 
@@ -12969,6 +13091,16 @@ transfer: BankTransfer,
  * False while only the buyer has reported it.
  */
 confirmed: boolean, };
+
+export type PaymentPeriod = { 
+/**
+ * The invoice's date.
+ */
+start: string, 
+/**
+ * Days of 24 hours; at least those of the order.
+ */
+days: number, };
 
 export type PaymentRecord = { 
 /**
@@ -14434,7 +14566,15 @@ unmended: UserError | null,
 /**
  * Folder that holds the damaged files, while it exists.
  */
-aside: string | null, };
+aside: string | null, 
+/**
+ * Number of items that came back from backups.
+ */
+recovered: number, 
+/**
+ * What no backup held.
+ */
+losses: Losses, };
 
 export type RepaymentMethod = "bullet" | "equal-principal" | "annuity";
 
@@ -14561,6 +14701,98 @@ answers: string,
  * Its effect on each subject it writes.
  */
 moved: Array<SubjectEffect>, };
+
+export type RestoredBackup = { 
+/**
+ * What the backup lacked.
+ */
+losses: Losses, 
+/**
+ * `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
+ */
+stage: string, 
+/**
+ * Whether the keystore is locked; calls that sign (`check`, `review`, `sign`, imports) then fail with the code
+ * `locked`.
+ */
+locked: boolean, 
+/**
+ * We are in the sample company.
+ */
+sample: boolean, 
+/**
+ * did:key of the signing party; null before set-up.
+ */
+party: string | null, 
+/**
+ * That party's profile.
+ */
+party_view: PartyView | null, 
+/**
+ * Label of the key in use; empty for the root key.
+ */
+key_label: string, 
+/**
+ * did:key of the key in use.
+ */
+key: string | null, 
+/**
+ * The key's authority for the firm; null while locked.
+ */
+key_standing: KeyAuthority | null, 
+/**
+ * In the sample: the parties that the user can act as.
+ */
+shoes: Array<PartyView>, 
+/**
+ * Network name and id.
+ */
+network: PinnedNetwork | null, 
+/**
+ * Height of the newest block.
+ */
+height: number, 
+/**
+ * Its witnessed time; null before the first block.
+ */
+time: string | null, 
+/**
+ * The number of reachable validators, and the total.
+ */
+validators: [number, number], 
+/**
+ * Whether the ledger is an alliance, whatever its validators.
+ */
+shared: boolean, 
+/**
+ * Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
+ */
+unsent: number, 
+/**
+ * Present while records are being stamped for an open network.
+ */
+stamping?: StampingProgress, 
+/**
+ * Drafts.
+ */
+drafts: number, 
+/**
+ * The ledger's clock is simulated.
+ */
+simulated_clock: boolean, 
+/**
+ * Where keys are stored: `keychain`, `file`, `none`.
+ */
+key_store: string, 
+/**
+ * Language setting: `en`, `zh`, `de`, or `system`.
+ */
+language: string, 
+/**
+ * Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
+ * if it is not halted.
+ */
+halted: string | null, };
 
 export type ReturnAnswered = { 
 /**
@@ -15219,7 +15451,7 @@ id: string,
  */
 name: string, 
 /**
- * The party or partner that has it, if any.
+ * The party or partner that has it, or a document that states it, if any.
  */
 subject: string | null, 
 /**
@@ -16189,6 +16421,34 @@ export type SignResult = {
  */
 records: Array<[string, string]>, };
 
+export type SignedAgain = { 
+/**
+ * The records in signing order.
+ */
+records: Array<SignedAgainLine>, };
+
+export type SignedAgainLine = { 
+/**
+ * RecordId of the rejected record.
+ */
+id: string, 
+/**
+ * Its kind, without the version.
+ */
+kind: string, 
+/**
+ * Table row of what it is about.
+ */
+subject: Row, 
+/**
+ * Before rule set 3: the later day on which an invoice is now due, or a quotation expires.
+ */
+new_date: string | null, 
+/**
+ * Why it stays rejected; null if it is signed.
+ */
+problem: UserError | null, };
+
 export type SignedReceipt = { 
 /**
  * RecordId.
@@ -17046,6 +17306,10 @@ day?: string, };
 
 export type TradeFacts = { 
 /**
+ * Why amounts or other facts are missing, if this device cannot read them.
+ */
+unreadable?: UserError, 
+/**
  * The day of the order or invoice, or on which the lot was made. For a shipment its departure: the actual one, else
  * the planned one, else the day on which it was entered.
  */
@@ -17619,3 +17883,29 @@ name: string,
  * It is hidden, and read only when chosen.
  */
 hidden: boolean, };
+
+export type WrittenBackup = { 
+/**
+ * What it lacks.
+ */
+losses: Losses, 
+/**
+ * The file with the passphrase of its keys, which is in no backup.
+ */
+passphrase_file: string | null, 
+/**
+ * Proposed name.
+ */
+name: string, 
+/**
+ * Content, base64; empty when it was written to disk.
+ */
+content: string, 
+/**
+ * Where it was written, if it was.
+ */
+path: string | null, 
+/**
+ * Size in bytes.
+ */
+size: number, };
