@@ -1859,7 +1859,11 @@ backup?: string,
 /**
  * Treat the values and documents that no backup holds as erased.
  */
-give_up?: boolean, } | { "call": "confirm-votes-lost", } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
+give_up?: boolean, } | { "call": "confirm-votes-lost", } | { "call": "confirm-clock", } | { "call": "set-clock-check", 
+/**
+ * If false, a jump is only reported.
+ */
+enabled: boolean, } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
 /**
  * Where others reach this machine, `host:port`.
  */
@@ -3540,6 +3544,20 @@ ended?: boolean,
  * The newest referral of its claim.
  */
 referral?: ClaimReferralView, };
+
+export type ClockJump = { 
+/**
+ * What the clock shows.
+ */
+now: string, 
+/**
+ * The time of the newest record.
+ */
+last: string, 
+/**
+ * Whether calls that sign fail with `node.clock-jump` until the clock is corrected or confirmed.
+ */
+stops_signing: boolean, };
 
 export type Condition = { "late": { 
 /**
@@ -14792,7 +14810,15 @@ language: string,
  * Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
  * if it is not halted.
  */
-halted: string | null, };
+halted: string | null, 
+/**
+ * Present while the clock of a solo ledger is implausible.
+ */
+clock_jump?: ClockJump, 
+/**
+ * On a solo ledger: whether a jump of the clock stops signing.
+ */
+checks_clock?: boolean, };
 
 export type ReturnAnswered = { 
 /**
@@ -16011,7 +16037,15 @@ language: string,
  * Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
  * if it is not halted.
  */
-halted: string | null, };
+halted: string | null, 
+/**
+ * Present while the clock of a solo ledger is implausible.
+ */
+clock_jump?: ClockJump, 
+/**
+ * On a solo ledger: whether a jump of the clock stops signing.
+ */
+checks_clock?: boolean, };
 
 export type Settings = { 
 /**
