@@ -5,6 +5,7 @@ use node::{Clock, SystemClock};
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 static SHIFTS: Mutex<BTreeMap<PathBuf, i64>> = Mutex::new(BTreeMap::new());
 
@@ -16,6 +17,12 @@ impl Clock for ShiftedClock {
         SystemClock
             .now()
             .plus_millis(SHIFTS.lock().get(&self.0).copied().unwrap_or(0))
+    }
+
+    /// The shifted days have passed; the clock did not jump.
+    fn uptime(&self) -> Option<Duration> {
+        let shift = SHIFTS.lock().get(&self.0).copied().unwrap_or(0);
+        Some(SystemClock.uptime()? + Duration::from_millis(shift.try_into().ok()?))
     }
 }
 
