@@ -10,6 +10,7 @@ use super::rows::RowParser;
 use super::vocabulary::{self, spelling_key};
 use super::{countries, partners, terms};
 use crate::api::{CustomerTerms, ImportChange, ImportValue};
+use crate::business::parties::identifiers;
 use crate::core::convert::any_language;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -18,7 +19,7 @@ use crate::i18n;
 use crate::query::pending::PendingView;
 use crate::query::{amendment, sales};
 use crate::records::compose::PrivateValues;
-use ledger::{Party, Subject};
+use ledger::Subject;
 use systems::Payload;
 use systems::parties::records::{ContactPerson, Identifier, IdentifierScheme, Profile, Registered, Role};
 use systems::shared::amendment::Lifecycle;
@@ -115,9 +116,7 @@ fn read_profile(context: &Context<'_>, group: &mut RowGroup<'_>) -> Profile {
         contacts: None,
     };
     for (field, scheme) in IDENTIFIER_FIELDS {
-        let identifier = group
-            .stating(field)
-            .parse_identifier(field, scheme, &context.workspace.party());
+        let identifier = group.stating(field).parse_identifier(field, scheme, context.workspace);
         profile.identifiers.extend(identifier);
     }
     for row in &mut group.rows {
@@ -137,7 +136,7 @@ fn normalize(profile: &mut Profile) {
 
 impl RowParser<'_> {
     /// A column of tax numbers holds Chinese credit codes beside VAT numbers.
-    fn parse_identifier(&mut self, field: &str, scheme: IdentifierScheme, us: &Party) -> Option<Identifier> {
+    fn parse_identifier(&mut self, field: &str, scheme: IdentifierScheme, workspace: &Workspace) -> Option<Identifier> {
         let text = self.given_code(field)?;
         let value = text.replace([' ', '.', '-'], "").to_uppercase();
         let other = (scheme == IdentifierScheme::EuVat).then_some(IdentifierScheme::Uscc);
@@ -148,7 +147,10 @@ impl RowParser<'_> {
         let is_valid = |identifier: &Identifier| {
             let mut profile = partners::new_partner("x", Role::Buyer, "CN".to_owned()).profile;
             profile.identifiers.push(identifier.clone());
-            Payload::Registered(Registered { profile }).access_set(us).is_ok()
+            Payload::Registered(Registered { profile })
+                .access_set(&workspace.party())
+                .is_ok()
+                && identifiers::refusal(identifier, workspace.node.rule_status().current).is_none()
         };
         let found = candidates.into_iter().find(is_valid);
         if found.is_none() {
