@@ -441,7 +441,16 @@ fn sealing_key(header: &SealedHeader, lock: &KeyLock) -> Result<Zeroizing<[u8; 3
 }
 
 fn keychain_entry(header: &SealedHeader) -> Result<keyring::Entry> {
-    keyring::Entry::new(KEYCHAIN_SERVICE, &header.salt).map_err(keychain_error)
+    // This also sets up the system's store.
+    let mut entry = keyring::Entry::new(KEYCHAIN_SERVICE, &header.salt).map_err(keychain_error)?;
+    if cfg!(windows) {
+        // By default a credential roams to every computer of its user. Persistence counts only for writing and is no
+        // part of the name, so existing entries are still found.
+        let local = [("persistence", "Local")].into();
+        entry.inner =
+            keyring_core::Entry::new_with_modifiers(KEYCHAIN_SERVICE, &header.salt, &local).map_err(keychain_error)?;
+    }
+    Ok(entry)
 }
 
 fn keychain_error(error: impl std::fmt::Display) -> NodeError {
