@@ -456,3 +456,29 @@ fn keychain_entry(header: &SealedHeader) -> Result<keyring::Entry> {
 fn keychain_error(error: impl std::fmt::Display) -> NodeError {
     NodeError::NoKeychain(error.to_string())
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Other tests derive their keys cheaply.
+    #[test]
+    fn key_file_of_the_full_cost_opens_and_verifies() {
+        let name = format!("sealroad-keys-{}", hex::encode(crate::random::<8>().unwrap()));
+        let path = std::env::temp_dir().join(name);
+        let folder = DataFolder::open(&path).unwrap();
+        let lock = KeyLock::Passphrase("correct horse".to_owned());
+        let mut keys = Keystore::create_with_cost(&folder, &lock, FULL_COST).unwrap();
+        let root = keys.get_or_create("root").unwrap();
+        let header = read_sealed_file(&path.join(KEYSTORE_FILE)).unwrap().header;
+        assert_eq!((header.memory_kib, header.passes), (65_536, 3));
+        assert_eq!(
+            Keystore::open(&folder, &lock).unwrap().get("root").unwrap().public(),
+            root
+        );
+        Keystore::verify_file(&path, Some("correct horse")).unwrap();
+        assert!(Keystore::verify_file(&path, Some("another horse")).is_err());
+        drop(folder);
+        crate::fs::remove_folder(&path).unwrap();
+    }
+}
