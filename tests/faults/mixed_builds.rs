@@ -61,12 +61,38 @@ fn validators_of_two_builds_agree() {
         "{} is not the build that is named: {}",
         other, older.commit
     );
+    update_one_by_one(&scratch, &other);
+    assert!(
+        (0..VALIDATORS).all(|at| format_version(&dir_of(at)) > before),
+        "a ledger is still of the older form"
+    );
+    assert!(
+        is_refused_by(&other, &dir_of(0)),
+        "the older build opens what the newer wrote"
+    );
+}
+
+#[test]
+#[ignore = "needs SEALROAD_RELEASED_BUILD: `cargo xtask builds` sets it"]
+fn alliance_on_set_2_goes_on_with_the_second_release() {
+    let released = std::env::var("SEALROAD_RELEASED_BUILD").unwrap();
+    let scratch = TempFolder::new("builds");
+    create_network(scratch.path(), Some(&released));
+    update_one_by_one(&scratch, &released);
+    for at in 0..VALIDATORS {
+        assert_eq!(format_version(&validator_dir(scratch.path(), at)), 7);
+    }
+}
+
+/// Runs two validators of each build, then updates the others, and asserts that all have one chain.
+fn update_one_by_one(scratch: &TempFolder, other: &str) {
+    let dir_of = |at: usize| validator_dir(scratch.path(), at);
     let mut running: Vec<Option<ValidatorProcess>> = (0..VALIDATORS)
         .map(|at| {
             Some(if at < 2 {
                 ValidatorProcess::start(&dir_of(at))
             } else {
-                ValidatorProcess::start_build(&other, &dir_of(at))
+                ValidatorProcess::start_build(other, &dir_of(at))
             })
         })
         .collect();
@@ -107,13 +133,4 @@ fn validators_of_two_builds_agree() {
     };
     let first = blocks(0);
     assert!((1..VALIDATORS).all(|at| blocks(at) == first), "more than one chain");
-    assert!(
-        (0..VALIDATORS).all(|at| format_version(&dir_of(at)) > before),
-        "a ledger is still of the older form"
-    );
-    assert!(
-        is_refused_by(&other, &dir_of(0)),
-        "the older build opens what the newer wrote"
-    );
-    println!("height {reached} with two builds");
 }

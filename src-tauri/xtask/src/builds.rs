@@ -1,4 +1,4 @@
-//! `cargo xtask builds`: runs validators of a pinned older commit and of this checkout in one alliance.
+//! `cargo xtask builds`: runs validators of older commits and of this checkout in one alliance.
 
 use std::{fs, path::PathBuf};
 
@@ -12,19 +12,21 @@ use crate::{
 
 /// Names the older commit and says why it was chosen.
 const PIN_FILE: &str = "tests/faults/builds.json";
+const SECOND_RELEASE: &str = "5fc36cd6";
 
 /// Returns whether both builds reached consensus.
 pub fn run() -> Result<bool> {
     setup::prepare(Level::Cli)?;
     let commit = paths::json_string(&paths::read_json(PIN_FILE)?, "commit")?;
-    let test = Cmd::new("cargo test --workspace --test faults -- --ignored two_builds", 60);
-    let test = test.env("SEALROAD_OTHER_BUILD", build_commit(&commit)?);
+    let test = Cmd::new("cargo test --workspace --test faults -- --ignored mixed_builds", 60);
+    let test = test.env("SEALROAD_OTHER_BUILD", build_commit(&commit, "app")?);
+    let test = test.env("SEALROAD_RELEASED_BUILD", build_commit(SECOND_RELEASE, "sealroad")?);
     let step = Step::new("validators of two builds", StepKind::Tests, test);
-    Ok(step.require([Min(Before("passed"), 1.0)]).run().failed == 0)
+    Ok(step.require([Min(Before("passed"), 2.0)]).run().failed == 0)
 }
 
 /// Builds the CLI of a commit, unless an earlier run has.
-fn build_commit(commit: &str) -> Result<PathBuf> {
+fn build_commit(commit: &str, package: &str) -> Result<PathBuf> {
     let program = paths::repo(format!("target/builds/sealroad-{commit}"));
     if program.is_file() {
         return Ok(program);
@@ -38,8 +40,8 @@ fn build_commit(commit: &str) -> Result<PathBuf> {
     let archive = dir.join("source.tar");
     Cmd::new("git archive --output", 2).arg(&archive).arg(commit).read()?;
     Cmd::new("tar -xf", 2).arg(&archive).arg("-C").arg(&dir).read()?;
-    // In that commit the CLI is part of the package `app`.
-    Cmd::new("cargo build --locked --package app --bin sealroad --manifest-path", 90)
+    Cmd::new("cargo build --locked --bin sealroad --package", 90)
+        .args([package, "--manifest-path"])
         .arg(dir.join("Cargo.toml"))
         .env("CARGO_TARGET_DIR", dir.join("target"))
         .read()?;
