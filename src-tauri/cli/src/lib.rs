@@ -454,7 +454,16 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             views,
             nothing_later,
             metrics_port,
-        } => validator::run(context, NodeOptions { port, views }, nothing_later, metrics_port),
+        } => validator::run(
+            context,
+            NodeOptions {
+                port,
+                views,
+                ..Default::default()
+            },
+            nothing_later,
+            metrics_port,
+        ),
         Command::Status { json } => governance::show_status(context, json),
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
         Command::Restore {

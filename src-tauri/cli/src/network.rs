@@ -465,8 +465,8 @@ fn print_terms(context: &CliContext, invitation: &Invitation) {
 
 fn run_validator_if(context: &CliContext, run: bool) -> Result<u8> {
     let node_options = NodeOptions {
-        port: None,
         views: false,
+        ..Default::default()
     };
     match run {
         true => validator::run(context, node_options, false, None),

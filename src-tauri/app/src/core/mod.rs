@@ -25,6 +25,5 @@ pub(crate) mod reads;
 pub(crate) mod saved_views;
 pub(crate) mod secrets;
 pub mod settings;
-#[cfg(test)]
-pub(crate) mod shifted_clock;
+mod shifted_clock;
 pub mod workspace;

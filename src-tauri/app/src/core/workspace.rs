@@ -100,7 +100,7 @@ impl Workspace {
                     network,
                     attachments: opened.attachments,
                 },
-                (None, LedgerFolder::Own(_)) => LedgerKind::Solo {
+                (None, LedgerFolder::Own(..)) => LedgerKind::Solo {
                     attachments: opened.attachments,
                 },
                 (None, LedgerFolder::Sample(folder, clock)) => LedgerKind::Sample { clock, folder },
@@ -288,8 +288,8 @@ pub(crate) fn founder(node: &Node) -> Option<Party> {
 
 /// The folder that holds a ledger.
 pub(crate) enum LedgerFolder<'a> {
-    /// The application's own, held open by it.
-    Own(&'a DataFolder),
+    /// The application's own, held open by it, and the days by which its clock is ahead.
+    Own(&'a DataFolder, u16),
     /// The sample's, held by the ledger itself, and the clock it runs on.
     Sample(DataFolder, Arc<SimulatedClock>),
 }
@@ -297,17 +297,15 @@ pub(crate) enum LedgerFolder<'a> {
 impl LedgerFolder<'_> {
     pub(crate) fn folder(&self) -> &DataFolder {
         match self {
-            Self::Own(folder) => folder,
+            Self::Own(folder, _) => folder,
             Self::Sample(folder, _) => folder,
         }
     }
 
     pub(crate) fn clock(&self) -> Arc<dyn Clock> {
         match self {
-            #[cfg(test)]
-            Self::Own(folder) => Arc::new(super::shifted_clock::ShiftedClock(folder.path().to_path_buf())),
-            #[cfg(not(test))]
-            Self::Own(_) => Arc::new(SystemClock),
+            Self::Own(_, 0) => Arc::new(SystemClock),
+            Self::Own(_, days_ahead) => Arc::new(super::shifted_clock::ShiftedClock(*days_ahead)),
             Self::Sample(_, clock) => Arc::clone(clock) as Arc<dyn Clock>,
         }
     }

@@ -203,7 +203,7 @@ mod tests {
         drop((data_folder, local_store, keys));
         let node_options = crate::business::alliance::connect::NodeOptions {
             port: Some(0),
-            views: true,
+            ..Default::default()
         };
         let app = App::open_with(
             Options {

@@ -52,7 +52,10 @@ fn join_by_invitation(
 ) -> Result<()> {
     let invitation = Invitation::parse(&decode_base64(invitation, "invitation")?)?;
     join(&lock, &invitation)?;
-    let (folder, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
+    let (folder, local_store) = (
+        LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
+        Arc::clone(&app.local_store),
+    );
     *stage = Stage::Ready(startup::open(
         folder,
         local_store,
@@ -138,7 +141,7 @@ pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: K
         roots: &[ROOT_KEY_NAME],
     };
     let workspace = startup::create(
-        LedgerFolder::Own(&app.folder),
+        LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
         Arc::clone(&app.local_store),
         &app.listeners,
         founding,
@@ -168,7 +171,9 @@ pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
 
 /// Opens our closed ledger with its keys. If that fails, it is opened read-only and the error is returned.
 pub(super) fn open_or_read_only(app: &App, stage: &mut Stage, lock: KeyLock) -> Result<Arc<Workspace>> {
-    let (folder, local_store) = (LedgerFolder::Own(&app.folder), || Arc::clone(&app.local_store));
+    let (folder, local_store) = (LedgerFolder::Own(&app.folder, app.node_options.days_ahead), || {
+        Arc::clone(&app.local_store)
+    });
     let opened = startup::open(
         folder,
         local_store(),
@@ -204,7 +209,10 @@ pub(crate) fn reopen(
     let done = work(&workspace);
     // Some operating systems cannot replace open files.
     drop((std::mem::replace(stage, Stage::FirstRun), workspace));
-    let (place, local_store) = (LedgerFolder::Own(&app.folder), Arc::clone(&app.local_store));
+    let (place, local_store) = (
+        LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
+        Arc::clone(&app.local_store),
+    );
     match startup::open_with(
         place,
         local_store,

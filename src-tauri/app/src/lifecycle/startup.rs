@@ -39,7 +39,7 @@ pub(crate) fn initial_stage(
         };
         return match Keystore::state(folder) {
             KeyState::Keychain => {
-                let place = LedgerFolder::Own(folder);
+                let place = LedgerFolder::Own(folder, node_options.days_ahead);
                 match open(
                     place,
                     Arc::clone(local_store),
@@ -113,7 +113,7 @@ pub(crate) fn create(
     }])
     .map_err(|error| ErrorCode::BadFounding.with("what", error))?;
     let mode = match &folder {
-        LedgerFolder::Own(_) => GenesisClock::System,
+        LedgerFolder::Own(..) => GenesisClock::System,
         LedgerFolder::Sample(..) => GenesisClock::Simulated,
     };
     let clock = folder.clock();
@@ -192,7 +192,7 @@ pub(crate) fn open_with(
         None => {
             let vote = vote_key(&mut keys)?;
             let node = Node::open(folder.folder(), Some(vote), Arc::clone(&clock))?;
-            if matches!(folder, LedgerFolder::Own(_)) {
+            if matches!(folder, LedgerFolder::Own(..)) {
                 identity.party = founder(&node).unwrap_or(identity.party);
             }
             (Arc::new(node), None)
@@ -223,7 +223,7 @@ pub(crate) fn open_read_only(
     root: &str,
     node_options: NodeOptions,
 ) -> Result<Arc<Workspace>> {
-    let clock = LedgerFolder::Own(folder).clock();
+    let clock = LedgerFolder::Own(folder, node_options.days_ahead).clock();
     let is_alliance = Invitation::load(folder.path())?.is_some();
     let node = connect::open_read_only(folder, is_alliance, &clock, node_options)?;
     let own_party = if is_alliance {
@@ -244,7 +244,7 @@ pub(crate) fn open_read_only(
     Ok(assemble_workspace(
         opened,
         identity,
-        LedgerFolder::Own(folder),
+        LedgerFolder::Own(folder, node_options.days_ahead),
         local_store,
         listeners,
     ))

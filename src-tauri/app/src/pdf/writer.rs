@@ -112,11 +112,7 @@ pub(super) fn write_all(parts: &[Paginated<'_>], meta: &PdfMetadata<'_>) -> Resu
     }
     document.set_tag_tree(tree);
     document.set_outline(outline);
-    let file = document.finish().map_err(internal_error)?;
-    // krilla does not validate tables, so each document that a test writes is checked here.
-    #[cfg(test)]
-    crate::testing::pdf::assert_regular_tables(&file);
-    Ok(file)
+    document.finish().map_err(internal_error)
 }
 
 fn new_document(sheet: &Sheet, meta: &PdfMetadata<'_>) -> Result<Document> {

@@ -41,8 +41,13 @@ impl Machine {
     }
 
     pub fn start(&mut self) {
+        self.start_on_day(0);
+    }
+
+    /// Starts as if this many days had passed.
+    pub fn start_on_day(&mut self, day: u16) {
         self.stop();
-        self.app = Some(open_unlocked(&self.folder));
+        self.app = Some(open_on_day(&self.folder, day));
     }
 
     /// The id of a subject that this firm owns.
@@ -188,10 +193,18 @@ pub fn profile(name: &str, country: &str, role: &str) -> Value {
 }
 
 pub fn open_unlocked(folder: &TestFolder) -> App {
+    open_on_day(folder, 0)
+}
+
+fn open_on_day(folder: &TestFolder, days_ahead: u16) -> App {
     let options = Options {
         data: Some(folder.0.clone()),
     };
-    let app = App::open_with(options, NodeOptions::default()).unwrap();
+    let node_options = NodeOptions {
+        days_ahead,
+        ..Default::default()
+    };
+    let app = App::open_with(options, node_options).unwrap();
     call_ok(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }));
     app
 }

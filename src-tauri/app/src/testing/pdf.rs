@@ -8,6 +8,7 @@ type Lines = Vec<Vec<String>>;
 
 /// The pages of a file. No-break spaces are read as spaces.
 pub(crate) fn read_pages(file: &[u8]) -> Vec<Lines> {
+    assert_regular_tables(file);
     // One character for each byte, so that streams survive.
     let file: String = file.iter().copied().map(char::from).collect();
     let objects = Objects::read(&file);

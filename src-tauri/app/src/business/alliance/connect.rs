@@ -31,6 +31,8 @@ pub struct NodeOptions {
     pub port: Option<u16>,
     /// Whether the table and search indexes are maintained.
     pub views: bool,
+    /// Days added to the system clock. No front end sets them.
+    pub days_ahead: u16,
 }
 
 impl Default for NodeOptions {
@@ -38,6 +40,7 @@ impl Default for NodeOptions {
         Self {
             port: None,
             views: true,
+            days_ahead: 0,
         }
     }
 }

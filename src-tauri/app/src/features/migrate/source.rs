@@ -98,7 +98,7 @@ impl SourceLedger {
         let ledger = Workspace::new(
             opened,
             identity,
-            LedgerFolder::Own(&folder),
+            LedgerFolder::Own(&folder, 0),
             local_store,
             &Listeners::default(),
         );

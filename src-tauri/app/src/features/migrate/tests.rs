@@ -91,7 +91,7 @@ fn found_alliance(folder: &TestFolder) -> App {
     drop((own, local_store));
     let node_options = NodeOptions {
         port: Some(0),
-        views: true,
+        ..Default::default()
     };
     let options = Options {
         data: Some(folder.0.clone()),

@@ -1,7 +1,6 @@
 //! A desktop signs routine work of every kind without a validator, and connects days later.
 
 use crate::core::convert::encode_base64;
-use crate::core::shifted_clock;
 use crate::features::review::sign_changes;
 use crate::features::sales::order_changes;
 use crate::query::billing::days;
@@ -177,9 +176,7 @@ fn go_offline(rules: RuleSet) -> (Machine, Machine) {
 }
 
 fn start_on_day(machine: &mut Machine, day: i64) {
-    machine.stop();
-    shifted_clock::shift(&machine.folder.0, day * DAY_MILLIS);
-    machine.start();
+    machine.start_on_day(day.try_into().unwrap());
 }
 
 fn connect_on_day(operator: &mut Machine, firm: &mut Machine, day: i64) {

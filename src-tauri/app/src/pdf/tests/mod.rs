@@ -82,6 +82,7 @@ fn output_is_deterministic_and_embeds_evidence() {
     for ((name, document), language) in all_documents().iter().zip(LANGUAGES.into_iter().cycle()) {
         let rendered = || render(document, language, Some(&evidence)).unwrap();
         let file = rendered();
+        crate::testing::pdf::assert_regular_tables(&file);
         assert!(file.starts_with(b"%PDF-1.7") && file.len() > evidence.len(), "{name}");
         assert!(file == rendered(), "{name} is another file each time");
     }

@@ -152,7 +152,7 @@ fn record_without_quorum_is_signed_and_stays_in_outbox() {
     drop((own, local_store));
     let node_options = connect::NodeOptions {
         port: Some(0),
-        views: true,
+        ..Default::default()
     };
     let app = App::open_with(
         Options {
