@@ -5,7 +5,7 @@ use super::enclosed::EnclosedFields;
 use super::filings::newest_filings;
 use super::goods::{Goods, creating_record_id};
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
-use super::{export, import_form, rule_files};
+use super::{import_form, rule_files, source};
 use crate::api::{ExportModes, FilingDraft, PrefilledCell};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
@@ -271,7 +271,7 @@ impl DraftBuilder<'_> {
         let orders = &self.cargo.documents.orders;
         let currency = orders.first().and_then(|order| order.currency.clone());
         let one = currency.filter(|currency| orders.iter().all(|order| order.currency.as_ref() == Some(currency)));
-        let (prices, record) = export::invoiced_prices(self.workspace, shipment, &self.cargo.goods)?.unzip();
+        let (prices, record) = source::invoiced_prices(self.workspace, shipment, &self.cargo.goods)?.unzip();
         let prices = prices.or_else(|| self.prices_in(one?));
         let record = record.or_else(|| orders.first()?.record);
         for at in 0..self.cargo.goods.len() {

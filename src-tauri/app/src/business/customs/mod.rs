@@ -18,6 +18,7 @@ pub(crate) mod pdf;
 pub(crate) mod receipts;
 pub(crate) mod rule_files;
 mod sign_preview;
+mod source;
 #[cfg(test)]
 mod tests;
 mod trade_documents;

@@ -8,10 +8,8 @@ mod form;
 mod goods;
 mod prepare;
 mod remembered;
-mod source;
 
 pub(crate) use prepare::prepare;
-pub(super) use source::invoiced_prices;
 
 use super::trade_documents::{BorderSide, Cargo};
 use super::{case, ceb, draft, filings, rule_files};

@@ -3,7 +3,6 @@
 use super::boxes::{self, count, grams};
 use super::goods::{self, Known, Row};
 use super::remembered::{FirmDeclaration, wire_name};
-use super::source::{self, Line};
 use super::{Issues, Prepared, form};
 use crate::api::{
     BoxNeed, DeclarationBox as B, DeclarationCell as C, DeclarationDetails, DeclarationInput, DeclarationRow,
@@ -11,6 +10,7 @@ use crate::api::{
 };
 use crate::business::customs::filings::{earlier_declarations, find_filing};
 use crate::business::customs::form_details::{Boxes, Cells, boxes_of, text_of, unit_cells};
+use crate::business::customs::source::{self, Line};
 use crate::business::customs::trade_documents::{BorderSide, Cargo, DETAILS_FIELD, declaration_document, details_of};
 use crate::business::customs::{ceb, codes, draft, units};
 use crate::core::convert::parse_subject;

@@ -96,7 +96,7 @@ pub(super) fn prices(consignment: &Consignment, lines: &[Line]) -> Option<Prices
 }
 
 /// The prices of a shipment's goods with the record of its first invoice, if its invoices bill exactly these goods.
-pub(in crate::business::customs) fn invoiced_prices(
+pub(super) fn invoiced_prices(
     workspace: &Workspace,
     shipment: &Subject,
     goods: &[Goods],
