@@ -211,10 +211,8 @@ export function Palette(props: PaletteProps) {
   const confirmationHits = useLeaveConfirmation(commands.leave, () => reset(""));
   const hits = leaving ? confirmationHits : search.hits;
   const { found, debouncedText } = search;
-  const at = Math.max(
-    0,
-    hits.findIndex((hit) => hit.key === highlighted),
-  );
+  const highlightedAt = hits.findIndex((hit) => hit.key === highlighted);
+  const at = Math.max(0, highlightedAt);
   // biome-ignore lint/correctness/useExhaustiveDependencies: reset only when the palette opens
   useEffect(() => {
     if (props.open) {

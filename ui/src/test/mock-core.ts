@@ -258,8 +258,6 @@ function cannedLedgerReply(request: Call): unknown {
       const file = { name: "invitation.json", content, path: null, size: content.length };
       return { file, qr: "█", qr_until: "2026-10-31T08:00:00.000Z" };
     }
-    case "sign-again":
-      return { records: [] };
     case "desks":
     case "desk-listen":
     case "desk-meet":
@@ -312,6 +310,10 @@ function cannedKeysReply(request: Call): unknown {
       return [];
     case "sanctions-screen":
       return { lists: [], screened: 0, hits: [] };
+    case "sign-again":
+      return { records: [] };
+    case "party-choices":
+      return partyChoices([{ id: ME, name: PROFILE.name }], request.text);
     case "updates":
       return NO_UPDATES;
     case "daily-backup":
@@ -372,8 +374,6 @@ function cannedReply(request: Call, session: Session): unknown {
       );
     case "locate":
       return request.places.map(() => ({ point: null, zone: null }));
-    case "party-choices":
-      return partyChoices([{ id: ME, name: PROFILE.name }], request.text);
     case "parties":
       return [PARTY];
     case "drafts":

@@ -124,16 +124,21 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
         />
       </DetailTop>
       {sheet && <InvoiceMoney sheet={sheet} names={names} />}
-      {!sheet?.balance && view.payments.length > 0 && (
-        <Section title={t("orders.payments")} id="payments">
-          <ul className="sr-plain sr-trade-list">
-            {view.payments.map((payment, n) => (
-              <PaymentItem key={payment.record ?? n} detail={detail} payment={payment} />
-            ))}
-          </ul>
-        </Section>
-      )}
+      {!sheet?.balance && view.payments.length > 0 && <Payments detail={detail} view={view} />}
       <TimelineSection detail={detail} />
     </DetailPage>
+  );
+}
+
+function Payments({ detail, view }: Pick<DetailProps, "detail"> & { view: InvoiceView }) {
+  const { t } = useLocale();
+  return (
+    <Section title={t("orders.payments")} id="payments">
+      <ul className="sr-plain sr-trade-list">
+        {view.payments.map((payment, n) => (
+          <PaymentItem key={payment.record ?? n} detail={detail} payment={payment} />
+        ))}
+      </ul>
+    </Section>
   );
 }

@@ -44,9 +44,8 @@ function ContactFields(props: {
   );
 }
 
-export function PassportEditor(props: { product: string; status: PassportStatus; close(): void }) {
+export function PassportEditor({ product, status, close }: { product: string; status: PassportStatus; close(): void }) {
   const { t } = useLocale();
-  const { product, status, close } = props;
   const stored = { ...status.content, picture: status.picture };
   const [values, setValues] = useState(stored);
   const { picture, ...content } = values;
