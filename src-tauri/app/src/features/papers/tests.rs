@@ -576,3 +576,43 @@ fn bad_requests_name_their_field() {
         "paper-of-another shipment"
     );
 }
+
+#[test]
+fn an_invoiced_discount_is_no_difference_from_the_order() {
+    use systems::customs::records::Regime;
+    let export = discounted();
+    let shipment = export.subject("shipment");
+    for regime in [Regime::EuH1, Regime::EuH7, Regime::Cn0110] {
+        let mut draft = export
+            .firm
+            .call(json!({ "call": "filing-draft", "shipment": shipment, "regime": regime }));
+        let mut checks = |lines: [i64; 2]| {
+            draft["private"]["values"]["lines"] = json!(lines);
+            let typed = json!({ "shipment": shipment, "declaration": draft["body"]["declaration"],
+                "private": draft["private"] });
+            let cases = export.firm.call(json!({ "call": "customs-check", "typed": typed }));
+            let findings = cases[0]["findings"].as_array().unwrap().iter();
+            findings.map(|found| found["check"].to_string()).collect::<Vec<_>>()
+        };
+        let as_ordered = checks([13_530, 23_162]);
+        assert!(!as_ordered.concat().contains("arithmetic"), "{as_ordered:?}");
+        assert_eq!(checks([13_124, 22_467]), as_ordered, "{regime:?}");
+        assert_ne!(checks([12_000, 21_000]), as_ordered, "{regime:?}");
+    }
+}
+
+#[test]
+fn an_invoice_says_that_an_amount_is_missing() {
+    let export = discounted();
+    let (firm, invoice) = (&export.firm, export.subject("invoice"));
+    export.sign(json!({ "call": "payment-review", "input": { "about": invoice, "amount": 100 } }));
+    let workspace = firm.app().workspace().unwrap();
+    let pending = crate::query::pending::PendingView::new(&workspace);
+    let sheet = crate::query::billing::read_invoice(&pending, &invoice.parse().unwrap()).unwrap();
+    workspace
+        .local_store
+        .delete("openings", &sheet.payments[0].record)
+        .unwrap();
+    let lines = export.print("invoice", "invoice", "en").pdf.unwrap().0;
+    assert!(lines.iter().any(|line| has_text(line, "A payment or credit note")));
+}

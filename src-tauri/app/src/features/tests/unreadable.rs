@@ -268,3 +268,62 @@ fn damaged_alarms_neither_clear_a_label_nor_are_overwritten() {
     );
     assert_eq!(on_home(&firm, "incomplete"), json!([null]));
 }
+
+#[test]
+fn the_portfolio_opens_without_its_limits() {
+    let firm = firm();
+    let limit = json!({ "call": "lending-limit-save", "firm": customer(&firm), "currency": "EUR", "amount": 100 });
+    let limit = first_record(&firm.call(limit));
+    let lacks_limits = || firm.call(json!({ "call": "lending-book" }))["lacks_limits"].take();
+    assert_eq!(lacks_limits(), Value::Null);
+    lose_fields(&firm, &limit);
+    assert_eq!(lacks_limits(), true);
+}
+
+fn store_malformed(firm: &Machine, space: &str, key: &str) {
+    let workspace = firm.app().workspace().unwrap();
+    workspace.local_store.put(space, key, &json!(7)).unwrap();
+}
+
+#[test]
+fn malformed_settings_can_be_reset() {
+    let firm = firm();
+    let workspace = firm.app().workspace().unwrap();
+    workspace.local_store.put("saved-views", "orders", &json!([])).unwrap();
+    for (space, key, read) in [
+        (
+            "saved-views",
+            "invoices",
+            json!({ "call": "saved-views", "table": "invoices" }),
+        ),
+        ("feeds", "endpoints", json!({ "call": "feeds" })),
+        (
+            "sscc",
+            workspace.party().to_string().as_str(),
+            json!({ "call": "sscc-settings" }),
+        ),
+    ] {
+        let before = firm.call(read.clone());
+        store_malformed(&firm, space, key);
+        assert_eq!(call_error_code(firm.app(), read.clone()), "node.damaged");
+        firm.call(json!({ "call": "reset-damaged", "settings": space, "table": "invoices" }));
+        assert_eq!(firm.call(read), before);
+    }
+    firm.call(json!({ "call": "reset-damaged", "settings": "saved-views", "table": "orders" }));
+    assert_eq!(
+        workspace.local_store.get("saved-views", "orders").unwrap(),
+        Some(json!([]))
+    );
+}
+
+#[test]
+fn a_malformed_draft_or_card_is_said_on_home() {
+    for space in [
+        crate::core::drafts::NAMESPACE,
+        crate::core::contacts::CONTACTS_NAMESPACE,
+    ] {
+        let firm = firm();
+        store_malformed(&firm, space, "a");
+        assert_eq!(on_home(&firm, "entries-damaged"), json!([null]));
+    }
+}
