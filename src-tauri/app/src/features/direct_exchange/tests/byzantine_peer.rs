@@ -108,6 +108,14 @@ fn peer_records_are_trusted_only_by_signature() {
     let mut lane = LaneFixture::new();
     lane.exchange_cards();
     lane.stop_validator();
+    // While it is open the validator runs, and would empty the outbox.
+    let operator = open_unlocked(&lane.validator);
+    let foreign = sign::sign_payloads(
+        &operator.workspace().unwrap(),
+        &[serde_json::from_value(product_payload("X")).unwrap()],
+    )
+    .unwrap();
+    drop(operator);
     let shipment = lane.create_shipment("S-5");
     lane.offer_handover(&shipment);
     let outbox = |app: &crate::App| app.workspace().unwrap().node.outbox().unwrap();
@@ -126,15 +134,8 @@ fn peer_records_are_trusted_only_by_signature() {
     let forged = good.text().replace("Another name", "Another game");
     let reply = peer.send_records(&[forged], &[]).unwrap();
     assert_eq!(reply["not_kept"][0]["rule"], "node.bad-signature", "{reply}");
-    let operator = open_unlocked(&lane.validator);
-    let foreign = sign::sign_payloads(
-        &operator.workspace().unwrap(),
-        &[serde_json::from_value(product_payload("X")).unwrap()],
-    )
-    .unwrap();
     let reply = peer.send_records(&[foreign[0].text().to_owned()], &[]).unwrap();
     assert_eq!(reply["not_kept"][0]["rule"], "exchange.not-theirs", "{reply}");
-    drop(operator);
     // Invalid evidence proves nothing, and unreadable requests fail.
     let reply = peer
         .send_records(&[], &["{}".to_owned(), "{\"about\":\"x\"}".to_owned()])
