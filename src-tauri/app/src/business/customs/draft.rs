@@ -219,7 +219,14 @@ impl DraftBuilder<'_> {
                 .last()
                 .and_then(|version| trade_documents::parse_record_id(&version.record));
             let persons = record.map(|record| read_private_field::<Persons>(self.workspace, &record, "persons"));
-            found.extend(persons.transpose()?.flatten());
+            if let Some(persons) = persons.transpose()?.flatten() {
+                found.push(import_form::without_other_firms(
+                    self.workspace,
+                    filing,
+                    persons,
+                    &self.cargo,
+                )?);
+            }
         }
         Ok(found)
     }

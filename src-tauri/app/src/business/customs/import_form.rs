@@ -2,14 +2,14 @@
 
 use super::case;
 use super::trade_documents::{BorderSide, Cargo, parse_record_id, party_details};
-use crate::api::FilingInput;
+use crate::api::{FilingInput, View};
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::query::names;
+use crate::query::{names, views};
 use crate::records::private::{read_private_field, readable_fields};
 use crate::reference::declaration::elements::{Column, ENTERED, element};
 use crate::reference::gazetteer::known_country;
-use crate::reference::spelling::spelling_key;
 use ledger::Hash;
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -38,12 +38,27 @@ fn newest_record(filing: &FilingView) -> Option<Hash> {
     parse_record_id(&filing.versions.last()?.record)
 }
 
-/// Whether two declarations mean the same firm or person, and not a namesake.
-fn is_same_firm(earlier: &NamedParty, now: &NamedParty) -> bool {
-    let agree =
-        |old: &Option<String>, new: &Option<String>| Some(spelling_key(old.as_ref()?) == spelling_key(new.as_ref()?));
-    let is_confirmed = agree(&earlier.number, &now.number).or_else(|| agree(&earlier.address, &now.address));
-    earlier.name.is_some() && earlier.name == now.name && is_confirmed != Some(false)
+/// The persons of an earlier filing, without those that were other firms than in this cargo, whatever their names.
+pub(super) fn without_other_firms(
+    workspace: &Workspace,
+    filing: &FilingView,
+    persons: Persons,
+    cargo: &Cargo,
+) -> Result<Persons> {
+    let earlier = match views::load_view(workspace, &parse_subject(&filing.shipment)?)? {
+        Some(View::Shipment(shipment)) => Some((shipment.consignor, shipment.consignee)),
+        _ => None,
+    };
+    let (consignor, consignee) = earlier.unzip();
+    Ok(Persons {
+        exporter: persons
+            .exporter
+            .filter(|_| consignor.as_ref() == Some(&cargo.shipment.consignor)),
+        consignee: persons
+            .consignee
+            .filter(|_| consignee.as_ref() == Some(&cargo.shipment.consignee)),
+        ..persons
+    })
 }
 
 /// The entries for a new declaration: what the records state, and what our earlier filings had. `own` are those
@@ -57,7 +72,8 @@ pub(super) fn propose(
 ) -> Result<ImportForm> {
     let mut earlier: Vec<(Persons, ImportForm)> = Vec::new();
     let imports = own.iter().filter(|filing| !filing.declaration.regime.is_chinese());
-    for record in imports.take(MAX_EARLIER).filter_map(newest_record) {
+    for filing in imports.take(MAX_EARLIER) {
+        let Some(record) = newest_record(filing) else { continue };
         let mut fields = readable_fields(workspace, &record)?;
         let persons = fields
             .remove("persons")
@@ -65,10 +81,12 @@ pub(super) fn propose(
         let form = fields
             .remove(FIELD)
             .and_then(|value| serde_json::from_value(value).ok());
-        earlier.extend(form.map(|form| (persons.unwrap_or_default(), form)));
+        let persons = without_other_firms(workspace, filing, persons.unwrap_or_default(), cargo)?;
+        earlier.extend(form.map(|form| (persons, form)));
     }
     let same = |earlier: &Option<NamedParty>, now: &Option<NamedParty>| {
-        (earlier.as_ref().zip(now.as_ref())).is_some_and(|(earlier, now)| is_same_firm(earlier, now))
+        (earlier.as_ref().zip(now.as_ref()))
+            .is_some_and(|(earlier, now)| earlier.name.is_some() && earlier.name == now.name)
     };
     let exporter = earlier.iter().find(|one| same(&one.0.exporter, &persons.exporter));
     let importer = earlier.iter().find(|one| same(&one.0.consignee, &persons.consignee));
@@ -224,23 +242,4 @@ fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
         .into_iter()
         .filter(|(_, value)| !value.is_null() && *value != json!([]));
     known.map(|(name, value)| element(name, value)).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_namesake_lends_no_entries() {
-        let named = |number: Option<&str>, address: &str| NamedParty {
-            name: Some("Anna Roth".to_owned()),
-            number: number.map(str::to_owned),
-            address: Some(address.to_owned()),
-            phone: None,
-        };
-        let earlier = named(Some("DE1"), "Ring 1");
-        assert!(is_same_firm(&earlier, &named(None, "RING 1")));
-        assert!(!is_same_firm(&earlier, &named(None, "Weg 2")));
-        assert!(!is_same_firm(&earlier, &named(Some("DE2"), "Ring 1")));
-    }
 }

@@ -102,6 +102,50 @@ fn problems(elements: &Value) -> Vec<String> {
 }
 
 #[test]
+fn a_namesake_inherits_nothing_from_an_earlier_filing() {
+    let border = Border::as_role("manufacturer");
+    let (us, none) = (&border.us, json!({}));
+    let port = json!({ "name": "Ningbo", "country": "CN", "locode": "CNNBO" });
+    let at = json!({ "time": border.app.workspace().unwrap().clock.now(), "zone": "+08:00" });
+    let draft_for = |number: &str| {
+        let profile = json!({ "name": { "en": "Nova" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
+        border.sign(
+            "parties.partner-named.1",
+            &json!({ "number": number, "profile": profile }),
+            &none,
+        );
+        let plan = json!({ "number": number, "consignor": { "party": us },
+            "consignee": { "partner": format!("partner:{us}:{number}") },
+            "legs": [{ "from": port, "to": { "name": "Hamburg", "country": "DE" }, "mode": "rail" }] });
+        border.sign("logistics.shipment-planned.1", &plan, &none);
+        let shipment = format!("shipment:{us}:{number}");
+        let goods = json!({ "subject": format!("lot:{us}:DC-1101"), "quantity": crate::testing::trade::pieces(1) });
+        let packed = json!({ "shipment": shipment, "place": port, "at": at,
+            "packages": [{ "mark": number, "kind": "CT", "contents": [goods], "gross_grams": 1900 }] });
+        border.sign("logistics.packed.1", &packed, &none);
+        json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h7" })
+    };
+    let [first, namesake] = ["K-1", "K-2"].map(draft_for);
+    let mut draft = border.call(first.clone());
+    draft["body"]["declaration"]["transport_document"] = json!("CIM 1");
+    draft["private"]["persons"]["consignee"]["number"] = json!("DE123456789012345");
+    draft["private"]["import_form"]["consignee_city"] = json!("Kiel");
+    draft["private"]["values"] = json!({ "currency": "EUR", "lines": [900] });
+    border.file(&draft);
+    for (request, expected) in [
+        (first, json!(["DE123456789012345", "Kiel"])),
+        (namesake, json!([null, null])),
+    ] {
+        let private = &border.call(request)["private"];
+        let inherited = [
+            &private["persons"]["consignee"]["number"],
+            &private["import_form"]["consignee_city"],
+        ];
+        assert_eq!(json!(inherited), expected);
+    }
+}
+
+#[test]
 fn gaps_are_listed_until_entered_and_entries_are_remembered() {
     let border = Border::as_role("buyer");
     let gaps = problems(&border.typed_data(&border.draft("eu-h1"))["elements"]);
