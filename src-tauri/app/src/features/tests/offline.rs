@@ -132,7 +132,46 @@ fn do_routine_work(firm: Machine, lots: usize) -> Machine {
     firm.call(json!({ "call": "note-remove", "subject": lot, "note": mistake }));
     save_letterhead(firm, "Draft");
     save_letterhead(firm, "Final");
+    declare_and_deliver(&factory);
+    let review_and_sign_call = |call: Value| {
+        let reply = firm.call(call);
+        let review = reply.pointer("/review/review").unwrap_or(&reply["review"]);
+        firm.call(json!({ "call": "sign", "review": review, "draft": null }));
+    };
+    let account =
+        json!({ "holder": "Jilin", "bank": "Bank", "address": "", "number": "DE89370400440532013000", "bic": "" });
+    review_and_sign_call(json!({ "call": "bank-account-review", "account": account }));
+    review_and_sign(
+        firm,
+        "billing-review",
+        json!({ "about": firm.subject("invoice", "RE-002"), "reduction": 100 }),
+    );
+    let terms = firm.call(json!({ "call": "recall-templates" }))[0]["terms"].take();
+    review_and_sign_call(
+        json!({ "call": "recall-review", "scope": { "subjects": [factory.lots[1]] }, "terms": terms }),
+    );
     factory.firm
+}
+
+fn declare_and_deliver(Factory { firm, shipment, at, .. }: &Factory) {
+    let product = firm.subject("product", "P-0");
+    let edit = firm.call(json!({ "call": "edit-rows", "subjects": [product], "change": { "hs": "630231" } }));
+    firm.call(json!({ "call": "sign", "review": edit["review"], "draft": null }));
+    let line = json!({ "product": product, "tariff": "630231", "description": "Cover", "origin": "CN",
+        "quantity": pieces(4), "net_grams": 800, "gross_grams": 900, "procedures": [], "identifiers": {},
+        "certificates": [] });
+    let declaration = json!({ "regime": "eu-h7", "transport_document": "CIM 1", "packages": 4, "gross_grams": 900,
+        "lines": [line], "rules": "eu-2026-11-01" });
+    let filing = json!({ "number": "F-1", "shipment": shipment, "declaration": declaration });
+    firm.sign(
+        "customs.filed.1",
+        filing,
+        json!({ "values": { "currency": "EUR", "lines": [900] } }),
+    );
+    let arrived = json!({ "shipment": shipment, "place": place("Wien", "ATVIE"), "at": at, "mode": "rail" });
+    firm.sign("logistics.arrived.1", arrived, json!({}));
+    let delivered = json!({ "shipment": shipment, "place": place("Wien", "ATVIE"), "at": at, "packages": 4 });
+    firm.sign("logistics.delivered.1", delivered, json!({}));
 }
 
 /// Asserts what the user entered, and returns the labels with their hidden codes.
@@ -146,6 +185,8 @@ fn assert_work_is_whole(firm: &Machine) -> Value {
         &sheet["balance"]["open"],
     ];
     assert_eq!(json!(figures), json!([100_000, 30_000, 50_000]));
+    let credited = firm.call(json!({ "call": "billing", "subject": firm.subject("invoice", "RE-002") }));
+    assert_eq!(credited["invoices"][0]["balance"]["open"], 400);
     let notes = firm.call(json!({ "call": "notes", "subject": firm.subject("lot", "L-000") }))["notes"].take();
     assert_eq!(column(&notes, "/text"), ["Tested"]);
     let files = crate::attachments::contents(&workspace, &notes[0]["id"].as_str().unwrap().parse().unwrap());
