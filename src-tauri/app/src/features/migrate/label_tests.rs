@@ -213,3 +213,87 @@ fn label_with_a_gtin_that_was_corrected_still_leads_to_its_lot() {
     check(&old);
     check(&migrate(&mut old));
 }
+
+#[test]
+fn page_of_a_lot_that_was_left_behind_shows_a_later_recall() {
+    let (mut old, site) = (solo_firm(None), TestFolder::new());
+    make_lot(&old, "A");
+    let label = label_lot(&old, "R", json!({ "range": { "count": 2 } }));
+    old.call(json!({ "call": "passport-publish", "subject": "R", "base_url": BASE, "out": site.0 }));
+    let mut earlier = recall_of(&old.subject("lot", "R"));
+    earlier["reason"]["en"] = json!("Cracks <1 mm");
+    sign(&old, "supply-chain.recalled", earlier);
+    let firm = migrate(&mut old);
+    sign(&firm, "supply-chain.recalled", recall_of(&firm.subject("product", "P")));
+    firm.wait_until_sent();
+    let is_due = || {
+        firm.call(json!({ "call": "home" }))["now"]
+            .to_string()
+            .contains("passport-recall")
+    };
+    let was_due = is_due();
+    publish(&firm, &site);
+    let page = page_of(&label, &site);
+    assert!(page.contains("Overheats") && page.contains("Cracks &lt;1 mm"));
+    assert_eq!((was_due, is_due()), (true, false));
+}
+
+#[test]
+fn page_of_a_sold_out_lot_stays_until_its_product_is_recalled() {
+    let ((mut old, _), site) = (trading_firm(), TestFolder::new());
+    let urls = old.call(json!({ "call": "passport-publish", "subject": "B", "base_url": BASE, "out": site.0 }));
+    let path = site.0.join(&urls["urls"][0].as_str().unwrap()[BASE.len() + 1..]);
+    let page = || std::fs::read_to_string(path.join("index.html")).unwrap();
+    let (before, firm) = (page(), migrate(&mut old));
+    publish(&firm, &site);
+    assert!(page() == before);
+    sign(&firm, "supply-chain.recalled", recall_of(&firm.subject("product", "P")));
+    publish(&firm, &site);
+    assert!(page().contains("Overheats"));
+}
+
+#[test]
+fn recalled_item_is_still_answered_as_recalled() {
+    let mut old = solo_firm(None);
+    let label = label_lot(&old, "A", json!({ "range": { "count": 2 } }));
+    let item = json!({ "serial": "X1", "product": old.subject("product", "P"), "lot": old.subject("lot", "A") });
+    sign(&old, "supply-chain.serial-made", event(item));
+    sign(
+        &old,
+        "supply-chain.recalled",
+        recall_of(&format!("item:{}:P.X1", old.party)),
+    );
+    let firm = migrate(&mut old);
+    let workspace = firm.app().workspace().unwrap();
+    let answers = ["X1", label.serial.as_str()].map(|serial| {
+        let verdict =
+            crate::features::sightings::verdict::of_code(&workspace, &label.url.replace(&label.serial, serial));
+        json!(verdict.unwrap().label).to_string().contains(":\"recalled\"")
+    });
+    assert_eq!(answers, [true, false]);
+    assert_eq!(firm.call(bring(&old))["records"], 0);
+}
+
+#[test]
+fn damaged_profile_of_a_maker_is_not_signed_again() {
+    let mut old = solo_firm(None);
+    let mut maker = profile("Rhine Home", "DE", "manufacturer");
+    maker["contacts"] = json!([{ "name": "Anna Roth" }]);
+    sign(
+        &old,
+        "parties.partner-named",
+        json!({ "number": "K", "profile": maker }),
+    );
+    let made = json!({ "number": "A", "product": old.subject("product", "P"), "quantity": pieces(1), "origin": "DE",
+        "maker": { "partner": old.subject("partner", "K") } });
+    sign(&old, "supply-chain.lot-made", event(made));
+    let workspace = old.app().workspace().unwrap();
+    for (key, value, _) in workspace.local_store.list("openings").unwrap() {
+        let damaged: Value = serde_json::from_str(&value.to_string().replace("Anna Roth", "Anna Rath")).unwrap();
+        workspace.local_store.put("openings", &key, &damaged).unwrap();
+    }
+    drop(workspace);
+    old.stop();
+    let error = super::source::SourceLedger::open(old.folder.0.to_str().unwrap(), None).err();
+    assert!(error.unwrap().code.contains("damaged"));
+}

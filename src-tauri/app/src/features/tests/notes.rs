@@ -107,3 +107,34 @@ fn other_party_reads_shared_notes_and_files_but_no_internal_ones() {
     let files = crate::features::notes::shared_files(&seller.app().workspace().unwrap(), &shipment.parse().unwrap());
     assert_eq!(files.unwrap(), [("检测报告.pdf".to_owned(), REPORT.to_vec())]);
 }
+
+#[test]
+fn suppliers_of_one_name_are_told_apart_by_country() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    let workspace = app.workspace().unwrap();
+    let own = |kind: &str, number: &str| format!("{kind}:{}:{number}", workspace.party());
+    sign(&app, product_payload("LAMP"));
+    let makers = ["L1", "L2"].map(|number| {
+        let lot = json!({ "number": number, "product": own("product", "LAMP"), "quantity": pieces(5), "origin": "CN",
+            "place": { "name": "Ningbo" }, "at": { "time": workspace.clock.now(), "zone": "+08:00" } });
+        let materials = ["DE", "PL"].map(|origin| {
+            json!({ "material": origin, "number": format!("{number}{origin}"), "quantity": pieces(5),
+                "supplier": "Nova", "origin": origin })
+        });
+        let review = call_ok(
+            &app,
+            json!({ "call": "review-lot", "lot": lot, "materials": materials, "attached": [] }),
+        );
+        call_ok(
+            &app,
+            json!({ "call": "sign", "review": review["review"], "draft": null }),
+        );
+        materials.map(|material| {
+            let lot = own("lot", material["number"].as_str().unwrap());
+            call_ok(&app, json!({ "call": "open", "subject": lot }))["view"]["maker"].take()
+        })
+    });
+    assert_ne!(makers[0][0], makers[0][1]);
+    assert_eq!(makers[0], makers[1]);
+}

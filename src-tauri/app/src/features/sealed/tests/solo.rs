@@ -258,3 +258,20 @@ fn erasing_a_partner_destroys_every_version_of_its_terms_and_addresses() {
     let held = |opening: &ledger::Opening| (opening.name == "customer_terms").then_some(opening.record);
     assert!(workspace.private.find_own(&workspace.party(), held).unwrap().is_empty());
 }
+
+#[test]
+fn erasing_a_contact_spares_a_colleague_of_the_same_name() {
+    let firm = solo_firm();
+    let partner = add_partner(&firm);
+    let namesake = json!({ "name": CONTACT, "email": "junior@quandt.example" });
+    edit_partner(&firm, &partner, |next| {
+        next["details"]["profile"]["contacts"][1] = namesake.clone()
+    });
+    let mut call = json!({ "call": "erase-preview", "subject": partner, "contact": CONTACT, "person": namesake });
+    let preview = firm.call(call.clone());
+    assert_eq!((&preview["versions"], &preview["mentions"]), (&json!(1), &json!([])));
+    (call["call"], call["mentions"]) = (json!("erase"), json!([]));
+    firm.call(call);
+    let left = firm.call(open(&partner))["view"]["profile"]["contacts"].take();
+    assert_eq!(left, json!([{ "name": CONTACT, "email": EMAIL }]));
+}
