@@ -22,7 +22,7 @@ use systems::shared::money::{Money, Prices};
 /// The record that contains an order's prices.
 pub(super) fn prices_record(workspace: &Workspace, order: &Subject) -> Result<Option<Record>> {
     let id = load_order(workspace, order)?.and_then(|order| order.prices?.parse().ok());
-    Ok(id.and_then(|id| private::find_record(workspace, &id)))
+    id.map_or(Ok(None), |id| private::find_record(workspace, &id))
 }
 
 /// Returns an error if we cannot read the amount in `theirs` yet.

@@ -8,6 +8,7 @@ use crate::core::contacts;
 use crate::core::convert::short_hash;
 use crate::core::follow_up;
 use crate::core::logging::warn_on_error;
+use crate::core::reads::Lookups;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result};
 use crate::query::names;
@@ -298,10 +299,12 @@ fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) 
         readers.push(name);
     }
     Ok(Some(ReviewPrivateFields {
-        fields: values_of(&openings, |id| {
-            let this = (*id == record.id()).then(|| record.clone());
-            this.or_else(|| find_record(workspace, id))
-        }),
+        fields: Lookups::run(|lookups| {
+            values_of(&openings, |id| {
+                let this = (*id == record.id()).then(|| record.clone());
+                this.or_else(|| lookups.value(find_record(workspace, id)))
+            })
+        })?,
         readers,
         unknown,
         internal: (!internal.is_empty()).then_some(internal),

@@ -3,6 +3,7 @@
 
 use super::pending::PendingView;
 use super::tracking::{open_hold, read_logs};
+use crate::core::reads::{Lookups, if_here};
 use crate::error::Result;
 use crate::records::details::DetailsReader;
 use crate::reference::gazetteer::is_same_place;
@@ -33,8 +34,12 @@ impl<'a> Positions<'a> {
     }
 
     /// A log that is still on its way from another device gives none.
-    pub(crate) fn of(&self, shipment: &Subject) -> Option<Position> {
-        let (pending, entry) = (self.pending, self.pending.entry(shipment).ok()??);
+    pub(crate) fn of(&self, shipment: &Subject) -> Result<Option<Position>> {
+        Lookups::run(|lookups| self.find(shipment, lookups))
+    }
+
+    fn find(&self, shipment: &Subject, lookups: &Lookups) -> Option<Position> {
+        let (pending, entry) = (self.pending, lookups.value(self.pending.entry(shipment))?);
         let State::Shipment(state) = &*entry.state else {
             return None;
         };
@@ -43,11 +48,17 @@ impl<'a> Positions<'a> {
         if !has_reports || !matches!(state.stage, Stage::AtPlace | Stage::UnderWay) {
             return None;
         }
-        let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| pending.state(other));
+        let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| {
+            lookups.value(pending.try_state(other))
+        });
         others.remove(&pending.workspace.party());
-        let mut statuses = read_logs(&self.details, shipment, others.into_iter().collect()).ok()?;
+        let mut statuses = lookups.value(if_here(read_logs(
+            &self.details,
+            shipment,
+            others.into_iter().collect(),
+        )))?;
         if !state.exceptions.is_empty() {
-            let records = pending.find_with_outbox(shipment).ok()??.records;
+            let records = lookups.value(pending.find_with_outbox(shipment))?.records;
             let is_open = |id| state.exceptions.iter().any(|open| open.record == id);
             statuses.extend(records.iter().filter_map(|record| open_hold(record, is_open)));
         }
@@ -67,10 +78,11 @@ impl<'a> Positions<'a> {
         (!last.is_some_and(|last| is_same_place(&last, &place))).then_some(Position { place, since })
     }
 
-    /// Like [`Self::of`], and puts the place into the row.
+    /// Like [`Self::of`], and puts the place into the row. A row whose reports cannot be read keeps the place of
+    /// its last movement, so that one shipment does not take down a list; its outlook shows the error.
     pub(crate) fn update(&self, row: &mut Row) -> Option<Position> {
         let subject = is_travelling(row).then(|| row.subject.parse().ok())??;
-        let position = self.of(&subject)?;
+        let position = self.of(&subject).ok()??;
         row.place = Some(localised_name(&StoredPlace::from_place(&position.place)));
         Some(position)
     }

@@ -241,7 +241,7 @@ pub(crate) fn screen_partners(workspace: &Workspace) -> Result<SanctionsScreenin
 /// The document of one of these records that still states a name; a later version may have replaced it.
 fn document_stating(pending: &PendingView<'_>, records: &[Hash], name: &str) -> Result<Option<Subject>> {
     for id in records {
-        let Some(record) = find_record(pending.workspace, id) else {
+        let Some(record) = find_record(pending.workspace, id)? else {
             continue;
         };
         let (document, mut firms) = (main_subject(&record)?, NamedFirms::default());

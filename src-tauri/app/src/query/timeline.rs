@@ -3,6 +3,7 @@
 use super::names;
 use crate::api::TimelineEntry;
 use crate::core::convert::saturating_u32;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::core::{device, keys};
 use crate::error::Result;
@@ -235,15 +236,15 @@ pub(crate) fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload:
 
 /// The undisclosed fields of an entry that this device will receive.
 fn awaited_fields(workspace: &Workspace, record: &Record, entry: &TimelineEntry) -> Result<Vec<String>> {
-    let lookup = |subject: &Subject| workspace.state(subject);
+    let readers = |lookups: &Lookups| {
+        let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+        entry.payload.readers(record.party(), &lookup)
+    };
     // A profile may be missing because it was erased.
     if entry.private_closed.is_empty()
         || !workspace.is_alliance()
         || sealed::profile_of(&entry.payload).is_some()
-        || !entry
-            .payload
-            .readers(record.party(), &lookup)
-            .contains(&workspace.party())
+        || !Lookups::run(readers)?.contains(&workspace.party())
     {
         return Ok(Vec::new());
     }

@@ -113,10 +113,11 @@ pub(crate) fn plain(body: &EventCaptured) -> Result<WholeEvent> {
 
 /// The whole event of a record. It is an error if that of an excerpt has not reached this device.
 pub(crate) fn whole(workspace: &Workspace, record: &Hash, body: &EventCaptured) -> Result<WholeEvent> {
-    let has_field = || {
-        find_record(workspace, record).is_some_and(|found| found.commits().iter().any(|one| one.name == WHOLE_FIELD))
+    let has_field = || -> Result<bool> {
+        let found = find_record(workspace, record)?;
+        Ok(found.is_some_and(|found| found.commits().iter().any(|field| field.name == WHOLE_FIELD)))
     };
-    if !body.event.contains(EXCERPT_OF) || !has_field() {
+    if !body.event.contains(EXCERPT_OF) || !has_field()? {
         return plain(body);
     }
     let sealed: Sealed = read_private_field(workspace, record, WHOLE_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;

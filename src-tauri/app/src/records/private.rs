@@ -145,11 +145,8 @@ pub(crate) fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<Pr
 }
 
 /// Finds a confirmed or pending record.
-pub(crate) fn find_record(workspace: &Workspace, id: &Hash) -> Option<Record> {
-    workspace.node.known_record(id).unwrap_or_else(|error| {
-        tracing::warn!(code = error.code(), "a record cannot be read");
-        None
-    })
+pub(crate) fn find_record(workspace: &Workspace, id: &Hash) -> Result<Option<Record>> {
+    Ok(workspace.node.known_record(id)?)
 }
 
 /// The values of these openings, except those of attached documents. `find` looks up records.

@@ -193,7 +193,7 @@ impl Governance<'_> {
         let id = proposal.id.to_string();
         let mut decision = Decision::new(id, DecisionKind::Proposal, LocalText::default(), &proposal.by);
         // Only the record has the addresses.
-        let record = find_record(self.workspace, &proposal.id);
+        let record = find_record(self.workspace, &proposal.id)?;
         let changes = match record.and_then(|record| Payload::parse(record.kind(), record.body_json()).ok()) {
             Some(Payload::ValidatorsProposed(proposed)) => proposed.changes,
             _ => proposal.changes.clone(),

@@ -1,6 +1,7 @@
 //! Provides clause templates and clause text previews for drafting a contract.
 
 use crate::core::convert::parse_subject;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::parties;
@@ -41,9 +42,11 @@ pub(crate) fn clause_templates(workspace: &Workspace, order: &str) -> Result<Vec
 
 /// Renders a clause of a contract on this order as text.
 pub(crate) fn clause_text(workspace: &Workspace, order: &str, clause: &Clause) -> Result<LocalText> {
-    let lookup = |subject: &Subject| workspace.state(subject);
-    with_order(workspace, order, |order| {
-        let (by, place) = (order.deadline, order.place);
-        wording::clause_text(clause, &Delivery { by, place }, &lookup)
-    })
+    Lookups::run(|lookups| {
+        let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+        with_order(workspace, order, |order| {
+            let (by, place) = (order.deadline, order.place);
+            wording::clause_text(clause, &Delivery { by, place }, &lookup)
+        })
+    })?
 }

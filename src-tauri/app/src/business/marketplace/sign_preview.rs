@@ -23,11 +23,11 @@ use systems::shared::goods::PartyRef;
 /// The record with the private amount that one of our kinds binds its author to.
 pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
     Ok(match payload {
-        Payload::Ordered(record) => record.quotation.and_then(|id| find_record(workspace, &id)),
+        Payload::Ordered(record) => record.quotation.map_or(Ok(None), |id| find_record(workspace, &id))?,
         Payload::OrderAccepted(record) => prices_record(workspace, &record.order)?,
         Payload::OrderConfirmed(record) => prices_record(workspace, &record.order)?,
         Payload::ChangeAnswered(record) if matches!(record.agreed, Some(Change::Lines(_))) => {
-            find_record(workspace, &record.offer)
+            find_record(workspace, &record.offer)?
         }
         Payload::InvoiceAnswered(record) if record.owed => creating_record(workspace, &record.invoice)?,
         _ => None,

@@ -163,7 +163,7 @@ fn sources_of(workspace: &Workspace, goods: &Subject, received_in: Option<&Subje
     let firms = goods.owner().into_iter().chain([workspace.party()]);
     let mut sources: Vec<PartyRef> = firms.map(PartyRef::Party).collect();
     if let Some(State::Lot(lot)) = workspace.try_state(goods)?.as_deref()
-        && let Some(Payload::LotMade(made)) = find_record(workspace, &lot.founded).as_ref().and_then(parse_payload)
+        && let Some(Payload::LotMade(made)) = find_record(workspace, &lot.founded)?.as_ref().and_then(parse_payload)
     {
         sources.extend(made.maker);
     }

@@ -148,7 +148,10 @@ impl ExportedLot {
             _ => (made.cloned(), None),
         };
         let product = serials::product_of(workspace, lot)?;
-        let (name, gtin) = match product.as_ref().and_then(|product| workspace.state(product)).as_deref() {
+        let state = product
+            .as_ref()
+            .map_or(Ok(None), |product| workspace.try_state(product))?;
+        let (name, gtin) = match state.as_deref() {
             Some(State::Product(product)) => (Some(any_language(&product.name).to_owned()), product.gtin.clone()),
             _ => (None, None),
         };

@@ -38,8 +38,9 @@ pub(crate) fn draft(
     let found = pending.find_shipments(&parse_shipments(&shipments)?)?;
     let all = found
         .into_iter()
-        .filter_map(|(subject, found)| Shipment::new(&subject, found, &positions));
-    let open: Vec<Shipment> = all.filter(|shipment| shipment.require_open().is_ok()).collect();
+        .filter_map(|(subject, found)| Shipment::new(&subject, found, &positions).transpose());
+    let mut open = all.collect::<Result<Vec<Shipment>>>()?;
+    open.retain(|shipment| shipment.require_open().is_ok());
     let mut stops: Vec<Place> = Vec::new();
     for stop in open.iter().flat_map(Shipment::stops_ahead) {
         if stops.len() + 1 < MAX_STOPS && !stops.iter().any(|known| is_same_place(known, stop)) {

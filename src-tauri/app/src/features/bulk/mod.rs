@@ -147,7 +147,7 @@ fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
         };
         let Some(shipment) = found
             .remove(subject)
-            .and_then(|found| Shipment::new(subject, found, &positions))
+            .map_or(Ok(None), |found| Shipment::new(subject, found, &positions))?
         else {
             line.passed_over = Some(ErrorCode::UnknownSubject.with("value", &line.number));
             lines.push(line);

@@ -29,7 +29,12 @@ pub(super) struct Shipment {
 
 impl Shipment {
     /// None if its plan is missing.
-    pub(super) fn new(subject: &Subject, found: PendingSubject, positions: &Positions<'_>) -> Option<Self> {
+    pub(super) fn new(subject: &Subject, found: PendingSubject, positions: &Positions<'_>) -> Result<Option<Self>> {
+        let reported_at = positions.of(subject)?.map(|position| position.place);
+        Ok(Self::on_route(subject, found, reported_at))
+    }
+
+    fn on_route(subject: &Subject, found: PendingSubject, reported_at: Option<Place>) -> Option<Self> {
         let committed: Vec<_> = found.records.iter().map(DecodedRecord::as_committed).collect();
         let view = shipment_view(subject, &found.entry, &committed)?;
         let moved = || view.movements.iter().filter(|movement| movement.event != "packed");
@@ -40,7 +45,7 @@ impl Shipment {
             subject: subject.clone(),
             leg: view.legs.get(legs_done).unwrap_or(last).clone(),
             legs_done,
-            reported_at: positions.of(subject).map(|position| position.place),
+            reported_at,
             destination: last.to.clone(),
             view,
             entry: found.entry,

@@ -71,10 +71,12 @@ fn named_firms(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartyRef>
 }
 
 /// A partner that has joined is its party.
-fn resolved(workspace: &Workspace, who: PartyRef) -> PartyRef {
-    let PartyRef::Partner(partner) = &who else { return who };
-    let linked = workspace.state(partner).and_then(|state| state.linked_party());
-    linked.map_or(who, PartyRef::Party)
+fn resolved(workspace: &Workspace, who: PartyRef) -> Result<PartyRef> {
+    let PartyRef::Partner(partner) = &who else {
+        return Ok(who);
+    };
+    let linked = workspace.try_state(partner)?.and_then(|state| state.linked_party());
+    Ok(linked.map_or(who, PartyRef::Party))
 }
 
 /// The other firms that have to do with a subject, likeliest first, and how many of them come first as its recipients.
@@ -96,21 +98,24 @@ fn related_firms(workspace: &Workspace, subject: &Subject) -> Result<(Vec<PartyR
         }
     }
     let mut firms = Vec::new();
-    let mut add = |who: &PartyRef| {
-        let who = resolved(workspace, who.clone());
+    let mut add = |who: &PartyRef| -> Result<usize> {
+        let who = resolved(workspace, who.clone())?;
         if who != PartyRef::Party(workspace.party()) && !firms.contains(&who) {
             firms.push(who);
         }
-        firms.len()
+        Ok(firms.len())
     };
-    let recipients = named.iter().filter_map(|firms| firms.first()).map(&mut add).max();
+    let mut recipients = 0;
+    for who in named.iter().filter_map(|firms| firms.first()) {
+        recipients = add(who)?;
+    }
     for deal in adjacent.iter().filter(|one| is_one_of(&DEAL_TYPES, one)) {
         named.push(named_firms(workspace, deal)?);
     }
     for who in named.iter().flatten() {
-        add(who);
+        add(who)?;
     }
-    Ok((firms, recipients.unwrap_or(0)))
+    Ok((firms, recipients))
 }
 
 /// The audiences that the export dialog offers.
@@ -157,7 +162,7 @@ pub(super) fn resolve(workspace: &Workspace, subject: &Subject, wanted: &str) ->
     let id = match wanted.parse::<Audience>() {
         Ok(Audience::Public) => return Ok(Audience::Public),
         Ok(Audience::Party(party)) => Some(PartyRef::Party(party)),
-        Ok(Audience::Partner(partner)) => Some(resolved(workspace, PartyRef::Partner(partner))),
+        Ok(Audience::Partner(partner)) => Some(resolved(workspace, PartyRef::Partner(partner))?),
         Err(_) => None,
     };
     let (mut firms, _) = related_firms(workspace, subject)?;

@@ -323,8 +323,9 @@ pub(crate) fn on_signed(workspace: &Workspace, signed: &SignResult) {
     let last = signed
         .records
         .last()
-        .and_then(|(id, _)| find_record(workspace, &id.parse().ok()?));
-    if last.as_ref().is_some_and(cases::is_stored_by) {
+        .and_then(|(id, _)| find_record(workspace, &id.parse().ok()?).transpose());
+    // A record that cannot be read may call for a notice.
+    if last.is_some_and(|read| read.as_ref().map_or(true, cases::is_stored_by)) {
         let next = workspace.extension::<NextRound>();
         let _exclusive = next.0.lock();
         // The background thread tries again.

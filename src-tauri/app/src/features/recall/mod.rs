@@ -238,7 +238,7 @@ fn releases(workspace: &Workspace, case: &Case, reason: &str) -> Result<Vec<Chan
     }
     let mut changes = Vec::new();
     for (recall, about) in records {
-        let record = find_record(workspace, &recall).filter(|record| record.claimed() == case.since);
+        let record = find_record(workspace, &recall)?.filter(|record| record.claimed() == case.since);
         if let Some(Payload::Recalled(recalled)) = record.as_ref().and_then(parse_payload)
             && recalled.reason == case.details.terms.reason
         {

@@ -77,7 +77,7 @@ pub(super) fn is_text(opening: &Opening) -> bool {
 pub(super) fn holders(workspace: &Workspace, fields: &[FieldId]) -> Result<BTreeSet<Party>> {
     let (us, mut holders) = (workspace.party(), BTreeSet::new());
     for field in fields {
-        let Some(record) = find_record(workspace, &field.record) else {
+        let Some(record) = find_record(workspace, &field.record)? else {
             continue;
         };
         if let Some(subject) = profiles::sealed_subject(&record) {
@@ -188,7 +188,7 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
     }
     let (mut retained, mut in_mail) = (0, BTreeSet::new());
     for field in &request.fields {
-        let record = find_record(workspace, &field.record);
+        let record = find_record(workspace, &field.record)?;
         if record.as_ref().is_some_and(|record| *record.party() != request.party) {
             continue;
         }

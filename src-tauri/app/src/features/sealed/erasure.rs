@@ -109,7 +109,7 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
             name: opening.name.clone(),
             record: opening.record,
         };
-        let record = find_record(workspace, &field.record);
+        let record = find_record(workspace, &field.record)?;
         // Another firm's profile is no mention, even if that firm is named after the person.
         if person.fields.contains(&field) || (field.name == PROFILE_FIELD && record.is_some()) {
             continue;

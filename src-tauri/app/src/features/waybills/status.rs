@@ -179,7 +179,7 @@ fn shipments_of(workspace: &Workspace, key: &str) -> Result<Vec<Waybill>> {
         .iter()
         .filter(|(_, name)| name_key(name) == key)
     {
-        if let Some(record) = find_record(workspace, plan) {
+        if let Some(record) = find_record(workspace, plan)? {
             imported.extend(record.subjects().iter().map(Subject::to_string));
         }
     }

@@ -41,7 +41,7 @@ pub(crate) fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentO
     if let Some(journey) = Journey::new(&view, &records).filter(|journey| journey.arrived.is_none()) {
         let (history, now) = (History::load(workspace)?, workspace.clock.now());
         outlook.estimate = estimate(&journey, &history, now);
-        let position = Positions::new(&pending)?.of(&subject);
+        let position = Positions::new(&pending)?.of(&subject)?;
         outlook.dwell = dwell_alert(&journey.at_position(position), &history, now);
         let arrival = journey.cautious_arrival(outlook.estimate.as_ref(), now);
         outlook.contracts = contracts_at_risk(&pending, &subject, arrival)?;

@@ -6,6 +6,7 @@ use super::totals::{self, LotTotals, larger, pieces};
 use super::{choice, processing};
 use crate::api::EventGoodsState::{Changed, Matched, New, Skipped, Voided};
 use crate::core::convert::{in_language, saturating_u32};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::import::{countries, places};
@@ -190,12 +191,12 @@ impl<'a> Planner<'a> {
     }
 
     /// The user's origin, or else the product's, with a remark. Only of goods that events make is one assumed.
-    fn other_origin(&self, lot: &LotTotals<'_>, place: &Place) -> Option<(String, Option<Reason>)> {
+    fn other_origin(&self, lot: &LotTotals<'_>, place: &Place, lookups: &Lookups) -> Option<(String, Option<Reason>)> {
         let key = lot.name.product_key();
         let chosen = key.and_then(|key| countries::parse_exact(choice(&self.choices, "origin", key)?));
         let of_product = || {
             let (product, _) = self.resolver.products(lot.name).first()?;
-            let origin = countries::parse_exact(&product_origin(&self.resolver.pending, product).ok()??)?;
+            let origin = countries::parse_exact(&lookups.value(product_origin(&self.resolver.pending, product))?)?;
             Some((origin, Some("mapping.origin-of-product")))
         };
         let assumed = || {
@@ -233,7 +234,8 @@ impl<'a> Planner<'a> {
         let place = self.place(first);
         let stated = self.stated_origin(name).map(|origin| (origin, None));
         self.plan.lines[line].option = stated.is_none().then(|| format!("origin.{key}"));
-        let (origin, remark) = stated.or_else(|| self.other_origin(lot, &place)).unzip();
+        let (origin, remark) =
+            Lookups::run(|lookups| stated.or_else(|| self.other_origin(lot, &place, lookups)))?.unzip();
         if origin.is_none() && lot.is_bought_in {
             return Ok(self.plan.skip(line, "mapping.no-origin"));
         }
