@@ -138,10 +138,25 @@ pub(super) fn unlock_if_known(context: &CliContext, app: &App) -> Result<()> {
 
 /// The passphrase, if it was supplied or is stored in the folder.
 pub(super) fn known_passphrase(context: &CliContext, folder: &Path) -> Result<Option<String>> {
-    let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
-    Ok(supplied_passphrase(context)?
-        .or_else(stored)
-        .map(|text| text.trim().to_owned()))
+    match supplied_passphrase(context)? {
+        Some(text) => Ok(Some(text.trim().to_owned())),
+        // Commands that can do without the keys go on.
+        None => Ok(stored_passphrase(folder).unwrap_or_else(|_| {
+            let path = folder.join(PASSPHRASE_FILE).display().to_string();
+            context.eprint("terminal.passphrase-unreadable", &[("path", &path)]);
+            None
+        })),
+    }
+}
+
+/// The passphrase in the folder's own file. A file that exists and cannot be read is an error.
+fn stored_passphrase(folder: &Path) -> Result<Option<String>> {
+    let path = folder.join(PASSPHRASE_FILE);
+    match std::fs::read_to_string(&path) {
+        Ok(text) => Ok(Some(text.trim().to_owned())),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(UserError::file(&path, &error)),
+    }
 }
 
 /// Recreates a lost ledger from its remaining invitation and keys, so that it can sync from the other nodes.
@@ -196,11 +211,12 @@ fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String> {
     if let Some(passphrase) = supplied_passphrase(context)? {
         return Ok(passphrase);
     }
-    if let Ok(stored) = std::fs::read_to_string(folder.join(PASSPHRASE_FILE)) {
-        return Ok(stored.trim().to_owned());
+    let stored = stored_passphrase(folder);
+    if let Ok(Some(stored)) = stored {
+        return Ok(stored);
     }
     if !std::io::stdin().is_terminal() {
-        return Err(UserError::new(ErrorCode::Locked));
+        return Err(stored.err().unwrap_or_else(|| UserError::new(ErrorCode::Locked)));
     }
     // Read the input even if the prompt cannot be shown.
     let _ignored = write!(std::io::stderr(), "{} ", context.translate("terminal.passphrase", &[]));

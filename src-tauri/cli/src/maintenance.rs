@@ -55,8 +55,7 @@ fn no_ledger_error(folder: &Path) -> UserError {
 fn fsck_closed(context: &CliContext, folder: &Path) -> Result<Value> {
     let place = storage::find_ledger_folder(folder).ok_or_else(|| no_ledger_error(folder))?;
     let passphrase = if place == folder {
-        let stored = || std::fs::read_to_string(folder.join(PASSPHRASE_FILE)).ok();
-        client::supplied_passphrase(context)?.or_else(stored)
+        client::known_passphrase(context, folder)?
     } else {
         Some(sample::PASSPHRASE.to_owned())
     };
