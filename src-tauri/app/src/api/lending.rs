@@ -235,6 +235,10 @@ pub struct LendingAgeing {
 /// Everything that we have lent or guaranteed and that is open.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct LendingBook {
+    /// Set if this device cannot read our limits, so that no exposure shows one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub lacks_limits: Option<bool>,
     /// The longest in arrears first, then by due day.
     pub positions: Vec<LendingPosition>,
     /// Our offers that await an answer, the first to lapse first.
@@ -276,6 +280,10 @@ pub struct AssessedFirm {
 /// The facts on which a lender decides. Scores come from the call `credit`.
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct LendingAssessment {
+    /// Set if this device cannot read our limits, so that no exposure shows one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub lacks_limits: Option<bool>,
     /// The borrower, then the debtor; none if we are not the lender.
     pub firms: Vec<AssessedFirm>,
     /// While it is undecided: the amount of the invoice or loan.

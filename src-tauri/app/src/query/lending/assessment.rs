@@ -46,7 +46,8 @@ pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAsse
         View::Loan(loan) => loan.stage == LoanStage::Proposed,
         _ => false,
     };
-    let all = book::read(&pending, &book::read_limits(workspace)?)?.exposures;
+    let (ours, has_limits) = book::read_for_alerts(&pending)?;
+    let all = ours.exposures;
     let mut firms = Vec::new();
     for (who, is_debtor) in std::iter::once((borrower, false)).chain(debtor.map(|debtor| (debtor, true))) {
         let firm = firm(workspace, &who)?;
@@ -66,6 +67,7 @@ pub(crate) fn assess(workspace: &Workspace, subject: &str) -> Result<LendingAsse
     }
     add_lending_payments(&pending, &mut firms)?;
     Ok(LendingAssessment {
+        lacks_limits: (!has_limits).then_some(true),
         firms,
         alerts: alerts::find(&pending, &found.view)?,
         asked: found.amount.filter(|_| is_undecided),

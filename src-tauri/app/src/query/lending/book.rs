@@ -198,6 +198,7 @@ pub(crate) fn read(pending: &PendingView<'_>, limits: &Limits) -> Result<Lending
     let mut exposures: Vec<LendingExposure> = exposures.into_values().collect();
     exposures.sort_by_cached_key(|one| (!one.exceeds_with(0), any_language(&one.firm.name).to_owned()));
     Ok(LendingBook {
+        lacks_limits: None,
         ageing: ageing(&positions),
         positions,
         offers,

@@ -30,7 +30,9 @@ pub(crate) fn loan_sheet(workspace: &Workspace, subject: &str) -> Result<LoanShe
 
 /// Our book.
 pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
-    book::read(&PendingView::new(workspace), &book::read_limits(workspace)?)
+    let (mut book, has_limits) = book::read_for_alerts(&PendingView::new(workspace))?;
+    book.lacks_limits = (!has_limits).then_some(true);
+    Ok(book)
 }
 
 fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm> {

@@ -2,7 +2,7 @@
 
 import type { AssessedFirm, CreditScore, LendingExposure, Money, PaymentRecord } from "../../../api/generated";
 import { useCall, useLastError } from "../../../api/hooks";
-import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline } from "../../../components/Blocks";
+import { Facts, Hint, Link, Paragraph, Soft, StateRow, Subline, Warning } from "../../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
 import { NoScore } from "../../../shared/CreditScore";
 import { formPageUrl } from "../../../shared/form/open";
@@ -157,6 +157,7 @@ export function Assessment({ subject }: { subject: string }) {
   if (!data?.firms.length) return <ErrorBanner error={error} />;
   return (
     <div className="sr-lending-assessment" data-testid="assessment">
+      {data.lacks_limits && <Warning role="status">{t("home.entries.lending-limits-unchecked")}</Warning>}
       {data.alerts.length > 0 && (
         <StateRow>
           <AlertChips alerts={data.alerts} />

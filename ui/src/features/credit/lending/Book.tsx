@@ -129,6 +129,7 @@ export function LendingBookPage() {
   const { positions, offers, exposures, ageing } = book.data;
   return (
     <div data-testid="book">
+      {book.data.lacks_limits && <Warning role="status">{t("home.entries.lending-limits-unchecked")}</Warning>}
       {ageing.length > 0 && <Ageing ageing={ageing} />}
       {positions.length > 0 ? <Positions positions={positions} /> : <EmptyState>{t("lending.book-empty")}</EmptyState>}
       {offers.length > 0 && <Offers offers={offers} />}
