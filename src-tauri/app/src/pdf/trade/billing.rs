@@ -53,6 +53,10 @@ pub(super) fn invoice(form: &mut Form<'_>, due: NaiveDate) {
         let notice = notice("reduced-by");
         form.add_notice(notice);
     }
+    if form.trade.is_incomplete {
+        let notice = form.words.join("\n", |f| f.translate("amounts-missing", &[]));
+        form.add_notice(notice);
+    }
     let if_payable = |cell: Cell| if is_cancelled { Cell::default() } else { cell };
     form.add_boxes(
         4,

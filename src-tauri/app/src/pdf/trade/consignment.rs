@@ -38,6 +38,8 @@ pub(crate) struct Consignment {
     pub(crate) invoices: Vec<(String, NaiveDate)>,
     /// Of an invoice: the numbers of its credit notes.
     pub(crate) credit_notes: Vec<String>,
+    /// Whether this device lacks the amount of a payment or credit note on the invoice.
+    pub(crate) is_incomplete: bool,
     /// Whether they take back all of it.
     pub(crate) is_cancelled: bool,
     pub(crate) lines: Vec<TradeLine>,

@@ -41,6 +41,7 @@ pub(crate) fn of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Res
     consignment.bank.clone_from(&sheet.bank);
     consignment.credit_notes = sheet.credit_notes.iter().map(|note| note.number.clone()).collect();
     consignment.is_cancelled = sheet.cancelled;
+    consignment.is_incomplete = sheet.is_incomplete.is_some() && sheet.balance.is_some();
     if let Some(charges) = consignment.charges.as_mut().filter(|_| sheet.cancelled) {
         (charges.deductions, charges.payable) = (vec![(label("paper.less-cancelled"), sheet.credited_total())], 0);
     }
