@@ -9,7 +9,8 @@ use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
-use crate::query::{corrected, names, packing, timeline, views};
+use crate::query::pending::PendingView;
+use crate::query::{billing, corrected, names, packing, timeline, views};
 use crate::records::private::read_private_field;
 use crate::records::publications;
 use crate::reference::gazetteer::known_country;
@@ -210,6 +211,19 @@ pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Resu
     Ok(orders)
 }
 
+/// What the readable invoices of an order take off its prices, if anything.
+fn invoiced_discount(workspace: &Workspace, order: &OrderView, currency: &str) -> Result<Option<Decimal>> {
+    let (pending, mut discount) = (PendingView::new(workspace), 0_i64);
+    for invoice in &order.invoices {
+        let sheet = if_here(billing::read_invoice(&pending, &parse_subject(&invoice.subject)?))?;
+        let billed = sheet.filter(|sheet| !sheet.cancelled).and_then(|sheet| sheet.billed);
+        if let Some(billed) = billed.filter(|billed| billed.currency == currency) {
+            discount = discount.saturating_sub(billed.adjustment);
+        }
+    }
+    Ok((discount > 0).then(|| money_decimal(discount, currency)))
+}
+
 /// Builds the order document, with prices if they are readable.
 fn order_document(
     workspace: &Workspace,
@@ -226,6 +240,10 @@ fn order_document(
         prices
             .as_ref()
             .map(|prices| money_decimal(pick(prices), &prices.currency))
+    };
+    let discount = match &prices {
+        Some(prices) => invoiced_discount(workspace, order, &prices.currency)?,
+        None => None,
     };
     let mut lines = Vec::with_capacity(order.lines.len());
     for (at, line) in order.lines.iter().enumerate() {
@@ -254,7 +272,8 @@ fn order_document(
         incoterm: order.delivery.as_ref().map(|delivery| delivery.incoterm),
         goods: sum(Prices::goods_total),
         freight: sum(|prices| prices.freight),
-        total: sum(Prices::total),
+        discount,
+        total: sum(Prices::total).map(|total| total - discount.unwrap_or_default()),
         currency: prices.as_ref().map(|prices| prices.currency.clone()),
         lines,
         ..Order::default()
