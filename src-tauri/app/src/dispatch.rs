@@ -183,6 +183,9 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         }
         Call::SavedViews { table } => to_json(saved_views::all(&*workspace()?, table)?),
         Call::SaveView { view } => to_json(saved_views::save(&*workspace()?, *view)?),
+        Call::ResetDamaged { settings, table } => {
+            to_json(crate::features::damaged::reset(&*workspace()?, settings, table)?)
+        }
         Call::DeleteView { table, name } => to_json(saved_views::delete(&*workspace()?, table, &name)?),
         Call::EditRows { subjects, change } => to_json(lists::edit::review(&*workspace()?, &subjects, &change)?),
         Call::ExportList {

@@ -17,7 +17,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     feeds-check feed-folder feed-save feed-remove \
     sanctions-import sanctions-remove sanctions-clear sanctions-export \
     customs-receipts-import customs-rules customs-rules-change customs-rules-file \
-    sscc-save \
+    sscc-save reset-damaged \
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \
     conformity-rules conformity-change supplier-claim-save supplier-claims-send ticket-save \

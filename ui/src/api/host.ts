@@ -83,6 +83,7 @@ export interface Replies {
   "import-template": G.GeneratedFile;
   "saved-views": G.SavedView[];
   "save-view": G.SavedView[];
+  "reset-damaged": null;
   "delete-view": G.SavedView[];
   "edit-rows": G.RowEdits;
   worklist: G.WorklistPage;

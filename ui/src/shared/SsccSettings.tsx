@@ -7,6 +7,7 @@ import { useCall, useRefreshingMutation } from "../api/hooks";
 import { ButtonRow, Hint, SecondaryButton, SubmitForm } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { useLocale } from "./format";
+import { ResetDamaged } from "./ResetDamaged";
 import { useSession } from "./session";
 import "./papers.css";
 
@@ -79,6 +80,7 @@ export function SsccForm(props: SsccFormProps) {
     <div className="sr-stack">
       <Hint>{t("sscc.why")}</Hint>
       <ErrorBanner error={settings.error} />
+      <ResetDamaged error={settings.error} settings="sscc" />
       {settings.data && <Fields stored={settings.data} {...props} />}
     </div>
   );

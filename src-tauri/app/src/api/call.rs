@@ -166,6 +166,14 @@ pub enum Call {
         /// The view.
         view: Box<super::SavedView>,
     },
+    /// Deletes those of these settings that are damaged. → `null`
+    ResetDamaged {
+        /// Which settings.
+        settings: LocalSettings,
+        /// For saved views: their table.
+        #[ts(optional)]
+        table: Option<Table>,
+    },
     /// Deletes a view and returns the others of its table. → [`SavedView`](super::SavedView)`[]`
     DeleteView {
         /// Which table.

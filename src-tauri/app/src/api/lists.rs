@@ -60,3 +60,15 @@ pub struct RowEdit {
     /// The code or country that is replaced, if any.
     pub before: Option<String>,
 }
+
+/// Settings of this computer that can be entered again when they are damaged.
+#[derive(Clone, Copy, Debug, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum LocalSettings {
+    /// The status feeds.
+    Feeds,
+    /// The numbering of SSCCs.
+    Sscc,
+    /// The saved views of a table.
+    SavedViews,
+}

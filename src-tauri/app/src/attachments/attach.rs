@@ -149,6 +149,10 @@ fn delete_review_copies(local_store: &LocalStore, attachments: &AttachmentIndex,
 pub(crate) fn delete_orphans(local_store: &LocalStore, attachments: &AttachmentIndex) -> Result<()> {
     delete_review_copies(local_store, attachments, None)?;
     let drafts = drafts::load_all(local_store)?;
+    // A draft that cannot be read may refer to any file.
+    if drafts.len() < drafts::count(local_store)? {
+        return Ok(());
+    }
     let referenced: BTreeSet<String> = drafts.iter().flat_map(|draft| attachment_ids(&draft.form)).collect();
     for (id, _, _) in local_store.list(ATTACHMENTS_NAMESPACE)? {
         if !referenced.contains(&id) {

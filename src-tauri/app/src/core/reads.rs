@@ -1,6 +1,8 @@
 //! Keeps a failed read apart from data that is absent.
 
 use crate::error::{ErrorCode, Result, UserError};
+use node::LocalStore;
+use serde::de::DeserializeOwned;
 use std::cell::OnceCell;
 
 /// `None` for a subject or sealed details that this device does not hold. Any other error stays one.
@@ -36,6 +38,22 @@ impl Lookups {
             None
         })
     }
+}
+
+/// Deletes a stored value if it is no `T`. A sound one stays.
+pub(crate) fn discard_if_damaged<T: DeserializeOwned>(store: &LocalStore, space: &str, key: &str) -> Result<()> {
+    match store.get_as::<T>(space, key).map_err(UserError::from) {
+        Err(error) if error.code.as_str() == "node.damaged" => Ok(store.delete(space, key)?),
+        read => read.map(drop),
+    }
+}
+
+/// The keys of a namespace whose values are no `T`.
+pub(crate) fn malformed_keys<T: DeserializeOwned>(store: &LocalStore, space: &str) -> Result<Vec<String>> {
+    let entries = store.list(space)?.into_iter();
+    Ok(entries
+        .filter_map(|(key, value, _)| serde_json::from_value::<T>(value).is_err().then_some(key))
+        .collect())
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use super::workspace::Workspace;
 use crate::api::{SavedView, Table};
+use crate::core::reads::discard_if_damaged;
 use crate::error::{ErrorCode, Result};
 use serde_json::json;
 
@@ -47,4 +48,10 @@ pub(crate) fn save(workspace: &Workspace, mut view: SavedView) -> Result<Vec<Sav
 /// Deletes a view and returns the others of its table.
 pub(crate) fn delete(workspace: &Workspace, table: Table, name: &str) -> Result<Vec<SavedView>> {
     replace(workspace, table, name, None)
+}
+
+/// Deletes the views of a table if they are damaged.
+pub(crate) fn reset_damaged(workspace: &Workspace, table: Table) -> Result<()> {
+    let local = &workspace.local_store;
+    discard_if_damaged::<Vec<SavedView>>(local, NAMESPACE, &key(table))
 }

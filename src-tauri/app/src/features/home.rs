@@ -68,6 +68,15 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
 }
 
 fn add_drafts(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let skipped = super::damaged::count_skipped(workspace)?;
+    if skipped > 0 {
+        home.watch.push(home_entry(
+            "entries-damaged",
+            None,
+            None,
+            &[("total", skipped.to_string())],
+        ));
+    }
     for draft in drafts::load_all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
         let mut line = home_entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
         line.draft = Some(draft.id);

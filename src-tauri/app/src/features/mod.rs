@@ -9,6 +9,7 @@ pub(crate) mod concurrent_edits;
 pub(crate) mod conformity;
 pub(crate) mod connection;
 pub mod credit_proof;
+pub(crate) mod damaged;
 pub(crate) mod dcsa;
 pub(crate) mod detail;
 pub(crate) mod direct_exchange;

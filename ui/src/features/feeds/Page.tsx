@@ -20,6 +20,7 @@ import {
 } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { joinParts, useLocale } from "../../shared/format";
+import { ResetDamaged } from "../../shared/ResetDamaged";
 import { routeUrl } from "../../shared/route";
 import { EndpointDialog } from "./EndpointDialog";
 
@@ -136,6 +137,7 @@ export function FeedsPage() {
       </PageHead>
       <Hint>{t("feeds.why")}</Hint>
       <ErrorBanner error={error ?? checking.error} />
+      <ResetDamaged error={error} settings="feeds" />
       {page && <FolderSection page={page} onChosen={check} />}
       {page && <EndpointsSection endpoints={page.endpoints} onSaved={check} />}
     </PageFrame>

@@ -22,6 +22,7 @@ import { BackupNotice, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "
 const ENTRY_LINKS: Record<string, string> = {
   "customs-cases": routeUrl(["customs", "desk"]),
   unsent: routeUrl(["ledger"]),
+  "entries-damaged": routeUrl(["settings"]),
   incomplete: routeUrl(["settings"]),
   "status-problems": routeUrl(["status"]),
   "conformity-lost": routeUrl(["goods", "conformity"]),

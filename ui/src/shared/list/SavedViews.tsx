@@ -11,6 +11,7 @@ import { ErrorBanner } from "../CallStatus";
 import { currentTime } from "../clock";
 import { useLocale } from "../format";
 import { PRESETS, presetOf, presetPeriod } from "../ListTools";
+import { ResetDamaged } from "../ResetDamaged";
 import type { ListChoices } from "./choices";
 
 function ViewLine(props: { name: string; open(): void; remove(): void }) {
@@ -71,6 +72,7 @@ function Views({ choices, close }: { choices: ListChoices; close(): void }) {
         </Button>
       </SubmitForm>
       <ErrorBanner error={views.error ?? save.error ?? remove.error} />
+      <ResetDamaged error={views.error} settings="saved-views" table={table} />
     </div>
   );
 }

@@ -3,6 +3,7 @@
 use super::{NAMESPACE, load, require_keys, store};
 use crate::api::{FeedEndpoint, FeedRun, FeedSetting};
 use crate::core::keys::DECRYPTION_KEY;
+use crate::core::reads::discard_if_damaged;
 use crate::core::secrets;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
@@ -133,4 +134,14 @@ pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<()> {
 fn forget(workspace: &Workspace, name: &str) -> Result<()> {
     workspace.local_store.delete(NAMESPACE, &progress_key(name))?;
     Ok(workspace.local_store.clear(&events_namespace(name))?)
+}
+
+/// Deletes the endpoints and their progress, where damaged.
+pub(super) fn reset_damaged(workspace: &Workspace) -> Result<()> {
+    let local = &workspace.local_store;
+    discard_if_damaged::<Vec<Endpoint>>(local, NAMESPACE, ENDPOINTS_KEY)?;
+    for endpoint in saved(workspace)? {
+        discard_if_damaged::<Progress>(local, NAMESPACE, &progress_key(&endpoint.setting.name))?;
+    }
+    Ok(())
 }

@@ -3,6 +3,7 @@
 use super::{NAMESPACE, apply, load, new_run, require_keys, store};
 use crate::api::{FeedFile, FeedRun};
 use crate::core::files::read_file;
+use crate::core::reads::discard_if_damaged;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::features::import::status;
@@ -158,4 +159,11 @@ fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp) -> SeenF
         stamp: (failed.is_none() || is_final).then_some(stamp),
         run: FeedRun { failed, ..run },
     }
+}
+
+/// Deletes the choice of the folder and its list of files, where damaged.
+pub(super) fn reset_damaged(workspace: &Workspace) -> Result<()> {
+    let local = &workspace.local_store;
+    discard_if_damaged::<Option<String>>(local, NAMESPACE, FOLDER_KEY)?;
+    discard_if_damaged::<Seen>(local, NAMESPACE, FILES_KEY)
 }

@@ -128,3 +128,9 @@ pub(crate) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
         }
     })
 }
+
+/// Deletes the settings that are damaged, so that they can be entered again.
+pub(crate) fn reset_damaged(workspace: &Workspace) -> Result<()> {
+    folder::reset_damaged(workspace)?;
+    endpoints::reset_damaged(workspace)
+}

@@ -1,6 +1,7 @@
 //! Issues SSCCs from the firm's GS1 Company Prefix, each once (decision 0051).
 
 use crate::api::SsccSettings;
+use crate::core::reads::discard_if_damaged;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::review::sign_changes;
@@ -149,4 +150,22 @@ pub(super) fn issue(workspace: &Workspace, needs: Vec<(Subject, IssuedSsccs, u32
         next += u64::from(count);
     }
     series.sign(workspace, next, changes)
+}
+
+/// Deletes damaged settings, and a damaged note of what was printed. The counter on the ledger stays.
+pub(crate) fn reset_damaged(workspace: &Workspace) -> Result<()> {
+    let local = &workspace.local_store;
+    let key = workspace.party().to_string();
+    discard_if_damaged::<SsccSettings>(local, STORE_NAMESPACE, &key)?;
+    let stored = local.get_as::<SsccSettings>(STORE_NAMESPACE, &key)?.unwrap_or_default();
+    if stored.prefix.is_empty() {
+        return Ok(());
+    }
+    let subject = Subject::owned(
+        "sscc",
+        &workspace.party(),
+        &format!("{}{}", stored.extension, stored.prefix),
+    );
+    let subject = subject.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
+    discard_if_damaged::<u64>(local, STORE_NAMESPACE, subject.as_str())
 }
