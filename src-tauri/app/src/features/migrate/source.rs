@@ -194,7 +194,9 @@ impl SourceLedger {
             };
             let mut versions = profiles::confirmed_versions(&self.ledger.node, subject)?;
             let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
-            profiles::open_with(records, |record| Ok(private.openings(&record.id())?))?;
+            profiles::open_with(records, |record| {
+                Ok(private.checked_openings(&self.ledger.node, &record.id())?)
+            })?;
             let Some(mut partner) = versions.last().and_then(|(_, newest)| newest.partner()).cloned() else {
                 continue;
             };
