@@ -94,3 +94,11 @@ pub(crate) fn short_hash(ids: &[u8]) -> String {
 pub(crate) fn parse_party(party: &str) -> Option<PartyRef> {
     party.parse().ok().map(PartyRef::Party)
 }
+
+/// A text as the content of an HTML element or of an attribute in double quotes.
+pub(crate) fn escape_html(text: &str) -> String {
+    text.replace('&', "&amp;")
+        .replace('<', "&lt;")
+        .replace('>', "&gt;")
+        .replace('"', "&quot;")
+}

@@ -10,6 +10,7 @@ use crate::error::Result;
 use crate::query::billing::mark_cancelled;
 use crate::query::codes::{self, ParsedQuery, normalize_query, parse_query};
 use crate::query::events::page::find_container;
+use crate::query::former_labels::recalls_of_unit;
 use crate::query::names;
 use crate::query::pending::PendingView;
 use crate::reference::gs1::{self, Label};
@@ -117,7 +118,8 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     rows.truncate(limit as usize);
     let pending = PendingView::new(workspace);
     rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
-    let recalls = codes::collect_recalls(workspace, &resolved.known)?;
+    let mut recalls = codes::collect_recalls(workspace, &resolved.known)?;
+    recalls.extend(recalls_of_unit(workspace, resolved.label.as_ref())?);
     let label = (resolved.label).map(|label| sightings::label::answer(workspace, &label, !recalls.is_empty()));
     Ok(SearchResults {
         rows,

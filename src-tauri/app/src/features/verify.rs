@@ -7,6 +7,7 @@ use crate::core::convert::{decode_base64, parse_anchor, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::evidence::with_names;
+use crate::query::former_labels::recalls_of_unit;
 use crate::query::timeline::{self, Backlinks};
 use crate::query::{codes, disclosed, disclosures, names};
 use crate::records::subjects::parse_payload;
@@ -63,6 +64,7 @@ pub(crate) fn verify_code(workspace: &Workspace, code: &str) -> Result<Verdict> 
     }
     // The ledger also knows recalls of the subject's origins, and recall records that the file omits.
     let mut recalls = codes::collect_recalls(workspace, &resolved.known)?;
+    recalls.extend(recalls_of_unit(workspace, resolved.label.as_ref())?);
     if resolved.needs_unlock() {
         return Err(ErrorCode::SerialsLocked.at("code").with("recalls", recalls.len()));
     }

@@ -1,5 +1,6 @@
 //! What migrated goods keep of their old ledger, so that the labels printed there stay valid (decision 0084).
 
+use super::codes::ScannedLabel;
 use super::timeline;
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
@@ -12,6 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::projection::{AttestedGoods, AttestedSeries};
 use systems::shared::annotation::Annotation;
+use systems::shared::goods::LocalText;
+use systems::supply_chain::records::Hazard;
+use systems::supply_chain::view::RecallView;
 
 /// The past of one of our products or lots.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -46,6 +50,38 @@ impl Details for FormerNames {
 /// A series of the old ledger. It is no series record, as it also covers units that are not in the lot's quantity here.
 impl Publication for AttestedSeries {
     const TOPIC: &'static str = "former-series";
+}
+
+/// A recall of single items of a lot that was open on its old ledger.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct FormerRecall {
+    pub(crate) serials: Vec<String>,
+    pub(crate) hazard: Hazard,
+    pub(crate) reason: LocalText,
+    pub(crate) instruction: LocalText,
+    pub(crate) since: String,
+}
+
+impl Publication for FormerRecall {
+    const TOPIC: &'static str = "former-recall";
+}
+
+/// The recalls that the unit of a label had on its old ledger.
+pub(crate) fn recalls_of_unit(workspace: &Workspace, label: Option<&ScannedLabel>) -> Result<Vec<RecallView>> {
+    let Some((lot, serial)) = label.and_then(|label| label.goods.as_ref().zip(label.serial.as_ref())) else {
+        return Ok(Vec::new());
+    };
+    let all = publications::read::<FormerRecall>(workspace, lot)?.into_iter();
+    let own = all.filter(|(_, recall)| recall.serials.iter().any(|recalled| recalled == serial));
+    Ok(own
+        .map(|(record, recall)| RecallView {
+            record,
+            hazard: recall.hazard,
+            reason: recall.reason,
+            instruction: recall.instruction,
+            since: recall.since,
+        })
+        .collect())
 }
 
 /// The past of goods; empty unless they were migrated.

@@ -23,7 +23,7 @@ pub(crate) mod making;
 mod named_firms;
 pub mod names;
 pub(crate) mod numbering;
-mod origins;
+pub(crate) mod origins;
 pub(crate) mod packing;
 pub(crate) mod parties;
 pub(crate) mod pending;

@@ -46,7 +46,7 @@ export async function answerLabel(data: PageData, address: URL, fetchFile: Fetch
   const warnings = goods.published("serial-warnings");
   const isListed = (list: string) => serial !== null && warnings.some((one) => listAt(one, list).includes(serial));
   const findings = [
-    ["recalled", "recalled", goods.recalls.length > 0],
+    ["recalled", "recalled", goods.recalls(serial).length > 0],
     ["destroyed", "destroyed", isListed("destroyed")],
     ["copied", "copied", isListed("copied")],
     ["copied", "copied-server", !isListed("copied") && data.server?.is_copied === true],

@@ -73,8 +73,10 @@ export class VerifiedGoods {
     return listAt(this.facts, "notices");
   }
 
-  get recalls(): readonly Json[] {
-    return this.notices.filter((one) => textAt(one, "kind") === "recall");
+  /** The recalls of the goods, and those that this unit had on an old ledger. */
+  recalls(serial: string | null): readonly Json[] {
+    const former = this.published("former-recall").filter((recall) => listAt(recall, "serials").includes(serial));
+    return [...this.notices.filter((notice) => textAt(notice, "kind") === "recall"), ...former];
   }
 
   firmName(party: string | null): LocalText | null {

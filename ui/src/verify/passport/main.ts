@@ -95,7 +95,7 @@ function sections(answer: Answer, trust: Trust): (HTMLElement | null)[] {
   const summary = summaryView(view, answer);
   const code = verdict === "unknown" && answer.why !== "wrong-code" ? null : codeView(translator, data.server);
   return [
-    ...goods.recalls.map((recall) => recallView(view, recall)),
+    ...goods.recalls(answer.serial).map((recall) => recallView(view, recall)),
     ...(asksIfCovered(data.server) ? [code, summary] : [summary, code]),
     ...details.map((section) => section(view)),
     contactsView(view),

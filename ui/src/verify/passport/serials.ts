@@ -76,6 +76,7 @@ export async function findUnit(goods: VerifiedGoods, serial: string, data: PageD
   if (item === null || !isItem(item, serial) || textAt(item.lot, "subject") !== lot) return null;
   // Older evidence than the lot's could lack a recall.
   const isCurrent =
-    item.evidence.head.network === goods.evidence.head.network && item.recalls.length >= goods.recalls.length;
+    item.evidence.head.network === goods.evidence.head.network &&
+    item.recalls(serial).length >= goods.recalls(serial).length;
   return isCurrent ? item : null;
 }

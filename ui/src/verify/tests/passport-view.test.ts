@@ -26,7 +26,7 @@ test("a second buyer confirms with one tap, without typing the code again", () =
 test("the recall of a withheld material tells the reader what to do", () => {
   const goods = VerifiedGoods.verify(new TextDecoder().decode(readSample("piece-for-public.json")));
   if (goods === null) throw new Error("the evidence is refused");
-  const notices = goods.recalls.map((recall) => recallView({ translator, goods, data: {} }, recall));
+  const notices = goods.recalls(null).map((recall) => recallView({ translator, goods, data: {} }, recall));
   expect(notices.map((one) => one.querySelector(".instruction")?.textContent)).toEqual([
     "Stop using it, and do not sell it. Contact the seller or the maker.",
   ]);

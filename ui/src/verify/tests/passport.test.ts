@@ -37,6 +37,13 @@ test("a series of the old ledger proves its serial numbers", async () => {
   expect(await findUnit(goods, "SN11", {}, async () => null)).toBeNull();
 });
 
+test("a recall of the old ledger applies only to its serial numbers", () => {
+  const recall = object({ serials: ["X1"] });
+  const lot = object({ publications: [object({ topic: "former-recall/7", value: recall })] });
+  const goods = Object.assign(VerifiedGoods.verify(evidence) as VerifiedGoods, { lot });
+  expect(["X1", "X2", null].map((serial) => goods.recalls(serial).includes(recall))).toEqual([true, false, false]);
+});
+
 test("evidence proves nothing for another lot or serial number, or once altered", async () => {
   const why = async (data: PageData, path = "/") =>
     (await answerLabel(data, new URL(path, "https://a.example"), async () => null)).why;

@@ -2,7 +2,7 @@
 
 use super::mandates::fingerprint;
 use super::phrase;
-use crate::core::convert::in_language;
+use crate::core::convert::{escape_html, in_language};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::{Language, translate};
@@ -95,13 +95,6 @@ const fn language_tag(language: Language) -> &'static str {
         Language::Zh => "zh-Hans",
         Language::De => "de",
     }
-}
-
-fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
 }
 
 /// The QR code as one SVG path, with error correction M because the sheet gets creased.

@@ -1,16 +1,16 @@
 //! Carries over what printed labels depend on: addresses, serial numbers, hidden codes and passports (decision 0084).
 
 use super::source::SourceLedger;
-use super::{BATCH_SIZE, migration_refusal, rewrite};
+use super::{BATCH_SIZE, is_migrated, migration_refusal, rewrite};
 use crate::api::MigrationRefusal;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::passport::content::{Picture, PublishedContent};
-use crate::features::passport::published;
+use crate::features::passport::{left_behind, published};
 use crate::features::review::sign_changes;
 use crate::features::series::{series_of, sign_with_list};
-use crate::query::former_labels::{self, FormerLabels, FormerNames};
+use crate::query::former_labels::{self, FormerLabels, FormerNames, FormerRecall};
 use crate::query::serial_warnings::SerialWarnings;
 use crate::query::serials::{self, Labelled};
 use crate::query::{did_web, label_address, recalls};
@@ -18,6 +18,7 @@ use crate::records::details::{self, Change};
 use crate::records::publications::{self, Publication};
 use crate::reference::serial_ranges::runs_of;
 use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
 use systems::projection::AttestedSeries;
 use systems::view::Row;
 use systems::{Payload, RuleSet, State};
@@ -143,20 +144,53 @@ impl<'a> Missing<'a> {
                     .push(publications::change(&self.new, &old.record.to_string(), Some(&old)));
             }
         }
+        // Items become one series, after their recalls, so that none is ever answered as free of recalls.
+        let numbers = serials::item_numbers(&source.ledger, self.old)?;
+        self.add_item_recalls(&numbers)?;
         if known.iter().any(|series| series.record == lot.founded) {
             return Ok(());
         }
-        // Items become one series. A recalled one is left out, since it would be answered as free of recalls.
-        let mut numbers = Vec::new();
-        for serial in serials::item_numbers(&source.ledger, self.old)? {
-            let product = serials::product_of(&source.ledger, self.old)?;
-            if let Some(item) = product.and_then(|product| serials::item_subject(self.old, &product, &serial))
-                && recalls::direct_recalls(&source.ledger, &item)?.is_empty()
-            {
-                numbers.push(serial);
+        self.add_numbers(lot.founded, &numbers)
+    }
+
+    /// Copies the open recalls of these items, and withdraws those that have ended in the old ledger.
+    fn add_item_recalls(&mut self, numbers: &[String]) -> Result<()> {
+        let ledger = &self.source.ledger;
+        let product = serials::product_of(ledger, self.old)?;
+        let mut open = BTreeMap::new();
+        for serial in numbers {
+            let Some(item) = product
+                .as_ref()
+                .and_then(|product| serials::item_subject(self.old, product, serial))
+            else {
+                continue;
+            };
+            for recall in recalls::direct_recalls(ledger, &item)? {
+                let copy = open.entry(recall.record).or_insert(FormerRecall {
+                    serials: Vec::new(),
+                    hazard: recall.hazard,
+                    reason: recall.reason,
+                    instruction: recall.instruction,
+                    since: recall.since,
+                });
+                copy.serials.push(serial.clone());
             }
         }
-        self.add_numbers(lot.founded, &numbers)
+        for record in publications::read::<FormerRecall>(self.workspace, &self.new)?.into_keys() {
+            // An older copy of the ledger may not know the recall at all.
+            let is_recorded = match record.parse::<Hash>() {
+                Ok(id) => ledger.node.record(&id)?.is_some(),
+                Err(_) => false,
+            };
+            if open.remove(&record).is_none() && is_recorded {
+                self.changes
+                    .push(publications::change::<FormerRecall>(&self.new, &record, None));
+            }
+        }
+        for (record, recall) in &open {
+            self.changes.push(publications::change(&self.new, record, Some(recall)));
+        }
+        Ok(())
     }
 
     fn add_numbers(&mut self, record: Hash, numbers: &[String]) -> Result<()> {
@@ -247,12 +281,24 @@ pub(super) fn carry_over(
     let mut count = carry_site(workspace, &source.ledger)?;
     for row in &source.rows {
         let old = parse_subject(&row.subject)?;
-        match Missing::of(workspace, source, &old).and_then(|missing| missing.map_or(Ok(0), Missing::sign)) {
+        let missing = leave_behind(workspace, source, &old).and_then(|()| Missing::of(workspace, source, &old));
+        match missing.and_then(|missing| missing.map_or(Ok(0), Missing::sign)) {
             Ok(signed) => count += signed,
             Err(why) => refused.push(migration_refusal(&old, why)),
         }
     }
     Ok(count)
+}
+
+/// Notes the page of a labelled lot that has not come along, so that a later recall reaches it.
+fn leave_behind(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<()> {
+    let stays = source.skip_reason(old).is_some() || !is_migrated(workspace, source, old)?;
+    if stays && source.lots.contains_key(old) && is_labelled(&source.ledger, old)? {
+        left_behind::take_over(workspace, &source.ledger, old, |goods| {
+            rewrite::map_subject(workspace, source, goods)
+        })?;
+    }
+    Ok(())
 }
 
 /// Takes over the base URL, and lets the domain go on vouching for the pages of the old ledger.

@@ -3,6 +3,7 @@
 
 pub(crate) mod content;
 pub(crate) mod journey;
+pub(crate) mod left_behind;
 pub(crate) mod page;
 pub(crate) mod published;
 pub(crate) mod site;
@@ -60,7 +61,11 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
 /// passport that leaves this computer must not lack a recall that was just signed.
 fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
     journey::refresh(workspace, goods)?;
-    let shown = [Some(goods.clone()), own_product(workspace, goods)?];
+    await_records(workspace, &[Some(goods.clone()), own_product(workspace, goods)?])
+}
+
+/// Waits until our recalls, and our records about `shown`, are confirmed.
+fn await_records(workspace: &Workspace, shown: &[Option<Subject>]) -> Result<()> {
     let is_needed = |record: &ledger::Record| {
         record.kind().without_form() == systems::KindId::Recalled.name()
             || shown.iter().flatten().any(|one| record.subjects().contains(one))

@@ -1,6 +1,6 @@
 //! Remembers which passports this computer has written to a static site, and tells when they are out of date.
 
-use super::own_product;
+use super::{left_behind, own_product};
 use crate::api::{Home, PassportChange, PublishedPassport};
 use crate::business::home_entries::home_entry;
 use crate::core::workspace::Workspace;
@@ -40,7 +40,7 @@ pub(super) struct Entry {
     /// 0 if the page holds evidence of an old ledger.
     height: u64,
     /// Of the goods, their inputs and their items.
-    recalls: BTreeSet<String>,
+    pub(super) recalls: BTreeSet<String>,
     items: usize,
 }
 
@@ -168,6 +168,7 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
             None => {}
         }
     }
+    recalled.extend(left_behind::outdated(workspace)?);
     for (code, pages, column) in [
         ("passport-recall", recalled, &mut home.now),
         ("passport-outdated", changed, &mut home.watch),

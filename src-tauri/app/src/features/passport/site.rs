@@ -3,7 +3,7 @@
 use super::page::public_evidence;
 use super::published::{self, Entry};
 use super::site_files::SiteFiles;
-use super::{PageData, our_goods, page_goods, render, settle};
+use super::{PageData, await_records, left_behind, our_goods, page_goods, render, settle};
 use crate::api::{PassportSite, PassportSiteRequest};
 use crate::core::convert::saturating_u32;
 use crate::core::files::resolve_destination;
@@ -47,6 +47,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
     let out = request.out.as_deref().map(str::trim).filter(|out| !out.is_empty());
     let folder = out.map(|out| resolve_destination(workspace, Some(out)).map_err(|error| error.at("out")));
     let mut files = SiteFiles::new(folder.transpose()?);
+    await_records(workspace, &[])?;
     let wanted = wanted_goods(workspace, request, &base_url)?;
     if label_address::base_url(workspace)?.is_none() && !wanted.is_empty() {
         let change = label_address::base_url_change(workspace, &base_url)?;
@@ -62,9 +63,11 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
         urls.push(address.url(&base_url, None));
         pages.push((goods, entry));
     }
+    let notices = left_behind::add_notices(workspace, &mut files, &base_url)?;
     add_shared_files(workspace, &mut files, &base_url)?;
     let (count, archive) = files.finish()?;
     published::remember(workspace, &pages, out)?;
+    left_behind::remember(workspace, notices)?;
     Ok(PassportSite {
         urls,
         files: saturating_u32(count as u64),

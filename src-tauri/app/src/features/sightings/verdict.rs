@@ -74,6 +74,13 @@ impl PassportFile {
             (_, None) => (None, true),
         };
         let own = lot.publications.iter().filter(|one| one.material.is_none());
+        let mut former = own
+            .clone()
+            .filter_map(publications::attested::<former_labels::FormerRecall>);
+        let is_recalled = is_recalled
+            || serial
+                .as_ref()
+                .is_some_and(|serial| former.any(|(_, recall)| recall.serials.contains(serial)));
         let parts = own.filter_map(publications::attested::<SerialWarnings>);
         let findings = Findings {
             serial: serial.as_deref(),
