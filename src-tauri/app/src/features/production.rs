@@ -30,8 +30,8 @@ struct Batch<'a> {
     workspace: &'a Workspace,
     lot: &'a LotMade,
     changes: Vec<Change>,
-    /// The products and suppliers that the batch creates, by type and spelling.
-    created: BTreeMap<(&'static str, String), Subject>,
+    /// The products and suppliers that the batch creates, by type, spelling and country.
+    created: BTreeMap<(&'static str, String, Option<String>), Subject>,
 }
 
 /// Reviews a lot. With materials it is made from them; `attached` become an internal note on it.
@@ -120,7 +120,7 @@ impl Batch<'_> {
         let (lot, name) = (self.own("lot", number)?, typed(material.material.as_ref()));
         if let Some(state) = self.workspace.pending_state(&lot)? {
             // Two suppliers may use the same number.
-            let product = name.map(|name| self.find("product", name)).transpose()?;
+            let product = name.map(|name| self.find("product", name, None)).transpose()?;
             let is_same = product.is_none_or(|found| found.is_some_and(|found| state.links().contains(&found)));
             if !is_same {
                 return Err(ErrorCode::MaterialDiffers.with("value", number));
@@ -162,10 +162,13 @@ impl Batch<'_> {
         }
     }
 
-    /// Our product or partner with this number or name.
-    fn find(&self, subject_type: &'static str, name: &str) -> Result<Option<Subject>> {
+    /// Our product or partner with this number, or with this name and no other country.
+    fn find(&self, subject_type: &'static str, name: &str, country: Option<&str>) -> Result<Option<Subject>> {
         let key = spelling_key(name);
-        if let Some(created) = self.created.get(&(subject_type, key.clone())) {
+        if let Some(created) = self
+            .created
+            .get(&(subject_type, key.clone(), country.map(str::to_owned)))
+        {
             return Ok(Some(created.clone()));
         }
         let query = RowQuery {
@@ -175,7 +178,12 @@ impl Batch<'_> {
             limit: MAX_CANDIDATES,
             ..RowQuery::default()
         };
-        let rows = self.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
+        let mut rows = self.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
+        rows.retain(|row| {
+            let countries = row.country.as_deref().filter(|known| !known.is_empty()).zip(country);
+            countries.is_none_or(|(known, stated)| known == stated)
+                || row.name.texts().all(|text| spelling_key(text) != key)
+        });
         let numbered = rows.iter().find(|row| row.number.eq_ignore_ascii_case(name));
         let mut named = rows
             .iter()
@@ -188,31 +196,51 @@ impl Batch<'_> {
     }
 
     fn product(&mut self, name: &str, quantity: &Quantity) -> Result<Subject> {
-        if let Some(product) = self.find("product", name)? {
+        if let Some(product) = self.find("product", name, None)? {
             return Ok(product);
         }
         let number = self.free_number("product", "M")?;
         let body = json!({ "number": number, "name": LocalText::in_all_languages(name), "unit": quantity.unit });
         self.add("supply-chain.product-defined.1", body)?;
         let product = self.own("product", &number)?;
-        self.created.insert(("product", spelling_key(name)), product.clone());
+        self.created
+            .insert(("product", spelling_key(name), None), product.clone());
         Ok(product)
     }
 
     fn supplier(&mut self, name: &str, country: &str) -> Result<Subject> {
-        if let Some(partner) = self.find("partner", name)? {
+        if let Some(partner) = self.find("partner", name, Some(country))? {
             return Ok(partner);
         }
         let id = systems::parties::sealed::partner_id(node::random()?);
         let profile = json!({ "name": LocalText::in_all_languages(name), "country": country, "identifiers": [],
             "roles": ["manufacturer"], "visibility": "unlisted" });
-        let number: String = name.chars().take(MAX_NUMBER_CHARS).collect();
+        let key = spelling_key(name);
+        let has_namesake = match self.find("partner", name, None) {
+            Err(error) if error.code == ErrorCode::MaterialAmbiguous => true,
+            found => {
+                found?.is_some()
+                    || self
+                        .created
+                        .keys()
+                        .any(|(kind, known, _)| *kind == "partner" && *known == key)
+            }
+        };
+        let number = if has_namesake {
+            format!("{country} {name}")
+        } else {
+            name.to_owned()
+        };
+        let number: String = number.chars().take(MAX_NUMBER_CHARS).collect();
         self.add(
             "parties.partner-named.1",
             json!({ "number": number.trim(), "id": id, "profile": profile }),
         )?;
         let partner = self.own("partner", &id)?;
-        self.created.insert(("partner", spelling_key(name)), partner.clone());
+        self.created.insert(
+            ("partner", spelling_key(name), Some(country.to_owned())),
+            partner.clone(),
+        );
         Ok(partner)
     }
 
