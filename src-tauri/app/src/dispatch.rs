@@ -223,15 +223,23 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::PartyChoices { text, with_key } => {
             to_json(parties::choices(&*workspace()?, &text, with_key == Some(true))?)
         }
-        Call::ErasePreview { subject, contact } => {
-            to_json(sealed::preview_erasure(&*workspace()?, &subject, contact.as_deref())?)
-        }
+        Call::ErasePreview {
+            subject,
+            contact,
+            person,
+        } => to_json(sealed::preview_erasure(
+            &*workspace()?,
+            &subject,
+            contact.as_deref(),
+            person.as_ref(),
+        )?),
         Call::Erase {
             subject,
             contact,
+            person,
             mentions,
         } => to_json(run_logged("erase", || {
-            sealed::erase(&*workspace()?, &subject, contact.as_deref(), mentions)
+            sealed::erase(&*workspace()?, &subject, contact.as_deref(), person.as_ref(), mentions)
         })?),
         Call::Erasures {} => to_json(sealed::erasure_lines(&*workspace()?)?),
         Call::SaveDraft { id, form, kind } => to_json(drafts::save(&*workspace()?, id, kind, form)?),

@@ -12,6 +12,7 @@ use systems::credit::deposit_model::{CurveParameter, Trade};
 use systems::customs::formats::ceb::Particulars;
 use systems::customs::records::Regime;
 use systems::marketplace::view::OfferFilter;
+use systems::parties::records::ContactPerson;
 use ts_rs::TS;
 
 /// An API request.
@@ -316,6 +317,9 @@ pub enum Call {
         /// The name of one of its contact persons, present or former; none: the partner itself.
         #[ts(optional)]
         contact: Option<String>,
+        /// Which of several contact persons of that name, as the profile has it; none: all of them.
+        #[ts(optional)]
+        person: Option<ContactPerson>,
     },
     /// Erase a person here, and ask all who hold copies to do so. Irreversible. → `ErasureLine[]`
     Erase {
@@ -324,6 +328,9 @@ pub enum Call {
         /// As in `erase-preview`.
         #[ts(optional)]
         contact: Option<String>,
+        /// As in `erase-preview`.
+        #[ts(optional)]
+        person: Option<ContactPerson>,
         /// Those of the preview's mentions that are destroyed too.
         mentions: Vec<FieldId>,
     },

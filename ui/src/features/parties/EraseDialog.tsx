@@ -3,7 +3,7 @@
 import { Button, Checkbox, Stack } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import type { ErasurePreview, Mention } from "../../api/generated";
+import type { ContactPerson, ErasurePreview, Mention } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { FormFoot, Hint, Paragraph, PlainList, QuietButton, Warning } from "../../components/Blocks";
 import { ErrorBanner, LoadingSkeleton } from "../../shared/CallStatus";
@@ -15,6 +15,8 @@ interface Person {
   subject: string;
   /** The name of a contact person; without it the partner itself is erased. */
   contact?: string;
+  /** Which of several contact persons of that name. */
+  person?: ContactPerson;
 }
 
 function MentionChoice(props: { mention: Mention; checked: boolean; onChange(checked: boolean): void }) {
@@ -84,16 +86,16 @@ function Confirmation({ preview, person, onClose }: { preview: ErasurePreview; p
   );
 }
 
-export function EraseDialog({ subject, contact, onClose }: Person & { onClose(): void }) {
+export function EraseDialog({ subject, contact, person, onClose }: Person & { onClose(): void }) {
   const { t } = useLocale();
   // Not a query: a cached preview would be out of date, and a refetch would reorder what the user is choosing from.
   const { mutate, data, error, isPending } = useCallMutation<"erase-preview">();
-  useEffect(() => mutate({ call: "erase-preview", subject, contact }), [mutate, subject, contact]);
+  useEffect(() => mutate({ call: "erase-preview", subject, contact, person }), [mutate, subject, contact, person]);
   return (
     <Dialog opened size="lg" title={t("erasure.dialog")} onClose={onClose}>
       {isPending && <LoadingSkeleton />}
       <ErrorBanner error={error} />
-      {data && <Confirmation preview={data} person={{ subject, contact }} onClose={onClose} />}
+      {data && <Confirmation preview={data} person={{ subject, contact, person }} onClose={onClose} />}
     </Dialog>
   );
 }

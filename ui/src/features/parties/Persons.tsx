@@ -15,32 +15,48 @@ function contactsIn(payload: Payload): ContactPerson[] {
 }
 
 /** The persons who are only in earlier versions of the profile. They stay there until they are erased. */
-function formerNames(detail: Detail, current: ContactPerson[]): string[] {
-  const names = new Set(detail.timeline.flatMap((entry) => contactsIn(entry.payload)).map((person) => person.name));
-  return [...names].filter((name) => current.every((person) => person.name !== name));
+function formerPersons(versions: ContactPerson[][], current: ContactPerson[]): ContactPerson[] {
+  const identity = (person: ContactPerson) =>
+    joinParts(person.name, hasNamesake(versions, person) && (person.email ?? person.phone ?? person.position));
+  const former = new Map(versions.flat().map((person) => [identity(person), person]));
+  for (const person of current) former.delete(identity(person));
+  return [...former.values()];
 }
+
+function hasNamesake(versions: ContactPerson[][], { name }: ContactPerson): boolean {
+  return versions.some((contacts) => contacts.filter((person) => person.name === name).length > 1);
+}
+
+const particulars = ({ position, email, phone }: ContactPerson) => joinParts(position, email, phone);
 
 export function Persons({ detail, view }: { detail: Detail; view: PartyView }) {
   const { t } = useLocale();
   const { party, locked } = useSession();
-  const [erasing, setErasing] = useState<{ contact?: string } | null>(null);
+  const [erasing, setErasing] = useState<{ contact?: string; person?: ContactPerson } | null>(null);
   const { subject, type } = detail.row;
   const mayErase = !locked && subject.startsWith(`${type}:${party}:`);
   const current = view.profile.contacts ?? [];
+  const versions = detail.timeline.map((entry) => contactsIn(entry.payload));
   const lines = [
-    ...current.map(({ name, position, email, phone }) => ({ name, more: joinParts(position, email, phone) })),
-    ...(mayErase ? formerNames(detail, current) : []).map((name) => ({ name, more: t("erasure.former") })),
+    ...current.map((person) => ({ person, more: particulars(person) })),
+    ...(mayErase ? formerPersons(versions, current) : []).map((person) => ({
+      person,
+      more: joinParts(t("erasure.former"), particulars(person)),
+    })),
   ];
   return (
     <>
       {lines.length > 0 && (
         <Section title={t("fields.contacts")} id="contacts">
           <PlainList>
-            {lines.map(({ name, more }, n) => (
+            {lines.map(({ person, more }, n) => (
               <li key={n} className="sr-line">
-                {name} <Soft>{more}</Soft>
+                {person.name} <Soft>{more}</Soft>
                 {mayErase && (
-                  <SecondaryButton onClick={() => setErasing({ contact: name })} data-testid={`erase-contact-${n}`}>
+                  <SecondaryButton
+                    onClick={() => setErasing({ contact: person.name, person })}
+                    data-testid={`erase-contact-${n}`}
+                  >
                     {t("erasure.erase")}
                   </SecondaryButton>
                 )}
@@ -56,7 +72,7 @@ export function Persons({ detail, view }: { detail: Detail; view: PartyView }) {
           </SecondaryButton>
         </ButtonRow>
       )}
-      {erasing && <EraseDialog subject={subject} contact={erasing.contact} onClose={() => setErasing(null)} />}
+      {erasing && <EraseDialog subject={subject} {...erasing} onClose={() => setErasing(null)} />}
     </>
   );
 }

@@ -75,7 +75,13 @@ it("erases a former contact with the notes that mention it, and shows whose rece
   await userEvent.click(within(preview).getByText("Erase Anna for good"));
   expect((await screen.findByTestId("holder-awaited")).textContent).toBe("Railno receipt yet");
   expect(requestsOf(transport, "erase")).toEqual([
-    { call: "erase", subject: SUBJECT, contact: "Anna", mentions: [PREVIEW.mentions[0]?.field] },
+    {
+      call: "erase",
+      subject: SUBJECT,
+      contact: "Anna",
+      person: { name: "Anna" },
+      mentions: [PREVIEW.mentions[0]?.field],
+    },
   ]);
   expect(await axeViolations()).toEqual([]);
 });

@@ -20,7 +20,7 @@ use ledger::{Opening, Party, Record, Subject};
 use node::PrivateValue;
 use std::collections::BTreeSet;
 use systems::Payload;
-use systems::parties::records::{PartnerNamed, Profile, Visibility};
+use systems::parties::records::{ContactPerson, PartnerNamed, Profile, Visibility};
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, is_sealed_field, profile_of};
 use systems::shared::amendment::{Amendment, Lifecycle};
 use systems::shared::goods::LocalText;
@@ -35,10 +35,45 @@ struct Person {
     versions: Vec<Version>,
     /// The private fields that hold the person.
     fields: Vec<FieldId>,
+    /// Those that hold other persons of the same name.
+    namesakes: Vec<FieldId>,
     values: PersonalValues,
 }
 
-fn find_person(workspace: &Workspace, subject: &str, contact: Option<&str>) -> Result<Person> {
+/// How much two entries of one name agree. An e-mail address counts most, as colleagues may share the rest.
+fn likeness(a: &ContactPerson, b: &ContactPerson) -> [bool; 4] {
+    let [email, phone, position] =
+        [(&a.email, &b.email), (&a.phone, &b.phone), (&a.position, &b.position)].map(|(a, b)| {
+            a.as_ref()
+                .zip(b.as_ref())
+                .is_some_and(|(a, b)| a.eq_ignore_ascii_case(b))
+        });
+    [a == b, email, phone, position]
+}
+
+/// The entries that are somebody other than `meant`. Details change over time, so only entries of one version are
+/// known to be different persons. Every other entry belongs to the one that it is most like.
+fn namesakes_of(meant: &ContactPerson, entries: &[(FieldId, ContactPerson)]) -> Vec<FieldId> {
+    let mut others = Vec::new();
+    for version in entries.chunk_by(|a, b| a.0.record == b.0.record) {
+        let persons = version.iter().map(|(_, person)| person);
+        let best = persons.clone().map(|person| likeness(person, meant)).max();
+        others.extend(persons.filter(|person| Some(likeness(person, meant)) < best));
+    }
+    let spared = entries.iter().filter(|(_, person)| {
+        others
+            .iter()
+            .any(|other| likeness(person, other) > likeness(person, meant))
+    });
+    spared.map(|(field, _)| field.clone()).collect()
+}
+
+fn find_person(
+    workspace: &Workspace,
+    subject: &str,
+    contact: Option<&str>,
+    meant: Option<&ContactPerson>,
+) -> Result<Person> {
     let subject = parse_subject(subject)?;
     let versions = PendingVersions::load(workspace, &[])?.versions(workspace, &subject)?;
     let is_partner = versions.first().map(|(_, first)| first.partner().is_some());
@@ -50,7 +85,7 @@ fn find_person(workspace: &Workspace, subject: &str, contact: Option<&str>) -> R
             .filter(|key| !key.is_empty())
             .unwrap_or(name.to_owned())
     };
-    let mut fields = Vec::new();
+    let (mut fields, mut entries) = (Vec::new(), Vec::new());
     for (record, _) in &versions {
         let values = profiles::field_values(&profiles::held_openings(workspace, record)?);
         let holds_person = |name: &&String| match contact {
@@ -61,11 +96,23 @@ fn find_person(workspace: &Workspace, subject: &str, contact: Option<&str>) -> R
             }
         };
         let names = record.commits().iter().map(|commitment| &commitment.name);
-        fields.extend(names.filter(holds_person).map(|name| FieldId {
-            name: name.clone(),
-            record: record.id(),
-        }));
+        for name in names.filter(holds_person) {
+            let field = FieldId {
+                name: name.clone(),
+                record: record.id(),
+            };
+            if let Some(value) = values.get(name).filter(|_| contact.is_some() && meant.is_some()) {
+                let person: ContactPerson = serde_json::from_value(value.clone()).map_err(UserError::bad_reply)?;
+                entries.push((field.clone(), person));
+            }
+            fields.push(field);
+        }
     }
+    if let Some(meant) = meant.filter(|meant| entries.iter().all(|(_, person)| person != *meant)) {
+        return Err(ErrorCode::ErasureUnknownContact.at("person").with("value", &meant.name));
+    }
+    let namesakes = meant.map(|meant| namesakes_of(meant, &entries)).unwrap_or_default();
+    fields.retain(|field| !namesakes.contains(field));
     if let Some(contact) = contact.filter(|_| fields.is_empty()) {
         return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
     }
@@ -82,6 +129,7 @@ fn find_person(workspace: &Workspace, subject: &str, contact: Option<&str>) -> R
         subject,
         versions,
         fields,
+        namesakes,
         values,
     })
 }
@@ -111,7 +159,10 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
         };
         let record = find_record(workspace, &field.record)?;
         // Another firm's profile is no mention, even if that firm is named after the person.
-        if person.fields.contains(&field) || (field.name == PROFILE_FIELD && record.is_some()) {
+        if person.fields.contains(&field)
+            || person.namesakes.contains(&field)
+            || (field.name == PROFILE_FIELD && record.is_some())
+        {
             continue;
         }
         let about = record.as_ref().map(main_subject).transpose()?;
@@ -128,8 +179,13 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
 }
 
 /// What erasing a partner, or a contact person of it or of our own firm, would destroy.
-pub(crate) fn preview_erasure(workspace: &Workspace, subject: &str, contact: Option<&str>) -> Result<ErasurePreview> {
-    let person = find_person(workspace, subject, contact)?;
+pub(crate) fn preview_erasure(
+    workspace: &Workspace,
+    subject: &str,
+    contact: Option<&str>,
+    meant: Option<&ContactPerson>,
+) -> Result<ErasurePreview> {
+    let person = find_person(workspace, subject, contact, meant)?;
     let of_profile = person.fields.iter().filter(|field| is_sealed_field(&field.name));
     let records: BTreeSet<_> = of_profile.map(|field| field.record).collect();
     let mut profiles = person.versions.iter().filter_map(|(_, payload)| profile_of(payload));
@@ -183,11 +239,12 @@ pub(crate) fn erase(
     workspace: &Workspace,
     subject: &str,
     contact: Option<&str>,
+    meant: Option<&ContactPerson>,
     chosen: Vec<FieldId>,
 ) -> Result<Vec<ErasureLine>> {
     let progress = workspace.extension::<SharedProgress>();
     let _exclusive = progress.lock();
-    let person = find_person(workspace, subject, contact)?;
+    let person = find_person(workspace, subject, contact, meant)?;
     let mentions: BTreeSet<FieldId> = find_mentions(workspace, &person)?
         .into_iter()
         .map(|one| one.field)
