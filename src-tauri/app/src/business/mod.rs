@@ -14,7 +14,7 @@ pub(crate) mod logistics;
 pub(crate) mod marketplace;
 pub mod parties;
 pub(crate) mod pdf_data;
-mod sanctions_warnings;
+pub(crate) mod sanctions_warnings;
 pub(crate) mod supply_chain;
 pub(crate) mod system;
 mod unread_amount;

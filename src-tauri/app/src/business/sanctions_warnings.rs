@@ -5,8 +5,11 @@ use super::system::SigningContext;
 use crate::api::{SanctionsHit, SigningEffect};
 use crate::error::Result;
 use crate::query::billing::TRANSFER_FIELD;
+use crate::query::named_firms::NamedFirms;
 use crate::query::names::subject_of;
+use crate::query::pending::PendingView;
 use crate::query::sanctions::screen_firms;
+use crate::records::compose::PrivateValues;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::Payload;
@@ -17,12 +20,10 @@ use systems::shared::amendment::Lifecycle;
 
 /// The firms and documents to which a record promises or moves goods or money. None for any other record, such as one
 /// that ends a deal.
-fn concerned(signing: &SigningContext<'_>) -> Option<Vec<Subject>> {
-    let is_transfer = signing
-        .private
-        .is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
+fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<Subject>> {
+    let is_transfer = private.is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
     let continues = |change: &Change| !matches!(change, Change::Cancel {});
-    Some(match signing.payload {
+    Some(match payload {
         Payload::Ordered(record) => vec![Subject::party(&record.seller)],
         Payload::OrderEntered(record) => vec![subject_of(&record.buyer), subject_of(&record.seller)],
         Payload::QuotationIssued(record) => vec![subject_of(&record.buyer)],
@@ -74,22 +75,35 @@ fn concerned(signing: &SigningContext<'_>) -> Option<Vec<Subject>> {
     })
 }
 
+/// Adds the firms that are screened before a record is signed.
+pub(crate) fn add_concerned(
+    firms: &mut NamedFirms,
+    pending: &PendingView<'_>,
+    payload: &Payload,
+    private: Option<&PrivateValues>,
+) -> Result<()> {
+    let Some(subjects) = concerned(payload, private) else {
+        return Ok(());
+    };
+    if let Some(fields) = private {
+        firms.add_private_fields(fields);
+    }
+    if let Some(plan) = plan_of(payload) {
+        firms.add_plan(pending, plan)?;
+    }
+    if let Payload::Invoiced(record) = payload {
+        firms.add_invoiced(pending, &record.order)?;
+    }
+    subjects.iter().try_for_each(|subject| firms.add(pending, subject))
+}
+
 /// A warning for each name with an open hit. It never blocks signing.
 pub(super) fn sanctions_warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
-    let Some(subjects) = concerned(signing) else {
+    if concerned(signing.payload, signing.private).is_none() {
         return Ok(Vec::new());
-    };
+    }
     let screening = screen_firms(signing.workspace, |firms, pending| {
-        if let Some(fields) = signing.private {
-            firms.add_private_fields(fields);
-        }
-        if let Some(plan) = plan_of(signing.payload) {
-            firms.add_plan(pending, plan)?;
-        }
-        if let Payload::Invoiced(record) = signing.payload {
-            firms.add_invoiced(pending, &record.order)?;
-        }
-        subjects.iter().try_for_each(|subject| firms.add(pending, subject))
+        add_concerned(firms, pending, signing.payload, signing.private)
     })?;
     let warning = |hit: SanctionsHit| {
         effect_message("consequence.sanctions-hit", [])

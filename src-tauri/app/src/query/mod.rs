@@ -20,7 +20,7 @@ pub(crate) mod label_address;
 pub(crate) mod labels;
 pub(crate) mod lending;
 pub(crate) mod making;
-mod named_firms;
+pub(crate) mod named_firms;
 pub mod names;
 pub(crate) mod numbering;
 pub(crate) mod origins;

@@ -37,7 +37,7 @@ pub(crate) struct NamedFirms {
     /// Parties and partners.
     pub(super) parties: BTreeSet<Subject>,
     /// Names that are only text.
-    pub(super) stated: BTreeSet<String>,
+    pub(crate) stated: BTreeSet<String>,
     visited: BTreeSet<Subject>,
 }
 

@@ -288,7 +288,7 @@ fn keep_valid(
 }
 
 /// The records of these documents, after those of their partners that do not exist yet.
-fn changes_of(workspace: &Workspace, documents: &[Document]) -> Result<Vec<Change>> {
+pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Result<Vec<Change>> {
     let (mut changes, mut partners) = (Vec::new(), BTreeSet::new());
     for document in documents {
         if let Some(new) = &document.partner

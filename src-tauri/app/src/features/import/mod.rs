@@ -47,6 +47,7 @@ mod ready;
 mod route;
 mod rows;
 mod run;
+mod sanctions;
 mod schedule;
 pub(crate) mod serial_list;
 mod shipment;

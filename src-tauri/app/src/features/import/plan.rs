@@ -13,7 +13,7 @@ use super::rows::{self, Importer, Remark, SheetReader};
 use super::survey::Survey;
 use super::{
     ImportContent, ImportFile, current_importer, epcis, immutable_fields, notes, preview, previous_import, questions,
-    row_problem, status,
+    row_problem, sanctions, status,
 };
 use crate::api::{CorrectedCell, ImportQuestion, ImportReport, ImportValues};
 use crate::core::convert::saturating_u32;
@@ -95,7 +95,8 @@ pub(super) fn plan_import(
             let reader = SheetReader::new(*sheet, table, &file.mapping, corrections, &file.options, &importer);
             if sheet.has_documents() {
                 notes::add_file_notes(file, corrections, language, &mut report);
-                return plan_documents(workspace, file, &reader, language, report);
+                let plan = plan_documents(workspace, file, &reader, language, report)?;
+                return sanctions::with_warnings(workspace, plan, language);
             }
             let directory = match sheet {
                 SheetKind::Shipments => PartnerDirectory::load(workspace, language)?,
@@ -111,7 +112,7 @@ pub(super) fn plan_import(
                 importer,
                 directory: Mutex::new(directory),
             };
-            planner.plan(corrections, report)
+            sanctions::with_warnings(workspace, planner.plan(corrections, report)?, language)
         }
     }
 }

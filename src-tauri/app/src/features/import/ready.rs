@@ -32,6 +32,12 @@ fn fault(error: impl ToString) -> UserError {
     ErrorCode::ProgramFault.with("what", error)
 }
 
+fn unpack(bytes: &[u8]) -> Result<Vec<ReadyRow>> {
+    let mut text = Vec::new();
+    DeflateDecoder::new(bytes).read_to_end(&mut text).map_err(fault)?;
+    serde_json::from_slice(&text).map_err(fault)
+}
+
 impl ReadyRows {
     pub(super) fn pack(rows: &[ReadyRow]) -> Result<Self> {
         let (text, mut bytes) = (serde_json::to_vec(rows).map_err(fault)?, Vec::new());
@@ -54,15 +60,21 @@ impl ReadyRows {
         self.packed.extend(later.packed);
     }
 
+    /// Visits all rows, unpacking one list at a time.
+    pub(super) fn visit(&self, mut visit: impl FnMut(&ReadyRow) -> Result<()>) -> Result<()> {
+        self.unpacked.iter().try_for_each(&mut visit)?;
+        for bytes in &self.packed {
+            unpack(bytes)?.iter().try_for_each(&mut visit)?;
+        }
+        Ok(())
+    }
+
     /// Removes up to `count` rows from the front.
     pub(super) fn take(&mut self, count: usize) -> Result<Vec<ReadyRow>> {
         while self.unpacked.len() < count
             && let Some(bytes) = self.packed.pop_front()
         {
-            let mut text = Vec::new();
-            DeflateDecoder::new(&*bytes).read_to_end(&mut text).map_err(fault)?;
-            let rows: Vec<ReadyRow> = serde_json::from_slice(&text).map_err(fault)?;
-            self.unpacked.extend(rows);
+            self.unpacked.extend(unpack(&bytes)?);
         }
         let count = count.min(self.unpacked.len());
         self.count -= count;

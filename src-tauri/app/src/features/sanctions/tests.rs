@@ -362,6 +362,8 @@ fn a_list_that_lost_its_entries_is_an_error_until_it_is_imported_again() {
     let firm = firm_with_lists();
     let workspace = firm.app().workspace().unwrap();
     import_sheet(firm.app(), "partners", "Company,Country\nWeber,DE\n");
+    // The import has indexed the lists. A new revision is read from the store again.
+    firm.call(import("sdn.csv", SDN));
     workspace
         .local_store
         .delete(LISTS_NAMESPACE, &entries_key("OFAC SDN"))
