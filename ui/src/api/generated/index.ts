@@ -1281,7 +1281,15 @@ table: Table, } | { "call": "save-view",
 /**
  * The view.
  */
-view: SavedView, } | { "call": "delete-view", 
+view: SavedView, } | { "call": "reset-damaged", 
+/**
+ * Which settings.
+ */
+settings: LocalSettings, 
+/**
+ * For saved views: their table.
+ */
+table?: Table, } | { "call": "delete-view", 
 /**
  * Which table.
  */
@@ -1425,7 +1433,11 @@ subject: string,
 /**
  * The name of one of its contact persons, present or former; none: the partner itself.
  */
-contact?: string, } | { "call": "erase", 
+contact?: string, 
+/**
+ * Which of several contact persons of that name, as the profile has it; none: all of them.
+ */
+person?: ContactPerson, } | { "call": "erase", 
 /**
  * As in `erase-preview`.
  */
@@ -1434,6 +1446,10 @@ subject: string,
  * As in `erase-preview`.
  */
 contact?: string, 
+/**
+ * As in `erase-preview`.
+ */
+person?: ContactPerson, 
 /**
  * Those of the preview's mentions that are destroyed too.
  */
@@ -9400,6 +9416,10 @@ export type LendingAlert = "arrears" | "limit" | "return" | "dispute" | "recall"
 
 export type LendingAssessment = { 
 /**
+ * Set if this device cannot read our limits, so that no exposure shows one.
+ */
+lacks_limits?: boolean, 
+/**
  * The borrower, then the debtor; none if we are not the lender.
  */
 firms: Array<AssessedFirm>, 
@@ -9413,6 +9433,10 @@ asked: Money | null,
 alerts: Array<LendingAlert>, };
 
 export type LendingBook = { 
+/**
+ * Set if this device cannot read our limits, so that no exposure shows one.
+ */
+lacks_limits?: boolean, 
 /**
  * The longest in arrears first, then by due day.
  */
@@ -10067,6 +10091,8 @@ unconfirmed: boolean,
  * The borrower contests a default.
  */
 contested: boolean, };
+
+export type LocalSettings = "feeds" | "sscc" | "saved-views";
 
 export type LocalText = { 
 /**
