@@ -61,7 +61,8 @@ fn refused_records_are_rejected_with_their_reason_and_make_no_block() {
     for lot in &lots {
         assert_eq!(reasons[&lot.id()]["rule"], "shared.no-such-subject");
     }
-    let hidden = json!({ "rule": "node.refused", "field": "", "values": { "value": "" } });
+    // The place in the signing order is our own.
+    let hidden = json!({ "rule": "node.refused", "field": "", "place": REFUSED_LOTS + 1, "values": { "value": "" } });
     assert_eq!(
         reasons[&inspection.id()],
         hidden,

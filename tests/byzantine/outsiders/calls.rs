@@ -103,6 +103,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
     }
     calls.extend([USED, CONTAINER, "Duvet"].map(|text| json!({ "call": "search", "text": text, "limit": 100 })));
     calls.extend([
+        json!({ "call": "party-choices", "text": "" }),
         json!({ "call": "verify-code", "code": CONTAINER }),
         json!({ "call": "order-draft", "purpose": "sale" }),
         json!({ "call": "shipment-map", "text": "" }),
