@@ -72,10 +72,15 @@ pub fn record_forgeries(fixtures: &EvidenceFixtures) -> Vec<Forgery> {
         dropped("no damage", "logistics.exception-raised.1"),
         dropped("no inspection", "supply-chain.inspected.1"),
         Forgery::new("fewer packages delivered", "signature", good).set(&record(delivered, "body/packages"), 2),
-        Forgery::new("delivered a day earlier", "signature", good).set(
-            &record(delivered, "claimed"),
-            good["records"][arrived]["record"]["claimed"].clone(),
-        ),
+        Forgery::new("delivered a day earlier", "signature", good)
+            .set(
+                &record(delivered, "claimed"),
+                good["records"][arrived]["record"]["claimed"].clone(),
+            )
+            .set(
+                &record(delivered, "until"),
+                good["records"][arrived]["record"]["until"].clone(),
+            ),
         Forgery::new("a signature copied from another record", "signature", good).set(
             &proof(delivered),
             good["records"][arrived]["record"]["proof"]["proofValue"].clone(),
