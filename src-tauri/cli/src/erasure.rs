@@ -8,7 +8,7 @@ use app::core::convert::in_language;
 use app::{ErrorCode, Result};
 use clap::{Args, ValueEnum};
 use serde::Deserialize;
-use serde_json::json;
+use serde_json::{Value, json};
 use systems::shared::goods::LocalText;
 use systems::view::Row;
 
@@ -21,6 +21,9 @@ pub(super) struct EraseArgs {
     /// The name of one of its contact persons; without it, the partner itself is erased.
     #[arg(long, value_name = "NAME")]
     contact: Option<String>,
+    /// Its e-mail address, if several contact persons have that name; without it, all of them are erased.
+    #[arg(long, value_name = "ADDRESS", requires = "contact")]
+    email: Option<String>,
     /// Which other confidential fields that mention the person are destroyed too.
     #[arg(long, value_enum, default_value = "notes")]
     mentions: Mentions,
@@ -55,8 +58,13 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
         false => Client::open_readable(context)?,
     };
     let (subject, contact) = (find_subject(&client, args.partner.as_deref())?, &args.contact);
+    let person = args
+        .email
+        .as_deref()
+        .map(|email| find_contact(&client, &subject, email))
+        .transpose()?;
     let preview: ErasurePreview =
-        client.call_as(json!({ "call": "erase-preview", "subject": subject, "contact": contact }))?;
+        client.call_as(json!({ "call": "erase-preview", "subject": subject, "contact": contact, "person": person }))?;
     if !args.yes {
         return print_output(&preview, args.json, |preview| {
             print_preview(context, preview, args.mentions)
@@ -64,8 +72,9 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
     }
     let chosen = preview.mentions.iter().filter(|mention| args.mentions.include(mention));
     let mentions: Vec<_> = chosen.map(|mention| &mention.field).collect();
-    let lines: Vec<ErasureLine> =
-        client.call_as(json!({ "call": "erase", "subject": subject, "contact": contact, "mentions": mentions }))?;
+    let lines: Vec<ErasureLine> = client.call_as(
+        json!({ "call": "erase", "subject": subject, "contact": contact, "person": person, "mentions": mentions }),
+    )?;
     print_output(&lines, args.json, |lines| print_lines(context, lines))
 }
 
@@ -73,6 +82,20 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
 pub(super) fn list(context: &CliContext, as_json: bool) -> Result<u8> {
     let lines: Vec<ErasureLine> = Client::open_readable(context)?.call_as(json!({ "call": "erasures" }))?;
     print_output(&lines, as_json, |lines| print_lines(context, lines))
+}
+
+/// The contact person of a profile with this e-mail address.
+fn find_contact(client: &Client, subject: &str, email: &str) -> Result<Value> {
+    let page = client.call(json!({ "call": "open", "subject": subject }))?;
+    let mut contacts = page["view"]["profile"]["contacts"].as_array().into_iter().flatten();
+    let found = contacts.find(|person| {
+        person["email"]
+            .as_str()
+            .is_some_and(|own| own.eq_ignore_ascii_case(email))
+    });
+    found
+        .cloned()
+        .ok_or_else(|| ErrorCode::ErasureUnknownContact.at("email").with("value", email))
 }
 
 /// The subject of our own party, or of the one partner that the argument names.

@@ -29,3 +29,21 @@ fn erase_shows_first_and_destroys_only_when_confirmed() {
     let erasures = stdout_json(&run(&["erasures", "--json"]));
     assert_eq!(erasures[0]["fields"], 2, "{erasures:#}");
 }
+
+#[test]
+fn email_address_spares_a_contact_of_the_same_name() {
+    let folder = TempFolder::new("erasure");
+    let (data, file) = (folder.path_of("data"), folder.path_of("sheet.csv"));
+    let sheet = "Number,Name,Country,Contact,Email\nK1,Nova,DE,Li,a@nova.example\nK1,Nova,DE,Li,b@nova.example\n";
+    std::fs::write(&file, sheet).unwrap();
+    assert!(
+        sealroad(&["import", &file, "--as", "partners", "--data", &data])
+            .status
+            .success()
+    );
+    let erase = |more: &[&str]| sealroad(&[&["erase", "K1", "--contact", "Li", "--data", &data], more].concat());
+    assert_eq!(erase(&["--email", "c@nova.example", "--yes"]).status.code(), Some(2));
+    assert!(erase(&["--email", "A@nova.example", "--yes"]).status.success());
+    let left = stdout_json(&erase(&["--json"]))["values"].to_string();
+    assert!(left.contains("b@nova") && !left.contains("a@nova"), "{left}");
+}
