@@ -1,6 +1,7 @@
 //! Refuses a second inquiry about a firm while our first is open. The rule reads that firm's credit file, which a light
 //! desktop does not hold, so the record would wait in the outbox until it expires.
 
+use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
 use crate::query::rows;
@@ -13,10 +14,10 @@ pub(super) fn find_conflict(workspace: &Workspace, asked: &CreditInquired) -> Re
     let (about, now) = (Subject::party(&asked.about), workspace.clock.now());
     rows::catch_up(workspace);
     let ours = rows::newest_created_by(workspace, "inquiry", &workspace.party())?;
-    let mut states = ours
+    let states = ours
         .iter()
-        .filter_map(|row| workspace.state(&row.subject.parse::<Subject>().ok()?));
-    let is_open = states.any(|state| {
+        .map(|row| workspace.try_state(&parse_subject(&row.subject)?));
+    let is_open = states.collect::<Result<Vec<_>>>()?.into_iter().flatten().any(|state| {
         matches!(&*state, State::Inquiry(inquiry)
             if inquiry.stage == InquiryStage::Asked && now <= inquiry.until && inquiry.links.contains(&about))
     });
