@@ -28,6 +28,9 @@ export function viewOf<T extends View["type"]>(detail: Detail | null | undefined
 /** The i18n keys of a record's name, best first. A publication is named by its topic, and a loan's record by its step. */
 export function kindKeys(record: Payload): string[] {
   const key = `kinds.${kindOf(record)}`;
+  // It also closes an invoice that was credited or written off.
+  if (record.kind === "marketplace.payment-confirmed.1" && record.body.whole && !record.body.payment)
+    return [`${key}.closed`];
   if (record.kind === "credit.loan-updated.1") return [`${key}.${record.body.step}`, key];
   if (record.kind === "contracts.dispute-answered.1") return [`values.answer.${record.body.answer}`, key];
   return record.kind === "supply-chain.published.1" ? [`${key}.${record.body.topic.split(/[/:]/)[0]}`, key] : [key];
