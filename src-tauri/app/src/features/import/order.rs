@@ -38,6 +38,9 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
     };
     let status = Status::read(group);
     if status == Status::Order {
+        for text in stored_order::unknown_statuses(group) {
+            context.note("import.unknown-order-status", format!("{} ({text})", group.id));
+        }
         return read_order(context, group, stored);
     }
     let Some(stored) = stored.filter(|stored| !stored_order::has_status(stored, status)) else {

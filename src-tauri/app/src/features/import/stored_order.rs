@@ -17,6 +17,7 @@ use crate::query::sales;
 use crate::records::compose::PrivateValues;
 use ledger::{Hash, Subject};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Declined};
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::PartyRef;
@@ -45,6 +46,27 @@ const STATUS_WORDS: [(Status, [OrderStage; 2], &str); 2] = [
         "canceled cancel void voided storno annulliert abgebrochen 作废 已作废 取消",
     ),
 ];
+
+/// Other systems' words for an order that stands.
+const ORDER_WORDS: &str = "open new active confirmed approved salesorder processing shipped delivered paid completed \
+    offen neu bestätigt freigegeben versandt geliefert bezahlt 已确认 已审核 生产中 待发货 已发货 已付款 已完成";
+
+/// The statuses of the rows that are not understood. They count as orders, but may mean a cancellation.
+pub(super) fn unknown_statuses(group: &RowGroup<'_>) -> BTreeSet<String> {
+    static KNOWN: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+        let languages = [Language::En, Language::Zh, Language::De].into_iter();
+        let labels = languages
+            .flat_map(|language| [OrderStage::Ordered, OrderStage::Agreed].map(|stage| stage_label(stage, language)));
+        labels
+            .chain(ORDER_WORDS.split(' ').map(str::to_owned))
+            .map(|text| spelling_key(&text))
+            .collect()
+    });
+    let texts = group.rows.iter().filter_map(|row| row.given_text("status"));
+    texts
+        .filter(|text| !KNOWN.contains(&spelling_key(text)) && Status::parse(text) == Status::Order)
+        .collect()
+}
 
 fn stage_label(stage: OrderStage, language: Language) -> String {
     i18n::translate(language, &format!("states.{stage:?}").to_lowercase(), &[])

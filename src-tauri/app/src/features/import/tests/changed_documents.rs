@@ -45,6 +45,16 @@ fn a_stored_order_is_cancelled_by_its_status() {
 }
 
 #[test]
+fn a_status_that_is_not_understood_is_named() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    for _new_then_stored in 0..2 {
+        let report = import_orders(&app, "A,Weber,007,10,EXW,客户取消\nB,Lux,007,1,EXW,Bestätigt");
+        assert_eq!(note_values(&report, "import.unknown-order-status"), ["A (客户取消)"]);
+    }
+}
+
+#[test]
 fn a_member_of_an_alliance_cancels_an_order_by_its_status() {
     let network = TestNetwork::new(1);
     let seller = network.join("Minghui Lighting", "CN", "exporter");
