@@ -138,7 +138,8 @@ pub(super) fn prepare(workspace: &Workspace, invoice: &Subject, input: &BillingI
     let balance = sheet.balance.as_ref().ok_or_else(no_amount)?;
     let (mut billed, available, mut problems) = credit(&sheet, balance, input)?;
     billed.day = day_or_today(workspace, input.day.as_deref())?.to_string();
-    if billed.day < sheet.day {
+    // An invoice that a wrong clock dated ahead can be credited today.
+    if billed.day < sheet.day && billed.day < day_or_today(workspace, None)?.to_string() {
         problems.push(ErrorCode::BillingEarlyDay.at("day").with("expected", &sheet.day));
     }
     let earlier: Vec<String> = sheet.credit_notes.iter().map(|note| note.number.clone()).collect();

@@ -72,6 +72,20 @@ fn a_holiday_is_no_jump_and_a_year_is_confirmed_once() {
     });
 }
 
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: faketime")]
+fn an_invoice_dated_a_year_ahead_is_credited_today() {
+    run_in_child(FAKE_CLOCK, |scratch| {
+        let mut firm = firm_in(scratch);
+        restart_at(&mut firm, scratch, 365);
+        confirm_if_asked(&firm);
+        let input = json!({ "about": invoice_a_sale(&firm), "reduction": invoice_sheet(&firm)["balance"]["open"] });
+        restart_at(&mut firm, scratch, 0);
+        review_and_sign(&firm, json!({ "call": "billing-review", "input": input })).unwrap();
+        assert_eq!(invoice_sheet(&firm)["balance"]["open"], 0);
+    });
+}
+
 /// Renames the product with the clock ahead, and then trades with the clock corrected.
 fn trade_after_a_wrong_date(scratch: &Path, days_ahead: i64) {
     let mut firm = firm_in(scratch);
