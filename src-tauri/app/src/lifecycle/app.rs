@@ -8,6 +8,7 @@ use crate::core::daily_backup;
 use crate::core::follow_up;
 use crate::core::listeners::{Listener, Listeners};
 use crate::core::logging::{run_logged, warn_on_error};
+use crate::core::losses;
 use crate::core::platform::{default_folder, with_large_stack};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
@@ -23,6 +24,8 @@ pub struct Options {
     /// The data folder; `None` means [`default_folder`].
     pub data: Option<PathBuf>,
 }
+
+const LOCAL_STORE_FILE: &str = "desk.db";
 
 /// The application's lifecycle state.
 pub(crate) enum Stage {
@@ -100,12 +103,19 @@ impl App {
             None => default_folder()?,
         };
         let folder = DataFolder::open(&path)?;
+        let had_local_store = path.join(LOCAL_STORE_FILE).exists();
         let local_store = Arc::new(LocalStore::open(&folder)?);
         let listeners = Listeners::default();
         let stage = run_logged("open data folder", || {
             startup::initial_stage(&folder, &local_store, &listeners, node_options)
         })
         .or_else(on_error)?;
+        // Opening has made an empty one, in which no price or name would be missed.
+        if !had_local_store
+            && matches!(&stage, Stage::Ready(workspace) if workspace.height() > 0 && !workspace.is_sample())
+        {
+            losses::save(&local_store, &[node::Loss::File(LOCAL_STORE_FILE.to_owned())]);
+        }
         let (folder, stage) = (Arc::new(folder), Arc::new(RwLock::new(stage)));
         let update_state = Arc::new(UpdateState::new());
         let handle = |tasks| Self {

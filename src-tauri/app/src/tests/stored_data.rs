@@ -328,3 +328,14 @@ fn full_drive_loses_the_oldest_backups_that_can_be_spared() {
         "{output:?}"
     );
 }
+
+#[test]
+fn a_missing_local_store_is_reported_at_the_start() {
+    let mut firm = firm();
+    firm.stop();
+    std::fs::remove_file(firm.folder.0.join("desk.db")).unwrap();
+    for _start in 0..2 {
+        firm.start();
+        assert_eq!(request(&firm, "daily-backup")["losses"]["first"][0]["name"], "desk.db");
+    }
+}
