@@ -43,6 +43,7 @@ export class Translator {
 
   /** How long ago a time was, by the reader's clock. */
   age(time: string): string {
+    if (Date.parse(time) > Date.now() + DAY_MILLIS) return this.text("age.future");
     const days = Math.max(0, Math.floor((Date.now() - Date.parse(time)) / DAY_MILLIS));
     return days === 0 ? this.text("age.today") : new Intl.RelativeTimeFormat(this.tag).format(-days, "day");
   }
