@@ -46,7 +46,7 @@ pub(super) fn with_warnings(workspace: &Workspace, mut plan: ImportPlan, languag
         code: "import.sanctions-hit".to_owned(),
         reason: translate(
             language,
-            "consequences.sanctions-hit",
+            "import.sanctions-hit",
             &[("screened", &hit.name), ("listed", &hit.listed), ("list", &hit.list)],
         ),
         value: hit.name,
