@@ -52,7 +52,8 @@ pub const SUITES: &[Suite] = &[
     ),
     suite("faults", "--test faults", QuickMatching("compat::")),
     suite("power", "--test power", E2e),
-    suite("terminal", "--test terminal", E2e),
+    // Building it also builds the program that a Python test runs.
+    suite("terminal", "--test terminal", QuickMatching("demo_leaves")),
     suite(
         "crash",
         "--test crash",
