@@ -1,9 +1,12 @@
 //! Tests that what is locked, missing or damaged on this computer is never taken for nothing.
 
-use crate::core::convert::decode_base64;
+use crate::core::convert::{decode_base64, encode_base64};
 use crate::features::review::sign_changes;
 use crate::features::sales::order_changes;
 use crate::features::series::issue_list;
+use crate::query::lending::figures::mark_answered;
+use crate::query::pending::PendingView;
+use crate::records::compose::{Composer, PrivateValues};
 use crate::testing::network::Machine;
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, effect_sentences};
@@ -188,8 +191,25 @@ fn one_damaged_invoice_does_not_take_down_home() {
 fn a_damaged_order_does_not_drop_out_of_the_balance() {
     let firm = firm();
     invoice(&firm, "R1");
+    let unreadable_invoice = invoice(&firm, "R2");
+    invoice(&firm, "R3");
+    let profile = json!({ "name": { "en": "Hansa" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
+    firm.sign(
+        "parties.partner-named.1",
+        json!({ "number": "K2", "profile": profile }),
+        json!({}),
+    );
     damage_state(&firm, &firm.subject("order", "R1"));
-    assert_eq!(call_error_code(firm.app(), account_call(&firm)), "node.damaged");
+    damage_fields(&firm, &unreadable_invoice);
+    let account = firm.call(account_call(&firm));
+    assert_eq!(
+        json!([account["incomplete"], account["balances"][0]["open"]]),
+        json!([2, 100_000])
+    );
+    assert_eq!(account["orders"].as_array().unwrap().len(), 3);
+    damage_state(&firm, &firm.subject("partner", "K1"));
+    let other = firm.call(json!({ "call": "customer-account", "subject": firm.subject("partner", "K2") }));
+    assert_eq!(json!([other["incomplete"], other["orders"]]), json!([null, []]));
 }
 
 #[test]
@@ -317,13 +337,160 @@ fn malformed_settings_can_be_reset() {
 }
 
 #[test]
-fn a_malformed_draft_or_card_is_said_on_home() {
+fn a_malformed_draft_or_card_is_said_on_home_and_can_be_discarded() {
     for space in [
         crate::core::drafts::NAMESPACE,
         crate::core::contacts::CONTACTS_NAMESPACE,
     ] {
-        let firm = firm();
+        let mut firm = firm();
+        let sound = save_draft(&firm);
         store_malformed(&firm, space, "a");
         assert_eq!(on_home(&firm, "entries-damaged"), json!([null]));
+        store_malformed(&firm, space, "b");
+        change_row(&firm, "desk.db", "UPDATE desk SET value = '{' WHERE key = ?1", "b");
+        firm.start();
+        assert_eq!(firm.call(json!({ "call": "session" }))["drafts"], 1);
+        firm.call(json!({ "call": "reset-damaged", "settings": "entries" }));
+        assert_eq!(on_home(&firm, "entries-damaged"), json!([]));
+        assert_eq!(firm.call(json!({ "call": "drafts" })), json!([sound]));
     }
+}
+
+fn save_draft(firm: &Machine) -> Value {
+    firm.call(json!({ "call": "save-draft", "id": null, "form": {}, "kind": "payment" }))
+}
+
+#[test]
+fn a_draft_that_outlives_its_signing_is_not_signed_twice() {
+    let mut firm = firm();
+    invoice(&firm, "R1");
+    let (draft, store) = (
+        save_draft(&firm),
+        Connection::open(firm.folder.0.join("desk.db")).unwrap(),
+    );
+    let pay = |firm: &Machine| {
+        let input = json!({ "about": firm.subject("invoice", "R1"), "amount": 100 });
+        let review = firm.call(json!({ "call": "payment-review", "input": input }));
+        firm.app()
+            .call(json!({ "call": "sign", "review": review["review"], "draft": draft["id"] }))
+    };
+    let fail = |write: &str| {
+        let trigger = format!("CREATE TRIGGER fault BEFORE {write} BEGIN SELECT RAISE(ABORT, 'full'); END");
+        store
+            .execute_batch(&format!("DROP TRIGGER IF EXISTS fault; {trigger}"))
+            .unwrap();
+    };
+    fail("INSERT ON desk WHEN new.space = 'openings'");
+    pay(&firm).unwrap_err();
+    firm.start();
+    assert_eq!(firm.call(json!({ "call": "drafts" })), json!([draft]));
+
+    fail("DELETE ON desk WHEN old.space = 'drafts'");
+    pay(&firm).unwrap();
+    firm.start();
+    assert_eq!(firm.call(json!({ "call": "drafts" })), json!([]));
+    assert_eq!(pay(&firm).unwrap_err()["code"], "draft-signed");
+    assert_eq!(invoice_facts(&firm)[0]["balance"]["amount"], 99_900);
+    store.execute_batch("DROP TRIGGER fault").unwrap();
+    firm.start();
+    assert!(
+        firm.app()
+            .workspace()
+            .unwrap()
+            .local_store
+            .list("drafts")
+            .unwrap()
+            .is_empty()
+    );
+}
+
+#[test]
+fn a_damaged_attachment_entry_is_an_error_until_it_is_repaired() {
+    let mut firm = firm();
+    let file = json!({ "call": "document-attach", "name": "a.pdf", "media_type": "application/pdf",
+        "file": encode_base64(b"%PDF-1.7") });
+    let (subject, attached) = (firm.subject("product", "A"), [firm.call(file)["id"].take()]);
+    firm.call(json!({ "call": "note-add", "subject": subject, "text": "", "attached": attached, "shared": false }));
+    firm.call(json!({ "call": "backup" }));
+    let notes = json!({ "call": "notes", "subject": subject });
+    for value in ["7", "{"] {
+        change_row(
+            &firm,
+            "desk.db",
+            "UPDATE desk SET value = ?1 WHERE space = 'documents'",
+            value,
+        );
+        firm.start();
+        assert_eq!(call_error_code(firm.app(), notes.clone()), "node.damaged");
+        assert_eq!(on_home(&firm, "incomplete"), json!([null]));
+    }
+    firm.call(json!({ "call": "repair" }));
+    assert_eq!(firm.call(notes)["notes"][0]["documents"][0]["name"], "a.pdf");
+}
+
+#[test]
+fn malformed_fields_are_neither_passed_over_nor_called_erased() {
+    let firm = firm();
+    let (record, workspace) = (invoice(&firm, "R1"), firm.app().workspace().unwrap());
+    store_malformed(&firm, "openings", &record);
+    let searched = workspace.private.find_own(&workspace.party(), |_| Some(())).map(drop);
+    for outcome in [searched, workspace.private.erase(&record.parse().unwrap(), "amount")] {
+        assert_eq!(outcome.unwrap_err().code(), "node.damaged");
+    }
+}
+
+#[test]
+fn no_record_is_composed_on_a_damaged_state() {
+    let firm = firm();
+    let (order, workspace) = (sell(&firm, "SO-1"), firm.app().workspace().unwrap());
+    let body = json!({ "number": "R1", "order": order, "due": workspace.clock.now().plus_millis(DAY_MILLIS) });
+    let payload = serde_json::from_value(json!({ "kind": "marketplace.invoiced.1", "body": body })).unwrap();
+    let private = PrivateValues::from([("amount".to_owned(), json!({ "amount": 1, "currency": "USD" }))]);
+    // The partner's state says which firm may read the amount.
+    damage_state(&firm, &firm.subject("partner", "K1"));
+    let drafted =
+        Composer::new(&workspace).draft_with_private(&workspace.party(), &payload, &private, workspace.clock.now());
+    assert_eq!(drafted.map(drop).unwrap_err().code, "node.damaged");
+}
+
+#[test]
+fn a_damaged_request_does_not_look_unanswered() {
+    let firm = firm();
+    let (damaged, workspace) = (make_lot(&firm), firm.app().workspace().unwrap());
+    damage_state(&firm, &damaged);
+    // A state that cannot be parsed has no type, so any subject serves.
+    let mut row = systems::view::Row::from_subject(&damaged.parse().unwrap());
+    (row.r#type, row.status) = ("finance".to_owned(), "asked".to_owned());
+    let _ = mark_answered(&PendingView::new(&workspace), &mut row);
+    assert_eq!(row.status, "unreadable");
+}
+
+#[test]
+fn a_damaged_lot_is_not_absent_for_events() {
+    let firm = firm();
+    let (lot, workspace) = (make_lot(&firm), firm.app().workspace().unwrap());
+    let resolver = crate::query::events::resolver::Resolver::new(&workspace).unwrap();
+    damage_state(&firm, &lot);
+    assert!(format!("{:?}", resolver.lot_state(&lot.parse().unwrap())).contains("node.damaged"));
+}
+
+#[test]
+fn a_shipment_whose_position_is_unreadable_shows_no_old_place() {
+    let firm = firm();
+    let (shipment, from) = (firm.subject("shipment", "S1"), place("Ningbo", "CNNBO"));
+    let plan = json!({ "number": "S1", "consignor": { "party": firm.party }, "consignee": customer(&firm),
+        "legs": [{ "from": from, "to": place("Hamburg", "DEHAM"), "mode": "vessel" }] });
+    firm.sign("logistics.shipment-planned.1", plan, json!({}));
+    let at = json!({ "time": "2026-01-06T08:00:00.000Z", "zone": "+08:00" });
+    let contents = json!([{ "subject": make_lot(&firm), "quantity": pieces(20) }]);
+    let packed = json!({ "shipment": shipment, "place": from, "at": at,
+        "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
+    firm.sign("logistics.packed.1", packed, json!({}));
+    let departed = json!({ "shipment": shipment, "place": from, "at": at, "mode": "vessel" });
+    firm.sign("logistics.departed.1", departed, json!({}));
+    damage_state(&firm, &shipment);
+    let list = json!({ "call": "list", "table": "shipments", "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 10 });
+    let row = firm.call(list)["rows"][0].take();
+    assert_eq!(json!([row["status"], row["place"]]), json!(["unreadable", null]));
 }

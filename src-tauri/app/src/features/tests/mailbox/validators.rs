@@ -219,3 +219,30 @@ fn full_mailbox_refuses_by_name_and_holds_the_record() {
     wait_until_read(&seller, &operator.subject("order", "O-2"), &second, &prices(AMOUNT));
     wait_until_read(operator, &invoice, &record, &amount(AMOUNT));
 }
+
+#[test]
+fn a_damaged_queue_still_reaches_the_network_and_says_what_it_lost() {
+    let mut network = TestNetwork::new(1);
+    let (seller, _) = join_and_list(&network);
+    let mut buyer = network.join("Rhine Home", "DE", "buyer");
+    let (subject, first) = (buyer.subject("order", "O-1"), order(&buyer, &seller, "O-1", PRICE));
+    wait_until_read(&seller, &subject, &first, &prices(PRICE));
+    buyer.wait_until_sent();
+    network.validators[0].stop();
+    let second = order(&buyer, &seller, "O-2", AMOUNT);
+    send_message(&buyer, &subject, &seller, QUESTION);
+    buyer.stop();
+    let store = rusqlite::Connection::open(buyer.folder.0.join("desk.db")).unwrap();
+    let sql = "UPDATE desk SET value = '[]' WHERE space IN ('mail-unsent', 'mail-logs') OR instr(value, ?1)";
+    store.execute(sql, [QUESTION]).unwrap();
+    buyer.start();
+    assert_eq!(buyer.call(json!({ "call": "session" }))["unsent"], 2);
+    network.validators[0].start();
+    wait_until_read(&seller, &buyer.subject("order", "O-2"), &second, &prices(AMOUNT));
+    buyer.wait_until_sent();
+    wait_for("the logs are sent", || is_complete(&buyer, 1));
+    let notice = || home_entry(&buyer.call(json!({ "call": "home" })), "mail-damaged");
+    assert_eq!(notice().unwrap()["values"]["total"], "1");
+    buyer.call(json!({ "call": "reset-damaged", "settings": "mail" }));
+    assert_eq!((notice(), messages(&buyer, &subject)), (None, json!([])));
+}
