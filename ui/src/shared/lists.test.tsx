@@ -41,6 +41,12 @@ it("shows trade columns and only open shipments by default", async () => {
   expect(chip()).toBe("cancelled");
 });
 
+it("shows what tells a customer from its namesakes", async () => {
+  const row: Row = { ...lotRow(0), type: "shipment", other: { en: "Weber" } };
+  renderApp(READY_SESSION, "#/shipments", { list: () => ({ rows: [row], marks: [{ other: "K-2" }], total: 1, chips: {} }) });
+  expect(await screen.findByTestId(`row-${row.subject}`)).toHaveTextContent("Weber · K-2");
+});
+
 it("marks unconfirmed rows and offers a filter for them", async () => {
   const { line } = await openList("#/shipments", { type: "shipment", status: "packed", pending: true }, { pending: 1 });
   expect(within(line).getByTestId("state-pending")).toHaveTextContent("Not yet recorded");

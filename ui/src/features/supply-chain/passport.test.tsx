@@ -2,7 +2,7 @@
 
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { PassportStatus, Payload } from "../../api/generated";
 import { kindKeys } from "../../shared/payload";
 import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
@@ -41,6 +41,24 @@ it("saves texts by language, and renews a site that lacks a recall", async () =>
   expect(await screen.findByTestId("passport-written")).toHaveTextContent("/site to https://lamps.example");
   expect(screen.getByText(/show 404.html for missing pages/)).toBeInTheDocument();
   expect(requestsOf(transport, "passport-publish")).toMatchObject([{ subject: LOT, outdated: true, out: "/site" }]);
+});
+
+it.each([
+  [["passport-publish-open", "passport-publish"], /Unpack the ZIP/],
+  [["passport-file"], /Open the file in a browser/],
+])("after %s says what to do with the file only once it is saved", async (buttons, advice) => {
+  const file = { name: "passport", path: null, content: "e30=", size: 2 };
+  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(LOT)}`, {
+    passport: () => ({ ...STATUS, folder: null }),
+    "passport-file": () => file,
+    "passport-publish": () => ({ urls: [], files: 3, needs_error_page: false, archive: file }),
+  });
+  Object.assign(transport, { save: vi.fn().mockResolvedValue("/passport").mockRejectedValueOnce({ code: "node.io" }) });
+  for (const button of buttons) await userEvent.click(await screen.findByTestId(button));
+  await screen.findByTestId("not-saved");
+  expect(screen.queryByText(advice)).toBeNull();
+  await userEvent.click(screen.getByText("Try again"));
+  expect(await screen.findByText(advice)).toBeInTheDocument();
 });
 
 it("warns before publishing a material that has only a Chinese name", async () => {

@@ -62,6 +62,14 @@ it("finds namesakes late in the alphabet, tells them apart and does not offer to
   expect(set).toHaveBeenCalledExactlyOnceWith(`partner:${ME}:K-2`);
 });
 
+it("marks the chosen firm although its namesake is not listed", async () => {
+  const chosen = { ...partner("Zeller-1a2b3c4d", "Zeller"), mark: "Ring 1" };
+  const { input } = show((control) => <PartyField {...control} value={chosen.id} />, {
+    "party-choices": ({ text }) => partyChoices([chosen], text),
+  });
+  await waitFor(() => expect(input).toHaveValue("Zeller · Ring 1"));
+});
+
 it("keeps the typed text when a namesake of the chosen firm turns up", async () => {
   const firms = [...MANY, partner("K-1", "Zeller"), partner("K-2", "Zeller")];
   const { input } = show((control) => <PartyField {...control} value={`partner:${ME}:K-1`} />, {

@@ -85,6 +85,42 @@ mod tests {
     }
 
     #[test]
+    fn vat_number_on_which_sources_disagree_is_not_called_invalid() {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        // python-stdnum accepts each of the first, and none of the second.
+        for (disputed, mistyped) in [
+            ("MT11679149", "MT11679148"),
+            ("SK7103192745", "SK7103192746"),
+            ("XI100000047", "XI100000048"),
+        ] {
+            assert_eq!(
+                call_error_code(&app, review(partner("eu-vat", disputed))),
+                "vat-disputed"
+            );
+            let checked = call_ok(&app, json!({ "call": "check", "payload": partner("eu-vat", disputed) }));
+            assert_eq!(checked["problems"][0]["code"], "vat-disputed");
+            assert_eq!(
+                call_error_code(&app, review(partner("eu-vat", mistyped))),
+                "parties.identifier"
+            );
+        }
+        for (number, is_doubtful) in [
+            ("LV32867300679", false),
+            ("LV32867300677", true),
+            ("LV40003521600", false),
+        ] {
+            let seen = call_ok(&app, review(partner("eu-vat", number)));
+            assert_eq!(seen["problems"], json!([]));
+            assert_eq!(
+                seen.to_string().contains("consequence.vat-doubtful"),
+                is_doubtful,
+                "{number}"
+            );
+        }
+    }
+
+    #[test]
     fn new_eori_number_needs_a_country() {
         let folder = TestFolder::new();
         let app = app_with_firm(&folder);

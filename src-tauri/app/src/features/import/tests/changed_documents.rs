@@ -128,6 +128,58 @@ fn each_changed_value_of_an_order_or_lot_is_named() {
 }
 
 #[test]
+fn a_refusal_names_the_line_with_its_old_and_new_value() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let order = "Order No,Customer,SKU,Qty,Unit price,Incoterm\nA,Weber,007,10,$2,EXW\n,,L-2,30,$4,\n";
+    let lot = "Lot,SKU,Qty\nB,007,10\n";
+    run(&app, "orders", order, json!({}));
+    run(&app, "lots", lot, json!({}));
+    for (kind, file, old, new, expected) in [
+        (
+            "orders",
+            order,
+            "30",
+            "31",
+            "Row 3, L-2: “Quantity” is 31 pcs in the file; stored is 30 pcs.",
+        ),
+        (
+            "orders",
+            order,
+            "$4",
+            "$5",
+            "Row 3, L-2: “Unit price” is 5.00 USD in the file; stored is 4.00 USD.",
+        ),
+        (
+            "orders",
+            order,
+            "L-2",
+            "C-1",
+            "Row 3 adds C-1 (30 m). The file lacks L-2 (30 pcs).",
+        ),
+        (
+            "orders",
+            order,
+            "Weber",
+            "Lux",
+            "“Customer” is Lux in the file; stored is Weber.",
+        ),
+        (
+            "lots",
+            lot,
+            "10",
+            "12",
+            "Row 2, B: “Quantity” is 12 pcs in the file; stored is 10 pcs.",
+        ),
+        ("lots", lot, "007", "L-2", "is L-2 in the file; stored is 007."),
+    ] {
+        let seen = look(&app, kind, &file.replace(old, new), json!({}));
+        let reason = seen["report"]["refused"][0]["reason"].as_str().unwrap();
+        assert!(reason.contains(expected), "{reason}");
+    }
+}
+
+#[test]
 fn a_refused_change_is_named_again_when_its_file_is_repeated() {
     let folder = TestFolder::new();
     let app = with_products(&folder);

@@ -162,6 +162,19 @@ fn partners_are_created_completed_and_keep_their_terms() {
 }
 
 #[test]
+fn vat_numbers_on_which_sources_disagree_get_their_own_warnings() {
+    let folder = TestFolder::new();
+    let file = "Company,VAT number\nA,MT11679149\nB,LV16117519998\nC,LV16117519997\n";
+    assert_eq!(
+        problems(&run(&app_with_firm(&folder), "partners", file, json!({}))["doubtful"]),
+        [
+            "2 vat import.vat-disputed MT11679149",
+            "3 vat import.vat-doubtful LV16117519998"
+        ]
+    );
+}
+
+#[test]
 fn lots_need_three_columns_and_name_their_errors() {
     let folder = TestFolder::new();
     let app = with_products(&folder);

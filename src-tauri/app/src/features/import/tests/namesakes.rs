@@ -108,6 +108,101 @@ fn a_partner_without_number_and_country_stands_for_only_one_of_two_namesakes() {
 }
 
 #[test]
+fn a_partner_keeps_the_number_or_country_of_the_first_file_that_states_it() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let files = [
+        orders(&["A,Weber,,DE", "B,Lux,,", "C,Nova,,DE", "D,Roth,,DE", "E,Roth,K-5,DE"]),
+        orders(&["F,Weber,K-1,DE", "G,Weber,K-1,DE", "H,Lux,,DE"]),
+        orders(&["I,Weber,K-2,DE", "J,Lux,,PL", "K,Roth,K-6,DE"]),
+    ];
+    for file in &files {
+        assert_eq!(run(&app, "orders", file, json!({}))["refused"], json!([]));
+    }
+    for number in ["K-3", "K-4"] {
+        run(
+            &app,
+            "partners",
+            &format!("Partner number,Company,Country\n{number},Nova,DE\n"),
+            json!({}),
+        );
+    }
+    let of = |order: &str, member: &str| customer(&app, "order", order)[member].take();
+    assert_eq!(
+        ["A", "G", "I", "C", "D", "K"].map(|order| of(order, "number")),
+        ["K-1", "K-1", "K-2", "K-3", "K-5", "K-6"]
+    );
+    assert_eq!(["B", "J"].map(|order| of(order, "country")), ["DE", "PL"]);
+    assert_eq!(partner_count(&app), 8);
+    for file in &files {
+        assert_repeat_changes_nothing(&app, "orders", file, &json!({}));
+    }
+}
+
+#[test]
+fn customers_in_separate_files_are_told_apart_by_address() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let import = |order: &str, header: &str, address: &str| {
+        let file =
+            format!("Order No,Customer,Country,{header},SKU,Qty,Incoterm\n{order},Weber,DE,{address},007,1,EXW\n");
+        let doubts = problems(&run(&app, "orders", &file, json!({}))["doubtful"]);
+        (customer(&app, "order", order)["subject"].take(), doubts.concat())
+    };
+    let first = import("A", "Address", "");
+    assert_eq!(import("B", "Address", "Hafenstraße 1 Leipzig"), first);
+    assert_eq!(import("C", "Delivery address", "Kai 9 Kiel"), first);
+    let (second, doubt) = import("D", "Address", "Ringweg 2 Bremen");
+    assert_ne!(second, first.0);
+    assert_eq!(doubt, "2 customer import.namesake-created Weber");
+    assert_eq!(import("E", "客户地址", "Ringweg 2 Bremen"), (second, String::new()));
+    assert_eq!(
+        import("F", "Address", "Hafenstr. 1 Leipzig"),
+        (first.0, "2 customer import.firm-assumed Weber".to_owned())
+    );
+    let third = "Partner number,Company,Country,Address\nK-1,Weber,DE,Markt 3 Ulm\n";
+    assert_accepted(&run(&app, "partners", third, json!({})), 1);
+    assert_eq!(partner_count(&app), 3);
+}
+
+#[test]
+fn lists_pickers_and_search_say_what_tells_namesakes_apart() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let file =
+        "Partner number,Company,Country,Address\nK-1,Nova,AT,\n,NOVA,PL,\n,Nova,DE,Ring 1\n,Nova,DE,Weg 2\n,Lux,DE,\n";
+    assert_accepted(&run(&app, "partners", file, json!({})), 5);
+    run(
+        &app,
+        "orders",
+        &orders(&["A,Nova,K-1,", "B,Nova,,PL", "C,Lux,,"]),
+        json!({}),
+    );
+    run(&app, "shipments", &shipments(&["S1;Nova;PL;DEHAM"]), json!({}));
+    let sorted = |list: &Value, member: &str| {
+        let marks = list
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(|entry| entry[member].as_str());
+        let mut marks: Vec<&str> = marks.collect();
+        marks.sort_unstable();
+        marks.join("; ")
+    };
+    let listed = |table: &str| list_table(&app, table, "all")["marks"].take();
+    assert_eq!(listed("orders"), json!([{ "other": "K-1" }, { "other": "PL" }, {}]));
+    assert_eq!(listed("shipments"), json!([{ "other": "PL", "consignee": "PL" }]));
+    let all = "K-1; PL; Ring 1; Weg 2";
+    assert_eq!(sorted(&listed("parties"), "name"), all);
+    let found = call_ok(&app, json!({ "call": "search", "text": "nova", "limit": 20 }));
+    assert_eq!(sorted(&found["marks"], "name"), all);
+    for (text, marks) in [("", all), ("K-1", "K-1")] {
+        let offered = call_ok(&app, json!({ "call": "party-choices", "text": text }));
+        assert_eq!(sorted(&offered["choices"], "mark"), marks);
+    }
+}
+
+#[test]
 fn consignees_in_two_countries_are_two_partners_with_a_report_each() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
