@@ -3,6 +3,7 @@
 use super::pdf_data::PdfData;
 use crate::api::{AwaitedAnswer, PdfKind, SigningEffect, View};
 use crate::core::convert::parse_party;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
 use crate::records::compose::PrivateValues;
@@ -84,6 +85,8 @@ pub(crate) struct Viewer<'a> {
     pub(crate) us: Party,
     /// Whether it owns the subject.
     pub(crate) is_owner: bool,
+    /// Keeps a failed read from silently taking an action away.
+    pub(crate) lookups: &'a Lookups,
 }
 
 impl Viewer<'_> {

@@ -4,6 +4,7 @@ use crate::error::{ErrorCode, Result, UserError};
 use node::LocalStore;
 use serde::de::DeserializeOwned;
 use std::cell::OnceCell;
+use systems::view::Row;
 
 /// `None` for a subject or sealed details that this device does not hold. Any other error stays one.
 pub(crate) fn if_here<T>(read: Result<T>) -> Result<Option<T>> {
@@ -17,6 +18,17 @@ pub(crate) fn if_here<T>(read: Result<T>) -> Result<Option<T>> {
 pub(crate) fn is_unreadable(error: &UserError) -> bool {
     error.code == ErrorCode::DetailsNotHere
         || matches!(error.code.as_str(), "node.damaged" | "node.database" | "node.io")
+}
+
+/// Shows a failed read as the status of its row, so that one row does not take down a list.
+pub(crate) fn or_mark_row<T>(read: Result<Option<T>>, row: &mut Row) -> Result<Option<T>> {
+    match read {
+        Err(error) if is_unreadable(&error) => {
+            (row.status, row.place) = ("unreadable".to_owned(), None);
+            Ok(None)
+        }
+        read => read,
+    }
 }
 
 /// The first error of lookups that cannot return one, such as those that `systems` takes.

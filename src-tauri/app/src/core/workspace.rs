@@ -175,11 +175,6 @@ impl Workspace {
         self.identity.read().party
     }
 
-    /// Like [`Self::try_state`], but takes a read error for absence. No amount, stock or recall may depend on it.
-    pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<systems::State>> {
-        self.try_state(subject).ok()?
-    }
-
     /// The confirmed state of a subject, with its name if that is sealed; of withheld goods, what their disclosure shows.
     /// A failure to read it is an error.
     pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {

@@ -5,6 +5,7 @@ use crate::api::{Action, Detail, View};
 use crate::business;
 use crate::business::system::{AvailableAction, PendingAction, Viewer};
 use crate::core::convert::parse_subject;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::pending::{PendingSubject, PendingView};
@@ -55,7 +56,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
     })?;
     billing::mark_cancelled(&pending, &mut row);
-    let position = Positions::new(&pending)?.update(&mut row);
+    let position = Positions::new(&pending)?.update(&mut row)?;
     let inherited_recalls = match product {
         Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,
         None => recalls::inherited_recalls(workspace, &subject)?,
@@ -69,7 +70,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
         row,
         reported_place: position.map(|position| position.place),
         names,
-        actions: allowed_actions(workspace, &subject, &view, &entry.state),
+        actions: Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?,
         owed: business::pending_actions(&view)
             .into_iter()
             .map(PendingAction::into_reply)
@@ -93,12 +94,15 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
     let (row, inherited_recalls) = (names::row(workspace, &goods.subject)?, disclosed::recalls(&goods));
     let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
     let view = View::Disclosed(Box::new(goods));
-    let viewer = Viewer {
-        workspace,
-        us: workspace.party(),
-        is_owner: false,
-    };
-    let actions = business::available_actions(&view, &viewer);
+    let actions = Lookups::run(|lookups| {
+        let viewer = Viewer {
+            workspace,
+            us: workspace.party(),
+            is_owner: false,
+            lookups,
+        };
+        business::available_actions(&view, &viewer)
+    })?;
     Ok(Detail {
         row,
         names: names::mentioned_rows(workspace, &[mentioned])?,
@@ -133,12 +137,19 @@ fn resolve_code(workspace: &Workspace, subject: Subject) -> Result<Subject> {
 }
 
 /// The actions that the state allows our party; the rules decide when the form is validated.
-fn allowed_actions(workspace: &Workspace, subject: &Subject, view: &View, state: &State) -> Vec<Action> {
+fn allowed_actions(
+    workspace: &Workspace,
+    lookups: &Lookups,
+    subject: &Subject,
+    view: &View,
+    state: &State,
+) -> Vec<Action> {
     let us = workspace.party();
     let viewer = Viewer {
         workspace,
         us,
         is_owner: subject.owner() == Some(us),
+        lookups,
     };
     let too_early = (workspace.node.rule_status().current < RuleSet::Two).then_some("shared.rule-set");
     let amend =
@@ -147,8 +158,8 @@ fn allowed_actions(workspace: &Workspace, subject: &Subject, view: &View, state:
     let awaits_us = |open: &PendingConfirmation| match (&open.who, view) {
         // Orders are entered only on behalf of partners; the party linked to the partner confirms.
         (PartyRef::Partner(partner), View::Order(_)) => {
-            let partner = workspace.node.entry(partner).ok().flatten();
-            partner.and_then(|partner| partner.state.linked_party()) == Some(us)
+            let partner = lookups.value(workspace.try_state(partner));
+            partner.and_then(|partner| partner.linked_party()) == Some(us)
         }
         (who, _) => *who == PartyRef::Party(us),
     };

@@ -40,7 +40,7 @@ struct Message {
 }
 
 /// The topic of a subject's messages, and the other firms that take part in it. `None` unless our firm does.
-fn participants(workspace: &Workspace, view: &View) -> Option<(&'static str, BTreeSet<Party>)> {
+fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static str, BTreeSet<Party>)>> {
     let (topic, named, owner) = match view {
         View::Order(order) => (ORDER_TOPIC, vec![&order.buyer, &order.seller], None),
         View::Shipment(shipment) => {
@@ -49,14 +49,15 @@ fn participants(workspace: &Workspace, view: &View) -> Option<(&'static str, BTr
             named.extend(shipment.custody.iter().map(|custody| &custody.to));
             (SHIPMENT_TOPIC, named, shipment.owner.parse::<Party>().ok())
         }
-        _ => return None,
+        _ => return Ok(None),
     };
-    let resolved = named.into_iter().filter_map(|who| match who {
-        PartyRef::Party(party) => Some(*party),
-        PartyRef::Partner(partner) => workspace.state(partner)?.linked_party(),
-    });
-    let mut parties: BTreeSet<Party> = resolved.chain(owner).collect();
-    parties.remove(&workspace.party()).then_some((topic, parties))
+    let mut parties = BTreeSet::from_iter(owner);
+    for who in named {
+        if let PartyRef::Party(party) = names::resolve(workspace, who)? {
+            parties.insert(party);
+        }
+    }
+    Ok(parties.remove(&workspace.party()).then_some((topic, parties)))
 }
 
 /// A topic's messages by subject, oldest first.
@@ -94,7 +95,7 @@ fn correspondent(workspace: &Workspace, party: &Party) -> Result<Correspondent> 
 
 /// The conversation on a subject's page; `None` if this device has nobody to write to there and nothing to show.
 pub(crate) fn conversation(workspace: &Workspace, subject: &Subject, view: &View) -> Result<Option<Conversation>> {
-    let Some((topic, parties)) = participants(workspace, view).filter(|_| workspace.is_alliance()) else {
+    let Some((topic, parties)) = participants(workspace, view)?.filter(|_| workspace.is_alliance()) else {
         return Ok(None);
     };
     let (us, mut messages) = (
@@ -140,7 +141,7 @@ pub(crate) fn send(workspace: &Workspace, subject: &str, to: &str, text: &str) -
     }
     let view = PendingView::new(workspace).view_with_outbox(&subject)?;
     let found = view
-        .and_then(|view| participants(workspace, &view))
+        .map_or(Ok(None), |view| participants(workspace, &view))?
         .zip(to.parse::<Party>().ok());
     let found = found.filter(|((_, parties), party)| parties.contains(party));
     let ((topic, _), party) = found.ok_or_else(|| ErrorCode::MessageRecipient.at("to").with("value", to))?;
@@ -177,7 +178,7 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     for (subject, messages) in unread.into_iter().take(MAX_ON_HOME) {
         let found = pending
             .view_with_outbox(&subject)?
-            .and_then(|view| participants(workspace, &view));
+            .map_or(Ok(None), |view| participants(workspace, &view))?;
         let Some((topic, parties)) = found else { continue };
         for party in parties {
             let is_theirs = |message: &&Message| message.other == party && message.mail.topic == topic;

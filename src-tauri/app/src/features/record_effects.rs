@@ -4,6 +4,7 @@
 //! just before and just after the record.
 
 use crate::api::{RecordEffects, ResponseRecord, RowFieldChange, SubjectEffect, SubjectEffectKind};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::names;
@@ -59,7 +60,7 @@ pub(crate) fn for_record(workspace: &Workspace, record: &str) -> Result<RecordEf
         ..RecordEffects::default()
     };
     for node in nodes {
-        let effects = subject_effects(workspace, &node.record, &transitions)?;
+        let effects = Lookups::run(|lookups| subject_effects(workspace, lookups, &node.record, &transitions))??;
         match node.responds_to {
             None => result.moved = effects,
             Some(responds_to) => result.followed.push(ResponseRecord {
@@ -187,13 +188,14 @@ fn fold_records(
 /// A record's effect on each subject it is written to.
 fn subject_effects(
     workspace: &Workspace,
+    lookups: &Lookups,
     decoded: &DecodedRecord,
     transitions: &Transitions,
 ) -> Result<Vec<SubjectEffect>> {
     let stored = &decoded.stored;
     let id = stored.record.id();
     let transition = |subject: &Subject| transitions.get(&(id, subject.clone()));
-    let present = |subject: &Subject| workspace.state(subject);
+    let present = |subject: &Subject| lookups.value(workspace.try_state(subject));
     // A row may depend on another subject that the same record changed.
     let then = |subject: &Subject| {
         transition(subject).map_or_else(|| present(subject), |transition| transition.before.clone())

@@ -5,6 +5,7 @@
 
 use crate::core::background::BackgroundTask;
 use crate::core::logging::warn_on_error;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::{disclosed, disclosures};
@@ -233,7 +234,7 @@ impl Refresher {
             }
         }
         publish(workspace, &goods, &[])?;
-        related.retain(|subject| workspace.state(subject).is_none());
+        Lookups::run(|lookups| related.retain(|subject| lookups.value(workspace.try_state(subject)).is_none()))?;
         workspace.request_subjects(related.into_iter().collect())?;
         let held = Held {
             statement,

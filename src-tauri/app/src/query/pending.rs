@@ -73,11 +73,6 @@ impl<'a> PendingView<'a> {
         get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
     }
 
-    /// Like [`Self::try_state`], but takes a read error for absence. No amount, stock or recall may depend on it.
-    pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
-        self.try_state(subject).ok()?
-    }
-
     /// The confirmed state of a subject, or its pending state if it has no confirmed one.
     pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
         if let Some(state) = self.workspace.try_state(subject)? {

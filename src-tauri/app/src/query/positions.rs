@@ -3,7 +3,8 @@
 
 use super::pending::PendingView;
 use super::tracking::{open_hold, read_logs};
-use crate::core::reads::{Lookups, if_here};
+use crate::core::convert::parse_subject;
+use crate::core::reads::{Lookups, if_here, or_mark_row};
 use crate::error::Result;
 use crate::records::details::DetailsReader;
 use crate::reference::gazetteer::is_same_place;
@@ -78,13 +79,16 @@ impl<'a> Positions<'a> {
         (!last.is_some_and(|last| is_same_place(&last, &place))).then_some(Position { place, since })
     }
 
-    /// Like [`Self::of`], and puts the place into the row. A row whose reports cannot be read keeps the place of
-    /// its last movement, so that one shipment does not take down a list; its outlook shows the error.
-    pub(crate) fn update(&self, row: &mut Row) -> Option<Position> {
-        let subject = is_travelling(row).then(|| row.subject.parse().ok())??;
-        let position = self.of(&subject).ok()??;
-        row.place = Some(localised_name(&StoredPlace::from_place(&position.place)));
-        Some(position)
+    /// Like [`Self::of`], and puts the place into the row. A row whose reports cannot be read is marked.
+    pub(crate) fn update(&self, row: &mut Row) -> Result<Option<Position>> {
+        if !is_travelling(row) {
+            return Ok(None);
+        }
+        let position = or_mark_row(self.of(&parse_subject(&row.subject)?), row)?;
+        if let Some(position) = &position {
+            row.place = Some(localised_name(&StoredPlace::from_place(&position.place)));
+        }
+        Ok(position)
     }
 }
 
@@ -97,7 +101,7 @@ pub(crate) fn show_reported_places(pending: &PendingView<'_>, rows: &mut [Row]) 
     if rows.iter().any(is_travelling) {
         let positions = Positions::new(pending)?;
         for row in rows {
-            positions.update(row);
+            positions.update(row)?;
         }
     }
     Ok(())

@@ -92,7 +92,7 @@ pub(crate) fn read(workspace: &Workspace, text: &str) -> Result<ShipmentMap> {
     let positions = Positions::new(&pending)?;
     for mut row in page.rows.into_iter().filter(|row| row.status != "delivered") {
         if let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? {
-            let reported = positions.update(&mut row).and_then(|one| index.index_of(&one.place));
+            let reported = positions.update(&mut row)?.and_then(|one| index.index_of(&one.place));
             shipments.push(place_shipment(row, &view, reported, &mut index));
         }
     }

@@ -30,8 +30,12 @@ fn join_with(workspace: &Workspace, lookups: &Lookups, payload: Payload, signed:
     let (unsubmitted, pending) = (OnceCell::new(), OnceCell::new());
     let confirmed = |part: &Subject| Some(lookups.value(workspace.node.entry(part).map_err(Into::into))?.state);
     let in_outbox = |part: &Subject| {
-        let entries = pending.get_or_init(|| workspace.node.pending_entries().unwrap_or_default());
-        entries.get(part).map(|entry| Arc::clone(&entry.state))
+        let entries = pending.get_or_init(|| match workspace.node.pending_entries() {
+            // A node that has stopped validates nothing, and still shows what is confirmed.
+            Err(_) if workspace.node.halt_reason().is_some() => None,
+            entries => lookups.value(entries.map(Some).map_err(Into::into)),
+        });
+        entries.as_ref()?.get(part).map(|entry| Arc::clone(&entry.state))
     };
     let lookup = |part: &Subject| {
         let state = unsubmitted

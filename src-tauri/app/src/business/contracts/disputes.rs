@@ -4,6 +4,7 @@ use crate::api::{ContestableEntry, SigningEffect, View};
 use crate::business::effects::{contract_order, effect_message, load_order, order_total, party_effect, prices_total};
 use crate::business::system::{AvailableAction, HomeColumn, HomeNote, SigningContext};
 use crate::core::convert::{parse_party, parse_subject};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::pdf::values;
@@ -34,7 +35,7 @@ pub(crate) fn contestable_entries(workspace: &Workspace) -> Result<Vec<Contestab
     let entries = (workspace.node).adverse_entries(&workspace.party(), workspace.clock.now())?;
     let mut lines = Vec::new();
     for entry in entries.into_iter().take(MAX_ENTRIES) {
-        let (contract, arbitrator) = arbitrator_of(workspace, &entry.about).unzip();
+        let (contract, arbitrator) = Lookups::run(|lookups| arbitrator_of(workspace, lookups, &entry.about))?.unzip();
         lines.push(ContestableEntry {
             number: Row::from_subject(&entry.about).number,
             other: names::party_name(workspace, &entry.against)?,
@@ -47,9 +48,9 @@ pub(crate) fn contestable_entries(workspace: &Workspace) -> Result<Vec<Contestab
 }
 
 /// An order's contract and its arbitrator.
-fn arbitrator_of(workspace: &Workspace, order: &Subject) -> Option<(Subject, ThirdParty)> {
-    let subject = workspace.state(order)?.order()?.contract?.clone();
-    let state = workspace.state(&subject)?;
+fn arbitrator_of(workspace: &Workspace, lookups: &Lookups, order: &Subject) -> Option<(Subject, ThirdParty)> {
+    let subject = lookups.value(workspace.try_state(order))?.order()?.contract?.clone();
+    let state = lookups.value(workspace.try_state(&subject))?;
     let State::Contract(contract) = &*state else {
         return None;
     };
@@ -116,11 +117,19 @@ pub(super) fn complete_view(workspace: &Workspace, view: &mut DisputeView) -> Re
     };
     view.value = order_value(workspace, &subject, &order)?;
     if is_third && view.is_referred {
-        let shipments = order.shipments.iter().filter_map(|one| one.subject.parse().ok());
-        let missing = shipments.filter(|shipment: &Subject| workspace.state(shipment).is_none());
-        let contract = view.contract.iter().filter_map(|contract| contract.parse().ok());
-        let contract = contract.filter(|contract: &Subject| workspace.state(contract).is_none());
-        workspace.request_subjects(missing.chain(contract).collect())?;
+        let mut missing = Vec::new();
+        for subject in order
+            .shipments
+            .iter()
+            .map(|shipment| &shipment.subject)
+            .chain(&view.contract)
+        {
+            let subject = parse_subject(subject)?;
+            if workspace.try_state(&subject)?.is_none() {
+                missing.push(subject);
+            }
+        }
+        workspace.request_subjects(missing)?;
     }
     Ok(())
 }

@@ -26,7 +26,9 @@ pub(crate) fn add_home_entries(workspace: &Workspace, now: Time, home: &mut Home
     let positions = Positions::new(&pending)?;
     for mut row in rows::open(workspace, &["shipment"], MAX_SHIPMENTS)?.rows {
         let journey = eta::journey_of_row(&pending, &row)?.filter(|journey| journey.arrived.is_none());
-        open.extend(journey.map(|journey| (journey.at_position(positions.update(&mut row)), row, journey)));
+        if let Some(journey) = journey {
+            open.push((journey.at_position(positions.update(&mut row)?), row, journey));
+        }
     }
     if open.is_empty() {
         return Ok(());

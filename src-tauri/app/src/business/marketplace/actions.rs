@@ -1,10 +1,12 @@
 //! The available and pending actions on listings, certificates, reviews, orders and invoices. Actions that a side can
 //! never take are omitted.
 
-use crate::business::system::{AvailableAction, PendingAction};
+use crate::business::system::{AvailableAction, PendingAction, Viewer};
 use crate::core::convert::parse_subject;
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
+use crate::query::pending::PendingView;
 use crate::query::rows::{MAX_ROWS_SCANNED, newest_rows};
 use ledger::{Party, Subject};
 use systems::marketplace::state::OrderStage;
@@ -144,10 +146,14 @@ pub(crate) fn credit_action(workspace: &Workspace, view: &InvoiceView, us: &Part
 }
 
 /// Invoicing a shipment, if it carries goods that we sell.
-pub(crate) fn shipment_action(workspace: &Workspace, shipment: &str, us: &Party) -> Option<AvailableAction> {
-    let orders = crate::query::packing::orders_of(workspace, &shipment.parse().ok()?).ok()?;
+pub(crate) fn shipment_action(viewer: &Viewer<'_>, shipment: &str) -> Option<AvailableAction> {
+    let Viewer {
+        workspace, us, lookups, ..
+    } = viewer;
+    let orders = lookups.value(crate::query::packing::orders_of(workspace, &shipment.parse().ok()?).map(Some))?;
+    let pending = PendingView::new(workspace);
     let sells = orders.iter().any(|order| {
-        let state = workspace.pending_state(order).ok().flatten();
+        let state = lookups.value(pending.try_state(order));
         let facts = state.as_ref().and_then(|state| state.order());
         facts.is_some_and(|facts| *facts.seller == PartyRef::Party(*us))
     });
@@ -253,7 +259,10 @@ pub(crate) fn invoice_pending_actions(view: &InvoiceView) -> Vec<PendingAction> 
 }
 
 /// The actions available to `us` on a listing.
-pub(crate) fn listing_actions(workspace: &Workspace, view: &ListingView, us: &Party) -> Vec<AvailableAction> {
+pub(crate) fn listing_actions(viewer: &Viewer<'_>, view: &ListingView) -> Vec<AvailableAction> {
+    let Viewer {
+        workspace, us, lookups, ..
+    } = viewer;
     if view.seller == us.to_string() {
         let ended = !view.on_offer && !view.recalled;
         return vec![
@@ -265,7 +274,7 @@ pub(crate) fn listing_actions(workspace: &Workspace, view: &ListingView, us: &Pa
     if view.on_offer {
         actions.extend([(KindId::Ordered, None), (KindId::Enquired, None)]);
     }
-    if has_received_product(workspace, view, us).unwrap_or_default() {
+    if lookups.value(has_received_product(workspace, view, us).map(Some)) == Some(true) {
         actions.push((KindId::Reviewed, None));
     }
     actions.push((KindId::Certified, None));
@@ -276,8 +285,10 @@ pub(crate) fn listing_actions(workspace: &Workspace, view: &ListingView, us: &Pa
 fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool> {
     for row in newest_rows(workspace, &["order"], "all", MAX_ROWS_SCANNED)? {
         let entry = workspace.node.entry(&parse_subject(&row.subject)?)?;
-        let lookup = |part: &Subject| workspace.state(part);
-        let state = entry.and_then(|entry| systems::parts::whole_state(&entry.state, &lookup));
+        let state = Lookups::run(|lookups| {
+            let lookup = |part: &Subject| lookups.value(workspace.try_state(part));
+            systems::parts::whole_state(&entry?.state, &lookup)
+        })?;
         let received = state.as_ref().and_then(|state| state.order()).is_some_and(|order| {
             let mut lines = order.lines.iter().zip(order.received_amounts);
             *order.buyer == PartyRef::Party(*us)

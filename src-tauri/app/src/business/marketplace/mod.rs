@@ -36,7 +36,7 @@ impl BusinessSystem for Marketplace {
             View::Product(view) => Vec::from_iter(actions::product_action(view, viewer.is_owner)),
             View::Partner(_) if viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
             View::Party(_) if !viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
-            View::Listing(view) => actions::listing_actions(viewer.workspace, view, us),
+            View::Listing(view) => actions::listing_actions(viewer, view),
             View::Certificate(view) => actions::certificate_actions(view, us),
             View::Review(view) => actions::review_actions(view, us),
             View::Tender(view) => buyers::tender_actions(view, us),
@@ -45,7 +45,7 @@ impl BusinessSystem for Marketplace {
                 let credit = actions::credit_action(viewer.workspace, view, us);
                 actions::invoice_actions(view, us).into_iter().chain(credit).collect()
             }
-            View::Shipment(view) => Vec::from_iter(actions::shipment_action(viewer.workspace, &view.subject, us)),
+            View::Shipment(view) => Vec::from_iter(actions::shipment_action(viewer, &view.subject)),
             _ => Vec::new(),
         }
     }

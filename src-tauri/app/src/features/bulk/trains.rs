@@ -82,7 +82,7 @@ pub(crate) fn trains(workspace: &Workspace) -> Result<Vec<Train>> {
         .flat_map(|(_, rows)| rows)
         .filter(|row| row.status == "at-place")
     {
-        positions.update(row);
+        positions.update(row)?;
     }
     Ok(runs.into_iter().filter_map(train).collect())
 }

@@ -132,7 +132,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
 pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32, trade: bool) -> Result<Rows> {
     let pending = PendingView::new(workspace);
     let mut page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
-    page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
+    page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;
     show_reported_places(&pending, &mut page.rows)?;
     page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     let facts = |row: &Row| -> TradeFacts { facts::read(&pending, row) };
@@ -156,7 +156,7 @@ pub(crate) fn export(
     workspace.node.wait_for_views();
     let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS)?;
-    page.rows.iter_mut().for_each(|row| mark_answered(&pending, row));
+    page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;
     show_reported_places(&pending, &mut page.rows)?;
     page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
     if page.total > MAX_FILE_ROWS {

@@ -3,6 +3,7 @@
 use super::{holdings, page};
 use crate::api::{GeneratedFile, ImpactLine, RecallHolding, RecallPage, RecallPaper, RecallScope};
 use crate::core::convert::{decode_base64, in_language, parse_language};
+use crate::core::reads::Lookups;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::lists::file::{self, Cell, Sheet};
@@ -104,8 +105,8 @@ pub(crate) fn spreadsheet(workspace: &Workspace, scope: &RecallScope, language: 
 }
 
 fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPapers<'a>> {
-    let gtin = |product: &String| {
-        let state = workspace.state(&product.parse().ok()?)?;
+    let gtin = |lookups: &Lookups, product: &String| {
+        let state = lookups.value(workspace.try_state(&product.parse().ok()?))?;
         Some((product.clone(), state.product()?.gtin?.to_owned()))
     };
     // A picture that is missing or cannot be printed must not hold up a recall.
@@ -120,7 +121,7 @@ fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPaper
         firm: consignment::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
         stationery: letterhead::stationery(workspace)?,
         pictures: products.iter().copied().filter_map(picture).collect(),
-        gtins: products.iter().copied().filter_map(gtin).collect(),
+        gtins: Lookups::run(|lookups| products.iter().filter_map(|product| gtin(lookups, product)).collect())?,
         time: workspace.clock.now(),
     })
 }

@@ -140,12 +140,18 @@ fn only_its_sides_read_a_large_order_in_an_alliance() {
         file["disclosure"]["groups"].to_string().contains("P-0")
     });
 
-    let state = buyer.app().workspace().unwrap().state(&order.parse().unwrap()).unwrap();
+    let state = buyer
+        .app()
+        .workspace()
+        .unwrap()
+        .try_state(&order.parse().unwrap())
+        .unwrap()
+        .unwrap();
     let part = state.links().into_iter().find(systems::parts::is_part).unwrap();
     let outsider = other.app().workspace().unwrap();
     outsider.request_subjects(vec![part.clone()]).unwrap();
     other.wait_until(&json!({ "call": "session" }), "the part is withheld", |_| {
         outsider.node.is_withheld(&part).unwrap()
     });
-    assert!(outsider.state(&part).is_none());
+    assert!(outsider.try_state(&part).unwrap().is_none());
 }

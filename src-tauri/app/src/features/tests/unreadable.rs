@@ -461,7 +461,7 @@ fn a_damaged_request_does_not_look_unanswered() {
     // A state that cannot be parsed has no type, so any subject serves.
     let mut row = systems::view::Row::from_subject(&damaged.parse().unwrap());
     (row.r#type, row.status) = ("finance".to_owned(), "asked".to_owned());
-    let _ = mark_answered(&PendingView::new(&workspace), &mut row);
+    mark_answered(&PendingView::new(&workspace), &mut row).unwrap();
     assert_eq!(row.status, "unreadable");
 }
 
@@ -471,7 +471,10 @@ fn a_damaged_lot_is_not_absent_for_events() {
     let (lot, workspace) = (make_lot(&firm), firm.app().workspace().unwrap());
     let resolver = crate::query::events::resolver::Resolver::new(&workspace).unwrap();
     damage_state(&firm, &lot);
-    assert!(format!("{:?}", resolver.lot_state(&lot.parse().unwrap())).contains("node.damaged"));
+    assert_eq!(
+        resolver.lot_state(&lot.parse().unwrap()).unwrap_err().code,
+        "node.damaged"
+    );
 }
 
 #[test]

@@ -142,7 +142,7 @@ impl EventLinks {
             let events = named.mentions.iter().filter_map(|one| log.events.get(one.event));
             for receipt in events.filter(|event| event.is_receipt()).take(1) {
                 if resolver
-                    .lot_state(&lot)
+                    .lot_state(&lot)?
                     .is_some_and(|state| state.at == receipt.at.time)
                 {
                     let ours = receipt.destination.iter().chain(&receipt.place);

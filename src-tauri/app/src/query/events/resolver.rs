@@ -83,11 +83,11 @@ impl<'a> Resolver<'a> {
         }
     }
 
-    pub(crate) fn lot_state(&self, lot: &Subject) -> Option<LotState> {
-        match self.pending.state(lot).as_deref() {
+    pub(crate) fn lot_state(&self, lot: &Subject) -> Result<Option<LotState>> {
+        Ok(match self.pending.try_state(lot)?.as_deref() {
             Some(State::Lot(state)) => Some(state.clone()),
             _ => None,
-        }
+        })
     }
 
     /// The lot with this name, void or not.

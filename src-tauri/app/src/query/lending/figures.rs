@@ -3,7 +3,7 @@
 use super::{amount_of, days_after, loan};
 use crate::api::View;
 use crate::core::convert::parse_subject;
-use crate::core::reads::if_here;
+use crate::core::reads::{if_here, or_mark_row};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::billing::days;
@@ -135,13 +135,14 @@ impl Figures {
 }
 
 /// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.
-pub(crate) fn mark_answered(pending: &PendingView<'_>, row: &mut Row) {
-    let Some(subject) = row.subject.parse::<Subject>().ok().filter(|_| row.r#type == "finance") else {
-        return;
-    };
-    let state = pending.state(&subject);
+pub(crate) fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
+    if row.r#type != "finance" {
+        return Ok(());
+    }
+    let subject = parse_subject(&row.subject)?;
+    let state = or_mark_row(pending.try_state(&subject), row)?;
     let Some(State::Finance(finance)) = state.as_deref() else {
-        return;
+        return Ok(());
     };
     let (us, now) = (pending.workspace.party(), pending.workspace.clock.now());
     let is_seller = subject.owner() == Some(us);
@@ -152,4 +153,5 @@ pub(crate) fn mark_answered(pending: &PendingView<'_>, row: &mut Row) {
     } else if is_offered && finance.stage == FinanceStage::Asked {
         "offered".clone_into(&mut row.status);
     }
+    Ok(())
 }

@@ -207,11 +207,11 @@ impl<'a> Planner<'a> {
     }
 
     /// A free subject for a new lot, with its number.
-    fn free_number(&self, name: &LotName) -> Option<(String, Subject)> {
+    fn free_number(&self, lookups: &Lookups, name: &LotName) -> Option<(String, Subject)> {
         let numbers = [name.number.clone(), qualified_number(&name.number, name.product_key()?)];
         numbers.into_iter().find_map(|number| {
             let subject = Subject::owned("lot", &self.workspace.party(), &number).ok()?;
-            let is_free = !self.taken.contains(&subject) && self.resolver.lot_state(&subject).is_none();
+            let is_free = !self.taken.contains(&subject) && lookups.value(self.resolver.lot_state(&subject)).is_none();
             is_free.then_some((number, subject))
         })
     }
@@ -222,15 +222,15 @@ impl<'a> Planner<'a> {
         let line = self.plan.add_line("lot", Skipped, &name.number, &label);
         self.plan.lines[line].quantity.clone_from(&lot.quantity);
         let quantity = lot.quantity.as_ref().filter(|quantity| quantity.value > 0);
-        let (first, quantity, (number, subject)) =
-            match (self.product_problem(name), lot.first, quantity, self.free_number(name)) {
-                (None, Some(first), Some(quantity), Some(free)) => (first, quantity, free),
-                (Some(problem), ..) => return Ok(self.plan.skip(line, problem)),
-                (_, None, ..) if lot.retraction.is_some() => return Ok(self.plan.skip(line, "mapping.retracted")),
-                (_, None, ..) => return Ok(self.plan.skip(line, "mapping.only-seen")),
-                (_, _, None, _) => return Ok(self.plan.skip(line, "mapping.no-quantity")),
-                (.., None) => return Ok(self.plan.skip(line, "mapping.number-taken")),
-            };
+        let free = Lookups::run(|lookups| self.free_number(lookups, name))?;
+        let (first, quantity, (number, subject)) = match (self.product_problem(name), lot.first, quantity, free) {
+            (None, Some(first), Some(quantity), Some(free)) => (first, quantity, free),
+            (Some(problem), ..) => return Ok(self.plan.skip(line, problem)),
+            (_, None, ..) if lot.retraction.is_some() => return Ok(self.plan.skip(line, "mapping.retracted")),
+            (_, None, ..) => return Ok(self.plan.skip(line, "mapping.only-seen")),
+            (_, _, None, _) => return Ok(self.plan.skip(line, "mapping.no-quantity")),
+            (.., None) => return Ok(self.plan.skip(line, "mapping.number-taken")),
+        };
         let place = self.place(first);
         let stated = self.stated_origin(name).map(|origin| (origin, None));
         self.plan.lines[line].option = stated.is_none().then(|| format!("origin.{key}"));
@@ -278,7 +278,7 @@ impl<'a> Planner<'a> {
 
     /// Corrects a lot that an earlier import made and nobody has corrected since. Any other stays as it is.
     fn update_lot(&mut self, lot: &LotTotals<'_>, subject: Subject) -> Result<()> {
-        let Some(state) = self.resolver.lot_state(&subject) else {
+        let Some(state) = self.resolver.lot_state(&subject)? else {
             return Ok(());
         };
         let (label, made) = (

@@ -96,6 +96,6 @@ fn own_lot(planner: &mut Planner<'_>, goods: &Goods) -> Result<Option<(Subject, 
     }
     let us = Some(planner.workspace.party());
     let lot = planner.resolver.lot_of(goods)?.filter(|lot| lot.owner() == us);
-    let state = lot.as_ref().and_then(|lot| planner.resolver.lot_state(lot));
+    let state = lot.as_ref().map_or(Ok(None), |lot| planner.resolver.lot_state(lot))?;
     Ok(lot.zip(state.map(|state| state.unit)))
 }

@@ -79,7 +79,8 @@ fn kill_at_every_save_point(victim: Victim) -> u32 {
                     .app()
                     .workspace()
                     .unwrap()
-                    .state(&subject.parse().unwrap())
+                    .try_state(&subject.parse().unwrap())
+                    .unwrap()
                     .is_none()
             ),
         }
