@@ -1,6 +1,7 @@
 //! Turns payloads into record drafts and signs them.
 
 use super::private;
+use crate::core::reads::Lookups;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result, UserError};
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
@@ -35,9 +36,10 @@ pub struct Composer<'a> {
     absent: RefCell<HashSet<Subject>>,
     /// The entries that the outbox changes. Reading them replays the whole outbox, so it is done once.
     pending: OnceCell<BTreeMap<Subject, Entry>>,
-    takes_from_stock: bool,
-    /// Whether the records count at their own time, because the block time lies in the future.
-    dates_itself: bool,
+    /// Whether the ledger has a subject for its validators. A failed read fails each draft.
+    has_validators: Result<bool>,
+    /// Whether the block time lies in the future, so that records may have to count at their own time.
+    is_block_time_ahead: bool,
     turns: HashMap<Subject, u64>,
 }
 
@@ -55,10 +57,10 @@ impl<'a> Composer<'a> {
             validators: genesis.validators().clone(),
             rules: node.rule_status().current,
         };
-        let has_validators = matches!(node.entry(&Subject::validators()), Ok(Some(_)));
+        let validators = node.entry(&Subject::validators());
         Self {
-            takes_from_stock: stock::is_in_force(&alliance, has_validators),
-            dates_itself: dating::allows_self_dating(&alliance, has_validators) && node.future_block_time().is_some(),
+            has_validators: validators.map(|entry| entry.is_some()).map_err(Into::into),
+            is_block_time_ahead: node.future_block_time().is_some(),
             alliance,
             clock,
             node,
@@ -108,31 +110,30 @@ impl<'a> Composer<'a> {
     }
 
     /// A subject's state as the next draft finds it.
-    pub(crate) fn state(&self, subject: &Subject) -> Option<Arc<State>> {
+    pub(crate) fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
         if let Some(state) = self.states.borrow().get(subject) {
-            return Some(Arc::clone(state));
+            return Ok(Some(Arc::clone(state)));
         }
         if self.absent.borrow().contains(subject) {
-            return None;
+            return Ok(None);
         }
-        // If the state cannot be read, the rules reject the record later with a reason.
-        let Some(Entry { state, .. }) = self.entry(subject).ok()? else {
+        let Some(Entry { state, .. }) = self.entry(subject)? else {
             self.absent.borrow_mut().insert(subject.clone());
-            return None;
+            return Ok(None);
         };
         self.states.borrow_mut().insert(subject.clone(), Arc::clone(&state));
-        Some(state)
+        Ok(Some(state))
     }
 
     /// A subject's subscribers; for one that we may not read, those that were named to us.
-    fn subscribers(&self, subject: &Subject) -> Option<Vec<Subject>> {
-        let state = self.state(subject);
-        let named = self.node.withheld_subscribers(subject, state.is_some()).ok().flatten();
-        named.or_else(|| Some(state?.subscribers().to_vec()))
+    fn subscribers(&self, subject: &Subject) -> Result<Option<Vec<Subject>>> {
+        let state = self.state(subject)?;
+        let named = self.node.withheld_subscribers(subject, state.is_some())?;
+        Ok(named.or_else(|| Some(state?.subscribers().to_vec())))
     }
 
     /// Previews the written states to track their subscribers, which only creating or propagating records can change.
-    fn preview_states(&self, party: &Party, payload: &Payload, access_set: &AccessSet, time: Time) {
+    fn preview_states(&self, party: &Party, payload: &Payload, access_set: &AccessSet, time: Time) -> Result<()> {
         let context = BlockContext {
             height: self.node.head().map_or(0, |head| head.height),
             time,
@@ -142,11 +143,11 @@ impl<'a> Composer<'a> {
             let before = match write.access {
                 Access::Create => None,
                 // A later packing in the same review must know what this one leaves in the shipment.
-                Access::Exclusive if matches!(payload, Payload::Packed(_)) => match self.state(&write.subject) {
+                Access::Exclusive if matches!(payload, Payload::Packed(_)) => match self.state(&write.subject)? {
                     None => continue,
                     known => known,
                 },
-                _ if payload.propagates() => match self.state(&write.subject) {
+                _ if payload.propagates() => match self.state(&write.subject)? {
                     None if write.access != Access::Upsert => continue,
                     known => known,
                 },
@@ -155,6 +156,7 @@ impl<'a> Composer<'a> {
             let state = systems::preview(before.as_deref(), &write.subject, party, payload, &context);
             self.states.borrow_mut().insert(write.subject.clone(), Arc::new(state));
         }
+        Ok(())
     }
 
     /// Drafts the record of `payload` by `party`, with the ledger clock's time as claimed time. The openings of a
@@ -174,8 +176,11 @@ impl<'a> Composer<'a> {
         claimed: Time,
     ) -> Result<Vec<(RecordDraft, SaltedFields)>> {
         let id = hex::encode(node::random::<16>()?);
-        let lookup = |subject: &Subject| self.state(subject);
-        let Some(split) = systems::parts::split(payload, party, self.alliance.rules, &id, &lookup)? else {
+        let split = Lookups::run(|lookups| {
+            let lookup = |subject: &Subject| lookups.value(self.state(subject));
+            systems::parts::split(payload, party, self.alliance.rules, &id, &lookup)
+        })??;
+        let Some(split) = split else {
             return Ok(vec![self.draft_with_private(party, payload, private, claimed)?]);
         };
         let mut drafts = Vec::with_capacity(split.parts.len() + 1);
@@ -209,7 +214,9 @@ impl<'a> Composer<'a> {
         // The readers depend on the states before this record.
         let readers = match private.is_empty() {
             true => BTreeSet::new(),
-            false => payload.readers(party, &|subject: &Subject| self.state(subject)),
+            false => {
+                Lookups::run(|lookups| payload.readers(party, &|subject: &Subject| lookups.value(self.state(subject))))?
+            }
         };
         let mut draft = self.draft_at(party, payload, claimed)?;
         let salted = private::commit_for_readers(&mut draft, &readers, private)?;
@@ -218,11 +225,15 @@ impl<'a> Composer<'a> {
 
     /// Drafts a payload as it is: nothing is split, sealed or committed to.
     pub(crate) fn draft_at(&mut self, party: &Party, payload: &Payload, claimed: Time) -> Result<RecordDraft> {
-        let mut access_set = payload.access_set_with_subscribers(party, |subject| self.subscribers(subject))?;
-        if self.takes_from_stock {
+        let mut access_set = Lookups::run(|lookups| {
+            payload.access_set_with_subscribers(party, |subject| lookups.value(self.subscribers(subject)))
+        })??;
+        let has_validators = self.has_validators.clone()?;
+        let dates_itself = self.is_block_time_ahead && dating::allows_self_dating(&self.alliance, has_validators);
+        if stock::is_in_force(&self.alliance, has_validators) {
             access_set = stock::take_from_stock(access_set, party, payload)?;
         }
-        self.preview_states(party, payload, &access_set, claimed);
+        self.preview_states(party, payload, &access_set, claimed)?;
         let mut seen = BTreeMap::new();
         for write in &access_set.writes {
             match write.access {
@@ -246,7 +257,7 @@ impl<'a> Composer<'a> {
             seen,
             refers: access_set.refers,
             claimed,
-            until: claimed.plus_millis(match self.dates_itself {
+            until: claimed.plus_millis(match dates_itself {
                 true => dating::SELF_DATED_MILLIS,
                 false => VALIDITY_MILLIS,
             }),
