@@ -151,10 +151,11 @@ impl Node {
     /// On storage errors.
     pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>> {
         self.read_pinned(|store| {
-            let Some(row) = store.subject(subject)? else {
+            // Without the state, so that the records can be read if that is damaged.
+            let Some(number) = store.subject_number(&subject.index_key())? else {
                 return Ok(Vec::new());
             };
-            store.stored_records(&store.record_numbers(row.number, from, limit)?)
+            store.stored_records(&store.record_numbers(number, from, limit)?)
         })
     }
 

@@ -52,7 +52,7 @@ impl SubjectRow {
 
 impl Store {
     /// The sequence number of the subject with this index key.
-    fn subject_number(&self, key: &Hash) -> Result<Option<u64>> {
+    pub(crate) fn subject_number(&self, key: &Hash) -> Result<Option<u64>> {
         self.keys.refresh(&self.connection)?;
         let mut key_of = self
             .connection

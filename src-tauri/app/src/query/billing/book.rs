@@ -4,16 +4,18 @@ use super::invoice::{AnnotatedPayments, annotated_payments, build_sheet};
 use super::view_and_records;
 use crate::api::{Billed, InvoiceSheet, View};
 use crate::core::convert::parse_subject;
+use crate::core::reads::is_unreadable;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::names::resolve;
 use crate::query::pending::PendingView;
 use crate::query::timeline::DecodedRecord;
+use crate::records::subjects::{creating_record, parse_payload};
 use ledger::{Party, Subject};
 use node::RowQuery;
-use systems::State;
 use systems::shared::goods::PartyRef;
 use systems::view::{OrderView, Row};
+use systems::{Payload, State};
 
 /// An order with its invoices.
 pub(crate) struct OrderBook {
@@ -98,6 +100,30 @@ pub(crate) fn rows_by(workspace: &Workspace, subject_type: &str, by: &Party) -> 
     Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?.rows)
 }
 
+/// An order's seller and buyer. If its state is damaged its first record tells, so that other customers are unaffected.
+fn sides_of(pending: &PendingView<'_>, order: &Subject) -> Result<Option<(PartyRef, PartyRef)>> {
+    let error = match pending.try_state(order) {
+        Err(error) if is_unreadable(&error) => error,
+        state => {
+            return Ok(match state?.as_deref() {
+                Some(State::Order(order)) => Some((order.seller.clone(), order.buyer.clone())),
+                _ => None,
+            });
+        }
+    };
+    let Some(first) = creating_record(pending.workspace, order)? else {
+        return Err(error);
+    };
+    let author = PartyRef::Party(*first.party());
+    Ok(Some(match parse_payload(&first) {
+        Some(Payload::OrderEntered(entered)) => (entered.seller, entered.buyer),
+        Some(Payload::QuotationIssued(quotation)) => (author, quotation.buyer),
+        Some(Payload::Ordered(ordered)) => (PartyRef::Party(ordered.seller), author),
+        Some(Payload::Enquired(enquiry)) => (PartyRef::Party(enquiry.seller), author),
+        _ => return Err(error),
+    }))
+}
+
 /// The rows of all orders between a seller and a buyer, most recently changed first.
 pub(crate) fn orders_between(pending: &PendingView<'_>, seller: &Party, buyer: &PartyRef) -> Result<Vec<Row>> {
     let (workspace, buyer) = (pending.workspace, resolve(pending.workspace, buyer)?);
@@ -109,14 +135,14 @@ pub(crate) fn orders_between(pending: &PendingView<'_>, seller: &Party, buyer: &
     }
     let (mut resolved, mut found) = (std::collections::BTreeMap::new(), Vec::new());
     for row in rows {
-        let state = pending.try_state(&parse_subject(&row.subject)?)?;
-        let Some(State::Order(order)) = state.as_deref() else {
+        let Some((sold_by, sold_to)) = sides_of(pending, &parse_subject(&row.subject)?)? else {
             continue;
         };
-        if !resolved.contains_key(&order.buyer) {
-            resolved.insert(order.buyer.clone(), resolve(workspace, &order.buyer)?);
+        // A partner can stand for a party, but not for another partner.
+        if matches!(buyer, PartyRef::Party(_)) && !resolved.contains_key(&sold_to) {
+            resolved.insert(sold_to.clone(), resolve(workspace, &sold_to)?);
         }
-        if order.seller == PartyRef::Party(*seller) && resolved.get(&order.buyer) == Some(&buyer) {
+        if sold_by == PartyRef::Party(*seller) && *resolved.get(&sold_to).unwrap_or(&sold_to) == buyer {
             found.push(row);
         }
     }

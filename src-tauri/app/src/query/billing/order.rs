@@ -7,6 +7,7 @@ use crate::api::{
     PaymentHabit, PaymentTrigger, View,
 };
 use crate::core::convert::{parse_subject, saturating_u32};
+use crate::core::reads::or_mark_row;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::packing::orders_of;
@@ -196,6 +197,13 @@ fn habit_of(invoices: &[InvoiceSheet]) -> PaymentHabit {
     }
 }
 
+fn balance_and_book(pending: &PendingView<'_>, order: &str) -> Result<Option<(Option<OrderBalance>, OrderBook)>> {
+    let Some(book) = OrderBook::find(pending, &parse_subject(order)?)? else {
+        return Ok(None);
+    };
+    Ok(Some((order_balance(pending, &book)?, book)))
+}
+
 /// What we have sold to a party or partner, what it owes and how it has paid.
 pub(crate) fn customer_account(workspace: &Workspace, customer: &str) -> Result<CustomerAccount> {
     let customer = &parse_subject(customer)?;
@@ -206,12 +214,12 @@ pub(crate) fn customer_account(workspace: &Workspace, customer: &str) -> Result<
     };
     let (pending, mut account, mut balances) =
         (PendingView::new(workspace), CustomerAccount::default(), BTreeMap::new());
-    for row in orders_between(&pending, &workspace.party(), &buyer)? {
-        let Some(book) = OrderBook::find(&pending, &parse_subject(&row.subject)?)? else {
+    for mut row in orders_between(&pending, &workspace.party(), &buyer)? {
+        let Some((balance, book)) = or_mark_row(balance_and_book(&pending, &row.subject), &mut row)? else {
             *account.incomplete.get_or_insert(0) += 1;
+            account.orders.push(CustomerOrder { row, balance: None });
             continue;
         };
-        let balance = order_balance(&pending, &book)?;
         let is_incomplete = match &balance {
             Some(order) => order.is_incomplete.is_some(),
             None => book.view.prices.is_some() || book.invoices.iter().any(|sheet| sheet.is_incomplete.is_some()),
