@@ -243,7 +243,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         })?),
         Call::Erasures {} => to_json(sealed::erasure_lines(&*workspace()?)?),
         Call::SaveDraft { id, form, kind } => to_json(drafts::save(&*workspace()?, id, kind, form)?),
-        Call::Drafts {} => to_json(drafts::load_all(&workspace()?.local_store)?),
+        Call::Drafts {} => to_json(drafts::unsigned(&*workspace()?)?),
         Call::DiscardDraft { id } => to_json(attach::discard_draft(&*workspace()?, &id)?),
         Call::Check { payload, private } => {
             to_json(review::check(&*workspace()?, *payload, private.unwrap_or_default())?)

@@ -468,6 +468,7 @@ error_codes! {
     RejectedWithdrawn = "rejected.withdrawn",
     PartlySigned = "partly-signed",
     ReviewGone = "review-gone",
+    DraftSigned = "draft-signed",
     SigningUncertain = "signing-uncertain",
     ReviewSize = "review-size",
     RiskColumn = "risk.column",

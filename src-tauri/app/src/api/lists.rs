@@ -71,4 +71,6 @@ pub enum LocalSettings {
     Sscc,
     /// The saved views of a table.
     SavedViews,
+    /// Drafts and contact cards.
+    Entries,
 }

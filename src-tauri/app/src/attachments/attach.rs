@@ -3,11 +3,13 @@
 
 use super::{attachment_index, decrypt, decryption_key};
 use crate::api::{AttachedFile, Done, ReviewDocument};
+use crate::core::contacts;
 use crate::core::convert::{any_language, decode_base64, saturating_u32};
+use crate::core::drafts::{self, StoredDraft};
 use crate::core::keys::DECRYPTION_KEY;
 use crate::core::reads::Lookups;
+use crate::core::reads::discard_if_damaged;
 use crate::core::workspace::Workspace;
-use crate::core::{contacts, drafts};
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
 use crate::records::compose::{PrivateValues, SaltedFields, commit_private_fields, record_openings};
@@ -94,6 +96,7 @@ pub(crate) fn detach(workspace: &Workspace, id: &str) -> Result<Done> {
 }
 
 fn delete_attachment(local_store: &LocalStore, attachments: &AttachmentIndex, id: &str) -> Result<()> {
+    discard_if_damaged::<StoredAttachment>(local_store, ATTACHMENTS_NAMESPACE, id)?;
     if let Some(stored) = load_attachment(local_store, id)? {
         local_store.delete(ATTACHMENTS_NAMESPACE, id)?;
         attachments.documents().delete(&stored.hash)?;
@@ -148,13 +151,13 @@ fn delete_review_copies(local_store: &LocalStore, attachments: &AttachmentIndex,
 /// Deletes, at startup, the files that only open reviews and unsaved forms needed.
 pub(crate) fn delete_orphans(local_store: &LocalStore, attachments: &AttachmentIndex) -> Result<()> {
     delete_review_copies(local_store, attachments, None)?;
-    let drafts = drafts::load_all(local_store)?;
-    // A draft that cannot be read may refer to any file.
-    if drafts.len() < drafts::count(local_store)? {
-        return Ok(());
+    let mut referenced = BTreeSet::new();
+    for (_, stored) in local_store.list_with_damaged::<StoredDraft>(drafts::NAMESPACE)? {
+        // A draft that cannot be read may refer to any file.
+        let Some(stored) = stored else { return Ok(()) };
+        referenced.extend(attachment_ids(&stored.draft.form));
     }
-    let referenced: BTreeSet<String> = drafts.iter().flat_map(|draft| attachment_ids(&draft.form)).collect();
-    for (id, _, _) in local_store.list(ATTACHMENTS_NAMESPACE)? {
+    for id in local_store.newest_keys(ATTACHMENTS_NAMESPACE, u32::MAX)? {
         if !referenced.contains(&id) {
             delete_attachment(local_store, attachments, &id)?;
         }
@@ -372,8 +375,17 @@ pub(crate) fn ensure_decryption_key(keys: &mut node::Keystore) -> Result<()> {
     Ok(())
 }
 
+/// Deletes the drafts that have outlived their signing.
+pub(crate) fn discard_signed_drafts(workspace: &Workspace) -> Result<()> {
+    for draft in drafts::signed(workspace)? {
+        discard_draft(workspace, &draft.id)?;
+    }
+    Ok(())
+}
+
 /// Deletes a draft and its attachments.
 pub(crate) fn discard_draft(workspace: &Workspace, id: &str) -> Result<Done> {
+    discard_if_damaged::<StoredDraft>(&workspace.local_store, drafts::NAMESPACE, id)?;
     if let Some(draft) = workspace.local_store.get(drafts::NAMESPACE, id)? {
         delete_for_draft(workspace, draft.get("form").unwrap_or(&Value::Null))?;
     }

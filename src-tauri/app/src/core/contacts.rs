@@ -62,10 +62,7 @@ impl ContactCard {
 
 /// The cards of all contacts.
 pub(crate) fn contact_cards(workspace: &Workspace) -> Result<Vec<ContactCard>> {
-    let stored = workspace.local_store.list(CONTACTS_NAMESPACE)?;
-    // A card that an older build stored in another format must be added again.
-    Ok(stored
-        .into_iter()
-        .filter_map(|(_, card, _)| serde_json::from_value(card).ok())
-        .collect())
+    let stored = workspace.local_store.list_with_damaged(CONTACTS_NAMESPACE)?;
+    // Home counts the damaged ones.
+    Ok(stored.into_iter().filter_map(|(_, card)| card).collect())
 }

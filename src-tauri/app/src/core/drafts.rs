@@ -1,12 +1,32 @@
 //! Saves unfinished forms as drafts in the local store, outside the ledger.
 
+use super::reads::discard_if_damaged;
 use super::workspace::Workspace;
 use crate::api::Draft;
-use crate::error::Result;
-use node::LocalStore;
+use crate::error::{ErrorCode, Result};
+use ledger::Hash;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 pub(crate) const NAMESPACE: &str = "drafts";
+
+/// A draft in the local store.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct StoredDraft {
+    #[serde(flatten)]
+    pub(crate) draft: Draft,
+    /// The last record of the latest attempt to sign it.
+    record: Option<Hash>,
+}
+
+impl StoredDraft {
+    fn is_signed(&self, workspace: &Workspace) -> Result<bool> {
+        Ok(self
+            .record
+            .map_or(Ok(None), |id| workspace.node.known_record(&id))?
+            .is_some())
+    }
+}
 
 /// Saves a draft under its id, or under a new one.
 pub(crate) fn save(workspace: &Workspace, id: Option<String>, kind: String, form: Value) -> Result<Draft> {
@@ -25,15 +45,42 @@ pub(crate) fn save(workspace: &Workspace, id: Option<String>, kind: String, form
     Ok(draft)
 }
 
-/// All drafts, newest first.
-pub(crate) fn load_all(local_store: &LocalStore) -> Result<Vec<Draft>> {
-    let drafts = local_store.list(NAMESPACE)?.into_iter();
-    Ok(drafts
-        .filter_map(|(_, value, _)| serde_json::from_value(value).ok())
-        .collect())
+/// Notes a draft's record before that is submitted, since a full disk or a crash may keep the draft from being deleted
+/// afterwards. Refuses a draft that has become another record already.
+pub(crate) fn note_signing(workspace: &Workspace, id: &str, record: Hash) -> Result<()> {
+    let store = &workspace.local_store;
+    discard_if_damaged::<StoredDraft>(store, NAMESPACE, id)?;
+    let stored = store.get_as::<StoredDraft>(NAMESPACE, id)?;
+    let Some(mut stored) = stored.filter(|stored| stored.record != Some(record)) else {
+        return Ok(());
+    };
+    if stored.is_signed(workspace)? {
+        return Err(ErrorCode::DraftSigned.into());
+    }
+    stored.record = Some(record);
+    Ok(store.put(NAMESPACE, id, &json!(stored))?)
 }
 
-/// The number of drafts.
-pub(crate) fn count(local_store: &LocalStore) -> Result<usize> {
-    Ok(local_store.list(NAMESPACE)?.len())
+fn load(workspace: &Workspace, are_signed: bool) -> Result<Vec<Draft>> {
+    let (all, mut drafts) = (
+        workspace.local_store.list_with_damaged::<StoredDraft>(NAMESPACE)?,
+        Vec::new(),
+    );
+    // Home counts the damaged ones.
+    for stored in all.into_iter().filter_map(|(_, stored)| stored) {
+        if stored.is_signed(workspace)? == are_signed {
+            drafts.push(stored.draft);
+        }
+    }
+    Ok(drafts)
+}
+
+/// The drafts that are still to be signed, newest first.
+pub(crate) fn unsigned(workspace: &Workspace) -> Result<Vec<Draft>> {
+    load(workspace, false)
+}
+
+/// The drafts that were signed and not deleted.
+pub(crate) fn signed(workspace: &Workspace) -> Result<Vec<Draft>> {
+    load(workspace, true)
 }

@@ -62,9 +62,9 @@ pub(crate) fn discard_if_damaged<T: DeserializeOwned>(store: &LocalStore, space:
 
 /// The keys of a namespace whose values are no `T`.
 pub(crate) fn malformed_keys<T: DeserializeOwned>(store: &LocalStore, space: &str) -> Result<Vec<String>> {
-    let entries = store.list(space)?.into_iter();
+    let entries = store.list_with_damaged::<T>(space)?.into_iter();
     Ok(entries
-        .filter_map(|(key, value, _)| serde_json::from_value::<T>(value).is_err().then_some(key))
+        .filter_map(|(key, value)| value.is_none().then_some(key))
         .collect())
 }
 

@@ -77,7 +77,7 @@ fn add_drafts(workspace: &Workspace, home: &mut Home) -> Result<()> {
             &[("total", skipped.to_string())],
         ));
     }
-    for draft in drafts::load_all(&workspace.local_store)?.into_iter().take(MAX_DRAFTS) {
+    for draft in drafts::unsigned(workspace)?.into_iter().take(MAX_DRAFTS) {
         let mut line = home_entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
         line.draft = Some(draft.id);
         home.now.push(line);

@@ -6,6 +6,7 @@ use crate::attachments::attach::{self, ReviewAttachments};
 use crate::business;
 use crate::core::contacts;
 use crate::core::convert::short_hash;
+use crate::core::drafts;
 use crate::core::follow_up;
 use crate::core::logging::warn_on_error;
 use crate::core::reads::Lookups;
@@ -243,6 +244,9 @@ fn submit_reviewed(workspace: &Workspace, prepared: &PreparedReview, draft: Opti
     let problems = find_problems(workspace, &records)?;
     if let Some(first) = problems.into_iter().next() {
         return Err(first);
+    }
+    if let Some((draft, record)) = draft.zip(records.last()) {
+        drafts::note_signing(workspace, draft, record.id())?;
     }
     let attachments = match (prepared.attachments.clone(), records.last()) {
         (Some(attachments), Some(record)) => Some(attachments.persist(workspace, record)?),

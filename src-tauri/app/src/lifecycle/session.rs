@@ -382,7 +382,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.shared = workspace.is_alliance();
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
     session.stamping = stamps::progress(workspace)?;
-    session.drafts = saturating_u32(drafts::count(&workspace.local_store)? as u64);
+    session.drafts = saturating_u32(drafts::unsigned(workspace)?.len() as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;
     session.halted = health::halt_code(workspace).map(str::to_owned);
     session.clock_jump = health::clock_jump(workspace)?;

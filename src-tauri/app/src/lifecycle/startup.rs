@@ -7,6 +7,7 @@ use crate::business;
 use crate::business::alliance::connect::{self, NodeOptions};
 use crate::business::alliance::{local_state, upgrade};
 use crate::core::daily_backup;
+use crate::core::follow_up;
 use crate::core::keys::{ROOT_KEY_NAME, VOTE_KEY};
 use crate::core::listeners::Listeners;
 use crate::core::logging::warn_on_error;
@@ -280,6 +281,7 @@ fn assemble_workspace(
             started.map(|task| workspace.add_background(task)),
         );
     }
+    follow_up::run(&workspace, "discard signed drafts", attach::discard_signed_drafts);
     business::on_open(&workspace);
     let height = workspace.node.head().map_or(0, |head| head.height);
     tracing::info!(

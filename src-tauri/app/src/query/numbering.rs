@@ -20,7 +20,7 @@ pub(crate) fn next_after(workspace: &Workspace, subject_type: &str, last: &str) 
     let (stem, digits) = split_counter(last);
     let us = workspace.party();
     let rows = newest_created_by(workspace, subject_type, &us)?;
-    let drafts = drafts::load_all(&workspace.local_store)?;
+    let drafts = drafts::unsigned(workspace)?;
     let drafted = drafts
         .iter()
         .filter_map(|draft| draft.form["values"]["number"].as_str());

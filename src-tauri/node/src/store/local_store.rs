@@ -278,6 +278,27 @@ impl LocalStore {
         )
     }
 
+    /// Like [`Self::page_as`], with `None` for each damaged value.
+    pub(crate) fn page_with_damaged<T: DeserializeOwned>(
+        &self,
+        space: &str,
+        after: &str,
+        limit: u32,
+    ) -> Result<Vec<(String, Option<T>)>> {
+        let sql = "SELECT key, CAST(value AS BLOB) FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3";
+        self.connection()
+            .query_all(sql, params![space, after, limit], entry_or_damaged)
+    }
+
+    /// The keys and values of a namespace, newest first, with `None` for each damaged value.
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn list_with_damaged<T: DeserializeOwned>(&self, space: &str) -> Result<Vec<(String, Option<T>)>> {
+        let sql = "SELECT key, CAST(value AS BLOB) FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
+        self.connection().query_all(sql, [space], entry_or_damaged)
+    }
+
     /// Up to `limit` most recently written keys of a namespace, newest first.
     ///
     /// # Errors
@@ -307,6 +328,11 @@ impl LocalStore {
             Ok((key, parse(&text)?, changed))
         })
     }
+}
+
+fn entry_or_damaged<T: DeserializeOwned>(row: &rusqlite::Row<'_>) -> Result<(String, Option<T>)> {
+    let bytes: Vec<u8> = row.get(1)?;
+    Ok((row.get(0)?, serde_json::from_slice(&bytes).ok()))
 }
 
 fn parse<T: DeserializeOwned>(text: &str) -> Result<T> {
