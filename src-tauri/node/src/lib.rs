@@ -63,6 +63,7 @@ pub use private::attachments::{
     sanitize_file_name,
 };
 pub use private::fields::{PrivateFields, PrivateValue};
+pub use private::mail::damage::{damaged_mail_count, discard_damaged_mail};
 pub use private::mail::letter::Mail;
 pub use private::mail::queue::is_file_stored;
 pub use private::mail::{is_mail_unsent, read_mail};

@@ -73,4 +73,6 @@ pub enum LocalSettings {
     SavedViews,
     /// Drafts and contact cards.
     Entries,
+    /// Items on their way to or from the mailboxes.
+    Mail,
 }

@@ -130,7 +130,8 @@ fn delete_for_draft(workspace: &Workspace, form: &Value) -> Result<()> {
 /// Deletes the documents encrypted for unsigned reviews, for one attachment or for all.
 fn delete_review_copies(local_store: &LocalStore, attachments: &AttachmentIndex, attached: Option<&str>) -> Result<()> {
     let sealed = local_store.list(REVIEW_NAMESPACE)?;
-    if sealed.is_empty() {
+    // A damaged entry may name any of them.
+    if sealed.is_empty() || !attachments.damaged_records().is_empty() {
         return Ok(());
     }
     let named: BTreeSet<Hash> = attachments.all().into_iter().map(|one| one.document.hash).collect();

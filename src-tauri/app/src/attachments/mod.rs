@@ -45,7 +45,11 @@ pub(crate) fn for_record(workspace: &Workspace, record: &Hash) -> Result<Vec<Doc
     let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
-    document_lines(workspace, attachments, attachments.for_record(record).into_iter())
+    document_lines(
+        workspace,
+        attachments,
+        attachments.checked_for_record(record)?.into_iter(),
+    )
 }
 
 fn document_lines(
@@ -130,7 +134,7 @@ fn document_line(
 pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<&str>) -> Result<GeneratedFile> {
     let unknown = || ErrorCode::DocumentsUnknown.with("value", place);
     let id: Hash = record.parse().map_err(|_| unknown())?;
-    let attachments = attachment_index(workspace)?.for_record(&id);
+    let attachments = attachment_index(workspace)?.checked_for_record(&id)?;
     let attachment = attachments
         .into_iter()
         .find(|attachment| attachment.opening.name == place);
@@ -150,10 +154,7 @@ pub(crate) fn save(workspace: &Workspace, record: &str, place: &str, to: Option<
 
 /// The documents attached to a record, decrypted.
 pub(crate) fn contents(workspace: &Workspace, record: &Hash) -> Result<Vec<(node::DocumentMetadata, Vec<u8>)>> {
-    let attached = workspace
-        .attachments()
-        .into_iter()
-        .flat_map(|index| index.for_record(record));
+    let attached = workspace.attached_to(record)?.into_iter();
     let open = |Attachment { document, opening, .. }| {
         workspace.node.check_openings(record, &[opening])?;
         let content = decrypt(workspace, &document.hash, &document.name)?.to_vec();

@@ -175,6 +175,13 @@ impl Workspace {
         self.identity.read().party
     }
 
+    /// The attachments of a record. A damaged entry is an error.
+    pub(crate) fn attached_to(&self, record: &ledger::Hash) -> Result<Vec<node::Attachment>> {
+        Ok(self
+            .attachments()
+            .map_or(Ok(Vec::new()), |index| index.checked_for_record(record))?)
+    }
+
     /// The confirmed state of a subject, with its name if that is sealed; of withheld goods, what their disclosure shows.
     /// A failure to read it is an error.
     pub(crate) fn try_state(&self, subject: &Subject) -> Result<Option<Arc<systems::State>>> {

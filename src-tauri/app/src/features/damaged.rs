@@ -1,6 +1,7 @@
 //! Reports and resets local entries that no longer have their shape.
 
-use crate::api::{LocalSettings, Table};
+use crate::api::{Home, LocalSettings, Table};
+use crate::business::home_entries::{home_entry, mark_unreadable};
 use crate::core::contacts::{CONTACTS_NAMESPACE, ContactCard};
 use crate::core::drafts::{self, StoredDraft};
 use crate::core::reads::malformed_keys;
@@ -9,10 +10,30 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 
 /// The number of drafts and contact cards that their lists leave out.
-pub(super) fn count_skipped(workspace: &Workspace) -> Result<usize> {
+fn count_skipped(workspace: &Workspace) -> Result<usize> {
     let store = &workspace.local_store;
     Ok(malformed_keys::<StoredDraft>(store, drafts::NAMESPACE)?.len()
         + malformed_keys::<ContactCard>(store, CONTACTS_NAMESPACE)?.len())
+}
+
+/// Says what lists and the mailbox have passed over.
+pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let entry = |code: &'static str, total: usize| {
+        (total > 0).then(|| home_entry(code, None, None, &[("total", total.to_string())]))
+    };
+    home.watch.extend(entry("entries-damaged", count_skipped(workspace)?));
+    home.now
+        .extend(entry("mail-damaged", node::damaged_mail_count(&workspace.local_store)?));
+    for record in workspace
+        .attachments()
+        .into_iter()
+        .flat_map(|index| index.damaged_records())
+    {
+        if workspace.node.known_record(&record)?.is_some() {
+            mark_unreadable(None, home);
+        }
+    }
+    Ok(())
 }
 
 fn discard_skipped(workspace: &Workspace) -> Result<()> {
@@ -31,6 +52,7 @@ fn discard_skipped(workspace: &Workspace) -> Result<()> {
 pub(crate) fn reset(workspace: &Workspace, settings: LocalSettings, table: Option<Table>) -> Result<()> {
     match settings {
         LocalSettings::Entries => discard_skipped(workspace),
+        LocalSettings::Mail => Ok(node::discard_damaged_mail(&workspace.local_store)?),
         LocalSettings::Feeds => super::feeds::reset_damaged(workspace),
         LocalSettings::Sscc => super::waybills::sscc::reset_damaged(workspace),
         LocalSettings::SavedViews => {

@@ -45,6 +45,7 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
         business::grants::add_home_entries(workspace, &mut home),
         parties::home::add_expiring_keys(workspace, now, &mut home),
         parties::home::add_recovery_tasks(workspace, &mut home),
+        super::damaged::add_home_entries(workspace, &mut home),
         add_drafts(workspace, &mut home),
         add_exchange_counts(workspace, &mut home),
         super::concurrent_edits::notices::add_home_entries(workspace, &mut home),
@@ -68,15 +69,6 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
 }
 
 fn add_drafts(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let skipped = super::damaged::count_skipped(workspace)?;
-    if skipped > 0 {
-        home.watch.push(home_entry(
-            "entries-damaged",
-            None,
-            None,
-            &[("total", skipped.to_string())],
-        ));
-    }
     for draft in drafts::unsigned(workspace)?.into_iter().take(MAX_DRAFTS) {
         let mut line = home_entry("draft", None, Some(draft.changed), &[("kind", draft.kind)]);
         line.draft = Some(draft.id);

@@ -120,8 +120,7 @@ impl PrivateFields {
     }
 
     fn load(&self, record: &Hash) -> Result<Option<StoredOpenings>> {
-        let stored = self.local_store.get(OPENINGS_SPACE, &record.to_string())?;
-        Ok(stored.and_then(|stored| serde_json::from_value(stored).ok()))
+        self.local_store.get_as(OPENINGS_SPACE, &record.to_string())
     }
 
     fn peers(&self) -> Result<Vec<(String, DisclosurePeer)>> {
@@ -148,9 +147,20 @@ impl PrivateFields {
     /// The openings of a record's fields as they are stored: to delete them, or for a peer, which checks them itself.
     ///
     /// # Errors
+    /// If the local store cannot be read, or the entry is damaged.
+    pub fn stored_openings(&self, record: &Hash) -> Result<Vec<Opening>> {
+        Ok(self.load(record)?.map_or_else(Vec::new, |stored| stored.openings))
+    }
+
+    /// Like [`Self::stored_openings`], but a damaged entry has none: for callers that replace or report what is missing.
+    ///
+    /// # Errors
     /// If the local store cannot be read.
     pub fn openings(&self, record: &Hash) -> Result<Vec<Opening>> {
-        Ok(self.load(record)?.map_or_else(Vec::new, |stored| stored.openings))
+        match self.stored_openings(record) {
+            Err(NodeError::Damaged { .. }) => Ok(Vec::new()),
+            read => read,
+        }
     }
 
     /// Stores and queues the openings of records that `author` signs, before the records are sent anywhere.
@@ -182,10 +192,15 @@ impl PrivateFields {
         for (author, opening) in openings {
             let stored = match records.entry(opening.record) {
                 Entry::Occupied(known) => known.into_mut(),
-                Entry::Vacant(new) => new.insert(self.load(&opening.record)?.unwrap_or(StoredOpenings {
-                    author,
-                    openings: Vec::new(),
-                })),
+                Entry::Vacant(new) => new.insert(match self.load(&opening.record) {
+                    Ok(Some(stored)) => stored,
+                    // A verified opening replaces a damaged entry.
+                    Ok(None) | Err(NodeError::Damaged { .. }) => StoredOpenings {
+                        author,
+                        openings: Vec::new(),
+                    },
+                    Err(error) => return Err(error),
+                }),
             };
             stored.openings.retain(|known| known.name != opening.name);
             stored.openings.push(opening);
@@ -222,13 +237,12 @@ impl PrivateFields {
     pub fn find_own<T>(&self, author: &Party, select: impl Fn(&Opening) -> Option<T>) -> Result<Vec<T>> {
         let (mut found, mut last) = (Vec::new(), String::new());
         loop {
-            let page = self.local_store.page(OPENINGS_SPACE, &last, PAGE_SIZE)?;
+            let page = self
+                .local_store
+                .page_as::<StoredOpenings>(OPENINGS_SPACE, &last, PAGE_SIZE)?;
             let Some((end, _)) = page.last() else { return Ok(found) };
             last.clone_from(end);
-            let stored = page
-                .into_iter()
-                .filter_map(|(_, stored)| serde_json::from_value(stored).ok());
-            for own in stored.filter(|stored: &StoredOpenings| stored.author == *author) {
+            for (_, own) in page.iter().filter(|(_, stored)| stored.author == *author) {
                 found.extend(own.openings.iter().filter_map(&select));
             }
         }
@@ -322,7 +336,7 @@ impl PrivateFields {
             }
             // Skip openings that were queued while the node belonged to another firm.
             let readable = |one: &Opening| one.name == name && is_readable_by(one, &contact.party) && is_entitled(one);
-            let opening = self.openings(&record)?.into_iter().find(readable);
+            let opening = self.stored_openings(&record)?.into_iter().find(readable);
             if opening.is_some_and(|opening| !batch.add(opening)) {
                 break;
             }

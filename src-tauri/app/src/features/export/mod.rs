@@ -239,10 +239,7 @@ fn verified_record(workspace: &Workspace, id: &str) -> Result<DecodedRecord> {
 /// The openings we hold for a record's private fields.
 fn held_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
     let mut openings = private::readable_openings(workspace, record)?;
-    let documents = workspace
-        .attachments()
-        .into_iter()
-        .flat_map(|attachments| attachments.for_record(record));
+    let documents = workspace.attached_to(record)?.into_iter();
     openings.extend(documents.map(|one| one.opening));
     openings.sort_by(|one, other| (one.record, &one.name).cmp(&(other.record, &other.name)));
     Ok(openings)

@@ -58,12 +58,9 @@ pub(super) fn erased_fields(workspace: &Workspace) -> Result<OwnedFields> {
 
 /// The opening of a private field or document that is held here.
 fn held_opening(workspace: &Workspace, field: &FieldId) -> Result<Option<Opening>> {
-    let mut openings = workspace.private.openings(&field.record)?;
+    let mut openings = workspace.private.stored_openings(&field.record)?;
     openings.extend(profiles::copies(workspace, &field.record)?);
-    let documents = workspace
-        .attachments()
-        .into_iter()
-        .flat_map(|index| index.for_record(&field.record));
+    let documents = workspace.attached_to(&field.record)?.into_iter();
     openings.extend(documents.map(|document| document.opening));
     Ok(openings.into_iter().find(|opening| opening.name == field.name))
 }

@@ -14,7 +14,7 @@ use crate::private::openings::{
 };
 use crate::runtime::Node;
 use crate::store::blob_store::BlobStore;
-use crate::store::local_store::LocalStore;
+use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
 use ledger::{Hash, Opening, Party, PublicKey, Time};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
@@ -76,6 +76,8 @@ pub struct AttachmentIndex {
     documents: BlobStore,
     local_store: Arc<LocalStore>,
     attachments: Mutex<AttachmentMap>,
+    /// The record and field name of each entry that could not be read at start-up.
+    damaged: BTreeSet<(Hash, String)>,
     /// Documents whose hash was verified since start-up.
     verified: Mutex<BTreeSet<Hash>>,
     /// The error code of each document's last failed download.
@@ -89,12 +91,14 @@ impl AttachmentIndex {
     /// # Errors
     /// If the local store cannot be read.
     pub fn open(us: Party, documents: BlobStore, local_store: Arc<LocalStore>) -> Result<Self> {
-        let mut attachments = AttachmentMap::new();
-        for (_, value, _) in local_store.list(ATTACHMENTS_SPACE)? {
-            let Ok(stored) = serde_json::from_value::<StoredAttachment>(value) else {
-                continue;
-            };
-            let Some(document) = DocumentMetadata::from_opening(&stored.opening) else {
+        let (mut attachments, mut damaged) = (AttachmentMap::new(), BTreeSet::new());
+        for (key, stored) in local_store.list_with_damaged::<StoredAttachment>(ATTACHMENTS_SPACE)? {
+            let document = stored
+                .as_ref()
+                .and_then(|stored| DocumentMetadata::from_opening(&stored.opening));
+            let Some((stored, document)) = stored.zip(document) else {
+                let parts = key.split_once(' ');
+                damaged.extend(parts.and_then(|(record, name)| Some((record.parse::<Hash>().ok()?, name.to_owned()))));
                 continue;
             };
             let key = (stored.opening.record, stored.opening.name.clone());
@@ -116,6 +120,7 @@ impl AttachmentIndex {
             restored_at: local_store.restored_at()?,
             local_store,
             attachments: Mutex::new(attachments),
+            damaged,
             verified: Mutex::default(),
             download_error: Mutex::default(),
         })
@@ -135,7 +140,29 @@ impl AttachmentIndex {
         all
     }
 
+    /// The records with a damaged entry that has not been received again.
+    #[must_use]
+    pub fn damaged_records(&self) -> BTreeSet<Hash> {
+        let attachments = self.attachments.lock();
+        let missing = self.damaged.iter().filter(|key| !attachments.contains_key(*key));
+        missing.map(|(record, _)| *record).collect()
+    }
+
     /// A record's attachments, by name.
+    ///
+    /// # Errors
+    /// [`NodeError::Damaged`] if the entry of one cannot be read.
+    pub fn checked_for_record(&self, record: &Hash) -> Result<Vec<Attachment>> {
+        match self.damaged_records().contains(record) {
+            true => Err(NodeError::damaged(
+                LOCAL_STORE_FILE,
+                format!("an attachment of record {record}"),
+            )),
+            false => Ok(self.for_record(record)),
+        }
+    }
+
+    /// Those of a record's attachments that can be read, by name.
     #[must_use]
     pub fn for_record(&self, record: &Hash) -> Vec<Attachment> {
         let attachments = self.attachments.lock();

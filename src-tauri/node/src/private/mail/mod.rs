@@ -1,6 +1,7 @@
 //! A device's side of the mailbox, without the network: what it queues, reads, receives and erases (`docs/protocol.md`,
 //! section 24).
 
+pub mod damage;
 pub mod letter;
 pub mod queue;
 pub mod receive;
@@ -97,8 +98,13 @@ impl MailStore {
 
     fn opening(&self, record: &Hash, name: &str) -> Result<Option<Opening>> {
         let openings: Vec<Opening> = match name.starts_with(ATTACHMENT_PREFIX) {
-            true => (self.attachments.for_record(record).into_iter().map(|one| one.opening)).collect(),
-            false => self.fields.openings(record)?,
+            true => (self
+                .attachments
+                .checked_for_record(record)?
+                .into_iter()
+                .map(|attachment| attachment.opening))
+            .collect(),
+            false => self.fields.stored_openings(record)?,
         };
         Ok(openings.into_iter().find(|opening| opening.name == name))
     }
@@ -121,12 +127,16 @@ impl MailStore {
     /// The letter of an item; `None` if it has been withdrawn or erased.
     pub fn letter(&self, item: &Item) -> Result<Option<Letter>> {
         match item {
-            Item::Field { record, name } => self.field_letter(record, name),
+            Item::Field { record, name } => match self.field_letter(record, name) {
+                // An unsent field keeps its record waiting for a repair. Any other is stored already, and is only missed by
+                // later devices; discarding the notice lets it be received and queued again.
+                Err(NodeError::Damaged { .. }) if !self.queue.is_unsent(&item.key()) => {
+                    damage::note(&self.store, queue::QUEUED_SPACE, &item.key()).map(|()| None)
+                }
+                letter => letter,
+            },
             Item::Mail { topic, tag } => {
-                let stored = self.store.get(&topic_space(topic), &tag.to_string())?;
-                Ok(stored
-                    .and_then(|mail| serde_json::from_value(mail).ok())
-                    .map(Letter::Mail))
+                Ok(damage::read_or_note(&self.store, &topic_space(topic), &tag.to_string())?.map(Letter::Mail))
             }
             Item::File { .. } | Item::Withdrawal(_) => Ok(None),
         }

@@ -4,6 +4,7 @@
 //! log it has, so a new device or an empty mailbox simply starts at zero. New items are also *unsent* until enough
 //! validators have them.
 
+use super::damage;
 use crate::error::Result;
 use crate::runtime::Node;
 use crate::runtime::hold::SubmissionGate;
@@ -18,7 +19,7 @@ use std::sync::Arc;
 use systems::RuleSet;
 
 /// Namespace of the keys of all items that were ever queued.
-const QUEUED_SPACE: &str = "mail-queued";
+pub(super) const QUEUED_SPACE: &str = "mail-queued";
 /// Namespace of the unsent items, by key.
 const UNSENT_SPACE: &str = "mail-unsent";
 /// Namespace of each log's length.
@@ -117,18 +118,84 @@ fn entry_key(number: u64) -> String {
     format!("{number:016x}")
 }
 
-fn load_unsent(store: &LocalStore) -> Result<BTreeMap<String, Unsent>> {
-    let stored = store.list(UNSENT_SPACE)?.into_iter();
-    Ok((stored.filter_map(|(key, value, _)| Some((key, serde_json::from_value(value).ok()?)))).collect())
+/// Up to `limit` entries of a log after the first `after`. Damaged ones are noted and passed over.
+fn read_log(store: &LocalStore, log: &Log, after: u64, limit: u32) -> Result<Vec<(u64, Entry)>> {
+    let (space, mut last, mut entries) = (log.space(), entry_key(after), Vec::new());
+    while entries.is_empty() {
+        let page = store.page_with_damaged::<Entry>(&space, &last, limit)?;
+        if page.is_empty() {
+            break;
+        }
+        for (key, entry) in page {
+            match u64::from_str_radix(&key, 16).ok().zip(entry) {
+                Some(numbered) => entries.push(numbered),
+                None => damage::note(store, &space, &key)?,
+            }
+            last = key;
+        }
+    }
+    Ok(entries)
+}
+
+/// A damaged length is taken from the log, which would otherwise be overwritten from its start.
+fn load_lengths(store: &LocalStore) -> Result<BTreeMap<Log, u64>> {
+    let mut lengths = BTreeMap::new();
+    for (name, mut length) in store.list_with_damaged::<u64>(LOGS_SPACE)? {
+        let Ok(log) = serde_json::from_str::<Log>(&name) else {
+            damage::note(store, LOGS_SPACE, &name)?;
+            continue;
+        };
+        if length.is_none() {
+            let keys = store.newest_keys(&log.space(), u32::MAX)?;
+            length = keys.iter().filter_map(|key| u64::from_str_radix(key, 16).ok()).max();
+        }
+        lengths.extend(length.map(|length| (log, length)));
+    }
+    Ok(lengths)
+}
+
+/// Damaged items are rebuilt from the logs, since their records would otherwise be held back for ever.
+fn load_unsent(store: &LocalStore, lengths: &BTreeMap<Log, u64>) -> Result<BTreeMap<String, Unsent>> {
+    let (mut unsent, mut damaged) = (BTreeMap::new(), BTreeSet::new());
+    for (key, item) in store.list_with_damaged::<Unsent>(UNSENT_SPACE)? {
+        match item {
+            Some(item) => unsent.extend([(key, item)]),
+            None => damaged.extend([key]),
+        }
+    }
+    if damaged.is_empty() {
+        return Ok(unsent);
+    }
+    // The log of copies does not say who reads them.
+    for log in lengths.keys().filter(|log| **log != Log::Copies) {
+        for (_, entry) in read_log(store, log, 0, u32::MAX)? {
+            let key = entry.item.key();
+            if damaged.contains(&key) {
+                let item = unsent.entry(key).or_insert(Unsent {
+                    entry,
+                    parties: Vec::new(),
+                });
+                if let Log::Party(party) = log {
+                    item.parties.push(*party);
+                }
+            }
+        }
+    }
+    for key in damaged {
+        match unsent.get(&key) {
+            Some(item) => store.put(UNSENT_SPACE, &key, &json!(item))?,
+            None => damage::note(store, UNSENT_SPACE, &key)?,
+        }
+    }
+    Ok(unsent)
 }
 
 impl Queue {
     pub fn open(store: Arc<LocalStore>) -> Result<Self> {
-        let lengths = store.list(LOGS_SPACE)?.into_iter();
-        let lengths = lengths.filter_map(|(log, length, _)| Some((serde_json::from_str(&log).ok()?, length.as_u64()?)));
+        let lengths = load_lengths(&store)?;
         let state = QueueState {
-            lengths: lengths.collect(),
-            unsent: load_unsent(&store)?,
+            unsent: load_unsent(&store, &lengths)?,
+            lengths,
         };
         Ok(Self {
             store,
@@ -181,11 +248,7 @@ impl Queue {
 
     /// Up to `limit` entries of a log after the first `after`, with their numbers.
     pub fn page(&self, log: &Log, after: u64, limit: u32) -> Result<Vec<(u64, Entry)>> {
-        let page = self.store.page(&log.space(), &entry_key(after), limit)?.into_iter();
-        let read = |(key, value): (String, Value)| -> Option<(u64, Entry)> {
-            Some((u64::from_str_radix(&key, 16).ok()?, serde_json::from_value(value).ok()?))
-        };
-        Ok(page.filter_map(read).collect())
+        read_log(&self.store, log, after, limit)
     }
 
     /// Up to `limit` unsent items that `select` accepts, given each with its key.
@@ -270,10 +333,10 @@ impl Node {
         let mut records: BTreeSet<Hash> = self.outbox()?.iter().map(Record::id).collect();
         let mut others = 0;
         if self.rule_status().current >= RuleSet::Two {
-            for unsent in load_unsent(store)?.into_values() {
-                match unsent.entry.item {
-                    Item::Field { record, .. } => records.extend([record]),
-                    Item::Mail { .. } | Item::File { .. } | Item::Withdrawal(_) => others += 1,
+            for (_, unsent) in store.list_with_damaged::<Unsent>(UNSENT_SPACE)? {
+                match unsent.map(|unsent| unsent.entry.item) {
+                    Some(Item::Field { record, .. }) => records.extend([record]),
+                    _ => others += 1,
                 }
             }
         }

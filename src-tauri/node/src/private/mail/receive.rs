@@ -1,10 +1,10 @@
 //! Stores collected letters. A private field usually arrives before its record, and waits here until it can be checked
 //! against the commitment, as one from a contact is.
 
-use super::MailStore;
 use super::letter::{Letter, Mail, field_readers};
 use super::queue::{field_key, mail_key};
-use crate::error::Result;
+use super::{MailStore, damage};
+use crate::error::{NodeError, Result};
 use crate::private::attachments::{ATTACHMENT_PREFIX, DocumentMetadata};
 use crate::private::openings::{find_record, is_erased};
 use crate::runtime::Node;
@@ -44,13 +44,22 @@ struct WaitingField {
 pub type Waiting = BTreeMap<String, (Hash, Party, u64)>;
 
 pub fn load_waiting(store: &LocalStore) -> Result<Waiting> {
-    let stored = store.list(WAITING_SPACE)?.into_iter();
-    let fields = stored.filter_map(|(key, value, _)| {
-        let bytes = value.to_string().len() as u64;
-        let field: WaitingField = serde_json::from_value(value).ok()?;
-        Some((key, (field.opening.record, field.sender, bytes)))
-    });
-    Ok(fields.collect())
+    let mut waiting = Waiting::new();
+    for (key, field) in store.list_with_damaged::<WaitingField>(WAITING_SPACE)? {
+        let Some(field) = field else {
+            damage::note(store, WAITING_SPACE, &key)?;
+            continue;
+        };
+        waiting.insert(
+            key,
+            (
+                field.opening.record,
+                field.sender,
+                json!(field).to_string().len() as u64,
+            ),
+        );
+    }
+    Ok(waiting)
 }
 
 pub fn forget_waiting(store: &LocalStore, waiting: &mut Waiting, record: &Hash, name: &str) -> Result<()> {
@@ -84,6 +93,14 @@ impl MailStore {
         self.receive_mail(&mail)
     }
 
+    /// Our copy of a received field. A damaged one gives `None`, so that it is replaced.
+    fn sound_copy(&self, received: &Opening) -> Result<Option<Opening>> {
+        match self.opening(&received.record, &received.name) {
+            Err(NodeError::Damaged { .. }) => Ok(None),
+            read => read,
+        }
+    }
+
     fn receive_fields(&self, fields: Vec<(Party, Option<Hash>, Opening)>) -> Result<()> {
         let mut waiting = self.waiting.lock();
         let (mut changes, mut added) = (Vec::new(), Waiting::new());
@@ -97,7 +114,7 @@ impl MailStore {
             );
             let is_known = waiting.contains_key(&key)
                 || is_erased(&self.store, &opening)?
-                || (self.queue.contains(&item)? && self.opening(&opening.record, &opening.name)?.is_some());
+                || (self.queue.contains(&item)? && self.sound_copy(&opening)?.is_some());
             if is_known || !readers.contains(&sender) || !readers.contains(&self.party) {
                 continue;
             }
@@ -165,8 +182,7 @@ impl MailStore {
         let mut by_sender: BTreeMap<Party, Vec<(WaitingField, Record)>> = BTreeMap::new();
         let mut done = Vec::new();
         for key in ready {
-            let stored = self.store.get(WAITING_SPACE, &key)?;
-            if let Some(field) = stored.and_then(|field| serde_json::from_value::<WaitingField>(field).ok()) {
+            if let Some(field) = damage::read_or_note::<WaitingField>(&self.store, WAITING_SPACE, &key)? {
                 // It may have left the outbox just now.
                 let Some(record) = find_record(node, &field.opening.record)? else {
                     continue;
@@ -197,7 +213,7 @@ impl MailStore {
         self.attachments.store_openings(node, None, &authors, documents)?;
         let mut records = Vec::new();
         for (WaitingField { key, opening, .. }, record) in fields {
-            if self.opening(&opening.record, &opening.name)?.as_ref() != Some(&opening) {
+            if self.sound_copy(&opening)?.as_ref() != Some(&opening) {
                 continue;
             }
             if let Some((document, key)) = DocumentMetadata::from_opening(&opening).zip(key) {
