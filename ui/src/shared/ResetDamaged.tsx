@@ -6,16 +6,20 @@ import { Hint, SecondaryButton } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { useLocale } from "./format";
 
-type Props = { error: { code: string } | null; settings: LocalSettings; table?: Table };
+type Props = { settings: LocalSettings; table?: Table };
 
-export function ResetDamaged({ error, settings, table }: Props) {
+export function ResetDamaged({ error, ...props }: Props & { error: { code: string } | null }) {
+  const { t } = useLocale();
+  return error?.code === "node.damaged" ? <ResetButton {...props} label={t("common.reset-damaged")} /> : null;
+}
+
+export function ResetButton({ settings, table, label }: Props & { label: string }) {
   const { t } = useLocale();
   const reset = useRefreshingMutation<"reset-damaged">();
-  if (error?.code !== "node.damaged") return null;
   return (
     <div>
       <SecondaryButton onClick={() => reset.mutate({ call: "reset-damaged", settings, table })}>
-        {t("common.reset-damaged")}
+        {label}
       </SecondaryButton>
       {settings === "sscc" && <Hint>{t("common.reset-damaged-sscc")}</Hint>}
       <ErrorBanner error={reset.error} />

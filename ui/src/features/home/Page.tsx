@@ -11,6 +11,7 @@ import { LoadingSkeleton, QueryStatus } from "../../shared/CallStatus";
 import { formPageUrl, openTourStep } from "../../shared/form/open";
 import { joinParts, useLocale } from "../../shared/format";
 import { ImportButton } from "../../shared/ImportButton";
+import { ResetButton } from "../../shared/ResetDamaged";
 import { routeUrl, subjectUrl } from "../../shared/route";
 import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
@@ -23,6 +24,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "customs-cases": routeUrl(["customs", "desk"]),
   unsent: routeUrl(["ledger"]),
   "entries-damaged": routeUrl(["settings"]),
+  "mail-damaged": routeUrl(["settings"]),
   incomplete: routeUrl(["settings"]),
   "status-problems": routeUrl(["status"]),
   "conformity-lost": routeUrl(["goods", "conformity"]),
@@ -153,6 +155,8 @@ function EntryItem({ entry }: { entry: HomeEntry }) {
     <li className="sr-todo" data-testid={`home-${entry.code}`}>
       {page ? <a href={page}>{inside}</a> : <div>{inside}</div>}
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
+      {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
+      {entry.code === "mail-damaged" && <ResetButton settings="mail" label={t("home.discard-damaged")} />}
       {isQuotation(entry) && entry.subject && (
         <div>
           <Button

@@ -44,6 +44,16 @@ it("offers an admitted authority no exporter's tasks, whatever role it chose", a
   expect(screen.queryByTestId("home-new-order")).toBeNull();
 });
 
+it.each(["entries", "mail"])("discards damaged %s", async (settings) => {
+  const now = [{ code: `${settings}-damaged`, row: null, values: { total: "1" }, names: {} }];
+  renderApp(READY_SESSION, "#/", {
+    home: () => ({ now: [...now], waiting: [], watch: [], thread: null }),
+    "reset-damaged": (call) => call.settings === settings && now.pop() && null,
+  });
+  await userEvent.click(await screen.findByRole("button", { name: "Discard damaged items" }));
+  await waitFor(() => expect(screen.queryByTestId(`home-${settings}-damaged`)).toBeNull());
+});
+
 it("names the draft of a form that has no record kind of its own", async () => {
   const entry = { code: "draft", row: null, time: null, values: { kind: "customs.export" }, names: {}, draft: "d1" };
   renderApp(READY_SESSION, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
