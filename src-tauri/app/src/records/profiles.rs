@@ -150,10 +150,11 @@ fn opened_name(versions: &[Version]) -> Option<OpenedName> {
     let profile = profile_of(newest).filter(|profile| profile.is_unlisted())?;
     profile.name.texts().next()?;
     let partner = newest.partner().filter(|partner| partner.id.is_some());
+    let [first_number, newest_number] = [first, newest].map(|version| version.partner().map(|named| &named.number));
     Some(OpenedName {
         name: profile.name.clone(),
         number: partner.map(|partner| partner.number.clone()),
-        generated_number: has_generated_number(first),
+        generated_number: has_generated_number(first) && first_number == newest_number,
     })
 }
 

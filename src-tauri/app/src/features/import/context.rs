@@ -1,6 +1,7 @@
 //! What the readers of partners, lots, orders and packing lists share: our firm, its products and partners, and the
 //! defaults and questions for what a sheet leaves out.
 
+use super::completion::{self, Completion};
 use super::existing::field_label;
 use super::matching::PartnerDirectory;
 use super::rows::RowParser;
@@ -34,6 +35,7 @@ pub(super) struct Firm {
     /// Empty if it is not known.
     pub(super) country: String,
     pub(super) new: Option<NewPartner>,
+    pub(super) completion: Option<Completion>,
 }
 
 impl Firm {
@@ -66,6 +68,8 @@ pub(super) struct Context<'a> {
     pub(super) is_repeated: bool,
     pub(super) profile: Profile,
     pub(super) firms: PartnerDirectory,
+    /// Whether this computer has the authority to change partners.
+    pub(super) may_amend_partners: bool,
     /// The spelling keys of the names that several firms of the file have, each after the field that shows it.
     pub(super) namesakes: BTreeSet<(&'static str, String)>,
     products: Vec<Product>,
@@ -122,6 +126,7 @@ impl<'a> Context<'a> {
             is_repeated,
             profile: own.profile,
             firms,
+            may_amend_partners: completion::may_amend(workspace)?,
             namesakes: BTreeSet::new(),
             products,
             product_index,

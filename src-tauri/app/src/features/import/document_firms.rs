@@ -1,6 +1,8 @@
 //! Finds or creates the customer of an order and the maker of a lot.
 
+use super::completion::Completion;
 use super::context::{Context, Firm};
+use super::likeness::Likeness;
 use super::matching::{FIRM_ASSUMED, NAMESAKE_CREATED};
 use super::partners;
 use super::rows::{Remark, RowParser};
@@ -8,6 +10,7 @@ use super::vocabulary::spelling_key;
 use crate::core::convert::any_language;
 use crate::error::Result;
 use systems::parties::records::{PartnerNamed, Role};
+use systems::parties::sealed::is_sealed_partner;
 use systems::shared::goods::PartyRef;
 
 /// What a document says of a firm beside its name.
@@ -18,6 +21,7 @@ pub(super) struct FirmCells<'a> {
     pub(super) number: Option<String>,
     /// Empty if it is not known.
     pub(super) country: String,
+    pub(super) address: Option<String>,
     /// Whether the country is the firm's own, and not only that of its goods.
     pub(super) is_seat: bool,
     /// The firm of the stored document, which is preferred if it fits.
@@ -70,6 +74,14 @@ impl Context<'_> {
             self.firms.claim(stored, number, seat);
             return Ok(self.firms.firm(stored));
         }
+        let (fitting, likeness) = match cells
+            .address
+            .as_deref()
+            .filter(|_| !self.firms.is_number_of(&named, &name))
+        {
+            Some(address) => self.firms.at_address(self.workspace, fitting, address)?,
+            None => (fitting, Likeness::Possible),
+        };
         let found = self.firms.likeliest(&fitting, &cells.country);
         let who = match &found[..] {
             [] => {
@@ -78,7 +90,7 @@ impl Context<'_> {
                 }
                 let new = self.firms.create(record, number, &self.workspace.party())?;
                 let who = self.firms.add_new(new, number.is_some());
-                return Ok(self.firms.firm(&who));
+                return self.completed_firm(&who, cells, seat);
             }
             [only] => only,
             _ => {
@@ -90,15 +102,35 @@ impl Context<'_> {
         let varies = |field: &'static str| self.namesakes.contains(&(field, spelling_key(&name)));
         let is_open =
             number.is_none() && (varies("customer_number") || (seat.is_empty() && varies("customer_country")));
-        if (is_abroad || is_open) && matches!(who, PartyRef::Partner(_)) {
+        if (is_abroad || is_open || likeness == Likeness::Doubtful) && matches!(who, PartyRef::Partner(_)) {
             row.warn_of_stored(cells.field, &name, FIRM_ASSUMED, self.firms.describe(&found));
         }
         if self.firms.claim(who, number, seat) {
-            self.note(
-                "import.numbers-unknown",
-                format!("{name} ({})", number.unwrap_or_default()),
-            );
+            let is_sealed = matches!(who, PartyRef::Partner(partner) if is_sealed_partner(partner));
+            let code = match is_sealed && self.may_amend_partners && self.firms.is_active(who) {
+                true => "import.numbers-stored",
+                false => "import.numbers-unknown",
+            };
+            self.note(code, format!("{name} ({})", number.unwrap_or_default()));
         }
-        Ok(self.firms.firm(who))
+        self.completed_firm(who, cells, seat)
+    }
+
+    /// The firm with what the row states of it, which then counts for later rows and files.
+    fn completed_firm(&mut self, who: &PartyRef, cells: &FirmCells<'_>, seat: &str) -> Result<Option<Firm>> {
+        if let Some(address) = &cells.address {
+            self.firms.particulars(self.workspace, who)?.add_address(address);
+        }
+        let states_any = cells.number.is_some() || cells.address.is_some() || !seat.is_empty();
+        let completion = match who {
+            PartyRef::Partner(partner) if states_any && self.may_amend_partners => Some(Completion {
+                partner: partner.clone(),
+                number: cells.number.clone(),
+                country: seat.to_owned(),
+                address: cells.address.clone(),
+            }),
+            _ => None,
+        };
+        Ok(self.firms.firm(who).map(|firm| Firm { completion, ..firm }))
     }
 }

@@ -1,6 +1,7 @@
 //! Plans and signs the import of partners, lots, orders and packing lists. The rows of one of them form a document, which
 //! is taken whole or refused whole.
 
+use super::completion::{self, Completion};
 use super::context::{Context, NewPartner};
 use super::field_values::FieldValues;
 use super::fields::SheetKind;
@@ -43,6 +44,7 @@ pub(super) struct Document {
     pub(super) differences: Option<Vec<ImportChange>>,
     /// A partner that must exist first.
     pub(super) partner: Option<NewPartner>,
+    pub(super) completion: Option<Completion>,
     /// None if there is nothing to sign.
     pub(super) build: Option<Build>,
     /// Records that refer to those of `build` by their ids, and so are signed after them.
@@ -287,15 +289,26 @@ fn keep_valid(
     Ok(documents)
 }
 
-/// The records of these documents, after those of their partners that do not exist yet.
+/// The records of these documents, after those of their partners that are new or incomplete.
 pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Result<Vec<Change>> {
     let (mut changes, mut partners) = (Vec::new(), BTreeSet::new());
+    let mut stated = BTreeMap::<_, Vec<&Completion>>::new();
+    for completion in documents.iter().filter_map(|document| document.completion.as_ref()) {
+        stated.entry(&completion.partner).or_default().push(completion);
+    }
     for document in documents {
         if let Some(new) = &document.partner
             && partners.insert(&new.subject)
             && workspace.node.pending_entry(&new.subject)?.is_none()
         {
-            changes.push((Payload::PartnerNamed(new.record.clone()), PrivateValues::new()));
+            let record = completion::completed(&new.record, &stated.remove(&new.subject).unwrap_or_default());
+            changes.push((Payload::PartnerNamed(record), PrivateValues::new()));
+        }
+        if let Some(Completion { partner, .. }) = &document.completion
+            && let Some(all) = stated.remove(partner)
+        {
+            let amendment = completion::amendment(workspace, partner, &all)?;
+            changes.extend(amendment.map(|payload| (payload, PrivateValues::new())));
         }
         if let Some(build) = &document.build {
             changes.extend(build(workspace)?);

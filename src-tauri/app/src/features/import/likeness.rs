@@ -17,12 +17,18 @@ pub(super) fn is_company(name: &str) -> bool {
         || tokenize(name).iter().any(|word| COMPANY_WORDS.contains(&word.as_str()))
 }
 
+/// Whether two texts may be spellings of one address: two thirds of the shorter one's pairs of letters are in the other.
+fn is_similar(a: &str, b: &str) -> bool {
+    let [a, b] = [a, b].map(|text| text.chars().zip(text.chars().skip(1)).collect::<BTreeSet<_>>());
+    a.intersection(&b).count() * 3 >= a.len().min(b.len()) * 2
+}
+
 /// How alike two namesakes are, the least first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Likeness {
     /// The country or an identifier differs.
     Other,
-    /// The town or the e-mail address differs.
+    /// The town, most of the address, or the e-mail address differs.
     Unlikely,
     /// The address is written differently.
     Doubtful,
@@ -56,13 +62,7 @@ impl Particulars {
 
     pub(super) fn add_profile(&mut self, profile: &Profile) {
         self.add("country", Some(&profile.country));
-        self.add("address", profile.address.as_deref());
-        for word in profile.address.iter().flat_map(|address| address.split([' ', ','])) {
-            let digits: String = word.chars().filter(char::is_ascii_digit).collect();
-            if (4..=6).contains(&digits.len()) {
-                self.add("postcode", Some(&digits));
-            }
-        }
+        self.add_address(profile.address.as_deref().unwrap_or_default());
         for (field, scheme) in IDENTIFIER_FIELDS {
             for identifier in profile.identifiers.iter().filter(|id| id.scheme == scheme) {
                 self.add(field, Some(&identifier.value));
@@ -72,6 +72,16 @@ impl Particulars {
             let Some(email) = &person.email else { continue };
             for name in profile.name.texts() {
                 self.add_email(name, &person.name, email);
+            }
+        }
+    }
+
+    pub(super) fn add_address(&mut self, address: &str) {
+        self.add("address", Some(address));
+        for word in address.split([' ', ',']) {
+            let digits: String = word.chars().filter(char::is_ascii_digit).collect();
+            if (4..=6).contains(&digits.len()) {
+                self.add("postcode", Some(&digits));
             }
         }
     }
@@ -108,6 +118,10 @@ impl Particulars {
         let agrees = |fields: &[&str]| fields.iter().any(|field| shares(field) == Some(true));
         let differs = |fields: &[&str]| fields.iter().any(|field| shares(field) == Some(false));
         let identifiers = IDENTIFIER_FIELDS.map(|(field, _)| field);
+        let has_similar_address = || {
+            let [ours, theirs] = [self, other].map(|side| side.0.get("address"));
+            (ours.into_iter().flatten()).any(|a| theirs.into_iter().flatten().any(|b| is_similar(a, b)))
+        };
         let findings = [
             (agrees(&identifiers), Likeness::Same),
             (differs(&identifiers) || differs(&["country"]), Likeness::Other),
@@ -115,6 +129,7 @@ impl Particulars {
             (differs(&["postcode", "city"]), Likeness::Unlikely),
             (agrees(&["address"]), Likeness::Same),
             (differs(&["email", "domain"]), Likeness::Unlikely),
+            (differs(&["address"]) && !has_similar_address(), Likeness::Unlikely),
             (differs(&["address"]), Likeness::Doubtful),
             (agrees(&["country"]), Likeness::Likely),
         ];

@@ -111,6 +111,7 @@ fn read_maker(
         role: Role::Manufacturer,
         number: None,
         country: origin.unwrap_or_default().to_owned(),
+        address: None,
         is_seat: false,
         stored: stored.and_then(|stored| stored.maker.as_ref()),
     };

@@ -1,7 +1,7 @@
 //! The directory of our own firm and our partners, in which imports look up the firms that a sheet names.
 
 use super::context::{Firm, NewPartner};
-use super::likeness::Particulars;
+use super::likeness::{Likeness, Particulars};
 use crate::core::convert::{any_language, in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
@@ -171,8 +171,28 @@ impl PartnerDirectory {
         firms.iter().filter(|who| Some(rank(who)) == best).cloned().collect()
     }
 
+    /// The firms that fit an address best, and how well; none if each has another.
+    pub(super) fn at_address(
+        &mut self,
+        workspace: &Workspace,
+        firms: Vec<PartyRef>,
+        address: &str,
+    ) -> Result<(Vec<PartyRef>, Likeness)> {
+        let (mut stated, mut best, mut found) = (Particulars::default(), Likeness::Doubtful, Vec::new());
+        stated.add_address(address);
+        for who in firms {
+            let likeness = self.particulars(workspace, &who)?.likeness(&stated);
+            if likeness > best {
+                (best, found) = (likeness, vec![who]);
+            } else if likeness == best {
+                found.push(who);
+            }
+        }
+        Ok((found, best))
+    }
+
     /// What all versions of a firm's profile state.
-    pub(super) fn particulars(&mut self, workspace: &Workspace, who: &PartyRef) -> Result<&Particulars> {
+    pub(super) fn particulars(&mut self, workspace: &Workspace, who: &PartyRef) -> Result<&mut Particulars> {
         let unread = match self.particulars.entry(who.clone()) {
             Entry::Occupied(read) => return Ok(read.into_mut()),
             Entry::Vacant(unread) => unread,
@@ -220,6 +240,7 @@ impl PartnerDirectory {
             name: known.name.clone(),
             country: known.country.clone(),
             new: known.new.as_deref().cloned(),
+            completion: None,
         })
     }
 

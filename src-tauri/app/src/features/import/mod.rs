@@ -4,6 +4,7 @@ mod amend;
 pub(crate) mod capture;
 mod cells;
 mod check;
+mod completion;
 mod container;
 mod context;
 mod conventions;

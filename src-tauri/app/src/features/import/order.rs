@@ -6,6 +6,7 @@ use super::documents::Document;
 use super::field_values;
 use super::groups::RowGroup;
 use super::order_lines::{self, Line, MONEY_FIELDS};
+use super::profile::{ADDRESS_FIELDS, join_address};
 use super::questions::{CURRENCIES, INCOTERMS};
 use super::stored_order::{self, Status};
 use super::{terms, zones};
@@ -121,6 +122,8 @@ fn read_customer(
 ) -> Result<Option<Firm>> {
     let country = group.stating("customer_country").parse_country("customer_country");
     let number = group.stating("customer_number").given_code("customer_number");
+    let parts = ADDRESS_FIELDS.map(|field| group.rows.iter().find_map(|row| row.given_text(field)));
+    let address = join_address(parts).map(|text| text.split_whitespace().collect::<Vec<_>>().join(" "));
     let row = group.stating("customer");
     let numbered = number.as_ref().and_then(|number| context.firms.with_number(number));
     if numbered.is_none() && row.require("customer").is_none() {
@@ -131,6 +134,7 @@ fn read_customer(
         role: Role::Buyer,
         number,
         country: country.unwrap_or_default(),
+        address,
         is_seat: true,
         stored: stored.map(|stored| &stored.view.buyer),
     };
@@ -186,9 +190,15 @@ impl NewOrder {
             context.note("import.usual-schedule", self.number.clone());
         }
         let reference = group.stating("reference").given_code("reference");
+        let address = self
+            .customer
+            .completion
+            .as_ref()
+            .and_then(|stated| stated.address.clone());
         let mut head = field_values::collect(vec![
             ("number", Some(ImportValue::Text(self.number.clone()))),
             ("customer", Some(self.customer.value())),
+            ("address", address.map(ImportValue::Text)),
             ("ordered", ordered.map(|day| ImportValue::Day(day.to_string()))),
             ("reference", reference.clone().map(ImportValue::Text)),
             ("due", Some(ImportValue::Day(due.to_string()))),
@@ -230,6 +240,7 @@ impl NewOrder {
         Ok(Document {
             values,
             partner: self.customer.new,
+            completion: self.customer.completion,
             build: Some(Box::new(move |workspace| order_changes(workspace, input.clone()))),
             ..Document::default()
         })

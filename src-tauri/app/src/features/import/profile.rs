@@ -8,7 +8,7 @@ use super::history::FieldHistory;
 use super::profile_match::{self, ProfileMatch};
 use super::rows::RowParser;
 use super::vocabulary::{self, spelling_key};
-use super::{countries, partners, terms};
+use super::{completion, countries, partners, terms};
 use crate::api::{CustomerTerms, ImportChange, ImportValue};
 use crate::business::parties::identifiers;
 use crate::core::convert::any_language;
@@ -21,10 +21,11 @@ use crate::query::{amendment, sales};
 use crate::records::compose::PrivateValues;
 use ledger::Subject;
 use systems::Payload;
-use systems::parties::records::{ContactPerson, Identifier, IdentifierScheme, Profile, Registered, Role};
+use systems::parties::records::{ContactPerson, Identifier, IdentifierScheme, PartnerNamed, Profile, Registered, Role};
 use systems::shared::amendment::Lifecycle;
 use systems::shared::goods::{LocalText, PartyRef};
 
+pub(super) const ADDRESS_FIELDS: [&str; 3] = ["address", "postcode", "city"];
 const CONTACT_FIELDS: [&str; 4] = ["contact", "position", "email", "phone"];
 
 /// A new partner, or the changes to a stored one. Empty cells change nothing.
@@ -41,7 +42,16 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
             who: PartyRef::Partner(subject),
             is_unlikely,
         }) => {
-            return amend(context, group.first().line, &subject, &profile, &usual, is_unlikely).map(Some);
+            return amend(
+                context,
+                group.first().line,
+                &subject,
+                number,
+                &profile,
+                &usual,
+                is_unlikely,
+            )
+            .map(Some);
         }
         Some(_) if merged(&context.profile, &profile, &[]) == context.profile => {
             return Ok(Some(Document::unchanged()));
@@ -98,18 +108,23 @@ fn inferred_country(profile: &Profile) -> Option<String> {
     by_address.map(str::to_owned).or(by_identifier)
 }
 
+/// The cells of [`ADDRESS_FIELDS`] as one line.
+pub(super) fn join_address([street, postcode, city]: [Option<String>; 3]) -> Option<String> {
+    let town = [postcode, city].into_iter().flatten().collect::<Vec<_>>().join(" ");
+    let parts: Vec<String> = street.into_iter().chain((!town.is_empty()).then_some(town)).collect();
+    (!parts.is_empty()).then(|| parts.join(", "))
+}
+
 /// What the rows state; country and roles may be empty.
 fn read_profile(context: &Context<'_>, group: &mut RowGroup<'_>) -> Profile {
     for field in ["name", "name.en", "name.zh", "name.de"] {
         group.stating(field);
     }
-    let [street, postcode, city] = ["address", "postcode", "city"].map(|field| group.stating(field).given_text(field));
-    let town = [postcode, city].into_iter().flatten().collect::<Vec<_>>().join(" ");
-    let address: Vec<String> = street.into_iter().chain((!town.is_empty()).then_some(town)).collect();
+    let address = join_address(ADDRESS_FIELDS.map(|field| group.stating(field).given_text(field)));
     let mut profile = Profile {
         name: group.first().parse_names(),
         country: group.stating("country").parse_country("country").unwrap_or_default(),
-        address: (!address.is_empty()).then(|| address.join(", ")),
+        address,
         identifiers: Vec::new(),
         roles: Vec::new(),
         visibility: None,
@@ -278,11 +293,34 @@ fn merged_terms(stored: &CustomerTerms, new: &CustomerTerms, kept: &[&str]) -> C
     }
 }
 
+/// Replaces a generated number by that of the file, so that a namesake with another number is not matched too.
+fn give_number(context: &mut Context<'_>, partner: &mut PartnerNamed, number: String) -> Option<ImportChange> {
+    if partner.number == number {
+        return None;
+    }
+    if !context.may_amend_partners || !completion::is_sealed(partner) {
+        context.note(
+            "import.numbers-unknown",
+            format!("{} ({number})", any_language(&partner.profile.name)),
+        );
+        return None;
+    }
+    partner.number.clone_from(&number);
+    Some(ImportChange {
+        field: "number".to_owned(),
+        old: None,
+        new: Some(ImportValue::Text(number)),
+        conflict: false,
+        applied: true,
+    })
+}
+
 /// A field that was corrected by hand or would return to an earlier value is a conflict, and so is any stored term.
 fn amend(
     context: &mut Context<'_>,
     row: u32,
     subject: &Subject,
+    number: Option<String>,
     new: &Profile,
     usual: &CustomerTerms,
     may_be_another: bool,
@@ -307,7 +345,8 @@ fn amend(
     };
     let (old, edited) = (values(&stored, &stored_terms), history.edited_by_hand());
     let term_values = field_values::collect(terms::entries(&stored_terms, language));
-    let mut differences = Vec::new();
+    let numbering = number.and_then(|number| give_number(context, &mut amendment.details, number));
+    let (is_renumbered, mut differences) = (numbering.is_some(), Vec::from_iter(numbering));
     for (field, value) in values(&merged(&stored, new, &[]), &merged_terms(&stored_terms, usual, &[])) {
         if old.get(&field) != Some(&value) {
             let conflict = may_be_another
@@ -327,7 +366,7 @@ fn amend(
     let kept: Vec<&str> = kept.map(|change| change.field.as_str()).collect();
     amendment.details.profile = merged(&stored, new, &kept);
     let mut changes = Vec::new();
-    if amendment.details.profile != stored {
+    if is_renumbered || amendment.details.profile != stored {
         changes.push((Payload::PartnerAmended(amendment), PrivateValues::new()));
     }
     let usual = merged_terms(&stored_terms, usual, &kept);

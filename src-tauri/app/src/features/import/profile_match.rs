@@ -41,9 +41,11 @@ pub(super) fn find(
     }
     let claimant = number.map(str::to_owned);
     let claimant = claimant.or_else(|| has_namesake_rows.then(|| format!("row {}", row.line)));
-    // Where the file itself has several firms of this name, another address is no move.
+    // Where the file itself has several firms of this name, or a new number, another address is no move.
     let least = if has_namesake_rows {
         Likeness::Possible
+    } else if number.is_some() {
+        Likeness::Doubtful
     } else {
         Likeness::Unlikely
     };
