@@ -220,15 +220,6 @@ impl<'a> Context<'a> {
         used
     }
 
-    /// Reports a stored lot or order with other goods. In a repeated file that is no error, since it may have been
-    /// changed here since.
-    pub(super) fn report_other_contents(&self, row: &mut RowParser<'_>, number: &str) {
-        match self.is_repeated {
-            true => row.warn("number", number, "import.stored-differs"),
-            false => row.add_error("number", number, "import.stored-differs"),
-        }
-    }
-
     /// Whether the user takes the file's value in this conflict.
     pub(super) fn overwrites(&self, row: u32, field: &str) -> bool {
         let mut chosen = self.file.options.overwrite.iter().flatten();

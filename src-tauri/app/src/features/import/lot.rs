@@ -1,6 +1,6 @@
 //! Reads a row of a list of lots.
 
-use super::context::{Context, Firm};
+use super::context::{Context, Firm, Product};
 use super::document_firms::FirmCells;
 use super::documents::Document;
 use super::field_values::{self, FieldValues};
@@ -8,15 +8,17 @@ use super::groups::RowGroup;
 use super::rows::RowParser;
 use super::{legs, zones};
 use crate::api::{ImportValue, View};
+use crate::core::convert::parse_subject;
 use crate::error::Result;
 use crate::query::billing::days;
+use crate::query::names;
 use crate::query::pending::PendingView;
 use crate::records::compose::PrivateValues;
 use chrono::{NaiveDate, NaiveTime};
 use ledger::{Subject, Time};
 use systems::Payload;
 use systems::parties::records::Role;
-use systems::shared::goods::{EventTime, PartyRef, Place};
+use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::view::LotView;
 
@@ -45,10 +47,9 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         return Ok(None);
     };
     if let Some(stored) = stored {
-        let is_same = stored.product == product.subject.as_str()
-            && stored.made.millionths_in(quantity.unit) == quantity.millionths_in(quantity.unit);
-        if !is_same {
-            context.report_other_contents(row, &number);
+        let differences = other_goods(context, row.line, &number, &stored, &product, &quantity)?;
+        if !differences.is_empty() {
+            context.report_differences(row, &number, differences);
             return Ok(None);
         }
         let kept = other_values(context, &stored, day, place, origin, maker);
@@ -116,6 +117,22 @@ fn read_maker(
         stored: stored.and_then(|stored| stored.maker.as_ref()),
     };
     context.firm(row, &cells)
+}
+
+fn other_goods(
+    context: &Context<'_>,
+    row: u32,
+    number: &str,
+    stored: &LotView,
+    product: &Product,
+    quantity: &Quantity,
+) -> Result<Vec<String>> {
+    let mut differences = Vec::from_iter(context.other_quantity(row, number, &stored.made, quantity));
+    if stored.product != product.subject.as_str() {
+        let old = names::row(context.workspace, &parse_subject(&stored.product)?)?.number;
+        differences.push(context.difference(row, number, "product", [old, product.number.clone()]));
+    }
+    Ok(differences)
 }
 
 /// The fields that the row states differently, each with its stored value.

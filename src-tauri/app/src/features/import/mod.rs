@@ -12,6 +12,7 @@ mod countries;
 mod currencies;
 mod dates;
 mod detect;
+mod differences;
 mod document_firms;
 mod documents;
 pub(crate) mod duty_rates;

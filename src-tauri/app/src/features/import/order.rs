@@ -48,16 +48,14 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
         context.note("import.no-orders", group.id.clone());
         return Ok(None);
     };
-    match read_customer(context, group, Some(&stored))? {
-        Some(customer) if customer.who == stored.view.buyer => {
-            stored_order::apply_status(context, group, &stored, status)
-        }
-        Some(_) => {
-            context.report_other_contents(group.first(), &stored.view.number);
-            Ok(None)
-        }
-        None => Ok(None),
+    let Some(customer) = read_customer(context, group, Some(&stored))? else {
+        return Ok(None);
+    };
+    if let Some(difference) = context.other_customer(group.first().line, &stored, &customer)? {
+        context.report_differences(group.first(), &stored.view.number, vec![difference]);
+        return Ok(None);
     }
+    stored_order::apply_status(context, group, &stored, status)
 }
 
 fn read_order(
@@ -96,8 +94,10 @@ fn read_order(
     let lines = order_lines::merge(context, group, &mut rows);
     if let Some(stored) = stored {
         let currency = has_prices.then_some(currency.as_str());
-        if stored.view.buyer != customer.who || !stored_order::has_lines(&stored, &lines, currency) {
-            context.report_other_contents(group.first(), &number);
+        let mut differences = Vec::from_iter(context.other_customer(group.first().line, &stored, &customer)?);
+        differences.extend(context.other_lines(group, &stored, &lines, currency));
+        if !differences.is_empty() {
+            context.report_differences(group.first(), &number, differences);
             return Ok(None);
         }
         let kept = stored_order::other_terms(group, &stored, &stated, context.language);

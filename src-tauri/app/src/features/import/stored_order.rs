@@ -3,7 +3,6 @@
 use super::context::Context;
 use super::documents::{Build, Document};
 use super::groups::RowGroup;
-use super::order_lines::Line;
 use super::rows::RowParser;
 use super::vocabulary::spelling_key;
 use super::{field_values, legs};
@@ -111,18 +110,6 @@ impl Status {
         }
         Self::Order
     }
-}
-
-/// Whether the lines are those of the stored order. `currency` is none if the sheet has no prices.
-pub(super) fn has_lines(stored: &OrderSheet, lines: &[Line], currency: Option<&str>) -> bool {
-    let is_stored = |line: &Line| {
-        let found = stored.lines.iter().find(|old| old.product == line.product.subject);
-        found.is_some_and(|old| {
-            old.quantity.millionths_in(line.quantity.unit) == line.quantity.millionths_in(line.quantity.unit)
-                && currency.is_none_or(|new| (old.amount, stored.currency.as_deref()) == (line.total(new), Some(new)))
-        })
-    };
-    stored.lines.len() == lines.len() && lines.iter().all(is_stored)
 }
 
 /// The fields beside the lines that the rows state differently, each with its stored value.
