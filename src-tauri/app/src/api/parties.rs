@@ -26,6 +26,28 @@ pub struct PartyChoice {
     pub number: Option<String>,
     /// Its country.
     pub country: Option<String>,
+    /// The number, country or address that tells it from its namesakes, if it has any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub mark: Option<String>,
     /// Names and numbers of our linked partners that match the text.
     pub aliases: Vec<String>,
+}
+
+/// For each firm in a row that has a namesake, the number, country or address that tells it apart.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+#[ts(optional_fields)]
+pub struct NamesakeMarks {
+    /// Of the party or partner whose row it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// Of the counterparty.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub other: Option<String>,
+    /// Of a shipment's consignor.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub consignor: Option<String>,
+    /// Of a shipment's consignee.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub consignee: Option<String>,
 }

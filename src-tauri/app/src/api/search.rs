@@ -1,6 +1,6 @@
 //! Types of the table listings and the search field.
 
-use super::UnknownGoods;
+use super::{NamesakeMarks, UnknownGoods};
 use crate::error::UserError;
 use serde::{Deserialize, Serialize};
 use systems::marketplace::view::OfferFilter;
@@ -152,6 +152,10 @@ pub struct Rows {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub trade: Option<Vec<TradeFacts>>,
+    /// The marks of each row, if a firm in any of them has a namesake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub marks: Option<Vec<NamesakeMarks>>,
     /// How many there are in all with this filter.
     pub total: u32,
     /// How many per chip, with the text filter.
@@ -167,6 +171,10 @@ pub struct Rows {
 pub struct SearchResults {
     /// Best first.
     pub rows: Vec<Row>,
+    /// The marks of each row, if a firm in any of them has a namesake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub marks: Option<Vec<NamesakeMarks>>,
     /// How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`, `words`.
     pub read_as: String,
     /// The one subject an exact code or RecordId names, if any.

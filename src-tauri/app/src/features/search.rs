@@ -12,6 +12,7 @@ use crate::query::codes::{self, ParsedQuery, normalize_query, parse_query};
 use crate::query::events::page::find_container;
 use crate::query::former_labels::recalls_of_unit;
 use crate::query::names;
+use crate::query::namesakes::mark_rows;
 use crate::query::pending::PendingView;
 use crate::reference::gs1::{self, Label};
 use ledger::{Hash, Subject};
@@ -122,6 +123,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     recalls.extend(recalls_of_unit(workspace, resolved.label.as_ref())?);
     let label = (resolved.label).map(|label| sightings::label::answer(workspace, &label, !recalls.is_empty()));
     Ok(SearchResults {
+        marks: mark_rows(workspace, &rows)?,
         rows,
         read_as: query.read_as.to_owned(),
         exact,

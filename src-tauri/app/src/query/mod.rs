@@ -22,6 +22,7 @@ pub(crate) mod lending;
 pub(crate) mod making;
 pub(crate) mod named_firms;
 pub mod names;
+pub(crate) mod namesakes;
 pub(crate) mod numbering;
 pub(crate) mod origins;
 pub(crate) mod packing;

@@ -1,5 +1,6 @@
 //! Lists and finds firms. A partner that is linked to a member counts as that member.
 
+use super::namesakes::Namesakes;
 use super::{names, views};
 use crate::api::{PartyChoice, PartyChoices};
 use crate::core::convert::parse_subject;
@@ -76,6 +77,10 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
             break;
         }
     }
+    let mut namesakes = Namesakes::load(workspace, choices.iter().map(|choice| &choice.name))?;
+    for choice in &mut choices {
+        choice.mark = namesakes.mark(&choice.name, named_subject(&choice.id).as_slice())?;
+    }
     Ok(PartyChoices {
         choices,
         more,
@@ -108,6 +113,7 @@ fn choice_of(workspace: &Workspace, row: Row) -> Result<PartyChoice> {
             name: row.name,
             number: Some(row.number),
             country: row.country,
+            mark: None,
             aliases: Vec::new(),
         });
     };
@@ -127,6 +133,7 @@ fn choice_of(workspace: &Workspace, row: Row) -> Result<PartyChoice> {
         name: shown.name,
         number: None,
         country: shown.country,
+        mark: None,
         aliases,
     })
 }

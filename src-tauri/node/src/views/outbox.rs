@@ -38,6 +38,14 @@ impl Tables<'_> {
         query::search(self.0, text, limit)
     }
 
+    /// The parties and partners that have this name in any language.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn firms_named(&self, name: &str) -> Result<Vec<Row>> {
+        query::firms_named(self.0, name)
+    }
+
     /// The row of a subject.
     ///
     /// # Errors

@@ -166,6 +166,17 @@ pub fn row_by_subject(views: &Connection, subject: &str) -> Result<Option<Row>> 
     Ok(found.into_iter().next())
 }
 
+/// The parties and partners that have this name in any language, ignoring the case of ASCII letters.
+pub fn firms_named(views: &Connection, name: &str) -> Result<Vec<Row>> {
+    let selects = ["en", "zh", "de"].map(|language| {
+        format!(
+            "SELECT row FROM rows INDEXED BY firms_{language}
+             WHERE type IN ('party', 'partner') AND lower(row ->> '$.name.{language}') = lower(?1)"
+        )
+    });
+    fetch_rows(views, &selects.join(" UNION "), [Value::from(name.to_owned())])
+}
+
 /// Sets the place of shipped goods from the row of their shipment.
 fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<()> {
     let mut carrying = views.prepare_cached("SELECT row FROM rows WHERE subject = ?1")?;

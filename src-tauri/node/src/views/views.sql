@@ -15,6 +15,9 @@ CREATE INDEX rows_type_at ON rows(type, at);
 CREATE INDEX rows_type_number ON rows(type, number);
 CREATE INDEX rows_chips ON rows(type, status, flags, late_after, expired_after, arriving_after, keeper, recipient, day, expected);
 CREATE INDEX rows_run ON rows(run, flags, late_after) WHERE run IS NOT NULL;
+CREATE INDEX firms_en ON rows(lower(row ->> '$.name.en')) WHERE type IN ('party', 'partner');
+CREATE INDEX firms_zh ON rows(lower(row ->> '$.name.zh')) WHERE type IN ('party', 'partner');
+CREATE INDEX firms_de ON rows(lower(row ->> '$.name.de')) WHERE type IN ('party', 'partner');
 CREATE INDEX rows_code ON rows(code) WHERE code <> '';
 -- Bitmaps of the rows that count for the same chips (row_groups.rs); bit n of a word is the id 64 * word + n.
 CREATE TABLE row_groups(

@@ -15,6 +15,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::billing::{days, mark_cancelled};
 use crate::query::lending::figures::mark_answered;
+use crate::query::namesakes::mark_rows;
 use crate::query::parties::include_linked_partners;
 use crate::query::pending::PendingView;
 use crate::query::positions::show_reported_places;
@@ -138,6 +139,7 @@ pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: 
     let facts = |row: &Row| -> TradeFacts { facts::read(&pending, row) };
     Ok(Rows {
         trade: trade.then(|| page.rows.iter().map(facts).collect()),
+        marks: mark_rows(workspace, &page.rows)?,
         rows: page.rows,
         total: page.total,
         chips: page.chips,
