@@ -580,6 +580,7 @@ error_codes! {
     UpdateTooLarge = "update.too-large",
     UpdateUnreachable = "update.unreachable",
     UpgradeNotAValidator = "upgrade.not-a-validator",
+    VatDisputed = "vat-disputed",
     VatTooEarly = "vat-too-early",
     WaybillCancelled = "waybill.cancelled",
     WaybillNoCustomer = "waybill.no-customer",

@@ -4,6 +4,7 @@ use super::private;
 use crate::core::reads::Lookups;
 use crate::core::workspace::{Identity, Workspace};
 use crate::error::{ErrorCode, Result, UserError};
+use crate::reference::vat;
 use ledger::{Commitment, Hash, Opening, Party, Record, RecordDraft, SecretKey, Subject, Time};
 use node::{Clock, Keystore, Node};
 use parking_lot::MutexGuard;
@@ -201,8 +202,9 @@ impl<'a> Composer<'a> {
         claimed: Time,
     ) -> Result<(RecordDraft, SaltedFields)> {
         let split = match sealed::profile_of(payload) {
-            Some(_) => {
-                let (sealed, fields) = sealed::seal(payload, party, self.alliance.rules, node::random()?)?;
+            Some(profile) => {
+                let (sealed, fields) = sealed::seal(payload, party, self.alliance.rules, node::random()?)
+                    .map_err(|violation| profile_error(profile, violation))?;
                 Some((
                     sealed,
                     private.clone().into_iter().chain(fields).collect::<PrivateValues>(),
@@ -345,8 +347,20 @@ pub(crate) fn check_profile(profile: &Profile) -> Result<()> {
     Payload::Registered(Registered {
         profile: profile.clone(),
     })
-    .access_set(&Party::of(throwaway_key))?;
+    .access_set(&Party::of(throwaway_key))
+    .map_err(|violation| profile_error(profile, violation))?;
     Ok(sealed::check_name(&profile.name)?)
+}
+
+/// The error of a malformed profile. A VAT number that may be right is not called invalid.
+pub(crate) fn profile_error(profile: &Profile, violation: Violation) -> UserError {
+    let mut identifiers = profile.identifiers.iter().enumerate();
+    match identifiers.find(|(index, _)| violation.field.ends_with(&format!("identifiers.{index}.value"))) {
+        Some((_, refused)) if vat::is_disputed(refused) => ErrorCode::VatDisputed
+            .at(&violation.field)
+            .with("value", &refused.value),
+        _ => violation.into(),
+    }
 }
 
 impl From<Violation> for UserError {

@@ -9,3 +9,4 @@ pub(crate) mod sanctions;
 pub(crate) mod serial_ranges;
 pub(crate) mod spelling;
 pub mod tariff;
+pub(crate) mod vat;

@@ -4,6 +4,7 @@ use crate::api::View;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::query::pending::PendingView;
+use crate::records::compose::profile_error;
 use systems::parties::records::{Identifier, IdentifierScheme, Profile};
 use systems::parties::sealed::profile_of;
 use systems::shared::codes::is_eori;
@@ -35,7 +36,11 @@ pub(super) fn check_payload(workspace: &Workspace, payload: &Payload) -> Result<
         return Ok(());
     };
     let (pending, mut stored) = (PendingView::new(workspace), Vec::new());
-    for subject in payload.access_set(&workspace.party())?.subjects() {
+    let access = payload.access_set(&workspace.party());
+    for subject in access
+        .map_err(|violation| profile_error(profile, violation))?
+        .subjects()
+    {
         if let Some(View::Party(firm) | View::Partner(firm)) = pending.view_with_outbox(&subject)? {
             stored.extend(firm.profile.identifiers);
         }

@@ -4,6 +4,7 @@ use crate::api::SigningEffect;
 use crate::business::effects::{effect_message, party_effect};
 use crate::business::system::SigningContext;
 use crate::error::Result;
+use crate::reference::vat;
 use systems::Payload;
 use systems::parties::records::Visibility;
 use systems::parties::sealed::profile_of;
@@ -29,8 +30,14 @@ pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<Signin
         Payload::MandateRevoked(_) => effect_message("consequence.key-ends", []),
         Payload::RootReplaced(_) => effect_message("consequence.root-changes", []),
         Payload::RecoveryNamed(_) => effect_message("consequence.kit-changes", []),
-        other => return Ok(profile_effects(other)),
+        other => return Ok(vat_warnings(other).chain(profile_effects(other)).collect()),
     }])
+}
+
+fn vat_warnings(payload: &Payload) -> impl Iterator<Item = SigningEffect> {
+    let identifiers = profile_of(payload).into_iter().flat_map(|profile| &profile.identifiers);
+    let doubtful = identifiers.filter(|identifier| vat::is_doubtful(identifier));
+    doubtful.map(|identifier| effect_message("consequence.vat-doubtful", []).with_value("number", &identifier.value))
 }
 
 /// Says who will read a profile.

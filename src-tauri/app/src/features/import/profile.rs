@@ -19,6 +19,7 @@ use crate::i18n;
 use crate::query::pending::PendingView;
 use crate::query::{amendment, sales};
 use crate::records::compose::PrivateValues;
+use crate::reference::vat;
 use ledger::Subject;
 use systems::Payload;
 use systems::parties::records::{ContactPerson, Identifier, IdentifierScheme, PartnerNamed, Profile, Registered, Role};
@@ -168,8 +169,16 @@ impl RowParser<'_> {
                 && identifiers::refusal(identifier, workspace.node.rule_status().current).is_none()
         };
         let found = candidates.into_iter().find(is_valid);
-        if found.is_none() {
-            self.discard_cell(field, &text, "import.identifier-invalid");
+        match &found {
+            Some(identifier) if vat::is_doubtful(identifier) => self.warn(field, &text, "import.vat-doubtful"),
+            Some(_) => {}
+            None => {
+                let code = match vat::is_disputed(&Identifier { scheme, value }) {
+                    true => "import.vat-disputed",
+                    false => "import.identifier-invalid",
+                };
+                self.discard_cell(field, &text, code);
+            }
         }
         found
     }
