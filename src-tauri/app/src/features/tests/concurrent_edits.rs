@@ -1,8 +1,11 @@
 //! Tests two computers of one firm that edit the same data without having heard of each other.
 
 use crate::core::convert::encode_base64;
+use crate::features::passport::content;
+use crate::query::conformity::claims::ClaimDigest;
+use crate::records::{details, edits, publications};
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork, profile};
-use crate::testing::trade::place;
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_ok};
 use serde_json::{Value, json};
 
@@ -177,4 +180,151 @@ fn offline_edits_of_sealed_details_are_merged_row_by_row() {
     for clerk in [&office.first, &office.second] {
         clerk.wait_until(&read, "both prices", |reply| shows(reply, list(11, 22)));
     }
+}
+
+fn edit_packing(clerk: &Machine, edit: impl FnOnce(&mut Value)) {
+    let draft = json!({ "call": "packing-draft", "subject": clerk.subject("shipment", "S") });
+    let mut input = clerk.call(draft)["input"].take();
+    edit(&mut input);
+    let review = clerk.call(json!({ "call": "packing-review", "input": input }));
+    clerk.call(json!({ "call": "sign", "review": review["review"]["review"], "draft": null }));
+}
+
+/// Packs 10 units of the lot `L`, which has serial numbers and a ticket, into the shipment.
+fn pack_lamps(office: &Office) {
+    let clerk = &office.first;
+    let (product, lot) = (clerk.subject("product", "P"), clerk.subject("lot", "L"));
+    let defined = json!({ "number": "P", "name": { "en": "Lamp" }, "unit": "H87" });
+    clerk.sign("supply-chain.product-defined.1", defined, json!({}));
+    let now = clerk.app().workspace().unwrap().clock.now();
+    let made = json!({ "number": "L", "product": product, "quantity": pieces(50), "origin": "CN",
+        "place": place("Xi'an", "CNXIA"), "at": { "time": now, "zone": "+08:00" } });
+    clerk.sign("supply-chain.lot-made.1", made, json!({}));
+    let series = json!({ "count": 50, "range": { "prefix": "A", "first": 1, "digits": 3 } });
+    clerk.sign(
+        "supply-chain.series-made.1",
+        json!({ "lot": lot, "series": series }),
+        json!({}),
+    );
+    clerk.wait_until_sent();
+    edit_packing(clerk, |input| {
+        input["rows"] =
+            json!([{ "product": product, "cartons": 2, "per_carton": "5", "gross_grams": 5000, "lot": "L" }]);
+        input["containers"] = json!([{ "kind": "40HQ" }]);
+    });
+    let ticket = json!({ "id": "", "revision": 0, "goods": lot, "serial": "A050", "problem": ["Flickers"],
+        "reported": now.plus_millis(-86_400_000).to_string()[..10], "status": "open", "resolution": [] });
+    clerk.call(json!({ "call": "ticket-save", "ticket": ticket }));
+    clerk.wait_until_sent();
+    for call in [
+        json!({ "call": "packing-list", "shipment": office.shipment }),
+        json!({ "call": "shipment-serials", "shipment": office.shipment }),
+        json!({ "call": "usual-packing", "product": product }),
+        json!({ "call": "tickets", "subject": null }),
+    ] {
+        (office.second).wait_until(&call, "the same reply", |reply| *reply == clerk.call(call.clone()));
+    }
+}
+
+fn picture(is_late: bool) -> String {
+    encode_base64(&[0xFF, 0xD8, 0xFF, 0xE0, 0, 0, 0, is_late.into()])
+}
+
+/// What each clerk does. Only the marks, the English warning and the picture conflict.
+fn edit_goods(clerk: &Machine, is_late: bool) {
+    let [product, lot, shipment] =
+        [("product", "P"), ("lot", "L"), ("shipment", "S")].map(|(of, number)| clerk.subject(of, number));
+    let pick = |early: &'static str, late: &'static str| if is_late { late } else { early };
+    edit_packing(clerk, |input| {
+        input["marks"] = json!(pick("EARLY", "LATE"));
+        input["rows"][0][pick("net_grams", "gross_grams")] = json!(if is_late { 6000 } else { 4000 });
+        input["containers"][0][pick("number", "seal")] = json!(pick("CSQU3054383", "Z-1"));
+    });
+    clerk.call(
+        json!({ "call": "shipment-serials-save", "shipment": shipment, "text": pick("A001..A003", "A003..A006") }),
+    );
+    clerk.call(json!({ "call": "serials-mark", "subject": lot, "serials": [pick("A020", "A021")], "mark": "copied" }));
+    let input = match is_late {
+        true => {
+            json!({ "emissions": { "installation": "Haiyan", "year": 2026, "direct": "2", "default_values": false } })
+        }
+        false => json!({ "packaging": { "parts": [{ "material": "paper", "grams": "80" }], "within_limits": true } }),
+    };
+    clerk.call(json!({ "call": "supplier-claim-save", "subject": lot, "input": input }));
+    let content =
+        json!({ "about": { pick("en", "de"): [pick("Lamp", "Lampe")] }, "warnings": { "en": [pick("Hot", "Sharp")] } });
+    clerk.call(json!({ "call": "passport-save", "product": product, "content": content, "picture": picture(is_late) }));
+    let log = format!(
+        "Time,Temperature\n2025-03-04 00:00,{}\n2025-03-04 01:00,5.5\n",
+        pick("4.5", "6.5")
+    );
+    let file = json!({ "name": "log.csv", "content": encode_base64(log.as_bytes()), "zone": "+00:00" });
+    clerk.call(json!({ "call": "temperature-save", "input": { "subject": shipment, "file": file } }));
+    let mut ticket = clerk.call(json!({ "call": "tickets", "subject": null }))[0]["ticket"].take();
+    ticket[pick("customer", "status")] = json!(pick("Weber", "repaired"));
+    clerk.call(json!({ "call": "ticket-save", "ticket": ticket }));
+}
+
+/// What a computer shows of all that [`edit_goods`] changes.
+fn edited_goods(clerk: &Machine) -> Value {
+    let [product, lot, shipment] =
+        [("product", "P"), ("lot", "L"), ("shipment", "S")].map(|(of, number)| clerk.subject(of, number));
+    let (workspace, product, lot) = (
+        clerk.app().workspace().unwrap(),
+        product.parse().unwrap(),
+        lot.parse().unwrap(),
+    );
+    let packing = clerk.call(json!({ "call": "packing-draft", "subject": shipment }))["input"].take();
+    let claims: crate::api::SupplierClaimSet = details::read(&workspace, &lot).unwrap().unwrap();
+    let digests = Vec::from_iter(
+        publications::read::<ClaimDigest>(&workspace, &lot)
+            .unwrap()
+            .into_values(),
+    );
+    assert!(claims.has_digest_in(&digests));
+    let passport = content::read(&workspace, &product).unwrap().unwrap().content;
+    let ticket = clerk.call(json!({ "call": "tickets", "subject": null }))[0]["ticket"].take();
+    let mut conflicts = json!({});
+    for entry in entries(&clerk.call(json!({ "call": "home" })), "edit-conflict") {
+        for field in serde_json::from_str::<Vec<Value>>(entry["values"]["fields"].as_str().unwrap()).unwrap() {
+            conflicts[field["name"].as_str().unwrap()] = json!([field["kept"], field["dropped"]]);
+        }
+    }
+    json!({
+        "packing": [packing["marks"], packing["rows"][0]["net_grams"], packing["rows"][0]["gross_grams"]],
+        "containers": packing["containers"],
+        "serials": clerk.call(json!({ "call": "shipment-serials", "shipment": shipment }))[0]["runs"],
+        "copied": crate::query::serial_warnings::read(&workspace, &lot).unwrap().copied,
+        "claims": claims.figures().len(),
+        "passport": [passport.about.en, passport.about.de, passport.warnings.en],
+        "picture": content::picture(&workspace, Some(&product)).unwrap(),
+        "series": clerk.call(json!({ "call": "temperature", "subject": shipment }))["series"].as_array().unwrap().len(),
+        "ticket": [ticket["customer"], ticket["status"]],
+        "conflicts": conflicts,
+    })
+}
+
+#[test]
+fn work_on_goods_without_the_network_is_merged_or_shown() {
+    let mut office = Office::new();
+    pack_lamps(&office);
+    office.work_apart(|clerk| edit_goods(clerk, true), |clerk| edit_goods(clerk, false));
+    let late = &office.second;
+    late.wait_until_sent();
+    late.wait_until(&json!({ "call": "session" }), "the merge", |_| {
+        edits::noted(&late.app().workspace().unwrap()).unwrap().is_empty()
+    });
+    let expected = json!({
+        "packing": ["EARLY", 4000, 6000],
+        "containers": [{ "number": "CSQU3054383", "kind": "40HQ", "seal": "Z-1" }],
+        "serials": ["A001..A006"],
+        "copied": ["A020", "A021"],
+        "claims": 2,
+        "passport": [["Lamp"], ["Lampe"], ["Hot"]],
+        "picture": picture(false),
+        "series": 2,
+        "ticket": ["Weber", "repaired"],
+        "conflicts": { "marks": [["EARLY"], ["LATE"]], "warnings": [["Hot"], ["Sharp"]], "picture": ["…", "…"] },
+    });
+    assert_eq!(edited_goods(late), expected);
 }
