@@ -1,6 +1,6 @@
 // Tests pasted packing sheets and the form that ships an order.
 
-import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import type { PackingDraft, PackingList } from "../../../api/generated";
 import { resumeDraft } from "../../../shared/form/draft";
@@ -117,5 +117,41 @@ describe("shipping an order", () => {
       pallets: { count: 6 },
       rows: [{ product: product("B-2"), quantity: "1200", per_carton: "20", size: SIZE }],
     });
+  });
+});
+
+describe("correcting a packing while a colleague does", () => {
+  const subject = `shipment:${ME}:SH-1`;
+  const stored = (more: object, row: object = {}): PackingDraft => {
+    const rows = [{ product: product("A-1"), from: 1, to: 2, per_carton: "5", ...row }];
+    return { ...DRAFT, input: { ...DRAFT.input, subject, rows, ...more } };
+  };
+
+  it("takes in the other's fields, and leaves the review to show one that both changed", async () => {
+    let draft = stored({});
+    const totals = { packages: 2, net_grams: null, gross_grams: null, volume_mm3: null };
+    const empty = { ranges: [], lines: [], pallets: [], containers: [], marks: null, cargo: null };
+    const list: PackingList = { ...empty, totals, with_pallets: totals };
+    const review = { review: "1", records: [], problems: [], names: {}, documents: [] } as never;
+    const transport = renderApp(READY_SESSION, `#/form/logistics.packed?about=${encodeURIComponent(subject)}`, {
+      "packing-draft": () => draft,
+      "packing-preview": () => ({ list, problems: [] }),
+      "packing-review": () => ({ review, shipment: subject, list, made: [] }),
+    });
+    fireEvent.change(await screen.findByTestId("field-rows.0.gross_grams"), { target: { value: "6" } });
+    fireEvent.change(screen.getByTestId("field-marks"), { target: { value: "OURS" } });
+    draft = stored({ bill_of_lading: "BL-7" }, { net_grams: 4000 });
+    act(() => transport.emit({ event: "touched", subjects: [] }));
+    await screen.findByDisplayValue("BL-7");
+    fireEvent.click(screen.getByTestId("review"));
+    await screen.findByTestId("sign");
+    expect(requestsOf(transport, "packing-review")[0]?.input).toMatchObject({
+      bill_of_lading: "BL-7",
+      marks: "OURS",
+      rows: [{ net_grams: 4000, gross_grams: 6000 }],
+    });
+    draft = { ...draft, input: { ...draft.input, marks: "THEIRS" } };
+    act(() => transport.emit({ event: "touched", subjects: [] }));
+    expect(await screen.findByTestId("changed-meanwhile")).toHaveTextContent(/Shipping marks.*THEIRS/);
   });
 });

@@ -1,6 +1,6 @@
 // Tests adding a logger's file on a shipment's page and reporting its excursion.
 
-import { screen, waitFor } from "@testing-library/react";
+import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { Detail, TemperaturePage } from "../../../api/generated";
@@ -78,4 +78,35 @@ it("saves a file with its limit, closes the dialog and prefills the exception", 
     at: { time: "2025-03-04T00:00:00.000Z" },
     note: expect.stringMatching(/^Too warm for 1 h 30 min .* 11\.5\s°C\. Upper limit: 8\.5\s°C$/),
   });
+});
+
+it("keeps a limit that a colleague saves while the dialog is open, and shows one that both changed", async () => {
+  let page = SAVED;
+  const core = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: shipmentDetail,
+    temperature: () => page,
+    "temperature-preview": () => page,
+    "temperature-save": () => null,
+  });
+  await userEvent.click(await screen.findByTestId("temperature-edit"));
+  await userEvent.type(await screen.findByTestId("temperature-min"), "2");
+  page = { ...SAVED, limits: { min: 300, max: 700, tolerance_minutes: 0 } };
+  act(() => core.emit({ event: "touched", subjects: [] }));
+  expect(await screen.findByTestId("changed-meanwhile")).toHaveTextContent("3");
+  await userEvent.click(screen.getByTestId("temperature-save"));
+  expect(requestsOf(core, "temperature-save")[0]?.input.limits).toMatchObject({ min: 200, max: 700 });
+});
+
+it("shows the serial numbers that a colleague saves while others are typed on the same page", async () => {
+  let runs: string[] = [];
+  const core = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: shipmentDetail,
+    temperature: () => EMPTY,
+    "shipment-serials": () => [{ lot: `lot:${ME}:L`, number: "L", packed: 9, count: runs.length, runs }],
+  });
+  await userEvent.click(await screen.findByTestId("shipped-serials-edit"));
+  await userEvent.type(screen.getByTestId("shipped-serials-text"), "A1");
+  runs = ["A7"];
+  act(() => core.emit({ event: "touched", subjects: [] }));
+  expect(await screen.findByTestId("changed-meanwhile")).toHaveTextContent("A7");
 });
