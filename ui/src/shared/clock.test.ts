@@ -6,6 +6,10 @@ import { clockGap } from "./clock";
 const WITNESSED_TIME = "2026-11-15T12:00:00.000Z";
 
 describe("clockGap", () => {
+  it("finds none in a record that counts at its own time", () => {
+    expect(clockGap({ claimed: "2020-01-01T00:00:00.000Z", witnessed: WITNESSED_TIME, self_dated: true })).toBeNull();
+  });
+
   it.each([
     ["2026-11-15T12:00:00.000Z", null],
     ["2026-11-14T12:00:00.001Z", null],

@@ -72,3 +72,25 @@ it("says what a backup lacks before restoring it", async () => {
   await userEvent.click(screen.getByTestId("restore-anyway"));
   expect(requestsOf(transport, "restore")).toMatchObject([{ only_whole: true }, { only_whole: false }]);
 });
+
+it("explains the findings of a check in the user's language", async () => {
+  const fault = { file: "ledger.db", height: 7, record: null, what: "the block is missing" };
+  renderApp({ ...READY_SESSION, language: "de" }, "#/settings", {
+    fsck: () => ({ clean: false, height: 9, root: "", faults: [fault] }),
+  });
+  await userEvent.click(await screen.findByTestId("fsck"));
+  const findings = await screen.findByTestId("fsck-faults");
+  expect(findings).toHaveTextContent("Block 7 fehlt oder ist beschädigt");
+  expect(findings).not.toHaveTextContent(fault.what);
+  await userEvent.click(screen.getByTestId("faults-log"));
+  expect(findings).toHaveTextContent(fault.what);
+});
+
+it("offers on Home to restrict a data folder that other accounts can open", async () => {
+  const transport = renderApp({ ...READY_SESSION, exposed_folder: "/srv/ledger" }, "#/", {
+    "set-folder-access": () => READY_SESSION,
+  });
+  expect(await screen.findByTestId("exposed-folder")).toHaveTextContent("/srv/ledger");
+  await userEvent.click(screen.getByRole("button", { name: "Restrict to my account" }));
+  expect(requestsOf(transport, "set-folder-access")).toMatchObject([{ owner_only: true }]);
+});

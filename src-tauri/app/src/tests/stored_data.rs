@@ -273,6 +273,16 @@ fn only_the_owner_reads_new_folders_and_backups() {
     std::fs::set_permissions(&firm.folder.0, std::fs::Permissions::from_mode(0o750)).unwrap();
     firm.start();
     assert_eq!(mode(&firm.folder.0), 0o750);
+    assert_eq!(request(&firm, "session")["exposed_folder"], Value::Null);
+    for (owner_only, expected) in [(true, 0o700), (false, 0o755)] {
+        std::fs::set_permissions(&firm.folder.0, std::fs::Permissions::from_mode(0o755)).unwrap();
+        assert_eq!(request(&firm, "session")["exposed_folder"], json!(firm.folder.0));
+        let session = firm.call(json!({ "call": "set-folder-access", "owner_only": owner_only }));
+        assert_eq!(
+            (mode(&firm.folder.0), &session["exposed_folder"]),
+            (expected, &Value::Null)
+        );
+    }
 }
 
 #[test]

@@ -1,11 +1,12 @@
 //! Tests that printed labels keep their answers after a migration or a change of the GTIN.
 
-use crate::core::convert::decode_base64;
+use crate::core::convert::{decode_base64, encode_base64};
+use crate::features::sightings::{self, PassportRequest, PassportVisit};
 use crate::query::label_address::LabelData;
 use crate::query::serials;
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork, profile};
 use crate::testing::trade::{pieces, place};
-use crate::testing::{TestFolder, app_with_firm, call_error_code};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok};
 use serde_json::{Value, json};
 
 const BASE: &str = "https://lamps.example";
@@ -108,6 +109,32 @@ fn page_of(label: &Label, site: &TestFolder) -> String {
         Some((_, target)) => read(target.split('"').next().unwrap()),
         None => page,
     }
+}
+
+/// The reply of `passport serve` to an address.
+fn served(firm: &Machine, url: &str) -> Value {
+    let (path, query) = url.split_once('?').unwrap_or((url, ""));
+    let request = PassportRequest {
+        path: path[BASE.len()..].to_owned(),
+        query: query.to_owned(),
+        body: String::new(),
+        visit: PassportVisit::Robot,
+    };
+    json!(sightings::answer(&firm.app().workspace().unwrap(), &request).unwrap())
+}
+
+/// A second computer of the firm of the first validator.
+fn add_colleague(network: &TestNetwork) -> Machine {
+    let (firm, folder) = (&network.validators[0], TestFolder::new());
+    let (app, invitation) = (folder.open(), encode_base64(network.invitation.to_text().as_bytes()));
+    let join = json!({ "call": "join-firm", "invitation": invitation, "party": firm.party, "passphrase": PASSPHRASE });
+    let mandate = json!({ "key": call_ok(&app, join)["key"], "label": "Quality", "holder": "clerk", "kinds": ["*"] });
+    let mut colleague = Machine::new(app, folder);
+    colleague.stop();
+    sign(firm, "parties.mandate-granted", mandate);
+    firm.wait_until_sent();
+    colleague.start();
+    colleague
 }
 
 #[track_caller]
@@ -250,6 +277,55 @@ fn page_of_a_sold_out_lot_stays_until_its_product_is_recalled() {
     sign(&firm, "supply-chain.recalled", recall_of(&firm.subject("product", "P")));
     publish(&firm, &site);
     assert!(page().contains("Overheats"));
+}
+
+#[test]
+fn every_computer_in_the_network_shows_the_recall_of_a_sold_out_lot() {
+    let ((mut old, _), site) = (trading_firm(), TestFolder::new());
+    let urls = old.call(json!({ "call": "passport-publish", "subject": "B", "base_url": BASE, "out": site.0 }));
+    let url = urls["urls"][0].as_str().unwrap();
+    old.stop();
+    let network = TestNetwork::new(1);
+    let firm = &network.validators[0];
+    assert_eq!(firm.call(bring(&old))["refused"], json!([]));
+    let before = served(firm, url);
+    let recall = json!({ "kind": "supply-chain.recalled.1", "body": recall_of(&firm.subject("lot", "A")) });
+    let review = firm.call(json!({ "call": "review", "payloads": [recall] }));
+    sign(firm, "supply-chain.recalled", recall_of(&firm.subject("product", "P")));
+    let colleague = add_colleague(&network);
+    let product = json!({ "call": "open", "subject": firm.subject("product", "P") });
+    colleague.wait_until(&product, "the recall", |page| page.to_string().contains("Overheats"));
+    let passport = json!({ "call": "passport", "subject": "A" });
+    colleague.wait_until(&passport, "the base URL", |status| status["base_url"] == BASE);
+    let elsewhere = json!({ "call": "passport-publish", "outdated": true, "base_url": "https://shop.example" });
+    let elsewhere = colleague.wait_until(&elsewhere, "another site", |_| true);
+    let home = colleague.call(json!({ "call": "home" }));
+    publish(&colleague, &site);
+    let page = std::fs::read_to_string(site.0.join(&url[BASE.len() + 1..]).join("index.html")).unwrap();
+    let found = [
+        (&before["Page"], "earlier ledger"),
+        (&review, "consequence.recall-passports"),
+        (&elsewhere["other_sites"], BASE),
+        (&home["now"], "passport-recall"),
+        (&json!(page), "Overheats"),
+        (&served(&colleague, url)["Page"], "Overheats"),
+        (&served(firm, &format!("{url}?s=SN000011"))["Page"], "Overheats"),
+    ]
+    .map(|(reply, expected)| reply.to_string().contains(expected));
+    assert_eq!(found, [true; 7]);
+    assert!(served(firm, &format!("{BASE}/01/06901234567892/10/B"))["Unknown"].is_string());
+}
+
+#[test]
+fn new_lot_with_the_same_address_does_not_hide_an_old_recall() {
+    let (mut old, site) = (solo_firm(Some("06901234567892")), TestFolder::new());
+    let label = label_lot(&old, "A", json!({ "range": { "count": 2 } }));
+    sign(&old, "supply-chain.recalled", recall_of(&old.subject("lot", "A")));
+    let firm = migrate(&mut old);
+    make_lot(&firm, "A");
+    publish(&firm, &site);
+    let pages = [page_of(&label, &site), served(&firm, &label.url).to_string()];
+    assert_eq!(pages.map(|page| page.contains("Overheats")), [true; 2]);
 }
 
 #[test]

@@ -86,6 +86,15 @@ fn an_invoice_dated_a_year_ahead_is_credited_today() {
     });
 }
 
+fn assert_true_dates_are_shown(firm: &Machine) {
+    let as_of: Time = session(firm)["time"].as_str().unwrap().parse().unwrap();
+    let page = firm.call(json!({ "call": "open", "subject": firm.subject("product", "A") }));
+    let entries = page["timeline"].as_array().unwrap().iter();
+    let amendments = entries.filter(|entry| entry["payload"]["kind"] == "supply-chain.product-amended.1");
+    let self_dated = amendments.filter(|entry| entry["self_dated"] == true).count();
+    assert_eq!((as_of <= in_days(0), self_dated), (true, 1));
+}
+
 /// Renames the product with the clock ahead, and then trades with the clock corrected.
 fn trade_after_a_wrong_date(scratch: &Path, days_ahead: i64) {
     let mut firm = firm_in(scratch);
@@ -116,6 +125,7 @@ fn trade_after_a_wrong_date(scratch: &Path, days_ahead: i64) {
     let evidence = firm.call(json!({ "call": "export", "subject": invoice, "record": null, "as": "evidence" }));
     let verdict = firm.call(json!({ "call": "verify", "file": evidence["content"] }));
     assert_eq!(verdict["report"]["verdict"], "accepted");
+    assert_true_dates_are_shown(&firm);
     let text = read_pages(&decode_base64(paper["content"].as_str().unwrap(), "").unwrap())
         .concat()
         .concat()
