@@ -1,5 +1,8 @@
 //! A desktop signs routine work of every kind without a validator, and connects days later.
 
+mod partners;
+mod rejected_work;
+
 use crate::core::convert::encode_base64;
 use crate::features::review::sign_changes;
 use crate::features::sales::order_changes;
@@ -208,12 +211,19 @@ fn assert_numbers_are_reserved(firm: &Machine) {
 }
 
 fn go_offline(rules: RuleSet) -> (Machine, Machine) {
+    let (operator, firm, ()) = go_offline_after(rules, |_, _| ());
+    (operator, firm)
+}
+
+/// `prepare` gets the firm and the operator while they are connected.
+fn go_offline_after<T>(rules: RuleSet, prepare: impl FnOnce(&Machine, &Machine) -> T) -> (Machine, Machine, T) {
     let mut network = TestNetwork::under(1, rules);
     let firm = network.join("Jilin Textiles", "CN", "exporter");
     assert_eq!(firm.app().workspace().unwrap().node.rule_status().current, rules);
     let mut operator = network.validators.remove(0);
+    let prepared = prepare(&firm, &operator);
     operator.stop();
-    (operator, firm)
+    (operator, firm, prepared)
 }
 
 fn start_on_day(machine: &mut Machine, day: i64) {
@@ -240,10 +250,11 @@ fn connect_on_day(operator: &mut Machine, firm: &mut Machine, day: i64) {
 /// Works, stays offline for so many days, and signs again what comes back. Returns how many records were signed, the
 /// lines of signing again, and by how many days the invoice's due date has moved.
 fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
-    let (mut operator, firm) = go_offline(rules);
+    let (mut operator, firm, custody_offer) = go_offline_after(rules, partners::prepare);
     // Where all is signed again, so many that their packing is a document in parts.
     let lots = if days > 30 { 70 } else { 2 };
     let mut firm = do_routine_work(firm, lots);
+    partners::work(&firm, &operator, &custody_offer);
     let due = |firm: &Machine| {
         let page = firm.call(json!({ "call": "billing", "subject": invoice(firm) }));
         days::parse_day(page["invoices"][0]["due"].as_str().unwrap(), "due").unwrap()
@@ -291,7 +302,36 @@ fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
         page["view"]["movements"][1]["event"] == "departed" && page["view"]["packages"][lots - 1].is_object()
     });
     assert_eq!(assert_work_is_whole(&firm), printed);
+    partners::assert_work_counts(&firm, &operator);
     (signed.len(), lines, (due(&firm) - first_due).num_days())
+}
+
+#[test]
+fn customs_drafts_are_the_same_before_and_after_confirmation() {
+    let (mut operator, firm) = go_offline(RuleSet::Three);
+    let firm = do_routine_work(firm, 2);
+    let drafts = || {
+        let shipment = firm.subject("shipment", "S-1");
+        let import = firm.call(json!({ "call": "filing-draft", "shipment": shipment, "regime": "eu-h1" }));
+        let export = firm.call(json!({ "call": "declaration-draft", "shipment": shipment, "input": {} }));
+        json!([
+            import["body"],
+            import["cells"],
+            import["private"]["values"],
+            export["rows"],
+            export["boxes"]
+        ])
+    };
+    let offline = drafts();
+    let line = &offline[0]["declaration"]["lines"][0];
+    assert_eq!(json!([line["tariff"], line["quantity"]]), json!(["630231", pieces(4)]));
+    assert!(
+        offline.as_array().unwrap().iter().all(|part| !part.is_null()),
+        "{offline}"
+    );
+    operator.start();
+    firm.wait_until_sent();
+    assert_eq!(drafts(), offline);
 }
 
 #[test]
