@@ -10092,7 +10092,7 @@ unconfirmed: boolean,
  */
 contested: boolean, };
 
-export type LocalSettings = "feeds" | "sscc" | "saved-views";
+export type LocalSettings = "feeds" | "sscc" | "saved-views" | "entries" | "mail";
 
 export type LocalText = { 
 /**
