@@ -2,7 +2,7 @@
 
 use std::env;
 
-use crate::{Result, process::Cmd};
+use crate::{Result, process::Cmd, programs::TestProgram};
 
 /// A test that will not run.
 pub struct SkippedTest {
@@ -10,15 +10,15 @@ pub struct SkippedTest {
     pub reason: String,
 }
 
-/// The ignored tests among `targets` (cargo's flags) that match `filter` and whose condition does not hold.
-pub fn skipped_tests(targets: &str, filter: &[&str], long: bool) -> Result<Vec<SkippedTest>> {
-    let cargo_test = |flags| Cmd::new(&format!("cargo test --workspace {targets} -- {flags}"), 60);
-    let names = list_tests(cargo_test("--list --ignored").args(filter))?;
+/// The ignored tests of a program that match `filter` and whose condition does not hold.
+pub fn skipped_tests(program: &TestProgram, filter: &[&str], long: bool) -> Result<Vec<SkippedTest>> {
+    let harness = |flags: &str| program.cmd(5).args(flags.split(' '));
+    let names = list_tests(harness("--list --ignored").args(filter))?;
     if names.is_empty() {
         return Ok(Vec::new());
     }
     // `--list` omits the reasons. Selecting only ignored tests prints them and runs nothing.
-    let output = cargo_test("--exact").args(names).read()?;
+    let output = harness("--exact").args(names).read()?;
     let mut skipped = Vec::new();
     for line in output.lines().filter_map(|line| line.strip_prefix("test ")) {
         let Some((name, reason)) = line.split_once(" ... ignored") else {
@@ -34,16 +34,13 @@ pub fn skipped_tests(targets: &str, filter: &[&str], long: bool) -> Result<Vec<S
     // `--skip` matches substrings and must not drop other tests unnoticed.
     let is_skipped = |name: &String| skipped.iter().any(|test| test.name == *name);
     let is_hidden = |name: &String| !is_skipped(name) && skipped.iter().any(|test| name.contains(&test.name));
-    match list_tests(cargo_test("--list").args(filter))?
-        .into_iter()
-        .find(is_hidden)
-    {
+    match list_tests(harness("--list").args(filter))?.into_iter().find(is_hidden) {
         Some(name) => Err(format!("rename {name}: its name contains that of a skipped test")),
         None => Ok(skipped),
     }
 }
 
-fn list_tests(cmd: Cmd) -> Result<Vec<String>> {
+pub fn list_tests(cmd: Cmd) -> Result<Vec<String>> {
     let output = cmd.read()?;
     let names = output.lines().filter_map(|line| line.strip_suffix(": test"));
     Ok(names.map(str::to_owned).collect())

@@ -20,6 +20,7 @@ mod mutants;
 mod mutation;
 mod paths;
 mod process;
+mod programs;
 mod setup;
 mod start;
 mod step;

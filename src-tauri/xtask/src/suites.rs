@@ -20,7 +20,6 @@ enum Split {
 }
 
 pub struct Suite {
-    pub name: &'static str,
     /// Cargo's flags.
     pub targets: &'static str,
     split: Split,
@@ -35,38 +34,29 @@ pub const SUITES: &[Suite] = &[
     Suite {
         needs_linux: Some("Xvfb and WebKitGTK's driver"),
         runs_alone: true,
-        ..suite("windows", "--test e2e_desktop", E2e)
+        ..suite("--test e2e_desktop", E2e)
     },
-    suite("units and calls", "--lib", Quick),
-    suite("byzantine", "--test byzantine", E2e),
+    suite("--lib", Quick),
+    suite("--test byzantine", E2e),
     Suite {
         needs_linux: Some("Chromium's driver and barcode readers"),
-        ..suite("evidence", "--test evidence", E2e)
+        ..suite("--test evidence", E2e)
     },
-    suite("sim", "--test sim", QuickMatching("same_seed_gives_same_run")),
-    suite("network", "--test network", E2e),
-    suite(
-        "alliance",
-        "--test alliance",
-        QuickMatching("stopped_validator_catches_up"),
-    ),
-    suite("faults", "--test faults", QuickMatching("compat::")),
-    suite("power", "--test power", E2e),
+    suite("--test sim", QuickMatching("same_seed_gives_same_run")),
+    suite("--test network", E2e),
+    suite("--test alliance", QuickMatching("stopped_validator_catches_up")),
+    suite("--test faults", QuickMatching("compat::")),
+    suite("--test power", E2e),
     // Building it also builds the program that a Python test runs.
-    suite("terminal", "--test terminal", QuickMatching("demo_leaves")),
-    suite(
-        "crash",
-        "--test crash",
-        QuickMatching("recovers_from_crash_at_every_save_point"),
-    ),
-    suite("corpus", "--test corpus", Quick),
-    suite("tidy and xtask", "--test tidy --bin xtask", Quick),
-    suite("programs", "--bin sealroad --bin sealroad-desktop", E2e),
+    suite("--test terminal", QuickMatching("demo_leaves")),
+    suite("--test crash", QuickMatching("recovers_from_crash_at_every_save_point")),
+    suite("--test corpus", Quick),
+    suite("--test tidy --bin xtask", Quick),
+    suite("--bin sealroad --bin sealroad-desktop", E2e),
 ];
 
-const fn suite(name: &'static str, targets: &'static str, split: Split) -> Suite {
+const fn suite(targets: &'static str, split: Split) -> Suite {
     Suite {
-        name,
         targets,
         split,
         needs_linux: None,
@@ -75,6 +65,11 @@ const fn suite(name: &'static str, targets: &'static str, split: Split) -> Suite
 }
 
 impl Suite {
+    /// Its flags, one by one and without the dashes.
+    pub fn target_flags(&self) -> impl Iterator<Item = &'static str> {
+        self.targets.split("--").skip(1).map(str::trim)
+    }
+
     pub const fn runs_here(&self) -> bool {
         cfg!(target_os = "linux") || self.needs_linux.is_none()
     }
@@ -95,7 +90,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::process::Cmd;
+    use crate::{process::Cmd, programs::target_flag};
 
     #[test]
     fn every_test_target_is_in_one_suite() {
@@ -105,13 +100,9 @@ mod tests {
         let targets = packages.flat_map(|package| package["targets"].as_array().unwrap());
         let existing: BTreeSet<String> = targets
             .filter(|target| target["test"] == true)
-            .map(|target| match target["kind"][0].as_str().unwrap() {
-                "lib" => "lib".to_owned(),
-                kind => format!("{kind} {}", target["name"].as_str().unwrap()),
-            })
+            .filter_map(target_flag)
             .collect();
-        let flags = SUITES.iter().flat_map(|suite| suite.targets.split("--").skip(1));
-        let mut listed: Vec<&str> = flags.map(str::trim).collect();
+        let mut listed: Vec<&str> = SUITES.iter().flat_map(Suite::target_flags).collect();
         listed.sort_unstable();
         assert_eq!(listed, Vec::from_iter(existing));
     }
@@ -121,7 +112,7 @@ mod tests {
         for suite in SUITES {
             match [Level::Quick, Level::E2e].map(|level| suite.filter(level)) {
                 [Some(quick), Some(rest)] => assert_eq!(rest, [vec!["--skip"], quick].concat()),
-                [quick, rest] => assert_eq!(quick.or(rest), Some(Vec::new()), "{}", suite.name),
+                [quick, rest] => assert_eq!(quick.or(rest), Some(Vec::new()), "{}", suite.targets),
             }
         }
     }

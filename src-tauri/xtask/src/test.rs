@@ -8,6 +8,7 @@ use crate::{
     ignored::{self, SkippedTest},
     lint, long,
     process::{Cmd, cores},
+    programs::TestProgram,
     setup,
     step::{self, Step, StepKind},
     suites::{Level, SUITES, Suite},
@@ -38,6 +39,13 @@ pub struct Selection {
     filter: Option<String>,
     /// The UI folders of the system, if only one is tested.
     system: Option<&'static [&'static str]>,
+}
+
+#[derive(Default)]
+struct Plan {
+    alone: Vec<Step>,
+    shared: Vec<Step>,
+    skipped: Vec<SkippedTest>,
 }
 
 impl Selection {
@@ -76,33 +84,86 @@ impl Selection {
         of_level.filter(|suite| self.system.is_none() || suite.targets == "--lib")
     }
 
+    const fn timeout_minutes(&self) -> u64 {
+        if self.long { 240 } else { 45 }
+    }
+
     fn cmd(&self, line: &str) -> Cmd {
+        self.with_environment(Cmd::new(line, self.timeout_minutes()))
+    }
+
+    fn with_environment(&self, cmd: Cmd) -> Cmd {
         let cmd = if self.long {
-            Cmd::new(line, 240).env("SEALROAD_LONG", "1")
+            cmd.env("SEALROAD_LONG", "1")
         } else if has_memory_disk() {
             // Tests would mostly wait for `fsync`. Those of power loss bring their own file system.
-            Cmd::new(line, 45).env("TMPDIR", MEMORY_DISK)
+            cmd.env("TMPDIR", MEMORY_DISK)
         } else {
-            Cmd::new(line, 45)
+            cmd
         };
         cmd.env("PATH", setup::path_with_python()).env("PYTHONUTF8", "1")
     }
 
-    /// The step that runs a suite, and the tests that it must leave out.
-    fn rust_step(&self, suite: &Suite) -> Result<(Step, Vec<SkippedTest>)> {
+    /// With fewer packages than `--workspace`, cargo would choose other features and build everything again.
+    fn build_cmd(&self) -> Cmd {
+        // Without target flags cargo also builds the example that a long window test starts.
+        let suites = self.suites().filter(|suite| suite.runs_here() && !self.long);
+        Cmd::new("cargo test --workspace --no-run", 90).args(suites.flat_map(|suite| suite.targets.split(' ')))
+    }
+
+    /// What to run of the programs that are built.
+    fn plan(&self) -> Result<Plan> {
+        let mut programs = TestProgram::built_by(self.build_cmd())?;
+        // This puts `app`, the longest, first among the libraries.
+        programs.sort_by(|a, b| a.name.cmp(&b.name));
+        let mut plan = Plan::default();
+        for suite in self.suites() {
+            if !suite.runs_here() {
+                let reason = format!("needs Linux: {}", suite.needs_linux.unwrap_or_default());
+                plan.skipped.push(SkippedTest {
+                    name: suite.targets.to_owned(),
+                    reason,
+                });
+                continue;
+            }
+            for target in suite.target_flags() {
+                let mut of_target = programs.iter().filter(|program| program.target == target).peekable();
+                of_target.peek().ok_or(format!("cargo built nothing for --{target}"))?;
+                for program in of_target {
+                    self.add_program(&mut plan, suite, program)?;
+                }
+            }
+        }
+        // The UI's tests are the second longest.
+        let second = plan.shared.len().min(1);
+        plan.shared.splice(second..second, self.other_steps());
+        Ok(plan)
+    }
+
+    fn add_program(&self, plan: &mut Plan, suite: &Suite, program: &TestProgram) -> Result {
         let mut filter: Vec<&str> = suite.filter(self.level).unwrap_or_default();
         filter.extend(self.filter.as_deref());
-        let skipped = ignored::skipped_tests(suite.targets, &filter, self.long)?;
+        if ignored::list_tests(program.cmd(5).arg("--list").args(&filter))?.is_empty() {
+            return Ok(());
+        }
+        let skipped = ignored::skipped_tests(program, &filter, self.long)?;
         // Many tests wait for processes and sockets rather than compute.
         let threads = cores() + usize::from(!suite.runs_alone);
-        // With fewer packages than `--workspace`, cargo would choose other features and build everything again.
-        let line = format!("cargo test --workspace --no-fail-fast {} --", suite.targets);
-        let cmd = self.cmd(&format!("{line} --include-ignored --test-threads {threads}"));
-        let cmd = cmd
+        let cmd = self
+            .with_environment(program.cmd(self.timeout_minutes()))
+            .args(["--include-ignored", "--test-threads", &threads.to_string()])
             .args(filter)
             .args(skipped.iter().flat_map(|test| ["--skip", &test.name]));
-        let name = format!("Rust tests: {}", suite.name);
-        Ok((Step::new(&name, StepKind::Tests, cmd), skipped))
+        let kind = if program.target == "lib" { "Crate" } else { "Suite" };
+        let step = Step::new(&format!("{kind} {}", program.name), StepKind::Tests, cmd);
+        if suite.runs_alone {
+            &mut plan.alone
+        } else {
+            &mut plan.shared
+        }
+        .push(step);
+        plan.skipped.extend(skipped);
+        Ok(())
     }
 
     fn other_steps(&self) -> Vec<Step> {
@@ -166,46 +227,18 @@ pub fn run(selection: &Selection) -> bool {
 }
 
 fn run_tests(selection: &Selection) -> Counts {
-    let (suites, foreign): (Vec<&Suite>, Vec<&Suite>) = selection.suites().partition(|suite| suite.runs_here());
-    let targets: Vec<&str> = suites.iter().map(|suite| suite.targets).collect();
-    // Without target flags cargo also builds the example that a long window test starts.
-    let targets = if selection.long {
-        String::new()
-    } else {
-        targets.join(" ")
-    };
-    let build = Cmd::new(&format!("cargo test --workspace --no-run {targets}"), 90);
-    let build = Step::new("build", StepKind::Build, build).run();
+    let build = Step::new("build", StepKind::Build, selection.build_cmd()).run();
     if build.failed > 0 {
         return build;
     }
-    let list = || {
-        suites
-            .iter()
-            .map(|suite| selection.rust_step(suite))
-            .collect::<Result<Vec<_>>>()
-    };
-    let (steps, listed) = run_preparation("list ignored tests", list);
-    let mut results = vec![listed];
-    let mut skip = |name: &str, reason: &str| {
-        println!("  skipped {name}: {reason}");
+    let (plan, listed) = run_preparation("list tests", || selection.plan());
+    let Some(plan) = plan else { return listed };
+    let mut results = Vec::new();
+    for test in plan.skipped {
+        println!("  skipped {}: {}", test.name, test.reason);
         results.push(Counts::new(0, 0, 1));
-    };
-    for suite in foreign {
-        skip(
-            suite.name,
-            &format!("needs Linux: {}", suite.needs_linux.unwrap_or_default()),
-        );
     }
-    let (mut alone, mut shared) = (Vec::new(), Vec::new());
-    for (suite, (step, skipped)) in suites.iter().zip(steps.into_iter().flatten()) {
-        skipped.iter().for_each(|test| skip(&test.name, &test.reason));
-        if suite.runs_alone { &mut alone } else { &mut shared }.push(step);
-    }
-    // The UI's tests are the second longest.
-    let second = shared.len().min(1);
-    shared.splice(second..second, selection.other_steps());
-    results.extend([step::run_serial(alone), step::run_in_lanes(shared, LANES)]);
+    results.extend([step::run_serial(plan.alone), step::run_in_lanes(plan.shared, LANES)]);
     let total: Counts = results.into_iter().sum();
     if total == Counts::default() {
         println!("no test matches");
