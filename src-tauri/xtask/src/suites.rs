@@ -1,6 +1,6 @@
 //! The Rust test suites: the level at which their tests run, and the systems that can run them.
 
-use Split::{E2e, Quick, QuickMatching};
+use Split::{E2e, E2eMatching, Quick, QuickMatching};
 
 /// `Quick` and `E2e` together run every test once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,7 +17,22 @@ enum Split {
     E2e,
     /// Those whose names contain this are quick.
     QuickMatching(&'static str),
+    /// Those whose names contain none of these are quick.
+    E2eMatching(&'static [&'static str]),
 }
+
+/// The modules of `app` whose tests run several nodes or inject faults.
+const NETWORKS_AND_FAULTS: &[&str] = &[
+    "::network::",
+    "business::alliance::tests::",
+    "features::direct_exchange::",
+    "features::tests::concurrent_edits",
+    "features::tests::mailbox::",
+    "features::tests::offline",
+    "tests::audiences::",
+    "tests::faults::",
+    "tests::reading::",
+];
 
 pub struct Suite {
     /// Cargo's flags.
@@ -36,7 +51,7 @@ pub const SUITES: &[Suite] = &[
         runs_alone: true,
         ..suite("--test e2e_desktop", E2e)
     },
-    suite("--lib", Quick),
+    suite("--lib", E2eMatching(NETWORKS_AND_FAULTS)),
     suite("--test byzantine", E2e),
     Suite {
         needs_linux: Some("Chromium's driver and barcode readers"),
@@ -80,6 +95,8 @@ impl Suite {
             (Quick, Level::E2e) | (E2e, Level::Quick) => None,
             (QuickMatching(part), Level::Quick) => Some(vec![part]),
             (QuickMatching(part), Level::E2e) => Some(vec!["--skip", part]),
+            (E2eMatching(parts), Level::Quick) => Some(parts.iter().flat_map(|part| ["--skip", part]).collect()),
+            (E2eMatching(parts), Level::E2e) => Some(parts.to_vec()),
             _ => Some(Vec::new()),
         }
     }
@@ -111,7 +128,14 @@ mod tests {
     fn the_two_levels_complement_each_other() {
         for suite in SUITES {
             match [Level::Quick, Level::E2e].map(|level| suite.filter(level)) {
-                [Some(quick), Some(rest)] => assert_eq!(rest, [vec!["--skip"], quick].concat()),
+                [Some(quick), Some(rest)] => {
+                    let (chosen, others) = if quick[0] == "--skip" {
+                        (rest, quick)
+                    } else {
+                        (quick, rest)
+                    };
+                    assert_eq!(others.join(" "), format!("--skip {}", chosen.join(" --skip ")));
+                }
                 [quick, rest] => assert_eq!(quick.or(rest), Some(Vec::new()), "{}", suite.targets),
             }
         }

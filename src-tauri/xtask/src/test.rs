@@ -170,7 +170,11 @@ impl Selection {
         if self.level == Level::E2e {
             return Vec::new();
         }
-        let vitest = self.cmd(&format!("npm --prefix ui test -- --maxWorkers {}", cores()));
+        // Each worker loads and compiles the whole app, so one for each core of the lane costs least.
+        let vitest = self.cmd(&format!(
+            "npm --prefix ui test -- --maxWorkers {}",
+            cores().div_ceil(LANES)
+        ));
         if let Some(folders) = self.system {
             let folders = folders.iter().map(|folder| format!("src/features/{folder}/"));
             let vitest = vitest.arg("--passWithNoTests").args(folders);
