@@ -1,6 +1,6 @@
 //! `cargo xtask test`: sets up, builds and runs the Rust, UI and Python tests, and prints one total.
 
-use std::{env, fs, time::Instant};
+use std::{env, fs, thread, time::Instant};
 
 use crate::{
     Result,
@@ -211,12 +211,15 @@ fn has_memory_disk() -> bool {
 pub fn run(selection: &Selection) -> bool {
     let start = Instant::now();
     let everything = selection.filter.is_none();
-    let mut results = vec![run_preparation("set-up", || setup::prepare(setup::Level::Tests)).1];
+    let built = set_up_and_build(selection);
+    let mut results = vec![built];
     if everything && selection.long {
         results.push(step::run_parallel(lint::source_steps()));
         long::remove_screenshots();
     }
-    results.push(run_tests(selection));
+    if built.failed == 0 {
+        results.push(run_tests(selection));
+    }
     if everything && selection.long {
         results.push(step::run_serial(long::steps()));
     }
@@ -230,11 +233,30 @@ pub fn run(selection: &Selection) -> bool {
     total.failed == 0
 }
 
-fn run_tests(selection: &Selection) -> Counts {
-    let build = Step::new("build", StepKind::Build, selection.build_cmd()).run();
-    if build.failed > 0 {
-        return build;
+/// What only running the tests needs is installed during the build.
+fn set_up_and_build(selection: &Selection) -> Counts {
+    let (_, prepared) = run_preparation("set-up", || match selection.level {
+        Level::Quick => setup::prepare(setup::Level::Cli).and_then(|()| setup::prepare_ui()),
+        Level::E2e | Level::Both => setup::prepare(setup::Level::Window),
+    });
+    if prepared.failed > 0 {
+        return prepared;
     }
+    let build = Step::new("build", StepKind::Build, selection.build_cmd());
+    beside(build, || {
+        run_preparation("test tools", || setup::prepare(setup::Level::Tests)).1
+    })
+}
+
+/// Runs a step and a task at the same time.
+fn beside(step: Step, task: impl FnOnce() -> Counts) -> Counts {
+    thread::scope(|scope| {
+        let step = scope.spawn(|| step.run());
+        [task(), step.join().unwrap_or(Counts::single(false))].into_iter().sum()
+    })
+}
+
+fn run_tests(selection: &Selection) -> Counts {
     let (plan, listed) = run_preparation("list tests", || selection.plan());
     let Some(plan) = plan else { return listed };
     let mut results = Vec::new();
