@@ -31,6 +31,16 @@ pub fn source_steps() -> Vec<Step> {
     checks.map(step).into_iter().chain(python).collect()
 }
 
+/// `lint --quick` with the processor time that other steps leave.
+pub fn in_background() -> Step {
+    let nice = if cfg!(unix) { "nice -n 19" } else { "" };
+    Step::new(
+        "lint",
+        StepKind::Check,
+        Cmd::new(&format!("{nice} cargo xtask lint --quick"), 60),
+    )
+}
+
 /// Returns whether all checks passed.
 pub fn run(with_crates: bool) -> Result<bool> {
     setup::prepare(Level::Tests)?;

@@ -36,7 +36,8 @@ const USAGE: &str = "usage: cargo xtask COMMAND
   start [ARGS]             build and open the window, passing ARGS such as --data DIR;
                            without a display, play the demo in the terminal
   test                     run the unit, call, UI and compatibility tests
-  test --e2e               run the others: windows, the terminal, networks and faults
+  test --e2e [--lint]      run the others: windows, the terminal, networks and faults;
+                           --lint runs `lint --quick` while they wait
   test FILTER              run the tests of both levels whose names contain FILTER
   test --long [FILTER]     lint, and run both levels, the long tests, fuzzing and mutation testing (hours)
   test --system NAME       run the Rust and UI tests of one business system

@@ -35,6 +35,8 @@ const MEMORY_DISK: &str = "/dev/shm";
 pub struct Selection {
     level: Level,
     long: bool,
+    /// Whether `lint --quick` runs beside the tests.
+    lint: bool,
     /// Part of the test names.
     filter: Option<String>,
     /// The UI folders of the system, if only one is tested.
@@ -52,7 +54,7 @@ impl Selection {
     pub fn parse(args: &[&str]) -> Result<Self> {
         let rest: Vec<&str> = args.iter().copied().filter(|arg| *arg != "--long").collect();
         let (filter, system) = match rest[..] {
-            [] | ["--e2e"] => (None, None),
+            [] | ["--e2e"] | ["--e2e", "--lint"] => (None, None),
             [filter] if !filter.starts_with('-') => (Some(filter.to_owned()), None),
             ["--system", name] => {
                 let known = SYSTEMS.map(|(name, _)| name).join(", ");
@@ -60,7 +62,7 @@ impl Selection {
                 let (_, folders) = system.ok_or(format!("unknown system {name}; choose from {known}"))?;
                 (Some(name.replace('-', "_") + "::"), Some(*folders))
             }
-            _ => return Err("usage: cargo xtask test [--long] [--e2e | FILTER | --system NAME]".to_owned()),
+            _ => return Err("usage: cargo xtask test [--long] [--e2e [--lint] | FILTER | --system NAME]".to_owned()),
         };
         let long = rest.len() < args.len();
         if long && !cfg!(target_os = "linux") {
@@ -68,12 +70,13 @@ impl Selection {
         }
         let level = match rest[..] {
             [] if !long => Level::Quick,
-            ["--e2e"] => Level::E2e,
+            ["--e2e", ..] => Level::E2e,
             _ => Level::Both,
         };
         Ok(Self {
             level,
             long,
+            lint: rest.contains(&"--lint"),
             filter,
             system,
         })
@@ -264,7 +267,16 @@ fn run_tests(selection: &Selection) -> Counts {
         println!("  skipped {}: {}", test.name, test.reason);
         results.push(Counts::new(0, 0, 1));
     }
-    results.extend([step::run_serial(plan.alone), step::run_in_lanes(plan.shared, LANES)]);
+    let run = || {
+        [step::run_serial(plan.alone), step::run_in_lanes(plan.shared, LANES)]
+            .into_iter()
+            .sum()
+    };
+    results.push(if selection.lint {
+        beside(lint::in_background(), run)
+    } else {
+        run()
+    });
     let total: Counts = results.into_iter().sum();
     if total == Counts::default() {
         println!("no test matches");
