@@ -10776,6 +10776,24 @@ name: string,
  */
 address: string, };
 
+export type NamesakeMarks = { 
+/**
+ * Of the party or partner whose row it is.
+ */
+name?: string, 
+/**
+ * Of the counterparty.
+ */
+other?: string, 
+/**
+ * Of a shipment's consignor.
+ */
+consignor?: string, 
+/**
+ * Of a shipment's consignee.
+ */
+consignee?: string, };
+
 export type NetworkPage = { 
 /**
  * `solo`: operated by one firm; `alliance`: others write once admitted; `open`: anybody writes, with stamps.
@@ -12811,6 +12829,10 @@ number: string | null,
  * Its country.
  */
 country: string | null, 
+/**
+ * The number, country or address that tells it from its namesakes, if it has any.
+ */
+mark?: string, 
 /**
  * Names and numbers of our linked partners that match the text.
  */
@@ -15447,6 +15469,10 @@ rows: Array<Row>,
  */
 trade?: Array<TradeFacts>, 
 /**
+ * The marks of each row, if a firm in any of them has a namesake.
+ */
+marks?: Array<NamesakeMarks>, 
+/**
  * How many there are in all with this filter.
  */
 total: number, 
@@ -15650,6 +15676,10 @@ export type SearchResults = {
  * Best first.
  */
 rows: Array<Row>, 
+/**
+ * The marks of each row, if a firm in any of them has a namesake.
+ */
+marks?: Array<NamesakeMarks>, 
 /**
  * How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`, `words`.
  */
