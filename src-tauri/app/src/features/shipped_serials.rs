@@ -40,6 +40,15 @@ fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Sub
     Ok(lots)
 }
 
+/// Whether no lot has more serial numbers than packed units.
+pub(super) fn are_packed(workspace: &Workspace, shipment: &Subject, entered: &ShippedSerials) -> Result<bool> {
+    let packed = packed_lots(workspace, shipment)?;
+    Ok(entered.lots.iter().all(|(lot, runs)| {
+        let count: u32 = runs.iter().map(|(_, count)| count).sum();
+        packed.get(lot).copied().flatten().is_none_or(|units| count <= units)
+    }))
+}
+
 /// What is entered for each of our lots in a shipment that has series.
 pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<ShippedSerialsLine>> {
     let shipment = parse_subject(shipment)?;

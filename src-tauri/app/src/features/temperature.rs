@@ -29,8 +29,41 @@ impl Details for TemperatureLimits {
 
 /// One firm's series for a shipment.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct TemperatureLog {
+pub(super) struct TemperatureLog {
     series: Vec<StoredSeries>,
+}
+
+impl TemperatureLog {
+    fn push(&mut self, mut new: StoredSeries) {
+        // Two loggers may start alike and export under one name.
+        while self.series.iter().any(|old| old.id() == new.id()) {
+            new.name.push('′');
+        }
+        self.series.push(new);
+    }
+
+    /// The log without the series that another one continues, as when two computers have read the same logger.
+    pub(super) fn without_repeats(&self) -> Self {
+        let mut log = Self::default();
+        for series in &self.series {
+            let continues =
+                |other: &StoredSeries| other.steps.len() > series.steps.len() && other.steps.starts_with(&series.steps);
+            if !self.series.iter().any(continues) {
+                log.push(series.clone());
+            }
+        }
+        log
+    }
+
+    pub(super) fn check_size(&self) -> Result<()> {
+        if self.series.len() > MAX_SERIES {
+            return Err(ErrorCode::TemperatureTooManySeries.at("file").with("most", MAX_SERIES));
+        }
+        if self.series.iter().map(|series| series.steps.len()).sum::<usize>() > MAX_READINGS {
+            return Err(ErrorCode::TemperatureTooMany.at("file").with("most", MAX_READINGS));
+        }
+        Ok(())
+    }
 }
 
 impl Details for TemperatureLog {
@@ -181,13 +214,7 @@ fn add_file(log: &mut TemperatureLog, file: &LoggerFile, clock: LoggerClock<'_>)
             added.push(new);
         }
     }
-    for mut new in added {
-        // Two loggers may start alike and export under one name.
-        while log.series.iter().any(|old| old.id() == new.id()) {
-            new.name.push('′');
-        }
-        log.series.push(new);
-    }
+    added.into_iter().for_each(|new| log.push(new));
     Ok(data.report)
 }
 
@@ -214,12 +241,7 @@ fn apply(workspace: &Workspace, input: &TemperatureInput, ours: &mut FirmData) -
     });
     let (report, series) = (report.transpose()?, &mut ours.log.series);
     series.retain(|one| !input.remove.as_ref().is_some_and(|ids| ids.contains(&one.id())));
-    if series.len() > MAX_SERIES {
-        return Err(ErrorCode::TemperatureTooManySeries.at("file").with("most", MAX_SERIES));
-    }
-    if series.iter().map(|one| one.steps.len()).sum::<usize>() > MAX_READINGS {
-        return Err(ErrorCode::TemperatureTooMany.at("file").with("most", MAX_READINGS));
-    }
+    ours.log.check_size()?;
     Ok(report)
 }
 

@@ -9,32 +9,59 @@ use serde_json::json;
 use std::collections::BTreeMap;
 use systems::shared::amendment::amended_subject;
 use systems::shared::context::type_of;
+use systems::{KindId, Payload};
 
 /// The local store's namespace for the edits, by record.
 const NAMESPACE: &str = "unsettled-edits";
 
-/// The sealed details that people edit as a whole. The others are logs, counters, or go with a record of their own.
-const EDITED_DETAILS: [&str; 7] = [
+/// The sealed details of which a version replaces the one before. Of the others every version counts, or they are
+/// counters or proposals, or go with a record of their own.
+const EDITED_DETAILS: [&str; 20] = [
+    "base_url",
     "conformity_choices",
+    "conformity_pack",
     "customer_terms",
+    "customs_acceptance",
     "lending_limits",
     "letterhead",
+    "packing",
+    "passport_shipments",
     "price_lists",
+    "recall_progress",
+    "repacking",
+    "serials",
+    "service_ticket",
+    "ssccs",
+    "status_log",
+    "supplier_claims",
     "temperature_limits",
+    "temperature_log",
     "usual_packing",
 ];
+
+/// The publications that people edit. The others derive from sealed details or from an old ledger.
+const EDITED_TOPICS: [&str; 3] = ["certificate", "passport", "serial-warnings"];
 
 /// What an edit replaces.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Target {
     /// The subject whose history holds its versions.
     pub(crate) subject: Subject,
-    /// The name of the sealed details; `None` for an amendment.
+    /// The name of the sealed details or the topic of the publication; `None` for an amendment.
     pub(crate) details: Option<String>,
 }
 
 impl Target {
     pub(crate) fn of(record: &Record) -> Option<Self> {
+        if record.kind().as_str() == KindId::Published.text()
+            && let Ok(Payload::Published(published)) = Payload::parse(record.kind(), record.body_json())
+        {
+            let target = Self {
+                subject: published.about,
+                details: Some(published.topic),
+            };
+            return EDITED_TOPICS.contains(&target.name()?).then_some(target);
+        }
         let (subject, details) = match record.subjects() {
             [notes] if type_of(notes) == "notes" => {
                 let mut names = record.commits().iter().map(|commitment| &commitment.name);
@@ -50,9 +77,18 @@ impl Target {
             details,
         })
     }
+
+    /// The name of the sealed details, or the topic without its key.
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.details.as_deref()?.split('/').next()
+    }
+
+    pub(crate) fn is_publication(&self) -> bool {
+        self.details.is_some() && type_of(&self.subject) != "notes"
+    }
 }
 
-/// An amendment, or a version of sealed details, that was signed here.
+/// An amendment, or a version of sealed details or of a publication, that was signed here.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Edit {
     pub(crate) record: Hash,
@@ -78,6 +114,11 @@ pub(crate) fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
     for (position, (target, record)) in new.into_iter().enumerate() {
         let base = match (newest.insert(target.clone(), record), &target.details) {
             (Some(pending), _) => Some(pending),
+            (None, _) if target.is_publication() => {
+                let published = workspace.node.history_of_kinds(&target.subject, &[KindId::Published])?;
+                let mut versions = published.iter().rev().filter_map(|stored| with_target(&stored.record));
+                versions.find(|(other, _)| *other == target).map(|(_, version)| version)
+            }
             (None, Some(name)) => reader.newest_with(&target.subject, name)?.map(|version| version.id()),
             (None, None) => {
                 (workspace.node.entry(&target.subject)?).and_then(|entry| Some(entry.state.version()?.record))

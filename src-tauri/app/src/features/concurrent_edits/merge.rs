@@ -1,24 +1,88 @@
 //! The three-way merge of two edits of one version, field by field.
 
+use super::shapes::rows;
+use crate::reference::serial_ranges::{expand, runs_of};
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Members that are groups of fields. Any other object, such as a place or an amount, is one value.
-const GROUPS: [&str; 4] = ["", "cargo", "private", "profile"];
+const GROUPS: [&str; 6] = ["", "cargo", "pallets", "private", "profile", "progress"];
 /// Members that have a text for each language.
-const TRANSLATED: [&str; 2] = ["description", "name"];
+const TRANSLATED: [&str; 4] = ["about", "description", "name", "warnings"];
+/// Lists whose entries are only added and removed.
+const SETS: [&str; 5] = ["copied", "destroyed", "entries", "never_made", "readings"];
 
 /// The members that identify a row of a list; none if the list is one value.
 fn row_identity(list: &str) -> &'static [&'static str] {
     match list {
+        "cartons" => &["from", "to"],
         "contacts" | "lists" => &["name"],
+        "containers" => &["position"],
+        "exemptions" => &["product", "rule"],
         "identifiers" => &["scheme"],
         "legs" => &["from", "to"],
         "limits" => &["firm"],
+        "lots" => &["lot"],
         "prices" => &["number", "from"],
+        "recall_progress" => &["holder", "recall"],
+        "repacked" => &["number"],
+        "service_ticket" => &["id"],
         _ => &[],
     }
+}
+
+/// What tells a person which row it is.
+fn row_label(list: &str, row: &Value, first_of_identity: &str) -> Value {
+    match list {
+        "cartons" if row["from"] != row["to"] => format!("{}–{}", row["from"], row["to"]).into(),
+        "service_ticket" if row["serial"].is_null() => row["goods"].clone(),
+        "service_ticket" => row["serial"].clone(),
+        _ => row[first_of_identity].clone(),
+    }
+}
+
+/// Whether rows with the same identity are the same thing on both sides, and the others are different things.
+fn rows_match(list: &str, ours: &[Value], theirs: &[Value]) -> bool {
+    match list {
+        "cartons" => {
+            let range = |row: &Value| (row["from"].as_u64(), row["to"].as_u64());
+            let ranges: BTreeSet<_> = ours.iter().chain(theirs).map(range).collect();
+            ranges
+                .iter()
+                .zip(ranges.iter().skip(1))
+                .all(|(range, next)| range.1 < next.0)
+        }
+        "containers" => {
+            let mut numbers = ours
+                .iter()
+                .zip(theirs)
+                .map(|(our, their)| (&our["number"], &their["number"]));
+            ours.len() == theirs.len() && numbers.all(|(our, their)| our == their || our.is_null() || their.is_null())
+        }
+        _ => true,
+    }
+}
+
+/// Their entries without those that we removed, and then those that we added.
+fn merge_set<T: Clone + ToString>(sides: [&[T]; 3]) -> Vec<T> {
+    let [base, ours, theirs] = sides.map(|side| side.iter().map(T::to_string).collect::<BTreeSet<_>>());
+    let has = |side: &BTreeSet<String>, entry: &T| side.contains(&entry.to_string());
+    let kept = sides[2].iter().filter(|entry| has(&ours, entry) || !has(&base, entry));
+    let added = sides[1]
+        .iter()
+        .filter(|entry| !has(&base, entry) && !has(&theirs, entry));
+    kept.chain(added).cloned().collect()
+}
+
+/// Merges runs of serial numbers as sets; `None` if they are something else.
+fn merge_runs(sides: Sides<'_>) -> Option<Value> {
+    let [base, ours, theirs] = sides.map(|side| {
+        let runs = Option::<Vec<(String, u32)>>::deserialize(side).ok()?;
+        Some(runs.iter().flatten().flat_map(expand).collect::<Vec<String>>())
+    });
+    let sides = [base?, ours?, theirs?];
+    Some(json!(runs_of(merge_set(sides.each_ref().map(Vec::as_slice)))))
 }
 
 /// A field to which two edits gave different values.
@@ -56,7 +120,11 @@ impl Merger {
 
     fn value(&mut self, name: &str, sides: Sides<'_>) -> Value {
         let [base, ours, theirs] = sides;
-        if is_same(base, ours) || is_same(ours, theirs) {
+        // Nobody enters a ticket's revision or the salt of claims.
+        if name == "revision" {
+            return json!(ours.as_u64().max(theirs.as_u64()));
+        }
+        if name == "salt" || is_same(base, ours) || is_same(ours, theirs) {
             return theirs.clone();
         }
         if is_same(base, theirs) && !self.drops_ours {
@@ -108,14 +176,21 @@ impl Merger {
 
     /// Merges row by row; `None` if the rows cannot be told apart.
     fn list(&mut self, name: &str, sides: Sides<'_>) -> Option<Value> {
+        match name {
+            _ if self.drops_ours => {}
+            "runs" => return merge_runs(sides),
+            _ if SETS.contains(&name) => return Some(merge_set(sides.map(rows)).into()),
+            _ => {}
+        }
         let identity = row_identity(name);
         let label = *identity.first()?;
         let key = |row: &Value| Value::from_iter(identity.iter().map(|member| row[*member].clone())).to_string();
-        let rows = sides.map(|side| side.as_array().map_or(&[][..], Vec::as_slice));
+        let rows = sides.map(rows);
         let keyed = rows.map(|rows| rows.iter().map(|row| (key(row), row)).collect::<BTreeMap<_, _>>());
-        let is_list = (0..3).all(|side| !sides[side].is_object() && keyed[side].len() == rows[side].len());
+        let is_list = (0..3)
+            .all(|side| (sides[side].is_array() || sides[side].is_null()) && keyed[side].len() == rows[side].len());
         // Legs of different routes do not join up.
-        if !is_list || (name == "legs" && !keyed[1].keys().eq(keyed[2].keys())) {
+        if !is_list || !rows_match(name, rows[1], rows[2]) || (name == "legs" && !keyed[1].keys().eq(keyed[2].keys())) {
             return None;
         }
         let only_ours = rows[1].iter().filter(|row| !keyed[2].contains_key(&key(row)));
@@ -123,7 +198,7 @@ impl Merger {
         for row in rows[2].iter().chain(only_ours) {
             let (id, absent) = (key(row), Value::Null);
             let inner = keyed.each_ref().map(|side| side.get(&id).copied().unwrap_or(&absent));
-            merged.push(self.row(name, row[label].clone(), inner));
+            merged.push(self.row(name, row_label(name, row, label), inner));
         }
         merged.retain(|row| !row.is_null());
         Some(Value::Array(merged))
@@ -133,7 +208,6 @@ impl Merger {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn merges_fields_and_rows_but_never_the_parts_of_a_value() {

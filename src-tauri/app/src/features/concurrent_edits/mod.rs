@@ -1,10 +1,12 @@
 //! Merges this computer's edits with those that colleagues made meanwhile (decision 0083).
 //!
-//! An edit is a whole copy. If another came first, an amendment is rejected and sealed details overwrite it. Either way
+//! An edit is a whole copy. If another came first, an amendment is rejected and any other edit overwrites it. Either way
 //! the computer that made the late edit signs a version with the changes of both.
 
 mod merge;
 pub(crate) mod notices;
+mod shapes;
+mod values;
 mod versions;
 
 use super::review;
@@ -145,8 +147,13 @@ struct Replay {
 
 fn replay(workspace: &Workspace, target: &Target, history: &[Record], late: &[LateEdit<'_>]) -> Result<Replay> {
     let (mut replay, mut bases) = (Replay::default(), BTreeMap::new());
+    let our_rows = late.iter().map(|edit| versions::row_id(workspace, target, edit.record));
+    let our_rows = our_rows.collect::<Result<Vec<Value>>>()?;
     for version in history {
-        let fields = versions::fields(workspace, target, version, &replay.current)?;
+        let fields = match our_rows.contains(&versions::row_id(workspace, target, version)?) {
+            true => versions::fields(workspace, target, version, &replay.current)?,
+            false => replay.current.clone(),
+        };
         if late.iter().all(|edit| edit.record.id() != version.id()) {
             replay.theirs = Merger::default().merge(&replay.current, &replay.theirs, &fields);
         }
@@ -184,6 +191,11 @@ fn sign_merged(
         versions::opened(workspace, last.record)?,
         replay(workspace, target, history, late)?,
     );
+    let about = match target.name().is_some_and(shapes::is_register) {
+        // A register has no page.
+        true => Subject::party(&workspace.party()),
+        false => Subject::deserialize(&edit.body()["about"]).unwrap_or_else(|_| target.subject.clone()),
+    };
     // Two valid edits may break a rule together. Then theirs counts alone.
     for drops_ours in [false, true] {
         let (mut merger, mut wanted) = (Merger::default(), replay.theirs.clone());
@@ -191,14 +203,19 @@ fn sign_merged(
         for (base, ours) in &replay.ours {
             wanted = merger.merge(base, ours, &wanted);
         }
+        if let Some(name) = target.name().filter(|_| !drops_ours)
+            && !values::is_consistent(workspace, name, &about, &wanted)?
+        {
+            continue;
+        }
         if wanted != replay.current {
-            let change = versions::change(workspace, target, &edit, &replay.current, &wanted, history.len())?;
-            if !sign_if_allowed(workspace, change)? {
+            let changes = versions::changes(workspace, target, &edit, &replay.current, &wanted, history.len())?;
+            if !sign_if_allowed(workspace, changes)? {
                 continue;
             }
         }
         let notice = Notice {
-            about: Subject::deserialize(&edit.body()["about"]).unwrap_or_else(|_| target.subject.clone()),
+            about,
             editors: history[unseen..]
                 .iter()
                 .chain([last.record])
@@ -206,19 +223,25 @@ fn sign_merged(
                 .collect(),
             fields: merger.conflicts,
         };
-        return Ok(notice.fields.is_empty() || sign_if_allowed(workspace, notice.change(workspace, &edit)?)?);
+        return Ok(notice.fields.is_empty() || sign_if_allowed(workspace, vec![notice.change(workspace, &edit)?])?);
     }
     Ok(false)
 }
 
-/// Returns false if the rules refuse the record. A refusal that may pass is an error, so that the next pass tries again.
-fn sign_if_allowed(workspace: &Workspace, change: Change) -> Result<bool> {
-    match review::check(workspace, change.0.clone(), change.1.clone())?
-        .problems
-        .pop()
-    {
-        Some(problem) if problem.retry || problem.code == "shared.stale" => Err(problem),
-        Some(_) => Ok(false),
-        None => review::sign_changes(workspace, vec![change]).map(|_| true),
+/// Returns false if the rules refuse a record. A refusal that may pass is an error, so that the next pass tries again.
+fn sign_if_allowed(workspace: &Workspace, changes: Vec<Change>) -> Result<bool> {
+    for (payload, private) in &changes {
+        match review::check(workspace, payload.clone(), private.clone())?
+            .problems
+            .pop()
+        {
+            Some(problem) if problem.retry || problem.code == "shared.stale" => return Err(problem),
+            Some(_) => return Ok(false),
+            None => {}
+        }
     }
+    if !changes.is_empty() {
+        review::sign_changes(workspace, changes)?;
+    }
+    Ok(true)
 }

@@ -1,6 +1,7 @@
 //! Tells the computers whose edits conflicted which value counts and which does not.
 
 use super::merge::Conflict;
+use super::shapes;
 use crate::api::Home;
 use crate::business::home_entries::home_entry;
 use crate::core::keys::local_keys;
@@ -18,8 +19,10 @@ use systems::shared::annotation::Annotation;
 
 /// The local store's namespace for the notices that were dismissed here.
 const SEEN: &str = "edit-conflicts-seen";
-/// A longer value, such as a picture, is named but not repeated.
+/// A longer text, such as a picture, is named but not repeated.
 const MAX_VALUE_BYTES: usize = 4_000;
+/// What the lists of one notice share, such as two packing sheets.
+const MAX_LISTS_BYTES: usize = 200_000;
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Notice {
@@ -45,16 +48,18 @@ fn register(workspace: &Workspace) -> Result<Subject> {
 impl Notice {
     /// Its record, of the edit's own system, so that only those read the values who may read the edit.
     pub(super) fn change(mut self, workspace: &Workspace, edit: &Payload) -> Result<Change> {
-        for value in self
-            .fields
-            .iter_mut()
-            .flat_map(|field| [&mut field.kept, &mut field.dropped])
-        {
-            if value.to_string().len() > MAX_VALUE_BYTES {
-                *value = json!("…");
+        let share = (MAX_LISTS_BYTES / (2 * self.fields.len()).max(1)).max(MAX_VALUE_BYTES);
+        for field in &mut self.fields {
+            for value in [&mut field.kept, &mut field.dropped] {
+                *value = shapes::readable(&field.name, value);
+                let most = if value.is_string() { MAX_VALUE_BYTES } else { share };
+                if value.to_string().len() > most {
+                    *value = json!("…");
+                }
             }
         }
         let kind = match edit.kind().system() {
+            "customs" => Payload::CustomsAnnotated,
             "marketplace" => Payload::MarketplaceAnnotated,
             "parties" => Payload::PartiesAnnotated,
             "supply-chain" => Payload::SupplyChainAnnotated,

@@ -1,5 +1,6 @@
-//! Turns the versions of a product, partner, shipment or sealed details into fields that can be merged, and back.
+//! Turns the versions of a product, partner, shipment, sealed details or publication into fields to merge, and back.
 
+use super::{shapes, values};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::amendment::initial_amendment;
@@ -27,6 +28,7 @@ const VERSION_KINDS: [KindId; 6] = [
 /// The confirmed versions, oldest first. An amendment's index is its revision.
 pub(super) fn confirmed(workspace: &Workspace, target: &Target) -> Result<Vec<Record>> {
     let stored = match target.details {
+        Some(_) if target.is_publication() => workspace.node.history_of_kinds(&target.subject, &[KindId::Published])?,
         Some(_) => workspace.node.history(&target.subject, 0, u32::MAX)?,
         None => workspace.node.history_of_kinds(&target.subject, &VERSION_KINDS)?,
     };
@@ -68,11 +70,25 @@ pub(super) fn is_erased(workspace: &Workspace, record: &Record) -> Result<bool> 
     Ok(is_erased)
 }
 
+/// The row that a version of a register holds; null for any other version.
+pub(super) fn row_id(workspace: &Workspace, target: &Target, record: &Record) -> Result<Value> {
+    let Some(name) = target.name().filter(|name| shapes::is_register(name)) else {
+        return Ok(Value::Null);
+    };
+    Ok(readable_fields(workspace, &record.id())?
+        .get(name)
+        .map_or(Value::Null, shapes::row_id))
+}
+
 /// The fields of a version. An amendment signs only the private fields that it changes, and has the others of `before`.
 pub(super) fn fields(workspace: &Workspace, target: &Target, record: &Record, before: &Value) -> Result<Value> {
     let mut signed = readable_fields(workspace, &record.id())?;
-    if let Some(name) = &target.details {
-        return Ok(signed.remove(name).unwrap_or_default());
+    if let Some(name) = target.name() {
+        let value = match Payload::parse(record.kind(), record.body_json())? {
+            Payload::Published(published) => published.value,
+            _ => signed.remove(name).unwrap_or_default(),
+        };
+        return Ok(shapes::to_fields(name, value, before));
     }
     let body = opened(workspace, record)?.body();
     let mut fields = body
@@ -92,17 +108,17 @@ pub(super) fn fields(workspace: &Workspace, target: &Target, record: &Record, be
     Ok(fields.into())
 }
 
-/// The record that replaces the `current` fields by the `wanted` ones. `ours` is the last edit that it stands for.
-pub(super) fn change(
+/// The records that replace the `current` fields by the `wanted` ones. `ours` is the last edit that they stand for.
+pub(super) fn changes(
     workspace: &Workspace,
     target: &Target,
     ours: &Payload,
     current: &Value,
     wanted: &Value,
     revision: usize,
-) -> Result<Change> {
-    if let Some(name) = &target.details {
-        return Ok((ours.clone(), [(name.clone(), wanted.clone())].into()));
+) -> Result<Vec<Change>> {
+    if let Some(name) = target.name() {
+        return values::changes(workspace, name, ours, current, wanted);
     }
     let found = PendingView::new(workspace).find(&target.subject)?;
     let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
@@ -128,5 +144,5 @@ pub(super) fn change(
     let payload = serde_json::from_value(json!({ "kind": ours.kind_id().text(), "body": body }));
     let mut private = PrivateValues::from_iter(wanted["private"].as_object().cloned().unwrap_or_default());
     private.retain(|name, value| current["private"][name] != *value);
-    Ok((payload.map_err(UserError::bad_reply)?, private))
+    Ok(vec![(payload.map_err(UserError::bad_reply)?, private)])
 }

@@ -11,7 +11,8 @@ use crate::features::review;
 use crate::query::conformity::claims::{self, ClaimDigest, ClaimsMail, MAIL_TOPIC};
 use crate::query::conformity::goods;
 use crate::query::names;
-use crate::records::{details, publications};
+use crate::records::details::{self, Change};
+use crate::records::publications;
 use ledger::{Hash, Party, Subject};
 use serde_json::json;
 use systems::customs::trade_documents::Decimal;
@@ -133,15 +134,27 @@ pub(crate) fn save(workspace: &Workspace, subject: &str, input: SupplierClaimInp
         SupplierClaimInput::Withdraw(SupplierClaimKind::Emissions) => set.emissions = None,
         SupplierClaimInput::Withdraw(SupplierClaimKind::Packaging) => set.packaging = None,
     }
+    review::sign_changes(workspace, changes(workspace, &about, set, &[kind])?)
+}
+
+/// The records that seal claims, and publish their digest and the figures of these kinds.
+pub(crate) fn changes(
+    workspace: &Workspace,
+    about: &Subject,
+    mut set: SupplierClaimSet,
+    kinds: &[SupplierClaimKind],
+) -> Result<Vec<Change>> {
     set.salt = hex::encode(node::random::<16>()?);
     let figures = set.figures();
     let digest: Option<ClaimDigest> = set.digest().filter(|_| !figures.is_empty());
-    let changes = vec![
-        publications::change(&about, kind.key(), figures.iter().find(|one| one.kind() == kind)),
-        publications::change(&about, "", digest.as_ref()),
-        details::change(workspace, &about, &set)?,
-    ];
-    review::sign_changes(workspace, changes)
+    let mut changes = Vec::new();
+    for kind in kinds {
+        let of_kind = figures.iter().find(|claim| claim.kind() == *kind);
+        changes.push(publications::change(about, kind.key(), of_kind));
+    }
+    changes.push(publications::change(about, "", digest.as_ref()));
+    changes.push(details::change(workspace, about, &set)?);
+    Ok(changes)
 }
 
 fn check_figure(figure: Decimal, most: u32, field: &str) -> Result<()> {

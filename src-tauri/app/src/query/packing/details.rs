@@ -6,6 +6,7 @@ use crate::error::{ErrorCode, Result};
 use crate::records::details::{Details, DetailsReader};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
@@ -65,6 +66,17 @@ pub(crate) fn is_size(size: Dimensions) -> bool {
 impl PackingDetails {
     pub(crate) fn marks_text(&self) -> Option<String> {
         (!self.marks.is_empty()).then(|| self.marks.join("\n"))
+    }
+
+    /// Whether it is sound, no carton weighs less than its contents and no container is listed twice.
+    pub(crate) fn is_consistent(&self) -> bool {
+        let holds_contents = |carton: &CartonDetails| {
+            let net: i64 = carton.net_grams.iter().map(|(_, grams)| grams).sum();
+            carton.gross_grams.is_none_or(|gross| gross >= net)
+        };
+        let mut seen = BTreeSet::new();
+        let mut numbers = self.containers.iter().filter_map(|container| container.number.as_ref());
+        self.is_sound() && self.cartons.iter().all(holds_contents) && numbers.all(|number| seen.insert(number))
     }
 
     /// Whether its numbers are within the limits; another firm's program need not have checked them.
