@@ -43,6 +43,8 @@ export interface ReviewProps {
   resubmits?: string | null;
   /** Stands for all records, which then unfold below it. */
   summary?: ReactNode;
+  /** Told when signing begins, and when it has failed. */
+  onSigning?(isSigning: boolean): void;
   onBack(): void;
 }
 
@@ -204,7 +206,7 @@ function ReviewedRecords({ review, names: known, previous, summary }: ReviewProp
 }
 
 /** Signs the review once and leaves; after a failure the screen stays, with the reason. */
-function useSignAndLeave({ review, draft, kind, resubmits, after, query }: ReviewProps) {
+function useSignAndLeave({ review, draft, kind, resubmits, after, query, onSigning }: ReviewProps) {
   const signing = useSigning();
   const [busy, setBusy] = useState(false);
   const [failed, setFailed] = useState<UserError | null>(null);
@@ -214,6 +216,7 @@ function useSignAndLeave({ review, draft, kind, resubmits, after, query }: Revie
     if (started.current || review.problems.length > 0) return;
     started.current = true;
     setBusy(true);
+    onSigning?.(true);
     try {
       await signing.sign({ review: review.review, draft, kind, count: review.records.length, resubmits });
       replaceRoute(after, query);
@@ -223,6 +226,7 @@ function useSignAndLeave({ review, draft, kind, resubmits, after, query }: Revie
       started.current = !error.retry;
       setFailed(error);
       setBusy(false);
+      onSigning?.(false);
     }
   };
   return { sign, busy, failed };

@@ -5,16 +5,45 @@ import { useState } from "react";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
 import { ButtonRow, Facts, QuietButton, SecondaryButton, Section, SubmitForm } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../shared/form/ConcurrentEdits";
 import { useLocale } from "../../shared/format";
 import { WhenUnlocked } from "../../shared/Unlock";
 
 /** Runs of serial numbers shown for a lot; the editor has all. */
 const MAX_SHOWN = 6;
 
+function SerialsForm({ shipment, stored, close }: { shipment: string; stored: string; close(): void }) {
+  const { t } = useLocale();
+  const save = useRefreshingMutation<"shipment-serials-save">();
+  const [values, setValues] = useState({ runs: stored });
+  const conflicts = useConcurrentEdits({ runs: stored }, { values, setValues, busy: save.isPending });
+  const submit = () =>
+    save.mutate({ call: "shipment-serials-save", shipment, text: values.runs }, { onSuccess: close });
+  return (
+    <SubmitForm className="sr-stack" onSubmit={submit}>
+      <Textarea
+        label={t("serials.enter-how")}
+        rows={6}
+        autoFocus
+        value={values.runs}
+        onChange={(event) => setValues({ runs: event.currentTarget.value })}
+        data-testid="shipped-serials-text"
+      />
+      <ChangedMeanwhile conflicts={conflicts} />
+      <ErrorBanner error={save.error} />
+      <ButtonRow>
+        <Button type="submit" loading={save.isPending} data-testid="shipped-serials-save">
+          {t("forms.save")}
+        </Button>
+        <QuietButton onClick={close}>{t("common.close")}</QuietButton>
+      </ButtonRow>
+    </SubmitForm>
+  );
+}
+
 export function ShippedSerials({ shipment }: { shipment: string }) {
   const { t, f } = useLocale();
-  const [text, setText] = useState<string | null>(null);
-  const save = useRefreshingMutation<"shipment-serials-save">();
+  const [isEditing, setEditing] = useState(false);
   const lines = useCall({ call: "shipment-serials", shipment }).data;
   if (!lines?.length) return null;
   const entered = lines.flatMap(({ number, runs }) =>
@@ -22,7 +51,7 @@ export function ShippedSerials({ shipment }: { shipment: string }) {
   );
   const edit = (
     <WhenUnlocked>
-      <SecondaryButton onClick={() => setText(entered.join(""))} data-testid="shipped-serials-edit">
+      <SecondaryButton onClick={() => setEditing(true)} data-testid="shipped-serials-edit">
         {t("serials.enter")}
       </SecondaryButton>
     </WhenUnlocked>
@@ -33,30 +62,12 @@ export function ShippedSerials({ shipment }: { shipment: string }) {
     const summary = `${t(packed === null ? "serials.total" : "serials.of-packed", values)} · ${shown}`;
     return [`${t("types.lot")} ${number}`, count > 0 ? summary : t("serials.none-entered")];
   });
-  const submit = () =>
-    save.mutate({ call: "shipment-serials-save", shipment, text: text ?? "" }, { onSuccess: () => setText(null) });
   return (
-    <Section title={t("fields.series")} id="shipped-serials" actions={text === null && edit}>
-      {text === null ? (
+    <Section title={t("fields.series")} id="shipped-serials" actions={!isEditing && edit}>
+      {!isEditing ? (
         <Facts items={facts} />
       ) : (
-        <SubmitForm className="sr-stack" onSubmit={submit}>
-          <Textarea
-            label={t("serials.enter-how")}
-            rows={6}
-            autoFocus
-            value={text}
-            onChange={(event) => setText(event.currentTarget.value)}
-            data-testid="shipped-serials-text"
-          />
-          <ErrorBanner error={save.error} />
-          <ButtonRow>
-            <Button type="submit" loading={save.isPending} data-testid="shipped-serials-save">
-              {t("forms.save")}
-            </Button>
-            <QuietButton onClick={() => setText(null)}>{t("common.close")}</QuietButton>
-          </ButtonRow>
-        </SubmitForm>
+        <SerialsForm shipment={shipment} stored={entered.join("")} close={() => setEditing(false)} />
       )}
     </Section>
   );

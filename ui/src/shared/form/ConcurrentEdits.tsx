@@ -1,8 +1,9 @@
 // Keeps an open form up to date with what colleagues save, and shows the fields that both changed.
 
 import { useLayoutEffect, useRef, useState } from "react";
-import type { JsonValue } from "../../api/generated";
+import type { Dimensions, JsonValue } from "../../api/generated";
 import { Banner, Facts } from "../../components/Blocks";
+import { sizeText } from "../cartonCells";
 import { joinParts, useLocale } from "../format";
 import { MemberValue, type SubjectNames } from "../RecordBody";
 import { sortedJson } from "../versions";
@@ -22,7 +23,15 @@ const LABEL_AREAS = [
   "temperature",
   "conformity",
   "edits.field",
+  "packing",
+  "packing.column",
+  "supplier-claims.kinds",
+  "supplier-claims",
+  "tickets",
+  "recall",
 ];
+/** Values whose members have their labels in these areas, not among those of records. */
+const COMPOSITES = ["certificate", "emissions", "packaging", "plots"];
 
 /**
  * Takes each change of the `stored` values into the fields that the user has not changed, and returns the others. A
@@ -53,14 +62,17 @@ export function useConcurrentEdits<Values extends object>(
 export function useConflictLabel(names: SubjectNames): (conflict: Conflict) => string {
   const { t, f } = useLocale();
   const rowName = (row: unknown) => {
+    const subject = typeof row === "string" && names[row];
+    if (subject) return joinParts(subject.number, f.local(subject.name));
     if (typeof row !== "object" || row === null) return String(row ?? "");
     const { name, party, partner } = row as Record<string, string | undefined>;
     return name ?? f.local((names[partner ?? `party:${party}`] ?? names[party ?? ""])?.name);
   };
-  return ({ name, rows }) =>
+  return ({ name, rows, label }) =>
+    label ??
     joinParts(
       t(
-        LABEL_AREAS.map((area) => `${area}.${name}`),
+        [...(rows.length > 0 ? ["edits.row"] : []), ...LABEL_AREAS].map((area) => `${area}.${name}`),
         name,
       ),
       ...rows.map(rowName),
@@ -69,8 +81,22 @@ export function useConflictLabel(names: SubjectNames): (conflict: Conflict) => s
 
 export function ConflictValue({ name, value, names }: { name: string; value: unknown; names: SubjectNames }) {
   const { t } = useLocale();
+  const label = useConflictLabel(names);
   if ((value ?? "") === "") return <>{t("common.none")}</>;
   if (typeof value === "string" && value.length > MAX_SHOWN_LENGTH) return <>…</>;
+  if (COMPOSITES.includes(name) && value?.constructor === Object)
+    return (
+      <Facts
+        items={Object.entries(value).map(([member, kept]) => [
+          label({ name: member, rows: [], kept }),
+          <ConflictValue key={member} name={member} value={kept} names={names} />,
+        ])}
+      />
+    );
+  if (name === "year") return <>{String(value)}</>;
+  if (name === "status") return <>{t(`tickets.status.${value}`, String(value))}</>;
+  if (name === "answer") return <>{t(`recall.answer.${value}`, String(value))}</>;
+  if (name === "size" && typeof value === "object") return <>{`${sizeText(value as Dimensions)} cm`}</>;
   const scale = SCALES[name];
   if (scale && typeof value === "number")
     return <>{(value < 0 ? "−" : "") + decimalToTrimmedInput(Math.abs(value), scale)}</>;

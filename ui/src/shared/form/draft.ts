@@ -58,15 +58,6 @@ export function resumeDraft<Values extends FormValues>(saved: Values | undefined
   return { ...current, ...Object.fromEntries(changed.map((name) => [name, typed[name]])), opened: current };
 }
 
-/** Like `resumeDraft` for the rows of a table: applies what the user did to the `opened` rows to the `current` ones. */
-export function resumeRows<Row>(opened: Row[], typed: Row[], current: Row[], keyOf: (row: Row) => string): Row[] {
-  const before = new Map(opened.map((row) => [keyOf(row), sortedJson(row)]));
-  const now = new Map(current.map((row) => [keyOf(row), row]));
-  const typedKeys = new Set(typed.map(keyOf));
-  const kept = typed.flatMap((row) => (before.get(keyOf(row)) === sortedJson(row) ? (now.get(keyOf(row)) ?? []) : row));
-  return [...kept, ...current.filter((row) => !before.has(keyOf(row)) && !typedKeys.has(keyOf(row)))];
-}
-
 /** Writes the draft id to the URL after the first save, so that a reload restores the draft. */
 function writeDraftIdToUrl(kind: string, draft: string) {
   const { parts, query } = parseRoute(window.location.hash);

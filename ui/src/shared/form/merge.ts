@@ -4,7 +4,7 @@ import { sortedJson } from "../versions";
 import type { FormValues } from "./spec";
 
 /** Members that are groups of fields. Any other object, such as a place or an amount, is one value. */
-const GROUPS = ["", "cargo", "profile", "maker", "responsible"];
+const GROUPS = ["", "cargo", "pallets", "profile", "maker", "responsible"];
 /** Members that have a text for each language. */
 const TRANSLATED = ["name", "description", "about", "warnings"];
 
@@ -15,6 +15,8 @@ const ROW_IDENTITIES: RowIdentities = { contacts: ["name"], identifiers: ["schem
 /** A field that both changed. */
 export interface Conflict {
   name: string;
+  /** Its label, if that does not follow from its name. */
+  label?: string;
   /** What names the rows that it is in, or its language. */
   rows: unknown[];
   /** The colleague's value. */

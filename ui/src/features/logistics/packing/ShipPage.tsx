@@ -4,13 +4,14 @@ import { useDebouncedValue } from "@mantine/hooks";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { asUserError } from "../../../api/errors";
-import type { PackingDraft, PackingInput, PackingReview, UserError } from "../../../api/generated";
+import type { PackingDraft, PackingInput, PackingList, PackingReview, UserError } from "../../../api/generated";
 import { useCall, useLastError } from "../../../api/hooks";
 import { call } from "../../../api/host";
 import { Link, PageHead, Section, UnfoldButton } from "../../../components/Blocks";
 import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { useShortcuts } from "../../../components/shortcuts";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../../shared/CallStatus";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { FormFooter } from "../../../shared/form/Footer";
@@ -27,19 +28,24 @@ import { PackingSummary } from "./Summary";
 import * as V from "./values";
 
 const PLAN_KIND = "logistics.shipment-planned";
+const ROWS = { rows: ["range", "product"], containers: ["number"] };
 
 interface ShipFormProps extends FormPageProps {
   proposal: PackingDraft;
 }
 
 /** The typed values, kept as a draft, with the packing list that they give and their errors. */
-function useShipInput({ proposal, form, savedDraft, draft: draftId }: ShipFormProps) {
+function useShipInput({ proposal, form, savedDraft, draft: draftId }: ShipFormProps, isSigning: boolean) {
   const { subject } = proposal.input;
   const saved = (savedDraft as StoredDraft | null)?.values as V.ShipValues | undefined;
+  const stored = useMemo(() => V.initialValues(proposal), [proposal]);
+  const isNew = subject.startsWith("order:");
   const state = useCallForm(form.kind, { about: subject }, draftId, () =>
-    resumeDraft(saved, V.initialValues(proposal)),
+    saved?.opened && !isNew ? saved : resumeDraft(saved, stored),
   );
   const { values } = state;
+  // What is proposed for a new shipment is nobody's work.
+  const conflicts = useConcurrentEdits(isNew ? (values.opened ?? stored) : stored, { ...state, busy: isSigning }, ROWS);
   const find = useMemo(() => V.productFinder(proposal.goods), [proposal.goods]);
   const assembled = useMemo(() => V.assemble(subject, values, find), [subject, values, find]);
   const [settled] = useDebouncedValue(assembled, 250);
@@ -48,7 +54,7 @@ function useShipInput({ proposal, form, savedDraft, draft: draftId }: ShipFormPr
   const found = [...assembled.problems, ...checked];
   // An unfinished row is no error until the first attempt to review.
   const unfinished = (one: UserError) => (one.code === "packing.missing" ? { ...one, code: "required" } : one);
-  return { ...state, find, problems: state.shown(found.map(unfinished)), list: preview.data?.list };
+  return { ...state, isNew, conflicts, find, problems: state.shown(found.map(unfinished)), list: preview.data?.list };
 }
 
 interface PartProps {
@@ -135,11 +141,34 @@ function ShipHead({ proposal, isNew }: { proposal: PackingDraft; isNew: boolean 
   );
 }
 
+function ListPreview({ list }: { list: PackingList }) {
+  const { t } = useLocale();
+  if (list.ranges.length === 0) return null;
+  return (
+    <Section title={t("packing.list")}>
+      <RangeTable list={list} />
+    </Section>
+  );
+}
+
+interface Reviewed {
+  input: PackingInput;
+  reviewed: PackingReview;
+}
+
+/** The open review. It closes when a colleague's change enters the form, because signing it would undo that. */
+function useReview({ opened }: V.ShipValues) {
+  const [review, setReview] = useState<{ shown: Reviewed | null; opened?: object }>({ shown: null });
+  const setShown = (shown: Reviewed | null) => setReview({ shown, opened });
+  return [review.opened === opened ? review.shown : null, setShown] as const;
+}
+
 function ShipForm(props: ShipFormProps) {
   const { t } = useLocale();
   const { proposal, form } = props;
-  const { values, change: set, draft, find, problems, list, ...state } = useShipInput(props);
-  const [shown, setShown] = useState<{ input: PackingInput; reviewed: PackingReview } | null>(null);
+  const [isSigning, setSigning] = useState(false);
+  const { values, change: set, draft, find, problems, list, isNew, ...state } = useShipInput(props, isSigning);
+  const [shown, setShown] = useReview(values);
   const formRef = useStepFocus(shown ? null : form.kind);
   const submit = async () => {
     // Assembled anew, since the time of packing is that of the review.
@@ -164,15 +193,17 @@ function ShipForm(props: ShipFormProps) {
         kind={form.kind}
         draft={draft.id.current}
         after={["subject", shown.reviewed.shipment]}
+        onSigning={setSigning}
         onBack={() => setShown(null)}
       />
     );
   }
-  const [part, isNew] = [{ values, problems, set }, proposal.input.subject.startsWith("order:")];
+  const part = { values, problems, set };
   const asksForCarton = proposal.input.rows.some((row) => !row.per_carton);
   return (
     <div className="sr-form sr-ship" ref={formRef} data-testid={`form-${form.kind}`}>
       <ShipHead proposal={proposal} isNew={isNew} />
+      <ChangedMeanwhile conflicts={state.conflicts} />
       <Route {...part} isNew={isNew} />
       <Section title={t("packing.cartons")}>
         <CartonGrid
@@ -185,11 +216,7 @@ function ShipForm(props: ShipFormProps) {
         {list && <OrderBalance goods={proposal.goods} list={list} />}
       </Section>
       <Loading {...part} />
-      {list && list.ranges.length > 0 && (
-        <Section title={t("packing.list")}>
-          <RangeTable list={list} />
-        </Section>
-      )}
+      {list && <ListPreview list={list} />}
       <ErrorBanner error={problems.find((one) => !isAtField(one)) ?? draft.failed} />
       <FormFooter
         busy={state.busy}

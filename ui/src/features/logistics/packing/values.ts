@@ -25,6 +25,8 @@ export interface ShipValues extends FormValues {
   pallets: FormValues;
   /** The measures that fill the empty cells of rows without carton numbers. */
   carton: GridRow;
+  /** The stored values that the form has seen. */
+  opened?: object;
 }
 
 export const NUMBER_FIELD: Field = { path: "number", type: "text", label: "packing.number" };

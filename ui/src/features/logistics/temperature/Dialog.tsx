@@ -9,6 +9,7 @@ import { ButtonRow, Hint, QuietButton, SubmitForm, Warning } from "../../../comp
 import { base64Of, FileDrop } from "../../../components/FileDrop";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { useLocale } from "../../../shared/format";
 import { parseDegrees } from "./readings";
 import { SeriesView } from "./Series";
@@ -59,31 +60,37 @@ function FileNotes({ report, setZone }: { report: LoggerFileReport; setZone(zone
   );
 }
 
-function useInput(subject: string, page: TemperaturePage) {
+function useInput(subject: string, page: TemperaturePage, busy: boolean) {
   const degrees = (value: number | null | undefined) => (typeof value === "number" ? String(value / 100) : "");
   const { min, max, tolerance_minutes } = page.limits ?? {};
-  const [initial] = useState({ min: degrees(min), max: degrees(max), tolerance: String(tolerance_minutes || "") });
-  const [texts, setTexts] = useState(initial);
+  const stored = { min: degrees(min), max: degrees(max), tolerance: String(tolerance_minutes || "") };
+  const [texts, setTexts] = useState(stored);
+  const conflicts = useConcurrentEdits(stored, { values: texts, setValues: setTexts, busy });
+  const isChanged = FIELDS.some((name) => texts[name] !== stored[name]);
   const [file, setFile] = useState<LoggerFile>();
   const [remove, setRemove] = useState<string[]>([]);
   const isValid = !Object.values(parseLimits(texts)).some(Number.isNaN);
   const input = useMemo((): TemperatureInput => {
     const { tolerance, ...range } = parseLimits(texts);
     // Untouched limits may be another party's, which we do not restate.
-    const limits = isValid && texts !== initial ? { ...range, tolerance_minutes: tolerance } : undefined;
+    const limits = isValid && isChanged ? { ...range, tolerance_minutes: tolerance } : undefined;
     return { subject, file, remove, limits };
-  }, [subject, file, remove, texts, initial, isValid]);
-  return { input, isValid, texts, setTexts, setFile, setRemove };
+  }, [subject, file, remove, texts, isChanged, isValid]);
+  return { input, conflicts, isValid, texts, setTexts, setFile, setRemove };
 }
 
 export function TemperatureDialog(props: { subject: string; page: TemperaturePage; close(): void }) {
   const { t, f } = useLocale();
-  const { input, isValid, texts, setTexts, setFile, setRemove } = useInput(props.subject, props.page);
+  const save = useRefreshingMutation<"temperature-save">();
+  const { input, conflicts, isValid, texts, setTexts, setFile, setRemove } = useInput(
+    props.subject,
+    props.page,
+    save.isPending,
+  );
   const preview = useCall(
     { call: "temperature-preview", input: useDebouncedValue(input, 200)[0] },
     { keepPrevious: true },
   );
-  const save = useRefreshingMutation<"temperature-save">();
   const page = preview.data ?? props.page;
   const names = f.list(page.readers.map(f.local));
   return (
@@ -104,6 +111,7 @@ export function TemperatureDialog(props: { subject: string; page: TemperaturePag
             <FileNotes report={page.file} setZone={(zone) => setFile((file) => file && { ...file, zone })} />
           )}
         </div>
+        <ChangedMeanwhile conflicts={conflicts} />
         <ErrorBanner error={preview.error ?? save.error} />
         {page.series.map((series, n) => {
           const action = series.author === null && (

@@ -67,7 +67,7 @@ function TermsForm({ detail, terms, ...props }: FormPageProps & { detail: Detail
   const [{ kind }, about] = [props.form, detail.row.subject];
   const saved = (props.savedDraft as StoredDraft | null)?.values;
   const stored = toFormValues(FIELDS, terms as unknown as Body);
-  const form = useCallForm(kind, { about }, props.draft, () => resumeDraft(saved, stored));
+  const form = useCallForm(kind, { about }, props.draft, () => (saved?.opened ? saved : resumeDraft(saved, stored)));
   const conflicts = useConcurrentEdits(stored, form);
   const leave = useSaveAndLeave(form.draft, ["subject", about]);
   const { body, problems } = assembleBody(FIELDS, form.values);

@@ -9,7 +9,7 @@ import { QueryStatus } from "../../../shared/CallStatus";
 import { CreateButton } from "../../../shared/CreateButton";
 import { assembleBody } from "../../../shared/form/assemble";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
-import { resumeDraft, resumeRows, type StoredDraft } from "../../../shared/form/draft";
+import { resumeDraft, type StoredDraft } from "../../../shared/form/draft";
 import { Fields } from "../../../shared/form/Fields";
 import { parseWholeNumber } from "../../../shared/form/numbers";
 import { formPageUrl } from "../../../shared/form/open";
@@ -38,15 +38,6 @@ interface ListValues extends FormValues {
 
 const savedValues = (props: FormPageProps) =>
   (props.savedDraft as StoredDraft | null)?.values as ListValues | undefined;
-
-/** The current list with the changes of a draft. */
-function resumeList(saved: ListValues | undefined, current: ListValues): ListValues {
-  if (!saved) return resumeDraft(saved, current);
-  // A list that was deleted or renamed since, or has another currency, has nothing to merge with.
-  if (!current.replaces || saved.opened?.currency !== current.currency) return saved;
-  const rows = resumeRows(saved.opened.rows, saved.rows, current.rows, (row) => `${row.product} ${row.quantity ?? ""}`);
-  return { ...resumeDraft(saved, current), rows };
-}
 
 export function PriceListsPage() {
   const { t } = useLocale();
@@ -111,9 +102,14 @@ function PriceListForm({ list, products, ...props }: FormPageProps & { list?: Pr
     });
     return { replaces: list?.name, name: list?.name, currency, rows };
   };
-  const form = useCallForm(kind, { about: null }, props.draft, () => resumeList(savedValues(props), start()));
+  const form = useCallForm(
+    kind,
+    { about: null },
+    props.draft,
+    () => savedValues(props) ?? resumeDraft(undefined, start()),
+  );
   const { values } = form;
-  // As with a draft, a list that is gone or has another currency now has nothing to merge with.
+  // A list that is gone or has another currency now has nothing to merge with.
   const stored = list && list.currency === values.opened?.currency ? start() : (values.opened ?? {});
   const conflicts = useConcurrentEdits(stored, form, { rows: ["product", "quantity"] });
   const isReplaced = list && values.opened && list.currency !== values.opened.currency && !form.busy;

@@ -256,6 +256,7 @@ it("keeps later changes of a price list when an old draft of it is resumed", asy
   renderApp(READY_SESSION, "#/draft/d1", { ...CORE, "price-lists": lists(later), drafts: () => [draft] });
   const prices = await screen.findAllByTestId<HTMLInputElement>(/^field-prices\.[012]\.price$/);
   expect(prices.map((input) => input.value)).toEqual(["3.99", "3.40", "3.00"]);
+  expect(screen.getByTestId("changed-meanwhile")).toHaveTextContent("3.50");
 });
 
 it("reviews no order while a picker holds the earlier choice instead of the typed text", async () => {

@@ -115,7 +115,8 @@ function CertificateRow({ goods, one, open }: RowProps & { one: GoodsCertificate
   const { terms, validity } = one;
   const day = f.date(validity === "early" ? terms.valid_from : terms.valid_until);
   const state = t(validity === "valid" && day ? "conformity.until" : `conformity.state.${validity}`, { day });
-  const edit = () => open?.(<CertificateDialog goods={[goods]} edited={one} close={() => open(null)} />);
+  // The dialog belongs to the row, so that it sees what a colleague saves.
+  const [isEditing, setEditing] = useState(false);
   return (
     <li data-testid="certificate">
       <div>
@@ -124,8 +125,9 @@ function CertificateRow({ goods, one, open }: RowProps & { one: GoodsCertificate
           {joinParts(terms.issuer, state, t(one.signed_by_issuer ? "conformity.by-issuer" : "conformity.from-paper"))}
         </Subline>
       </div>
+      {isEditing && <CertificateDialog goods={[goods]} edited={one} close={() => setEditing(false)} />}
       {open && one.key && one.about === goods.subject && (
-        <QuietButton size="compact-xs" onClick={edit} data-testid="certificate-edit">
+        <QuietButton size="compact-xs" onClick={() => setEditing(true)} data-testid="certificate-edit">
           {t("conformity.edit")}
         </QuietButton>
       )}

@@ -7,6 +7,7 @@ import { useRefreshingMutation } from "../../../api/hooks";
 import { ButtonRow, Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { parseDate } from "../../../shared/form/dates";
 import { Fields } from "../../../shared/form/Fields";
 import * as numbers from "../../../shared/form/numbers";
@@ -89,6 +90,7 @@ export function EntryDialog({ fields, withdrawal, close, ...props }: EntryDialog
   const { t } = useLocale();
   const save = useRefreshingMutation<SigningCall>();
   const [values, set] = useState(props.initial);
+  const conflicts = useConcurrentEdits(props.initial, { values, setValues: set, busy: save.isPending });
   const [unread, setUnread] = useState<UserError[]>([]);
   const [confirming, setConfirming] = useState(false);
   const sign = (entry: Entry) => !save.isPending && save.mutate(entry, { onSuccess: close });
@@ -106,6 +108,7 @@ export function EntryDialog({ fields, withdrawal, close, ...props }: EntryDialog
         <Fields kind="entry" {...{ fields, values, problems, set }} detail={props.detail ?? null} me="" />
         {props.children}
         {props.hint && <Hint>{props.hint}</Hint>}
+        <ChangedMeanwhile conflicts={conflicts} />
         <ErrorBanner error={isAtField ? null : save.error} />
         <ButtonRow>
           <Button type="submit" loading={save.isPending} data-testid="entry-save">

@@ -10,6 +10,7 @@ import { ButtonRow, Hint, SecondaryButton, SubmitForm } from "../../../component
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { assembleBody } from "../../../shared/form/assemble";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { Fields } from "../../../shared/form/Fields";
 import { ambiguousNumberError, decimalToInput, parseAmount } from "../../../shared/form/numbers";
 import type { Field, FormValues } from "../../../shared/form/spec";
@@ -35,6 +36,10 @@ function FieldsDialog({ fields, buttons, send, fieldOf, onClose, ...props }: Fie
   const [values, setValues] = useState(props.initial ?? {});
   const [problems, setProblems] = useState<UserError[]>([]);
   const [busy, setBusy] = useState(false);
+  const conflicts = useConcurrentEdits(props.initial ?? {}, { values, setValues, busy }).map((conflict) => ({
+    ...conflict,
+    label: fields.find(({ path }) => path === conflict.name)?.labelText,
+  }));
   const submit = async (button: number) => {
     const missing = assembleBody(fields, values).problems;
     setProblems(missing);
@@ -51,6 +56,7 @@ function FieldsDialog({ fields, buttons, send, fieldOf, onClose, ...props }: Fie
       <SubmitForm className="sr-stack" onSubmit={() => submit(0)} noValidate>
         <Hint>{props.hint}</Hint>
         <Fields kind={RECALL_KIND} {...{ fields, values, problems }} detail={null} me="" set={setValues} />
+        <ChangedMeanwhile conflicts={conflicts} />
         <ErrorBanner error={problems.find((one) => fields.every(({ path }) => path !== one.field))} />
         <ButtonRow>
           <Button type="submit" size="sm" loading={busy} data-testid="recall-save">

@@ -165,7 +165,8 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
   const { t } = useLocale();
   const [{ id, status: stage }, { customers, own }] = [page.summary, page.holdings];
   const { made, save, inLanguages } = usePapers(id);
-  const [holder, setHolder] = useState<RecallHolding | null>(null);
+  const [chosen, setHolder] = useState<RecallHolding | null>(null);
+  const holder = [own, ...customers].find((current) => current.id === chosen?.id) ?? chosen;
   const [withdrawn, setWithdrawn] = useState<boolean | null>(null);
   const isWithdrawn = stage === "withdrawn";
   const ends: Array<[string, string, () => void]> = [
