@@ -66,6 +66,9 @@ pub(super) fn run(context: &CliContext, command: &PassportCommand) -> Result<u8>
             let call = json!({ "call": "passport-publish", "subject": subject, "outdated": outdated,
                 "base_url": base_url, "out": folder });
             let site: PassportSite = Client::open_unlocked(context)?.call_as(call)?;
+            for url in site.other_sites.iter().flatten() {
+                context.eprint("passport.other-site", &[("url", url.as_str())]);
+            }
             print_output(&site, *json, |site| {
                 print_site(context, site, &out.display().to_string())
             })

@@ -49,6 +49,9 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
           <strong>{t(site.archive ? "passport.upload-zip" : "passport.upload-folder", target)}</strong>
         </Paragraph>
       )}
+      {site?.other_sites?.map((url) => (
+        <Warning key={url}>{t("passport.other-site", { url })}</Warning>
+      ))}
       {site?.needs_error_page && <Warning>{t("passport.needs-error-page")}</Warning>}
       {site && !site.needs_error_page && <Hint>{t("passport.set-error-page")}</Hint>}
       <ButtonRow>

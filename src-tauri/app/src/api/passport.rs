@@ -124,6 +124,10 @@ pub struct PassportSite {
     pub files: u32,
     /// Whether a lot has too many serial numbers for a file each, so that the host must serve `404.html`.
     pub needs_error_page: bool,
+    /// Other base URLs under which pages still lack a recall or its end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub other_sites: Option<Vec<String>>,
     /// The archive, if no folder was given.
     #[serde(skip_deserializing)]
     pub archive: Option<GeneratedFile>,

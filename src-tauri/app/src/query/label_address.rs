@@ -343,6 +343,17 @@ impl LabelData {
         Ok(None)
     }
 
+    /// Whether it is a label of the lot that has this number and these directories.
+    pub(crate) fn names_lot(&self, number: &str, directories: &BTreeSet<String>) -> bool {
+        let start = match (&self.mark, &self.gtin) {
+            _ if self.lot.as_deref() != Some(number) => return false,
+            (Some(mark), _) => format!("l/{mark}-"),
+            (None, Some(gtin)) => format!("01/{gtin}/"),
+            (None, None) => return false,
+        };
+        directories.iter().any(|directory| directory.starts_with(&start))
+    }
+
     fn find_by_gtin(&self, workspace: &Workspace, gtin: &str) -> Result<Option<Subject>> {
         for product in [products_with(workspace, gtin)?, former_claimants(workspace, gtin)?].concat() {
             let Some(serial) = &self.serial else {

@@ -3,8 +3,10 @@
 use crate::api::SigningEffect;
 use crate::business::effects::effect_message;
 use crate::business::system::SigningContext;
-use crate::error::Result;
-use crate::query::former_labels;
+use crate::core::workspace::Workspace;
+use crate::error::{ErrorCode, Result};
+use crate::query::{former_labels, label_address};
+use ledger::Subject;
 use systems::Payload;
 use systems::shared::context::type_of;
 
@@ -15,22 +17,37 @@ const MAX_NAMED_LOTS: usize = 20;
 pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
     Ok(vec![match signing.payload {
         Payload::Recalled(recall) => {
-            let mut left = Vec::new();
-            for product in recall.about.iter().filter(|goods| type_of(goods) == "product") {
-                left.extend(former_labels::lots_left_behind(signing.workspace, product)?);
-            }
-            if left.len() > MAX_NAMED_LOTS {
-                left.truncate(MAX_NAMED_LOTS);
-                left.push("…".to_owned());
-            }
             let mut effects =
                 vec![effect_message("consequence.recall-visible", []).with_value("count", recall.about.len())];
-            if !left.is_empty() {
-                effects.push(effect_message("consequence.recall-old-ledger", []).with_value("lots", left.join(", ")));
+            match passport_warnings(signing.workspace, &recall.about) {
+                // A recall must not wait for them.
+                Err(error) if error.code == ErrorCode::DetailsNotHere => {
+                    effects.push(effect_message("consequence.recall-not-from-here", []));
+                }
+                warnings => effects.extend(warnings?),
             }
             return Ok(effects);
         }
         Payload::Processed(_) => effect_message("consequence.inputs-used", []),
         _ => return Ok(Vec::new()),
     }])
+}
+
+/// What it takes for the pages behind printed labels to show a recall of these goods.
+fn passport_warnings(workspace: &Workspace, about: &[Subject]) -> Result<Vec<SigningEffect>> {
+    let (mut warnings, mut left) = (Vec::new(), Vec::new());
+    if workspace.is_alliance() && label_address::base_url(workspace)?.is_some() {
+        warnings.push(effect_message("consequence.recall-passports", []));
+    }
+    for product in about.iter().filter(|goods| type_of(goods) == "product") {
+        left.extend(former_labels::lots_left_behind(workspace, product)?);
+    }
+    if left.len() > MAX_NAMED_LOTS {
+        left.truncate(MAX_NAMED_LOTS);
+        left.push("…".to_owned());
+    }
+    if !left.is_empty() {
+        warnings.push(effect_message("consequence.recall-old-ledger", []).with_value("lots", left.join(", ")));
+    }
+    Ok(warnings)
 }

@@ -7,6 +7,7 @@ use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::features::passport::content::{Picture, PublishedContent};
+use crate::features::passport::former_pages::{self, Pages};
 use crate::features::passport::{left_behind, published};
 use crate::features::review::sign_changes;
 use crate::features::series::{series_of, sign_with_list};
@@ -279,24 +280,37 @@ pub(super) fn carry_over(
     refused: &mut Vec<MigrationRefusal>,
 ) -> Result<usize> {
     let mut count = carry_site(workspace, &source.ledger)?;
+    let (known, mut left) = (former_pages::load(workspace)?, Pages::new());
     for row in &source.rows {
         let old = parse_subject(&row.subject)?;
-        let missing = leave_behind(workspace, source, &old).and_then(|()| Missing::of(workspace, source, &old));
+        let missing = leave_behind(workspace, source, &old, &known, &mut left)
+            .and_then(|()| Missing::of(workspace, source, &old));
         match missing.and_then(|missing| missing.map_or(Ok(0), Missing::sign)) {
             Ok(signed) => count += signed,
             Err(why) => refused.push(migration_refusal(&old, why)),
         }
     }
-    Ok(count)
+    Ok(count + former_pages::save(workspace, &source.ledger, left)?)
 }
 
 /// Notes the page of a labelled lot that has not come along, so that a later recall reaches it.
-fn leave_behind(workspace: &Workspace, source: &SourceLedger, old: &Subject) -> Result<()> {
+fn leave_behind(
+    workspace: &Workspace,
+    source: &SourceLedger,
+    old: &Subject,
+    known: &Pages,
+    left: &mut Pages,
+) -> Result<()> {
+    if !source.lots.contains_key(old) || !is_labelled(&source.ledger, old)? {
+        return Ok(());
+    }
     let stays = source.skip_reason(old).is_some() || !is_migrated(workspace, source, old)?;
-    if stays && source.lots.contains_key(old) && is_labelled(&source.ledger, old)? {
-        left_behind::take_over(workspace, &source.ledger, old, |goods| {
+    // A page that was noted before is brought up to date, as its recall may have ended.
+    if stays || known.contains_key(old.as_str()) {
+        let page = left_behind::page_of(&source.ledger, old, |goods| {
             rewrite::map_subject(workspace, source, goods)
         })?;
+        left.extend(page.map(|page| (old.to_string(), page)));
     }
     Ok(())
 }

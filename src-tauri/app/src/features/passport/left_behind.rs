@@ -1,42 +1,22 @@
 //! Replaces the page of a lot that stayed in an old ledger with a notice once a recall affects it (decision 0084).
 
-use super::published;
+use super::former_pages::{self, Page, Pages, Recalls};
+use super::published::{self, Entry};
 use super::site_files::SiteFiles;
 use crate::core::convert::{escape_html, in_language};
 use crate::core::workspace::Workspace;
-use crate::error::Result;
+use crate::error::{ErrorCode, Result};
 use crate::i18n::{Language, translate};
-use crate::query::label_address::{self, Address};
+use crate::query::label_address::{self, Address, LabelData};
 use crate::query::origins::nearest_origins;
 use crate::query::{names, recalls, serials};
 use ledger::Subject;
-use serde::{Deserialize, Serialize};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::shared::goods::LocalText;
+use std::path::{Component, Path};
 
-/// The local store's namespace for the pages, by the lot's old subject.
-const PAGES: &str = "passport-pages-left-behind";
-
-/// The reason and instruction of each open recall, by its identity.
-type Recalls = BTreeMap<String, Vec<LocalText>>;
-
-/// The page of a labelled lot that was not migrated.
-#[derive(Serialize, Deserialize)]
-pub(super) struct Page {
-    number: String,
-    name: LocalText,
-    base_url: String,
-    directories: BTreeSet<String>,
-    /// The subjects that the lot and its product would have here.
-    goods: Vec<Subject>,
-    /// Likewise of all that it was made from.
-    origins: Vec<Subject>,
-    old_recalls: Recalls,
-    /// The recalls that the site shows.
-    shown: BTreeSet<String>,
-    is_replaced: bool,
-}
+/// The local store's namespace for the recalls on each notice that this computer has written, by the lot's old subject.
+const NOTICES: &str = "passport-notices";
 
 fn open_recalls(ledger: &Workspace, goods: &[Subject], origins: &[Subject]) -> Result<Recalls> {
     let mut all = Recalls::new();
@@ -52,17 +32,16 @@ fn open_recalls(ledger: &Workspace, goods: &[Subject], origins: &[Subject]) -> R
     Ok(all)
 }
 
-/// Notes the page of a lot of `old_ledger`. `here` gives the subject that its goods have after a migration.
-pub(crate) fn take_over(
-    workspace: &Workspace,
+/// The page of a lot of `old_ledger`. `here` gives the subject that its goods have after a migration.
+pub(crate) fn page_of(
     old_ledger: &Workspace,
     lot: &Subject,
     here: impl Fn(&Subject) -> Result<Subject>,
-) -> Result<()> {
+) -> Result<Option<Page>> {
     let entry = published::entry(old_ledger, lot)?;
     let base_url = entry.as_ref().map(|entry| entry.base_url.clone());
     let Some(base_url) = base_url.or(label_address::base_url(old_ledger)?) else {
-        return Ok(());
+        return Ok(None);
     };
     let product = serials::product_of(old_ledger, lot)?.unwrap_or_else(|| lot.clone());
     let (name, goods) = (names::row(old_ledger, &product)?.name, [product, lot.clone()]);
@@ -71,12 +50,9 @@ pub(crate) fn take_over(
     let old_recalls = open_recalls(old_ledger, &goods, &origins)?;
     origins.retain(|origin| origin.owner() == lot.owner());
     let is_shown = |recall: &&String| entry.as_ref().is_none_or(|entry| entry.recalls.contains(*recall));
-    let (shown, is_replaced) = match workspace.local_store.get_as::<Page>(PAGES, lot.as_str())? {
-        Some(known) if known.is_replaced => (known.shown, true),
-        _ => (old_recalls.keys().filter(is_shown).cloned().collect(), false),
-    };
+    let shown = old_recalls.keys().filter(is_shown).cloned().collect();
     let address = Address::of(old_ledger, lot)?;
-    let page = Page {
+    Ok(Some(Page {
         directories: address.all_directories(old_ledger)?,
         number: address.number,
         goods: goods.iter().map(&here).collect::<Result<_>>()?,
@@ -85,49 +61,75 @@ pub(crate) fn take_over(
         base_url,
         old_recalls,
         shown,
-        is_replaced,
-    };
-    remember(workspace, vec![(lot.to_string(), page)])
+    }))
 }
 
-/// Stores pages, by the old subjects of their lots.
-pub(super) fn remember(workspace: &Workspace, pages: Vec<(String, Page)>) -> Result<()> {
-    let entries = pages.into_iter().map(|(lot, page)| (lot, json!(page)));
-    Ok(workspace.local_store.put_all(PAGES, entries)?)
+fn recalls_of(workspace: &Workspace, page: &Page) -> Result<Recalls> {
+    let mut open = open_recalls(workspace, &page.goods, &page.origins)?;
+    open.extend(page.old_recalls.clone());
+    Ok(open)
 }
 
-/// The pages with their open recalls, without the addresses that a passport of this ledger has taken over.
-fn all(workspace: &Workspace) -> Result<Vec<(String, Page, Recalls)>> {
-    let (mut taken, mut pages) = (BTreeMap::new(), Vec::new());
-    for (_, entry) in published::all(workspace)? {
-        taken.extend(
-            entry
-                .directories
-                .iter()
-                .map(|path| (path.clone(), entry.base_url.clone())),
-        );
+/// Whether a page keeps its address from a passport of this ledger, which knows nothing of the old ledger's recalls.
+fn keeps_address(page: &Page) -> bool {
+    !page.old_recalls.is_empty()
+}
+
+/// A page as it should be on the static site.
+struct SitePage<'a> {
+    lot: &'a str,
+    page: &'a Page,
+    directories: Vec<&'a String>,
+    open: Recalls,
+    /// Whether it lacks a recall or its end, as far as this computer knows.
+    is_outdated: bool,
+    needs_notice: bool,
+}
+
+/// Leaves out the addresses that passports of this ledger have taken over, or are about to as `new`.
+fn site_pages<'a>(workspace: &Workspace, pages: &'a Pages, new: &[(Subject, Entry)]) -> Result<Vec<SitePage<'a>>> {
+    let (entries, mut taken, mut found) = (published::all(workspace)?, BTreeMap::new(), Vec::new());
+    for (_, entry) in entries.iter().chain(new) {
+        taken.extend(entry.directories.iter().map(|path| (path.as_str(), &entry.base_url)));
     }
-    for (lot, mut page, _) in workspace.local_store.list_as::<Page>(PAGES)? {
-        page.directories.retain(|path| taken.get(path) != Some(&page.base_url));
-        if !page.directories.is_empty() {
-            let mut open = open_recalls(workspace, &page.goods, &page.origins)?;
-            open.extend(page.old_recalls.clone());
-            pages.push((lot, page, open));
-        }
-    }
-    Ok(pages)
-}
-
-/// For each page that lacks a recall or its end, the nearest goods of this ledger, from which the user can publish.
-pub(super) fn outdated(workspace: &Workspace) -> Result<Vec<Subject>> {
-    let mut found = Vec::new();
-    for (_, page, open) in all(workspace)? {
-        if open.keys().eq(&page.shown) {
+    for (lot, page) in pages {
+        let is_taken = |path: &String| taken.get(path.as_str()) == Some(&&page.base_url);
+        let mut directories: Vec<&String> = page.directories.iter().collect();
+        directories.retain(|path| keeps_address(page) || !is_taken(path));
+        if directories.is_empty() {
             continue;
         }
-        for goods in page.goods.into_iter().chain(page.origins) {
-            if workspace.node.entry(&goods)?.is_some() {
-                found.push(goods);
+        let open = recalls_of(workspace, page)?;
+        let written = workspace.local_store.get_as::<BTreeSet<String>>(NOTICES, lot)?;
+        let is_outdated = match &written {
+            Some(shown) => open.keys().ne(shown),
+            None => open.keys().ne(&page.shown) || directories.iter().copied().any(is_taken),
+        };
+        found.push(SitePage {
+            lot,
+            page,
+            directories,
+            open,
+            is_outdated,
+            needs_notice: is_outdated || written.is_some(),
+        });
+    }
+    Ok(found)
+}
+
+/// For each page that lacks a recall or its end, its base URL and the nearest goods of this ledger, from which the user
+/// can publish.
+pub(super) fn outdated(workspace: &Workspace) -> Result<Vec<(String, Subject)>> {
+    let pages = match former_pages::load(workspace) {
+        // A key without a mandate for goods never gets them. Publishing and the review of a recall say so.
+        Err(error) if error.code == ErrorCode::DetailsNotHere => return Ok(Vec::new()),
+        pages => pages?,
+    };
+    let mut found = Vec::new();
+    for SitePage { page, is_outdated, .. } in site_pages(workspace, &pages, &[])? {
+        for goods in page.goods.iter().chain(&page.origins).filter(|_| is_outdated) {
+            if workspace.node.entry(goods)?.is_some() {
+                found.push((page.base_url.clone(), goods.clone()));
                 break;
             }
         }
@@ -135,26 +137,60 @@ pub(super) fn outdated(workspace: &Workspace) -> Result<Vec<Subject>> {
     Ok(found)
 }
 
-/// Adds the notices of a site, and returns the pages to [`remember`] once it is written.
-pub(super) fn add_notices(workspace: &Workspace, files: &mut SiteFiles, base_url: &str) -> Result<Vec<(String, Page)>> {
-    let mut written = Vec::new();
-    for (lot, mut page, open) in all(workspace)? {
-        if page.base_url == base_url && (page.is_replaced || open.keys().ne(&page.shown)) {
-            let html = notice(&page, &open);
-            for directory in &page.directories {
+/// Adds the notices of a site before its `new` passports, and returns what to [`remember`] once it is written.
+pub(super) fn add_notices(
+    workspace: &Workspace,
+    files: &mut SiteFiles,
+    base_url: &str,
+    new: &[(Subject, Entry)],
+) -> Result<Vec<(String, Value)>> {
+    let (pages, mut written) = (former_pages::load(workspace)?, Vec::new());
+    for due in site_pages(workspace, &pages, new)? {
+        if due.page.base_url == base_url && due.needs_notice {
+            let html = notice(due.page, &due.open, "passport.notice-ended");
+            for directory in due.directories {
+                require_relative(directory)?;
                 files.add(&format!("{directory}/index.html"), &html)?;
             }
-            (page.shown, page.is_replaced) = (open.into_keys().collect(), true);
-            written.push((lot, page));
+            written.push((due.lot.to_owned(), json!(Vec::from_iter(due.open.keys()))));
         }
     }
     Ok(written)
 }
 
-/// It holds no evidence, so it never calls a label genuine or free of recalls.
-fn notice(page: &Page, open: &Recalls) -> String {
+/// Another computer has named the directory, and must not make this one write outside the site.
+fn require_relative(directory: &str) -> Result<()> {
+    let mut parts = Path::new(directory).components().peekable();
+    match parts.peek().is_some() && parts.all(|part| matches!(part, Component::Normal(_))) {
+        true => Ok(()),
+        false => Err(ErrorCode::FileNameReserved.with("path", directory)),
+    }
+}
+
+/// Notes that notices were written.
+pub(super) fn remember(workspace: &Workspace, notices: Vec<(String, Value)>) -> Result<()> {
+    Ok(workspace.local_store.put_all(NOTICES, notices.into_iter())?)
+}
+
+/// The notice with which `passport serve` answers a label, which may also lead to a passport of this ledger.
+pub(crate) fn served(workspace: &Workspace, label: &LabelData, has_passport: bool) -> Result<Option<String>> {
+    if !workspace.is_alliance() {
+        return Ok(None);
+    }
+    let (pages, mut found, mut open) = (former_pages::load(workspace)?, None, Recalls::new());
+    for page in pages.values() {
+        if label.names_lot(&page.number, &page.directories) && (!has_passport || keeps_address(page)) {
+            open.extend(recalls_of(workspace, page)?);
+            found = Some(page);
+        }
+    }
+    Ok(found.map(|page| notice(page, &open, "passport.notice-earlier")))
+}
+
+/// It holds no evidence, so it never calls a label genuine or free of recalls. `otherwise` heads it if none is open.
+fn notice(page: &Page, open: &Recalls, otherwise: &str) -> String {
     let state = if open.is_empty() {
-        "passport.notice-ended"
+        otherwise
     } else {
         "passport.notice-recalled"
     };

@@ -2,6 +2,7 @@
 //! (protocol section 37).
 
 pub(crate) mod content;
+pub(crate) mod former_pages;
 pub(crate) mod journey;
 pub(crate) mod left_behind;
 pub(crate) mod page;

@@ -158,6 +158,21 @@ pub(super) fn last_folder(workspace: &Workspace) -> Result<Option<String>> {
     Ok(stored.and_then(|stored| stored.as_str().map(str::to_owned)))
 }
 
+/// The base URLs, apart from this one, under which a page lacks a recall or its end.
+pub(super) fn other_outdated_sites(workspace: &Workspace, base_url: &str) -> Result<Vec<String>> {
+    let mut sites: BTreeSet<String> = left_behind::outdated(workspace)?
+        .into_iter()
+        .map(|(site, _)| site)
+        .collect();
+    for (goods, entry) in all(workspace)? {
+        if entry.base_url != base_url && matches!(entry.change(workspace, &goods)?, Some(PassportChange::Recall)) {
+            sites.insert(entry.base_url);
+        }
+    }
+    sites.remove(base_url);
+    Ok(Vec::from_iter(sites))
+}
+
 /// Adds an entry for the pages that lack a recall or its end, and one for the others that are out of date.
 pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let (mut recalled, mut changed) = (Vec::new(), Vec::new());
@@ -168,7 +183,7 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
             None => {}
         }
     }
-    recalled.extend(left_behind::outdated(workspace)?);
+    recalled.extend(left_behind::outdated(workspace)?.into_iter().map(|(_, goods)| goods));
     for (code, pages, column) in [
         ("passport-recall", recalled, &mut home.now),
         ("passport-outdated", changed, &mut home.watch),

@@ -59,19 +59,23 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
         let address = Address::of(workspace, &goods)?;
         check_case(workspace, &address, &base_url)?;
         let entry = Entry::new(workspace, &address, &base_url)?;
-        needs_error_page |= !add_passport(workspace, &mut files, &address, &entry)?;
         urls.push(address.url(&base_url, None));
         pages.push((goods, entry));
     }
-    let notices = left_behind::add_notices(workspace, &mut files, &base_url)?;
+    let notices = left_behind::add_notices(workspace, &mut files, &base_url, &pages)?;
+    for (goods, entry) in &pages {
+        needs_error_page |= !add_passport(workspace, &mut files, &Address::of(workspace, goods)?, entry)?;
+    }
     add_shared_files(workspace, &mut files, &base_url)?;
     let (count, archive) = files.finish()?;
     published::remember(workspace, &pages, out)?;
     left_behind::remember(workspace, notices)?;
+    let other_sites = published::other_outdated_sites(workspace, &base_url)?;
     Ok(PassportSite {
         urls,
         files: saturating_u32(count as u64),
         needs_error_page,
+        other_sites: (!other_sites.is_empty()).then_some(other_sites),
         archive,
     })
 }

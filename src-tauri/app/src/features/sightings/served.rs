@@ -126,11 +126,15 @@ pub(crate) fn answer(workspace: &Workspace, request: &PassportRequest) -> Result
             false => unknown(),
         };
     };
-    match parsed.label.find(workspace)? {
-        Some(goods) if is_public(workspace, &goods)? => answer_label(workspace, &goods, &parsed, request.visit),
+    let goods = match parsed.label.find(workspace)? {
+        Some(goods) if is_public(workspace, &goods)? => Some(goods),
         // Goods that are not public get the same answer as those that do not exist.
-        _ => unknown(),
+        _ => None,
+    };
+    if let Some(notice) = passport::left_behind::served(workspace, &parsed.label, goods.is_some())? {
+        return Ok(PassportReply::Page(notice));
     }
+    goods.map_or_else(unknown, |goods| answer_label(workspace, &goods, &parsed, request.visit))
 }
 
 /// Whether we have labelled goods, or published their passport.
