@@ -5,6 +5,7 @@ import { useState } from "react";
 import type { CreditFacts, CreditPart, CreditReport, CreditRole, RecordDetail } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { Facts, Link, Mono, Paragraph, PlainList, Soft, SoftParagraph, UnfoldButton } from "../components/Blocks";
+import { recordTime } from "./clock";
 import { joinParts, useLocale } from "./format";
 import { kindOf } from "./payload";
 import { recordUrl, subjectUrl } from "./route";
@@ -34,7 +35,11 @@ function RecordLine({ id, own }: { id: string; own: boolean }) {
   if (record.isError) return <li title={id}>{t("report.record-not-held")}</li>;
   const entry = record.data?.entry;
   const subject = record.data && disputeSubject(record.data);
-  const labelParts = entry && [t(`kinds.${kindOf(entry.payload)}`), f.local(entry.party_name), f.day(entry.witnessed)];
+  const labelParts = entry && [
+    t(`kinds.${kindOf(entry.payload)}`),
+    f.local(entry.party_name),
+    f.day(recordTime(entry)),
+  ];
   return (
     <li>
       <Link href={recordUrl(id)} title={id}>

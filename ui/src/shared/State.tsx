@@ -178,7 +178,10 @@ export function RecordStateChip({ entry }: { entry: TimelineEntry }) {
   const lines = [
     t("records.by", { name: f.local(entry.party_name) }),
     t("records.claimed", { time: f.stamp(entry.claimed) }),
-    entry.witnessed && t("records.witnessed", { time: f.stamp(entry.witnessed), height: f.number(entry.height ?? 0) }),
+    entry.self_dated
+      ? t("records.self-dated")
+      : entry.witnessed &&
+        t("records.witnessed", { time: f.stamp(entry.witnessed), height: f.number(entry.height ?? 0) }),
   ];
   return <StateChip state={entry.status} title={lines.filter(Boolean).join("\n")} />;
 }

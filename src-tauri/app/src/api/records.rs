@@ -102,6 +102,10 @@ pub struct TimelineEntry {
     pub claimed: String,
     /// Block time; null while only signed.
     pub witnessed: Option<String>,
+    /// True if it counts at `claimed`, because the block time of its solo ledger lay in the future.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub self_dated: Option<bool>,
     /// Block.
     pub height: Option<u32>,
     /// `signed`, `confirmed`, `refused`.

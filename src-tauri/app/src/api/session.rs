@@ -31,7 +31,7 @@ pub struct Session {
     pub network: Option<PinnedNetwork>,
     /// Height of the newest block.
     pub height: u32,
-    /// Its witnessed time; null before the first block.
+    /// Its witnessed time, or the present if a solo ledger is ahead of the clock; null before the first block.
     pub time: Option<String>,
     /// The number of reachable validators, and the total.
     pub validators: (u32, u32),

@@ -319,7 +319,10 @@ fn timeline_entry(
         entry.on_behalf = Some(names::id_of(&who));
         entry.on_behalf_name = ref_name(evidence, names, &who);
     }
-    entry.witnessed = witnessed_time(evidence, shown).map(|time| time.to_string());
+    if let Some(time) = witnessed_time(evidence, shown) {
+        entry.witnessed = Some(time.to_string());
+        entry.self_dated = systems::shared::dating::is_self_dated(&shown.record, time).then_some(true);
+    }
     entry.height = Some(saturating_u32(shown.height));
     entry.status = "confirmed".to_owned();
     let id = shown.record.id();

@@ -376,7 +376,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     });
     if let Some(head) = workspace.node.head() {
         session.height = saturating_u32(head.height);
-        session.time = Some(head.time.to_string());
+        session.time = Some(workspace.as_of(head.time).to_string());
     }
     session.validators = validators::reachable_validators(workspace)?;
     session.shared = workspace.is_alliance();

@@ -209,6 +209,7 @@ pub(crate) fn build_entries(workspace: &Workspace, records: &[DecodedRecord]) ->
 pub(crate) fn build_entry(workspace: &Workspace, decoded: &DecodedRecord) -> Result<TimelineEntry> {
     let mut entry = unconfirmed_entry(workspace, &decoded.stored.record, decoded.payload.clone())?;
     entry.witnessed = Some(decoded.stored.witnessed.to_string());
+    entry.self_dated = (decoded.stored.time != decoded.stored.witnessed).then_some(true);
     entry.height = Some(saturating_u32(decoded.stored.height));
     entry.status = "confirmed".to_owned();
     entry.suspected = is_key_suspected(workspace, &decoded.stored)?;
@@ -294,6 +295,7 @@ pub(crate) fn base_entry(record: &Record, payload: Payload, party_name: LocalTex
         party_name,
         claimed: record.claimed().to_string(),
         witnessed: None,
+        self_dated: None,
         height: None,
         status: "signed".to_owned(),
         on_behalf: None,

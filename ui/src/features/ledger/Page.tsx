@@ -7,6 +7,7 @@ import { useCall } from "../../api/hooks";
 import { EmptyState, Link, Mono, PageHead, PlainList, SecondaryButton, Section, Soft } from "../../components/Blocks";
 import { type Column, Table } from "../../components/Table";
 import { ErrorBanner, LoadingSkeleton, QueryStatus } from "../../shared/CallStatus";
+import { recordTime } from "../../shared/clock";
 import { parseInstant } from "../../shared/form/assemble";
 import { type Formats, shortId, useLocale } from "../../shared/format";
 import { type Body, bodyOf, kindName } from "../../shared/payload";
@@ -120,8 +121,8 @@ function RecordLine({ entry }: { entry: TimelineEntry }) {
         <span className="sr-soft sr-unbroken">{summariseReferences(entry, f)}</span>
       </span>
       <span>{f.local(entry.party_name)}</span>
-      <time className="sr-soft" title={f.stamp(entry.witnessed ?? entry.claimed)}>
-        {f.time(entry.witnessed ?? entry.claimed)}
+      <time className="sr-soft" title={f.stamp(recordTime(entry))}>
+        {f.time(recordTime(entry))}
       </time>
       <RecordStateChip entry={entry} />
     </li>

@@ -63,6 +63,7 @@ function RecordFacts({ entry, subjects, names }: { entry: TimelineEntry; subject
             <>
               <time title={entry.witnessed}>{f.stamp(entry.witnessed)}</time>
               <ClockGap entry={entry} />
+              {entry.self_dated && <div className="sr-soft">{t("records.self-dated")}</div>}
             </>
           ),
         ],
