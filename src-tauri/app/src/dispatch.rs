@@ -468,6 +468,7 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::Fsck {} => to_json(storage::fsck(app)?),
         Call::Repair { backup, give_up } => to_json(repair::repair(app, backup.as_deref(), give_up == Some(true))?),
         Call::ConfirmVotesLost {} => to_json(session::confirm_votes_lost(app)?),
+        Call::SetFolderAccess { owner_only } => to_json(session::set_folder_access(app, owner_only)?),
         Call::ConfirmClock {} => to_json(session::confirm_clock(app)?),
         Call::SetClockCheck { enabled } => to_json(session::set_clock_check(app, enabled)?),
         Call::Network {} => to_json(page::network_page(&*workspace()?)?),

@@ -234,6 +234,7 @@ error_codes! {
     FirstRun = "first-run",
     FobIncomplete = "fob-incomplete",
     FolderMissing = "folder-missing",
+    FolderNotRestricted = "folder-not-restricted",
     GrantAmbiguous = "grant-ambiguous",
     GrantBadDay = "grant-bad-day",
     GrantNotAParty = "grant-not-a-party",

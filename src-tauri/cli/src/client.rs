@@ -69,6 +69,13 @@ impl Client {
     pub(super) fn ensure_ready(&self, context: &CliContext, create: bool) -> Result<bool> {
         let session = self.request("session")?;
         super::clock::warn_of_jump(context, &session);
+        // Only for a person: a scheduled script would mail it on every run.
+        if let Some(path) = session["exposed_folder"]
+            .as_str()
+            .filter(|_| std::io::stderr().is_terminal())
+        {
+            context.eprint("terminal.exposed-folder", &[("path", path)]);
+        }
         let folder = context.folder()?;
         match session["stage"].as_str() {
             Some("first-run") if create => self.create_ledger(context, &folder),

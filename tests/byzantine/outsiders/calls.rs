@@ -32,7 +32,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     pin-network unpin-network pinned import-preview import-template \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
     bulk-sign sign-again edit-conflict-seen \
-    confirm-clock set-clock-check \
+    confirm-clock set-clock-check set-folder-access \
     order-review customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \

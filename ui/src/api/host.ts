@@ -111,6 +111,7 @@ export interface Replies {
   "test-connection": G.ConnectionResult[];
   "confirm-votes-lost": G.Session;
   "confirm-clock": G.Session;
+  "set-folder-access": G.Session;
   "set-clock-check": G.Session;
   network: G.NetworkPage;
   "open-to-others": G.NetworkPage;

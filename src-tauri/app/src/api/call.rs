@@ -772,6 +772,11 @@ pub enum Call {
         /// If false, a jump is only reported.
         enabled: bool,
     },
+    /// Restrict the data folder to its owner (`exposed_folder` is present). → [`Session`]
+    SetFolderAccess {
+        /// If false, it stays as it is and is no longer reported.
+        owner_only: bool,
+    },
     /// Network status: validators, sync progress and peers. → [`NetworkPage`]
     Network {},
     /// As a validator's operator, approve the newest rule set, after a backup. → [`NetworkPage`]

@@ -62,6 +62,10 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub checks_clock: Option<bool>,
+    /// The data folder, if all accounts of this computer can open it and the user has not chosen that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub exposed_folder: Option<String>,
 }
 
 /// A jump of this computer's clock.

@@ -3,6 +3,7 @@
 pub(crate) mod app;
 pub(crate) mod background;
 mod disclosed_goods;
+mod folder_access;
 mod health;
 pub mod lost_data;
 pub(crate) mod offline_evidence;

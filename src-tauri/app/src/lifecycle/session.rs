@@ -1,8 +1,8 @@
 //! Manages the session: first run, restoring, unlocking, the sample company, and the state shown in the status bar.
 
 use super::app::{App, Stage};
-use super::health;
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
+use super::{folder_access, health};
 use crate::api::{PinnedNetwork, RestoredBackup, Session};
 use crate::business::alliance::application::{self, MAX_LABEL_CHARS, Offer};
 use crate::business::alliance::setup::{self, JoinAs};
@@ -250,6 +250,12 @@ pub(crate) fn set_clock_check(app: &App, enabled: bool) -> Result<Session> {
     notify_session_changed(app)
 }
 
+/// Restricts the data folder to its owner, or stops offering that.
+pub(crate) fn set_folder_access(app: &App, owner_only: bool) -> Result<Session> {
+    folder_access::choose(app, owner_only)?;
+    notify_session_changed(app)
+}
+
 /// Creates the sample company's ledger and replays its story up to today.
 pub(crate) fn load_sample(app: &App) -> Result<Session> {
     {
@@ -348,6 +354,7 @@ pub(crate) fn current_session(app: &App) -> Result<Session> {
     session.locked = workspace.is_locked();
     session.stage = if session.locked { "locked" } else { "ready" }.to_owned();
     fill_from_workspace(&workspace, &mut session)?;
+    session.exposed_folder = folder_access::exposed_folder(app)?;
     Ok(session)
 }
 

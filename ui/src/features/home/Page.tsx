@@ -17,6 +17,7 @@ import { StateChip } from "../../shared/State";
 import { useSession } from "../../shared/session";
 import { BoardCounts } from "./Board";
 import { EditConflict } from "./EditConflict";
+import { ExposedFolderNotice } from "./ExposedFolder";
 import { BackupNotice, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
 
 /** Link targets for entries that concern no single subject. */
@@ -243,6 +244,7 @@ export function HomePage() {
       </PageHead>
       <QueryStatus query={home} />
       <LossesNotice />
+      <ExposedFolderNotice />
       <BackupNotice />
       {home.data?.thread && <TourCard entry={home.data.thread} />}
       {home.data && <FirstSteps />}
