@@ -5,7 +5,7 @@ import type { Losses } from "../api/generated";
 import { Banner } from "../components/Blocks";
 import { useLocale } from "./format";
 
-export function LossesBanner({ losses, children }: { losses: Losses; children: ReactNode }) {
+export function LossesBanner({ losses, children }: { losses: Losses; children?: ReactNode }) {
   const { t, f } = useLocale();
   if (losses.count === 0) return null;
   const lines = new Set(losses.first.map(({ kind, name }) => t(`losses.kinds.${kind}`, { name })));

@@ -8,6 +8,7 @@ import type { RepairResult } from "../api/generated";
 import { useCallMutation } from "../api/hooks";
 import { listen } from "../api/host";
 import { Paragraph, SubmitForm } from "../components/Blocks";
+import { FaultList } from "./Faults";
 import { useLocale } from "./format";
 import { LossesBanner } from "./Losses";
 
@@ -127,15 +128,7 @@ export function RepairSummary({ result }: { result: RepairResult }) {
       <LossesBanner losses={result.losses}>
         <StillLostForm />
       </LossesBanner>
-      {!result.clean && (
-        <ul>
-          {result.left.map((fault) => (
-            <li
-              key={fault.file + fault.what + fault.height}
-            >{`${fault.file}${fault.height ? ` · ${fault.height}` : ""}: ${fault.what}`}</li>
-          ))}
-        </ul>
-      )}
+      {result.left.length > 0 && <FaultList faults={result.left} />}
       <Button onClick={dismiss} data-testid="mended-on">
         {t("repair.on")}
       </Button>

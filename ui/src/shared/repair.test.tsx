@@ -2,7 +2,8 @@
 
 import { act, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, it } from "vitest";
+import i18next from "i18next";
+import { expect, it, onTestFinished } from "vitest";
 import { FIRST_RUN_SESSION, READY_SESSION, REPAIR_RESULT } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 
@@ -75,10 +76,12 @@ it("says what a backup lacks before restoring it", async () => {
 
 it("explains the findings of a check in the user's language", async () => {
   const fault = { file: "ledger.db", height: 7, record: null, what: "the block is missing" };
-  renderApp({ ...READY_SESSION, language: "de" }, "#/settings", {
+  renderApp(READY_SESSION, "#/settings", {
     fsck: () => ({ clean: false, height: 9, root: "", faults: [fault] }),
   });
   await userEvent.click(await screen.findByTestId("fsck"));
+  await act(() => i18next.changeLanguage("de"));
+  onTestFinished(async () => void (await i18next.changeLanguage("en")));
   const findings = await screen.findByTestId("fsck-faults");
   expect(findings).toHaveTextContent("Block 7 fehlt oder ist beschädigt");
   expect(findings).not.toHaveTextContent(fault.what);

@@ -21,6 +21,7 @@ import { BankAccountsSection } from "../../shared/billing/BankAccounts";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { currentTime } from "../../shared/clock";
 import { ExportResult } from "../../shared/ExportDialog";
+import { FaultList } from "../../shared/Faults";
 import { useLocale } from "../../shared/format";
 import { LossesBanner } from "../../shared/Losses";
 import { RepairButton } from "../../shared/Repair";
@@ -165,6 +166,7 @@ function MaintenanceSection() {
   const client = useQueryClient();
   const backup = useCallMutation<"backup">(() => client.invalidateQueries({ queryKey: ["about"] }));
   const fsck = useCallMutation<"fsck">();
+  const losses = useCall({ call: "daily-backup" }, { enabled: fsck.data?.clean === false }).data?.losses;
   const { sample } = useSession();
   return (
     <Section title={t("settings.safety")}>
@@ -204,13 +206,8 @@ function MaintenanceSection() {
       )}
       {fsck.data && !fsck.data.clean && (
         <Banner tone="refused" title={t("settings.faults", { count: fsck.data.faults.length })} id="fsck-faults">
-          <ul>
-            {fsck.data.faults.map((fault) => (
-              <li
-                key={fault.file + fault.what + fault.height}
-              >{`${fault.file}${fault.height ? ` · ${fault.height}` : ""}: ${fault.what}`}</li>
-            ))}
-          </ul>
+          <FaultList faults={fsck.data.faults} />
+          {losses && <LossesBanner losses={losses} />}
           {!sample && <RepairButton />}
         </Banner>
       )}
