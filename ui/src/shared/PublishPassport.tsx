@@ -8,7 +8,7 @@ import { useCall, useRefreshingMutation } from "../api/hooks";
 import { ButtonRow, Hint, Paragraph, Warning } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { useLocale } from "./format";
-import { saveFile } from "./saving";
+import { saveFiles, useIsSaved } from "./saving";
 
 function PublishFields({ subject, status }: { subject: string; status: PassportStatus }) {
   const { t } = useLocale();
@@ -16,11 +16,13 @@ function PublishFields({ subject, status }: { subject: string; status: PassportS
   const [folder, setFolder] = useState(status.folder ?? "");
   const baseUrl = typedUrl ?? status.base_url ?? "";
   const publish = useRefreshingMutation<"passport-publish">();
-  const { data: site, error, variables: sent } = publish;
+  const { data: made, error, variables: sent } = publish;
+  const isSaved = useIsSaved(made?.archive);
+  const site = made?.archive && !isSaved ? undefined : made;
   const run = () =>
     publish.mutate(
       { call: "passport-publish", subject, outdated: true, base_url: baseUrl.trim() || undefined, out: folder },
-      { onSuccess: ({ archive }) => archive && saveFile(archive.name, archive.content) },
+      { onSuccess: ({ archive }) => archive && saveFiles([archive]) },
     );
   const errorAt = (field: string) => error?.field === field && errorMessage(t, error);
   const target = { name: sent?.out, url: status.base_url };

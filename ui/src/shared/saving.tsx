@@ -29,6 +29,8 @@ interface Outcome {
 const DOWNLOAD_PAUSE_MS = 500;
 
 let state: { outcomes: Outcome[]; notices: string[] } = { outcomes: [], notices: [] };
+/** Outlasts the notices, which the user may close. */
+const savedFiles = new WeakSet<MadeFile>();
 const listeners = new Set<() => void>();
 
 function update(change: Partial<typeof state>): void {
@@ -62,6 +64,7 @@ async function attempt(file: MadeFile): Promise<Outcome> {
     const save = await fileSaver();
     if (save) outcome.path = await save(file.name, file.content);
     else download(file);
+    savedFiles.add(file);
   } catch (problem) {
     outcome.error = asUserError(problem);
   }
@@ -82,6 +85,11 @@ export function saveFiles(files: MadeFile[]): void {
 }
 
 export const saveFile = (name: string, content: string): void => saveFiles([{ name, content }]);
+
+/** Whether this very object, given to `saveFiles`, has been saved or passed to the browser. */
+export function useIsSaved(file: MadeFile | null | undefined): boolean {
+  return useSyncExternalStore(subscribe, () => Boolean(file && savedFiles.has(file)));
+}
 
 function OutcomeLine({ outcome }: { outcome: Outcome }) {
   const { t } = useTranslation();

@@ -12,7 +12,7 @@ import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
 import { ProofOutcome } from "../../shared/CreditProof";
 import { Dialog } from "../../shared/controls";
 import { joinParts, shortId, useLocale } from "../../shared/format";
-import { saveFile } from "../../shared/saving";
+import { saveFiles, useIsSaved } from "../../shared/saving";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { useGrants } from "./Consent";
@@ -78,7 +78,8 @@ function ProofForm() {
   const verifiers = useVerifiers(verifier);
   const [purpose, setPurpose] = useState<Purpose>("trade");
   const [challenge, setChallenge] = useState("");
-  const prove = useCallMutation<"credit-prove">(({ file, check }) => check.holds && saveFile(file.name, file.content));
+  const prove = useCallMutation<"credit-prove">(({ file, check }) => check.holds && saveFiles([file]));
+  const isSaved = useIsSaved(prove.data?.file);
   const failure: UserError | null = prove.error;
   const errorAt = (field: string) => (failure?.field === field ? errorMessage(t, failure) : undefined);
   const submit = () => {
@@ -89,7 +90,7 @@ function ProofForm() {
     return (
       <>
         <ProofOutcome check={prove.data.check} own />
-        {prove.data.check.holds && <p role="status">{t("credit-proof.send")}</p>}
+        {isSaved && <p role="status">{t("credit-proof.send")}</p>}
       </>
     );
   return (

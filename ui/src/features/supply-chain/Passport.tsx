@@ -10,7 +10,7 @@ import { ChineseNames } from "../../shared/ChineseNames";
 import { Dialog } from "../../shared/controls";
 import { useLocale } from "../../shared/format";
 import { PublishPassport } from "../../shared/PublishPassport";
-import { saveFile } from "../../shared/saving";
+import { saveFiles, useIsSaved } from "../../shared/saving";
 import { useSession } from "../../shared/session";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { PassportEditor } from "./PassportEditor";
@@ -57,7 +57,8 @@ export function PassportSection({ subject, owner, goods }: PassportProps) {
   const isOurs = useSession().party === owner;
   const [dialog, setDialog] = useState<"edit" | "publish" | null>(null);
   const status = useCall({ call: "passport", subject }, { enabled: isOurs }).data;
-  const file = useCallMutation<"passport-file">(({ name, content }) => saveFile(name, content));
+  const file = useCallMutation<"passport-file">((made) => saveFiles([made]));
+  const isSaved = useIsSaved(file.data);
   if (!isOurs || !status) return null;
   const { published, product, shipments } = status;
   const close = () => setDialog(null);
@@ -96,7 +97,7 @@ export function PassportSection({ subject, owner, goods }: PassportProps) {
             )}
           </ButtonRow>
         </WhenUnlocked>
-        {file.data && <Hint role="status">{t("passport.file-use")}</Hint>}
+        {isSaved && <Hint role="status">{t("passport.file-use")}</Hint>}
         {file.data && <ChineseNames goods={goods} />}
         <ErrorBanner error={file.error} />
       </div>

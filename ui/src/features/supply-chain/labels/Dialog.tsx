@@ -11,6 +11,7 @@ import { ChineseNames } from "../../../shared/ChineseNames";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { PublishPassport } from "../../../shared/PublishPassport";
+import { useIsSaved } from "../../../shared/saving";
 import { useSession } from "../../../shared/session";
 import { PrintFields, SerialFields } from "./Fields";
 import { type LabelForm, useLabelForm } from "./useLabelForm";
@@ -38,16 +39,23 @@ function LabelPicture({ drawing: { size, bars, lines, content } }: { drawing: La
   );
 }
 
-function Saved({ form: { print, page }, onBack }: { form: LabelForm; onBack(): void }) {
+function Saved({ form: { print, page, values, update } }: { form: LabelForm }) {
   const { t, f } = useLocale();
+  const isSaved = useIsSaved(print.data?.file);
   if (!print.data) return null;
   const { count, file, next } = print.data;
+  const onBack = () => {
+    if (isSaved && next && !values.count) update({ from: next, start: "1" });
+    print.reset();
+  };
   return (
     <div className="sr-stack">
-      <Paragraph role="status" data-testid="labels-saved">
-        <strong>{t("labels.in-file", { total: f.number(count) })}</strong>{" "}
-        {file.name.endsWith(".pdf") && t("labels.full-size")} {next && t("labels.more-follow", { next })}
-      </Paragraph>
+      {isSaved && (
+        <Paragraph role="status" data-testid="labels-saved">
+          <strong>{t("labels.in-file", { total: f.number(count) })}</strong>{" "}
+          {file.name.endsWith(".pdf") && t("labels.full-size")} {next && t("labels.more-follow", { next })}
+        </Paragraph>
+      )}
       <ButtonRow>
         <SecondaryButton onClick={onBack} data-testid="labels-back">
           {t("labels.back")}
@@ -64,7 +72,7 @@ function LabelsForm({ page, series }: { page: SerialsPage; series?: string }) {
   const form = useLabelForm(page, series);
   const { values, preview, issue, print } = form;
   const name = useSubject(page.subject).data?.row.name;
-  if (print.data) return <Saved form={form} onBack={print.reset} />;
+  if (print.data) return <Saved form={form} />;
   const isIssuing = values.mode !== "existing" && values.mode !== "none";
   const isDrawn = form.printer.format !== "csv";
   const failed = issue.error ?? print.error;

@@ -2,7 +2,7 @@
 
 import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import type { Detail, SerialsPage } from "../../../api/generated";
 import { lotRow, ME, READY_SESSION } from "../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../test/render";
@@ -72,4 +72,28 @@ it("warns of a name that an English label would print in Chinese", async () => {
   });
   await userEvent.click(await screen.findByTestId("labels"));
   expect(await screen.findByTestId("chinese-names")).toHaveTextContent("in Chinese: LED台灯.");
+});
+
+it("moves on to the next serial numbers only when the file is saved", async () => {
+  const transport = renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, {
+    open: () => DETAIL,
+    serials: () => ({ ...PAGE, base_url: "https://a.example" }),
+    "label-preview": () => ({ size: [70, 37], bars: [], lines: [], content: "https://example.com" }),
+    "serials-issue": () => ({ record: RECORD, count: 500, first: "SN000001", last: "SN000500", can_withdraw: true }),
+    labels: () => ({
+      file: { name: "labels.pdf", path: null, content: "e30=", size: 2 },
+      count: 100,
+      next: "SN000101",
+    }),
+  });
+  Object.assign(transport, {
+    save: vi.fn().mockResolvedValue("/labels.pdf").mockRejectedValueOnce({ code: "node.io" }),
+  });
+  await userEvent.click(await screen.findByTestId("labels"));
+  for (const outcome of ["not-saved", "labels-saved", "labels-saved"]) {
+    await userEvent.click(await screen.findByTestId("labels-save"));
+    await screen.findByTestId(outcome);
+    await userEvent.click(screen.getByTestId("labels-back"));
+  }
+  expect(requestsOf(transport, "labels").map(({ request }) => request.from)).toEqual(["", "", "SN000101"]);
 });

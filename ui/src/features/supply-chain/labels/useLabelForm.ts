@@ -4,7 +4,7 @@ import { useDebouncedValue, useLocalStorage } from "@mantine/hooks";
 import { useMemo, useState } from "react";
 import type { LabelFormat, LabelRequest, LabelSymbol, SerialSource, SerialsPage } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { saveFile } from "../../../shared/saving";
+import { saveFiles } from "../../../shared/saving";
 
 /** Which serial numbers the labels get; the first three are issued first. */
 export type Mode = "range" | "random" | "list" | "existing" | "none";
@@ -106,12 +106,7 @@ export function useLabelForm(page: SerialsPage, series?: string) {
   const save = (now: Values) =>
     print.mutate(
       { call: "labels", request: requestOf(subject, now, printer) },
-      {
-        onSuccess: (made) => {
-          saveFile(made.file.name, made.file.content);
-          update(made.next && !now.count ? { from: made.next, start: "1" } : {});
-        },
-      },
+      { onSuccess: (made) => saveFiles([made.file]) },
     );
   const submit = () => {
     const source = sourceOf(values);
