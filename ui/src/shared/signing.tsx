@@ -22,6 +22,12 @@ export function sanctionsWarnings(review: Review) {
   return [...new Map(hits.map((hit) => [JSON.stringify(hit), hit])).values()];
 }
 
+/** Whether a review says something that must be seen even where a form signs in one step. */
+export function hasWarnings(review: Review): boolean {
+  const effects = review.records.flatMap((record) => record.consequences);
+  return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");
+}
+
 export interface SignRequest {
   review: string;
   draft: string | null;

@@ -19,7 +19,7 @@ import { ReviewScreen } from "../ReviewScreen";
 import { parseRoute, type RouteTarget, replaceRoute } from "../route";
 import { revealUnpicked } from "../SearchSelect";
 import { useSession } from "../session";
-import { sanctionsWarnings, useSigning } from "../signing";
+import { hasWarnings, useSigning } from "../signing";
 import { AttachmentsField } from "./Attachments";
 import { assembleBody, assemblePrivate, isEdited } from "./assemble";
 import { ChangedMeanwhile } from "./ConcurrentEdits";
@@ -161,7 +161,7 @@ function useReview(save: () => Promise<void>) {
     try {
       const result = (await call(request)) as Review;
       setFailed(sign ? (result.problems[0] ?? null) : null);
-      if (!sign || sanctionsWarnings(result).length > 0) setReview(result);
+      if (!sign || hasWarnings(result)) setReview(result);
       else if (result.problems.length === 0) await sign(result);
     } catch (problem) {
       setFailed(asUserError(problem));
