@@ -72,11 +72,11 @@ function useHits(text: string, commands: Command[]) {
   );
   const rows = debouncedText ? (found.data?.rows ?? []) : [];
   const hits = rows.map(
-    (row): SearchHit => ({
+    (row, at): SearchHit => ({
       key: row.subject,
       href: subjectUrl(row.subject),
       kind: t(`types.${row.type}`, row.type),
-      title: f.local(row.name) || row.number,
+      title: joinParts(f.local(row.name) || row.number, !displayNumber(row) && found.data?.marks?.[at]?.name),
       number: displayNumber(row),
       details: joinParts(
         row.code,

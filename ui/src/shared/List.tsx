@@ -76,7 +76,7 @@ function usePagedRows(query: ListQuery) {
   const rowAt = (index: number): ListRow | undefined => {
     const page = results[pages.indexOf(Math.floor(index / PAGE_SIZE))]?.data;
     const row = page?.rows[index % PAGE_SIZE];
-    return row && { ...row, trade: page?.trade?.[index % PAGE_SIZE] };
+    return row && { ...row, trade: page?.trade?.[index % PAGE_SIZE], marks: page?.marks?.[index % PAGE_SIZE] };
   };
   const onRange = useCallback((from: number, to: number) => {
     const wanted: number[] = [0];

@@ -2,14 +2,14 @@
 
 import type { ReactNode } from "react";
 import { errorMessage } from "../api/errors";
-import type { Row, Table as TableName, TradeFacts } from "../api/generated";
+import type { LocalText, NamesakeMarks, Row, Table as TableName, TradeFacts } from "../api/generated";
 import type { Column } from "../components/Table";
-import { displayNumber, type Formats, useLocale } from "./format";
+import { displayNumber, type Formats, joinParts, useLocale } from "./format";
 import { ListPrice, PicturedName } from "./ListingCells";
 import { RowStates, StateChip } from "./State";
 
 /** A row with its date, amounts and references, in the tables that have them. */
-export type ListRow = Row & { trade?: TradeFacts };
+export type ListRow = Row & { trade?: TradeFacts; marks?: NamesakeMarks };
 
 export type ColumnName =
   | "number"
@@ -82,12 +82,18 @@ function Codes({ row }: { row: Row }) {
   );
 }
 
+/** A name, with what tells a firm from its namesakes. */
+function MarkedName({ name, mark }: { name: LocalText | undefined; mark?: string }) {
+  const text = joinParts(useLocale().f.local(name), mark);
+  return <span title={text}>{text}</span>;
+}
+
 /** The name of a row; for a shipment its route. */
-function Name({ row }: { row: Row }) {
+function Name({ row }: { row: ListRow }) {
   const { f } = useLocale();
   const { transport } = row;
   if (row.type === "listing") return <PicturedName row={row} />;
-  if (!transport) return <span title={f.local(row.name)}>{f.local(row.name)}</span>;
+  if (!transport) return <MarkedName name={row.name} mark={row.marks?.name} />;
   return (
     <span className="sr-cell-route" title={f.local(row.name)}>
       <span>{f.town(transport.origin)}</span>
@@ -109,10 +115,10 @@ function renderCell(name: ColumnName, row: ListRow, f: Formats, narrow: boolean)
       return <Name row={row} />;
     case "owner":
     case "other":
-      return <span title={f.local(row[name])}>{f.local(row[name])}</span>;
+      return <MarkedName name={row[name]} mark={name === "other" ? row.marks?.other : undefined} />;
     case "consignor":
     case "consignee":
-      return <span title={f.local(row.transport?.[name])}>{f.local(row.transport?.[name])}</span>;
+      return <MarkedName name={row.transport?.[name]} mark={row.marks?.[name]} />;
     case "conveyance":
     case "carrier":
       return <span title={row.transport?.[name]}>{row.transport?.[name]}</span>;

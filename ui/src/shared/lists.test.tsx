@@ -43,7 +43,9 @@ it("shows trade columns and only open shipments by default", async () => {
 
 it("shows what tells a customer from its namesakes", async () => {
   const row: Row = { ...lotRow(0), type: "shipment", other: { en: "Weber" } };
-  renderApp(READY_SESSION, "#/shipments", { list: () => ({ rows: [row], marks: [{ other: "K-2" }], total: 1, chips: {} }) });
+  renderApp(READY_SESSION, "#/shipments", {
+    list: () => ({ rows: [row], marks: [{ other: "K-2" }], total: 1, chips: {} }),
+  });
   expect(await screen.findByTestId(`row-${row.subject}`)).toHaveTextContent("Weber · K-2");
 });
 

@@ -26,13 +26,13 @@ export function usePartySearch(value: string | null, options: { withKey?: boolea
   const isListed = listed.some(({ id }) => id === chosen?.id);
   const firms = chosen && !isListed ? [...listed, chosen] : listed;
   const names = firms.map((firm) => f.local(firm.name));
-  const data = firms.map(({ id, name, number, country, aliases }, at): Choice => {
+  const data = firms.map(({ id, name, number, country, mark, aliases }, at): Choice => {
     const shown = names[at] ?? "";
     const isClear = shown !== "" && names.indexOf(shown) === names.lastIndexOf(shown);
     return {
       // A record that names a partner keeps doing so after the partner is linked.
       value: value && id === chosen?.id ? value : id,
-      label: isClear ? shown : joinParts(shown, number ?? shortId(id), country),
+      label: mark || isClear ? joinParts(shown, mark) : joinParts(shown, number ?? shortId(id), country),
       aliases: () => [...Object.values(name), number, ...aliases].filter((alias) => typeof alias === "string"),
     };
   });

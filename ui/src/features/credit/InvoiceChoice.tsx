@@ -17,7 +17,11 @@ function useFinanceable(text: string): { rows: ListRow[]; isLoading: boolean } {
   const page = { text, chip: "owed", sort: "due", descending: true, offset: 0, limit: MAX_CANDIDATES, trade: true };
   const by = useSession().party ?? "";
   const list = useCall({ call: "list", table: "invoices", by, ...page }, { keepPrevious: true });
-  const accepted = (list.data?.rows ?? []).map((row, n) => ({ ...row, trade: list.data?.trade?.[n] }));
+  const accepted = (list.data?.rows ?? []).map((row, n) => ({
+    ...row,
+    trade: list.data?.trade?.[n],
+    marks: list.data?.marks?.[n],
+  }));
   const details = useSubjects(accepted.map((row) => row.subject));
   const rows = accepted.filter((_, n) =>
     details[n]?.data?.actions.some(({ kind, refused }) => kind === "credit.finance-asked" && refused === null),
@@ -39,6 +43,7 @@ export function InvoiceChoice({ label, path, problems, value, set }: CustomField
     label: joinParts(
       row.number,
       f.local(row.other ?? row.name),
+      row.marks?.other,
       row.trade?.amount && f.money(row.trade.amount),
       row.due && t("credit.due-on", { day: f.day(row.due) }),
     ),

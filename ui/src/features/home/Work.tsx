@@ -103,10 +103,10 @@ export function RecentWork() {
   return (
     <Section title={t(`home.recent-${table}`)} id="home-recent">
       <PlainList>
-        {data.rows.map((row) => (
+        {data.rows.map((row, at) => (
           <li key={row.subject} className="sr-recent">
             <Link href={subjectUrl(row.subject)}>{row.number}</Link>
-            <span>{f.local(row.other ?? row.name)}</span>
+            <span>{joinParts(f.local(row.other ?? row.name), data.marks?.[at]?.other)}</span>
             <Soft>{joinParts(row.code, row.due && f.day(row.due))}</Soft>
             <StateChip state={row.status} subjectType={row.type} />
           </li>

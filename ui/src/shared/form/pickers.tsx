@@ -9,7 +9,7 @@ import type { LocalText, Place, Row, Table } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Warning } from "../../components/Blocks";
 import { Autocomplete } from "../../components/Select";
-import { displayNumber, joinParts, useLocale } from "../format";
+import { displayNumber, joinParts, shortId, useLocale } from "../format";
 import { type AddOption, SearchMultiSelect, SearchSelect } from "../SearchSelect";
 import { useLocalClock } from "./localClock";
 
@@ -93,9 +93,12 @@ export function QuantityField(c: FieldControl) {
 export function PartiesField(c: FieldControl & { me: string; preferredRole?: string }) {
   const { t, f } = useLocale();
   const parties = useCall({ call: "parties", members: true });
+  const names = (parties.data ?? []).map(({ profile }) => f.local(profile.name));
   const others = (parties.data ?? []).flatMap(({ party, profile }) => {
     const role = profile.roles.find((one) => one === c.preferredRole);
-    const label = joinParts(f.local(profile.name), role && t(`values.roles.${role}`));
+    const name = f.local(profile.name);
+    const mark = party && names.indexOf(name) !== names.lastIndexOf(name) && joinParts(profile.country, shortId(party));
+    const label = joinParts(name, mark, role && t(`values.roles.${role}`));
     return party && party !== c.me ? [{ value: party, label, rank: role ? 0 : 1 }] : [];
   });
   const data = others.sort((a, b) => a.rank - b.rank);
