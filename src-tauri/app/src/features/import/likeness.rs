@@ -28,8 +28,10 @@ fn is_similar(a: &str, b: &str) -> bool {
 pub(super) enum Likeness {
     /// The country or an identifier differs.
     Other,
-    /// The town, most of the address, or the e-mail address differs.
+    /// The town or the e-mail address differs.
     Unlikely,
+    /// Most of the address differs. In a list of partners without numbers, that is a move.
+    Elsewhere,
     /// The address is written differently.
     Doubtful,
     /// Nothing but the name can be compared.
@@ -129,7 +131,7 @@ impl Particulars {
             (differs(&["postcode", "city"]), Likeness::Unlikely),
             (agrees(&["address"]), Likeness::Same),
             (differs(&["email", "domain"]), Likeness::Unlikely),
-            (differs(&["address"]) && !has_similar_address(), Likeness::Unlikely),
+            (differs(&["address"]) && !has_similar_address(), Likeness::Elsewhere),
             (differs(&["address"]), Likeness::Doubtful),
             (agrees(&["country"]), Likeness::Likely),
         ];
