@@ -465,6 +465,8 @@ error_codes! {
     RejectedGone = "rejected.gone",
     RejectedIncomplete = "rejected.incomplete",
     RejectedNewer = "rejected.newer",
+    RejectedRecorded = "rejected.recorded",
+    RejectedStillValid = "rejected.still-valid",
     RejectedUnproved = "rejected.unproved",
     RejectedWithdrawn = "rejected.withdrawn",
     PartlySigned = "partly-signed",

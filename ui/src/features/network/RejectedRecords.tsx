@@ -101,7 +101,8 @@ function Outcome({ outcome }: { outcome: SignedAgainLine }) {
 /** A form is for a record that needs a change. It cannot hold an invoice's lines or a bank transfer. */
 function suitsForm(line: RejectedRecordLine, outcome?: SignedAgainLine) {
   const problem = outcome?.problem?.code;
-  if (line.private?.billed || line.private?.transfer || problem === "rejected.unproved") return false;
+  if (line.private?.billed || line.private?.transfer) return false;
+  if (problem === "rejected.unproved" || problem === "rejected.recorded") return false;
   return line.why.code !== "node.too-late" || problem !== undefined;
 }
 

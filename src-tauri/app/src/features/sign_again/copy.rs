@@ -1,10 +1,11 @@
 //! Makes the record that replaces a rejected one, such that the ledger does not take both.
 
-use super::dates;
 use super::original::Original;
 use super::references::Successors;
+use super::{dates, proof};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
+use crate::query::billing::days;
 use crate::records::compose::{Composer, SaltedFields, Signer};
 use chrono::NaiveDate;
 use ledger::{Commitment, Record, Subject, Time};
@@ -72,10 +73,20 @@ impl<'a> Copier<'a> {
         let identity = workspace.identity();
         let mut record = Signer::new(workspace, &identity).sign(draft)?;
         // Whoever holds the old record could still submit it, and a payment would count twice.
-        if !has_expired && is_judged_alike(old, &record) {
+        let is_alike = is_judged_alike(old, &record);
+        let needs_copy = !is_alike || old.key() != record.key();
+        if has_expired || (needs_copy && proof::excludes_both(workspace, original, &record)?) {
+            self.successors.add(old.id(), record.id());
+        } else if is_alike {
             record = old.clone();
         } else {
-            self.successors.add(old.id(), record.id());
+            return Err(ErrorCode::RejectedStillValid.with("day", days::day_of(old.until())));
+        }
+        // After the proof, which may rest on the turn that one of these took.
+        for earlier in self.successors.predecessors(old.id()) {
+            if workspace.node.record(&earlier)?.is_some() {
+                return Err(ErrorCode::RejectedRecorded.into());
+            }
         }
         Ok(Replacement {
             original,
@@ -86,10 +97,10 @@ impl<'a> Copier<'a> {
     }
 }
 
-/// Whether the rules take `old` wherever they take its copy.
+/// Whether the rules take `old` wherever they take its copy, if both keys may sign.
 fn is_judged_alike(old: &Record, copy: &Record) -> bool {
     let is_covered = |subject: &Subject| old.subjects().contains(subject) || systems::is_optional_subscriber(subject);
-    (old.key(), old.body_json(), old.seen()) == (copy.key(), copy.body_json(), copy.seen())
+    (old.body_json(), old.seen()) == (copy.body_json(), copy.seen())
         && old.subjects().iter().all(|subject| copy.subjects().contains(subject))
         && copy.subjects().iter().all(is_covered)
 }

@@ -5,13 +5,14 @@ mod dates;
 mod newer;
 mod original;
 mod plan;
+mod proof;
 mod references;
 
 use super::sealed;
 use crate::api::{SignedAgain, SignedAgainLine};
 use crate::core::logging::warn_on_error;
 use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, Result};
+use crate::error::{ErrorCode, Result, UserError};
 use crate::query::names;
 use crate::records::compose::record_openings;
 use crate::records::documents::attachment_index;
@@ -22,7 +23,12 @@ use ledger::Record;
 use original::Original;
 use parking_lot::Mutex;
 use references::Successors;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+/// How long one call waits for the confirmations that further copies need.
+const MAX_WAIT: Duration = Duration::from_secs(30);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// Held from reading the rejected records until they are replaced.
 #[derive(Default)]
@@ -40,6 +46,53 @@ pub(crate) fn sign(
     }
     let replacing = workspace.extension::<Replacing>();
     let _guard = replacing.0.lock();
+    let mut records = sign_round(workspace, ids, overwrite, dry_run)?;
+    let (mut proceeds, started) = (!dry_run && allows_next_round(&records), Instant::now());
+    while proceeds && started.elapsed() < MAX_WAIT {
+        if !workspace.node.outbox()?.is_empty() {
+            std::thread::park_timeout(POLL_INTERVAL);
+            continue;
+        }
+        let left = records.iter().filter(|line| line.problem.is_some());
+        // The earlier rounds count whatever becomes of this one, so its error belongs to its records only.
+        let round = match sign_round(
+            workspace,
+            Some(left.map(|line| line.id.clone()).collect()),
+            overwrite,
+            false,
+        ) {
+            Ok(round) => round,
+            Err(error) => {
+                for problem in records.iter_mut().filter_map(|line| line.problem.as_mut()) {
+                    problem.clone_from(&error);
+                }
+                break;
+            }
+        };
+        proceeds = allows_next_round(&round);
+        let mut round: BTreeMap<String, SignedAgainLine> =
+            round.into_iter().map(|line| (line.id.clone(), line)).collect();
+        records = records
+            .into_iter()
+            .map(|line| round.remove(&line.id).unwrap_or(line))
+            .collect();
+    }
+    Ok(SignedAgain { records })
+}
+
+/// A confirmed copy may take the turn of the next original, and so prove that one void.
+fn allows_next_round(lines: &[SignedAgainLine]) -> bool {
+    let still_valid = UserError::from(ErrorCode::RejectedStillValid).code;
+    let mut problems = lines.iter().filter_map(|line| line.problem.as_ref());
+    lines.iter().any(|line| line.problem.is_none()) && problems.any(|problem| problem.code == still_valid)
+}
+
+fn sign_round(
+    workspace: &Workspace,
+    ids: Option<Vec<String>>,
+    overwrite: bool,
+    dry_run: bool,
+) -> Result<Vec<SignedAgainLine>> {
     let originals = original::load_all(workspace)?;
     let listed: BTreeSet<String> = originals.iter().map(|original| original.id().to_string()).collect();
     let chosen = ids.map_or_else(|| listed.clone(), BTreeSet::from_iter);
@@ -71,7 +124,7 @@ pub(crate) fn sign(
     if !dry_run && !replacements.is_empty() {
         submit(workspace, &replacements, &successors)?;
     }
-    Ok(SignedAgain { records })
+    Ok(records)
 }
 
 fn submit(workspace: &Workspace, replacements: &[Replacement<'_>], successors: &Successors) -> Result<()> {

@@ -17,6 +17,7 @@ const NAMESPACE: &str = "signed-again";
 pub(super) struct Successors {
     ids: BTreeMap<String, String>,
     first_signed: BTreeMap<Hash, Time>,
+    replaced: BTreeMap<Hash, Hash>,
 }
 
 impl Successors {
@@ -24,6 +25,9 @@ impl Successors {
         let mut successors = Self::default();
         for (old, stored, _) in workspace.local_store.list(NAMESPACE)? {
             let (new, signed): (Hash, Time) = serde_json::from_value(stored).map_err(UserError::bad_reply)?;
+            successors
+                .replaced
+                .insert(new, serde_json::from_value(json!(old)).map_err(UserError::bad_reply)?);
             successors.ids.insert(old, new.to_string());
             successors.first_signed.insert(new, signed);
         }
@@ -45,6 +49,11 @@ impl Successors {
 
     pub(super) fn add(&mut self, old: Hash, new: Hash) {
         self.ids.insert(old.to_string(), new.to_string());
+    }
+
+    /// The records that this one is a copy of. A copy is itself rejected if one of them was confirmed first.
+    pub(super) fn predecessors(&self, id: Hash) -> impl Iterator<Item = Hash> {
+        std::iter::successors(self.replaced.get(&id), |id| self.replaced.get(*id)).copied()
     }
 
     /// When a record, or the first that it is a copy of, was signed.
