@@ -188,6 +188,8 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "applications",
           "keys",
           "desks",
+          "billing",
+          "customer-account",
           "grants",
           "credit-proof",
           "record",

@@ -315,6 +315,10 @@ pub struct BillingPage {
     pub financing_request: Option<String>,
     /// Of an order or invoice: the account to pay into.
     pub bank: Option<BankNotice>,
+    /// How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rejected: Option<u32>,
 }
 
 /// A quantity to invoice or credit.
@@ -486,4 +490,8 @@ pub struct CustomerAccount {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub incomplete: Option<u32>,
+    /// How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rejected: Option<u32>,
 }

@@ -20,6 +20,7 @@ import {
 import { Actions } from "../../shared/Actions";
 import { AwaitingAction } from "../../shared/AwaitingAction";
 import { BankWarning } from "../../shared/billing/BankNotice";
+import { RejectedNotice } from "../../shared/billing/RejectedNotice";
 import { idOf, joinParts, nameOf, useLocale } from "../../shared/format";
 import { PartyLink, SubjectLink } from "../../shared/RecordBody";
 import { subjectUrl } from "../../shared/route";
@@ -89,6 +90,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
       </StateRow>
       <UnconfirmedNotice detail={detail} />
       <InvoiceAmount detail={detail} balance={sheet?.balance} />
+      <RejectedNotice count={page?.rejected} />
       {sheet?.is_incomplete && sheet.balance && <Warning role="status">{t("billing.incomplete")}</Warning>}
       {isOpen && <BankWarning notice={sheet?.bank} isSeller={view.seller === party} />}
       <AwaitingAction detail={detail} />

@@ -14,7 +14,7 @@ import { RowStates } from "../../shared/State";
 import type { DetailProps } from "../../shared/SubjectLoader";
 import { useSession } from "../../shared/session";
 import { TimelineSection } from "../../shared/Timeline";
-import { OrderBankNotice, OrderBilling } from "./billing/OrderBilling";
+import { OrderBankNotice, OrderBilling, OrderRejectedNotice } from "./billing/OrderBilling";
 import { OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
 import { OrderLines, quantityInTransit } from "./Lines";
 import { useFirstSteps } from "./NextStep";
@@ -144,6 +144,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       />
       <DetailTop>
         <SanctionsHits subject={view.subject} />
+        <OrderRejectedNotice view={view} />
         <OrderBankNotice view={view} />
         {pricesHidden && <PricesHiddenBanner by={nameOf(other, detail.names, f.language)} />}
         {view.in_vain && view.shipments.every((sent) => sent.counted || !sent.arrived) && (

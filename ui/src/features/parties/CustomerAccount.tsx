@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { CustomerAccount, CustomerBalance, CustomerOrder, PaymentHabit } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Facts, Hint, Link, Section, TableHead, UnfoldButton, Warning } from "../../components/Blocks";
+import { RejectedNotice } from "../../shared/billing/RejectedNotice";
 import { amountText, BillTable, InvoiceTable } from "../../shared/billing/Tables";
 import { joinParts, useLocale } from "../../shared/format";
 import { subjectUrl } from "../../shared/route";
@@ -125,13 +126,14 @@ export function CustomerAccountSection({ subject }: { subject: string }) {
   const { t } = useLocale();
   const account = useCall({ call: "customer-account", subject }).data;
   const [showsAll, setShowsAll] = useState(false);
-  if (!account?.orders.length) return null;
+  if (!account?.orders.length) return <RejectedNotice count={account?.rejected} />;
   const { balances, habit, invoices, orders } = account;
   const receipts = receiptsOf(account);
   const end = showsAll ? undefined : FIRST_ROWS;
   return (
     <Section title={t("billing.balance")} id="customer-account">
       <div className="sr-bill-stack">
+        <RejectedNotice count={account.rejected} />
         {!!account.incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
         {balances.length > 0 && <Balances balances={balances} />}
         <Habit habit={habit} />

@@ -7,6 +7,7 @@ mod cargo;
 pub(crate) mod dates;
 pub(crate) mod home;
 pub(crate) mod pictures;
+mod rejected_billing;
 mod sign_preview;
 #[cfg(test)]
 mod tests;
@@ -85,6 +86,7 @@ impl BusinessSystem for Marketplace {
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
         let mut effects = bank_warnings::bank_warnings(signing)?;
         effects.extend(sign_preview::signing_effects(signing)?);
+        effects.extend(rejected_billing::warning(signing)?);
         effects.extend(buyers::publicity(signing)?);
         effects.extend(incomplete_balance_warning(signing.workspace, signing.payload)?);
         Ok(effects)

@@ -6,6 +6,7 @@ pub(crate) mod days;
 pub(crate) mod due;
 mod invoice;
 pub(crate) mod order;
+pub(crate) mod rejected;
 
 use super::pending::PendingView;
 use crate::api::{CreditNote, InvoiceSheet, View};

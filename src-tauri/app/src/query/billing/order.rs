@@ -1,7 +1,7 @@
 //! Sums what an order has invoiced and received in advance, and what a customer owes over all its orders.
 
 use super::book::{OrderBook, deposits_of, orders_between, signed_parts};
-use super::{MAX_BILLED, bank_of_order, invoice_sheet, pro_rata};
+use super::{MAX_BILLED, bank_of_order, invoice_sheet, pro_rata, rejected};
 use crate::api::{
     BillingPage, CustomerAccount, CustomerBalance, CustomerOrder, InvoiceSheet, InvoiceSplit, OrderBalance,
     PaymentHabit, PaymentTrigger, View,
@@ -152,7 +152,12 @@ pub(crate) fn billing_page(workspace: &Workspace, subject: &str) -> Result<Billi
         }
         _ => return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject)),
     }
+    let billed = invoices
+        .iter()
+        .map(|sheet| sheet.subject.clone())
+        .chain([subject.to_string()]);
     Ok(BillingPage {
+        rejected: rejected::count(workspace, billed.collect(), None)?,
         order,
         invoices,
         split,
@@ -248,6 +253,9 @@ pub(crate) fn customer_account(workspace: &Workspace, customer: &str) -> Result<
         (is_closed(one), &other.day, &other.made).cmp(&(is_closed(other), &one.day, &one.made))
     };
     account.invoices.sort_by(order);
+    let orders = account.orders.iter().map(|order| order.row.subject.clone());
+    let billed = orders.chain(account.invoices.iter().map(|sheet| sheet.subject.clone()));
+    account.rejected = rejected::count(workspace, billed.collect(), Some(&buyer))?;
     account.habit = habit_of(&account.invoices);
     account.balances = balances.into_values().collect();
     Ok(account)

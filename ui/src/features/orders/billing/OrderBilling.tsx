@@ -5,6 +5,7 @@ import { useCall } from "../../../api/hooks";
 import { Banner, ButtonRow, Facts, QuietButton, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { BankAccountButton } from "../../../shared/billing/BankAccounts";
 import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
+import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { InvoiceTable, PaymentTable } from "../../../shared/billing/Tables";
 import { openForm } from "../../../shared/form/open";
 import { idOf, useLocale } from "../../../shared/format";
@@ -23,6 +24,10 @@ export function useAwaitsDeposit(view: OrderView): boolean {
   const { page, sells } = useOrderBilling(view);
   const isMissing = !!page?.order && page.order.deposit_open > 0;
   return sells && isMissing && view.stage === "agreed";
+}
+
+export function OrderRejectedNotice({ view }: { view: OrderView }) {
+  return <RejectedNotice count={useOrderBilling(view).page?.rejected} />;
 }
 
 /** Warns of a changed account, or asks the seller for the one that its pro forma invoice lacks. */
