@@ -55,6 +55,16 @@ fn get_or_try_init<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeE
     Ok(cell.get_or_init(|| found))
 }
 
+/// Leaves out what was confirmed since the outbox was read, which would count twice.
+fn append_pending(records: &mut Vec<DecodedRecord>, mut waiting: Vec<DecodedRecord>) {
+    waiting.retain(|new| {
+        records
+            .iter()
+            .all(|old| old.stored.record.id() != new.stored.record.id())
+    });
+    records.extend(waiting);
+}
+
 impl<'a> PendingView<'a> {
     pub(crate) fn new(workspace: &'a Workspace) -> Self {
         Self {
@@ -163,7 +173,7 @@ impl<'a> PendingView<'a> {
         let Some(entry) = entry else { return Ok(None) };
         let mut records = views::view_records(self.workspace, subject, &entry)?;
         let confirmed = records.len();
-        records.extend(pending_records);
+        append_pending(&mut records, pending_records);
         if records.len() > confirmed {
             timeline::open_profiles(self.workspace, &mut records)?;
         }
@@ -182,6 +192,30 @@ impl<'a> PendingView<'a> {
     /// Like [`PendingView::view`], but applies pending records to any type of subject.
     pub(crate) fn view_with_outbox(&self, subject: &Subject) -> Result<Option<View>> {
         self.build_view(subject, self.find_with_outbox(subject)?)
+    }
+
+    /// Like [`PendingView::view_with_outbox`], but of withheld goods what was disclosed to us.
+    pub(crate) fn signed_view(&self, subject: &Subject) -> Result<Option<View>> {
+        match super::disclosed::view(self.workspace, subject)? {
+            Some(goods) => Ok(Some(View::Disclosed(Box::new(goods)))),
+            None => self.view_with_outbox(subject),
+        }
+    }
+
+    /// The state of a subject with its pending records applied. The outbox is replayed only if it has any.
+    pub(crate) fn signed_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+        match self.outbox()?.iter().any(|record| record.subjects().contains(subject)) {
+            true => Ok(self.entry(subject)?.map(|entry| entry.state)),
+            false => self.workspace.try_state(subject),
+        }
+    }
+
+    /// The confirmed and pending records of a subject, oldest first.
+    pub(crate) fn history(&self, subject: &Subject) -> Result<Vec<DecodedRecord>> {
+        let waiting = timeline::pending_records(self.workspace, self.outbox()?, subject)?;
+        let mut records = timeline::history(self.workspace, subject)?;
+        append_pending(&mut records, waiting);
+        Ok(records)
     }
 
     fn build_view(&self, subject: &Subject, found: Option<PendingSubject>) -> Result<Option<View>> {

@@ -12,6 +12,7 @@ use crate::business::effects::effect_message;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
+use crate::query::pending::PendingView;
 use crate::query::{names, serial_warnings, timeline, trace, views};
 use crate::records::compose::PrivateValues;
 use ledger::{Subject, Time};
@@ -404,13 +405,15 @@ pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<Ca
 /// Where and when a lot was made. A withheld lot has no record to show.
 fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>> {
     Ok(match views::load_view(workspace, lot)? {
-        Some(View::Lot(view)) => super::goods::creating_record_id(workspace, lot)?.map(|record| CaseOrigin {
-            lot: view.subject,
-            record: record.to_string(),
-            place: view.place,
-            at: view.at,
-            origin: view.origin,
-        }),
+        Some(View::Lot(view)) => {
+            super::goods::creating_record_id(&PendingView::new(workspace), lot)?.map(|record| CaseOrigin {
+                lot: view.subject,
+                record: record.to_string(),
+                place: view.place,
+                at: view.at,
+                origin: view.origin,
+            })
+        }
         Some(View::Disclosed(goods)) if lot.as_str().starts_with("lot:") => {
             let place = goods.place();
             place.zip(goods.facts).and_then(|(place, facts)| {

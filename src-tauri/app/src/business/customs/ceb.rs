@@ -13,6 +13,7 @@ use crate::core::convert::in_language;
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
 use crate::i18n::Language;
+use crate::query::pending::PendingView;
 use serde_json::json;
 use systems::customs::checks::{Finding, FindingLevel};
 use systems::customs::formats::ceb::{Document, Message, Particulars, known_units, write};
@@ -177,7 +178,11 @@ pub(super) fn default_particulars(
     cargo: &Cargo,
     trade_documents: &TradeDocuments,
 ) -> Result<Particulars> {
-    let us = party_details(workspace, &PartyRef::Party(workspace.party()), BorderSide::China)?;
+    let us = party_details(
+        &PendingView::new(workspace),
+        &PartyRef::Party(workspace.party()),
+        BorderSide::China,
+    )?;
     let saved = saved_particulars(workspace)?.unwrap_or_else(|| Particulars {
         at: workspace.clock.now(),
         sender: us.clone(),

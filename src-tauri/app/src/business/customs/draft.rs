@@ -6,11 +6,12 @@ use super::filings::newest_filings;
 use super::goods::{Goods, creating_record_id};
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
 use super::{import_form, rule_files, source};
-use crate::api::{ExportModes, FilingDraft, PrefilledCell};
+use crate::api::{ExportModes, FilingDraft, PrefilledCell, View};
 use crate::core::convert::{in_language, parse_subject};
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
-use crate::query::{names, timeline, views};
+use crate::query::pending::PendingView;
+use crate::query::{names, numbering};
 use crate::records::private::read_private_field;
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
@@ -39,6 +40,7 @@ const MAX_AUTHORITIES: u32 = 100;
 /// Builds a prefilled declaration.
 struct DraftBuilder<'a> {
     workspace: &'a Workspace,
+    pending: PendingView<'a>,
     cargo: Cargo,
     regime: Regime,
     side: BorderSide,
@@ -46,6 +48,8 @@ struct DraftBuilder<'a> {
     packing: Option<Hash>,
     cells: Vec<PrefilledCell>,
     missing: Vec<String>,
+    /// The references of our pending and rejected filings.
+    reserved: Vec<String>,
 }
 
 /// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
@@ -71,18 +75,21 @@ pub(super) fn prefill(
         Some(regime) => regime,
         None => default_regime(workspace, &packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
     };
-    let decoded = timeline::history(workspace, &parse_subject(shipment)?)?;
+    let pending = PendingView::new(workspace);
+    let decoded = pending.history(&parse_subject(shipment)?)?;
     let packing = decoded
         .iter()
         .rfind(|decoded| matches!(decoded.payload, Payload::Packed(_)));
     let mut builder = DraftBuilder {
         packing: packing.map(|decoded| decoded.stored.record.id()),
         workspace,
+        pending,
         cargo,
         regime,
         side,
         cells: Vec::new(),
         missing: Vec::new(),
+        reserved: numbering::unconfirmed_numbers(workspace, "filing")?,
     };
     let own_filings = newest_filings(workspace, &us.to_string())?;
     let previous = builder.previous_persons(&own_filings)?;
@@ -126,9 +133,9 @@ fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide> {
 /// a right of withdrawal. In doubt H1 is proposed, which fits any import.
 fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
     for order in &cargo.shipment_orders {
-        let buyer = views::party_view(workspace, &names::subject_of(&order.buyer))?;
-        let private =
-            buyer.is_some_and(|buyer| buyer.profile.identifiers.is_empty() && buyer.profile.roles == [Role::Buyer]);
+        let buyer = PendingView::new(workspace).view_with_outbox(&names::subject_of(&order.buyer))?;
+        let private = matches!(buyer, Some(View::Party(buyer) | View::Partner(buyer))
+            if buyer.profile.identifiers.is_empty() && buyer.profile.roles == [Role::Buyer]);
         if !private || order.periods.as_ref().is_none_or(|periods| periods.withdrawal == 0) {
             return Ok(false);
         }
@@ -237,9 +244,9 @@ impl DraftBuilder<'_> {
             self.cargo.shipment.consignee.clone(),
         );
         let mut person = |who: &PartyRef, cell: &str, pick: fn(&Persons) -> Option<&NamedParty>| {
-            let mut person = party_details(self.workspace, who, self.side)?;
+            let mut person = party_details(&self.pending, who, self.side)?;
             let (source, addressed) = (
-                creating_record_id(self.workspace, &names::subject_of(who))?,
+                creating_record_id(&self.pending, &names::subject_of(who))?,
                 person.address.is_some(),
             );
             let before = previous
@@ -402,7 +409,7 @@ impl DraftBuilder<'_> {
                 number.get(..MAX_REFERENCE_CHARS - end.len()).unwrap_or(&number)
             );
             let taken = Subject::owned("filing", us, &reference).map(|subject| self.workspace.node.entry(&subject));
-            if let Ok(Ok(None)) = taken {
+            if matches!(taken, Ok(Ok(None))) && !self.reserved.contains(&reference) {
                 return reference;
             }
         }

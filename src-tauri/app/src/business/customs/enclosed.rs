@@ -5,6 +5,7 @@
 use super::trade_documents::{parse_record_id, shipment_orders};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
+use crate::query::pending::PendingView;
 use crate::records::compose::PrivateValues;
 use crate::records::private::{self, ENCLOSED_FIELD, read_private_field};
 use ledger::Hash;
@@ -29,7 +30,7 @@ pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -
         _ => None,
     };
     let orders = shipment
-        .map(|shipment| shipment_orders(workspace, &shipment))
+        .map(|shipment| shipment_orders(&PendingView::new(workspace), &shipment))
         .transpose()?
         .unwrap_or_default();
     let payments = orders

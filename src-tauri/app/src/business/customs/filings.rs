@@ -6,6 +6,7 @@ use crate::business::pdf_data::subject_number;
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
+use crate::query::pending::PendingView;
 use crate::query::views;
 use ledger::{Party, Subject};
 use node::RowQuery;
@@ -195,6 +196,8 @@ pub(super) fn by_transport_document(workspace: &Workspace, document: &str) -> Re
 /// A filing by its subject.
 pub(crate) fn find_filing(workspace: &Workspace, filing: &str) -> Result<FilingView> {
     let subject = parse_subject(filing)?;
-    self::load_filing(workspace, &subject)?
-        .ok_or_else(|| ErrorCode::UnknownSubject.at("filing").with("value", &subject))
+    match PendingView::new(workspace).view_with_outbox(&subject)? {
+        Some(View::Filing(view)) => Ok(*view),
+        _ => Err(ErrorCode::UnknownSubject.at("filing").with("value", &subject)),
+    }
 }

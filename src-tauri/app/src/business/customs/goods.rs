@@ -2,11 +2,10 @@
 
 use crate::api::{PackedLine, View};
 use crate::core::convert::parse_subject;
-use crate::core::workspace::Workspace;
 use crate::error::Result;
-use crate::query::{timeline, views};
+use crate::query::pending::PendingView;
 use crate::reference::gazetteer::known_country;
-use ledger::{Hash, Subject};
+use ledger::{Hash, Record, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::records::Package;
 use systems::marketplace::records::Page;
@@ -47,24 +46,28 @@ pub(super) struct Goods {
 }
 
 /// The id of the record that created a subject.
-pub(super) fn creating_record_id(workspace: &Workspace, subject: &Subject) -> Result<Option<Hash>> {
-    let first = workspace.node.history(subject, 0, 1)?;
-    Ok(first.first().map(|stored| stored.record.id()))
+pub(super) fn creating_record_id(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Hash>> {
+    let waiting = pending
+        .outbox()?
+        .iter()
+        .find(|record| record.subjects().contains(subject));
+    let first = pending.workspace.node.history(subject, 0, 1)?;
+    Ok(first.first().map(|stored| &stored.record).or(waiting).map(Record::id))
 }
 
 impl Product {
-    pub(super) fn find(workspace: &Workspace, subject: &str) -> Result<Option<Self>> {
+    pub(super) fn find(pending: &PendingView<'_>, subject: &str) -> Result<Option<Self>> {
         let subject = parse_subject(subject)?;
-        let Some(View::Product(view)) = views::load_view(workspace, &subject)? else {
+        let Some(View::Product(view)) = pending.signed_view(&subject)? else {
             return Ok(None);
         };
         let listing = view.listing.as_deref().map(parse_subject).transpose()?;
         Ok(Some(Self {
             listing_page: listing
-                .map(|listing| listing_page(workspace, &listing))
+                .map(|listing| listing_page(pending, &listing))
                 .transpose()?
                 .flatten(),
-            record: creating_record_id(workspace, &subject)?,
+            record: creating_record_id(pending, &subject)?,
             view,
         }))
     }
@@ -77,13 +80,15 @@ impl Product {
 }
 
 /// Loads a listing's current page, reading only the record that contains it.
-fn listing_page(workspace: &Workspace, listing: &Subject) -> Result<Option<(Hash, Page)>> {
-    let state = workspace.try_state(listing)?;
+fn listing_page(pending: &PendingView<'_>, listing: &Subject) -> Result<Option<(Hash, Page)>> {
+    let state = pending.signed_state(listing)?;
     let Some(State::Listing(state)) = state.as_deref() else {
         return Ok(None);
     };
-    let stored = workspace.node.record(&state.page)?;
-    let payload = stored.map(timeline::decode).transpose()?.map(|decoded| decoded.payload);
+    let record = pending.workspace.node.known_record(&state.page)?;
+    let payload = record
+        .map(|record| Payload::parse(record.kind(), record.body_json()))
+        .transpose()?;
     Ok(match payload {
         Some(Payload::Listed(record)) => Some((state.page, record.page)),
         Some(Payload::ListingChanged(record)) => Some((state.page, record.page)),
@@ -110,8 +115,8 @@ fn add_quantities(one: &Quantity, other: &Quantity) -> Quantity {
 }
 
 /// The product and origin of a lot or item; `None` for any other subject.
-fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>> {
-    Ok(match views::load_view(workspace, goods)? {
+fn line_key(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<LineKey>> {
+    Ok(match pending.signed_view(goods)? {
         Some(View::Lot(lot)) => Some(LineKey {
             // Processed goods originate where they were processed.
             origin: lot.origin.or_else(|| known_country(&lot.place)),
@@ -123,13 +128,13 @@ fn line_key(workspace: &Workspace, goods: &Subject) -> Result<Option<LineKey>> {
                 origin: facts.origin,
             })
         }),
-        Some(View::Item(item)) => line_key(workspace, &parse_subject(&item.lot)?)?,
+        Some(View::Item(item)) => line_key(pending, &parse_subject(&item.lot)?)?,
         _ => None,
     })
 }
 
 /// Builds the declaration lines from the contents of packages.
-pub(super) fn lines_from_packages(workspace: &Workspace, packages: &[Package]) -> Result<Vec<Goods>> {
+pub(super) fn lines_from_packages(pending: &PendingView<'_>, packages: &[Package]) -> Result<Vec<Goods>> {
     let mut keys_by_subject: BTreeMap<&Subject, Option<LineKey>> = BTreeMap::new();
     let mut lines: Vec<Goods> = Vec::new();
     for package in packages {
@@ -137,15 +142,15 @@ pub(super) fn lines_from_packages(workspace: &Workspace, packages: &[Package]) -
         for content in &package.contents {
             let key = match keys_by_subject.get(&content.subject) {
                 Some(key) => key.clone(),
-                None => line_key(workspace, &content.subject)?,
+                None => line_key(pending, &content.subject)?,
             };
             keys_by_subject.insert(&content.subject, key.clone());
-            let line = key.map(|key| find_or_add_line(workspace, &mut lines, key, content.quantity.unit));
+            let line = key.map(|key| find_or_add_line(pending, &mut lines, key, content.quantity.unit));
             let Some(at) = line.transpose()?.flatten() else {
                 continue;
             };
             if lines[at].record.is_none() {
-                lines[at].record = creating_record_id(workspace, &content.subject)?;
+                lines[at].record = creating_record_id(pending, &content.subject)?;
             }
             if !lines[at].lots.contains(&content.subject) {
                 lines[at].lots.push(content.subject.clone());
@@ -172,14 +177,14 @@ pub(super) fn add_packed_masses(lines: &mut [Goods], packed: &[PackedLine]) {
 }
 
 /// Builds the lines from the orders when nothing is packed yet, taking the origin from each product's page.
-pub(super) fn lines_from_orders(workspace: &Workspace, orders: &[OrderView]) -> Result<Vec<Goods>> {
+pub(super) fn lines_from_orders(pending: &PendingView<'_>, orders: &[OrderView]) -> Result<Vec<Goods>> {
     let mut lines = Vec::new();
     for line in orders.iter().flat_map(|order| &order.lines) {
         let key = LineKey {
             product: line.product.clone(),
             origin: None,
         };
-        if let Some(at) = find_or_add_line(workspace, &mut lines, key, line.ordered.unit)? {
+        if let Some(at) = find_or_add_line(pending, &mut lines, key, line.ordered.unit)? {
             lines[at].add_quantity(&line.ordered);
         }
     }
@@ -191,12 +196,17 @@ pub(super) fn lines_from_orders(workspace: &Workspace, orders: &[OrderView]) -> 
 }
 
 /// The index of the line for these goods, appending one if needed; `None` if the subject is not a product.
-fn find_or_add_line(workspace: &Workspace, lines: &mut Vec<Goods>, key: LineKey, unit: Unit) -> Result<Option<usize>> {
+fn find_or_add_line(
+    pending: &PendingView<'_>,
+    lines: &mut Vec<Goods>,
+    key: LineKey,
+    unit: Unit,
+) -> Result<Option<usize>> {
     let same = |line: &Goods| line.product.view.subject == key.product && line.origin == key.origin;
     if let Some(at) = lines.iter().position(same) {
         return Ok(Some(at));
     }
-    let Some(product) = Product::find(workspace, &key.product)? else {
+    let Some(product) = Product::find(pending, &key.product)? else {
         return Ok(None);
     };
     lines.push(Goods {

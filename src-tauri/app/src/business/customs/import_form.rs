@@ -6,6 +6,7 @@ use crate::api::{FilingInput, View};
 use crate::core::convert::parse_subject;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
+use crate::query::pending::PendingView;
 use crate::query::{names, views};
 use crate::records::private::{read_private_field, readable_fields};
 use crate::reference::declaration::elements::{Column, ENTERED, element};
@@ -117,7 +118,11 @@ pub(super) fn propose(
 /// The entries that follow from the records, and the codes of an ordinary purchase.
 fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
     let (shipment, packs) = (&cargo.shipment, super::rule_files::packs(workspace)?);
-    let us = party_details(workspace, &PartyRef::Party(workspace.party()), BorderSide::Europe)?;
+    let us = party_details(
+        &PendingView::new(workspace),
+        &PartyRef::Party(workspace.party()),
+        BorderSide::Europe,
+    )?;
     let country = |who: &PartyRef| names::row(workspace, &names::subject_of(who)).map(|row| row.country);
     let is_member = |code: String| packs.eu.vat_rates.iter().any(|rate| rate.country == code);
     let entering = shipment

@@ -11,6 +11,7 @@ use crate::core::reads::if_here;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::names;
+use crate::query::pending::PendingView;
 use crate::reference::declaration::receipts;
 use ledger::Subject;
 use serde_json::json;
@@ -58,7 +59,7 @@ fn filings_by_order(workspace: &Workspace) -> Result<BTreeMap<String, Filings>> 
     let mut found: BTreeMap<String, Filings> = BTreeMap::new();
     for filing in newest_filings(workspace, &workspace.party().to_string())? {
         if is_our_export(workspace, &filing) && filing.status != FilingStatus::Withdrawn {
-            for order in shipment_orders(workspace, &parse_subject(&filing.shipment)?)? {
+            for order in shipment_orders(&PendingView::new(workspace), &parse_subject(&filing.shipment)?)? {
                 found
                     .entry(order.number)
                     .or_default()

@@ -10,7 +10,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
 use crate::i18n::Language;
 use crate::query::pending::PendingView;
-use crate::query::{billing, corrected, names, packing, timeline, views};
+use crate::query::{billing, corrected, names, packing};
 use crate::records::private::read_private_field;
 use crate::records::publications;
 use crate::reference::gazetteer::known_country;
@@ -88,8 +88,11 @@ fn money_decimal(amount: i64, currency: &str) -> Decimal {
 }
 
 /// A firm's name, number and address as the documents of `side` state them.
-pub(super) fn party_details(workspace: &Workspace, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
-    let party = views::party_view(workspace, &names::subject_of(who))?;
+pub(super) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
+    let party = match pending.view_with_outbox(&names::subject_of(who))? {
+        Some(View::Party(view) | View::Partner(view)) => Some(view),
+        _ => None,
+    };
     let Some(party) = party.filter(|party| party.undisclosed.is_none()) else {
         return Ok(NamedParty::default());
     };
@@ -113,19 +116,19 @@ impl Cargo {
         side: BorderSide,
         enclosed: &EnclosedFields,
     ) -> Result<Self> {
-        let subject = parse_subject(shipment)?;
-        let Some(View::Shipment(shipment)) = views::load_view(workspace, &subject)? else {
+        let (subject, pending) = (parse_subject(shipment)?, &PendingView::new(workspace));
+        let Some(View::Shipment(shipment)) = pending.signed_view(&subject)? else {
             return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
         };
-        let (orders, mut documents) = (shipment_orders(workspace, &subject)?, TradeDocuments::default());
+        let (orders, mut documents) = (shipment_orders(pending, &subject)?, TradeDocuments::default());
         for order in &orders {
-            documents.orders.push(order_document(workspace, order, side, enclosed)?);
+            documents.orders.push(order_document(pending, order, side, enclosed)?);
             documents
                 .payments
-                .extend(payment_documents(workspace, order, side, enclosed)?);
+                .extend(payment_documents(pending, order, side, enclosed)?);
         }
-        let mut waybill = waybill_document(workspace, &subject, &shipment, &orders, side)?;
-        let mut goods = goods::lines_from_packages(workspace, &shipment.packages)?;
+        let mut waybill = waybill_document(pending, &subject, &shipment, &orders, side)?;
+        let mut goods = goods::lines_from_packages(pending, &shipment.packages)?;
         // Masses may be sealed details of the packing. Whoever cannot read them is told that they were not compared.
         if !goods.is_empty()
             && let Some(list) = if_here(packing::packing_list(workspace, &subject))?
@@ -137,9 +140,9 @@ impl Cargo {
         documents.waybill = Some(waybill);
         documents.packed = goods.iter().map(packed_line).collect();
         if goods.is_empty() {
-            goods = goods::lines_from_orders(workspace, &orders)?;
+            goods = goods::lines_from_orders(pending, &orders)?;
         }
-        documents.certificates = goods_certificates(workspace, &goods)?;
+        documents.certificates = goods_certificates(pending, &goods)?;
         Ok(Self {
             shipment,
             shipment_orders: orders,
@@ -174,7 +177,7 @@ impl Cargo {
         workspace: &Workspace,
         mut declared: DeclarationDocument,
     ) -> Result<TradeDocuments> {
-        let mut documents = self.documents.clone();
+        let (mut documents, pending) = (self.documents.clone(), &PendingView::new(workspace));
         if let [order] = documents.orders.as_slice() {
             declared.order.clone_from(&order.number);
         }
@@ -187,11 +190,11 @@ impl Cargo {
             let known = |known: &Certificate| known.number.as_ref() == Some(name);
             if !documents.certificates.iter().any(known) {
                 // A certificate for other goods contradicts the line that cites it.
-                documents.certificates.extend(other_certificate(workspace, name)?);
+                documents.certificates.extend(other_certificate(pending, name)?);
             }
         }
         if let Some(day) = declared.date {
-            add_lapsed_certificates(workspace, &self.goods, day, &mut documents.certificates)?;
+            add_lapsed_certificates(pending, &self.goods, day, &mut documents.certificates)?;
         }
         declared.incoterm = declared.incoterm.or_else(|| self.incoterm());
         documents.declaration = Some(declared.with_customs_value());
@@ -200,11 +203,11 @@ impl Cargo {
 }
 
 /// The orders whose goods a shipment carries.
-pub(super) fn shipment_orders(workspace: &Workspace, shipment: &Subject) -> Result<Vec<OrderView>> {
-    let (state, mut orders) = (workspace.try_state(shipment)?, Vec::new());
+pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
+    let (state, mut orders) = (pending.signed_state(shipment)?, Vec::new());
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
-        if let Some(View::Order(view)) = views::load_view(workspace, order)? {
+        if let Some(View::Order(view)) = pending.signed_view(order)? {
             orders.push(view);
         }
     }
@@ -226,14 +229,14 @@ fn invoiced_discount(workspace: &Workspace, order: &OrderView, currency: &str) -
 
 /// Builds the order document, with prices if they are readable.
 fn order_document(
-    workspace: &Workspace,
+    pending: &PendingView<'_>,
     order: &OrderView,
     side: BorderSide,
     enclosed: &EnclosedFields,
 ) -> Result<Order> {
     let record = order.prices.as_deref().and_then(parse_record_id);
     let prices: Option<Prices> = record
-        .map(|record| enclosed.read(workspace, &record, "prices"))
+        .map(|record| enclosed.read(pending.workspace, &record, "prices"))
         .transpose()?
         .flatten();
     let sum = |pick: fn(&Prices) -> i64| {
@@ -242,7 +245,7 @@ fn order_document(
             .map(|prices| money_decimal(pick(prices), &prices.currency))
     };
     let discount = match &prices {
-        Some(prices) => invoiced_discount(workspace, order, &prices.currency)?,
+        Some(prices) => invoiced_discount(pending.workspace, order, &prices.currency)?,
         None => None,
     };
     let mut lines = Vec::with_capacity(order.lines.len());
@@ -250,7 +253,7 @@ fn order_document(
         let total = prices
             .as_ref()
             .and_then(|prices| Some(money_decimal(*prices.lines.get(at)?, &prices.currency)));
-        let name = names::row(workspace, &parse_subject(&line.product)?)?.name;
+        let name = names::row(pending.workspace, &parse_subject(&line.product)?)?.name;
         lines.push(OrderLine {
             number: u32::try_from(at + 1).ok(),
             item: Some(line.product.clone()),
@@ -264,11 +267,11 @@ fn order_document(
     Ok(Order {
         record: match record {
             Some(record) => Some(record),
-            None => creating_record_id(workspace, &parse_subject(&order.subject)?)?,
+            None => creating_record_id(pending, &parse_subject(&order.subject)?)?,
         },
         number: Some(order.number.clone()),
-        buyer: Some(party_details(workspace, &order.buyer, side)?),
-        seller: Some(party_details(workspace, &order.seller, side)?),
+        buyer: Some(party_details(pending, &order.buyer, side)?),
+        seller: Some(party_details(pending, &order.seller, side)?),
         incoterm: order.delivery.as_ref().map(|delivery| delivery.incoterm),
         goods: sum(Prices::goods_total),
         freight: sum(|prices| prices.freight),
@@ -282,7 +285,7 @@ fn order_document(
 
 /// The payments that the buyer has reported.
 fn payment_documents(
-    workspace: &Workspace,
+    pending: &PendingView<'_>,
     order: &OrderView,
     side: BorderSide,
     enclosed: &EnclosedFields,
@@ -290,12 +293,12 @@ fn payment_documents(
     let mut found = Vec::new();
     let reported = order.invoices.iter().flat_map(|invoice| &invoice.payments);
     for record in reported.filter_map(|payment| parse_record_id(payment.record.as_deref()?)) {
-        let paid: Option<Money> = enclosed.read(workspace, &record, "amount")?;
+        let paid: Option<Money> = enclosed.read(pending.workspace, &record, "amount")?;
         found.push(Payment {
             record: Some(record),
             order: Some(order.number.clone()),
-            payer: Some(party_details(workspace, &order.buyer, side)?),
-            payee: Some(party_details(workspace, &order.seller, side)?),
+            payer: Some(party_details(pending, &order.buyer, side)?),
+            payee: Some(party_details(pending, &order.seller, side)?),
             amount: paid.as_ref().map(|paid| money_decimal(paid.amount, &paid.currency)),
             currency: paid.map(|paid| paid.currency),
         });
@@ -305,7 +308,7 @@ fn payment_documents(
 
 /// Builds the waybill from the shipment plan and the packages.
 fn waybill_document(
-    workspace: &Workspace,
+    pending: &PendingView<'_>,
     subject: &Subject,
     shipment: &ShipmentView,
     orders: &[OrderView],
@@ -322,14 +325,14 @@ fn waybill_document(
     let kind = packages.first().map(|package| &package.kind);
     let same = packages.iter().all(|package| Some(&package.kind) == kind);
     Ok(Waybill {
-        record: creating_record_id(workspace, subject)?,
+        record: creating_record_id(pending, subject)?,
         number: shipment.tracking.clone().or(bill),
         order: match orders {
             [order] => Some(order.number.clone()),
             _ => None,
         },
-        sender: Some(party_details(workspace, &shipment.consignor, side)?),
-        consignee: Some(party_details(workspace, &shipment.consignee, side)?),
+        sender: Some(party_details(pending, &shipment.consignor, side)?),
+        consignee: Some(party_details(pending, &shipment.consignee, side)?),
         from: shipment.legs.first().and_then(|leg| known_country(&leg.from)),
         gross: weighed.filter(|_| count > 0).map(|grams| Decimal::from_minor(grams, 3)),
         packages: (count > 0).then_some(count),
@@ -352,16 +355,16 @@ fn packed_line(line: &Goods) -> PackedGoods {
 
 /// Certificates of the goods. A lot's certificate covers its product only if every other lot has one for the same
 /// standard.
-fn goods_certificates(workspace: &Workspace, goods: &[Goods]) -> Result<Vec<Certificate>> {
-    let (today, mut found) = (Day::from_time(workspace.clock.now()), Vec::<Certificate>::new());
+fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<Certificate>> {
+    let (today, mut found) = (Day::from_time(pending.workspace.clock.now()), Vec::<Certificate>::new());
     let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
     for product in products {
         let lines = goods.iter().filter(|line| line.product.view.subject == *product);
         let lots = lines
             .flat_map(|line| &line.lots)
-            .map(|lot| load_certificates(workspace, lot));
+            .map(|lot| load_certificates(pending, lot));
         let lots = lots.collect::<Result<Vec<_>, _>>()?;
-        for certificate in load_certificates(workspace, &parse_subject(product)?)?
+        for certificate in load_certificates(pending, &parse_subject(product)?)?
             .iter()
             .chain(shared_by_all_lots(&lots, today))
         {
@@ -385,14 +388,14 @@ fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product
 /// Adds revoked or expired certificates of single lots. They count, although a valid one would not cover the other
 /// lots.
 fn add_lapsed_certificates(
-    workspace: &Workspace,
+    pending: &PendingView<'_>,
     goods: &[Goods],
     day: Day,
     found: &mut Vec<Certificate>,
 ) -> Result<()> {
     for line in goods {
         for lot in &line.lots {
-            let all = load_certificates(workspace, lot)?;
+            let all = load_certificates(pending, lot)?;
             let renewed = |certificate: &Certificate| {
                 all.iter()
                     .any(|other| other.standard == certificate.standard && other.is_valid_on(day))
@@ -419,7 +422,7 @@ fn shared_by_all_lots(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<It
 }
 
 /// The certificates of a product or lot, read from its history.
-fn load_certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certificate>> {
+fn load_certificates(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<Certificate>> {
     let mut found = Vec::new();
     let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
         found.push(Certificate {
@@ -432,7 +435,7 @@ fn load_certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certi
         });
     };
     let mut revoked = Vec::new();
-    for decoded in corrected::apply(workspace, timeline::history(workspace, goods)?)? {
+    for decoded in corrected::apply(pending.workspace, pending.history(goods)?)? {
         let record = &decoded.stored.record;
         match &decoded.payload {
             Payload::Certified(body) => {
@@ -456,7 +459,7 @@ fn load_certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certi
             _ => {}
         }
     }
-    let copies = publications::read::<CertificateTerms>(workspace, goods)?.into_values();
+    let copies = publications::read::<CertificateTerms>(pending.workspace, goods)?.into_values();
     found.extend(copies.map(|copy| Certificate {
         number: Some(copy.number),
         standard: Some(copy.standard),
@@ -473,13 +476,13 @@ fn load_certificates(workspace: &Workspace, goods: &Subject) -> Result<Vec<Certi
 }
 
 /// Loads a certificate that does not belong to the packed goods.
-fn other_certificate(workspace: &Workspace, subject: &str) -> Result<Option<Certificate>> {
+fn other_certificate(pending: &PendingView<'_>, subject: &str) -> Result<Option<Certificate>> {
     let subject = parse_subject(subject)?;
-    let Some(View::Certificate(view)) = views::load_view(workspace, &subject)? else {
+    let Some(View::Certificate(view)) = pending.signed_view(&subject)? else {
         return Ok(None);
     };
     Ok(Some(Certificate {
-        record: creating_record_id(workspace, &subject)?,
+        record: creating_record_id(pending, &subject)?,
         number: Some(view.subject),
         standard: Some(view.standard),
         from: parse_day(&view.valid_from),

@@ -18,6 +18,7 @@ use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
 use crate::query::consignment::{self, Consignment};
 use crate::query::names;
+use crate::query::pending::PendingView;
 use crate::records::details::DetailsReader;
 use crate::reference::gazetteer::known_country;
 use ledger::Subject;
@@ -133,7 +134,7 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
 
 /// Our export filing on the shipment that can still be amended, if it has this regime.
 fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>) -> Result<Option<FilingView>> {
-    let state = workspace.try_state(shipment)?;
+    let state = PendingView::new(workspace).signed_state(shipment)?;
     let subscribers = state.iter().flat_map(|state| state.subscribers());
     let is_ours = |one: &&Subject| one.as_str().starts_with("filing:") && one.owner() == Some(workspace.party());
     for subject in subscribers.filter(is_ours) {

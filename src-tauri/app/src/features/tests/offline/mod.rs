@@ -319,7 +319,7 @@ fn customs_drafts_are_the_same_before_and_after_confirmation() {
             import["cells"],
             import["private"]["values"],
             export["rows"],
-            export["boxes"]
+            export["body"]
         ])
     };
     let offline = drafts();
