@@ -1,6 +1,6 @@
 //! Routes each API call to its handler.
 
-use crate::api::{Call, PaperChoice};
+use crate::api::{Call, ExchangePages, PaperChoice};
 use crate::attachments::{self, attach};
 use crate::business::alliance::application::Offer;
 use crate::business::alliance::{decisions, page, stamps, upgrade};
@@ -92,10 +92,14 @@ fn to_json(reply: impl Serialize) -> Result<Value> {
 }
 
 /// Changes something on the direct exchange page and returns the new page.
-fn update_direct_exchange(app: &App, change: impl FnOnce(&Workspace) -> Result<()>) -> Result<Value> {
+fn update_direct_exchange(
+    app: &App,
+    pages: Option<ExchangePages>,
+    change: impl FnOnce(&Workspace) -> Result<()>,
+) -> Result<Value> {
     let workspace = app.workspace()?;
     change(&workspace)?;
-    to_json(direct_exchange::exchange_page(&workspace)?)
+    to_json(direct_exchange::exchange_page(&workspace, pages)?)
 }
 
 /// Changes a status feed and returns the new page.
@@ -501,21 +505,21 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             passphrase,
         } => to_json(migrate::migrate(&*workspace()?, &folder, &subjects, passphrase)?),
         Call::EditConflictSeen { id } => to_json(concurrent_edits::notices::mark_seen(&*workspace()?, &id)?),
-        Call::Desks {} => to_json(direct_exchange::exchange_page(&*workspace()?)?),
-        Call::DeskListen { port, address } => update_direct_exchange(app, |workspace| {
+        Call::Desks { pages } => to_json(direct_exchange::exchange_page(&*workspace()?, pages)?),
+        Call::DeskListen { port, address, pages } => update_direct_exchange(app, pages, |workspace| {
             direct_exchange::listen(workspace, port, address.as_deref())
         }),
         Call::Mailbox {} => to_json(mailbox::page(&*workspace()?)?),
         Call::MailboxQuota { mib } => to_json(mailbox::set_quota(&*workspace()?, mib)?),
         Call::MessageSend { subject, to, text } => to_json(messages::send(&*workspace()?, &subject, &to, &text)?),
         Call::MessagesRead { ids } => to_json(messages::mark_read(&*workspace()?, &ids)?),
-        Call::DeskMeet { card } => {
-            update_direct_exchange(app, |workspace| direct_exchange::add_contact(workspace, &card))
+        Call::DeskMeet { card, pages } => {
+            update_direct_exchange(app, pages, |workspace| direct_exchange::add_contact(workspace, &card))
         }
-        Call::DeskForget { node } => {
-            update_direct_exchange(app, |workspace| direct_exchange::remove_contact(workspace, &node))
-        }
-        Call::DeskChoose { rival, theirs } => update_direct_exchange(app, |workspace| {
+        Call::DeskForget { node, pages } => update_direct_exchange(app, pages, |workspace| {
+            direct_exchange::remove_contact(workspace, &node)
+        }),
+        Call::DeskChoose { rival, theirs, pages } => update_direct_exchange(app, pages, |workspace| {
             direct_exchange::resolve_conflict(workspace, &rival, theirs)
         }),
         Call::SignAgain {
@@ -528,9 +532,9 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
             overwrite == Some(true),
             dry_run == Some(true),
         )?),
-        Call::AsideDone { id } => {
-            update_direct_exchange(app, |workspace| direct_exchange::dismiss_rejected(workspace, &id))
-        }
+        Call::AsideDone { id, pages } => update_direct_exchange(app, pages, |workspace| {
+            direct_exchange::dismiss_rejected(workspace, &id)
+        }),
         Call::DocumentAttach { name, media_type, file } => {
             to_json(attach::attach(&*workspace()?, &name, &media_type, &file)?)
         }

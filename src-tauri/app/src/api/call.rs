@@ -847,7 +847,11 @@ pub enum Call {
         id: String,
     },
     /// The direct exchange page: contacts, pending records and conflicts. → [`DirectExchangeOverview`]
-    Desks {},
+    Desks {
+        /// Which pending and rejected records the reply lists; none: all.
+        #[ts(optional)]
+        pages: Option<ExchangePages>,
+    },
     /// Start listening for peers on this port (0: any free one), or stop. → [`DirectExchangeOverview`]
     DeskListen {
         /// The port; none: outbound connections only.
@@ -856,6 +860,9 @@ pub enum Call {
         #[serde(default)]
         #[ts(optional)]
         address: Option<String>,
+        /// Which pending and rejected records the reply lists; none: all.
+        #[ts(optional)]
+        pages: Option<ExchangePages>,
     },
     /// How the validators' mailboxes serve this computer. → [`MailboxPage`]
     Mailbox {},
@@ -882,11 +889,17 @@ pub enum Call {
     DeskMeet {
         /// Its contact card, in the form in which [`DirectExchangeOverview`] shows ours.
         card: String,
+        /// Which pending and rejected records the reply lists; none: all.
+        #[ts(optional)]
+        pages: Option<ExchangePages>,
     },
     /// Remove a contact. → [`DirectExchangeOverview`]
     DeskForget {
         /// did:key of its node.
         node: String,
+        /// Which pending and rejected records the reply lists; none: all.
+        #[ts(optional)]
+        pages: Option<ExchangePages>,
     },
     /// Resolve a conflict between our record and a peer's. → [`DirectExchangeOverview`]
     DeskChoose {
@@ -895,6 +908,9 @@ pub enum Call {
         /// True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
         /// reaches them first.
         theirs: bool,
+        /// Which pending and rejected records the reply lists; none: all.
+        #[ts(optional)]
+        pages: Option<ExchangePages>,
     },
     /// Sign rejected records again, with their private fields and files. → [`SignedAgain`]
     SignAgain {
@@ -912,6 +928,9 @@ pub enum Call {
     AsideDone {
         /// RecordId.
         id: String,
+        /// Which pending and rejected records the reply lists; none: all.
+        #[ts(optional)]
+        pages: Option<ExchangePages>,
     },
     /// Attach a file to a form; until the review only we can decrypt it. → [`AttachedFile`]
     DocumentAttach {

@@ -27,6 +27,29 @@ pub struct DirectExchangeOverview {
     pub aside: Vec<RejectedRecordLine>,
     /// The newest attached documents, newest first.
     pub documents: Vec<DocumentLine>,
+    /// If pages were asked for: how many records all pages hold.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub totals: Option<ExchangeTotals>,
+}
+
+/// A page of 50 records of each list, counted from 0. A number beyond the end gives the last page.
+#[derive(Clone, Copy, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct ExchangePages {
+    /// Of our own pending records. Those of peers may need an answer, and are on every page.
+    pub waiting: u32,
+    /// Of the rejected records.
+    pub aside: u32,
+}
+
+/// The lengths of the paged lists.
+#[derive(Clone, Copy, Debug, Serialize, TS)]
+pub struct ExchangeTotals {
+    /// Our own pending records.
+    pub waiting: u32,
+    /// Rejected records.
+    pub aside: u32,
 }
 
 /// A contact: another firm's desktop.

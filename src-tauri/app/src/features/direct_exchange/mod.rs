@@ -5,7 +5,8 @@ pub(crate) mod confirmations;
 mod tests;
 
 use crate::api::{
-    ConflictLine, ContactLine, DirectExchangeOverview, ExchangeStatus, PendingRecordLine, RejectedRecordLine,
+    ConflictLine, ContactLine, DirectExchangeOverview, ExchangePages, ExchangeStatus, ExchangeTotals,
+    PendingRecordLine, RejectedRecordLine,
 };
 use crate::core::contacts::{CONTACTS_NAMESPACE, CardVersion, ContactCard, contact_cards};
 use crate::core::convert::{any_language, saturating_u32};
@@ -21,7 +22,7 @@ use crate::records::subjects::{main_subject, parse_payload, topic};
 use crate::{attachments, business};
 use ledger::{Hash, Party, Record, Subject};
 use node::transport::Address;
-use node::{Clock as _, Invitation, PeerCopy, PeerRefusal, SystemClock};
+use node::{Clock as _, Invitation, PeerCopy, PeerRefusal, RejectedRecord, SystemClock};
 use serde::Deserialize;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -38,6 +39,8 @@ const PORT_KEY: &str = "port";
 const ADDRESS_KEY: &str = "address";
 /// Maximum number of contacts.
 const MAX_CONTACTS: usize = 200;
+/// Pending or rejected records on a page.
+const PAGE_SIZE: usize = 50;
 
 /// Restores the contacts and the listening port after the ledger is opened. If binding fails, the user can retry.
 pub(crate) fn open(workspace: &Workspace) -> Result<()> {
@@ -182,8 +185,18 @@ pub(crate) fn action_counts(workspace: &Workspace) -> Result<Vec<(&'static str, 
     Ok(counts.into_iter().filter(|(_, count)| *count > 0).collect())
 }
 
+/// The page with this number, or else the last; without a number, all.
+fn page_of<T>(all: &[T], number: Option<u32>) -> &[T] {
+    let page = number.and_then(|number| {
+        all.chunks(PAGE_SIZE)
+            .take((number as usize).saturating_add(1))
+            .next_back()
+    });
+    page.unwrap_or(all)
+}
+
 /// Builds the direct exchange page.
-pub(crate) fn exchange_page(workspace: &Workspace) -> Result<DirectExchangeOverview> {
+pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>) -> Result<DirectExchangeOverview> {
     let exchanges = workspace
         .network()
         .map(node::Network::contact_statuses)
@@ -214,7 +227,13 @@ pub(crate) fn exchange_page(workspace: &Workspace) -> Result<DirectExchangeOverv
         .outbox
         .iter()
         .filter(|record| !systems::parts::is_part_kind(record.kind()));
-    let waiting = documents.map(|record| context.pending_line(record));
+    let is_own = |record: &&Record| *record.party() == context.own_party;
+    let own: Vec<Hash> = documents.clone().filter(is_own).map(Record::id).collect();
+    let shown: BTreeSet<&Hash> = page_of(&own, pages.map(|pages| pages.waiting)).iter().collect();
+    let rejected = workspace.node.rejected_records()?;
+    let waiting = documents
+        .filter(|record| !is_own(record) || shown.contains(&record.id()))
+        .map(|record| context.pending_line(record));
     let card = own_card(workspace)?.map(|card| card.to_text()).transpose()?;
     Ok(DirectExchangeOverview {
         listening: own_addresses(workspace)?.first().map(ToString::to_string),
@@ -222,7 +241,11 @@ pub(crate) fn exchange_page(workspace: &Workspace) -> Result<DirectExchangeOverv
         desks: contacts,
         waiting: waiting.collect::<Result<_, _>>()?,
         choices: context.conflict_lines()?,
-        aside: context.rejected_lines()?,
+        aside: context.rejected_lines(page_of(&rejected, pages.map(|pages| pages.aside)))?,
+        totals: pages.map(|_| ExchangeTotals {
+            waiting: saturating_u32(own.len() as u64),
+            aside: saturating_u32(rejected.len() as u64),
+        }),
         documents: attachments::newest_documents(workspace)?,
     })
 }
@@ -413,9 +436,9 @@ impl<'a> PageContext<'a> {
         Ok(conflicts)
     }
 
-    fn rejected_lines(&self) -> Result<Vec<RejectedRecordLine>> {
+    fn rejected_lines(&self, rejected: &[RejectedRecord]) -> Result<Vec<RejectedRecordLine>> {
         let mut lines = Vec::new();
-        for one in self.workspace.node.rejected_records()? {
+        for one in rejected {
             let subject = names::row(self.workspace, &topic(&one.record)?)?;
             // Nothing has taken the place of a record that merely expired.
             let newest = latest_record_id(self.workspace, &main_subject(&one.record)?)?;
