@@ -7,6 +7,7 @@ import { useTranslation } from "react-i18next";
 import type { Review, SignResult } from "../api/generated";
 import { call } from "../api/host";
 import { Link } from "../components/Blocks";
+import { FIRST_PAGES } from "./exchangePages";
 import { recordUrl } from "./route";
 
 /** Milliseconds without input required after a signing key, so that a slow scanner cannot trigger it. */
@@ -69,7 +70,8 @@ export function SigningProvider(props: { children: ReactNode }) {
         setConfirmation(null);
         const signed = await call({ call: "sign", review: plan.review, draft: plan.draft });
         // Signing succeeded, so ignore a failure here: the user can dismiss the rejected record by hand.
-        if (plan.resubmits) await call({ call: "aside-done", id: plan.resubmits }).catch(() => undefined);
+        if (plan.resubmits)
+          await call({ call: "aside-done", pages: FIRST_PAGES, id: plan.resubmits }).catch(() => undefined);
         setConfirmation({ about: { kind: plan.kind }, signed });
         client.invalidateQueries();
       },

@@ -22,6 +22,7 @@ import { QrCode } from "../../components/QrCode";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { CopyTextButton } from "../../shared/controls";
 import { useDurationFormat } from "../../shared/duration";
+import { FIRST_PAGES } from "../../shared/exchangePages";
 import { shortId, useLocale } from "../../shared/format";
 import { StateChip } from "../../shared/State";
 import { useExchangeMutation } from "./exchangeHelpers";
@@ -69,7 +70,13 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
     const portNumber = Number(text || "0");
     const isValid = /^\d{0,5}$/.test(text) && portNumber <= 65_535;
     setInvalid(!isValid);
-    if (isValid) mutation.mutate({ call: "desk-listen", port: portNumber, ...(address.trim() && { address }) });
+    if (isValid)
+      mutation.mutate({
+        call: "desk-listen",
+        pages: FIRST_PAGES,
+        port: portNumber,
+        ...(address.trim() && { address }),
+      });
   };
   const errorText = mutation.isError ? errorMessage(t, mutation.error) : undefined;
   const [portError, addressError] = mutation.error?.field === "address" ? [undefined, errorText] : [errorText];
@@ -86,7 +93,7 @@ function ListenerSettings(props: { page: DirectExchangeOverview }) {
             <SecondaryButton
               size="sm"
               loading={mutation.isPending}
-              onClick={() => mutation.mutate({ call: "desk-listen", port: null })}
+              onClick={() => mutation.mutate({ call: "desk-listen", pages: FIRST_PAGES, port: null })}
               data-testid="listen-stop"
             >
               {t("desks.listen-stop")}
@@ -133,7 +140,7 @@ function AddContactForm(props: { page: DirectExchangeOverview }) {
     setCard("");
   });
   const send = () => {
-    if (card.trim()) mutation.mutate({ call: "desk-meet", card: card.trim() });
+    if (card.trim()) mutation.mutate({ call: "desk-meet", pages: FIRST_PAGES, card: card.trim() });
   };
   return (
     <section className="sr-card sr-exchange-card" aria-label={t("desks.meet")}>
@@ -194,7 +201,7 @@ function RemoveContactButton({ contact, name }: { contact: ContactLine; name: st
           color="red"
           autoFocus
           loading={mutation.isPending}
-          onClick={() => mutation.mutate({ call: "desk-forget", node: contact.node })}
+          onClick={() => mutation.mutate({ call: "desk-forget", pages: FIRST_PAGES, node: contact.node })}
           data-testid={`forget-sure-${contact.node}`}
         >
           {t("desks.forget-sure", { name })}

@@ -1,16 +1,18 @@
 // The direct exchange page: conflicts, offers to answer, pending and rejected records, and contacts.
 
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
 import { useTranslation } from "react-i18next";
-import type { DirectExchangeOverview } from "../../api/generated";
+import type { DirectExchangeOverview, ExchangePages } from "../../api/generated";
 import { useCall } from "../../api/hooks";
 import { Hint, PageFrame, PageHead, Section, SoftParagraph } from "../../components/Blocks";
 import { QueryStatus } from "../../shared/CallStatus";
 import { DocumentList } from "../../shared/Documents";
+import { FIRST_PAGES } from "../../shared/exchangePages";
 import { routeUrl } from "../../shared/route";
 import { ContactsSection } from "./Contacts";
 import { PendingRecords } from "./PendingRecords";
 import { RecordConflicts } from "./RecordConflicts";
+import { RecordPager } from "./RecordPager";
 import { RejectedRecords } from "./RejectedRecords";
 
 /** Polling interval in milliseconds, which keeps each peer's last-contact time current. */
@@ -32,8 +34,20 @@ function useScrollToSection(section: string | null, ready: boolean) {
   return containerRef;
 }
 
-function ExchangeSections({ page }: { page: DirectExchangeOverview }) {
+function ExchangeSections(props: {
+  page: DirectExchangeOverview;
+  pages: ExchangePages;
+  onTurn(pages: ExchangePages): void;
+}) {
+  const { page, pages, onTurn } = props;
   const { t } = useTranslation();
+  const pager = (list: keyof ExchangePages) => (
+    <RecordPager
+      page={pages[list]}
+      total={page.totals?.[list]}
+      onTurn={(number) => onTurn({ ...pages, [list]: number })}
+    />
+  );
   const offers = page.waiting.filter((line) => line.to_answer);
   const others = page.waiting.filter((line) => !line.to_answer);
   return (
@@ -52,6 +66,7 @@ function ExchangeSections({ page }: { page: DirectExchangeOverview }) {
           {page.waiting.length > 0 && others.length === 0 && (
             <SoftParagraph>{t("desks.waiting-no-more")}</SoftParagraph>
           )}
+          {pager("waiting")}
           <PendingRecords lines={others} />
         </Section>
       </div>
@@ -64,7 +79,7 @@ function ExchangeSections({ page }: { page: DirectExchangeOverview }) {
         </div>
       )}
       <div data-part="aside" tabIndex={-1}>
-        <RejectedRecords lines={page.aside} />
+        <RejectedRecords lines={page.aside} total={page.totals?.aside ?? page.aside.length} pager={pager("aside")} />
       </div>
       {page.card === null ? <p className="sr-soft sr-above">{t("desks.alone")}</p> : <ContactsSection page={page} />}
     </>
@@ -73,7 +88,8 @@ function ExchangeSections({ page }: { page: DirectExchangeOverview }) {
 
 export function DirectExchangeScreen(props: { section: string | null }) {
   const { t } = useTranslation();
-  const page = useCall({ call: "desks" }, { pollMs: POLL_INTERVAL_MS });
+  const [pages, setPages] = useState(FIRST_PAGES);
+  const page = useCall({ call: "desks", pages }, { keepPrevious: true, pollMs: POLL_INTERVAL_MS });
   const containerRef = useScrollToSection(props.section, page.data !== undefined);
   return (
     <PageFrame layout="wide" data-testid="desks-page">
@@ -82,7 +98,7 @@ export function DirectExchangeScreen(props: { section: string | null }) {
       </a>
       <PageHead title={t("desks.title")} subtitle={t("desks.lead")} />
       <QueryStatus query={page} />
-      <div ref={containerRef}>{page.data && <ExchangeSections page={page.data} />}</div>
+      <div ref={containerRef}>{page.data && <ExchangeSections page={page.data} pages={pages} onTurn={setPages} />}</div>
     </PageFrame>
   );
 }

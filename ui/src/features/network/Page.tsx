@@ -10,6 +10,7 @@ import { PendingDecisions, useApplications } from "../../shared/Applications";
 import { QueryStatus } from "../../shared/CallStatus";
 import { OpenFormButton } from "../../shared/CreateButton";
 import { useDurationFormat } from "../../shared/duration";
+import { FIRST_PAGES } from "../../shared/exchangePages";
 import { openForm } from "../../shared/form/open";
 import { joinParts, useLocale } from "../../shared/format";
 import { membershipStatus, quorumMargin, STALE_AFTER_MS } from "../../shared/network";
@@ -137,9 +138,11 @@ function SyncFacts({ page }: { page: NetworkReply }) {
 /** Link to the direct exchange page, with the number of items that need the user's attention. */
 function DirectExchangeLink() {
   const { t } = useLocale();
-  const exchange = useCall({ call: "desks" }).data;
+  const exchange = useCall({ call: "desks", pages: FIRST_PAGES }).data;
   const count = exchange
-    ? exchange.waiting.filter((line) => line.to_answer).length + exchange.choices.length + exchange.aside.length
+    ? exchange.waiting.filter((line) => line.to_answer).length +
+      exchange.choices.length +
+      (exchange.totals?.aside ?? exchange.aside.length)
     : 0;
   return (
     <Button

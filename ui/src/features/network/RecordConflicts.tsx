@@ -5,6 +5,7 @@ import { type ReactNode, useState } from "react";
 import type { ConflictLine, PendingRecordLine } from "../../api/generated";
 import { Hint, Note, SecondaryButton, Section, Soft, TableHead } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { FIRST_PAGES } from "../../shared/exchangePages";
 import { useLocale } from "../../shared/format";
 import { bodyOf } from "../../shared/payload";
 import { RecordMember, useRecordMembers } from "../../shared/RecordBody";
@@ -102,7 +103,7 @@ function ConflictCard({ choice, onChosen }: ConflictCardProps) {
   const choose = (theirs: boolean) => {
     setPendingChoice(theirs);
     const callbacks = { onSuccess: () => onChosen(theirs) };
-    mutation.mutate({ call: "desk-choose", rival: choice.theirs.id, theirs }, callbacks);
+    mutation.mutate({ call: "desk-choose", pages: FIRST_PAGES, rival: choice.theirs.id, theirs }, callbacks);
   };
   const about = titles.subject(choice.ours.subject);
   const options = [

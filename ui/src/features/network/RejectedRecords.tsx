@@ -1,7 +1,7 @@
 // Lists the rejected records with their reasons, and signs them again.
 
 import { Button } from "@mantine/core";
-import { useContext, useState } from "react";
+import { type ReactNode, useContext, useState } from "react";
 import { errorMessage } from "../../api/errors";
 import type { RejectedRecordLine, SignedAgainLine } from "../../api/generated";
 import { useCall, useRefreshingMutation } from "../../api/hooks";
@@ -16,6 +16,7 @@ import {
   Warning,
 } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
+import { FIRST_PAGES } from "../../shared/exchangePages";
 import { openPrefilled } from "../../shared/form/open";
 import { useLocale } from "../../shared/format";
 import { PrivateFieldList } from "../../shared/PrivateFields";
@@ -53,7 +54,7 @@ function DismissButton({ line, title }: { line: RejectedRecordLine; title: strin
           color="red"
           autoFocus
           loading={mutation.isPending}
-          onClick={() => mutation.mutate({ call: "aside-done", id: line.id })}
+          onClick={() => mutation.mutate({ call: "aside-done", pages: FIRST_PAGES, id: line.id })}
           data-testid={`let-go-sure-${line.id}`}
         >
           {t("desks.let-go-sure")}
@@ -189,14 +190,29 @@ function SignedSummary({ records }: { records: SignedAgainLine[] }) {
   );
 }
 
-export function RejectedRecords({ lines }: { lines: RejectedRecordLine[] }) {
+export function RejectedRecords({
+  lines,
+  total,
+  pager,
+}: {
+  lines: RejectedRecordLine[];
+  total: number;
+  pager: ReactNode;
+}) {
   const { t } = useLocale();
   const { locked } = useSession();
   const ids = lines.map((line) => line.id);
   const preview = useCall({ call: "sign-again", ids, dry_run: true }, { enabled: ids.length > 0 && !locked });
   const mutation = useRefreshingMutation<"sign-again">();
-  const outcomes = new Map(preview.data?.records.map((outcome) => [outcome.id, outcome]));
+  const isPaged = total > lines.length;
+  // The preview covers this page, so it takes the records of other pages for left out.
+  const previewed = preview.data?.records.filter((line) => !isPaged || line.problem?.code !== "rejected.depends");
+  const outcomes = new Map(previewed?.map((outcome) => [outcome.id, outcome]));
   const ready = ids.filter((id) => outcomes.get(id)?.problem === null);
+  // These may become ready once the others are confirmed.
+  const later = ids.filter((id) =>
+    ["rejected.still-valid", "rejected.depends"].includes(outcomes.get(id)?.problem?.code ?? ""),
+  );
   const summary = mutation.data && <SignedSummary records={mutation.data.records} />;
   if (!lines.length) return summary;
   // The list is about to be refreshed if it names a record that is gone.
@@ -208,18 +224,19 @@ export function RejectedRecords({ lines }: { lines: RejectedRecordLine[] }) {
       <ErrorBanner error={mutation.error ?? previewError} />
       <div className="sr-stack">
         {locked && <Hint>{t("errors.locked")}</Hint>}
-        {ready.length > 0 && (
+        {(isPaged ? !locked : ready.length > 0) && (
           <div>
             <Hint>{t("desks.again-all-why")}</Hint>
             <Button
               loading={mutation.isPending}
-              onClick={() => mutation.mutate({ call: "sign-again", ids: ready })}
+              onClick={() => mutation.mutate({ call: "sign-again", ids: isPaged ? undefined : [...ready, ...later] })}
               data-testid="sign-all-again"
             >
-              {t("desks.again-all", { number: ready.length })}
+              {t("desks.again-all", { number: isPaged ? total : ready.length })}
             </Button>
           </div>
         )}
+        {pager}
         {lines.map((line) => (
           <RejectedRecordCard key={line.id} line={line} outcome={outcomes.get(line.id)} />
         ))}

@@ -5,6 +5,7 @@ import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { DirectExchangeOverview } from "../../api/generated";
 import { i18next } from "../../app/i18n";
+import { FIRST_PAGES } from "../../shared/exchangePages";
 import { READY_SESSION } from "../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../test/render";
 import * as M from "./direct-exchange.fixtures";
@@ -180,7 +181,9 @@ describe("conflicting records", () => {
     const transport = renderApp(freshSession, PAGE_URL, { "desk-choose": () => M.EMPTY_EXCHANGE_PAGE });
     await user.click(await screen.findByTestId(`${button}-${M.PEER_CONFLICTING}`));
     expect(await screen.findByTestId("chosen")).toHaveTextContent(message);
-    expect(requestsOf(transport, "desk-choose")).toEqual([{ call: "desk-choose", rival: M.PEER_CONFLICTING, theirs }]);
+    expect(requestsOf(transport, "desk-choose")).toEqual([
+      { call: "desk-choose", pages: FIRST_PAGES, rival: M.PEER_CONFLICTING, theirs },
+    ]);
     expect(screen.queryByTestId(`choice-${M.PEER_CONFLICTING}`)).toBeNull();
   });
 
@@ -238,6 +241,17 @@ describe("a rejected record", () => {
     ]);
   });
 
+  it("is listed in pages, and signed again with those of all pages", async () => {
+    const user = userEvent.setup();
+    const paged = withPage({ aside: [M.REJECTED_LINE], totals: { waiting: 0, aside: 30_000 } });
+    const transport = renderApp(freshSession, PAGE_URL, { ...paged, "sign-again": () => ({ records: [] }) });
+    await user.click(await screen.findByText("Newer"));
+    await screen.findByText("51–100 of 30,000");
+    expect(requestsOf(transport, "desks").at(-1)?.pages).toEqual({ waiting: 0, aside: 1 });
+    await user.click(screen.getByTestId("sign-all-again"));
+    expect(requestsOf(transport, "sign-again").filter((request) => !request.dry_run)).toEqual([{ call: "sign-again" }]);
+  });
+
   it("is dismissed only after its copy is signed", async () => {
     const user = userEvent.setup();
     const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });
@@ -249,7 +263,9 @@ describe("a rejected record", () => {
     expect(requestsOf(transport, "aside-done")).toEqual([]);
     await user.click(await screen.findByTestId("sign"));
     await waitFor(() =>
-      expect(requestsOf(transport, "aside-done")).toEqual([{ call: "aside-done", id: M.REJECTED_ID }]),
+      expect(requestsOf(transport, "aside-done")).toEqual([
+        { call: "aside-done", pages: FIRST_PAGES, id: M.REJECTED_ID },
+      ]),
     );
     expect(transport.requests.findIndex((c) => c.call === "sign")).toBeLessThan(
       transport.requests.findIndex((c) => c.call === "aside-done"),
@@ -282,7 +298,9 @@ describe("a rejected record", () => {
     expect(requestsOf(transport, "aside-done")).toEqual([]);
     await user.click(sure);
     await waitFor(() =>
-      expect(requestsOf(transport, "aside-done")).toEqual([{ call: "aside-done", id: M.REJECTED_ID }]),
+      expect(requestsOf(transport, "aside-done")).toEqual([
+        { call: "aside-done", pages: FIRST_PAGES, id: M.REJECTED_ID },
+      ]),
     );
     expect(requestsOf(transport, "discard-draft")).toHaveLength(1);
   });
@@ -297,7 +315,9 @@ describe("a rejected record", () => {
     await user.click(screen.getByTestId(`let-go-${M.REJECTED_ID}`));
     await user.click(screen.getByTestId(`let-go-sure-${M.REJECTED_ID}`));
     await waitFor(() => expect(screen.queryByTestId(`aside-${M.REJECTED_ID}`)).toBeNull());
-    expect(requestsOf(transport, "aside-done")).toEqual([{ call: "aside-done", id: M.REJECTED_ID }]);
+    expect(requestsOf(transport, "aside-done")).toEqual([
+      { call: "aside-done", pages: FIRST_PAGES, id: M.REJECTED_ID },
+    ]);
   });
 });
 
@@ -339,7 +359,9 @@ describe("contacts", () => {
     await user.paste(` ${M.CONTACT_CARD}\n`);
     await user.keyboard("{Enter}");
     expect(await screen.findByTestId("met")).toHaveTextContent("Duisburg Port Logistics was added.");
-    expect(requestsOf(transport, "desk-meet")).toEqual([{ call: "desk-meet", card: M.CONTACT_CARD }]);
+    expect(requestsOf(transport, "desk-meet")).toEqual([
+      { call: "desk-meet", pages: FIRST_PAGES, card: M.CONTACT_CARD },
+    ]);
     expect(field).toHaveValue("");
   });
 
@@ -362,7 +384,9 @@ describe("contacts", () => {
     expect(requestsOf(transport, "desk-forget")).toEqual([]);
     await user.click(screen.getByTestId(`forget-sure-${M.NODES[2]}`));
     await waitFor(() =>
-      expect(requestsOf(transport, "desk-forget")).toEqual([{ call: "desk-forget", node: M.NODES[2] }]),
+      expect(requestsOf(transport, "desk-forget")).toEqual([
+        { call: "desk-forget", pages: FIRST_PAGES, node: M.NODES[2] },
+      ]),
     );
   });
 
@@ -401,7 +425,7 @@ describe("listening for peers", () => {
     expect(await screen.findByTestId("listening")).toHaveTextContent("10.0.4.11:52311");
     await user.click(screen.getByTestId("listen-stop"));
     await waitFor(() => expect(screen.getByTestId("listening")).toHaveTextContent("Outgoing connections only."));
-    expect(requestsOf(transport, "desk-listen")).toEqual([{ call: "desk-listen", port: null }]);
+    expect(requestsOf(transport, "desk-listen")).toEqual([{ call: "desk-listen", pages: FIRST_PAGES, port: null }]);
   });
 
   it("explains why a port is unavailable", async () => {

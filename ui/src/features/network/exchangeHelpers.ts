@@ -3,11 +3,14 @@
 import { useQueryClient } from "@tanstack/react-query";
 import type { DirectExchangeOverview, Payload, Row } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
+import { FIRST_PAGES } from "../../shared/exchangePages";
 import { shortId, useLocale } from "../../shared/format";
 import { kindName } from "../../shared/payload";
 
 /** The page's path, for forms that return to it. */
 export const DIRECT_EXCHANGE_ROUTE = "network/desks";
+
+const FIRST_PAGES_KEY = ["desks", { call: "desks", pages: FIRST_PAGES }];
 
 type ExchangeCallName = "desk-listen" | "desk-meet" | "desk-forget" | "desk-choose" | "aside-done";
 
@@ -17,8 +20,11 @@ export function useExchangeMutation<N extends ExchangeCallName>(onSuccess?: (pag
   return useCallMutation<N>(async (page) => {
     // Cancel queries in flight so that a stale reply cannot overwrite the update.
     await client.cancelQueries({ queryKey: ["desks"] });
-    client.setQueryData(["desks", { call: "desks" }], page);
-    for (const name of ["home", "session"]) client.invalidateQueries({ queryKey: [name] });
+    client.setQueryData(FIRST_PAGES_KEY, page);
+    const first = client.getQueryCache().find({ queryKey: FIRST_PAGES_KEY });
+    client.invalidateQueries({ queryKey: ["desks"], predicate: (query) => query !== first });
+    for (const name of ["home", "session", "billing", "customer-account"])
+      client.invalidateQueries({ queryKey: [name] });
     onSuccess?.(page);
   });
 }

@@ -10,6 +10,7 @@ import { call } from "../../api/host";
 import { Hint, SecondaryButton, Section, Warning } from "../../components/Blocks";
 import { base64Of } from "../../components/FileDrop";
 import { FileTypeIcon } from "../Documents";
+import { FIRST_PAGES } from "../exchangePages";
 import { useLocale } from "../format";
 import { useSession } from "../session";
 
@@ -79,7 +80,7 @@ interface AttachmentsProps {
 export function AttachmentsField({ audience, ...props }: AttachmentsProps & { audience: "counterparty" | "internal" }) {
   const { t } = useLocale();
   const { sample } = useSession();
-  const exchange = useCall({ call: "desks" }, { enabled: audience === "counterparty" });
+  const exchange = useCall({ call: "desks", pages: FIRST_PAGES }, { enabled: audience === "counterparty" });
   // A solo ledger has no peer to send a document to.
   if (audience === "counterparty" ? !exchange.data || exchange.data.card === null : sample) return null;
   return (

@@ -6,6 +6,7 @@ import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { call } from "../../api/host";
 import { QuietButton, Soft } from "../../components/Blocks";
+import { FIRST_PAGES } from "../exchangePages";
 import type { Draft } from "./draft";
 import "./footer.css";
 
@@ -63,7 +64,7 @@ function DiscardButton({ draft, resubmits, onDiscarded }: { draft: Draft; resubm
   const discard = async () => {
     await draft.close(async (id) => id && call({ call: "discard-draft", id }));
     // Ignore the error if it is already dismissed.
-    if (resubmits) await call({ call: "aside-done", id: resubmits }).catch(() => undefined);
+    if (resubmits) await call({ call: "aside-done", pages: FIRST_PAGES, id: resubmits }).catch(() => undefined);
     for (const name of ["drafts", "home", "session", "desks"]) client.invalidateQueries({ queryKey: [name] });
     onDiscarded();
   };
