@@ -10,6 +10,7 @@ import { focusFirstInvalid, useStepFocus } from "../../../components/focus";
 import { Select } from "../../../components/Select";
 import { useShortcuts } from "../../../components/shortcuts";
 import { AccountFacts, BankWarning } from "../../../shared/billing/BankNotice";
+import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { ErrorBanner, LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
 import { dateInputInDays } from "../../../shared/form/assemble";
 import { FormFooter } from "../../../shared/form/Footer";
@@ -166,7 +167,9 @@ function PaymentForm(props: PaymentFormProps) {
   const isRoutine = buyer !== null && "partner" in buyer;
   const send = async (atOnce: boolean): Promise<UserError[]> => {
     const prepared = await call({ call: "payment-review", input: assembled.input });
-    const needsReview = !atOnce || sanctionsWarnings(prepared).length > 0;
+    const effects = prepared.records.flatMap((record) => record.consequences);
+    const mayRepeat = effects.some((effect) => effect.code === "consequence.billing-rejected");
+    const needsReview = !atOnce || mayRepeat || sanctionsWarnings(prepared).length > 0;
     if (needsReview) setReview(prepared);
     if (needsReview || prepared.problems.length > 0) return prepared.problems;
     await draft.close((id) => signing.sign({ review: prepared.review, draft: id, kind, count: 1 }));
@@ -193,6 +196,7 @@ function PaymentForm(props: PaymentFormProps) {
   return (
     <div className="sr-form" ref={formRef} data-testid={`form-${kind}`}>
       <PageHead title={t(`actions.${kind}`)} subtitle={subtitle} />
+      <RejectedNotice count={page.rejected} />
       <BankWarning notice={bank} isSeller={false} />
       {bank && (
         <section className="sr-card" aria-label={t("fields.bank")}>

@@ -89,7 +89,32 @@ it.each([
   expect(screen.getByTestId("order-steps").lastElementChild).toHaveClass(step);
 });
 
+it.each([
+  [M.ORDER, M.orderDetail()],
+  [M.INVOICE, M.invoiceDetail({})],
+])("the page of %s says that rejected records are not counted", async (subject, detail) => {
+  renderApp(READY_SESSION, subjectUrl(subject), {
+    open: () => detail,
+    billing: () => ({ ...invoicePage({})(), rejected: 2 }),
+  });
+  expect(await screen.findByText(/not counted here: 2/)).toHaveTextContent("Sign them again");
+});
+
 describe("payment form", () => {
+  it("does not sign in one step what may repeat a rejected payment", async () => {
+    const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
+    const consequences = [{ code: "consequence.billing-rejected", values: {}, names: {} }];
+    const records = review({}).records.map((record) => ({ ...record, consequences }));
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+      open: () => M.invoiceDetail(sides),
+      billing: invoicePage(sides),
+      "payment-review": () => ({ ...review({}), records }),
+    });
+    await userEvent.click(await screen.findByTestId("save"));
+    expect(await screen.findByTestId("review-screen")).toHaveTextContent("listed under Rejected");
+    expect(requestsOf(transport, "sign")).toEqual([]);
+  });
+
   it("signs a keyless customer's payment in one step, less the bank's charges", async () => {
     const user = userEvent.setup();
     const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
