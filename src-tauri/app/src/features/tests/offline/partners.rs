@@ -153,7 +153,6 @@ pub(super) fn work(firm: &Machine, supplier: &Machine, custody_offer: &str) {
     loan_step(firm, &borrowed, "received", None);
     loan_step(firm, &borrowed, "repayment-reported", Some(10_000));
     let lent = propose_loan(firm, json!({ "partner": firm.subject("partner", "C-1") }));
-    loan_step(firm, &lent, "paid-out", None);
     loan_step(firm, &lent, "repayment-confirmed", Some(25_000));
     let inquiry = json!({ "number": "Q-1", "about": supplier.party, "purpose": "finance", "until": in_days(firm, 60) });
     sign(firm, "credit.inquired", inquiry);
