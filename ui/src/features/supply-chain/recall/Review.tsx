@@ -10,6 +10,7 @@ import { saveFile } from "../../../shared/saving";
 import { AffectedLots, Holders } from "./Holdings";
 
 export const RECALL_KIND = "supply-chain.recalled";
+const PASSPORT_EFFECT = /^consequence\.recall-(passports|old-ledger|not-from-here)$/;
 
 /** With `everyLanguage`, all that will be signed; otherwise what the user reads best. */
 export function TermsFacts({ terms, everyLanguage }: { terms: RecallTerms; everyLanguage?: boolean }) {
@@ -57,6 +58,16 @@ export function SpreadsheetButton({ scope }: { scope: RecallScope }) {
   );
 }
 
+/** What it takes for printed labels to show the recall. The records that say so are folded away. */
+function PassportWarnings({ review }: Pick<RecallReview, "review">) {
+  const { t } = useLocale();
+  const texts = review.records
+    .flatMap((record) => record.consequences)
+    .filter(({ code }) => PASSPORT_EFFECT.test(code))
+    .map(({ code, values }) => t(code.replace("consequence.", "consequences."), { lots: values.lots }));
+  return [...new Set(texts)].map((text) => <Warning key={text}>{text}</Warning>);
+}
+
 export function RecallReviewScreen(props: { prepared: RecallReview; draft: string | null; onBack(): void }) {
   const { t } = useLocale();
   const { id, review, holdings } = props.prepared;
@@ -67,6 +78,7 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
       {signed && <TermsFacts terms={signed.terms} everyLanguage />}
       {signed && <ContactWarning terms={signed.terms} />}
       <Hint>{t("recall.public")}</Hint>
+      <PassportWarnings review={review} />
       <Section title={t("recall.holders")}>
         <Holders holdings={holdings} />
       </Section>

@@ -54,6 +54,19 @@ it("shows who has how much, and reviews the standard wording once a risk is chos
   expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT] }, terms }]);
 });
 
+it("says in the review, without unfolding, that this computer cannot update the labels' pages", async () => {
+  const consequences = [{ code: "consequence.recall-not-from-here", values: {}, names: {}, amounts: {} }];
+  const record = { payload: { kind: "supply-chain.recalled.1", body: {} }, subjects: [], documents: [], consequences };
+  const prepared = replies["recall-review"]();
+  const review = () => ({ ...prepared, review: { ...prepared.review, records: [record, record] } }) as never;
+  renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-review": review });
+  await userEvent.click(await screen.findByTestId("field-risk"));
+  await userEvent.click(await screen.findByRole("option", { name: "Fire or overheating", hidden: true }));
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("recall-summary");
+  expect(screen.getByText(/cannot update their pages/)).toBeVisible();
+});
+
 it("falls back to the record's form under rule set 1", async () => {
   const refuse = () => Promise.reject({ code: "recall.rule-set", field: null, values: {}, retry: false });
   renderApp(READY_SESSION, FORM_URL, { "recall-templates": refuse });
