@@ -849,7 +849,11 @@ financing_request?: string,
 /**
  * Of an order or invoice: the account to pay into.
  */
-bank: BankNotice | null, };
+bank: BankNotice | null, 
+/**
+ * How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
+ */
+rejected?: number, };
 
 export type BillingQuantity = { 
 /**
@@ -1879,7 +1883,11 @@ give_up?: boolean, } | { "call": "confirm-votes-lost", } | { "call": "confirm-cl
 /**
  * If false, a jump is only reported.
  */
-enabled: boolean, } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
+enabled: boolean, } | { "call": "set-folder-access", 
+/**
+ * If false, it stays as it is and is no longer reported.
+ */
+owner_only: boolean, } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
 /**
  * Where others reach this machine, `host:port`.
  */
@@ -1939,7 +1947,11 @@ passphrase?: string, } | { "call": "edit-conflict-seen",
 /**
  * The `id` of its entry.
  */
-id: string, } | { "call": "desks", } | { "call": "desk-listen", 
+id: string, } | { "call": "desks", 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, } | { "call": "desk-listen", 
 /**
  * The port; none: outbound connections only.
  */
@@ -1947,7 +1959,11 @@ port: number | null,
 /**
  * The `host:port` at which others reach that port, such as a router's; it goes on our card.
  */
-address?: string, } | { "call": "mailbox", } | { "call": "mailbox-quota", 
+address?: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, } | { "call": "mailbox", } | { "call": "mailbox-quota", 
 /**
  * The quota in MiB.
  */
@@ -1971,11 +1987,19 @@ ids: Array<string>, } | { "call": "desk-meet",
 /**
  * Its contact card, in the form in which [`DirectExchangeOverview`] shows ours.
  */
-card: string, } | { "call": "desk-forget", 
+card: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, } | { "call": "desk-forget", 
 /**
  * did:key of its node.
  */
-node: string, } | { "call": "desk-choose", 
+node: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, } | { "call": "desk-choose", 
 /**
  * RecordId of the peer's record.
  */
@@ -1984,7 +2008,11 @@ rival: string,
  * True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
  * reaches them first.
  */
-theirs: boolean, } | { "call": "sign-again", 
+theirs: boolean, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, } | { "call": "sign-again", 
 /**
  * Their RecordIds; none: all.
  */
@@ -2000,7 +2028,11 @@ dry_run?: boolean, } | { "call": "aside-done",
 /**
  * RecordId.
  */
-id: string, } | { "call": "document-attach", 
+id: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, } | { "call": "document-attach", 
 /**
  * Its file name.
  */
@@ -4795,7 +4827,11 @@ invoices: Array<InvoiceSheet>,
 /**
  * The number of orders of which this device lacks an amount, if any. `balances` may then be wrong.
  */
-incomplete?: number, };
+incomplete?: number, 
+/**
+ * How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
+ */
+rejected?: number, };
 
 export type CustomerBalance = { 
 /**
@@ -5641,7 +5677,11 @@ aside: Array<RejectedRecordLine>,
 /**
  * The newest attached documents, newest first.
  */
-documents: Array<DocumentLine>, };
+documents: Array<DocumentLine>, 
+/**
+ * If pages were asked for: how many records all pages hold.
+ */
+totals?: ExchangeTotals, };
 
 export type DisclosedFirm = { 
 /**
@@ -6670,7 +6710,27 @@ at: EventTime,
  */
 author: string, };
 
+export type ExchangePages = { 
+/**
+ * Of our own pending records. Those of peers may need an answer, and are on every page.
+ */
+waiting: number, 
+/**
+ * Of the rejected records.
+ */
+aside: number, };
+
 export type ExchangeStatus = "signed" | "shared" | "agreed";
+
+export type ExchangeTotals = { 
+/**
+ * Our own pending records.
+ */
+waiting: number, 
+/**
+ * Rejected records.
+ */
+aside: number, };
 
 export type ExplainedOutcome = { 
 /**
@@ -12946,6 +13006,10 @@ files: number,
  */
 needs_error_page: boolean, 
 /**
+ * Other base URLs under which pages still lack a recall or its end.
+ */
+other_sites?: Array<string>, 
+/**
  * The archive, if no folder was given.
  */
 archive: GeneratedFile | null, };
@@ -14819,7 +14883,7 @@ network: PinnedNetwork | null,
  */
 height: number, 
 /**
- * Its witnessed time; null before the first block.
+ * Its witnessed time, or the present if a solo ledger is ahead of the clock; null before the first block.
  */
 time: string | null, 
 /**
@@ -14866,7 +14930,11 @@ clock_jump?: ClockJump,
 /**
  * On a solo ledger: whether a jump of the clock stops signing.
  */
-checks_clock?: boolean, };
+checks_clock?: boolean, 
+/**
+ * The data folder, if all accounts of this computer can open it and the user has not chosen that.
+ */
+exposed_folder?: string, };
 
 export type ReturnAnswered = { 
 /**
@@ -16054,7 +16122,7 @@ network: PinnedNetwork | null,
  */
 height: number, 
 /**
- * Its witnessed time; null before the first block.
+ * Its witnessed time, or the present if a solo ledger is ahead of the clock; null before the first block.
  */
 time: string | null, 
 /**
@@ -16101,7 +16169,11 @@ clock_jump?: ClockJump,
 /**
  * On a solo ledger: whether a jump of the clock stops signing.
  */
-checks_clock?: boolean, };
+checks_clock?: boolean, 
+/**
+ * The data folder, if all accounts of this computer can open it and the user has not chosen that.
+ */
+exposed_folder?: string, };
 
 export type Settings = { 
 /**
@@ -17277,6 +17349,10 @@ claimed: string,
  * Block time; null while only signed.
  */
 witnessed: string | null, 
+/**
+ * True if it counts at `claimed`, because the block time of its solo ledger lay in the future.
+ */
+self_dated?: boolean, 
 /**
  * Block.
  */
