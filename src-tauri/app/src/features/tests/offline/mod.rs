@@ -2,6 +2,7 @@
 
 mod partners;
 mod rejected_work;
+mod two_computers;
 
 use crate::core::convert::encode_base64;
 use crate::features::review::sign_changes;
