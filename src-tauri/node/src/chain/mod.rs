@@ -1,6 +1,7 @@
 //! The stored chain and its current state: builds blocks, validates those of other nodes and commits decided ones. It
 //! is independent of how blocks are decided.
 
+mod creations;
 mod dry_run;
 pub mod evidence;
 pub mod execute;
@@ -14,6 +15,7 @@ mod snapshot;
 mod validation;
 mod voted;
 
+pub use creations::awaiting_creation;
 pub use invalidation::InvalidatedRecords;
 pub use pending_state::{AwaitedConfirmation, PeerRecordVerdict, encode_violation};
 pub use rule_sets::{RuleStatus, begin_with_newest};

@@ -270,7 +270,7 @@ impl Chain {
     }
 
     /// Removes records that can never be confirmed from the outbox, within the caller's transaction. Our own (all, if
-    /// `own_party` is `None`) are stored as rejected for the user to review.
+    /// `own_party` is `None`) are stored as rejected for the user to review, with those that build on their subjects.
     pub fn reject_pending(
         &self,
         refused: Vec<(Record, Violation)>,
@@ -278,7 +278,8 @@ impl Chain {
         now: Time,
     ) -> Result<Vec<(Hash, Outcome)>, NodeError> {
         let mut outcomes = Vec::with_capacity(refused.len());
-        for (record, why) in refused {
+        let fallen = super::creations::built_on(&self.store, &refused)?;
+        for (record, why) in refused.into_iter().chain(fallen) {
             if own_party.is_none_or(|own_party| own_party == record.party()) {
                 self.store.save_rejected(&record, &encode_violation(&why), now)?;
             } else {

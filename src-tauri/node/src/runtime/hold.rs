@@ -12,8 +12,8 @@ pub trait SubmissionGate: Send + Sync {
     fn holds(&self, record: &Record) -> Result<bool>;
 }
 
-/// The outbox records that the gate holds, and those that depend on them.
-pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record]) -> BTreeSet<Hash> {
+/// The outbox records that the gate holds or that are `waiting`, and those that depend on them.
+pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record], waiting: &BTreeSet<Hash>) -> BTreeSet<Hash> {
     let mut held = BTreeSet::new();
     let mut written: BTreeSet<&Subject> = BTreeSet::new();
     let mut amended = BTreeSet::new();
@@ -26,7 +26,7 @@ pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record]) -> BTreeSet<Ha
             named.any(|subject| written.contains(subject)) || record.refers().iter().any(|id| held.contains(id))
         };
         // After a read error the record waits for the next attempt.
-        if depends || follows_amendment || gate.holds(record).unwrap_or(true) {
+        if depends || follows_amendment || waiting.contains(&record.id()) || gate.holds(record).unwrap_or(true) {
             held.insert(record.id());
             written.extend(record.subjects().iter().filter(|subject| !systems::is_sink(subject)));
         }
@@ -82,7 +82,7 @@ mod tests {
             record(4, &["guarantee"], &["finance"]),
             record(5, &["credit", "lot"], &[]),
         ];
-        let held = held_records(&HoldOne(outbox[1].id()), &outbox);
+        let held = held_records(&HoldOne(outbox[1].id()), &outbox, &BTreeSet::new());
         let waits = outbox.map(|record| held.contains(&record.id()));
         assert_eq!(waits, [false, true, true, true, false]);
     }

@@ -275,10 +275,14 @@ impl Node {
         Ok(self.without_held(self.outbox()?))
     }
 
-    /// Leaves out those records of the outbox that wait for private fields to be stored.
+    /// Leaves out those records of the outbox that wait for private fields to be stored, or for a subject's creation.
     pub(crate) fn without_held(&self, mut outbox: Vec<Record>) -> Vec<Record> {
         if let Some(gate) = self.shared.active_gate() {
-            let held = crate::runtime::hold::held_records(gate, &outbox);
+            // After a read error all wait for the next round.
+            let Ok(waiting) = self.read(|store| crate::chain::awaiting_creation(store, &outbox)) else {
+                return Vec::new();
+            };
+            let held = crate::runtime::hold::held_records(gate, &outbox, &waiting);
             outbox.retain(|record| !held.contains(&record.id()));
         }
         outbox

@@ -448,7 +448,7 @@ impl Writer<'_> {
                 .chain
                 .store
                 .pending_records()
-                .map(|outbox| held_records(gate, &outbox));
+                .map(|outbox| held_records(gate, &outbox, &std::collections::BTreeSet::new()));
             candidates.retain(|one| held.as_ref().is_ok_and(|held| !held.contains(&one.record.id())));
         }
         candidates
