@@ -525,12 +525,16 @@ fn dispatch(app: &App, call: Call) -> Result<Value> {
         Call::SignAgain {
             ids,
             overwrite,
+            renumber,
             dry_run,
         } => to_json(sign_again::sign(
             &*workspace()?,
             ids,
-            overwrite == Some(true),
-            dry_run == Some(true),
+            sign_again::Options {
+                overwrite: overwrite == Some(true),
+                renumber: renumber == Some(true),
+                dry_run: dry_run == Some(true),
+            },
         )?),
         Call::AsideDone { id, pages } => update_direct_exchange(app, pages, |workspace| {
             direct_exchange::dismiss_rejected(workspace, &id)

@@ -464,6 +464,7 @@ error_codes! {
     RejectedDepends = "rejected.depends",
     RejectedGone = "rejected.gone",
     RejectedIncomplete = "rejected.incomplete",
+    RejectedNamesake = "rejected.namesake",
     RejectedNewer = "rejected.newer",
     RejectedRecorded = "rejected.recorded",
     RejectedStillValid = "rejected.still-valid",

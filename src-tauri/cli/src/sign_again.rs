@@ -14,9 +14,12 @@ pub(super) struct SignAgainArgs {
     /// Only list what would be signed.
     #[arg(long)]
     dry_run: bool,
-    /// Also sign records that replace details which were saved since.
+    /// Also sign records that replace details which were saved since, or build on a discarded record.
     #[arg(long)]
     overwrite: bool,
+    /// Give documents whose numbers are taken the next free ones.
+    #[arg(long)]
+    renumber: bool,
     /// Print JSON.
     #[arg(long)]
     json: bool,
@@ -24,7 +27,8 @@ pub(super) struct SignAgainArgs {
 
 /// Exits with 1 if a record stays rejected.
 pub(super) fn run(context: &CliContext, args: &SignAgainArgs) -> Result<u8> {
-    let call = json!({ "call": "sign-again", "dry_run": args.dry_run, "overwrite": args.overwrite });
+    let call = json!({ "call": "sign-again", "dry_run": args.dry_run, "overwrite": args.overwrite,
+        "renumber": args.renumber });
     let reply: SignedAgain = Client::open_unlocked(context)?.call_as(call)?;
     let left = reply.records.iter().filter(|line| line.problem.is_some()).count();
     print_output(&reply, args.json, |reply| {
@@ -36,6 +40,9 @@ pub(super) fn run(context: &CliContext, args: &SignAgainArgs) -> Result<u8> {
             );
             if let Some(problem) = &line.problem {
                 outln!("  {}", problem.message(context.language));
+            }
+            if let Some(number) = &line.new_number {
+                outln!("  {}", context.translate("desks.new-number", &[("number", number)]));
             }
             if let Some(day) = &line.new_date {
                 outln!("  {}", context.translate("desks.new-date", &[("day", day)]));

@@ -917,9 +917,12 @@ pub enum Call {
         /// Their RecordIds; none: all.
         #[ts(optional)]
         ids: Option<Vec<String>>,
-        /// Also those that replace details which were saved since.
+        /// Also those that replace details which were saved since, or build on a discarded record.
         #[ts(optional)]
         overwrite: Option<bool>,
+        /// Give documents whose numbers are taken the next free ones, with all that builds on them.
+        #[ts(optional)]
+        renumber: Option<bool>,
         /// Only report what would happen.
         #[ts(optional)]
         dry_run: Option<bool>,

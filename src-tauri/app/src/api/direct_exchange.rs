@@ -166,6 +166,10 @@ pub struct SignedAgainLine {
     pub subject: Row,
     /// Before rule set 3: the later day on which an invoice is now due, or a quotation expires.
     pub new_date: Option<String>,
+    /// Its new number, if its own was taken.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub new_number: Option<String>,
     /// Why it stays rejected; null if it is signed.
     pub problem: Option<UserError>,
 }

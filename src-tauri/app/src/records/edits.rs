@@ -6,13 +6,15 @@ use crate::error::{Result, UserError};
 use ledger::{Hash, Record, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::amendment::amended_subject;
 use systems::shared::context::type_of;
 use systems::{KindId, Payload};
 
 /// The local store's namespace for the edits, by record.
 const NAMESPACE: &str = "unsettled-edits";
+/// The namespace for the edits that were rejected, whose copies build on the same version.
+const REJECTED_NAMESPACE: &str = "rejected-edits";
 
 /// The sealed details of which a version replaces the one before. Of the others every version counts, or they are
 /// counters or proposals, or go with a record of their own.
@@ -136,6 +138,38 @@ pub(crate) fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
     Ok(workspace.local_store.put_all(NAMESPACE, edits.into_iter())?)
 }
 
+/// Like [`note`], for pairs of a rejected record and its replacement. That was made from its original's base, and not
+/// from the version that is now the newest.
+pub(crate) fn note_replacements(workspace: &Workspace, replaced: &[(&Record, &Record)]) -> Result<()> {
+    let store = &workspace.local_store;
+    let find = |id: Hash| -> Result<Option<Edit>> {
+        let noted = store.get_as::<Edit>(NAMESPACE, &id.to_string())?;
+        Ok(noted.or(store.get_as::<Edit>(REJECTED_NAMESPACE, &id.to_string())?))
+    };
+    let copies: BTreeMap<Hash, Hash> = replaced.iter().map(|(old, new)| (old.id(), new.id())).collect();
+    let (mut inherited, mut others) = (Vec::new(), Vec::new());
+    for (old, new) in replaced {
+        let Some(target) = Target::of(new) else { continue };
+        let Some(mut edit) = find(old.id())?.filter(|edit| edit.target == target && target.details.is_some()) else {
+            others.push((*new).clone());
+            continue;
+        };
+        // An edit holds the changes of a base that does not count.
+        while let Some(base) = edit.base
+            && !copies.contains_key(&base)
+            && workspace.node.known_record(&base)?.is_none()
+            && let Some(skipped) = find(base)?
+        {
+            edit.base = skipped.base;
+        }
+        edit.base = edit.base.map(|base| copies.get(&base).copied().unwrap_or(base));
+        (edit.record, edit.signed, edit.position) = (new.id(), workspace.clock.now(), inherited.len());
+        inherited.push((new.id().to_string(), json!(edit)));
+    }
+    note(workspace, &others)?;
+    Ok(store.put_all(NAMESPACE, inherited.into_iter())?)
+}
+
 /// The noted edits, in signing order.
 pub(crate) fn noted(workspace: &Workspace) -> Result<BTreeMap<Target, Vec<Edit>>> {
     let mut all: BTreeMap<Target, Vec<Edit>> = BTreeMap::new();
@@ -152,6 +186,19 @@ pub(crate) fn noted(workspace: &Workspace) -> Result<BTreeMap<Target, Vec<Edit>>
 pub(crate) fn forget(workspace: &Workspace, edits: &[Edit]) -> Result<()> {
     if edits.is_empty() {
         return Ok(());
+    }
+    let rejected: BTreeSet<Hash> = workspace
+        .node
+        .rejected_records()?
+        .iter()
+        .map(|rejected| rejected.record.id())
+        .collect();
+    if !rejected.is_empty() {
+        let kept = edits.iter().filter(|edit| rejected.contains(&edit.record));
+        workspace.local_store.put_all(
+            REJECTED_NAMESPACE,
+            kept.map(|edit| (edit.record.to_string(), json!(edit))),
+        )?;
     }
     let keys = edits.iter().map(|edit| edit.record.to_string());
     Ok(workspace.local_store.delete_all(NAMESPACE, keys)?)

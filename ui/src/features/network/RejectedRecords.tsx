@@ -84,7 +84,7 @@ function Outcome({ outcome }: { outcome: SignedAgainLine }) {
     <>
       <Warning>{errorMessage(t, mutation.data?.records[0]?.problem ?? outcome.problem)}</Warning>
       <ErrorBanner error={mutation.error} />
-      {outcome.problem.code === "rejected.newer" && (
+      {["rejected.newer", "rejected.namesake"].includes(outcome.problem.code) && (
         <ButtonRow>
           <SecondaryButton
             size="sm"
@@ -104,6 +104,9 @@ function suitsForm(line: RejectedRecordLine, outcome?: SignedAgainLine) {
   const problem = outcome?.problem?.code;
   if (line.private?.billed || line.private?.transfer) return false;
   if (problem === "rejected.unproved" || problem === "rejected.recorded") return false;
+  // These forms have no number, or would put the record on the subject that has taken it.
+  if (problem === "shared.already-exists" && line.subject.type === "order") return false;
+  if (line.why.code === "rejected.depends" || problem === "rejected.namesake") return false;
   return line.why.code !== "node.too-late" || problem !== undefined;
 }
 
@@ -180,6 +183,13 @@ function SignedSummary({ records }: { records: SignedAgainLine[] }) {
     <div role="status" data-testid="signed-again">
       <Paragraph>{t("desks.again-done", { number: records.filter((line) => !line.problem).length })}</Paragraph>
       {records
+        .filter((line) => line.new_number)
+        .map((line) => (
+          <Warning key={line.id}>
+            {line.subject.number}: {t("desks.new-number", { number: line.new_number })}
+          </Warning>
+        ))}
+      {records
         .filter((line) => line.new_date)
         .map((line) => (
           <Warning key={line.id}>
@@ -233,6 +243,19 @@ export function RejectedRecords({
               data-testid="sign-all-again"
             >
               {t("desks.again-all", { number: isPaged ? total : ready.length })}
+            </Button>
+          </div>
+        )}
+        {[...outcomes.values(), ...(mutation.data?.records ?? [])].some(
+          (line) => line.problem?.code === "shared.already-exists",
+        ) && (
+          <div>
+            <Hint>{t("desks.renumber-why")}</Hint>
+            <Button
+              loading={mutation.isPending}
+              onClick={() => mutation.mutate({ call: "sign-again", renumber: true })}
+            >
+              {t("desks.renumber")}
             </Button>
           </div>
         )}

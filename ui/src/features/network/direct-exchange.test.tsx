@@ -252,6 +252,16 @@ describe("a rejected record", () => {
     expect(requestsOf(transport, "sign-again").filter((request) => !request.dry_run)).toEqual([{ call: "sign-again" }]);
   });
 
+  it("is signed under a new number if its own is taken", async () => {
+    const { id, subject, why } = M.REJECTED_LINE;
+    const problem = { ...why, code: "shared.already-exists" };
+    const records = [{ id, subject, kind: "marketplace.invoiced", new_date: null, new_number: "INV-3", problem }];
+    const transport = renderApp(freshSession, PAGE_URL, { "sign-again": () => ({ records }) });
+    await userEvent.click(await screen.findByText("Sign all under new numbers"));
+    expect(await screen.findByTestId("signed-again")).toHaveTextContent("Its new number is INV-3");
+    expect(requestsOf(transport, "sign-again")).toContainEqual({ call: "sign-again", renumber: true });
+  });
+
   it("is dismissed only after its copy is signed", async () => {
     const user = userEvent.setup();
     const transport = renderApp(freshSession, PAGE_URL, { open: throwUnknownSubject });

@@ -18,7 +18,7 @@ use crate::query::names::{self, contact_name};
 use crate::query::pending::PendingView;
 use crate::records::parts;
 use crate::records::private;
-use crate::records::subjects::{main_subject, parse_payload, topic};
+use crate::records::subjects::{created_subjects, main_subject, parse_payload, topic};
 use crate::{attachments, business};
 use ledger::{Hash, Party, Record, Subject};
 use node::transport::Address;
@@ -145,7 +145,11 @@ pub(crate) fn resolve_conflict(workspace: &Workspace, conflicting: &str, accept_
 
 /// Dismisses a rejected record.
 pub(crate) fn dismiss_rejected(workspace: &Workspace, id: &str) -> Result<()> {
-    match workspace.node.dismiss_rejected(parse_record_id(id)?)? {
+    let (id, all) = (parse_record_id(id)?, workspace.node.rejected_records()?);
+    if let Some(rejected) = all.iter().find(|rejected| rejected.record.id() == id) {
+        super::sign_again::note_discarded(workspace, rejected)?;
+    }
+    match workspace.node.dismiss_rejected(id)? {
         true => Ok(()),
         false => Err(UserError::new(ErrorCode::DeskSettled)),
     }
@@ -241,7 +245,7 @@ pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>)
         desks: contacts,
         waiting: waiting.collect::<Result<_, _>>()?,
         choices: context.conflict_lines()?,
-        aside: context.rejected_lines(page_of(&rejected, pages.map(|pages| pages.aside)))?,
+        aside: context.rejected_lines(&rejected, pages.map(|pages| pages.aside))?,
         totals: pages.map(|_| ExchangeTotals {
             waiting: saturating_u32(own.len() as u64),
             aside: saturating_u32(rejected.len() as u64),
@@ -436,10 +440,27 @@ impl<'a> PageContext<'a> {
         Ok(conflicts)
     }
 
-    fn rejected_lines(&self, rejected: &[RejectedRecord]) -> Result<Vec<RejectedRecordLine>> {
+    fn rejected_lines(&self, rejected: &[RejectedRecord], page: Option<u32>) -> Result<Vec<RejectedRecordLine>> {
         let mut lines = Vec::new();
-        for one in rejected {
-            let subject = names::row(self.workspace, &topic(&one.record)?)?;
+        let shown = page_of(rejected, page);
+        let topics = shown
+            .iter()
+            .map(|line| topic(&line.record))
+            .collect::<Result<BTreeSet<_>>>()?;
+        let uncreated: BTreeSet<Subject> = rejected
+            .iter()
+            .map(|line| &line.record)
+            .filter(|record| record.subjects().iter().any(|subject| topics.contains(subject)))
+            .filter_map(|record| Some(created_subjects(&parse_payload(record)?, record.party())))
+            .flatten()
+            .collect();
+        for one in shown {
+            let about = topic(&one.record)?;
+            // The tables would give the row of whatever has taken the number.
+            let subject = match uncreated.contains(&about) && self.workspace.node.entry(&about)?.is_some() {
+                true => systems::view::Row::from_subject(&about),
+                false => names::row(self.workspace, &about)?,
+            };
             // Nothing has taken the place of a record that merely expired.
             let newest = latest_record_id(self.workspace, &main_subject(&one.record)?)?;
             let instead = newest.filter(|_| !one.violates("node.too-late"));

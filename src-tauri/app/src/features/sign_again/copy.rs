@@ -1,7 +1,7 @@
 //! Makes the record that replaces a rejected one, such that the ledger does not take both.
 
 use super::original::Original;
-use super::references::Successors;
+use super::references::{Successors, update_fields};
 use super::{dates, proof};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result};
@@ -58,9 +58,14 @@ impl<'a> Copier<'a> {
         if !has_expired && old.until() < self.now {
             return Err(ErrorCode::RejectedUnproved.into());
         }
-        let mut payload = Payload::parse(old.kind(), &self.successors.update(old.body_json()))?;
+        let body = self.successors.numbers.update_body(old)?;
+        // The original of such a record was held back, and could count only on the namesake.
+        let is_renumbered = body != old.body_json();
+        let mut payload = Payload::parse(old.kind(), &self.successors.update(&body))?;
         let date = dates::adjust(workspace, &self.composer, &self.entered, original, &mut payload)?;
-        let fields = self.successors.update_fields(&original.fields)?;
+        let fields = update_fields(&original.fields, |json| {
+            self.successors.update(&self.successors.numbers.update(json, old))
+        })?;
         let mut draft = self.composer.draft_at(old.party(), &payload, self.now)?;
         // With the same salts the commitments stay the same, which other records repeat.
         draft.commits = old.commits().to_vec();
@@ -75,7 +80,7 @@ impl<'a> Copier<'a> {
         // Whoever holds the old record could still submit it, and a payment would count twice.
         let is_alike = is_judged_alike(old, &record);
         let needs_copy = !is_alike || old.key() != record.key();
-        if has_expired || (needs_copy && proof::excludes_both(workspace, original, &record)?) {
+        if has_expired || is_renumbered || (needs_copy && proof::excludes_both(workspace, original, &record)?) {
             self.successors.add(old.id(), record.id());
         } else if is_alike {
             record = old.clone();

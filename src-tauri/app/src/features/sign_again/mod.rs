@@ -3,6 +3,7 @@
 mod copy;
 mod dates;
 mod newer;
+mod numbers;
 mod original;
 mod plan;
 mod proof;
@@ -20,6 +21,7 @@ use crate::records::subjects::topic;
 use crate::records::{edits, private};
 use copy::Replacement;
 use ledger::Record;
+pub(crate) use numbers::note_discarded;
 use original::Original;
 use parking_lot::Mutex;
 use references::Successors;
@@ -30,24 +32,27 @@ use std::time::{Duration, Instant};
 const MAX_WAIT: Duration = Duration::from_secs(30);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
+/// The choices of [`crate::api::Call::SignAgain`].
+#[derive(Clone, Copy)]
+pub(crate) struct Options {
+    pub(crate) overwrite: bool,
+    pub(crate) renumber: bool,
+    pub(crate) dry_run: bool,
+}
+
 /// Held from reading the rejected records until they are replaced.
 #[derive(Default)]
 struct Replacing(Mutex<()>);
 
 /// Signs the rejected records with these ids, or all. One that has a problem stays, with those that build on it.
-pub(crate) fn sign(
-    workspace: &Workspace,
-    ids: Option<Vec<String>>,
-    overwrite: bool,
-    dry_run: bool,
-) -> Result<SignedAgain> {
+pub(crate) fn sign(workspace: &Workspace, ids: Option<Vec<String>>, options: Options) -> Result<SignedAgain> {
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
     }
     let replacing = workspace.extension::<Replacing>();
     let _guard = replacing.0.lock();
-    let mut records = sign_round(workspace, ids, overwrite, dry_run)?;
-    let (mut proceeds, started) = (!dry_run && allows_next_round(&records), Instant::now());
+    let mut records = sign_round(workspace, ids, options)?;
+    let (mut proceeds, started) = (!options.dry_run && allows_next_round(&records), Instant::now());
     while proceeds && started.elapsed() < MAX_WAIT {
         if !workspace.node.outbox()?.is_empty() {
             std::thread::park_timeout(POLL_INTERVAL);
@@ -55,12 +60,7 @@ pub(crate) fn sign(
         }
         let left = records.iter().filter(|line| line.problem.is_some());
         // The earlier rounds count whatever becomes of this one, so its error belongs to its records only.
-        let round = match sign_round(
-            workspace,
-            Some(left.map(|line| line.id.clone()).collect()),
-            overwrite,
-            false,
-        ) {
+        let round = match sign_round(workspace, Some(left.map(|line| line.id.clone()).collect()), options) {
             Ok(round) => round,
             Err(error) => {
                 for problem in records.iter_mut().filter_map(|line| line.problem.as_mut()) {
@@ -87,12 +87,7 @@ fn allows_next_round(lines: &[SignedAgainLine]) -> bool {
     lines.iter().any(|line| line.problem.is_none()) && problems.any(|problem| problem.code == still_valid)
 }
 
-fn sign_round(
-    workspace: &Workspace,
-    ids: Option<Vec<String>>,
-    overwrite: bool,
-    dry_run: bool,
-) -> Result<Vec<SignedAgainLine>> {
+fn sign_round(workspace: &Workspace, ids: Option<Vec<String>>, options: Options) -> Result<Vec<SignedAgainLine>> {
     let originals = original::load_all(workspace)?;
     let listed: BTreeSet<String> = originals.iter().map(|original| original.id().to_string()).collect();
     let chosen = ids.map_or_else(|| listed.clone(), BTreeSet::from_iter);
@@ -100,11 +95,21 @@ fn sign_round(
         return Err(ErrorCode::RejectedGone.at("ids").with("value", unknown));
     }
     let is_chosen = |original: &Original| chosen.contains(&original.id().to_string());
-    let successors = Successors::load(workspace, &originals)?;
+    let mut successors = Successors::load(workspace, &originals)?;
+    if options.renumber {
+        successors
+            .numbers
+            .renumber(workspace, originals.iter().filter(|original| is_chosen(original)))?;
+    }
     let mut problems = plan::Problems::new();
-    if !overwrite {
+    if !options.overwrite {
         let outdated = newer::outdated(workspace, &originals, &successors)?.into_iter();
         problems.extend(outdated.map(|id| (id, ErrorCode::RejectedNewer.into())));
+        problems.extend(
+            originals
+                .iter()
+                .filter_map(|original| Some((original.id(), successors.numbers.orphan_error(original)?))),
+        );
     }
     // What builds on a record that is not chosen must wait for it.
     let others = originals.iter().filter(|original| !is_chosen(original));
@@ -117,17 +122,23 @@ fn sign_round(
             id: original.id().to_string(),
             kind: original.record().kind().without_form().to_string(),
             subject: names::row(workspace, &topic(original.record())?)?,
+            new_number: replacement.and_then(|_| successors.numbers.new_number(original)),
             new_date: replacement.and_then(|new| new.date).map(|day| day.to_string()),
             problem: problems.remove(&original.id()),
         });
     }
-    if !dry_run && !replacements.is_empty() {
-        submit(workspace, &replacements, &successors)?;
+    if !options.dry_run && !replacements.is_empty() {
+        submit(workspace, &replacements, &successors, options)?;
     }
     Ok(records)
 }
 
-fn submit(workspace: &Workspace, replacements: &[Replacement<'_>], successors: &Successors) -> Result<()> {
+fn submit(
+    workspace: &Workspace,
+    replacements: &[Replacement<'_>],
+    successors: &Successors,
+    options: Options,
+) -> Result<()> {
     let copies: Vec<&Replacement<'_>> = replacements
         .iter()
         .filter(|new| new.record.id() != new.original.id())
@@ -149,7 +160,17 @@ fn submit(workspace: &Workspace, replacements: &[Replacement<'_>], successors: &
         workspace,
         copies.iter().map(|copy| (copy.original.record(), copy.record.id())),
     )?;
-    edits::note(workspace, &records)?;
+    successors
+        .numbers
+        .save(workspace, copies.iter().map(|copy| copy.original))?;
+    let replaced: Vec<(&Record, &Record)> = replacements
+        .iter()
+        .map(|new| (new.original.record(), &new.record))
+        .collect();
+    match options.overwrite {
+        true => edits::note(workspace, &records)?,
+        false => edits::note_replacements(workspace, &replaced)?,
+    }
     let pairs = replacements.iter().map(|new| (new.original.id(), new.record.clone()));
     let is_replaced = workspace.node.replace_rejected(pairs.collect())?;
     for copy in copies {

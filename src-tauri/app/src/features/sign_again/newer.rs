@@ -65,6 +65,10 @@ pub(super) fn outdated(workspace: &Workspace, originals: &[Original], successors
     let (mut by_subject, mut outdated) = (BTreeMap::new(), Vec::new());
     for original in originals {
         let record = original.record();
+        // The newer versions are then those of the namesake.
+        if successors.numbers.update(record.body_json(), record) != record.body_json() {
+            continue;
+        }
         let (names, signed) = (
             replaced_values(record, &original.payload),
             successors.first_signed(record),

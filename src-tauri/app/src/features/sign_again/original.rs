@@ -19,7 +19,7 @@ pub(super) struct Original {
     pub(super) erased: Vec<String>,
     pub(super) creates: Vec<Subject>,
     /// The other subjects that its body names.
-    names: Vec<Subject>,
+    pub(super) names: Vec<Subject>,
     /// The rejected records that it builds on.
     pub(super) needs: Vec<Hash>,
 }

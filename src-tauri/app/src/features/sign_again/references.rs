@@ -1,5 +1,6 @@
 //! Remembers which record replaced which, and points references in bodies and private fields to the replacements.
 
+use super::numbers::Numbers;
 use super::original::Original;
 use crate::core::workspace::Workspace;
 use crate::error::{Result, UserError};
@@ -15,6 +16,7 @@ const NAMESPACE: &str = "signed-again";
 /// The copies of replaced records. They are stored, because a record may come back later than one that it refers to.
 #[derive(Clone, Default)]
 pub(super) struct Successors {
+    pub(super) numbers: Numbers,
     ids: BTreeMap<String, String>,
     first_signed: BTreeMap<Hash, Time>,
     replaced: BTreeMap<Hash, Hash>,
@@ -22,7 +24,10 @@ pub(super) struct Successors {
 
 impl Successors {
     pub(super) fn load(workspace: &Workspace, rejected: &[Original]) -> Result<Self> {
-        let mut successors = Self::default();
+        let mut successors = Self {
+            numbers: Numbers::load(workspace, rejected)?,
+            ..Self::default()
+        };
         for (old, stored, _) in workspace.local_store.list(NAMESPACE)? {
             let (new, signed): (Hash, Time) = serde_json::from_value(stored).map_err(UserError::bad_reply)?;
             successors
@@ -71,26 +76,31 @@ impl Successors {
         }
         parts.join("\"")
     }
+}
 
-    /// Like [`Self::update`], for private fields. An id may straddle two pieces of a large value.
-    pub(super) fn update_fields(&self, fields: &SaltedFields) -> Result<SaltedFields> {
-        let mut fields = fields.clone();
-        fields.sort_by_key(|(name, ..)| (pieces::field_of(name).to_owned(), name.len(), name.clone()));
+/// Rewrites the JSON text of private fields. A reference may straddle two pieces of a large value.
+pub(super) fn update_fields(fields: &SaltedFields, update: impl Fn(&str) -> String) -> Result<SaltedFields> {
+    let mut fields = fields.clone();
+    fields.sort_by_key(|(name, ..)| (pieces::field_of(name).to_owned(), name.len(), name.clone()));
+    for field in fields.chunk_by_mut(|left, right| pieces::field_of(&left.0) == pieces::field_of(&right.0)) {
         let mut texts: Vec<&mut String> = Vec::new();
-        for (name, _, value) in &mut fields {
+        for (name, _, value) in field {
             if !pieces::is_piece(name) {
-                *value = serde_json::from_str(&self.update(&value.to_string())).map_err(UserError::bad_reply)?;
+                *value = serde_json::from_str(&update(&value.to_string())).map_err(UserError::bad_reply)?;
             } else if let Some(Value::String(text)) = value.get_mut("value") {
                 texts.push(text);
             }
         }
-        let whole = self.update(&texts.iter().map(|text| text.as_str()).collect::<String>());
-        let mut rest = whole.chars();
+        let whole = update(&texts.iter().map(|text| text.as_str()).collect::<String>());
+        let (mut rest, last) = (whole.chars(), texts.pop());
         for text in texts {
             *text = rest.by_ref().take(text.chars().count()).collect();
         }
-        Ok(fields)
+        if let Some(last) = last {
+            *last = rest.collect();
+        }
     }
+    Ok(fields)
 }
 
 #[cfg(test)]
@@ -108,7 +118,9 @@ mod tests {
         let fields = split
             .map(|(name, value)| (name, first, json!({ "value": value })))
             .collect();
-        let updated = successors.update_fields(&fields).unwrap().into_iter();
+        let updated = update_fields(&fields, |json| successors.update(json))
+            .unwrap()
+            .into_iter();
         let updated = updated.map(|(name, _, mut value)| (name, value["value"].take()));
         assert!(pieces::join(updated.collect()) == list(third));
     }

@@ -108,7 +108,7 @@ fn copy_of_an_edit_keeps_what_a_colleague_saved() {
     };
     let (mut first, mut second) = work_apart(
         |clerk| save(clerk, json!({ "signatory": "Li" })),
-        |clerk| save(clerk, json!({ "phone": "123456" })),
+        |clerk| save(clerk, json!({ "contact": ["123456"] })),
     );
     connect_on_day(&mut first, &mut second, 31);
     let letterhead = json!({ "call": "letterhead" });
@@ -118,6 +118,6 @@ fn copy_of_an_edit_keeps_what_a_colleague_saved() {
         [Value::Null]
     );
     second.wait_until(&letterhead, "both", |page| {
-        page["signatory"] == "Li" && page["phone"] == "123456"
+        page["signatory"] == "Li" && page["contact"][0] == "123456"
     });
 }
