@@ -2018,9 +2018,13 @@ pages?: ExchangePages, } | { "call": "sign-again",
  */
 ids?: Array<string>, 
 /**
- * Also those that replace details which were saved since.
+ * Also those that replace details which were saved since, or build on a discarded record.
  */
 overwrite?: boolean, 
+/**
+ * Give documents whose numbers are taken the next free ones, with all that builds on them.
+ */
+renumber?: boolean, 
 /**
  * Only report what would happen.
  */
@@ -16606,6 +16610,10 @@ subject: Row,
  * Before rule set 3: the later day on which an invoice is now due, or a quotation expires.
  */
 new_date: string | null, 
+/**
+ * Its new number, if its own was taken.
+ */
+new_number?: string, 
 /**
  * Why it stays rejected; null if it is signed.
  */
