@@ -245,6 +245,16 @@ fn connect_on_day(operator: &mut Machine, firm: &mut Machine, day: i64) {
         let invitation = operator.call(json!({ "call": "invite" }))["file"]["content"].take();
         firm.call(json!({ "call": "trust", "invitation": invitation }));
     }
+    drain_outbox(firm);
+}
+
+/// Only a standstill runs into the time limit, however large the outbox is.
+fn drain_outbox(firm: &Machine) {
+    let mut left = Some(u64::MAX);
+    while left > Some(0) {
+        let has_shrunk = |session: &Value| session["unsent"].as_u64() < left;
+        left = firm.wait_until(&json!({ "call": "session" }), "more is sent", has_shrunk)["unsent"].as_u64();
+    }
     firm.wait_until_sent();
 }
 

@@ -125,7 +125,7 @@ fn list_and_sign_again(count: usize) {
     timed(&firm, json!({ "call": "sign-again", "dry_run": true, "ids": ids[..2] }));
     let lines = timed(&firm, json!({ "call": "sign-again" }))["records"].take();
     assert!(column(&lines, "/problem") == vec![Value::Null; count]);
-    firm.wait_until_sent();
+    super::drain_outbox(&firm);
     assert_eq!(rejected(&firm), json!([]));
 }
 
