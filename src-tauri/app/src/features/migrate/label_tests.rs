@@ -373,3 +373,51 @@ fn damaged_profile_of_a_maker_is_not_signed_again() {
     let error = super::source::SourceLedger::open(old.folder.0.to_str().unwrap(), None).err();
     assert!(error.unwrap().code.contains("damaged"));
 }
+
+#[test]
+fn old_ledger_does_not_take_back_a_recall_of_the_alliance() {
+    let ((mut old, label), site) = (trading_firm(), TestFolder::new());
+    publish(&old, &site);
+    let firm = migrate(&mut old);
+    sign(&firm, "supply-chain.recalled", recall_of(&firm.subject("lot", "A")));
+    publish(&firm, &site);
+    old.start();
+    let product = json!({ "number": "Q", "name": { "en": "Kettle" }, "unit": "H87" });
+    sign(&old, "supply-chain.product-defined", product);
+    old.call(json!({ "call": "passport-save", "product": "P", "content": { "warnings": { "en": ["Indoors only"] } } }));
+    // B is sold out and stayed, but its product has moved.
+    let refusals = ["A", "B", "P", "Q"].map(|goods| {
+        let call = json!({ "call": "passport-publish", "subject": goods, "outdated": true, "out": site.0 });
+        old.app().call(call).err().map(|error| error["code"].clone())
+    });
+    let (home, moved) = (old.call(json!({ "call": "home" })).to_string(), "passport-moved");
+    assert_eq!(json!(refusals), json!([moved, moved, moved, null]));
+    assert!(page_of(&label, &site).contains("Overheats"));
+    assert!(home.contains("goods-moved") && !home.contains("passport-outdated"));
+    assert!(served(&old, &label.url).to_string().contains("cannot tell"));
+    assert!(
+        std::fs::read_to_string(site.0.join("did.json"))
+            .unwrap()
+            .contains(&firm.party)
+    );
+    sign(&old, "supply-chain.recalled", recall_of(&old.subject("lot", "A")));
+    assert!(served(&old, &label.url).to_string().contains("Overheats"));
+}
+
+#[test]
+fn unreadable_hidden_codes_are_not_taken_for_none() {
+    let firm = solo_firm(None);
+    let label = label_lot(&firm, "A", json!({ "range": { "count": 2 } }));
+    let workspace = firm.app().workspace().unwrap();
+    let mut openings = workspace.local_store.list("openings").unwrap().into_iter();
+    let (key, ..) = openings
+        .find(|(_, value, _)| value.to_string().contains("secret"))
+        .unwrap();
+    workspace.local_store.delete("openings", &key).unwrap();
+    assert!(
+        served(&firm, &label.url)["Page"]
+            .as_str()
+            .unwrap()
+            .contains("\"asks_code\":true")
+    );
+}

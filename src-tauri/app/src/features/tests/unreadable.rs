@@ -497,3 +497,12 @@ fn a_shipment_whose_position_is_unreadable_shows_no_old_place() {
     let row = firm.call(list)["rows"][0].take();
     assert_eq!(json!([row["status"], row["place"]]), json!(["unreadable", null]));
 }
+
+#[test]
+fn a_malformed_erasure_is_said_on_home() {
+    let firm = firm();
+    store_malformed(&firm, "erasures-unfinished", "a");
+    assert_eq!(on_home(&firm, "erasures-damaged"), json!([null]));
+    firm.call(json!({ "call": "reset-damaged", "settings": "erasures" }));
+    assert_eq!(on_home(&firm, "erasures-damaged"), json!([]));
+}
