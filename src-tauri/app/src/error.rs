@@ -419,6 +419,7 @@ error_codes! {
     PartiesRootOnly = "parties.root-only",
     PassphraseShort = "passphrase-short",
     PassportItems = "passport.items",
+    PassportMoved = "passport.moved",
     PassportNoPage = "passport.no-page",
     PassportNoSerial = "passport.no-serial",
     PassportNotOurs = "passport.not-ours",

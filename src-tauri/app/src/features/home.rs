@@ -55,6 +55,7 @@ pub(crate) fn home_page(workspace: &Arc<Workspace>) -> Result<Home> {
         mailbox::add_home_entry(workspace, &mut home),
         super::feeds::add_home_entry(workspace, &mut home),
         super::recall::page::add_home_entries(workspace, &mut home),
+        super::passport::moved::add_home_entries(workspace, &mut home),
     ];
     for added in sections {
         read_or_mark(added, None, &mut home)?;

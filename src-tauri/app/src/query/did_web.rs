@@ -11,6 +11,9 @@ use ledger::{Kind, PublicKey, Subject};
 use serde_json::{Value, json};
 use systems::KindId;
 
+/// The local store's namespace for the names of the alliances to which goods were migrated, by [`firm_name`] there.
+pub(crate) const SUCCESSORS: &str = "moved-to";
+
 /// The DID of a checked base URL: `https://lamps.example/p` is `did:web:lamps.example:p`.
 pub(crate) fn did_web(base_url: &str) -> String {
     let rest = base_url.split_once("://").map_or(base_url, |(_, rest)| rest);
@@ -52,9 +55,11 @@ pub(crate) fn did_document(workspace: &Workspace, base_url: &str) -> Result<Valu
     }
     let ids: Vec<&Value> = methods.iter().map(|method| &method["id"]).collect();
     let former: FormerNames = details::read(workspace, &Subject::party(&party))?.unwrap_or_default();
+    let successors = workspace.local_store.list(SUCCESSORS)?;
     let names: Vec<String> = [party.to_string(), firm_name(workspace)]
         .into_iter()
         .chain(former.0)
+        .chain(successors.into_iter().map(|(name, ..)| name))
         .collect();
     Ok(json!({
         "@context": [

@@ -390,7 +390,7 @@ fn old_ledger_does_not_take_back_a_recall_of_the_alliance() {
         let call = json!({ "call": "passport-publish", "subject": goods, "outdated": true, "out": site.0 });
         old.app().call(call).err().map(|error| error["code"].clone())
     });
-    let (home, moved) = (old.call(json!({ "call": "home" })).to_string(), "passport-moved");
+    let (home, moved) = (old.call(json!({ "call": "home" })).to_string(), "passport.moved");
     assert_eq!(json!(refusals), json!([moved, moved, moved, null]));
     assert!(page_of(&label, &site).contains("Overheats"));
     assert!(home.contains("goods-moved") && !home.contains("passport-outdated"));

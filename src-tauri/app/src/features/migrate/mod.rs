@@ -13,6 +13,7 @@ use crate::api::{MigrationLine, MigrationPreview, MigrationRefusal, MigrationRes
 use crate::core::convert::{parse_subject, saturating_u32};
 use crate::core::workspace::Workspace;
 use crate::error::{ErrorCode, Result, UserError};
+use crate::features::passport::moved;
 use crate::query::evidence;
 use crate::records::compose::{Composer, PrivateValues};
 use crate::records::{private, submit};
@@ -109,12 +110,16 @@ pub(crate) fn migrate(
     };
     let chosen = chosen.into_iter().map(|text| parse_subject(text));
     let chosen = chosen.collect::<Result<Vec<Subject>, _>>()?;
+    // An earlier migration may have left no mark.
+    mark_moved(workspace, &source, source.creations.iter())?;
     let mut done = Vec::new();
     let mut refused = Vec::new();
     for creations in source.records_to_migrate(&chosen).chunks(BATCH_SIZE) {
         let blob_store = BlobStore::in_folder(workspace.data_path());
         let records = sign_batch(workspace, &source, &blob_store, creations, &mut refused)?;
-        done.extend(submit_batch(workspace, records, &mut refused)?);
+        let accepted = submit_batch(workspace, records, &mut refused);
+        mark_moved(workspace, &source, creations.iter().copied())?;
+        done.extend(accepted?);
     }
     let for_labels = labels::carry_over(workspace, &source, &mut refused)?;
     workspace.node.wait_for_views();
@@ -123,6 +128,21 @@ pub(crate) fn migrate(
         refused,
         page: build_preview(workspace, &source)?,
     })
+}
+
+/// Tells the source ledger which goods of these records are here.
+fn mark_moved<'a>(
+    workspace: &Workspace,
+    source: &SourceLedger,
+    creations: impl Iterator<Item = &'a CreationRecord>,
+) -> Result<()> {
+    let mut goods = Vec::new();
+    for old in creations.flat_map(|creation| &creation.created) {
+        if !source.partners.contains_key(old) && is_migrated(workspace, source, old)? {
+            goods.push(old.clone());
+        }
+    }
+    moved::mark(&source.ledger, workspace, &goods)
 }
 
 /// Signs the records that are not migrated yet, storing the evidence of each first.

@@ -14,6 +14,7 @@ use ledger::Subject;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path};
+use systems::shared::goods::LocalText;
 
 /// The local store's namespace for the recalls on each notice that this computer has written, by the lot's old subject.
 const NOTICES: &str = "passport-notices";
@@ -194,10 +195,18 @@ fn notice(page: &Page, open: &Recalls, otherwise: &str) -> String {
     } else {
         "passport.notice-recalled"
     };
+    let texts: Vec<&LocalText> = [&page.name].into_iter().chain(open.values().flatten()).collect();
+    notice_html(state, &page.number, &texts)
+}
+
+/// A page in all languages, headed by the message `state`.
+pub(super) fn notice_html(state: &str, number: &str, texts: &[&LocalText]) -> String {
     let sections = [Language::En, Language::Zh, Language::De].map(|language| {
-        let texts = [&page.name].into_iter().chain(open.values().flatten());
-        let texts: Vec<String> = texts.map(|text| escape_html(in_language(text, language))).collect();
-        let heading = escape_html(&translate(language, state, &[("lot", &page.number)]));
+        let texts: Vec<String> = texts
+            .iter()
+            .map(|text| escape_html(in_language(text, language)))
+            .collect();
+        let heading = escape_html(&translate(language, state, &[("lot", number)]));
         format!(
             "<section lang=\"{}\"><h2>{heading}</h2><p>{}</section>",
             language.tag(),
@@ -207,7 +216,7 @@ fn notice(page: &Page, open: &Recalls, otherwise: &str) -> String {
     format!(
         "<!doctype html><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\
          <title>{}</title><body style=\"font-family:sans-serif;max-width:40em;margin:auto;padding:1em\">{}",
-        escape_html(&page.number),
+        escape_html(number),
         sections.join("<hr>")
     )
 }

@@ -5,6 +5,7 @@ pub(crate) mod content;
 pub(crate) mod former_pages;
 pub(crate) mod journey;
 pub(crate) mod left_behind;
+pub(crate) mod moved;
 pub(crate) mod page;
 pub(crate) mod published;
 pub(crate) mod site;
@@ -61,6 +62,7 @@ fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
 /// Brings the journey up to date and waits for our records about the goods, since evidence holds only confirmed ones. A
 /// passport that leaves this computer must not lack a recall that was just signed.
 fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
+    moved::require_here(workspace, goods)?;
     journey::refresh(workspace, goods)?;
     await_records(workspace, &[Some(goods.clone()), own_product(workspace, goods)?])
 }

@@ -1,6 +1,6 @@
 //! Remembers which passports this computer has written to a static site, and tells when they are out of date.
 
-use super::{left_behind, own_product};
+use super::{left_behind, moved, own_product};
 use crate::api::{Home, PassportChange, PublishedPassport};
 use crate::business::home_entries::home_entry;
 use crate::core::workspace::Workspace;
@@ -178,6 +178,7 @@ pub(crate) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     let (mut recalled, mut changed) = (Vec::new(), Vec::new());
     for (goods, entry) in all(workspace)? {
         match entry.change(workspace, &goods)? {
+            Some(_) if moved::answering_alliance(workspace, &goods)?.is_some() => {}
             Some(PassportChange::Recall) => recalled.push(goods),
             Some(PassportChange::Content) => changed.push(goods),
             None => {}

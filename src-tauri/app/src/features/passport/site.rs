@@ -3,7 +3,7 @@
 use super::page::public_evidence;
 use super::published::{self, Entry};
 use super::site_files::SiteFiles;
-use super::{PageData, await_records, left_behind, our_goods, page_goods, render, settle};
+use super::{PageData, await_records, left_behind, moved, our_goods, page_goods, render, settle};
 use crate::api::{PassportSite, PassportSiteRequest};
 use crate::core::convert::saturating_u32;
 use crate::core::files::resolve_destination;
@@ -82,7 +82,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
 
 fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: &str) -> Result<Vec<Subject>> {
     let with_outdated = request.outdated == Some(true);
-    let mut wanted = Vec::new();
+    let (mut wanted, mut elsewhere) = (Vec::new(), Vec::new());
     if request.subject.is_some() || !with_outdated {
         let goods = our_goods(workspace, request.subject.as_deref().unwrap_or_default())?;
         wanted.push(page_goods(workspace, goods)?);
@@ -90,8 +90,15 @@ fn wanted_goods(workspace: &Workspace, request: &PassportSiteRequest, base_url: 
     for (goods, entry) in published::all(workspace)? {
         let is_candidate = with_outdated && entry.base_url == base_url && !wanted.contains(&goods);
         if is_candidate && entry.change(workspace, &goods)?.is_some() {
-            wanted.push(goods);
+            match moved::answering_alliance(workspace, &goods)? {
+                Some(_) => elsewhere.push(goods),
+                None => wanted.push(goods),
+            }
         }
+    }
+    // An update that can write nothing must not look like a success.
+    if let Some(goods) = elsewhere.first().filter(|_| wanted.is_empty()) {
+        moved::require_here(workspace, goods)?;
     }
     Ok(wanted)
 }
@@ -202,10 +209,15 @@ fn add_list(files: &mut SiteFiles, directory: &str, list: &SerialList) -> Result
 /// Adds the DID document and the page for unknown labels. A website's own error page and settings are kept.
 fn add_shared_files(workspace: &Workspace, files: &mut SiteFiles, base_url: &str) -> Result<()> {
     let document = format!("{:#}\n", did_document(workspace, base_url)?);
-    files.add_unless_foreign("did.json", &document, "urn:sealroad:")?;
+    // An old ledger replaces only its own document: the alliance's has the keys that are in use.
+    let mark = match moved::is_old_ledger(workspace)? {
+        true => format!("\"{}\"", workspace.party()),
+        false => "urn:sealroad:".to_owned(),
+    };
+    files.add_unless_foreign("did.json", &document, &mark)?;
     let path = base_url.splitn(4, '/').nth(3).map(|path| format!("/{path}"));
     if path.is_none() {
-        files.add_unless_foreign(".well-known/did.json", &document, "urn:sealroad:")?;
+        files.add_unless_foreign(".well-known/did.json", &document, &mark)?;
     }
     files.add_unless_foreign("404.html", &render(&PageData::default())?, "passport-data")?;
     // For Apache. Only our directories get one, so that the rest of a website keeps its error page.

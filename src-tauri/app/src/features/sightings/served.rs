@@ -168,6 +168,14 @@ fn answer_label(
     if visit != PassportVisit::Code && request.zone.is_some() {
         return Ok(PassportReply::Noted);
     }
+    // An item may have a recall of its own.
+    let shown = match &made {
+        Some(Made::AsItem(item)) => item,
+        _ => goods,
+    };
+    if let Some(notice) = passport::moved::served(workspace, shown)? {
+        return Ok(PassportReply::Page(notice));
+    }
     let is_made = made.as_ref().is_some_and(Made::is_made);
     let mut report = ServerReport {
         asks_code: is_made && serials::code_secrets(workspace, goods).is_ok_and(|secrets| !secrets.is_empty()),
