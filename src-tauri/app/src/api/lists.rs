@@ -75,4 +75,6 @@ pub enum LocalSettings {
     Entries,
     /// Items on their way to or from the mailboxes.
     Mail,
+    /// Erasures that are not carried out yet.
+    Erasures,
 }

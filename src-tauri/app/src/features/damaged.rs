@@ -24,6 +24,10 @@ pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result
     home.watch.extend(entry("entries-damaged", count_skipped(workspace)?));
     home.now
         .extend(entry("mail-damaged", node::damaged_mail_count(&workspace.local_store)?));
+    home.now.extend(entry(
+        "erasures-damaged",
+        super::sealed::damaged_erasures(workspace)?.len(),
+    ));
     for record in workspace
         .attachments()
         .into_iter()
@@ -53,6 +57,7 @@ pub(crate) fn reset(workspace: &Workspace, settings: LocalSettings, table: Optio
     match settings {
         LocalSettings::Entries => discard_skipped(workspace),
         LocalSettings::Mail => Ok(node::discard_damaged_mail(&workspace.local_store)?),
+        LocalSettings::Erasures => super::sealed::discard_damaged_erasures(workspace),
         LocalSettings::Feeds => super::feeds::reset_damaged(workspace),
         LocalSettings::Sscc => super::waybills::sscc::reset_damaged(workspace),
         LocalSettings::SavedViews => {

@@ -177,7 +177,7 @@ fn allowed_actions(
     let undisclosed = undisclosed
         .filter(|record| !private::readable_fields(workspace, record).is_ok_and(|open| open.contains_key("prices")));
     let confirm = awaited.then_some((confirmed, undisclosed.map(|_| "marketplace.prices")));
-    let share = business::grants::share_action(workspace, subject);
+    let share = lookups.value(business::grants::share_action(workspace, subject));
     let all = list.into_iter().chain(amend).chain(confirm).chain(share);
     all.map(action_reply).collect()
 }

@@ -25,6 +25,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "customs-cases": routeUrl(["customs", "desk"]),
   unsent: routeUrl(["ledger"]),
   "entries-damaged": routeUrl(["settings"]),
+  "erasures-damaged": routeUrl(["settings"]),
   "mail-damaged": routeUrl(["settings"]),
   incomplete: routeUrl(["settings"]),
   "status-problems": routeUrl(["status"]),
@@ -157,6 +158,7 @@ function EntryItem({ entry }: { entry: HomeEntry }) {
       {page ? <a href={page}>{inside}</a> : <div>{inside}</div>}
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
+      {entry.code === "erasures-damaged" && <ResetButton settings="erasures" label={t("home.discard-damaged")} />}
       {entry.code === "mail-damaged" && <ResetButton settings="mail" label={t("home.discard-damaged")} />}
       {isQuotation(entry) && entry.subject && (
         <div>

@@ -60,10 +60,10 @@ fn parties_to(workspace: &Workspace, subject: &Subject) -> Result<BTreeSet<Party
 }
 
 /// The action that shares a subject, if we are a party to it and there is anybody to share it with.
-pub(crate) fn share_action(workspace: &Workspace, subject: &Subject) -> Option<AvailableAction> {
-    let is_party = || parties_to(workspace, subject).is_ok_and(|parties| parties.contains(&workspace.party()));
+pub(crate) fn share_action(workspace: &Workspace, subject: &Subject) -> Result<Option<AvailableAction>> {
+    let is_party = || parties_to(workspace, subject).map(|parties| parties.contains(&workspace.party()));
     let too_early = (workspace.node.rule_status().current < RuleSet::Two).then_some("shared.rule-set");
-    (workspace.is_alliance() && is_grantable(subject) && is_party()).then_some((KindId::GrantGiven, too_early))
+    Ok((workspace.is_alliance() && is_grantable(subject) && is_party()?).then_some((KindId::GrantGiven, too_early)))
 }
 
 /// Parses the last day of a grant, `2027-03-31`, as that day's last moment in this machine's time zone.

@@ -118,7 +118,7 @@ impl SourceLedger {
         source.load_goods()?;
         source.load_partners(&private)?;
         source.calculate_amounts();
-        source.group_lots();
+        source.group_lots()?;
         Ok(source)
     }
 
@@ -245,7 +245,7 @@ impl SourceLedger {
     }
 
     /// Groups the lots that must migrate together and marks the groups that cannot.
-    fn group_lots(&mut self) {
+    fn group_lots(&mut self) -> Result<()> {
         let mut neighbours: Vec<Vec<usize>> = vec![Vec::new(); self.creations.len()];
         for (at, creation) in self.creations.iter().enumerate() {
             let Payload::Processed(processed) = &creation.payload else {
@@ -274,11 +274,12 @@ impl SourceLedger {
         for (creation, group) in self.creations.iter_mut().zip(groups) {
             creation.group = group;
         }
-        let blocked = self.creations.iter();
-        let blocked: Vec<_> = blocked
-            .filter_map(|creation| Some((creation.group, self.blocking_reason(creation)?)))
-            .collect();
-        self.skip_reason.extend(blocked);
+        for creation in &self.creations {
+            if let Some(reason) = self.blocking_reason(creation)? {
+                self.skip_reason.insert(creation.group, reason);
+            }
+        }
+        Ok(())
     }
 
     /// Whether anything that the record created is left to migrate.
@@ -292,32 +293,27 @@ impl SourceLedger {
     }
 
     /// Why a record cannot be migrated: a recall, which must not be lost, or inputs of another owner.
-    fn blocking_reason(&self, creation: &CreationRecord) -> Option<&'static str> {
+    fn blocking_reason(&self, creation: &CreationRecord) -> Result<Option<&'static str>> {
         if !self.has_remainder(creation) {
-            return None;
+            return Ok(None);
         }
-        let recalled = |subject: &Subject| {
-            let entry = self.ledger.node.entry(subject).ok().flatten();
-            entry.is_some_and(|entry| match &*entry.state {
+        for subject in creation.created.iter().chain(&referenced_products(&creation.payload)) {
+            let entry = self.ledger.node.entry(subject)?;
+            let is_recalled = entry.is_some_and(|entry| match &*entry.state {
                 State::Product(product) => !product.standing.recalls.is_empty(),
                 State::Lot(lot) => !lot.standing.recalls.is_empty(),
                 _ => false,
-            })
-        };
-        if creation
-            .created
-            .iter()
-            .chain(&referenced_products(&creation.payload))
-            .any(recalled)
-        {
-            return Some("recalled");
+            });
+            if is_recalled {
+                return Ok(Some("recalled"));
+            }
         }
-        match &creation.payload {
+        Ok(match &creation.payload {
             Payload::Processed(processed) if processed.inputs.iter().any(|input| input.received_in.is_some()) => {
                 Some("foreign")
             }
             _ => None,
-        }
+        })
     }
 
     /// Why a subject is not migrated; `None` if it can be.

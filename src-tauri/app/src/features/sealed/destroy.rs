@@ -4,6 +4,7 @@ use super::mentions::PersonalValues;
 use super::statements::{Receipt, Request, Signed};
 use super::{receipts, sharing};
 use crate::api::FieldId;
+use crate::core::reads::malformed_keys;
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::records::private::find_record;
@@ -117,6 +118,10 @@ pub(super) fn save_request(workspace: &Workspace, request: Signed<Request>, is_n
     if workspace.local_store.get(REQUESTS_NAMESPACE, &id)?.is_some() {
         return Ok(());
     }
+    save_unfinished(workspace, &id, request, is_new)
+}
+
+fn save_unfinished(workspace: &Workspace, id: &str, request: Signed<Request>, is_new: bool) -> Result<()> {
     let mut holders = holders(workspace, &request.statement.fields)?;
     holders.remove(&request.statement.party);
     let unfinished = Unfinished {
@@ -126,7 +131,7 @@ pub(super) fn save_request(workspace: &Workspace, request: Signed<Request>, is_n
     };
     Ok(workspace
         .local_store
-        .put(UNFINISHED_NAMESPACE, &id, &json!(unfinished))?)
+        .put(UNFINISHED_NAMESPACE, id, &json!(unfinished))?)
 }
 
 /// Saves and carries out the requests in new mail.
@@ -155,8 +160,9 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
     }
     let store = &workspace.local_store;
     let mut done = Vec::new();
-    for (id, stored, _) in store.list(UNFINISHED_NAMESPACE)? {
-        let Ok(unfinished) = serde_json::from_value::<Unfinished>(stored) else {
+    for (id, stored) in store.list_with_damaged::<Unfinished>(UNFINISHED_NAMESPACE)? {
+        // Home reports a damaged one, which must not hold up the others.
+        let Some(unfinished) = stored else {
             continue;
         };
         store.put(REQUESTS_NAMESPACE, &id, &json!(unfinished.request))?;
@@ -174,6 +180,26 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
     }
     workspace.listeners.emit_session_changed();
     Ok(())
+}
+
+/// The ids of the saved requests that cannot be carried out, because they cannot be read.
+pub(crate) fn damaged_erasures(workspace: &Workspace) -> Result<Vec<String>> {
+    malformed_keys::<Unfinished>(&workspace.local_store, UNFINISHED_NAMESPACE)
+}
+
+/// Forgets them. One that was begun has a second copy, from which it is carried out again.
+pub(crate) fn discard_damaged_erasures(workspace: &Workspace) -> Result<()> {
+    let store = &workspace.local_store;
+    for id in damaged_erasures(workspace)? {
+        match store.get_as::<Signed<Request>>(REQUESTS_NAMESPACE, &id)? {
+            Some(request) => {
+                let is_ours = request.statement.party == workspace.party();
+                save_unfinished(workspace, &id, request, is_ours)?;
+            }
+            None => store.delete(UNFINISHED_NAMESPACE, &id)?,
+        }
+    }
+    super::resume_erasures(workspace)
 }
 
 /// Destroys the fields of a request, and returns how many of them are retained.

@@ -9,6 +9,7 @@ pub(crate) mod statements;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use destroy::{damaged_erasures, discard_damaged_erasures};
 pub(crate) use erasure::{erase, preview_erasure};
 pub(crate) use receipts::erasure_lines;
 

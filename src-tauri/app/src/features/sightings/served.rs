@@ -178,7 +178,7 @@ fn answer_label(
     }
     let is_made = made.as_ref().is_some_and(Made::is_made);
     let mut report = ServerReport {
-        asks_code: is_made && serials::code_secrets(workspace, goods).is_ok_and(|secrets| !secrets.is_empty()),
+        asks_code: is_made && has_codes(workspace, goods),
         ..ServerReport::default()
     };
     if let Some(code) = request.code.as_deref().filter(|_| report.asks_code) {
@@ -210,6 +210,11 @@ fn answer_label(
     };
     data.server = Some(report);
     passport::render(&data).map(PassportReply::Page)
+}
+
+/// Codes that cannot be read still exist. Entering one then fails, but the page and its recalls are shown.
+fn has_codes(workspace: &Workspace, goods: &Subject) -> bool {
+    !serials::code_secrets(workspace, goods).is_ok_and(|secrets| secrets.is_empty())
 }
 
 /// Why a hidden code is refused; `None` if it is right.
