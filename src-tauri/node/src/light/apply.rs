@@ -2,7 +2,8 @@
 
 use super::offers::is_public;
 use super::{
-    AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, StagedRecords, WeighedNotices, member_party, read_state,
+    AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, MAX_UNDECIDED, StagedRecords, WeighedNotices,
+    member_party, read_state,
 };
 use crate::chain::Chain;
 use crate::chain::execute::node_violation;
@@ -189,6 +190,9 @@ impl LightClient {
                 &records,
             )?;
             self.follow_granted(&chain.store, &taken.subject, &row.entry.state, &records)?;
+            let waiting = self.undecided.remove(&taken.subject).unwrap_or_default();
+            self.undecided_count -= waiting.len();
+            self.hinted.extend(waiting);
             applied.changed = true;
         }
         let fresh = changed.then(|| (step, value.hash()));
@@ -257,13 +261,36 @@ impl LightClient {
         if !self.hinted.remove(subject) || store.synced_height(subject)?.is_some() {
             return Ok(true);
         }
-        let relevant = self.is_relevant(subject, records) || self.names_our_partner(store, records)?;
+        let mut relevant = self.is_relevant(subject, records) || self.names_our_partner(store, records)?;
+        for order in billed_orders(subject, records) {
+            relevant |= store.subject(order)?.is_some();
+        }
+        if !relevant {
+            self.keep_undecided(subject, records);
+        }
         let relevant = relevant && store.count_followed()?.0 < MAX_FOLLOWED;
         if let Some(party) = member_party(subject).filter(|_| relevant) {
             // A member's profile is in its party subject.
             store.follow(&Subject::party(&party))?;
         }
         Ok(relevant)
+    }
+
+    /// Subjects arrive sorted by name, so an invoice comes before its order, and that before the partner that links it
+    /// to us. Each is requested again when the next has arrived.
+    fn keep_undecided(&mut self, subject: &Subject, records: &[(Record, RecordPosition)]) {
+        let reads = records.iter().flat_map(|(record, _)| record.reads());
+        let partners = reads.filter(|read| read.as_str().starts_with("partner:"));
+        for awaited in partners.chain(billed_orders(subject, records)) {
+            if self.undecided_count < MAX_UNDECIDED {
+                let is_new = self
+                    .undecided
+                    .entry(awaited.clone())
+                    .or_default()
+                    .insert(subject.clone());
+                self.undecided_count += usize::from(is_new);
+            }
+        }
     }
 
     /// Removes records that can no longer be confirmed from the outbox.
@@ -307,6 +334,13 @@ impl LightClient {
         }
         Ok(lapsed)
     }
+}
+
+/// The order of an invoice, whose own records need not name the buyer. Empty for other subjects.
+fn billed_orders<'a>(subject: &Subject, records: &'a [(Record, RecordPosition)]) -> Vec<&'a Subject> {
+    let first = records.first().filter(|_| subject.as_str().starts_with("invoice:"));
+    let written = first.into_iter().flat_map(|(record, _)| record.subjects());
+    written.filter(|other| other.as_str().starts_with("order:")).collect()
 }
 
 /// Defers a followed subject until the program is updated.

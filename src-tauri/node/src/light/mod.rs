@@ -38,6 +38,8 @@ const MAX_STAGED_BYTES: usize = 64 << 20;
 const MAX_FOLLOWED: u64 = 100_000;
 /// Maximum subjects queued only because a peer hinted at them.
 const MAX_HINTED: usize = 4_096;
+/// Maximum hinted subjects that wait for their partner or order.
+const MAX_UNDECIDED: usize = 100_000;
 
 /// Records of a subject that spans several responses; none is trusted until the last has arrived.
 ///
@@ -70,6 +72,10 @@ pub struct LightClient {
     /// Subjects that a peer reported as changed and that are not followed: fetched once, and followed if they concern
     /// us.
     hinted: BTreeSet<Subject>,
+    /// Hinted subjects that were not stored, by the partner or order that may yet show that they concern us.
+    undecided: BTreeMap<Subject, BTreeSet<Subject>>,
+    /// The number of subjects in `undecided`.
+    undecided_count: usize,
     /// Our party; records that name it concern us.
     party: Option<Party>,
     step: u64,
@@ -122,6 +128,8 @@ impl LightClient {
             refusals: Refusals::default(),
             overdue_since: BTreeMap::new(),
             hinted: BTreeSet::new(),
+            undecided: BTreeMap::new(),
+            undecided_count: 0,
             party: None,
             step: chain.store.response_sequence()?,
             trusted,

@@ -7,7 +7,7 @@ use crate::features::series::issue_list;
 use crate::query::lending::figures::mark_answered;
 use crate::query::pending::PendingView;
 use crate::records::compose::{Composer, PrivateValues};
-use crate::testing::network::Machine;
+use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, effect_sentences};
 use rusqlite::Connection;
@@ -18,7 +18,10 @@ const GTIN: &str = "09521000000018";
 /// A firm on its own with the product A and the customer K1.
 fn firm() -> Machine {
     let folder = TestFolder::new();
-    let firm = Machine::new(app_with_firm(&folder), folder);
+    with_product_and_customer(Machine::new(app_with_firm(&folder), folder))
+}
+
+fn with_product_and_customer(firm: Machine) -> Machine {
     let product = json!({ "number": "A", "name": { "en": "Lamp" }, "unit": "H87", "gtin": GTIN });
     firm.sign("supply-chain.product-defined.1", product, json!({}));
     let profile = json!({ "name": { "en": "Rhine" }, "country": "DE", "identifiers": [], "roles": ["buyer"] });
@@ -116,6 +119,25 @@ fn on_home(firm: &Machine, code: &str) -> Value {
     let columns = ["now", "waiting", "watch"].map(|column| home[column].as_array().unwrap());
     let entries = columns.into_iter().flatten().filter(|entry| entry["code"] == code);
     entries.map(|entry| entry["subject"].clone()).collect()
+}
+
+#[test]
+fn a_member_of_the_network_gets_what_was_entered_before_its_link() {
+    let mut network = TestNetwork::new(1);
+    let buyer = network.join("Rhine", "DE", "buyer");
+    let seller = with_product_and_customer(network.validators.remove(0));
+    invoice(&seller, "R1");
+    sell(&seller, "SO-2");
+    seller.wait_until_sent();
+    let link = json!({ "partner": seller.subject("partner", "K1"), "party": buyer.party });
+    seller.sign("parties.partner-linked.1", link, json!({}));
+    for (table, count) in [("orders", 2), ("invoices", 1)] {
+        let list = json!({ "call": "list", "table": table, "text": "", "chip": "all", "sort": "number",
+            "descending": false, "offset": 0, "limit": 10 });
+        buyer.wait_until(&list, table, |page| page["rows"].as_array().unwrap().len() == count);
+    }
+    // Earlier amounts were not opened to it.
+    assert_eq!(invoice_facts(&buyer)[0]["balance"], Value::Null);
 }
 
 #[test]
