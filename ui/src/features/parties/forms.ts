@@ -88,7 +88,7 @@ const amendPartnerForm: Form = {
 const linkPartnerForm: Form = {
   kind: "parties.partner-linked",
   home: ["parties"],
-  fields: [{ path: "party", type: "text" }],
+  fields: [{ path: "party", type: "party" }],
   fixed: (from) => ({ partner: from.detail?.row.subject }),
 };
 

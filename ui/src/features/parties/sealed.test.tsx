@@ -85,3 +85,8 @@ it("erases a former contact with the notes that mention it, and shows whose rece
   ]);
   expect(await axeViolations()).toEqual([]);
 });
+
+it("asks for the member to link with a picker", () => {
+  const link = forms.find((form) => form.kind === "parties.partner-linked");
+  expect(link?.fields).toEqual([{ path: "party", type: "party" }]);
+});
