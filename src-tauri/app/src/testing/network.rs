@@ -61,6 +61,12 @@ impl Machine {
         call_ok(self.app(), request)
     }
 
+    /// The confirmed state of a subject.
+    pub fn state(&self, subject: &str) -> std::sync::Arc<systems::State> {
+        let workspace = self.app().workspace().unwrap();
+        workspace.try_state(&subject.parse().unwrap()).unwrap().unwrap()
+    }
+
     /// Polls a call until its reply satisfies the predicate, and returns the reply.
     #[track_caller]
     pub fn wait_until(&self, call: &Value, what: &str, predicate: impl Fn(&Value) -> bool) -> Value {

@@ -140,13 +140,7 @@ fn only_its_sides_read_a_large_order_in_an_alliance() {
         file["disclosure"]["groups"].to_string().contains("P-0")
     });
 
-    let state = buyer
-        .app()
-        .workspace()
-        .unwrap()
-        .try_state(&order.parse().unwrap())
-        .unwrap()
-        .unwrap();
+    let state = buyer.state(&order);
     let part = state.links().into_iter().find(systems::parts::is_part).unwrap();
     let outsider = other.app().workspace().unwrap();
     outsider.request_subjects(vec![part.clone()]).unwrap();

@@ -186,13 +186,7 @@ fn buyer_gets_a_large_order_and_shipment_whole_and_learns_of_a_recall() {
     }
     // The seller learns nothing of what became of its goods, and a third firm nothing of the packing.
     for (reader, about) in [(seller, buyer.subject("lot", "KIT")), (&other, shipment.to_owned())] {
-        let state = buyer
-            .app()
-            .workspace()
-            .unwrap()
-            .try_state(&about.parse().unwrap())
-            .unwrap()
-            .unwrap();
+        let state = buyer.state(&about);
         let reservation = state
             .links()
             .into_iter()
