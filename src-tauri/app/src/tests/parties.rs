@@ -88,3 +88,32 @@ fn linked_partner_and_its_member_are_one_firm() {
         json!(["Old Quayside", "K-77"])
     );
 }
+
+#[test]
+fn a_link_keeps_the_terms_is_offered_once_and_takes_any_key() {
+    let folder = TestFolder::new();
+    let app = app_with_sample(&folder);
+    let (us, member) = (party_with_role(&app, "exporter"), party_with_role(&app, "buyer"));
+    call_ok(&app, json!({ "call": "step-into", "party": us }));
+    let entry = format!("partner:{us}:K-77");
+    sign(&app, partner("K-77", "Old Quayside"));
+    let save =
+        json!({ "call": "customer-terms-save", "customer": { "partner": entry }, "terms": { "currency": "CHF" } });
+    call_ok(&app, save);
+    let link = json!({ "partner": entry, "party": member });
+    sign(&app, json!({ "kind": "parties.partner-linked.1", "body": link }));
+    let terms = call_ok(
+        &app,
+        json!({ "call": "customer-terms", "customer": { "party": member } }),
+    );
+    let page = call_ok(&app, json!({ "call": "open", "subject": entry }));
+    let unlisted = "did:key:z6MkhaXgBZDvotDkL5257faiztiGiC2QtKLGpbnnEGta2doK";
+    assert_eq!(
+        json!([
+            terms["currency"],
+            page["actions"][0]["refused"],
+            find(&app, unlisted)["choices"][0]["id"]
+        ]),
+        json!(["CHF", "parties.already-linked", unlisted])
+    );
+}

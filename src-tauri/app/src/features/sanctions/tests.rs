@@ -85,6 +85,10 @@ fn every_format_is_read() {
         ["|Lanxiu/兰秀||"]
     );
     assert_eq!(summary("Name;Vorname\nSubrilow;Juri\n"), ["|Juri Subrilow||"]);
+    assert_eq!(
+        summary("Name,Alias 1,Alias 2,别名3\nVolga,Kama,Oka,伏尔加\n"),
+        ["|Volga/Kama/Oka/伏尔加||"]
+    );
 }
 
 #[test]
