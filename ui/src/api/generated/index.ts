@@ -10156,7 +10156,7 @@ unconfirmed: boolean,
  */
 contested: boolean, };
 
-export type LocalSettings = "feeds" | "sscc" | "saved-views" | "entries" | "mail";
+export type LocalSettings = "feeds" | "sscc" | "saved-views" | "entries" | "mail" | "erasures";
 
 export type LocalText = { 
 /**
