@@ -289,6 +289,11 @@ fn ofac_entry(row: &[Cell], is_alias: bool) -> ListEntry {
 fn columns(header: &[Cell], headings: &str) -> Vec<usize> {
     let fits = |column: &usize| {
         let key = spelling_key(header[*column].text.split(['(', '（', '[']).next().unwrap_or_default());
+        // `Alias 2` is one more alias, whereas `Name 2` is a part of the name.
+        let key = match headings {
+            ALIAS_HEADINGS => key.trim_end_matches(|c: char| c.is_ascii_digit()),
+            _ => key.as_str(),
+        };
         headings.split_whitespace().any(|heading| heading == key)
     };
     (0..header.len()).filter(fits).collect()
