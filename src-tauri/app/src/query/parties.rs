@@ -145,6 +145,24 @@ fn linked_member(workspace: &Workspace, partner: &Subject) -> Result<Option<Part
     }))
 }
 
+/// Our partners that are linked to a member.
+pub(super) fn our_partners_linked_to(workspace: &Workspace, member: &Party) -> Result<Vec<Subject>> {
+    let ours = RowQuery {
+        type_filter: vec!["partner".to_owned()],
+        by: workspace.party().to_string(),
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let mut linked = Vec::new();
+    for row in workspace.node.rows(&ours)?.rows {
+        let partner = parse_subject(&row.subject)?;
+        if linked_member(workspace, &partner)? == Some(*member) {
+            linked.push(partner);
+        }
+    }
+    Ok(linked)
+}
+
 fn next_number(tables: &Tables<'_>, us: &Party) -> Result<String, NodeError> {
     let mut ours = RowQuery {
         type_filter: vec!["partner".to_owned()],

@@ -2,7 +2,7 @@
 
 use super::pending::PendingView;
 use super::timeline::DecodedRecord;
-use super::{names, views};
+use super::{names, parties, views};
 use crate::api::{
     CustomerTerms, Instalment, MAX_AMOUNT, OrderSheet, OrderSheetLine, OrderTerms, PaymentTrigger, PriceLists,
     ScheduledPayment, UnitPrice, View,
@@ -42,9 +42,17 @@ impl Details for PriceLists {
     const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
 }
 
-/// Our terms for a customer, if it has any.
+/// Our terms for a customer, if it has any. A member without terms has those of a partner that we linked to it.
 pub(crate) fn customer_terms(workspace: &Workspace, customer: &PartyRef) -> Result<Option<CustomerTerms>> {
-    details::read(workspace, &names::subject_of(customer))
+    let own: Option<CustomerTerms> = details::read(workspace, &names::subject_of(customer))?;
+    if let (None, PartyRef::Party(member)) = (&own, customer) {
+        for partner in parties::our_partners_linked_to(workspace, member)? {
+            if let Some(terms) = details::read(workspace, &partner)? {
+                return Ok(Some(terms));
+            }
+        }
+    }
+    Ok(own)
 }
 
 /// The current sheet of a quotation or order, with its unconfirmed records.
