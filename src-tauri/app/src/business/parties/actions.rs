@@ -13,7 +13,10 @@ pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<Availab
             (KindId::MandateGranted, owner_only),
             (KindId::MandateRevoked, owner_only),
         ],
-        View::Partner(_) => vec![(KindId::PartnerLinked, owner_only)],
+        View::Partner(partner) => {
+            let linked = partner.party.is_some().then_some("parties.already-linked");
+            vec![(KindId::PartnerLinked, owner_only.or(linked))]
+        }
         _ => Vec::new(),
     }
 }
