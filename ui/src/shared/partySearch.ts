@@ -33,7 +33,10 @@ export function usePartySearch(value: string | null, options: { withKey?: boolea
       // A record that names a partner keeps doing so after the partner is linked.
       value: value && id === chosen?.id ? value : id,
       label: mark || isClear ? joinParts(shown, mark) : joinParts(shown, number ?? shortId(id), country),
-      aliases: () => [...Object.values(name), number, ...aliases].filter((alias) => typeof alias === "string"),
+      aliases: () =>
+        [...Object.values(name), number, ...aliases, text.trim() === id && id].filter(
+          (alias) => typeof alias === "string",
+        ),
     };
   });
   const select = {

@@ -58,6 +58,10 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
         .node
         .with_outbox(|tables| Ok((tables.rows(&query)?, next_number(tables, &us)?)));
     let (mut page, next_number) = read?;
+    // A light desktop has no row for an unlisted member, whose key the user may still know.
+    if let (true, Ok(member)) = (page.rows.is_empty(), text.parse::<Party>()) {
+        page.rows.push(names::row(workspace, &Subject::party(&member))?);
+    }
     let mut more = page.total > query.limit;
     let key = spelling_key(text);
     page.rows
