@@ -4,12 +4,14 @@ mod partners;
 mod rejected_work;
 mod two_computers;
 
+use crate::api::PdfKind;
 use crate::core::convert::encode_base64;
 use crate::features::review::sign_changes;
 use crate::features::sales::order_changes;
 use crate::query::billing::days;
 use crate::query::{numbering, serials};
 use crate::testing::network::{Machine, TestNetwork};
+use crate::testing::trade::trade_document;
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
 use crate::testing::volumes::Factory;
 use crate::testing::{product_payload, test_profile};
@@ -258,6 +260,14 @@ fn drain_outbox(firm: &Machine) {
     firm.wait_until_sent();
 }
 
+/// The date of an order on its page and on its confirmation.
+fn order_days(firm: &Machine) -> [chrono::NaiveDate; 2] {
+    let order = firm.subject("order", "SO-2");
+    let sheet = firm.call(json!({ "call": "order-sheet", "order": order }));
+    let confirmation = trade_document(firm.app(), PdfKind::OrderConfirmation, &order);
+    [days::day_of_text(sheet["date"].as_str().unwrap()), confirmation.date]
+}
+
 /// Works, stays offline for so many days, and signs again what comes back. Returns how many records were signed, the
 /// lines of signing again, and by how many days the invoice's due date has moved.
 fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
@@ -272,6 +282,7 @@ fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
     };
     let (printed, first_due, signed) = (assert_work_is_whole(&firm), due(&firm), outbox(&firm));
     assert!(printed.is_string());
+    let dated = order_days(&firm);
     start_on_day(&mut firm, days);
     assert_numbers_are_reserved(&firm);
     assert_eq!(assert_work_is_whole(&firm), printed);
@@ -313,6 +324,7 @@ fn stay_offline(rules: RuleSet, days: i64) -> (usize, Value, i64) {
         page["view"]["movements"][1]["event"] == "departed" && page["view"]["packages"][lots - 1].is_object()
     });
     assert_eq!(assert_work_is_whole(&firm), printed);
+    assert_eq!(order_days(&firm), dated);
     partners::assert_work_counts(&firm, &operator);
     (signed.len(), lines, (due(&firm) - first_due).num_days())
 }
