@@ -123,7 +123,7 @@ pub struct OrderTerms {
     /// The other side's number for the order.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
-    /// When it was ordered, if it is imported later.
+    /// When it was ordered, if it is imported or signed again later.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional, type = "string")]
     pub ordered: Option<Time>,

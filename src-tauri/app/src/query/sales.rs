@@ -1,5 +1,6 @@
 //! Reads a quotation or order with its prices and terms, customers' terms and price lists.
 
+use super::billing::days::signed_at;
 use super::pending::PendingView;
 use super::timeline::DecodedRecord;
 use super::{names, parties, views};
@@ -101,7 +102,7 @@ pub(crate) fn sheet_of(workspace: &Workspace, view: OrderView, records: &[Decode
     };
     Ok(OrderSheet {
         view,
-        date: terms.ordered.unwrap_or(dated.time),
+        date: terms.ordered.unwrap_or(signed_at(dated)),
         record,
         freight: prices.as_ref().map_or(0, |prices| prices.freight),
         currency: prices.map(|prices| prices.currency),

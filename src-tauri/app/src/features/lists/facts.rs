@@ -168,7 +168,7 @@ fn of_view(pending: &PendingView<'_>, subject: &Subject, row: &Row) -> Result<Tr
             });
             (facts.reference, facts.days_late) = (terms.reference, days_late(pending, row));
             facts.due = order.delivery.map(|delivery| delivery.by.to_string());
-            days::day_of(terms.ordered.unwrap_or(placed.time))
+            days::day_of(terms.ordered.unwrap_or(days::signed_at(placed)))
         }
         _ => return Ok(facts),
     };

@@ -159,8 +159,8 @@ pub(super) fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subje
     }
     Ok(Content {
         kind,
+        date: order.dated(pending)?.map_or_else(|| today(pending.workspace), day_of),
         number: order.view.number,
-        date: issued.map_or_else(|| today(pending.workspace), day_of),
         consignment,
     })
 }

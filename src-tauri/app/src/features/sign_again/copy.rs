@@ -63,9 +63,13 @@ impl<'a> Copier<'a> {
         let is_renumbered = body != old.body_json();
         let mut payload = Payload::parse(old.kind(), &self.successors.update(&body))?;
         let date = dates::adjust(workspace, &self.composer, &self.entered, original, &mut payload)?;
-        let fields = update_fields(&original.fields, |json| {
+        let mut fields = update_fields(&original.fields, |json| {
             self.successors.update(&self.successors.numbers.update(json, old))
         })?;
+        // Otherwise the original may be sent again, with its own commitments.
+        if has_expired || is_renumbered {
+            dates::keep_order_date(original, &mut fields);
+        }
         let mut draft = self.composer.draft_at(old.party(), &payload, self.now)?;
         // With the same salts the commitments stay the same, which other records repeat.
         draft.commits = old.commits().to_vec();

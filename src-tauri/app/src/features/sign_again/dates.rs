@@ -5,9 +5,11 @@ use crate::business::marketplace::dates::{invoices_are_dated, payment_period};
 use crate::core::workspace::Workspace;
 use crate::error::Result;
 use crate::query::billing::days;
-use crate::records::compose::Composer;
+use crate::query::sales::TERMS_FIELD;
+use crate::records::compose::{Composer, SaltedFields};
 use chrono::NaiveDate;
 use ledger::{Subject, Time};
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use systems::Payload;
 
@@ -38,6 +40,20 @@ pub(super) fn adjust(
         (Payload::QuotationIssued(quotation), false) if is_ordered => postpone(&mut quotation.until, now),
         (Payload::Quoted(quotation), false) if is_ordered => postpone(&mut quotation.until, now),
         _ => Ok(None),
+    }
+}
+
+/// Gives the copy of a quotation or order the date of its original.
+pub(super) fn keep_order_date(original: &Original, fields: &mut SaltedFields) {
+    if !matches!(
+        original.payload,
+        Payload::Quoted(_) | Payload::QuotationIssued(_) | Payload::Ordered(_) | Payload::OrderEntered(_)
+    ) {
+        return;
+    }
+    let terms = fields.iter_mut().find(|(name, ..)| name == TERMS_FIELD);
+    if let Some(Value::Object(terms)) = terms.and_then(|(.., field)| field.get_mut("value")) {
+        terms.entry("ordered").or_insert(json!(original.record().claimed()));
     }
 }
 

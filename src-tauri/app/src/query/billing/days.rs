@@ -13,6 +13,12 @@ pub(crate) fn day_of_text(time: &str) -> NaiveDate {
     time.parse().map(day_of).unwrap_or_default()
 }
 
+/// The date of a document: when its record was signed, which offline can be weeks before its block. No deadline may
+/// count from it.
+pub(crate) fn signed_at(stored: &node::StoredRecord) -> Time {
+    stored.record.claimed().min(stored.time)
+}
+
 pub(crate) fn today(workspace: &Workspace) -> NaiveDate {
     day_of(workspace.clock.now())
 }

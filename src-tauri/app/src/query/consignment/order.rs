@@ -5,7 +5,9 @@ use crate::api::{OrderSheet, View};
 use crate::core::convert::parse_subject;
 use crate::error::{ErrorCode, Result};
 use crate::pdf::trade::{Charges, Consignment, ShownFields, TradeLine};
+use crate::query::billing::days;
 use crate::query::pending::PendingView;
+use crate::query::sales::prices_and_terms;
 use crate::query::timeline::DecodedRecord;
 use crate::query::{sales, views};
 use crate::records::private::PRINTED_NOTE_FIELDS;
@@ -107,6 +109,19 @@ impl OrderHistory {
     pub(crate) fn issued(&self) -> Option<Time> {
         let last = self.records.iter().rfind(|record| sets_terms(&record.payload));
         last.map(|record| record.stored.time)
+    }
+
+    /// The date of its documents: when its terms were first signed as they are now.
+    pub(crate) fn dated(&self, pending: &PendingView<'_>) -> Result<Option<Time>> {
+        let Some(last) = self.records.iter().rfind(|record| sets_terms(&record.payload)) else {
+            return Ok(None);
+        };
+        let (_, terms) = prices_and_terms(pending.workspace, &last.stored.record.id(), self.view.lines.len())?;
+        // An import states the whole day of the customer's order, which is not that of our documents.
+        let first_signed = terms
+            .ordered
+            .filter(|time| days::end_of(days::day_of(*time)) != Ok(*time));
+        Ok(Some(first_signed.unwrap_or(days::signed_at(&last.stored))))
     }
 
     /// The records of the current offer or agreement. `priced` holds the prices.
