@@ -12,10 +12,9 @@ use std::{
     sync::Arc,
 };
 
-use app::{
-    App, ErrorCode, Options, UserError,
-    core::{downloads, platform},
-};
+use app::platform;
+use app::storage::downloads;
+use app::{App, ErrorCode, Options, UserError};
 use serde_json::{Value, json};
 use tauri::{AppHandle, Builder, Emitter, Manager, State};
 
@@ -164,7 +163,7 @@ fn back_up_on_closing(handle: &AppHandle) {
 /// Opens the ledger and forwards its events to the page.
 fn open_app(data: Option<&Path>, handle: &AppHandle) -> AppState {
     let folder = data.map(Path::to_path_buf).or_else(|| app::default_folder().ok());
-    app::core::log_file::init(None, folder.as_deref());
+    app::log_file::init(None, folder.as_deref());
     let options = Options {
         data: data.map(Path::to_path_buf),
     };

@@ -61,7 +61,6 @@ rules! {
     purity::test_code_apart,
     architecture::crate_edges,
     architecture::no_cycle_crosses_a_folder,
-    architecture::app_layers,
     architecture::tauri_stays_in_the_shell,
     architecture::database_stays_in_node,
     architecture::system_layers,

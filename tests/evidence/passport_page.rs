@@ -7,8 +7,8 @@ use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use app::core::convert::decode_base64;
 use app::{App, Options};
+use base::convert::decode_base64;
 use ledger::{Party, Subject};
 use node::{Clock, SystemClock};
 use serde_json::{Value, json};

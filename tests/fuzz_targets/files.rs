@@ -2,8 +2,9 @@
 
 use super::assert_stable_round_trip;
 use super::fixture::FuzzFixture;
-use app::features::evidence_file::EvidenceFile;
-use app::fuzzing::{self, ParsedImport};
+use app::fuzzing;
+use goods::verify::evidence_file::EvidenceFile;
+use import::files::ParsedImport;
 use node::Invitation;
 use std::io::{Cursor, Write as _};
 use systems::Payload;

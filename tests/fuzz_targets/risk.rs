@@ -1,7 +1,7 @@
 //! The fuzz target for tables of declarations and risk models.
 
-use app::features::risk::Model;
 use app::fuzzing;
+use customs::risk::Model;
 
 /// Whatever is trained can be read back.
 pub fn fuzz_risk(bytes: &[u8]) {

@@ -1,6 +1,6 @@
 //! The fuzz target for the manifest of an update and its signature, and its seeds.
 
-use app::features::updates::{Manifest, UpdateSource};
+use app::updates::{Manifest, UpdateSource};
 use std::path::{Component, Path};
 
 const KEY: &str = include_str!("../fixtures/update/minisign.pub");

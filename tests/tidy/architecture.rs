@@ -20,7 +20,6 @@ pub mod crate_edges {
             "src-tauri/node/Cargo.toml",
             &["ledger", "consensus", "systems", "transport"],
         ),
-        ("src-tauri/app/Cargo.toml", &["ledger", "systems", "node"]),
         ("src-tauri/bench/Cargo.toml", &["ledger", "systems", "node", "app"]),
         (
             "src-tauri/sim/Cargo.toml",
@@ -49,6 +48,18 @@ pub mod crate_edges {
         ("tests/fuzz/Cargo.toml", &["sealroad-tests"]),
         ("Cargo.toml", &["app"]),
     ];
+    /// The crates of the application. Each may depend on lower levels, `ledger`, `systems` and `node`.
+    pub const LEVELS: &[&[&str]] = &[
+        &["base"],
+        &["formats"],
+        &["print"],
+        &["workspace"],
+        &["goods", "membership"],
+        &["trade"],
+        &["shipping", "customs", "finance", "recall"],
+        &["import"],
+        &["app"],
+    ];
     const WORKSPACE_CRATES: &[&str] = &[
         "ledger",
         "consensus",
@@ -72,10 +83,24 @@ pub mod crate_edges {
         "[dependencies]\nledger.workspace = true\nserde = \"1\"\n",
     )];
 
+    fn allowed_dependencies(manifest: &str) -> Option<Vec<&'static str>> {
+        let is_its = |name: &&str| manifest == format!("src-tauri/{name}/Cargo.toml");
+        if let Some(level) = LEVELS.iter().position(|names| names.iter().any(is_its)) {
+            return Some([LEVELS[..level].concat(), vec!["ledger", "systems", "node"]].concat());
+        }
+        let (_, listed) = ALLOWED_DEPENDENCIES.iter().find(|(path, _)| *path == manifest)?;
+        let mut allowed = listed.to_vec();
+        // All users of `app` but the shell may also use its capabilities.
+        if listed.contains(&"app") && manifest != "Cargo.toml" {
+            allowed.extend(LEVELS.concat());
+        }
+        Some(allowed)
+    }
+
     pub fn check(tree: &Tree) -> Vec<Offence> {
         let mut found = Vec::new();
         for source in tree.sources.iter().filter(|source| source.path.ends_with("Cargo.toml")) {
-            let Some((_, allowed)) = ALLOWED_DEPENDENCIES.iter().find(|(path, _)| *path == source.path) else {
+            let Some(allowed) = allowed_dependencies(&source.path) else {
                 found.push(source.offence(0, "a crate that the rule on edges does not know"));
                 continue;
             };
@@ -87,13 +112,22 @@ pub mod crate_edges {
                 let name = line.split(['.', '=', ' ']).next().unwrap_or_default();
                 let edge = section.ends_with("dependencies")
                     && section != "workspace.dependencies"
-                    && WORKSPACE_CRATES.contains(&name);
+                    && (WORKSPACE_CRATES.contains(&name) || LEVELS.concat().contains(&name));
                 if edge && !allowed.contains(&name) {
                     found.push(source.offence(number, format!("may not depend on {name}")));
                 }
             }
         }
         found
+    }
+
+    #[test]
+    fn a_capability_may_use_only_lower_levels() {
+        let allowed = allowed_dependencies("src-tauri/shipping/Cargo.toml").unwrap();
+        assert_eq!(
+            ["trade", "customs", "import"].map(|name| allowed.contains(&name)),
+            [true, false, false]
+        );
     }
 }
 
@@ -188,71 +222,6 @@ pub mod no_cycle_crosses_a_folder {
                     }
                 }
             }
-        }
-        found
-    }
-}
-
-/// A top-level module of `app` imports only those listed before it.
-pub mod app_layers {
-    use super::super::{
-        imports::Crate,
-        tree::{Example, Offence, Tree},
-    };
-
-    const LAYERS: &[&str] = &[
-        "i18n",
-        "error",
-        "api",
-        "core",
-        "reference",
-        "pdf",
-        "records",
-        "query",
-        "attachments",
-        "business",
-        "features",
-        "lifecycle",
-        "dispatch",
-        "fuzzing",
-    ];
-    pub const BAD: Example = &[
-        ("src-tauri/app/src/lib.rs", "pub use lifecycle::App;\n"),
-        ("src-tauri/app/src/lifecycle/mod.rs", "pub struct App;\n"),
-        ("src-tauri/app/src/query/mod.rs", "use crate::App;\n"),
-    ];
-    pub const GOOD: Example = &[
-        ("src-tauri/app/src/lib.rs", "pub use lifecycle::App;\n"),
-        (
-            "src-tauri/app/src/lifecycle/mod.rs",
-            "use crate::query::View;\npub struct App;\n",
-        ),
-        ("src-tauri/app/src/query/mod.rs", "pub struct View;\n"),
-    ];
-
-    pub fn check(tree: &Tree) -> Vec<Offence> {
-        let layer = |module: &[String]| {
-            LAYERS
-                .iter()
-                .position(|layer| module.first().is_some_and(|name| name == layer))
-        };
-        let mut found = Vec::new();
-        // `lib.rs` is above all layers.
-        for import in Crate::read(tree, "src-tauri/app/src/")
-            .imports()
-            .iter()
-            .filter(|import| !import.from.is_empty())
-        {
-            let problem = match (layer(&import.from), layer(&import.to)) {
-                (Some(from), Some(to)) if to <= from => continue,
-                (Some(_), Some(_)) => "imports a higher layer",
-                _ => "leaves the layers that this rule lists",
-            };
-            found.push(
-                import
-                    .source
-                    .offence(import.line, format!("{}: {problem}", import.path)),
-            );
         }
         found
     }
@@ -423,7 +392,7 @@ pub mod state_variants_stay_private {
     /// Composes the systems' states.
     const STATES_FILE: &str = "src-tauri/systems/src/state.rs";
     /// Computes a record's effects.
-    const EFFECTS_FILE: &str = "src-tauri/app/src/features/record_effects.rs";
+    const EFFECTS_FILE: &str = "src-tauri/app/src/record_effects.rs";
     /// Renders them.
     const EFFECTS_UI_FILE: &str = "ui/src/features/ledger/RecordEffects.tsx";
     const STATES_EXAMPLE: (&str, &str) = (

@@ -1,13 +1,26 @@
 //! Entry points for fuzzing the parsers of untrusted input; they need no open ledger and store nothing.
 
-use crate::core::contacts::{self, ContactCard};
-use crate::error::UserError;
-use crate::features::import;
-use crate::features::sealed::statements::{Receipt, Request, Signed};
+use base::error::UserError;
+use customs::filings::{self, duty_rates};
+use customs::sanctions::names::NameIndex;
+use customs::sanctions::read;
+use formats::gs1::Label;
+use formats::{epcis, serial_list, serial_ranges};
+use goods::conformity::query::rules;
+use goods::conformity::types::ConformityPack;
+use goods::sightings::ParsedRequest;
+use goods::sightings::verdict::PassportFile;
+use import::epcis_api;
+use import::files::ParsedImport;
 use ledger::{Hash, Party};
+use membership::sealed::statements::{Receipt, Request, Signed};
+use print::picture::Picture;
 use serde::Deserialize as _;
-
-pub use crate::features::import::ParsedImport;
+use shipping::temperature::logger;
+use shipping::tracking::dcsa;
+use shipping::tracking::types::StatusEvent;
+use trade::sales::types::{LinesSource, PastedLines};
+use workspace::local::contacts::{self, ContactCard};
 
 /// Prefix of an encoded contact card.
 pub const CARD_PREFIX: &str = contacts::CARD_PREFIX;
@@ -17,15 +30,15 @@ pub const CARD_PREFIX: &str = contacts::CARD_PREFIX;
 /// # Errors
 /// The file cannot be imported.
 pub fn parse_import(bytes: &[u8], party: Party) -> Result<ParsedImport, UserError> {
-    import::parse_standalone(bytes, party)
+    import::files::parse_standalone(bytes, party)
 }
 
 /// Reads pasted order lines, for a firm without products.
 ///
 /// # Errors
 /// The text holds no lines, or too many.
-pub fn parse_order_lines(text: &str) -> Result<crate::api::PastedLines, UserError> {
-    let source = crate::api::LinesSource {
+pub fn parse_order_lines(text: &str) -> Result<PastedLines, UserError> {
+    let source = LinesSource {
         text: Some(text.to_owned()),
         ..Default::default()
     };
@@ -37,20 +50,20 @@ pub fn parse_order_lines(text: &str) -> Result<crate::api::PastedLines, UserErro
 /// # Errors
 /// The file is unreadable, or has no readings or too many.
 pub fn parse_temperatures(bytes: &[u8]) -> Result<Vec<Vec<(i64, i32)>>, UserError> {
-    let data = import::logger::read(bytes, import::logger::LoggerClock::default())?;
+    let data = logger::read(bytes, logger::LoggerClock::default())?;
     Ok(data.series.into_values().collect())
 }
 
 /// Reads a scanned GS1 label as pairs of application identifier and value; none if it is other text.
 #[must_use]
 pub fn parse_label(text: &str) -> Option<Vec<(String, String)>> {
-    crate::reference::gs1::Label::parse(text).map(|label| label.elements)
+    Label::parse(text).map(|label| label.elements)
 }
 
 /// Reads plots of land and writes each as a GeoJSON feature; none if they are refused.
 #[must_use]
 pub fn rewrite_plots(text: &str) -> Vec<String> {
-    use crate::features::conformity::plots;
+    use goods::conformity::plots;
     let all = plots::parse(text, "CN").unwrap_or_default();
     all.iter().map(|plot| plots::feature(plot, None, "CN")).collect()
 }
@@ -58,39 +71,39 @@ pub fn rewrite_plots(text: &str) -> Vec<String> {
 /// Reads bytes as a customs declaration, as receipts, as a rule pack and as duty rates, and returns the rates' codes.
 #[must_use]
 pub fn parse_customs_file(bytes: &[u8]) -> Vec<String> {
-    use crate::reference::declaration::{CustomsFiles, receipts};
+    use customs::filings::data_sets::{CustomsFiles, receipts};
     if let Ok(files) = CustomsFiles::read(&[("file", bytes)]) {
         let _gaps = files.gaps(systems::customs::packs::Packs::bundled());
     }
     let _receipts = receipts::read(bytes);
-    let _pack = crate::features::filings::read_pack(bytes);
-    let rates = import::duty_rates::read(bytes).unwrap_or_default();
+    let _pack = filings::read_pack(bytes);
+    let rates = duty_rates::read(bytes).unwrap_or_default();
     rates.into_iter().map(|rate| rate.code).collect()
 }
 
 /// Reads a pack of conformity rules; none if it is refused.
 #[must_use]
-pub fn parse_conformity_pack(bytes: &[u8]) -> Option<crate::api::ConformityPack> {
-    crate::query::conformity::rules::parse_pack(bytes).ok()
+pub fn parse_conformity_pack(bytes: &[u8]) -> Option<ConformityPack> {
+    rules::parse_pack(bytes).ok()
 }
 
 /// Reads bytes as a file of serial numbers, as a product label and as a base URL, and returns each serial number after
 /// the start of the range that it would begin.
 #[must_use]
 pub fn parse_serials(bytes: &[u8]) -> Vec<(Option<String>, String)> {
-    use crate::query::label_address::{LabelData, parse_base_url};
+    use goods::labels::address::{LabelData, parse_base_url};
     let text = String::from_utf8_lossy(bytes);
     let _base_url = parse_base_url(&text);
-    let mut serials = import::serial_list::from_file(bytes).unwrap_or_default();
+    let mut serials = serial_list::from_file(bytes).unwrap_or_default();
     serials.extend(LabelData::parse(&text).and_then(|label| label.serial));
-    let first = |serial: &String| crate::reference::serial_ranges::range_from(serial).map(|range| range.serial(0));
+    let first = |serial: &String| serial_ranges::range_from(serial).map(|range| range.serial(0));
     serials.into_iter().map(|serial| (first(&serial), serial)).collect()
 }
 
 /// Reads bytes as a risk model and as labelled declarations, and returns the file of the model trained on those.
 #[must_use]
 pub fn train_risk_model(bytes: &[u8]) -> Option<Vec<u8>> {
-    use crate::features::risk::{Declarations, Model, TrainOptions, train};
+    use customs::risk::{Declarations, Model, TrainOptions, train};
     if let Ok(model) = Model::parse(bytes) {
         let _scores = model.score(&Declarations::read(b"HS,Origin,Value,Net mass\n940521,CN,10,2\n").ok()?);
     }
@@ -101,25 +114,23 @@ pub fn train_risk_model(bytes: &[u8]) -> Option<Vec<u8>> {
 /// Reads a sanctions list, and returns its first names, each with its scores against all of them; none if it is refused.
 #[must_use]
 pub fn screen_sanctions_list(bytes: &[u8]) -> Vec<(String, Vec<u32>)> {
-    let entries = crate::features::sanctions::read::read(bytes)
-        .map(|file| file.entries)
-        .unwrap_or_default();
+    let entries = read::read(bytes).map(|file| file.entries).unwrap_or_default();
     let names: Vec<String> = entries.into_iter().flat_map(|entry| entry.names).take(10).collect();
-    let index = crate::reference::sanctions::NameIndex::new(names.iter().map(String::as_str));
+    let index = NameIndex::new(names.iter().map(String::as_str));
     let scores = |name: &str| -> Vec<u32> { index.search(name).iter().map(|found| found.score).collect() };
     names.iter().map(|name| (name.clone(), scores(name))).collect()
 }
 
 /// Reads a DCSA message; none if it is refused or something else.
 #[must_use]
-pub fn parse_dcsa(bytes: &[u8]) -> Option<Vec<crate::api::StatusEvent>> {
-    crate::features::dcsa::read_document(bytes)?.ok()
+pub fn parse_dcsa(bytes: &[u8]) -> Option<Vec<StatusEvent>> {
+    dcsa::read_document(bytes)?.ok()
 }
 
 /// Whether a file can be a logo, stamp or signature.
 #[must_use]
 pub fn is_printable_picture(file: &[u8]) -> bool {
-    crate::pdf::Picture::parse(file.to_vec()).is_some_and(|picture| picture.is_printable())
+    Picture::parse(file.to_vec()).is_some_and(|picture| picture.is_printable())
 }
 
 /// Parses a contact card and encodes it again.
@@ -140,7 +151,7 @@ pub fn is_signed_erasure_mail(body: &serde_json::Value, network: Hash) -> bool {
 /// Reads the body of mail as a recall notice and as an answer to one, and returns what is kept of each.
 #[must_use]
 pub fn parse_recall_mail(body: &serde_json::Value) -> [Option<serde_json::Value>; 2] {
-    use crate::features::recall::mail::{AnswerBody, NoticeBody};
+    use recall::cases::mail::{AnswerBody, NoticeBody};
     [
         NoticeBody::parse(body).map(|notice| serde_json::json!(notice)),
         AnswerBody::parse(body).map(|answer| serde_json::json!(answer)),
@@ -150,7 +161,7 @@ pub fn parse_recall_mail(body: &serde_json::Value) -> [Option<serde_json::Value>
 /// Reads an EPCIS file, and returns each event's JSON with the number of events in its XML 1.2 and 2.0.
 #[must_use]
 pub fn round_trip_epcis(bytes: &[u8]) -> Vec<(String, Vec<usize>)> {
-    use crate::reference::epcis::{Schema, WholeEvent, read, write_xml};
+    use formats::epcis::{Schema, WholeEvent, read, write_xml};
     let again = |event: &WholeEvent, schema| {
         let xml = write_xml(&[event.json()], schema, false, "2026-01-01T00:00:00Z").ok()?;
         Some(read(xml.as_bytes()).count)
@@ -165,19 +176,17 @@ pub fn round_trip_epcis(bytes: &[u8]) -> Vec<(String, Vec<usize>)> {
 /// Whether the first event of an EPCIS file matches a query string; none if either is refused.
 #[must_use]
 pub fn match_epcis_query(query: &str, file: &[u8]) -> Option<bool> {
-    let (_, event) = crate::reference::epcis::read(file).events.into_iter().next()?;
-    crate::features::epcis_api::matches_query(query, &event, ledger::Time::from_millis(1_800_000_000_000).ok()?)
+    let (_, event) = epcis::read(file).events.into_iter().next()?;
+    epcis_api::matches_query(query, &event, ledger::Time::from_millis(1_800_000_000_000).ok()?)
 }
 
 /// Reads a request to the passport server, as path, query and form on three lines, and also as a passport file. Returns
 /// the serial number that the request names.
 #[must_use]
 pub fn parse_passport_request(bytes: &[u8]) -> Option<String> {
-    let _file = crate::features::sightings::verdict::PassportFile::parse(bytes);
+    let _file = PassportFile::parse(bytes);
     let text = String::from_utf8_lossy(bytes);
     let mut lines = text.splitn(3, '\n');
     let [path, query, body] = std::array::from_fn(|_| lines.next().unwrap_or_default());
-    crate::features::sightings::ParsedRequest::parse(path, query, body)?
-        .label
-        .serial
+    ParsedRequest::parse(path, query, body)?.label.serial
 }

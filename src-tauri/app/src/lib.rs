@@ -1,37 +1,36 @@
-//! The application layer: every user operation as a JSON request and reply, independent of any UI.
-//!
-//! Every front end (the desktop window, a browser on `sealroad serve`, the CLI) sends an [`api::Call`] and gets the
-//! reply documented there. Sockets and SQL belong to `node`, not to this crate.
-//!
-//! The modules are layers, and each imports only those before it: `i18n`, `error`, `api`, `core`, `reference`, `pdf`,
-//! `records`, `query`, `attachments`, `business`, `features`, `lifecycle`, `dispatch`.
+//! The application: opens a data folder, routes each JSON call to its capability, and builds the pages that span all of
+//! them. The window, a browser on `sealroad serve` and the CLI all use [`App::call`].
 
 #[cfg(not(test))]
 extern crate no_bindings as ts_rs;
 
-pub mod api;
-mod attachments;
-pub mod business;
-pub mod core;
+mod business_systems;
+mod concurrent_edits;
+mod detail;
 mod dispatch;
-pub mod error;
-pub mod features;
+mod export;
 pub mod fuzzing;
-pub mod i18n;
+mod home;
+mod ledger_pages;
 pub mod lifecycle;
-pub mod pdf;
-pub mod query;
-pub mod records;
-pub mod reference;
-
+mod lists;
+pub mod log_file;
+mod migrate;
+mod record_effects;
+pub mod sample;
+mod search;
+mod sign;
+pub mod sign_again;
+pub mod storage;
 #[cfg(test)]
 mod testing;
 #[cfg(test)]
 mod tests;
+pub mod updates;
 
-pub use crate::core::listeners::Listener;
-pub use crate::core::platform::default_folder;
-pub use error::{ErrorCode, Result, UserError};
-pub use i18n::Language;
+pub use base::error::{ErrorCode, Result, UserError};
+pub use base::i18n::Language;
+pub use base::platform::default_folder;
 pub use lifecycle::app::{App, Options};
-pub use lifecycle::updates::InstallerOpener;
+
+pub use base::platform;

@@ -315,8 +315,8 @@ fn large_consignment() -> Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use app::business::credit::report;
-    use app::core::files::TempFolder;
+    use base::files::TempFolder;
+    use finance::credit::report;
     use ledger::Subject;
     use systems::credit::score::{AsOf, code_hash};
 

@@ -2,8 +2,8 @@
 //! folder open.
 
 use super::{CliContext, file_error};
-use app::business::alliance::connect;
 use app::{App, ErrorCode, Options, Result, UserError};
+use membership::alliance::connect;
 use node::{DataFolder, Invitation, KeyLock};
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -13,7 +13,7 @@ use std::time::Duration;
 
 /// A ledger created from the CLI stores its passphrase in this file, readable only by its owner, like a server's host
 /// key: access to the folder gives access to the keys. The desktop UI never does this.
-const PASSPHRASE_FILE: &str = app::core::backup::PASSPHRASE_FILE;
+const PASSPHRASE_FILE: &str = workspace::backup::PASSPHRASE_FILE;
 /// Minimum passphrase length, as `set-up` enforces it.
 const MIN_PASSPHRASE_CHARS: usize = 8;
 /// Timeout for the liveness probe of a running instance.
@@ -189,7 +189,7 @@ pub(super) fn supplied_passphrase(context: &CliContext) -> Result<Option<String>
     let Some(path) = &context.passphrase_file else {
         return Ok(std::env::var(PASSPHRASE_ENV).ok());
     };
-    let text = app::core::files::read_text(path)?;
+    let text = base::files::read_text(path)?;
     Ok(Some(text.trim_end_matches(['\r', '\n']).to_owned()))
 }
 

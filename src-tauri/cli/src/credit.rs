@@ -3,10 +3,10 @@
 use super::client::{self, Client};
 use super::{CliContext, credit_proof, maintenance, print_json, read_file};
 use crate::output::outln;
-use app::api::{CreditPage, CreditReport, CreditRole};
-use app::core::convert::in_language;
 use app::{ErrorCode, Result};
+use base::convert::in_language;
 use clap::Subcommand;
+use finance::credit::types::{CreditPage, CreditReport, CreditRole};
 use ledger::Party;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};

@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::{CliContext, print_output, read_file, read_up_to, write_file};
 use crate::output::{errln, outln};
-use app::api::{CreditProofCheck, CreditProofClaim, CreditProofTerms};
-use app::core::convert::{decode_base64, in_language, parse_anchor};
 use app::{ErrorCode, Result, UserError};
+use base::convert::{decode_base64, in_language, parse_anchor};
 use clap::{Args, ValueEnum};
+use finance::credit_proof::types::{CreditProofCheck, CreditProofClaim, CreditProofTerms};
 use ledger::Party;
 use ledger::credit_proof::ScoreRole;
 use ledger::limits::CREDIT_PROOF_BYTES;
@@ -131,7 +131,7 @@ pub(super) fn check(context: &CliContext, args: &CheckArgs) -> Result<u8> {
     let anchor = parse_anchor(&read_file(&args.anchor)?)?;
     let bytes = read_up_to(&args.file, CREDIT_PROOF_BYTES as u64)?;
     let terms = args.terms.with(args.at_least, args.firm);
-    let checked = app::features::credit_proof::check(&bytes, (&anchor, &[]), &terms, SystemClock.now())?;
+    let checked = finance::credit_proof::check(&bytes, (&anchor, &[]), &terms, SystemClock.now())?;
     print_output(&checked, args.terms.json, |checked| print_check(context, checked))?;
     Ok(u8::from(!checked.holds))
 }

@@ -4,13 +4,13 @@
 use super::governance::{list_field, text_field};
 use super::{CliContext, file_error, filings, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
-use app::api::{DataElement, FilingData};
-use app::core::convert::{decode_base64, in_language};
-use app::features::filings::{element_label, read_pack};
-use app::reference::declaration::CustomsFiles;
-use app::reference::tariff;
 use app::{Result, UserError};
+use base::convert::{decode_base64, in_language};
 use clap::{Args, Subcommand};
+use customs::filings::data_sets::CustomsFiles;
+use customs::filings::types::{DataElement, FilingData};
+use customs::filings::{element_label, read_pack};
+use formats::tariff;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};

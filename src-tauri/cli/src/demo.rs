@@ -2,15 +2,15 @@
 
 use super::{CliContext, TempFolder, verify, write_file};
 use crate::output::outln;
-use app::core::convert::{any_language, decode_base64};
-use app::features::sample;
-use app::query::names;
-use app::records::subjects::written_subjects;
+use app::sample;
 use app::{App, ErrorCode, Options, Result, UserError};
+use base::convert::{any_language, decode_base64};
 use ledger::{Subject, Trust, Verdict};
 use serde_json::{Value, json};
 use std::path::Path;
 use systems::{KindId, Payload};
+use workspace::query::names;
+use workspace::records::subjects::written_subjects;
 
 /// Plays the journey and writes `evidence.json` and `anchor.json`.
 pub(super) fn run(context: &CliContext, out: &Path, play: bool, documents: bool) -> Result<u8> {

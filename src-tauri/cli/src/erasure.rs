@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::{CliContext, print_output};
 use crate::output::outln;
-use app::api::{ErasureLine, ErasurePreview, Mention};
-use app::core::convert::in_language;
 use app::{ErrorCode, Result};
+use base::convert::in_language;
 use clap::{Args, ValueEnum};
+use membership::sealed::types::{ErasureLine, ErasurePreview, Mention};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use systems::shared::goods::LocalText;

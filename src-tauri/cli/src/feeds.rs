@@ -4,8 +4,8 @@ use super::client::Client;
 use super::{CliContext, absolute_path, print_output, read_file};
 use crate::output::outln;
 use app::Result;
-use app::api::{FeedRun, FeedsPage};
 use clap::{Args, Subcommand};
+use import::feeds::types::{FeedRun, FeedsPage};
 use serde_json::{Value, json};
 use std::path::PathBuf;
 

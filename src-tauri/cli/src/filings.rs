@@ -5,10 +5,10 @@ use super::client::Client;
 use super::governance::{list_field, text_field};
 use super::{CliContext, maintenance, print_json, read_file};
 use crate::output::{errln, outln};
-use app::api::CustomsReceipt;
-use app::core::convert::{decode_base64, encode_base64};
 use app::{Result, UserError};
+use base::convert::{decode_base64, encode_base64};
 use clap::Args;
+use customs::filings::types::CustomsReceipt;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
@@ -81,7 +81,7 @@ fn print_receipt(context: &CliContext, filing: &str, receipt: &Value) -> Result<
     let (answers, outcome) = (text_field(receipt, "answers"), text_field(receipt, "outcome"));
     let receipt: CustomsReceipt = serde_json::from_value(receipt.clone()).map_err(UserError::bad_reply)?;
     let key = format!("filings.status.{}", receipt.status);
-    let key = match app::i18n::catalog(context.language).contains_key(&key) {
+    let key = match base::i18n::catalog(context.language).contains_key(&key) {
         true => key,
         false => format!("filings.outcome.{outcome}"),
     };

@@ -3,9 +3,9 @@
 use super::client::Client;
 use super::{CliContext, applications, maintenance, print_json, print_output, read_file};
 use crate::output::outln;
-use app::business::alliance::local_state::parse_validator_file;
 use app::{ErrorCode, Result, UserError};
 use clap::Args;
+use membership::alliance::local_state::parse_validator_file;
 use serde_json::{Map, Value, json};
 use std::path::PathBuf;
 use std::time::{Duration, Instant};

@@ -4,11 +4,11 @@ use super::client::Client;
 use super::governance::{list_field, text_field};
 use super::{CliContext, TempFolder, print_json, read_file};
 use crate::output::outln;
-use app::api::ImportOptions;
-use app::core::convert::{decode_base64, encode_base64};
 use app::lifecycle::storage;
 use app::{ErrorCode, Result, UserError};
+use base::convert::{decode_base64, encode_base64};
 use clap::Args;
+use import::files::types::ImportOptions;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use std::time::Duration;
@@ -115,7 +115,7 @@ pub(super) struct TemplateArgs {
 pub(super) fn write_template(context: &CliContext, template: &TemplateArgs) -> Result<u8> {
     context.save(
         &template.out,
-        &app::features::import::template::template_bytes(&template.kind, context.language)?,
+        &import::files::template::template_bytes(&template.kind, context.language)?,
     )?;
     Ok(0)
 }

@@ -3,9 +3,9 @@
 use super::CliContext;
 use super::client::Client;
 use super::output::outln;
-use app::core::convert::{decode_base64, encode_base64};
-use app::core::files::read_file;
 use app::{ErrorCode, Result};
+use base::convert::{decode_base64, encode_base64};
+use base::files::read_file;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use std::path::PathBuf;

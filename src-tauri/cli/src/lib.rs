@@ -45,12 +45,12 @@ mod validator;
 mod verify;
 
 use crate::output::{errln, outln};
-use app::business::alliance::connect::NodeOptions;
-use app::core::files::{TempFolder, read_file, read_up_to, write_file};
-use app::core::log_file::{self, LevelFilter};
-use app::i18n::{self, Language};
+use app::log_file::{self, LevelFilter};
 use app::{ErrorCode, Result, UserError};
+use base::files::{TempFolder, read_file, read_up_to, write_file};
+use base::i18n::{self, Language};
 use clap::{Parser, Subcommand};
+use membership::alliance::connect::NodeOptions;
 use serde::Serialize;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -366,7 +366,7 @@ impl CliContext {
 /// Runs the command line of this process.
 #[must_use]
 pub fn run() -> ExitCode {
-    app::core::platform::with_large_stack(parse_and_execute).unwrap_or_else(|error| {
+    base::platform::with_large_stack(parse_and_execute).unwrap_or_else(|error| {
         errln!("sealroad: {}", error.message(Language::from_environment()));
         ExitCode::from(2)
     })

@@ -5,8 +5,8 @@ use super::network::JsonFlag;
 use super::{CliContext, print_output};
 use crate::output::outln;
 use app::Result;
-use app::api::MailboxPage;
 use clap::Subcommand;
+use membership::mailbox::types::MailboxPage;
 use serde_json::json;
 
 /// Mailbox subcommands.

@@ -4,15 +4,15 @@ use super::client::{self, Client};
 use super::governance::{list_field, text_field};
 use super::{CliContext, print_json, read_file};
 use crate::output::outln;
-use app::core::backup::{PASSPHRASE_FILE, require_whole};
-use app::core::losses;
-use app::features::sample;
 use app::lifecycle::storage;
+use app::sample;
 use app::{ErrorCode, Result, UserError};
 use node::{DataFolder, Invitation};
 use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
+use workspace::backup::losses;
+use workspace::backup::{PASSPHRASE_FILE, require_whole};
 
 /// The advice message for each damaged or missing file.
 const FSCK_ADVICE: [(&str, &str); 6] = [
@@ -122,7 +122,7 @@ impl FolderCopy {
         let copy = Self(std::env::temp_dir().join(name));
         node::fs::create_private_folder(&copy.0).map_err(|error| UserError::file(&copy.0, &error))?;
         context.eprint("terminal.read-only", &[("folder", &folder.display().to_string())]);
-        let unneeded = ["lock", "backups", app::core::log_file::LOG_FOLDER, PASSPHRASE_FILE];
+        let unneeded = ["lock", "backups", app::log_file::LOG_FOLDER, PASSPHRASE_FILE];
         node::fs::copy_folder(folder, &copy.0, &unneeded).map_err(|error| UserError::file(folder, &error))?;
         node::skip_update_backup(&copy.0)?;
         Ok(copy)

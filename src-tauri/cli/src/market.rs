@@ -5,13 +5,14 @@ use super::governance::{sign_review, text_field};
 use super::{CliContext, print_output};
 use crate::output::outln;
 use app::Result;
-use app::api::{OpinionsPage, UnitPrice};
-use app::core::convert::in_language;
-use app::i18n::Language;
+use base::convert::in_language;
+use base::i18n::Language;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 use systems::shared::goods::LocalText;
 use systems::shared::money::{Money, minor_digits};
+use trade::buyers::types::OpinionsPage;
+use trade::sales::types::UnitPrice;
 
 /// Market subcommands.
 #[derive(Debug, Subcommand)]

@@ -45,7 +45,7 @@ pub(super) fn run(context: &CliContext, args: &MigrateArgs) -> Result<u8> {
     let subjects = subjects.collect::<Result<Vec<_>, _>>()?.concat();
     let mut request = json!({ "call": "bring", "folder": from, "subjects": subjects });
     if let Some(path) = &args.from_passphrase_file {
-        request["passphrase"] = json!(app::core::files::read_text(path)?.trim_end_matches(['\r', '\n']));
+        request["passphrase"] = json!(base::files::read_text(path)?.trim_end_matches(['\r', '\n']));
     }
     let done = client.call(request)?;
     let refused = done["refused"].as_array().map_or(&[][..], Vec::as_slice);

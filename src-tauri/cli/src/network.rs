@@ -6,14 +6,14 @@ use super::{
     CliContext, client, governance, maintenance, migrate, print_json, read_file, sign_again, validator, write_file,
 };
 use crate::output::outln;
-use app::business::alliance::application::{self, Offer};
-use app::business::alliance::connect::NodeOptions;
-use app::business::alliance::local_state::{parse_validator_file, save_validator};
-use app::business::alliance::setup;
-use app::business::alliance::setup::JoinAs;
-use app::core::convert::{decode_base64, encode_base64};
 use app::{ErrorCode, Result, UserError};
+use base::convert::{decode_base64, encode_base64};
 use clap::{Args, Subcommand, ValueEnum};
+use membership::alliance::application::{self, Offer};
+use membership::alliance::connect::NodeOptions;
+use membership::alliance::local_state::{parse_validator_file, save_validator};
+use membership::alliance::setup;
+use membership::alliance::setup::JoinAs;
 use node::{DataFolder, Invitation, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::net::{Ipv4Addr, TcpListener};

@@ -3,9 +3,9 @@
 use super::client::Client;
 use super::{CliContext, absolute_path, passport_server, print_output};
 use app::Result;
-use app::api::PassportSite;
-use app::core::convert::decode_base64;
+use base::convert::decode_base64;
 use clap::Subcommand;
+use goods::passport::types::PassportSite;
 use serde_json::json;
 use std::path::PathBuf;
 

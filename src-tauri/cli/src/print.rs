@@ -3,8 +3,8 @@
 use super::CliContext;
 use super::client::Client;
 use super::print_transport::{self, TransportArgs};
-use app::core::convert::decode_base64;
 use app::{ErrorCode, Result};
+use base::convert::decode_base64;
 use clap::Args;
 use serde_json::json;
 use std::path::PathBuf;

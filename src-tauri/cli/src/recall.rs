@@ -4,11 +4,13 @@ use super::client::Client;
 use super::trace::{quantity_text, resolve};
 use super::{CliContext, maintenance, print_output};
 use crate::output::outln;
-use app::api::{ImpactHolder, RecallImpact, RecallPage, RecallScope, RecallTemplate};
-use app::core::convert::{decode_base64, in_language};
-use app::core::files::write_file;
 use app::{ErrorCode, Result, UserError};
+use base::convert::{decode_base64, in_language};
+use base::files::write_file;
 use clap::Args;
+use goods::supply_chain::recall_types::RecallScope;
+use recall::cases::types::{RecallPage, RecallTemplate};
+use recall::impact::types::{ImpactHolder, RecallImpact};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 

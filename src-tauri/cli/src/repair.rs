@@ -2,11 +2,11 @@
 
 use super::{CliContext, print_json};
 use crate::output::outln;
-use app::business::alliance::connect::read_node_key;
-use app::business::alliance::local_state::is_full_node;
 use app::lifecycle::lost_data::LostDataPlan;
 use app::lifecycle::storage;
 use app::{ErrorCode, Result};
+use membership::alliance::connect::read_node_key;
+use membership::alliance::local_state::is_full_node;
 use node::{DataFolder, FsckFault, Invitation, RepairReport, ValidatorDescriptor};
 use serde_json::{Value, json};
 use std::path::Path;

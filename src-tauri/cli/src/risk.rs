@@ -3,8 +3,8 @@
 use super::{CliContext, print_json, read_file, write_file};
 use crate::output::outln;
 use app::Result;
-use app::features::risk::{self, Declarations, Model, TrainOptions};
 use clap::{Args, Subcommand};
+use customs::risk::{self, Declarations, Model, TrainOptions};
 use std::path::{Path, PathBuf};
 
 /// Risk subcommands.

@@ -3,10 +3,10 @@
 use super::client::Client;
 use super::{CliContext, print_output, read_file};
 use crate::output::outln;
-use app::api::{SanctionsList, SanctionsScreening};
-use app::core::convert::encode_base64;
 use app::{ErrorCode, Result};
+use base::convert::encode_base64;
 use clap::{Args, Subcommand};
+use customs::sanctions::types::{SanctionsList, SanctionsScreening};
 use ledger::Time;
 use serde_json::json;
 use std::path::{Path, PathBuf};

@@ -5,7 +5,6 @@
 
 use super::{CliContext, monitoring, print_json};
 use crate::output::errln;
-use app::core::assets;
 use app::{App, ErrorCode, Options, Result, UserError};
 use axum::Router;
 use axum::body::to_bytes;
@@ -15,6 +14,7 @@ use axum::middleware::{self, Next};
 use axum::response::sse::{Event, Sse};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use base::assets;
 use futures_core::Stream;
 use hyper::server::conn::http1;
 use hyper_util::rt::{TokioIo, TokioTimer};

@@ -1,13 +1,13 @@
 //! The EPCIS routes of `sealroad serve`: passes HTTP requests to the application's REST binding.
 
 use super::serve::{BODY_TIMEOUT, ServerState, TOKEN_HEADER, is_valid_token};
-use app::features::epcis_api::{self, BASE_PATH, MAX_BODY_BYTES};
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::routing::any;
+use import::epcis_api::{self, BASE_PATH, MAX_BODY_BYTES};
 
 /// Every path from the binding's base on.
 pub(super) fn routes() -> Router<ServerState> {

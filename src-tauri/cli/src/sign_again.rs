@@ -4,7 +4,7 @@ use super::client::Client;
 use super::{CliContext, print_output};
 use crate::output::outln;
 use app::Result;
-use app::api::SignedAgain;
+use app::sign_again::types::SignedAgain;
 use clap::Args;
 use serde_json::json;
 

@@ -2,8 +2,8 @@
 
 use super::{CliContext, print_output, read_file};
 use crate::output::outln;
-use app::api::UpdateOffer;
-use app::features::updates::{Manifest, UpdateSource, Updater, VERSION};
+use app::updates::types::UpdateOffer;
+use app::updates::{Manifest, UpdateSource, Updater, VERSION};
 use app::{Language, Result};
 use clap::Subcommand;
 use serde_json::json;

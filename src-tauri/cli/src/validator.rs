@@ -1,9 +1,9 @@
 //! `sealroad validator`: runs a validator until it is terminated.
 
 use super::{CliContext, client, serve};
-use app::business::alliance::connect::NodeOptions;
-use app::business::alliance::page;
 use app::{App, ErrorCode, Options, Result, UserError};
+use membership::alliance::connect::NodeOptions;
+use membership::alliance::page;
 use node::Invitation;
 use serde_json::json;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Tests `src-tauri/app/build.rs` on a mock checkout, with stand-ins for Node.js and npm. `cargo xtask installs` runs it
+//! Tests `src-tauri/base/build.rs` on a mock checkout, with stand-ins for Node.js and npm. `cargo xtask installs` runs it
 //! for real.
 
 use std::{fs, path::Path};
@@ -27,7 +27,7 @@ fn install(dir: &Path, program: &str, script: &str) {
 /// The script's errors, or else the code that it generated.
 fn build(dir: &Path, variables: &[(&str, &str)]) -> Result<String, String> {
     let cmd = Cmd::program(dir.join("build-script"), 5)
-        .env("CARGO_MANIFEST_DIR", dir.join("checkout/src-tauri/app"))
+        .env("CARGO_MANIFEST_DIR", dir.join("checkout/src-tauri/base"))
         .env("OUT_DIR", dir)
         .env("PATH", dir.join("bin"))
         .env("PROFILE", "release");
@@ -48,7 +48,7 @@ fn an_installed_program_gets_its_ui_and_fonts_or_is_not_built() {
     for file in ["ui/package.json", "locales/en.json", "assets/places.tsv"] {
         paths::write(&dir.join("checkout").join(file), b"").unwrap();
     }
-    let rustc = Cmd::new("rustc --edition 2024 src-tauri/app/build.rs -o", 10);
+    let rustc = Cmd::new("rustc --edition 2024 src-tauri/base/build.rs -o", 10);
     rustc.arg(dir.join("build-script")).read().unwrap();
     let debug = [("PROFILE", "debug")];
     let embedded = |variables| build(dir, variables).unwrap().matches("include_bytes!").count();

@@ -58,7 +58,7 @@ const PACKAGES: &[(Level, Package)] = &[
     (Level::Tests, (&["iproute2"], Program(&["ip"]))),
 ];
 
-/// Lets `src-tauri/app/build.rs` leave out a UI that is not built, so that Node.js is not needed.
+/// Lets `src-tauri/base/build.rs` leave out a UI that is not built, so that Node.js is not needed.
 pub const WITHOUT_UI: &str = "SEALROAD_WITHOUT_UI";
 
 /// The oldest Node.js that the UI's tools support.

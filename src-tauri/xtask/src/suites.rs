@@ -24,13 +24,13 @@ enum Split {
 /// The modules of `app` whose tests run several nodes or inject faults.
 const NETWORKS_AND_FAULTS: &[&str] = &[
     "::network::",
-    "business::alliance::tests::",
-    "features::direct_exchange::",
-    "features::tests::concurrent_edits",
-    "features::tests::mailbox::",
-    "features::tests::offline",
     "tests::audiences::",
+    "tests::concurrent_edits::",
     "tests::faults::",
+    "tests::membership::alliance::",
+    "tests::membership::direct_exchange::",
+    "tests::membership::mailbox::",
+    "tests::offline::",
     "tests::reading::",
 ];
 

@@ -145,7 +145,9 @@ impl Selection {
 
     fn add_program(&self, plan: &mut Plan, suite: &Suite, program: &TestProgram) -> Result {
         let mut filter: Vec<&str> = suite.filter(self.level).unwrap_or_default();
-        filter.extend(self.filter.as_deref());
+        // The names of a crate's own tests lack that of the crate.
+        let is_whole_crate = |part: &&str| part.strip_suffix("::") == Some(&program.name);
+        filter.extend(self.filter.as_deref().filter(|part| !is_whole_crate(part)));
         if ignored::list_tests(program.cmd(5).arg("--list").args(&filter))?.is_empty() {
             return Ok(());
         }

@@ -83,7 +83,7 @@ fn credit_proof_holds_on_the_day_it_was_made() {
     );
     for (verifier, refusal) in [("Bank", Value::Null), ("Other", json!("verifier"))] {
         let terms = serde_json::from_value(json!({ "verifier": verifier, "at_least": 200 })).unwrap();
-        let checked = app::features::credit_proof::check(proof.as_bytes(), (&anchor, &[]), &terms, then).unwrap();
+        let checked = finance::credit_proof::check(proof.as_bytes(), (&anchor, &[]), &terms, then).unwrap();
         assert_eq!(json!(checked)["refusal"], refusal);
     }
 }

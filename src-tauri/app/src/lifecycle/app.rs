@@ -2,21 +2,19 @@
 
 use super::updates::{self, UpdateState};
 use super::{passport_link, promotion, startup};
-use crate::business::alliance::connect::NodeOptions;
-use crate::core::background::BackgroundTask;
-use crate::core::daily_backup;
-use crate::core::follow_up;
-use crate::core::listeners::{Listener, Listeners};
-use crate::core::logging::{run_logged, warn_on_error};
-use crate::core::losses;
-use crate::core::platform::{default_folder, with_large_stack};
-use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::trusted_networks::TrustStore;
+use base::background::BackgroundTask;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::{run_logged, warn_on_error};
+use base::platform::{default_folder, with_large_stack};
+use membership::alliance::connect::NodeOptions;
 use node::{DataFolder, LocalStore};
 use parking_lot::RwLock;
 use std::path::PathBuf;
 use std::sync::Arc;
+use workspace::backup::{self, losses};
+use workspace::follow_up;
+use workspace::listeners::{Listener, Listeners};
+use workspace::open_ledger::Workspace;
 
 /// Options for opening the application.
 #[derive(Clone, Debug, Default)]
@@ -142,7 +140,7 @@ impl App {
     /// Brings the daily backups up to date before a window or server ends. Home shows a failure at the next start.
     pub fn back_up_on_closing(&self) {
         if let Ok(workspace) = self.workspace() {
-            let recorded = with_large_stack(|| daily_backup::run_on_closing(&workspace, workspace.clock.now()));
+            let recorded = with_large_stack(|| backup::daily::run_on_closing(&workspace, workspace.clock.now()));
             warn_on_error("record the backup on closing", recorded.flatten());
         }
     }
@@ -156,14 +154,6 @@ impl App {
     /// Opens the data folder anew, as at start.
     pub(super) fn stage_on_disk(&self) -> Result<Stage> {
         startup::initial_stage(&self.folder, &self.local_store, &self.listeners, self.node_options)
-    }
-
-    /// The anchors that Verify trusts.
-    pub(crate) fn trust_store(&self) -> TrustStore<'_> {
-        TrustStore {
-            local_store: &self.local_store,
-            own: self.workspace().ok().map(|workspace| workspace.node.anchor()),
-        }
     }
 
     /// The open workspace.

@@ -2,22 +2,26 @@
 //! validator set and refreshes offline evidence.
 
 use super::{disclosed_goods, offline_evidence};
-use crate::business::alliance::connect::NodeOptions;
-use crate::business::alliance::local_state::{NAMESPACE, PROFILE_KEY};
-use crate::business::alliance::{application, validator_watch, validators};
-use crate::core::background::BackgroundTask;
-use crate::core::device;
-use crate::core::logging::warn_on_error;
-use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{concurrent_edits, recall, sealed, sightings, sign};
+use crate::concurrent_edits;
+use base::background::BackgroundTask;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
+use goods::sightings;
 use ledger::{DoubleVote, Subject};
+use membership::alliance::connect::NodeOptions;
+use membership::alliance::local_state::{NAMESPACE, PROFILE_KEY};
+use membership::alliance::{application, validator_watch, validators};
+use membership::sealed;
+use recall::cases::mail;
 use std::sync::Weak;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::Duration;
 use systems::Payload;
 use systems::alliance::records::DoubleVoted;
 use systems::parties::records::{Profile, Registered};
+use workspace::device;
+use workspace::open_ledger::Workspace;
+use workspace::signing::sign;
 
 /// Interval between ticks.
 const TICK_INTERVAL: Duration = Duration::from_millis(250);
@@ -73,7 +77,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
         let news = (indexed_height, workspace.network().map(node::Network::exchange_version));
         if ticks.is_multiple_of(REPORT_STAGGER_TICKS) || last_news != Some(news) {
             last_news = Some(news);
-            let caught_up = sealed::catch_up(&workspace).and(recall::mail::catch_up(&workspace));
+            let caught_up = sealed::catch_up(&workspace).and(mail::catch_up(&workspace));
             let caught_up = caught_up.and(concurrent_edits::catch_up(&workspace));
             if !std::mem::replace(&mut sharing_failed, caught_up.is_err()) {
                 warn_on_error("exchange profiles, erasures, recalls and edits", caught_up);
@@ -158,13 +162,14 @@ fn submit_once(workspace: &Workspace, payload: Payload) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::business::alliance::setup;
+    use crate::lifecycle::app::{App, Options};
     use crate::testing::{POLL_INTERVAL, TestFolder, call_ok, test_profile};
-    use crate::{App, Options};
     use ledger::{Hash, SecretKey, SignedVote, VoteKind};
+    use membership::alliance::setup;
     use node::{DataFolder, KeyLock, Keystore};
     use serde_json::json;
     use std::time::Instant;
+    use workspace::keys;
 
     fn signed_vote(key: &SecretKey, network: &Hash, block: u8) -> SignedVote {
         let mut vote = SignedVote {
@@ -198,10 +203,10 @@ mod tests {
         .unwrap();
         let keys = Keystore::open(&data_folder, &lock).unwrap();
         let network = invitation.genesis.network();
-        let key = keys.get(crate::core::keys::VOTE_KEY).unwrap();
+        let key = keys.get(keys::VOTE_KEY).unwrap();
         let proof = DoubleVote::of_votes(signed_vote(key, &network, 1), signed_vote(key, &network, 2));
         drop((data_folder, local_store, keys));
-        let node_options = crate::business::alliance::connect::NodeOptions {
+        let node_options = NodeOptions {
             port: Some(0),
             ..Default::default()
         };

@@ -3,12 +3,9 @@
 //! One disclosure of a shipment covers all its contents; other goods are asked for singly. Whether a disclosure has
 //! changed is learnt from the hash of its statement.
 
-use crate::core::background::BackgroundTask;
-use crate::core::logging::warn_on_error;
-use crate::core::reads::Lookups;
-use crate::core::workspace::Workspace;
-use crate::error::Result;
-use crate::query::{disclosed, disclosures};
+use base::background::BackgroundTask;
+use base::error::Result;
+use base::logging::warn_on_error;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Hash, Subject, Time};
 use node::NodeError;
@@ -19,6 +16,9 @@ use std::sync::mpsc::RecvTimeoutError;
 use std::time::{Duration, Instant};
 use systems::RuleSet;
 use systems::projection::{AttestedFacts, DisclosedGoods};
+use workspace::open_ledger::Workspace;
+use workspace::query::{disclosed, disclosures};
+use workspace::reads::Lookups;
 
 /// The pause between steps, each of which makes at most two requests unless it finds changes.
 const STEP_PAUSE: Duration = Duration::from_millis(250);

@@ -1,7 +1,7 @@
 //! Notices a data folder that all accounts of the computer can open, and restricts it if the user wants that.
 
 use super::app::App;
-use crate::error::{ErrorCode, Result, UserError};
+use base::error::{ErrorCode, Result, UserError};
 use serde_json::json;
 use std::path::Path;
 

@@ -1,13 +1,13 @@
 //! Tells the front ends when the disk or the clock begins or ceases to stop the ledger, since no block announces that.
 
-use crate::api::ClockJump;
-use crate::core::background::BackgroundTask;
-use crate::core::follow_up;
-use crate::core::workspace::Workspace;
-use crate::error::Result;
+use super::types::ClockJump;
+use base::background::BackgroundTask;
+use base::error::Result;
 use std::sync::Weak;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
+use workspace::follow_up;
+use workspace::open_ledger::Workspace;
 
 const PAUSE: Duration = Duration::from_secs(2);
 

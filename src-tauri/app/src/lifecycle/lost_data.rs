@@ -1,11 +1,10 @@
 //! The part of a repair that brings private values and documents back from backups, or gives them up.
 
-use crate::core::backup::{BACKUP_FOLDER, EXTENSION, list_folder};
-use crate::core::{daily_backup, losses};
-use crate::error::{ErrorCode, Result};
-use crate::records::profiles;
+use base::error::{ErrorCode, Result};
 use node::{BackupSources, DataFolder, FsckReport, LocalStore, Loss};
 use std::path::{Path, PathBuf};
+use workspace::backup::{self, BACKUP_FOLDER, EXTENSION, list_folder, losses};
+use workspace::records::profiles;
 
 /// Where a repair looks for lost data, and what becomes of the rest.
 pub struct LostDataPlan {
@@ -60,7 +59,7 @@ impl LostDataPlan {
         let own = Some(folder.path().join(BACKUP_FOLDER)).filter(|own| own.exists());
         for place in own
             .into_iter()
-            .chain(daily_backup::load(store).folder.map(PathBuf::from))
+            .chain(backup::daily::load(store).folder.map(PathBuf::from))
         {
             match backups_at(&place) {
                 Ok(found) => backups.extend(found),

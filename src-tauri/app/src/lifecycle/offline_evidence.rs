@@ -1,9 +1,9 @@
 //! Chooses the subjects whose evidence a light node caches, so that they can be shown and agreed on offline.
 
-use crate::core::workspace::Workspace;
-use crate::error::Result;
-use crate::query::rows::newest_rows;
+use base::error::Result;
 use ledger::Subject;
+use workspace::open_ledger::Workspace;
+use workspace::query::rows::newest_rows;
 
 /// Limit on open contracts, orders and shipments, newest first, including their subscribers.
 const MAX_OPEN_SUBJECTS: u32 = 352;

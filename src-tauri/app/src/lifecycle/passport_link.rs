@@ -1,9 +1,10 @@
 //! Answers the requests of a `sealroad passport serve` that runs on this data folder, while the ledger is unlocked.
 
 use super::app::App;
-use crate::core::background::BackgroundTask;
-use crate::error::Result;
-use crate::features::sightings::{self, PassportReply};
+use base::background::BackgroundTask;
+use base::error::Result;
+use goods::sightings;
+use goods::sightings::served::PassportReply;
 use node::FolderLink;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, TryRecvError};
 use std::time::Duration;

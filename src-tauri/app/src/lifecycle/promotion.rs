@@ -3,14 +3,14 @@
 
 use super::app::{App, Stage};
 use super::session;
-use crate::business::alliance::candidacy;
-use crate::core::background::BackgroundTask;
-use crate::core::logging::{run_logged, warn_on_error};
-use crate::core::workspace::Workspace;
-use crate::error::Result;
+use base::background::BackgroundTask;
+use base::error::Result;
+use base::logging::{run_logged, warn_on_error};
+use membership::alliance::candidacy;
 use std::sync::Arc;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
+use workspace::open_ledger::Workspace;
 
 /// Interval between checks.
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);

@@ -2,21 +2,21 @@
 
 use super::app::{App, Stage};
 use super::session;
-use crate::api::Review;
-use crate::business::alliance::{local_state, setup, validators};
-use crate::business::parties::mandates::{fingerprint, unused_root_key};
-use crate::business::parties::{kit, phrase};
-use crate::core::keys::{self, NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
-use crate::core::logging::run_logged;
-use crate::core::workspace::Workspace;
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::review;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::run_logged;
 use ledger::{SecretKey, Time};
+use membership::alliance::{local_state, setup, validators};
+use membership::parties::mandates::{fingerprint, unused_root_key};
+use membership::parties::{kit, phrase};
 use node::Keystore;
 use std::sync::Arc;
 use systems::Payload;
 use systems::parties::records::RootReplaced;
 use systems::parties::state::PartyState;
+use workspace::keys::{self, NODE_KEY, ROOT_KEY_NAME, VOTE_KEY};
+use workspace::open_ledger::Workspace;
+use workspace::signing::review;
+use workspace::signing::types::Review;
 
 /// The parameters of a recovery.
 pub(crate) struct RecoveryRequest {

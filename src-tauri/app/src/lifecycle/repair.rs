@@ -3,17 +3,16 @@
 use super::app::{App, Stage};
 use super::lost_data::LostDataPlan;
 use super::storage::fault_reply;
-use crate::api::RepairResult;
-use crate::business::alliance::local_state;
-use crate::core::convert::saturating_u32;
-use crate::core::keys::NODE_KEY;
-use crate::core::logging::run_logged;
-use crate::core::losses;
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::import;
+use super::storage_types::RepairResult;
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::run_logged;
+use membership::alliance::local_state;
 use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
 use serde_json::json;
 use std::path::Path;
+use workspace::backup::losses;
+use workspace::keys::NODE_KEY;
 
 /// Name of the progress event.
 const PROGRESS_EVENT: &str = "repair";
@@ -50,7 +49,7 @@ fn while_closed<T>(app: &App, operation: &'static str, work: impl FnOnce() -> Re
             if workspace.is_sample() {
                 return Err(UserError::new(ErrorCode::RepairSample));
             }
-            import::stop_all(workspace);
+            import::files::stop_all(workspace);
             workspace.close();
         }
         // Not every OS can replace files that are still open.

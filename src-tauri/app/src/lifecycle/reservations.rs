@@ -1,14 +1,10 @@
 //! Gives reserved goods back to stock when the packing or processing that they were reserved for was never closed:
 //! another of its records was refused, or the program stopped in between.
 
-use crate::core::background::BackgroundTask;
-use crate::core::convert::parse_subject;
-use crate::core::logging::warn_on_error;
-use crate::core::workspace::Workspace;
-use crate::error::Result;
-use crate::features::sign;
-use crate::records::compose::Signer;
-use crate::records::subjects::{creating_record, parse_payload};
+use base::background::BackgroundTask;
+use base::convert::parse_subject;
+use base::error::Result;
+use base::logging::warn_on_error;
 use ledger::Subject;
 use node::RowQuery;
 use std::collections::BTreeSet;
@@ -17,6 +13,10 @@ use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
 use systems::shared::reservation::Release;
 use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::Signer;
+use workspace::records::subjects::{creating_record, parse_payload};
+use workspace::signing::sign;
 
 /// The pause between checks. A reservation is released when two in a row find it abandoned.
 const PAUSE: Duration = Duration::from_secs(15);
@@ -91,9 +91,9 @@ fn release(workspace: &Workspace, subject: &Subject) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::records::submit;
     use crate::testing::volumes::Factory;
     use serde_json::json;
+    use workspace::records::submit;
 
     #[test]
     fn goods_of_an_unclosed_packing_return_to_stock() {

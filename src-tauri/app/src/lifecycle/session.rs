@@ -2,22 +2,17 @@
 
 use super::app::{App, Stage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
+use super::storage_types::RestoredBackup;
+use super::types::Session;
 use super::{folder_access, health};
-use crate::api::{PinnedNetwork, RestoredBackup, Session};
-use crate::business::alliance::application::{self, MAX_LABEL_CHARS, Offer};
-use crate::business::alliance::setup::{self, JoinAs};
-use crate::business::alliance::{stamps, validators};
-use crate::business::parties::{identifiers, mandates};
-use crate::core::backup::require_whole;
-use crate::core::convert::{any_language, decode_base64, saturating_u32};
-use crate::core::keys::ROOT_KEY_NAME;
-use crate::core::workspace::{Identity, LedgerFolder, Workspace};
-use crate::core::{drafts, losses, settings};
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{import, sample, sign};
-use crate::query::views;
-use crate::records::compose;
+use crate::sample;
+use base::convert::{any_language, decode_base64, saturating_u32};
+use base::error::{ErrorCode, Result, UserError};
 use ledger::{Party, Subject};
+use membership::alliance::application::{self, MAX_LABEL_CHARS, Offer};
+use membership::alliance::setup::{self, JoinAs};
+use membership::alliance::{stamps, validators};
+use membership::parties::{identifiers, mandates};
 use node::{DataFolder, Invitation, KeyLock, KeyState, Keystore};
 use parking_lot::RwLockWriteGuard;
 use std::path::Path;
@@ -26,6 +21,14 @@ use systems::Payload;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::view::PartyView;
 use systems::shared::goods::LocalText;
+use workspace::backup::{losses, require_whole};
+use workspace::keys::ROOT_KEY_NAME;
+use workspace::local::trusted_networks::PinnedNetwork;
+use workspace::local::{drafts, settings};
+use workspace::open_ledger::{Identity, LedgerFolder, Workspace};
+use workspace::query::views;
+use workspace::records::compose;
+use workspace::signing::sign;
 
 /// Minimum passphrase length in characters. NIST SP 800-63B (2017), 5.1.1.2 requires at least 8.
 const MIN_PASSPHRASE_CHARS: usize = 8;
@@ -203,7 +206,7 @@ pub(crate) fn reopen(
     workspace: Arc<Workspace>,
     work: impl FnOnce(&Workspace) -> Result<()>,
 ) -> Result<()> {
-    import::stop_all(&workspace);
+    import::files::stop_all(&workspace);
     let keys = workspace.keys().take().ok_or(ErrorCode::Locked)?;
     workspace.close();
     let done = work(&workspace);
@@ -282,7 +285,7 @@ pub(crate) fn leave_sample(app: &App) -> Result<Session> {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };
         let path = workspace.sample_path().ok_or(ErrorCode::NotTheSample)?.to_path_buf();
-        import::stop_all(workspace);
+        import::files::stop_all(workspace);
         let Stage::Ready(workspace) = std::mem::replace(&mut *stage, Stage::FirstRun) else {
             return Err(UserError::new(ErrorCode::NotTheSample));
         };

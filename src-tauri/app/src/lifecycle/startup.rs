@@ -2,25 +2,26 @@
 
 use super::app::Stage;
 use super::{background, health, reservations};
-use crate::attachments::attach;
-use crate::business;
-use crate::business::alliance::connect::{self, NodeOptions};
-use crate::business::alliance::{local_state, upgrade};
-use crate::core::daily_backup;
-use crate::core::follow_up;
-use crate::core::keys::{ROOT_KEY_NAME, VOTE_KEY};
-use crate::core::listeners::Listeners;
-use crate::core::logging::warn_on_error;
-use crate::core::workspace::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::{direct_exchange, mailbox, sample, sealed};
+use crate::business_systems::SYSTEMS;
+use crate::sample;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
+use import::feeds;
 use ledger::validators::{Clock as GenesisClock, Profile};
 use ledger::{Genesis, Party, SecretKey, Validator, ValidatorSet};
+use membership::alliance::connect::{self, NodeOptions};
+use membership::alliance::{local_state, upgrade};
+use membership::{direct_exchange, mailbox, sealed};
 use node::{
     AttachmentIndex, BlobStore, Clock, DataFolder, Invitation, KeyLock, KeyState, Keystore, LocalStore, Node,
     SimulatedClock, SystemClock,
 };
 use std::sync::Arc;
+use workspace::attachments::attach;
+use workspace::keys::{ROOT_KEY_NAME, VOTE_KEY};
+use workspace::listeners::Listeners;
+use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
+use workspace::{backup, follow_up, hooks};
 
 /// The sample's folder inside the data folder.
 pub(crate) const SAMPLE_FOLDER: &str = "sample";
@@ -258,14 +259,21 @@ fn assemble_workspace(
     local_store: Arc<LocalStore>,
     listeners: &Listeners,
 ) -> Arc<Workspace> {
-    let workspace = Arc::new(Workspace::new(opened, identity, folder, local_store, listeners));
+    let workspace = Arc::new(Workspace::new(
+        opened,
+        identity,
+        folder,
+        local_store,
+        listeners,
+        SYSTEMS,
+    ));
     if !workspace.is_sample() {
-        let started = daily_backup::start(Arc::downgrade(&workspace));
+        let started = backup::daily::start(Arc::downgrade(&workspace));
         warn_on_error(
             "start the daily backups",
             started.map(|task| workspace.add_background(task)),
         );
-        let started = crate::features::feeds::start(Arc::downgrade(&workspace));
+        let started = feeds::start(Arc::downgrade(&workspace));
         warn_on_error(
             "start the status feeds",
             started.map(|task| workspace.add_background(task)),
@@ -282,7 +290,7 @@ fn assemble_workspace(
         );
     }
     follow_up::run(&workspace, "discard signed drafts", attach::discard_signed_drafts);
-    business::on_open(&workspace);
+    hooks::on_open(&workspace);
     let height = workspace.node.head().map_or(0, |head| head.height);
     tracing::info!(
         height,

@@ -2,14 +2,14 @@
 
 use super::app::{App, Stage};
 use super::startup;
-use crate::api::{About, Fault, Fsck};
-use crate::core::backup::{BACKUP_FOLDER, EXTENSION, list_folder};
-use crate::core::convert::saturating_u32;
-use crate::error::Result;
-use crate::features::sample;
+use super::storage_types::{About, Fault, Fsck};
+use crate::sample;
+use base::convert::saturating_u32;
+use base::error::Result;
 use std::collections::BTreeMap;
 use std::fs::Metadata;
 use std::path::{Path, PathBuf};
+use workspace::backup::{self, BACKUP_FOLDER, EXTENSION, list_folder, losses};
 
 /// Largest size a JSON number holds exactly: 2^53 − 1.
 const MAX_SAFE_INTEGER: u64 = 9_007_199_254_740_991;
@@ -25,7 +25,7 @@ pub(crate) fn fsck(app: &App) -> Result<Fsck> {
     report
         .losses
         .extend(key_faults.iter().map(|fault| node::Loss::File(fault.file.to_owned())));
-    crate::core::losses::announce(&workspace, &report.losses);
+    losses::announce(&workspace, &report.losses);
     Ok(fsck_report(report, key_faults))
 }
 
@@ -62,7 +62,7 @@ pub(crate) fn support_info(app: &App) -> Result<About> {
     let mut folder = app.folder.path().to_path_buf();
     let mut daily_backup = None;
     if let Stage::Ready(workspace) = &*app.stage.read() {
-        daily_backup = crate::core::daily_backup::load(&workspace.local_store).written;
+        daily_backup = backup::daily::load(&workspace.local_store).written;
         folder = workspace.sample_path().map_or(folder, Path::to_path_buf);
     }
     let mut sizes = BTreeMap::new();

@@ -1,9 +1,10 @@
 //! Tests repair from the UI, which closes the ledger, repairs it and reopens it.
 
+use super::app::{App, Options};
+use super::startup;
 use crate::testing::{
     TestFolder, app_with_firm, call_error_code, call_ok, offline_invitation, product_payload, test_profile,
 };
-use crate::{App, Options};
 use rusqlite::Connection;
 use serde_json::{Value, json};
 use std::sync::{Arc, Mutex};
@@ -80,7 +81,8 @@ fn unopenable_ledger_is_repaired_only_in_an_alliance() {
 #[test]
 #[cfg_attr(not(target_os = "linux"), ignore = "needs Linux: /proc")]
 fn closed_ledgers_leave_no_file_open() {
-    use crate::testing::{app_with_sample, list_table, network::TestNetwork};
+    use crate::testing::network::TestNetwork;
+    use crate::testing::{app_with_sample, list_table};
     let assert_closed = |folder: &std::path::Path| {
         let handles = std::fs::read_dir("/proc/self/fd").unwrap().flatten();
         let files = handles.filter_map(|handle| std::fs::read_link(handle.path()).ok());
@@ -93,7 +95,7 @@ fn closed_ledgers_leave_no_file_open() {
     let app = app_with_sample(&folder);
     list_table(&app, "products", "all");
     call_ok(&app, json!({ "call": "leave-sample" }));
-    assert_closed(&folder.0.join(super::startup::SAMPLE_FOLDER));
+    assert_closed(&folder.0.join(startup::SAMPLE_FOLDER));
 
     let mut network = TestNetwork::new(1);
     let mut member = network.join("Jinling", "CN", "exporter");

@@ -1,12 +1,12 @@
 //! The calls about program updates, and the daily check that the user can switch on.
 
 use super::app::App;
-use crate::api::{UpdateBackup, Updates};
-use crate::core::background::BackgroundTask;
-use crate::core::logging::warn_on_error;
-use crate::core::proxy;
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::updates::{UpdateSource, Updater, VERSION};
+use crate::updates::source::UpdateSource;
+use crate::updates::types::{UpdateBackup, Updates};
+use crate::updates::{Updater, VERSION};
+use base::background::BackgroundTask;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
 use ledger::Time;
 use node::{Clock as _, Snapshot, SystemClock};
 use parking_lot::{Mutex, RwLock};
@@ -16,6 +16,7 @@ use std::path::Path;
 use std::sync::OnceLock;
 use std::sync::mpsc::{RecvTimeoutError, TryRecvError};
 use std::time::Duration;
+use workspace::local::proxy;
 
 const NAMESPACE: &str = "settings";
 const AUTOMATIC_KEY: &str = "update-automatically";

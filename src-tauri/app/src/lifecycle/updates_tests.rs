@@ -1,10 +1,12 @@
 //! Tests updates against a distributor's server on loopback.
 
+use super::app::App;
 use super::updates::run_if_due;
-use crate::App;
-use crate::core::convert::encode_base64;
-use crate::features::updates::{UpdateSource, VERSION, platform};
 use crate::testing::{TestFolder, call_error_code, call_ok};
+use crate::updates::source::UpdateSource;
+use crate::updates::{VERSION, platform};
+use base::convert::encode_base64;
+use base::error::ErrorCode;
 use blake2::{Blake2b512, Digest as _};
 use ed25519_dalek::{Signer as _, SigningKey};
 use ledger::Hash;
@@ -104,7 +106,7 @@ fn refusal(app: &App, call: &str) -> String {
 fn source_is_asked_only_when_switched_on_and_learns_nothing() {
     let folder = TestFolder::new();
     let app = folder.open();
-    *app.updates.source.write() = Err(crate::ErrorCode::UpdateNoSource.into());
+    *app.updates.source.write() = Err(ErrorCode::UpdateNoSource.into());
     let status = ask(&app, "updates");
     assert!(status["source"].is_null() && status["failed"].is_null());
     assert_eq!(refusal(&app, "check-update"), "update.no-source");

@@ -3,24 +3,21 @@
 
 use super::app::{App, Stage};
 use super::session;
-use crate::api::{GeneratedFile, KeyAuthority, Session};
-use crate::business::alliance::application::{self, Offer, checked_text, new_application};
-use crate::business::alliance::candidacy;
-use crate::business::alliance::connect::{bind_address, listen_address};
-use crate::business::alliance::local_state::{
+use super::types::Session;
+use base::convert::{encode_base64, saturating_u32};
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n;
+use base::replies::GeneratedFile;
+use ledger::{Evidence, Subject};
+use membership::alliance::application::{self, Offer, checked_text, new_application};
+use membership::alliance::connect::{bind_address, listen_address};
+use membership::alliance::local_state::{
     NAMESPACE, PARTY_KEY, PROFILE_KEY, parse_address, read_validator_file, save_validator,
 };
-use crate::business::alliance::validators::{current_validators, validator_change};
-use crate::business::alliance::{setup, stamps};
-use crate::business::parties::{kit, mandates};
-use crate::core::convert::{encode_base64, saturating_u32};
-use crate::core::settings;
-use crate::core::workspace::{Workspace, founder};
-use crate::error::{ErrorCode, Result, UserError};
-use crate::features::sign;
-use crate::i18n;
-use crate::query::views;
-use ledger::{Evidence, Subject};
+use membership::alliance::validators::{current_validators, validator_change};
+use membership::alliance::{candidacy, setup, stamps};
+use membership::parties::types::KeyAuthority;
+use membership::parties::{kit, mandates};
 use node::transport::Address;
 use node::{Applicant, Invitation, NodeError, Purpose, ValidatorDescriptor};
 use parking_lot::RwLockWriteGuard;
@@ -31,6 +28,10 @@ use systems::Payload;
 use systems::alliance::records::ValidatorsProposed;
 use systems::parties::records::Profile;
 use systems::shared::goods::LocalText;
+use workspace::local::settings;
+use workspace::open_ledger::{Workspace, founder};
+use workspace::query::views;
+use workspace::signing::sign;
 
 /// Maximum length of a network's name (protocol section 6).
 const MAX_NETWORK_NAME_CHARS: usize = 100;

@@ -6,18 +6,17 @@ pub(crate) mod proxy;
 pub(crate) mod trade;
 pub(crate) mod volumes;
 
-use crate::business::alliance::setup;
-use crate::i18n::{Language, format_message};
-use crate::{App, Options};
+use crate::lifecycle::app::{App, Options};
+use base::i18n::{Language, format_message};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::Time;
+use membership::alliance::setup;
 use node::{DataFolder, KeyLock};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
-pub(crate) use test_support::ports;
 
 /// Polling interval.
 pub const POLL_INTERVAL: Duration = Duration::from_millis(5);

@@ -1,16 +1,17 @@
 //! An alliance on loopback: validators and desktops as applications that can be stopped and started.
 
-use super::{POLL_INTERVAL, TestFolder, call_ok, ports};
-use crate::business::alliance::connect::NodeOptions;
-use crate::business::alliance::setup;
-use crate::{App, Options};
+use super::{POLL_INTERVAL, TestFolder, call_ok};
+use crate::lifecycle::app::{App, Options};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::Subject;
+use membership::alliance::connect::NodeOptions;
+use membership::alliance::setup;
 use node::{DataFolder, Invitation, KeyLock};
 use serde_json::{Value, json};
 use std::time::Instant;
 use systems::RuleSet;
+use test_support::ports;
 
 pub const PASSPHRASE: &str = "correct horse";
 

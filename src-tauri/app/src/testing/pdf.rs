@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io::Read as _;
 
 /// The lines of a page, each with the texts that share a baseline.
-type Lines = Vec<Vec<String>>;
+pub(crate) type Lines = Vec<Vec<String>>;
 
 /// The pages of a file. No-break spaces are read as spaces.
 pub(crate) fn read_pages(file: &[u8]) -> Vec<Lines> {

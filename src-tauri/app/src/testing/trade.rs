@@ -1,14 +1,14 @@
 //! A trade between the firms of the sample, in which a test acts as each party in turn.
 
 use super::{TestFolder, app_with_sample, call_ok};
-use crate::App;
-use crate::api::{PaperChoice, PdfKind};
-use crate::features::papers;
-use crate::pdf::trade::TradeDocument;
+use crate::lifecycle::app::App;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ledger::Subject;
 use serde_json::{Value, json};
+use trade::papers;
+use trade::papers::render::TradeDocument;
+use trade::papers::types::{PaperChoice, PdfKind};
 
 /// A fixture of the sample company with a seller and a buyer.
 pub(crate) struct TradeFixture {

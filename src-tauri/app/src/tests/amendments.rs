@@ -1,10 +1,10 @@
 //! Tests amending products, partners and shipments on a solo ledger.
 
-use crate::App;
-use crate::api::PdfKind;
+use crate::lifecycle::app::App;
 use crate::testing::trade::{pieces, place, trade_document};
 use crate::testing::{TestFolder, app_with_firm, call_ok, sign};
 use serde_json::{Value, json};
+use trade::papers::types::PdfKind;
 
 const EVENT_TIME: &str = "2026-01-10T04:00:00.000Z";
 

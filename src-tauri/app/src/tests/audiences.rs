@@ -1,10 +1,9 @@
 //! Tests evidence for an audience from end to end: a buyer's desktop that may not read the seller's lots, and a seller
 //! that exports and prints with and without validators.
 
-use crate::testing::call_error_code;
-use crate::testing::list_table;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::trade::{pieces, place};
+use crate::testing::{call_error_code, list_table};
 use serde_json::{Value, json};
 use systems::projection::DisclosedGoods;
 

@@ -1,10 +1,10 @@
 //! Tests first run, the sample company and its tour, drafts, signing and verification.
 
+use crate::lifecycle::app::{App, Options};
 use crate::testing::{
     STEPS_TO_DELIVERY, TestFolder, app_with_firm, app_with_sample, call_error_code, call_ok, follow_tour, list_table,
     product_payload, test_profile,
 };
-use crate::{App, Options};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

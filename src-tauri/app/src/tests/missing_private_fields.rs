@@ -1,9 +1,9 @@
 //! Tests that a party cannot agree to a price or amount that it has not received.
 
-use crate::api::PdfKind;
 use crate::testing::trade::{TradeFixture, create_goods, pieces, place, trade_document};
 use crate::testing::{call_error_code, call_ok, party_with_role};
 use serde_json::{Value, json};
+use trade::papers::types::PdfKind;
 
 /// Asserts that an answer is rejected while the private fields of `waits_for` are missing locally, then restores them
 /// and signs it.

@@ -1,14 +1,49 @@
-//! Tests of API calls that span several folders, each in its own data folder.
+//! Tests of the home page, lists, record effects and reviews.
 
 mod amendments;
 mod audiences;
+#[path = "../../../base/tests/mod.rs"]
+mod base;
+mod bindings;
 mod calls;
+mod concurrent_edits;
+mod corrections;
+#[path = "../../../customs/tests/mod.rs"]
+mod customs;
+mod details;
 mod faults;
+#[path = "../../../finance/tests/mod.rs"]
+mod finance;
+#[path = "../../../formats/tests/mod.rs"]
+mod formats;
+#[path = "../../../goods/tests/mod.rs"]
+mod goods;
+mod home;
+#[path = "../../../import/tests/mod.rs"]
+pub(crate) mod import;
+mod lists;
+#[path = "../../../membership/tests/mod.rs"]
+mod membership;
 mod missing_private_fields;
+mod notes;
+mod offline;
 mod parties;
+mod parts;
 mod reading;
-
+#[path = "../../../recall/tests/mod.rs"]
+mod recall;
+mod record_effects;
+mod reports;
+mod review;
 mod screens;
+#[path = "../../../shipping/tests/mod.rs"]
+mod shipping;
 mod statements;
 mod stored_data;
+#[path = "../../../trade/tests/mod.rs"]
+mod trade;
+mod unreadable;
 mod views;
+mod volumes;
+#[path = "../../../workspace/tests/mod.rs"]
+mod workspace;

@@ -1,6 +1,6 @@
 //! Tests finding a firm among many, and a partner that is linked to a member.
 
-use crate::App;
+use crate::lifecycle::app::App;
 use crate::testing::trade::place;
 use crate::testing::{TestFolder, app_with_firm, app_with_sample, call_ok, party_with_role, sign};
 use serde_json::{Value, json};

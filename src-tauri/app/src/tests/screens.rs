@@ -1,8 +1,8 @@
 //! Tests the data behind list screens: filter chips, localised names and places.
 
-use crate::App;
-use crate::features::verify;
+use crate::lifecycle::app::App;
 use crate::testing::{STEPS_TO_DELIVERY, TestFolder, app_with_sample, call_ok, follow_tour, list_table};
+use goods::verify;
 use ledger::{Evidence, State};
 use serde_json::{Value, json};
 use systems::supply_chain::records::Hazard;

@@ -1,12 +1,12 @@
 //! Attests every subject of the sample after its whole tour, and compares the statements with the full evidence.
 
-use crate::core::workspace::Workspace;
-use crate::features::verify::open_recalls;
 use crate::testing::{TestFolder, app_with_sample, follow_tour, party_with_role};
+use goods::verify::open_recalls;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Evidence, Opening, Party, Subject};
 use std::collections::BTreeMap;
 use systems::projection::{AttestedFacts, NoticeKind};
+use workspace::open_ledger::Workspace;
 
 /// A few subjects of every type, and all openings.
 fn sample_subjects(workspace: &Workspace) -> (Vec<Subject>, Vec<Opening>) {

@@ -1,14 +1,14 @@
 //! Tests that damaged and missing local data is noticed on reading, by the check, and in backups, and is brought back.
 
-use crate::core::convert::encode_base64;
-use crate::core::daily_backup::run_if_due;
-use crate::features::review::sign_changes;
-use crate::features::sales::order_changes;
 use crate::testing::network::Machine;
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, product_payload, sign};
+use base::convert::encode_base64;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
+use trade::sales::order::order_changes;
+use workspace::backup::daily::run_if_due;
+use workspace::signing::review::sign_changes;
 
 const IBAN: &str = "DE89370400440532013000";
 const REPORT: &[u8] = b"%PDF-1.7 test report";

@@ -1,12 +1,12 @@
 //! Tests that lagging view tables catch up from the ledger, and that search finds place and tariff codes.
 
-use crate::core::workspace::Workspace;
-use crate::records::compose::{Composer, Signer};
 use crate::testing::{TestFolder, app_with_firm, call_ok, list_table, product_payload, test_profile};
 use serde_json::{Value, json};
 use std::sync::Mutex;
 use std::sync::mpsc::channel;
 use systems::Payload;
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::{Composer, Signer};
 
 /// More blocks than the views buffer changes for in memory.
 const BLOCK_COUNT: usize = 40;

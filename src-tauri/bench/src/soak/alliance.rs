@@ -4,7 +4,7 @@ use super::link::Link;
 use super::process::{PASSPHRASE, Process, own_command};
 use crate::network::bench_error;
 use app::UserError;
-use app::core::convert::encode_base64;
+use base::convert::encode_base64;
 use ledger::Party;
 use node::Invitation;
 use serde_json::{Value, json};

@@ -4,8 +4,8 @@
 use super::alliance::{Firm, PRODUCT};
 use super::process::{Process, lock};
 use crate::network::bench_error;
-use app::core::convert::encode_base64;
 use app::{ErrorCode, UserError};
+use base::convert::encode_base64;
 use ledger::{Hash, Time};
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};

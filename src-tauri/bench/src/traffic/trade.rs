@@ -251,7 +251,7 @@ mod tests {
     use super::*;
     use crate::solo::{create_ledger, ensure_confirmed, set_up_firms};
     use crate::workload::{RECORDS_PER_REQUEST, Workload};
-    use app::core::files::TempFolder;
+    use base::files::TempFolder;
     use std::collections::BTreeSet;
 
     #[test]

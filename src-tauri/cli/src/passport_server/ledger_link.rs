@@ -1,8 +1,8 @@
 //! Passes requests to the process that has the data folder open, and opens the folder itself while no other does.
 
 use crate::output::errln;
-use app::features::sightings::{PassportReply, PassportRequest};
 use app::{App, ErrorCode, Language, Options, Result, UserError};
+use goods::sightings::{PassportReply, PassportRequest};
 use node::{FolderGuest, FolderLink, LinkPeer};
 use serde_json::json;
 use std::path::PathBuf;

@@ -5,12 +5,12 @@ mod limits;
 
 use crate::serve::{port_error, termination_signal};
 use crate::{CliContext, client, print_json};
-use app::features::sightings::{PassportReply, PassportRequest, PassportVisit};
 use app::{ErrorCode, Result};
 use axum::body::{Body, to_bytes};
 use axum::extract::Request;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use goods::sightings::{PassportReply, PassportRequest, PassportVisit};
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
@@ -158,7 +158,7 @@ fn refusal(status: StatusCode) -> Response {
 /// A refusal that a shopper may meet, in all three languages.
 fn try_later(status: StatusCode, wait: Duration) -> Response {
     let languages = [app::Language::En, app::Language::Zh, app::Language::De];
-    let lines = languages.map(|language| app::i18n::translate(language, "sightings.try-later", &[]));
+    let lines = languages.map(|language| base::i18n::translate(language, "sightings.try-later", &[]));
     let page = format!(
         "<!doctype html><meta name=viewport content=\"width=device-width\"><title>{}</title><p>{}",
         status.as_u16(),

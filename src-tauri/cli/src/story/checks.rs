@@ -1,7 +1,7 @@
 //! The final checks of the story: on every validator, in the evidence, and in the files on disk.
 
-use app::features::verify::subject_state;
 use app::{ErrorCode, Result, UserError};
+use goods::verify::subject_state;
 use ledger::{Evidence, Subject, Time, Trust, Verdict};
 use node::Node;
 use serde::Serialize;
@@ -217,7 +217,7 @@ fn list_files(folder: &Path) -> Result<Vec<PathBuf>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use app::core::files::TempFolder;
+    use base::files::TempFolder;
     use serde_json::json;
 
     #[test]

@@ -12,12 +12,10 @@ use super::demo::subject_number;
 use super::{CliContext, TempFolder, print_json, write_file};
 use crate::output::outln;
 use alliance::LocalAlliance;
-use app::core::convert::in_language;
-use app::features::sample::{self, MINUTE_MS, ScriptResolver, Step};
-use app::i18n;
-use app::records::compose::{Composer, PrivateValues};
-use app::records::subjects::written_subjects;
+use app::sample::{self, MINUTE_MS, ScriptResolver, Step};
 use app::{ErrorCode, Result};
+use base::convert::in_language;
+use base::i18n;
 use checks::StoryChecks;
 use effects::{ChangedSubject, Snapshots};
 use ledger::{Hash, Party, Record, SecretKey, Subject};
@@ -31,6 +29,8 @@ use systems::Payload;
 use systems::alliance::records::{MemberVote, MemberVoted};
 use systems::contracts::records::{ClauseAmount, Condition};
 use systems::shared::goods::LocalText;
+use workspace::records::compose::{Composer, PrivateValues};
+use workspace::records::subjects::written_subjects;
 
 /// The first of the story's firms run the validators.
 const VALIDATOR_COUNT: usize = 4;

@@ -1,11 +1,11 @@
 //! Tests a solo ledger whose system clock jumps both ways, using `faketime`.
 
 use super::*;
-use crate::core::convert::decode_base64;
-use crate::features::sign::submit_if_valid;
-use crate::query::billing::days::day_of;
 use crate::testing::call_error_code;
 use crate::testing::pdf::read_pages;
+use base::convert::decode_base64;
+use workspace::query::days::day_of;
+use workspace::signing::sign::submit_if_valid;
 
 /// A killed `faketime` leaves shared memory that stops a later one with the same process id.
 const FAKE_CLOCK: &str = r#"echo +0d > "$0/offset"; rm -f /dev/shm/sem.faketime_sem_$$ /dev/shm/faketime_shm_$$

@@ -3,10 +3,10 @@
 mod clock;
 mod full_disk;
 
-use crate::core::convert::encode_base64;
 use crate::testing::network::Machine;
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
 use crate::testing::{POLL_INTERVAL, TestFolder, app_with_firm, list_table, product_payload, sign};
+use base::convert::encode_base64;
 use ledger::Time;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};

@@ -1,8 +1,0 @@
-//! Tests of alliance ledgers.
-
-mod applications;
-mod first_order;
-mod joining;
-mod light_update;
-mod open_network;
-mod solo_to_alliance;

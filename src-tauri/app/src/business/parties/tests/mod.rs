@@ -1,4 +1,0 @@
-//! Tests of keys and the recovery kit.
-
-mod key_lifecycle;
-mod keys;

@@ -1,0 +1,22 @@
+//! The list of the business systems.
+
+use customs::cases::Customs;
+use finance::credit;
+use goods::supply_chain;
+use membership::{alliance, grants, parties};
+use shipping::logistics;
+use trade::{contracts, marketplace};
+use workspace::hooks::system::BusinessSystem;
+
+/// All systems, in the order in which their actions and effects are shown.
+pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
+    &parties::Parties,
+    &supply_chain::SupplyChain,
+    &logistics::Logistics,
+    &marketplace::Marketplace,
+    &contracts::Contracts,
+    &Customs,
+    &credit::Credit,
+    &grants::Grants,
+    &alliance::Alliance,
+];

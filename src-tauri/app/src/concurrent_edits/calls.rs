@@ -1,0 +1,17 @@
+//! The calls of `concurrent_edits`.
+
+use super::notices;
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Remove a conflict between two edits from Home on this computer.
+    fn edit_conflict_seen(
+        workspace: &Workspace,
+        /// The `id` of its entry.
+        id: String,
+    ) -> Result<()> {
+        notices::mark_seen(workspace, &id)
+    }
+);

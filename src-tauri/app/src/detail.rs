@@ -1,0 +1,244 @@
+//! Builds a subject's detail page: its view, history and available actions.
+
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::labels::mentions;
+use ledger::{Hash, Subject};
+use membership::grants;
+use membership::grants::types::GrantLine;
+use membership::mailbox::messages;
+use membership::mailbox::types::Conversation;
+use serde::Serialize;
+use shipping::tracking::positions::Positions;
+use systems::projection::DisclosedGoods;
+use systems::shared::goods::PartyRef;
+use systems::shared::state_parts::PendingConfirmation;
+use systems::view::Row;
+use systems::{KindId, RuleSet, State};
+use trade::billing;
+use ts_rs::TS;
+use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::{PendingSubject, PendingView};
+use workspace::query::view_types::{Action, AwaitedAnswer, SourceFile, View};
+use workspace::query::views::build_view;
+use workspace::query::{amendment, disclosed, names, recalls, timeline};
+use workspace::reads::Lookups;
+use workspace::records::private;
+use workspace::signing::types::TimelineEntry;
+use workspace::{calls, hooks};
+
+/// The detail page of a subject.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Detail {
+    /// Its table row.
+    pub row: Row,
+    /// Where a shipment was last reported, if that is not where it last moved.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub reported_place: Option<systems::shared::goods::Place>,
+    /// Its type-specific view.
+    pub view: View,
+    /// Its records, oldest first.
+    pub timeline: Vec<TimelineEntry>,
+    /// Names of subjects and parties that the view mentions: subject or did → row.
+    pub names: std::collections::BTreeMap<String, Row>,
+    /// The actions available to our party, each with the reason if it is not allowed.
+    pub actions: Vec<Action>,
+    /// The answers awaited on it, from any party.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub owed: Vec<AwaitedAnswer>,
+    /// If we are a party to it, our grants of it that are in force; else the grants of it to us.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub grants: Option<Vec<GrantLine>>,
+    /// Present if the validators no longer serve it to us, so that this is an earlier copy.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub withheld: Option<bool>,
+    /// Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
+    pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
+    /// The file that an external event was imported from, if that happened on this machine.
+    pub source: Option<SourceFile>,
+    /// Of an order or shipment in an alliance: the messages between us and its other parties.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub conversation: Option<Conversation>,
+    /// Of a product, partner or shipment: its next amendment, with nothing changed yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub amendment: Option<systems::Payload>,
+}
+
+/// The detail page of a subject.
+pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
+    let subject = parse_subject(subject)?;
+    let subject = resolve_code(workspace, subject)?;
+    if let Some(goods) = disclosed::view(workspace, &subject)? {
+        return open_disclosed(workspace, goods);
+    }
+    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", &subject);
+    let pending = PendingView::new(workspace);
+    let Some(found) = pending.find_with_outbox(&subject)? else {
+        // Request it, so that a user who was referred to it, such as a contract's guarantor, sees it once the
+        // validators respond.
+        workspace.request_subjects(vec![subject.clone()])?;
+        return Err(unknown());
+    };
+    let PendingSubject {
+        entry,
+        records,
+        confirmed,
+    } = found;
+    let mut view = build_view(&pending, &subject, &entry, &records)?.ok_or_else(unknown)?;
+    hooks::complete_view(workspace, &mut view)?;
+    let mut timeline = timeline::build_entries(workspace, records.get(..confirmed).unwrap_or_default())?;
+    timeline.extend(timeline::pending_entries(workspace, pending.outbox()?, &subject)?);
+    let mentioned = [serde_json::to_value(&view), serde_json::to_value(&timeline)].map(Result::unwrap_or_default);
+    let mut row = names::row(workspace, &subject)?;
+    let mut names = mentions::mentioned_rows(workspace, &mentioned)?;
+    let product = match &*entry.state {
+        State::Product(_) => Some(&subject),
+        State::Listing(listing) => listing.offered_product(),
+        _ => None,
+    };
+    let recalled = workspace.node.with_outbox(|tables| {
+        names::refresh_rows(workspace, tables, names.values_mut().chain([&mut row]))?;
+        product.map_or(Ok(Vec::new()), |product| tables.recalled_goods(product))
+    })?;
+    billing::query::mark_cancelled(&pending, &mut row);
+    let position = Positions::new(&pending)?.update(&mut row)?;
+    let inherited_recalls = match product {
+        Some(product) => recalls::affecting_goods(workspace, product, &recalled)?,
+        None => recalls::inherited_recalls(workspace, &subject)?,
+    };
+    let sources: Vec<&String> = inherited_recalls.iter().map(|(source, _)| source).collect();
+    for (source, row) in mentions::mentioned_rows(workspace, &[serde_json::json!(sources)])? {
+        names.entry(source).or_insert(row);
+    }
+    let grants = grants::grants_of_subject(workspace, &subject, pending.outbox()?)?;
+    Ok(Detail {
+        row,
+        reported_place: position.map(|position| position.place),
+        names,
+        actions: Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?,
+        owed: hooks::pending_actions(workspace, &view)
+            .into_iter()
+            .map(PendingAction::into_reply)
+            .collect(),
+        grants: Some(grants).filter(|grants| !grants.is_empty()),
+        withheld: (confirmed > 0 && workspace.node.is_withheld(&subject)?).then_some(true),
+        inherited_recalls,
+        source: match &view {
+            View::Event(_) => import::files::source_file(workspace, records.first())?,
+            _ => None,
+        },
+        conversation: messages::conversation(workspace, &subject, &view)?,
+        amendment: amendment::initial_amendment(&entry.state, &records),
+        view,
+        timeline,
+    })
+}
+
+/// The page of a lot or item whose records are withheld. All its recalls are in `inherited_recalls`.
+fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail> {
+    let (row, inherited_recalls) = (names::row(workspace, &goods.subject)?, disclosed::recalls(&goods));
+    let mentioned = serde_json::json!([goods, goods.subject.owner(), row.shipment]);
+    let view = View::Disclosed(Box::new(goods));
+    let actions = Lookups::run(|lookups| {
+        let viewer = Viewer {
+            workspace,
+            us: workspace.party(),
+            is_owner: false,
+            lookups,
+        };
+        hooks::available_actions(&view, &viewer)
+    })?;
+    Ok(Detail {
+        row,
+        names: mentions::mentioned_rows(workspace, &[mentioned])?,
+        actions: actions.into_iter().map(action_reply).collect(),
+        owed: Vec::new(),
+        reported_place: None,
+        grants: None,
+        withheld: None,
+        inherited_recalls,
+        source: None,
+        conversation: None,
+        amendment: None,
+        view,
+        timeline: Vec::new(),
+    })
+}
+
+fn action_reply((kind, refused): AvailableAction) -> Action {
+    Action {
+        kind: kind.name().to_owned(),
+        refused: refused.map(str::to_owned),
+    }
+}
+
+/// Resolves a public code to the subject that claimed it first; that subject's view shows duplicate claims.
+fn resolve_code(workspace: &Workspace, subject: Subject) -> Result<Subject> {
+    let entry = workspace.node.entry(&subject)?;
+    Ok(match entry.as_ref().map(|entry| &*entry.state) {
+        Some(State::Code(code)) => code.claims.first().map_or(subject, |claim| claim.subject.clone()),
+        _ => subject,
+    })
+}
+
+/// The actions that the state allows our party; the rules decide when the form is validated.
+fn allowed_actions(
+    workspace: &Workspace,
+    lookups: &Lookups,
+    subject: &Subject,
+    view: &View,
+    state: &State,
+) -> Vec<Action> {
+    let us = workspace.party();
+    let viewer = Viewer {
+        workspace,
+        us,
+        is_owner: subject.owner() == Some(us),
+        lookups,
+    };
+    let too_early = (workspace.node.rule_status().current < RuleSet::Two).then_some("shared.rule-set");
+    let amend = amendment::amendment_kind(state).map(|kind| (kind, viewer.non_owner_refusal().or(too_early)));
+    let list = hooks::available_actions(view, &viewer);
+    let awaits_us = |open: &PendingConfirmation| match (&open.who, view) {
+        // Orders are entered only on behalf of partners; the party linked to the partner confirms.
+        (PartyRef::Partner(partner), View::Order(_)) => {
+            let partner = lookups.value(workspace.try_state(partner));
+            partner.and_then(|partner| partner.linked_party()) == Some(us)
+        }
+        (who, _) => *who == PartyRef::Party(us),
+    };
+    let awaited = state.awaiting().iter().any(awaits_us);
+    let confirmed = match view {
+        View::Shipment(_) => KindId::ShipmentConfirmed,
+        View::Order(_) => KindId::OrderConfirmed,
+        _ => KindId::GoodsConfirmed,
+    };
+    // An order cannot be confirmed if its prices were not disclosed to us.
+    let undisclosed = match view {
+        View::Order(order) => order.prices.as_ref().and_then(|record| record.parse::<Hash>().ok()),
+        _ => None,
+    };
+    let undisclosed = undisclosed
+        .filter(|record| !private::readable_fields(workspace, record).is_ok_and(|open| open.contains_key("prices")));
+    let confirm = awaited.then_some((confirmed, undisclosed.map(|_| "marketplace.prices")));
+    let share = lookups.value(grants::share_action(workspace, subject));
+    let all = list.into_iter().chain(amend).chain(confirm).chain(share);
+    all.map(action_reply).collect()
+}
+
+calls!(
+    /// The detail page of a subject.
+    fn open(
+        workspace: &Workspace,
+        /// The subject.
+        subject: String,
+    ) -> Result<Detail> {
+        open(workspace, &subject)
+    }
+);

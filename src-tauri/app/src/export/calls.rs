@@ -1,0 +1,63 @@
+//! The calls of `export`.
+
+use super::types::{AudienceChoices, ExportReply};
+use super::{audience, paper};
+use base::error::Result;
+use trade::papers::types::{PaperChoice, PaperFormat, PdfKind};
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Export a file for a third party.
+    fn export(
+        workspace: &Workspace,
+        /// The subject to export.
+        subject: Option<String>,
+        /// Or one record.
+        record: Option<String>,
+        /// `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
+        /// migrated) and `vc` (the record itself).
+        r#as: String,
+        /// The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
+        /// name; none: `full`, or our own party if that is withheld.
+        #[ts(optional)]
+        r#for: Option<String>,
+    ) -> Result<ExportReply> {
+        super::export(workspace, subject, record, &r#as, r#for.as_deref())
+    }
+
+    /// List the audiences for which a subject can be exported.
+    fn audiences(
+        workspace: &Workspace,
+        /// The subject.
+        subject: String,
+    ) -> Result<AudienceChoices> {
+        audience::choices(workspace, &subject)
+    }
+
+    /// Render a document as PDF or XLSX.
+    fn paper(
+        workspace: &Workspace,
+        /// The type of document.
+        paper: PdfKind,
+        /// The subject it describes.
+        subject: String,
+        /// Its language: `en`, `zh`, `de`; for a trade document also two of them, as in `en+zh`.
+        language: String,
+        /// Embed the evidence for the document's addressee in the PDF.
+        #[ts(optional)]
+        evidence: Option<bool>,
+        /// The file format; none: PDF.
+        #[ts(optional)]
+        format: Option<PaperFormat>,
+        /// Which credit note of an invoice (none: the newest), or which invoice of a shipment (none: the first).
+        #[ts(optional)]
+        number: Option<String>,
+    ) -> Result<ExportReply> {
+        let (choice, file) = (
+            PaperChoice { paper, number },
+            (format.unwrap_or_default(), evidence == Some(true)),
+        );
+        paper::print(workspace, &choice, &subject, &language, file)
+    }
+);

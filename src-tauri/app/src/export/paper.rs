@@ -1,0 +1,61 @@
+//! Prints a trade document or a report, and says what it discloses.
+
+use super::disclosure::DisclosureScan;
+use super::export_reply;
+use super::pdf::{EmbeddedEvidence, export_pdf};
+use super::types::ExportReply;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use base::platform::file_name;
+use serde_json::json;
+use trade::papers::render::wording::Languages;
+use trade::papers::types::{PaperChoice, PaperFormat, PdfKind};
+use trade::papers::{self, build, language};
+use workspace::open_ledger::Workspace;
+
+/// Makes one document about a subject. The evidence for its addressee is embedded in a PDF only on request.
+pub(crate) fn print(
+    workspace: &Workspace,
+    choice: &PaperChoice,
+    subject: &str,
+    language: &str,
+    (format, embed): (PaperFormat, bool),
+) -> Result<ExportReply> {
+    let is_report = matches!(
+        choice.paper,
+        PdfKind::Penalties | PdfKind::CreditReport | PdfKind::CustomsCase
+    );
+    if format == PaperFormat::Xlsx && (is_report || embed) {
+        let error = ErrorCode::UnknownChoice.at("format");
+        return Err(error.with("value", "xlsx").with("expected", "pdf"));
+    }
+    if is_report {
+        return export_pdf(workspace, choice.paper, subject, language, embed);
+    }
+    let (subject, languages) = (parse_subject(subject)?, Languages::parse(language)?);
+    let document = build(workspace, choice, &subject)?;
+    let evidence = match embed {
+        true => EmbeddedEvidence::build(workspace, &subject, &document.consignment.sources)?,
+        false => EmbeddedEvidence::default(),
+    };
+    let (file, extension) = match format {
+        PaperFormat::Pdf => (
+            document.to_pdf(languages, workspace.clock.now(), evidence.file.as_deref())?,
+            "pdf",
+        ),
+        PaperFormat::Xlsx => (
+            papers::render::to_xlsx(std::slice::from_ref(&document), languages)?,
+            "xlsx",
+        ),
+    };
+    language::remember(workspace, &document.consignment, language);
+    let mut findings = DisclosureScan::default();
+    findings.scan_trade_document(&document);
+    evidence.file.iter().for_each(|file| findings.scan_json(file));
+    let name = file_name(
+        json!(choice.paper).as_str().unwrap_or_default(),
+        &document.number,
+        extension,
+    );
+    Ok(evidence.describe(export_reply(workspace, name, &file, findings)?))
+}

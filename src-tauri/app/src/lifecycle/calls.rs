@@ -1,0 +1,309 @@
+//! The calls of `lifecycle`.
+
+use super::app::App;
+use super::recover::{self, RecoveryRequest};
+use super::storage_types::{About, Fsck, RepairResult, RestoredBackup};
+use super::types::Session;
+use super::{repair, session, storage, updates, validator_setup};
+use crate::updates::types::Updates;
+use base::convert::{decode_base64, parse_time};
+use base::error::Result;
+use base::logging::run_logged;
+use base::replies::GeneratedFile;
+use membership::alliance::application::Offer;
+use membership::alliance::joining_types::ApplicationsPage;
+use membership::alliance::types::NetworkPage;
+use membership::alliance::{decisions, page, stamps};
+use workspace::backup::types::WrittenBackup;
+use workspace::local::settings::{self, Settings};
+use workspace::signing::types::Review;
+use workspace::{backup, calls};
+
+calls!(
+    /// The status line: our identity, how current the ledger is, and unsent records.
+    fn session(app: &App) -> Result<Session> {
+        session::current_session(app)
+    }
+
+    /// First run: create a solo ledger for our firm, or join an alliance.
+    fn set_up(
+        app: &App,
+        /// The firm.
+        profile: systems::parties::records::Profile,
+        /// Encrypts the keystore where the system has no keychain; at least 8 characters. None: use the keychain.
+        passphrase: Option<String>,
+        /// Invitation file of the network to join, base64; the firm registers once it is admitted. None: create a solo
+        /// ledger.
+        #[ts(optional)]
+        invitation: Option<String>,
+        /// With an invitation: whom the operators can call about the application, at most 200 characters.
+        #[ts(optional)]
+        contact: Option<String>,
+        /// With an invitation: also offer to run a validator here, which others reach at this `host:port`.
+        #[ts(optional)]
+        validator: Option<String>,
+    ) -> Result<Session> {
+        run_logged("set up", || {
+            let offer = Offer { contact, validator };
+            session::set_up(app, profile, passphrase, invitation.as_deref(), &offer)
+        })
+    }
+
+    /// First run: found a network with our firm as its only validator; others apply by its invitation.
+    fn found_network(
+        app: &App,
+        /// The network's name, 1–100 characters; none: the firm's.
+        name: Option<String>,
+        /// The firm.
+        profile: systems::parties::records::Profile,
+        /// Encrypts the keystore, as in `set-up`.
+        passphrase: Option<String>,
+        /// Where others reach this machine, `host:port`.
+        address: String,
+        /// Whether anybody may register and write without admission, paying with stamps. It cannot be changed.
+        #[ts(optional)]
+        open: Option<bool>,
+        /// Of an open network: the first difficulty of its stamps, 8–24; none: 18.
+        #[ts(optional)]
+        difficulty: Option<u32>,
+    ) -> Result<Session> {
+        run_logged("found network", || {
+            let opening = stamps::opening_payload(open, difficulty)?;
+            validator_setup::found_network(app, name.as_deref(), profile, passphrase, &address, opening)
+        })
+    }
+
+    /// First run: add this machine to a firm that is already on a network. Its key is generated here and gets its
+    /// mandate from the firm's root key (`KeysPage`) or recovery kit (`recover`).
+    fn join_firm(
+        app: &App,
+        /// The network's invitation file, base64.
+        invitation: String,
+        /// did:key of the firm.
+        party: String,
+        /// Encrypts the keystore, as in `set-up`.
+        passphrase: Option<String>,
+        /// The name under which this machine asks the firm for a mandate.
+        #[ts(optional)]
+        label: Option<String>,
+    ) -> Result<Session> {
+        run_logged("join firm", || {
+            session::join_firm(app, &invitation, &party, passphrase, label.as_deref())
+        })
+    }
+
+    /// First run: restore a backup. Its keys stay locked until the passphrase is given or the recovery kit replaces
+    /// them.
+    fn restore(
+        app: &App,
+        /// The backup's folder, an absolute path.
+        folder: String,
+        /// Refuse a backup that lacks anything.
+        #[ts(optional)]
+        only_whole: Option<bool>,
+    ) -> Result<RestoredBackup> {
+        run_logged("restore backup", || {
+            session::restore(app, &folder, only_whole == Some(true))
+        })
+    }
+
+    /// First run: load the sample company.
+    fn load_sample(app: &App) -> Result<Session> {
+        run_logged("load sample", || session::load_sample(app))
+    }
+
+    /// Leave the sample company and go back to the first-run choice (the sample ledger is deleted).
+    fn leave_sample(app: &App) -> Result<Session> {
+        run_logged("leave sample", || session::leave_sample(app))
+    }
+
+    /// In the sample only: act as another of its parties.
+    fn step_into(
+        app: &App,
+        /// did:key.
+        party: String,
+    ) -> Result<Session> {
+        session::switch_sample_party(app, &party)
+    }
+
+    /// Unlock the keystore to enable signing.
+    fn unlock(
+        app: &App,
+        /// The passphrase.
+        passphrase: String,
+    ) -> Result<Session> {
+        run_logged("unlock", || session::unlock(app, passphrase))
+    }
+
+    /// Read the settings.
+    fn settings(app: &App) -> Result<Settings> {
+        settings::read(&app.local_store)
+    }
+
+    /// Change settings.
+    fn change_settings(
+        app: &App,
+        /// The complete new settings.
+        settings: Settings,
+    ) -> Result<Settings> {
+        settings::save(&app.local_store, &app.listeners, settings)
+    }
+
+    /// Write a backup to `backups` in the data folder and verify it by reading it back.
+    fn backup(app: &App) -> Result<WrittenBackup> {
+        backup::write(&*app.workspace()?, app.folder.path())
+    }
+
+    /// The state of program updates; it sends no request.
+    fn updates(app: &App) -> Result<Updates> {
+        updates::status(app)
+    }
+
+    /// Switch the daily check and download on or off.
+    fn set_automatic_updates(
+        app: &App,
+        /// Whether the source is asked daily.
+        automatic: bool,
+    ) -> Result<Updates> {
+        updates::set_automatic(app, automatic)
+    }
+
+    /// Ask the source for a newer version.
+    fn check_update(app: &App) -> Result<Updates> {
+        updates::check(app)
+    }
+
+    /// Download and verify the installer that the last check found.
+    fn download_update(app: &App) -> Result<Updates> {
+        updates::download(app)
+    }
+
+    /// Hand the verified installer to the system; only in the desktop window.
+    fn install_update(app: &App) -> Result<Updates> {
+        updates::install(app)
+    }
+
+    /// Check everything stored.
+    fn fsck(app: &App) -> Result<Fsck> {
+        storage::fsck(app)
+    }
+
+    /// Close the ledger, repair it from intact data, backups and other validators, and reopen it; emits
+    /// `{"event":"repair","height":…,"of":…}` per block.
+    fn repair(
+        app: &App,
+        /// A further backup or folder of backups to look in, an absolute path.
+        #[ts(optional)]
+        backup: Option<String>,
+        /// Treat the values and documents that no backup holds as erased.
+        #[ts(optional)]
+        give_up: Option<bool>,
+    ) -> Result<RepairResult> {
+        repair::repair(app, backup.as_deref(), give_up == Some(true))
+    }
+
+    /// The user confirms that our validator key signed no later blocks elsewhere; needed once after restoring a backup
+    /// (`halted` is `halt.votes-missing`).
+    fn confirm_votes_lost(app: &App) -> Result<Session> {
+        session::confirm_votes_lost(app)
+    }
+
+    /// Confirm that this computer's date is right (`clock_jump` is present).
+    fn confirm_clock(app: &App) -> Result<Session> {
+        session::confirm_clock(app)
+    }
+
+    /// Set whether a jump of the clock stops signing on a solo ledger.
+    fn set_clock_check(
+        app: &App,
+        /// If false, a jump is only reported.
+        enabled: bool,
+    ) -> Result<Session> {
+        session::set_clock_check(app, enabled)
+    }
+
+    /// Restrict the data folder to its owner (`exposed_folder` is present).
+    fn set_folder_access(
+        app: &App,
+        /// If false, it stays as it is and is no longer reported.
+        owner_only: bool,
+    ) -> Result<Session> {
+        session::set_folder_access(app, owner_only)
+    }
+
+    /// Open our solo ledger to others, who can then join by invitation and validate. Irreversible.
+    fn open_to_others(
+        app: &App,
+        /// Where others reach this machine, `host:port`.
+        address: String,
+    ) -> Result<NetworkPage> {
+        run_logged("open to others", || validator_setup::open_to_others(app, &address))?;
+        page::network_page(&*app.workspace()?)
+    }
+
+    /// Create our validator file for an alliance, for an operator to propose.
+    fn seat_make(
+        app: &App,
+        /// The validator's display name.
+        name: String,
+        /// Where others reach this machine, `host:port`.
+        address: String,
+    ) -> Result<GeneratedFile> {
+        run_logged("become validator", || {
+            validator_setup::create_validator_file(app, &name, &address)
+        })
+    }
+
+    /// Apply again, or offer to run a validator.
+    fn apply(
+        app: &App,
+        /// Whom the operators can call, at most 200 characters; none: as before.
+        contact: Option<String>,
+        /// Offer to run a validator here, which others reach at this `host:port`.
+        validator: Option<String>,
+    ) -> Result<ApplicationsPage> {
+        run_logged("apply", || validator_setup::apply(app, &Offer { contact, validator }))?;
+        decisions::page(&*app.workspace()?, false)
+    }
+
+    /// Trust the checkpoint of a new invitation to our network, after more than the trusting period without a validator.
+    fn trust(
+        app: &App,
+        /// The invitation file, base64.
+        invitation: String,
+    ) -> Result<NetworkPage> {
+        repair::trust_invitation(app, &decode_base64(&invitation, "invitation")?)?;
+        page::network_page(&*app.workspace()?)
+    }
+
+    /// Recover with the printed kit: prepares a record in which the kit's key names a new root key. If the keystore
+    /// cannot be unlocked, a new one is created.
+    fn recover(
+        app: &App,
+        /// The 24 words, or the text of the QR code.
+        words: String,
+        /// The reason, 1–200 characters; it is public.
+        reason: String,
+        /// RFC 3339 in the protocol's form; records signed by the old key since then are suspect.
+        suspected_since: Option<String>,
+        /// Encrypts the new keystore, if one is created.
+        passphrase: Option<String>,
+    ) -> Result<Review> {
+        recover::recover(
+            app,
+            RecoveryRequest {
+                phrase: words,
+                reason,
+                suspected_since: suspected_since
+                    .map(|text| parse_time(&text, "suspected_since"))
+                    .transpose()?,
+                passphrase,
+            },
+        )
+    }
+
+    /// Support information: versions, folder, sizes.
+    fn about(app: &App) -> Result<About> {
+        storage::support_info(app)
+    }
+);

@@ -1,0 +1,82 @@
+//! Reply types of the session and its settings.
+
+use membership::alliance::types::StampingProgress;
+use membership::parties::types::KeyAuthority;
+use serde::Serialize;
+use systems::parties::view::PartyView;
+use ts_rs::TS;
+use workspace::local::trusted_networks::PinnedNetwork;
+
+/// The data of the status line and the first-run state.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct Session {
+    /// `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
+    pub stage: String,
+    /// Whether the keystore is locked; calls that sign (`check`, `review`, `sign`, imports) then fail with the code
+    /// `locked`.
+    pub locked: bool,
+    /// We are in the sample company.
+    pub sample: bool,
+    /// did:key of the signing party; null before set-up.
+    pub party: Option<String>,
+    /// That party's profile.
+    pub party_view: Option<PartyView>,
+    /// Label of the key in use; empty for the root key.
+    pub key_label: String,
+    /// did:key of the key in use.
+    pub key: Option<String>,
+    /// The key's authority for the firm; null while locked.
+    pub key_standing: Option<KeyAuthority>,
+    /// In the sample: the parties that the user can act as.
+    pub shoes: Vec<PartyView>,
+    /// Network name and id.
+    pub network: Option<PinnedNetwork>,
+    /// Height of the newest block.
+    pub height: u32,
+    /// Its witnessed time, or the present if a solo ledger is ahead of the clock; null before the first block.
+    pub time: Option<String>,
+    /// The number of reachable validators, and the total.
+    pub validators: (u32, u32),
+    /// Whether the ledger is an alliance, whatever its validators.
+    pub shared: bool,
+    /// Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
+    pub unsent: u32,
+    /// Present while records are being stamped for an open network.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub stamping: Option<StampingProgress>,
+    /// Drafts.
+    pub drafts: u32,
+    /// The ledger's clock is simulated.
+    pub simulated_clock: bool,
+    /// Where keys are stored: `keychain`, `file`, `none`.
+    pub key_store: String,
+    /// Language setting: `en`, `zh`, `de`, or `system`.
+    pub language: String,
+    /// Message code of the reason why the ledger accepts no new records (`halt.votes-missing`, `halt.disk-full`); null
+    /// if it is not halted.
+    pub halted: Option<String>,
+    /// Present while the clock of a solo ledger is implausible.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub clock_jump: Option<ClockJump>,
+    /// On a solo ledger: whether a jump of the clock stops signing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub checks_clock: Option<bool>,
+    /// The data folder, if all accounts of this computer can open it and the user has not chosen that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub exposed_folder: Option<String>,
+}
+
+/// A jump of this computer's clock.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ClockJump {
+    /// What the clock shows.
+    pub now: String,
+    /// The time of the newest record.
+    pub last: String,
+    /// Whether calls that sign fail with `node.clock-jump` until the clock is corrected or confirmed.
+    pub stops_signing: bool,
+}

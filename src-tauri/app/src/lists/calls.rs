@@ -1,0 +1,85 @@
+//! The calls of `lists`.
+
+use super::edit;
+use super::types::{RowChange, RowEdits};
+use base::error::Result;
+use base::replies::GeneratedFile;
+use systems::marketplace::view::OfferFilter;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::query::list_types::{ListFormat, ListPeriod, ListQuery, Rows, Table};
+
+calls!(
+    /// One page of a table.
+    fn list(
+        workspace: &Workspace,
+        /// Which table.
+        table: Table,
+        /// Text filter; empty for all rows.
+        text: String,
+        /// Only subjects created by this party (did:key).
+        #[ts(optional)]
+        by: Option<String>,
+        /// Filter for listings.
+        #[ts(optional)]
+        offers: Option<OfferFilter>,
+        /// Filter chip: `all`, `active` (neither archived nor cancelled), `pending`, `recalled`, `single-sourced` for goods, `late` /
+        /// `exception` / `discrepancy` / `open` / `departing` / `in-transit` / `arriving` / `in-house` / `held` for shipments,
+        /// `expired` for certificates, `unpaid` for invoices, else a status.
+        chip: String,
+        /// Column to sort by (a field of `Row` or of `TradeFacts`).
+        sort: String,
+        /// Largest first.
+        descending: bool,
+        /// First row, from 0.
+        offset: u32,
+        /// 1–500.
+        limit: u32,
+        /// Only the rows of these days.
+        #[ts(optional)]
+        period: Option<ListPeriod>,
+        /// Filters by conveyance, party, number and subject.
+        #[ts(optional)]
+        filter: Option<Box<systems::view::RowFilter>>,
+        /// Add each row's date, amounts and references.
+        #[ts(optional)]
+        trade: Option<bool>,
+    ) -> Result<Rows> {
+        let query = ListQuery {
+            table,
+            text,
+            by,
+            offers,
+            chip,
+            sort,
+            descending,
+            period,
+            filter,
+        };
+        super::page(workspace, &query, offset, limit, trade == Some(true))
+    }
+
+    /// Previews one change for several products or partners, and opens its review.
+    fn edit_rows(
+        workspace: &Workspace,
+        /// At most 1,000.
+        subjects: Vec<String>,
+        /// The change.
+        change: RowChange,
+    ) -> Result<RowEdits> {
+        edit::review(workspace, &subjects, &change)
+    }
+
+    /// All rows of a table as a file.
+    fn export_list(
+        workspace: &Workspace,
+        /// Which rows, in which order.
+        query: ListQuery,
+        /// The type of file.
+        format: ListFormat,
+        /// The language of its headers: `en`, `zh` or `de`.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        super::export(workspace, &query, format, &language)
+    }
+);

@@ -1,0 +1,478 @@
+//! Turns the rows of a list into the columns of its file. Those of the trade are in `assets/import/exports.tsv`, under
+//! the fields and headers that the import knows.
+
+use super::facts;
+use base::convert::{in_language, parse_subject};
+use base::error::{ErrorCode, Result};
+use base::i18n::{self, Language};
+use finance::lending::query::loan;
+use formats::cell_value::{self, ImportValue, money_value, quantity_value};
+use formats::list_file::{Cell, Sheet};
+use import::files::field_values::{self, FieldEntries, FieldValues};
+use import::files::terms;
+use ledger::Subject;
+use serde_json::json;
+use systems::logistics::plan::plan_of;
+use systems::shared::goods::{LocalText, PartyRef, Place};
+use systems::shared::money::Money;
+use systems::view::Row;
+use trade::billing::query::invoice::read_invoice;
+use trade::sales::types::{CustomerTerms, OrderSheetLine};
+use trade::{packing, sales};
+use workspace::query::list_types::{Table, TradeFacts};
+use workspace::query::pending::PendingView;
+use workspace::query::plan_fields::PlanFields;
+use workspace::query::view_types::View;
+use workspace::query::{amendment, days, names};
+use workspace::reads::{if_here, is_unreadable};
+use workspace::records::details::DetailsReader;
+
+/// The columns of the other tables, which have the headers of the screen.
+const PLAIN_COLUMNS: [&str; 10] = [
+    "number", "name", "status", "other", "code", "place", "country", "due", "owner", "at",
+];
+/// The further columns of listings and tenders.
+const MARKET_COLUMNS: [&str; 5] = ["list_price", "list_currency", "price_per", "wanted", "wanted_unit"];
+
+/// The further columns of financings, loans and guarantees.
+const LENDING_COLUMNS: [&str; 7] = [
+    "currency",
+    "amount",
+    "balance",
+    "overdue",
+    "days_late",
+    "rate",
+    "maturity",
+];
+
+/// The last column of a file in which a row cannot be read in full. It says why.
+const UNREADABLE: &str = "unreadable";
+
+/// The first of these messages that exists.
+fn message(language: Language, keys: [String; 2]) -> String {
+    let found = keys.iter().find_map(|key| i18n::catalog(language).get(key));
+    found.cloned().unwrap_or_default()
+}
+
+/// Field and header of each column that a table has in `exports.tsv`.
+pub(super) fn listed_columns(table: &str, language: Language) -> Vec<(&'static str, String)> {
+    let column = |line: &'static str| match line.split('\t').collect::<Vec<_>>()[..] {
+        [of, field, en, zh, de] if of == table => {
+            let header = match language {
+                Language::En => en,
+                Language::Zh => zh,
+                Language::De => de,
+            };
+            Some((field, header.to_owned()))
+        }
+        _ => None,
+    };
+    let lines = include_str!("../../../../assets/import/exports.tsv").lines();
+    lines.filter_map(column).collect()
+}
+
+/// The rows of a list with their headers. Our own firm is not among the partners.
+pub(super) fn sheet(pending: &PendingView<'_>, table: Table, rows: &[Row], language: Language) -> Result<Sheet> {
+    let name = json!(table).as_str().unwrap_or_default().to_owned();
+    let reader = Reader {
+        pending,
+        details: DetailsReader::new(pending.workspace)?,
+        language,
+    };
+    let (mut lines, us) = (Vec::new(), Subject::party(&pending.workspace.party()));
+    for row in rows.iter().filter(|row| row.subject != us.as_str()) {
+        lines.extend(reader.lines(row)?);
+    }
+    let mut columns = listed_columns(&name, language);
+    if columns.is_empty() {
+        let is_used = |field: &&str| lines.is_empty() || lines.iter().any(|line| line.contains_key(*field));
+        let header = |field: &str| {
+            message(
+                language,
+                [format!("columns.{name}.{field}"), format!("columns.{field}")],
+            )
+        };
+        let is_given = |field: &&str| lines.iter().any(|line| line.contains_key(*field));
+        let used = PLAIN_COLUMNS.into_iter().filter(is_used);
+        let used = used.chain(MARKET_COLUMNS.into_iter().chain(LENDING_COLUMNS).filter(is_given));
+        columns = used.map(|field| (field, header(field))).collect();
+    }
+    if lines.iter().any(|line| line.contains_key(UNREADABLE)) {
+        columns.push((UNREADABLE, i18n::translate(language, "states.unreadable", &[])));
+    }
+    let cells = |line: &FieldValues| -> Result<Vec<Cell>> {
+        let cell = |(field, _): &(&str, String)| line.get(*field).map_or(Ok(Cell::Empty), |value| reader.cell(value));
+        columns.iter().map(cell).collect()
+    };
+    Ok(Sheet {
+        title: i18n::translate(language, &format!("tables.{name}"), &[]),
+        rows: lines.iter().map(cells).collect::<Result<_>>()?,
+        headers: columns.into_iter().map(|(_, header)| header).collect(),
+    })
+}
+
+fn text(text: impl Into<String>) -> Option<ImportValue> {
+    Some(text.into()).filter(|text| !text.is_empty()).map(ImportValue::Text)
+}
+
+fn day(time: &str) -> ImportValue {
+    ImportValue::Day(days::day_of_text(time).to_string())
+}
+
+/// The number that people gave a subject; none for a key, a hash or a number that an import made up.
+fn own_number(row: &Row) -> Option<ImportValue> {
+    let is_hash = row.number.parse::<ledger::Hash>().is_ok();
+    let is_internal = row.r#type == "party" || row.generated_number == Some(true) || is_hash || row.number == "self";
+    text(&row.number).filter(|_| !is_internal)
+}
+
+/// The list price of a listing, or the quantity that a tender asks for.
+fn market_entries(row: &Row) -> FieldEntries {
+    let priced = row
+        .offer
+        .as_ref()
+        .and_then(|offer| Some((offer.price.as_ref()?, offer.price_per)));
+    match (priced, row.quantity.as_ref()) {
+        (Some((price, per)), _) => vec![
+            ("list_price", Some(money_value(price.amount, &price.currency))),
+            ("list_currency", text(&price.currency)),
+            ("price_per", Some(ImportValue::Number(per.to_string()))),
+        ],
+        (None, Some(wanted)) if wanted.value > 0 => vec![
+            ("wanted", Some(quantity_value(wanted))),
+            ("wanted_unit", Some(ImportValue::Unit(wanted.unit))),
+        ],
+        _ => Vec::new(),
+    }
+}
+
+fn amounts(amount: Option<Money>, balance: Option<Money>) -> FieldEntries {
+    let value = |money: Money| money_value(money.amount, &money.currency);
+    vec![
+        ("currency", amount.as_ref().and_then(|money| text(&money.currency))),
+        ("amount", amount.map(value)),
+        ("balance", balance.map(value)),
+    ]
+}
+
+struct Reader<'a> {
+    pending: &'a PendingView<'a>,
+    details: DetailsReader<'a>,
+    language: Language,
+}
+
+impl Reader<'_> {
+    fn local(&self, name: &LocalText) -> Option<ImportValue> {
+        text(in_language(name, self.language))
+    }
+
+    fn label(&self, group: &str, value: impl serde::Serialize) -> String {
+        let key = format!("{group}.{}", json!(value).as_str().unwrap_or_default());
+        i18n::translate(self.language, &key, &[])
+    }
+
+    fn row(&self, subject: &Subject) -> Result<Row> {
+        let mut rows = [names::row(self.pending.workspace, subject)?];
+        // It may be in the outbox.
+        if rows[0].status.is_empty() {
+            let workspace = self.pending.workspace;
+            (workspace.node).with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
+        }
+        let [row] = rows;
+        Ok(row)
+    }
+
+    fn cell(&self, value: &ImportValue) -> Result<Cell> {
+        let place = |place: &Place| match &place.locode {
+            Some(code) if *code != place.name => format!("{} ({code})", place.name),
+            _ => place.name.clone(),
+        };
+        Ok(Cell::Text(match value {
+            ImportValue::Number(digits) | ImportValue::Mass(digits) => return Ok(Cell::Number(digits.clone())),
+            ImportValue::Day(day) => return Ok(day.parse().map_or(Cell::Empty, Cell::Day)),
+            ImportValue::Time(at) => return Ok(Cell::Day(days::day_of_event(at))),
+            ImportValue::Text(text) => text.clone(),
+            ImportValue::Place(at) => place(at),
+            ImportValue::Unit(unit) => self.label("units", unit),
+            ImportValue::Mode(mode) => self.label("values.mode", mode),
+            ImportValue::Modes(modes) => {
+                let words: Vec<String> = modes.iter().map(|mode| self.label("values.mode", mode)).collect();
+                words.join(" + ")
+            }
+            ImportValue::Roles(roles) => {
+                let words: Vec<String> = roles.iter().map(|role| self.label("values.roles", role)).collect();
+                words.join(", ")
+            }
+            ImportValue::Firm { subject, .. } => {
+                in_language(&self.row(&parse_subject(subject)?)?.name, self.language).to_owned()
+            }
+        }))
+    }
+
+    /// The lines of the file for a row of the list: one, but for an order one for each of its lines.
+    fn lines(&self, row: &Row) -> Result<Vec<FieldValues>> {
+        let facts = facts::read(self.pending, row);
+        let mut line = self.listed_values(row, facts.clone());
+        match self.detailed_lines(row, facts, line.clone()) {
+            Err(error) if is_unreadable(&error) => {
+                line.insert(UNREADABLE.to_owned(), ImportValue::Text(error.message(self.language)));
+                Ok(vec![line])
+            }
+            lines => lines,
+        }
+    }
+
+    /// What the list shows of a row.
+    fn listed_values(&self, row: &Row, facts: TradeFacts) -> FieldValues {
+        let is_held = row.transport.as_ref().is_some_and(|transport| transport.held);
+        let status = if is_held { "held" } else { &row.status };
+        let status = [format!("states.{}.{status}", row.r#type), format!("states.{status}")];
+        let mut line = field_values::collect(vec![
+            ("name", self.local(&row.name)),
+            ("status", text(message(self.language, status))),
+            ("other", row.other.as_ref().and_then(|other| self.local(other))),
+            ("code", row.code.as_ref().and_then(text)),
+            ("place", row.place.as_ref().and_then(|place| self.local(place))),
+            ("country", row.country.as_ref().and_then(text)),
+            ("due", row.due.as_deref().or(facts.due.as_deref()).map(day)),
+            ("owner", self.local(&row.owner)),
+            ("at", Some(day(&row.at))),
+            ("date", facts.date.map(ImportValue::Day)),
+            (
+                "days_late",
+                facts.days_late.map(|days| ImportValue::Number(days.to_string())),
+            ),
+            ("departed", facts.departed.map(ImportValue::Day)),
+            ("reference", facts.reference.and_then(text)),
+            ("order", facts.order.and_then(text)),
+            (
+                UNREADABLE,
+                facts.unreadable.and_then(|error| text(error.message(self.language))),
+            ),
+            ("container", facts.container.and_then(text)),
+            ("bill_of_lading", facts.bill_of_lading.and_then(text)),
+        ]);
+        line.extend(own_number(row).map(|number| ("number".to_owned(), number)));
+        line
+    }
+
+    fn detailed_lines(&self, row: &Row, facts: TradeFacts, mut line: FieldValues) -> Result<Vec<FieldValues>> {
+        let subject = parse_subject(&row.subject)?;
+        let entries = match row.r#type.as_str() {
+            "order" => return self.order_lines(&subject, line),
+            "product" | "shipment" => self.amendable(&subject, &mut line)?,
+            "party" | "partner" => self.firm(&subject)?,
+            "lot" => self.lot(&subject)?,
+            "listing" | "tender" => market_entries(row),
+            "invoice" => self.invoice(&subject)?,
+            "finance" | "loan" | "guarantee" => {
+                // These have no name of their own, and go by that of a side.
+                if ["other", "owner"]
+                    .into_iter()
+                    .any(|side| line.get(side) == line.get("name"))
+                {
+                    line.remove("name");
+                }
+                [amounts(facts.amount, facts.balance), self.loan(&subject)?].concat()
+            }
+            _ => Vec::new(),
+        };
+        line.extend(field_values::collect(entries));
+        Ok(vec![line])
+    }
+
+    /// Adds the fields of a product or shipment that an import compares, and returns the countries of its firms.
+    fn amendable(&self, subject: &Subject, line: &mut FieldValues) -> Result<FieldEntries> {
+        let Some(found) = self.pending.find_with_outbox(subject)? else {
+            return Ok(Vec::new());
+        };
+        let private = amendment::private_fields(self.pending.workspace, &found.records)?;
+        line.extend(field_values::private_values(&private));
+        let Some(current) = amendment::initial_amendment(&found.entry.state, &found.records) else {
+            return Ok(Vec::new());
+        };
+        line.extend(field_values::public_values(&current));
+        let Some(plan) = plan_of(&current) else {
+            return Ok(Vec::new());
+        };
+        let fields = PlanFields::read(self.pending.workspace, &found.records)?;
+        if let Some(seals) = text(fields.departure_seals.join(", ")) {
+            line.entry("seal".to_owned()).or_insert(seals);
+        }
+        let country = |who: &PartyRef| -> Result<_> { Ok(self.row(&names::subject_of(who))?.country.and_then(text)) };
+        let mut entries = vec![
+            ("consignor_country", country(&plan.consignor)?),
+            ("consignee_country", country(&plan.consignee)?),
+        ];
+        let packed = self.read_or_mark(
+            packing::query::packing_list(self.pending.workspace, subject),
+            &mut entries,
+        );
+        if let Some(list) = packed.filter(|list| !list.ranges.is_empty()) {
+            let goods: Vec<&str> = list
+                .lines
+                .iter()
+                .take(3)
+                .map(|line| in_language(&line.name, self.language))
+                .collect();
+            let more = if list.lines.len() > goods.len() { ", …" } else { "" };
+            let seals: Vec<&str> = list.containers.iter().filter_map(|one| one.seal.as_deref()).collect();
+            let volume = list
+                .with_pallets
+                .volume_mm3
+                .map(|volume| (volume + 500_000) / 1_000_000);
+            entries.extend([
+                ("goods", text(goods.join(", ") + more)),
+                ("packages", Some(ImportValue::Number(list.totals.packages.to_string()))),
+                ("weight", field_values::mass_value(list.with_pallets.gross_grams)),
+                ("volume", volume.map(|litres| cell_value::scaled_value(litres, 3))),
+                ("seal", text(seals.join(", "))),
+            ]);
+        }
+        Ok(entries)
+    }
+
+    /// Marks the line if a part of it cannot be read.
+    fn read_or_mark<T>(&self, read: Result<T>, entries: &mut FieldEntries) -> Option<T> {
+        if let Err(error) = &read {
+            entries.push((UNREADABLE, text(error.message(self.language))));
+        }
+        read.ok()
+    }
+
+    fn firm(&self, subject: &Subject) -> Result<FieldEntries> {
+        let Some(View::Party(firm) | View::Partner(firm)) = self.pending.view_with_outbox(subject)? else {
+            return Ok(Vec::new());
+        };
+        let mut entries = field_values::profile_entries(&firm.profile);
+        let usual = self
+            .read_or_mark(self.details.read::<CustomerTerms>(subject), &mut entries)
+            .flatten();
+        let usual = terms::entries(&usual.unwrap_or_default(), self.language);
+        Ok([entries, usual].concat())
+    }
+
+    fn lot(&self, subject: &Subject) -> Result<FieldEntries> {
+        let Some(View::Lot(lot)) = self.pending.view_with_outbox(subject)? else {
+            return Ok(Vec::new());
+        };
+        let maker = lot
+            .maker
+            .as_ref()
+            .map(|maker| self.row(&names::subject_of(maker)))
+            .transpose()?;
+        Ok(vec![
+            ("product", text(Row::from_subject(&parse_subject(&lot.product)?).number)),
+            ("quantity", Some(quantity_value(&lot.made))),
+            ("left", Some(quantity_value(&lot.left))),
+            ("unit", Some(ImportValue::Unit(lot.made.unit))),
+            ("made", Some(ImportValue::Time(lot.at))),
+            ("place", Some(ImportValue::Place(lot.place))),
+            ("origin", lot.origin.and_then(text)),
+            ("maker", maker.and_then(|maker| self.local(&maker.name))),
+        ])
+    }
+
+    /// The terms and arrears of a loan; nothing for another subject.
+    fn loan(&self, subject: &Subject) -> Result<FieldEntries> {
+        let sheet = if_here(loan::read(self.pending, subject))?
+            .map(|loan| loan.sheet)
+            .unwrap_or_default();
+        let Some(schedule) = sheet.schedule else {
+            return Ok(Vec::new());
+        };
+        let rate = schedule.terms.rate.0;
+        Ok(vec![
+            ("overdue", Some(money_value(sheet.overdue, &schedule.amount.currency))),
+            (
+                "rate",
+                Some(ImportValue::Number(format!("{}.{:02}", rate / 100, rate % 100))),
+            ),
+            ("maturity", Some(ImportValue::Day(schedule.terms.maturity))),
+        ])
+    }
+
+    fn invoice(&self, subject: &Subject) -> Result<FieldEntries> {
+        let Some(sheet) = if_here(read_invoice(self.pending, subject))? else {
+            return Ok(Vec::new());
+        };
+        let customer = self.row(&names::subject_of(&sheet.buyer))?;
+        let mut entries = vec![
+            ("customer", self.local(&customer.name)),
+            ("due", Some(ImportValue::Day(sheet.due.clone()))),
+        ];
+        if let Some(balance) = &sheet.balance {
+            let money = |amount: i64| Some(money_value(amount, &balance.currency));
+            // Each column adds up: what a credit note frees for another invoice is counted there only.
+            let net = balance.total - sheet.credited_total();
+            let amount = if sheet.cancelled { 0 } else { balance.total };
+            entries.extend([("currency", text(&balance.currency)), ("amount", money(amount))]);
+            if sheet.is_incomplete.is_none() {
+                entries.extend([
+                    ("net", money(net)),
+                    ("cancelled", money(balance.total).filter(|_| sheet.cancelled)),
+                    ("deposit", money(net - (balance.amount - balance.credited))),
+                    ("credited", money(amount - net + balance.written_off)),
+                    ("paid", money(balance.paid)),
+                    ("balance", money(balance.open)),
+                    ("paid_on", balance.paid_on.clone().map(ImportValue::Day)),
+                ]);
+            }
+        }
+        Ok(entries)
+    }
+
+    /// Freight and the total stand in the first line only, so that their columns add up.
+    fn order_lines(&self, subject: &Subject, mut head: FieldValues) -> Result<Vec<FieldValues>> {
+        // The parts of a large order may not have arrived yet.
+        let sheet =
+            if_here(sales::query::order_sheet(self.pending.workspace, subject))?.ok_or(ErrorCode::DetailsNotHere)?;
+        let (customer, seller) = (
+            self.row(&names::subject_of(&sheet.view.buyer))?,
+            self.row(&names::subject_of(&sheet.view.seller))?,
+        );
+        let (delivery, currency) = (sheet.view.delivery, sheet.currency.clone().unwrap_or_default());
+        let stated = CustomerTerms {
+            currency: sheet.currency,
+            incoterm: delivery.as_ref().map(|delivery| delivery.incoterm),
+            place: delivery.map(|delivery| delivery.place),
+            ..CustomerTerms::default()
+        };
+        head.extend(field_values::collect(terms::entries(&stated, self.language)));
+        head.extend(field_values::collect(vec![
+            ("customer", self.local(&customer.name)),
+            ("customer_number", own_number(&customer)),
+            ("customer_country", customer.country.and_then(text)),
+            ("seller", self.local(&seller.name)),
+            ("ordered", head.get("date").cloned()),
+            (
+                "payment_terms",
+                sheet.payment_terms.and_then(|terms| self.local(&terms)),
+            ),
+        ]));
+        let mut once = field_values::collect(vec![
+            (
+                "freight",
+                (sheet.freight != 0).then(|| money_value(sheet.freight, &currency)),
+            ),
+            ("total", sheet.total.map(|total| money_value(total.amount, &currency))),
+        ]);
+        let line = |line: &OrderSheetLine| {
+            let mut values = head.clone();
+            values.append(&mut once);
+            values.extend(field_values::collect(vec![
+                ("product", text(&line.number)),
+                ("name", self.local(&line.name)),
+                ("quantity", Some(quantity_value(&line.quantity))),
+                ("unit", Some(ImportValue::Unit(line.quantity.unit))),
+                (
+                    "price",
+                    line.price.map(|price| ImportValue::Number(price.to_text(&currency))),
+                ),
+                ("amount", line.amount.map(|amount| money_value(amount, &currency))),
+            ]));
+            values
+        };
+        Ok(sheet.lines.iter().map(line).collect())
+    }
+}

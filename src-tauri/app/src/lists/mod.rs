@@ -1,0 +1,175 @@
+//! The lists of subjects: filtered, sorted and paged for the screen, or whole as a file.
+
+#[cfg(test)]
+mod board_tests;
+pub(crate) mod calls;
+mod columns;
+mod edit;
+mod facts;
+#[cfg(test)]
+mod tests;
+pub(crate) mod types;
+
+use base::convert::{check_limit, parse_language};
+use base::error::{ErrorCode, Result};
+use base::replies::GeneratedFile;
+use chrono::{Datelike as _, NaiveDate};
+use finance::lending::query::figures::mark_answered;
+use node::{RowPage, RowQuery};
+use shipping::tracking::positions::show_reported_places;
+use std::ops::RangeInclusive;
+use systems::view::Row;
+use trade::billing::query::mark_cancelled;
+use workspace::open_ledger::Workspace;
+use workspace::query::list_file::sheet_file;
+use workspace::query::list_types::{ListFormat, ListPeriod, ListQuery, Rows, Table, TradeFacts};
+use workspace::query::namesakes::mark_rows;
+use workspace::query::parties::include_linked_partners;
+use workspace::query::pending::PendingView;
+
+/// Rows of one page.
+const MAX_PAGE_ROWS: u32 = 500;
+/// Rows of one file; as many as an import takes.
+const MAX_FILE_ROWS: u32 = 200_000;
+/// Pasted numbers, or selected subjects, in one filter.
+const MAX_FILTER_ENTRIES: usize = 5_000;
+
+fn subject_types(table: Table) -> Vec<String> {
+    let types: &[&str] = match table {
+        Table::Products => &["product"],
+        Table::Lots => &["lot"],
+        Table::Items => &["item"],
+        Table::Shipments => &["shipment"],
+        Table::Parties => &["party", "partner"],
+        Table::Listings => &["listing"],
+        Table::Certificates => &["certificate"],
+        Table::Tenders => &["tender"],
+        Table::Orders => &["order"],
+        Table::Invoices => &["invoice"],
+        Table::Contracts => &["contract"],
+        Table::Disputes => &["dispute"],
+        Table::Filings => &["filing"],
+        Table::Inquiries => &["inquiry"],
+        Table::Guarantees => &["guarantee"],
+        Table::Finance => &["finance"],
+        Table::Loans => &["loan"],
+    };
+    types.iter().map(|kind| (*kind).to_owned()).collect()
+}
+
+fn days_of(period: &ListPeriod) -> Result<RangeInclusive<NaiveDate>> {
+    let day = |text: &Option<String>, field: &str, open: NaiveDate| match text.as_deref() {
+        None | Some("") => Ok(open),
+        Some(text) => text
+            .parse()
+            .map_err(|_| ErrorCode::ListDay.at(field).with("value", text)),
+    };
+    Ok(day(&period.from, "from", NaiveDate::MIN)?..=day(&period.to, "to", NaiveDate::MAX)?)
+}
+
+fn check_filter(list: &ListQuery) -> Result<()> {
+    let lists = list.filter.iter().flat_map(|one| [&one.numbers, &one.subjects]);
+    match lists.flatten().any(|texts| texts.len() > MAX_FILTER_ENTRIES) {
+        true => Err(ErrorCode::ListFilterTooLong.with("most", MAX_FILTER_ENTRIES)),
+        false => Ok(()),
+    }
+}
+
+/// A range of the rows that a query selects. Amounts, and all dates but those of shipments, are sealed or in records,
+/// so filtering or sorting by them reads every row.
+fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) -> Result<RowPage> {
+    let workspace = pending.workspace;
+    let run = |query: &RowQuery| workspace.node.with_outbox(|tables| tables.rows(query));
+    let mut query = RowQuery {
+        type_filter: subject_types(list.table),
+        text: list.text.clone(),
+        by: list.by.clone().unwrap_or_default(),
+        offers: list.offers.clone().unwrap_or_default(),
+        filter: list.filter.as_deref().cloned().unwrap_or_default(),
+        sort: list.sort.clone(),
+        descending: list.descending,
+        limit: u32::MAX,
+        now: workspace.clock.now().to_string(),
+        reader: Some(workspace.party()),
+        ..RowQuery::default()
+    };
+    check_filter(list)?;
+    include_linked_partners(workspace, &mut query)?;
+    let days = list.period.as_ref().map(days_of).transpose()?;
+    if let Some(days) = days.as_ref().filter(|_| list.table == Table::Shipments) {
+        // Only years of four digits sort as text.
+        let text = |day: &NaiveDate| {
+            if day.year() > 9999 {
+                "9999".to_owned()
+            } else {
+                day.to_string()
+            }
+        };
+        query.days = Some([days.start(), days.end()].map(text));
+    } else if let Some(days) = days {
+        let mut rows = run(&query)?.rows;
+        // A row whose date cannot be read may belong to any period.
+        rows.retain(|row| facts::date_of(pending, row).is_none_or(|day| days.contains(&day)));
+        query.among = Some(rows.into_iter().map(|row| row.subject).collect());
+    }
+    if list.table == Table::Invoices && matches!(list.chip.as_str(), "active" | "cancelled") {
+        let mut rows = run(&query)?.rows;
+        rows.iter_mut().for_each(|row| mark_cancelled(pending, row));
+        rows.retain(|row| (row.status == "cancelled") == (list.chip == "cancelled"));
+        query.among = Some(rows.into_iter().map(|row| row.subject).collect());
+    } else {
+        query.chip.clone_from(&list.chip);
+    }
+    if !facts::sorts(list.table, &list.sort) {
+        return Ok(run(&RowQuery { offset, limit, ..query })?);
+    }
+    let mut page = run(&query)?;
+    let key = |row: Row| (facts::sort_key(&list.sort, &row, facts::read(pending, &row)), row);
+    let mut keyed: Vec<_> = page.rows.into_iter().map(key).collect();
+    keyed.sort_by(|(a, _), (b, _)| if list.descending { b.cmp(a) } else { a.cmp(b) });
+    let range = keyed.into_iter().skip(offset as usize).take(limit as usize);
+    page.rows = range.map(|(_, row)| row).collect();
+    Ok(page)
+}
+
+/// One page of a list; `trade` adds each row's date, amounts and references.
+pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: u32, trade: bool) -> Result<Rows> {
+    let pending = PendingView::new(workspace);
+    let mut page = select(&pending, list, offset, check_limit(limit, MAX_PAGE_ROWS)?)?;
+    page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;
+    show_reported_places(&pending, &mut page.rows)?;
+    page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
+    let facts = |row: &Row| -> TradeFacts { facts::read(&pending, row) };
+    Ok(Rows {
+        trade: trade.then(|| page.rows.iter().map(facts).collect()),
+        marks: mark_rows(workspace, &page.rows)?,
+        rows: page.rows,
+        total: page.total,
+        chips: page.chips,
+        not_found: Some(page.not_found).filter(|numbers| !numbers.is_empty()),
+    })
+}
+
+/// All rows of a list as a file.
+pub(crate) fn export(
+    workspace: &Workspace,
+    list: &ListQuery,
+    format: ListFormat,
+    language: &str,
+) -> Result<GeneratedFile> {
+    let (language, pending) = (parse_language(language)?, PendingView::new(workspace));
+    workspace.node.wait_for_views();
+    let too_long = || ErrorCode::ListTooLong.with("most", MAX_FILE_ROWS);
+    let mut page = select(&pending, list, 0, MAX_FILE_ROWS)?;
+    page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;
+    show_reported_places(&pending, &mut page.rows)?;
+    page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
+    if page.total > MAX_FILE_ROWS {
+        return Err(too_long());
+    }
+    let sheet = columns::sheet(&pending, list.table, &page.rows, language)?;
+    if sheet.rows.len() > MAX_FILE_ROWS as usize {
+        return Err(too_long());
+    }
+    sheet_file(workspace, &sheet, format, language)
+}

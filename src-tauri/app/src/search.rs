@@ -1,0 +1,206 @@
+//! The global search field.
+
+use base::convert::{check_limit, parse_subject};
+use base::error::Result;
+use customs::cases::filings::newest_filings;
+use customs::worklist::numbers::filing_mrn;
+use formats::gs1;
+use formats::gs1::label::Label;
+use goods::events::page::find_container;
+use goods::labels::codes::{ParsedQuery, normalize_query, parse_query};
+use goods::labels::former::recalls_of_unit;
+use goods::sightings;
+use goods::sightings::types::LabelAnswer;
+use goods::trace::types::UnknownGoods;
+use ledger::{Hash, Subject};
+use serde::Serialize;
+use std::collections::BTreeSet;
+use systems::view::Row;
+use trade::billing::query::mark_cancelled;
+use ts_rs::TS;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::query::namesakes::mark_rows;
+use workspace::query::party_types::NamesakeMarks;
+use workspace::query::pending::PendingView;
+use workspace::query::{names, recalls};
+
+/// The results of a search.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct SearchResults {
+    /// Best first.
+    pub rows: Vec<Row>,
+    /// The marks of each row, if a firm in any of them has a namesake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub marks: Option<Vec<NamesakeMarks>>,
+    /// How the query was interpreted: `gtin`, `sscc`, `container`, `tracking`, `digital-link`, `label`, `record`, `words`.
+    pub read_as: String,
+    /// The one subject an exact code or RecordId names, if any.
+    pub exact: Option<String>,
+    /// The lot or piece that a label names and the ledger does not hold; `exact` is then null.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub unknown: Option<UnknownGoods>,
+    /// Active recalls of the scanned subject or the only row, including those of its origins.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recalls: Option<Vec<systems::supply_chain::view::RecallView>>,
+    /// The answer, if the text is the label of a lot or unit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub label: Option<LabelAnswer>,
+    /// The SSCC on the label.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub sscc: Option<String>,
+}
+
+/// Characters of an MRN, and of China's number of a declaration.
+const MRN_LENGTH: usize = 18;
+/// The shortest part of one that is searched for.
+const MIN_MRN_PART: usize = 6;
+
+/// Adds the container that only EPCIS events describe, and the lots in it, whose recalls a scan shows.
+fn add_container(
+    workspace: &Workspace,
+    query: &ParsedQuery,
+    (rows, exact): (&mut Vec<Row>, &mut Option<String>),
+    known: &mut Vec<Subject>,
+) -> Result<()> {
+    let number = Some(query.text.as_str()).filter(|_| query.read_as == "container");
+    if let Some(found) = find_container(workspace, query.label.as_ref(), number)? {
+        // A shipment of the ledger comes first.
+        let is_first = rows.first().is_none_or(|row| row.r#type != "shipment");
+        if is_first {
+            *exact = Some(found.row.subject.clone());
+        }
+        known.extend(found.lots);
+        rows.insert(usize::from(!is_first), found.row);
+    }
+    Ok(())
+}
+
+/// Our newest filings with this MRN or part of one, which is sealed and so not in the index.
+fn filings_with_mrn(workspace: &Workspace, text: &str) -> Result<Vec<Row>> {
+    let (wanted, mut rows) = (text.replace([' ', '-'], "").to_ascii_uppercase(), Vec::new());
+    let is_code =
+        wanted.bytes().all(|byte| byte.is_ascii_alphanumeric()) && wanted.contains(|one: char| one.is_ascii_digit());
+    if !is_code || !(MIN_MRN_PART..=MRN_LENGTH).contains(&wanted.len()) {
+        return Ok(rows);
+    }
+    for view in newest_filings(workspace, &workspace.party().to_string())? {
+        if filing_mrn(workspace, &view.subject)?.is_some_and(|mrn| mrn.contains(&wanted)) {
+            rows.push(names::row(workspace, &parse_subject(&view.subject)?)?);
+        }
+    }
+    Ok(rows)
+}
+
+/// Searches by free text, number, code, scanned label or record id.
+pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<SearchResults> {
+    let limit = check_limit(limit, 100)?;
+    let query = parse_query(normalize_query(text));
+    let text = gs1::without_symbology(normalize_query(text));
+    let mut resolved = query.resolve(workspace)?;
+    let mut exact = resolved.exact_subject().map(ToString::to_string);
+    let mut rows = Vec::new();
+    if let Some(subject) = resolved.known.first() {
+        rows.push(names::row(workspace, subject)?);
+    }
+    // A light node does not store subjects unrelated to it, so list a bare row; its page fetches the subject.
+    let named_subject = text.parse::<Subject>().ok().filter(|subject| subject.owner().is_some());
+    if let Some(subject) = named_subject.filter(|_| exact.is_none())
+        && workspace.node.is_light()?
+    {
+        rows.push(names::row(workspace, &subject)?);
+    }
+    let id = text.parse::<Hash>().ok().filter(|_| query.read_as == "record");
+    if let Some(stored) = id.map(|id| workspace.node.record(&id)).transpose()?.flatten() {
+        exact = Some(text.to_owned());
+        for subject in stored.record.subjects() {
+            rows.push(names::row(workspace, subject)?);
+        }
+    }
+    let mut found = workspace.node.with_outbox(|tables| {
+        names::refresh_rows(workspace, tables, &mut rows)?;
+        let mut found = tables.search(&query.text, limit)?;
+        if query.text != text {
+            // A firm's own number may look like a code.
+            found.extend(tables.search(text, limit)?);
+        }
+        Ok(found
+            .into_iter()
+            .map(|row| row.for_reader(&workspace.party()))
+            .collect::<Vec<Row>>())
+    })?;
+    found.sort_by_key(|row| !row.number.eq_ignore_ascii_case(text));
+    rows.extend(found);
+    if rows.is_empty() {
+        rows = filings_with_mrn(workspace, text)?;
+    }
+    let mut seen = BTreeSet::new();
+    rows.retain(|row| {
+        !matches!(
+            row.r#type.as_str(),
+            "code" | "notes" | "opinion" | "part" | "pledges" | "reservation" | "stock"
+        ) && seen.insert(row.subject.clone())
+    });
+    if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {
+        exact = query.is_exact_match(row).then(|| row.subject.clone());
+        if exact.is_some() || query.label.is_none() {
+            resolved.known.push(parse_subject(&row.subject)?);
+        }
+    }
+    add_container(workspace, &query, (&mut rows, &mut exact), &mut resolved.known)?;
+    rows.truncate(limit as usize);
+    let pending = PendingView::new(workspace);
+    rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
+    let mut recalls = recalls::collect_recalls(workspace, &resolved.known)?;
+    recalls.extend(recalls_of_unit(workspace, resolved.label.as_ref())?);
+    let label = (resolved.label).map(|label| sightings::label::answer(workspace, &label, !recalls.is_empty()));
+    Ok(SearchResults {
+        marks: mark_rows(workspace, &rows)?,
+        rows,
+        read_as: query.read_as.to_owned(),
+        exact,
+        recalls: Some(recalls).filter(|recalls| !recalls.is_empty()),
+        label: label.transpose()?,
+        unknown: resolved.unknown,
+        sscc: query.label.as_ref().and_then(Label::sscc).map(str::to_owned),
+    })
+}
+
+calls!(
+    /// Search all subjects.
+    fn search(
+        workspace: &Workspace,
+        /// Keywords, codes or scanned labels, including GS1 element strings and Digital Links.
+        text: String,
+        /// 1–100.
+        limit: u32,
+    ) -> Result<SearchResults> {
+        search(workspace, &text, limit)
+    }
+);
+
+#[cfg(test)]
+mod tests {
+    use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
+    use serde_json::json;
+
+    #[test]
+    fn declarant_finds_its_filing_by_mrn() {
+        let folder = TestFolder::new();
+        let app = app_with_sample(&folder);
+        let importer = party_with_role(&app, "buyer");
+        call_ok(&app, json!({ "call": "step-into", "party": importer }));
+        let search = |text: &str| call_ok(&app, json!({ "call": "search", "text": text, "limit": 20 }));
+        let (filing, mrn) = (format!("filing:{importer}:RB-0117"), "24GB1FR25DIMDJF1M4");
+        assert_eq!(search(mrn)["rows"], json!([]));
+        call_ok(&app, json!({ "call": "mrn-save", "id": filing, "mrn": mrn }));
+        for text in [mrn, "24gb 1fr25dimdjf1m4", "24GB1FR", "djf1m4"] {
+            assert_eq!(search(text)["rows"][0]["subject"], json!(filing), "{text}");
+        }
+    }
+}

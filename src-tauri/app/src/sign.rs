@@ -1,0 +1,23 @@
+//! The call that signs a review.
+
+use base::error::Result;
+use recall::cases::mail;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+calls!(
+    /// Sign and submit a review.
+    fn sign(
+        workspace: &Workspace,
+        /// From `Review`.
+        review: String,
+        /// The draft this came from, discarded when signed.
+        draft: Option<String>,
+    ) -> Result<SignResult> {
+        let signed = review::sign(workspace, &review, draft.as_deref())?;
+        mail::on_signed(workspace, &signed);
+        Ok(signed)
+    }
+);

@@ -1,0 +1,115 @@
+//! Makes the record that replaces a rejected one, such that the ledger does not take both.
+
+use super::original::Original;
+use super::references::{Successors, update_fields};
+use super::{dates, proof};
+use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
+use ledger::{Commitment, Record, Subject, Time};
+use std::collections::BTreeSet;
+use systems::Payload;
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::records::compose::{Composer, SaltedFields, Signer};
+
+/// What is submitted for a rejected record: a copy, or the record itself if it has become valid.
+pub(super) struct Replacement<'a> {
+    pub(super) original: &'a Original,
+    pub(super) record: Record,
+    pub(super) fields: SaltedFields,
+    /// The day to which its deadline had to move.
+    pub(super) date: Option<NaiveDate>,
+}
+
+/// Makes replacements in order, each on top of those before it.
+pub(super) struct Copier<'a> {
+    workspace: &'a Workspace,
+    composer: Composer<'a>,
+    successors: Successors,
+    entered: BTreeSet<&'a Subject>,
+    /// The same for all, because a recall and its case are matched by their claimed time.
+    now: Time,
+}
+
+impl<'a> Copier<'a> {
+    pub(super) fn new(workspace: &'a Workspace, originals: &'a [Original], successors: &Successors) -> Self {
+        let entries = originals
+            .iter()
+            .filter(|original| matches!(original.payload, Payload::OrderEntered(_)));
+        Self {
+            workspace,
+            composer: Composer::new(workspace),
+            successors: successors.clone(),
+            entered: entries.flat_map(|original| original.record().seen().keys()).collect(),
+            now: workspace.clock.now(),
+        }
+    }
+
+    pub(super) fn replace(&mut self, original: &'a Original) -> Result<Replacement<'a>> {
+        let (workspace, old) = (self.workspace, original.record());
+        // The contact has it, and nothing says that the ledger will not take it from there.
+        if original.rejected.violates("exchange.yielded") {
+            return Err(ErrorCode::RejectedWithdrawn.into());
+        }
+        if !original.is_whole() {
+            return Err(ErrorCode::RejectedIncomplete.into());
+        }
+        let has_expired = workspace.node.has_expired_uncommitted(&original.rejected)?;
+        if !has_expired && old.until() < self.now {
+            return Err(ErrorCode::RejectedUnproved.into());
+        }
+        let body = self.successors.numbers.update_body(old)?;
+        // The original of such a record was held back, and could count only on the namesake.
+        let is_renumbered = body != old.body_json();
+        let mut payload = Payload::parse(old.kind(), &self.successors.update(&body))?;
+        let date = dates::adjust(workspace, &self.composer, &self.entered, original, &mut payload)?;
+        let mut fields = update_fields(&original.fields, |json| {
+            self.successors.update(&self.successors.numbers.update(json, old))
+        })?;
+        // Otherwise the original may be sent again, with its own commitments.
+        if has_expired || is_renumbered {
+            dates::keep_order_date(original, &mut fields);
+        }
+        let mut draft = self.composer.draft_at(old.party(), &payload, self.now)?;
+        // With the same salts the commitments stay the same, which other records repeat.
+        draft.commits = old.commits().to_vec();
+        for commitment in &mut draft.commits {
+            if let Some((name, salt, value)) = fields.iter().find(|(name, ..)| *name == commitment.name) {
+                *commitment =
+                    Commitment::to(name, value, salt).map_err(|error| ErrorCode::BadText.with("what", error))?;
+            }
+        }
+        let identity = workspace.identity();
+        let mut record = Signer::new(workspace, &identity).sign(draft)?;
+        // Whoever holds the old record could still submit it, and a payment would count twice.
+        let is_alike = is_judged_alike(old, &record);
+        let needs_copy = !is_alike || old.key() != record.key();
+        if has_expired || is_renumbered || (needs_copy && proof::excludes_both(workspace, original, &record)?) {
+            self.successors.add(old.id(), record.id());
+        } else if is_alike {
+            record = old.clone();
+        } else {
+            return Err(ErrorCode::RejectedStillValid.with("day", days::day_of(old.until())));
+        }
+        // After the proof, which may rest on the turn that one of these took.
+        for earlier in self.successors.predecessors(old.id()) {
+            if workspace.node.record(&earlier)?.is_some() {
+                return Err(ErrorCode::RejectedRecorded.into());
+            }
+        }
+        Ok(Replacement {
+            original,
+            record,
+            fields,
+            date,
+        })
+    }
+}
+
+/// Whether the rules take `old` wherever they take its copy, if both keys may sign.
+fn is_judged_alike(old: &Record, copy: &Record) -> bool {
+    let is_covered = |subject: &Subject| old.subjects().contains(subject) || systems::is_optional_subscriber(subject);
+    (old.body_json(), old.seen()) == (copy.body_json(), copy.seen())
+        && old.subjects().iter().all(|subject| copy.subjects().contains(subject))
+        && copy.subjects().iter().all(is_covered)
+}

@@ -1,0 +1,192 @@
+//! Keeps rejected work off the subject that has taken its number: it moves to a new number, or is held back.
+
+use super::original::Original;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Record, Subject, Time};
+use node::RejectedRecord;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::view::Row;
+use workspace::open_ledger::Workspace;
+use workspace::query::numbering;
+use workspace::query::pending::PendingView;
+use workspace::records::subjects::{created_subjects, main_subject};
+
+/// Local store namespace: the numbers that a rejected record has given up, by its id.
+const NAMESPACE: &str = "lost-numbers";
+/// Products and lots are not among them: their numbers are on labels.
+const RENUMBERED_TYPES: [&str; 11] = [
+    "contract",
+    "filing",
+    "finance",
+    "guarantee",
+    "inquiry",
+    "invoice",
+    "loan",
+    "order",
+    "partner",
+    "shipment",
+    "tender",
+];
+
+/// A subject that a rejected record was to create.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct LostNumber {
+    subject: Subject,
+    /// What was signed later means the namesake.
+    rejected_at: Time,
+    /// `None` if the record was discarded.
+    successor: Option<Subject>,
+}
+
+/// The lost numbers, stored and planned.
+#[derive(Clone, Default)]
+pub(super) struct Numbers {
+    by_subject: BTreeMap<Subject, Vec<LostNumber>>,
+}
+
+fn number_of(subject: &Subject) -> String {
+    Row::from_subject(subject).number
+}
+
+/// Notes the subjects that a record which is about to be discarded will never create.
+pub(crate) fn note_discarded(workspace: &Workspace, rejected: &RejectedRecord) -> Result<()> {
+    let record = &rejected.record;
+    let created = created_subjects(&Payload::parse(record.kind(), record.body_json())?, record.party());
+    let lost = created.into_iter().map(|subject| LostNumber {
+        subject,
+        rejected_at: rejected.at,
+        successor: None,
+    });
+    let lost: Vec<LostNumber> = lost.collect();
+    if !lost.is_empty() {
+        workspace
+            .local_store
+            .put(NAMESPACE, &record.id().to_string(), &json!(lost))?;
+    }
+    Ok(())
+}
+
+impl Numbers {
+    pub(super) fn load(workspace: &Workspace, originals: &[Original]) -> Result<Self> {
+        let listed: BTreeSet<String> = originals.iter().map(|original| original.id().to_string()).collect();
+        let mut numbers = Self::default();
+        for (id, lost, _) in workspace.local_store.list_as::<Vec<LostNumber>>(NAMESPACE)? {
+            // A crash may have come between saving an entry and removing its record.
+            for lost in lost.into_iter().filter(|_| !listed.contains(&id)) {
+                numbers.add(lost);
+            }
+        }
+        Ok(numbers)
+    }
+
+    fn add(&mut self, lost: LostNumber) {
+        self.by_subject.entry(lost.subject.clone()).or_default().push(lost);
+    }
+
+    /// Gives each record whose number is taken the next free one of its series.
+    pub(super) fn renumber<'a>(
+        &mut self,
+        workspace: &Workspace,
+        originals: impl Iterator<Item = &'a Original>,
+    ) -> Result<()> {
+        let (pending, mut newest) = (PendingView::new(workspace), BTreeMap::<(&str, String), String>::new());
+        for original in originals {
+            let Some(subject) = original
+                .creates
+                .iter()
+                .find(|subject| RENUMBERED_TYPES.contains(&subject.type_name()))
+            else {
+                continue;
+            };
+            if pending.try_state(subject)?.is_none() {
+                continue;
+            }
+            let (subject_type, number) = (subject.type_name(), number_of(subject));
+            let series = (subject_type, numbering::split_counter(&number).0.to_owned());
+            let last = newest.entry(series).or_insert(number);
+            *last = numbering::next_after(workspace, subject_type, last)?;
+            let successor = Subject::owned(subject_type, &workspace.party(), last.as_str());
+            self.add(LostNumber {
+                subject: subject.clone(),
+                rejected_at: original.rejected.at.max(original.record().claimed()),
+                successor: Some(successor.map_err(|error| ErrorCode::BadText.at("number").with("what", error))?),
+            });
+        }
+        Ok(())
+    }
+
+    fn find(&self, subject: &Subject, record: &Record) -> Option<&LostNumber> {
+        let losses = self.by_subject.get(subject)?.iter();
+        losses
+            .filter(|lost| record.claimed() <= lost.rejected_at)
+            .min_by_key(|lost| lost.rejected_at)
+    }
+
+    fn lost_by(&self, original: &Original) -> Option<&LostNumber> {
+        original
+            .creates
+            .iter()
+            .find_map(|subject| self.find(subject, original.record()))
+    }
+
+    pub(super) fn new_number(&self, original: &Original) -> Option<String> {
+        self.lost_by(original)?.successor.as_ref().map(number_of)
+    }
+
+    pub(super) fn save<'a>(&self, workspace: &Workspace, replaced: impl Iterator<Item = &'a Original>) -> Result<()> {
+        let entries =
+            replaced.filter_map(|original| Some((original.id().to_string(), json!([self.lost_by(original)?]))));
+        Ok(workspace.local_store.put_all(NAMESPACE, entries)?)
+    }
+
+    /// The problem of a record that builds on a discarded one.
+    pub(super) fn orphan_error(&self, original: &Original) -> Option<UserError> {
+        let mut losses = original
+            .names
+            .iter()
+            .filter_map(|subject| self.find(subject, original.record()));
+        let lost = losses.find(|lost| lost.successor.is_none())?;
+        Some(ErrorCode::RejectedNamesake.with("value", number_of(&lost.subject)))
+    }
+
+    /// Replaces the renumbered subjects in a JSON text of this record.
+    pub(super) fn update(&self, json: &str, record: &Record) -> String {
+        if self.by_subject.is_empty() {
+            return json.to_owned();
+        }
+        let mut parts: Vec<&str> = json.split('"').collect();
+        for part in &mut parts {
+            if let Ok(subject) = part.parse::<Subject>()
+                && let Some(new) = self.find(&subject, record).and_then(|lost| lost.successor.as_ref())
+            {
+                *part = new.as_str();
+            }
+        }
+        parts.join("\"")
+    }
+
+    /// A record's body under the new numbers.
+    pub(super) fn update_body(&self, record: &Record) -> Result<String> {
+        let text = self.update(record.body_json(), record);
+        let Some(LostNumber {
+            subject,
+            successor: Some(new),
+            ..
+        }) = self.find(&main_subject(record)?, record)
+        else {
+            return Ok(text);
+        };
+        let mut body: Value = serde_json::from_str(&text).map_err(UserError::bad_reply)?;
+        for path in ["/number", "/details/number"] {
+            if let Some(number) = body.pointer_mut(path)
+                && *number == number_of(subject)
+            {
+                *number = json!(number_of(new));
+            }
+        }
+        Ok(body.to_string())
+    }
+}

@@ -1,0 +1,123 @@
+//! A firm's second computer works offline while the first, the only validator, uses the same numbers and details.
+
+use super::{column, connect_on_day, invoice, rejected, review_and_sign, sell};
+use crate::testing::network::{Machine, PASSPHRASE, TestNetwork};
+use crate::testing::{TestFolder, call_ok, product_payload, test_profile};
+use base::convert::encode_base64;
+use serde_json::{Value, json};
+
+/// The first computer works and is stopped; then the second works, without having heard of it.
+fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> (Machine, Machine) {
+    let mut network = TestNetwork::new(1);
+    let (mut first, folder) = (network.validators.remove(0), TestFolder::new());
+    let (app, invitation) = (folder.open(), encode_base64(network.invitation.to_text().as_bytes()));
+    let join = json!({ "call": "join-firm", "invitation": invitation, "party": first.party, "passphrase": PASSPHRASE });
+    let mandate = json!({ "key": call_ok(&app, join)["key"], "label": "B", "holder": "clerk", "kinds": ["*"] });
+    first.sign("parties.mandate-granted.1", mandate, json!({}));
+    let mut second = Machine::new(app, folder);
+    first.sign(
+        "supply-chain.product-defined.1",
+        product_payload("P-0")["body"].take(),
+        json!({}),
+    );
+    first.sign(
+        "parties.partner-named.1",
+        json!({ "number": "C-1", "profile": test_profile() }),
+        json!({}),
+    );
+    for subject in [first.subject("product", "P-0"), first.subject("partner", "C-1")] {
+        second.wait_until(&json!({ "call": "open", "subject": subject }), &subject, |_| true);
+    }
+    second.stop();
+    online(&first);
+    first.wait_until_sent();
+    first.stop();
+    second.start();
+    offline(&second);
+    (first, second)
+}
+
+fn sell_apart() -> (Machine, Machine) {
+    let sell = |clerk: &Machine| sell(clerk, &json!({ "partner": clerk.subject("partner", "C-1") }));
+    work_apart(sell, sell)
+}
+
+fn open_amount(clerk: &Machine, number: &str) -> Value {
+    let mut page = clerk.call(json!({ "call": "billing", "subject": clerk.subject("invoice", number) }));
+    page["invoices"][0]["balance"]["open"].take()
+}
+
+#[test]
+fn work_whose_numbers_were_taken_is_signed_under_new_ones() {
+    let (mut first, mut second) = sell_apart();
+    second.start_on_day(35);
+    review_and_sign(
+        &second,
+        "payment-review",
+        json!({ "about": invoice(&second), "amount": 50_000 }),
+    );
+    connect_on_day(&mut first, &mut second, 35);
+    assert_eq!(open_amount(&first, "RE-001"), 50_000);
+    assert_eq!(
+        rejected(&second)[0]["subject"]["status"],
+        "",
+        "not the row of the namesake"
+    );
+    for subject in [
+        ("order", "SO-1"),
+        ("order", "SO-2"),
+        ("invoice", "RE-001"),
+        ("invoice", "RE-002"),
+    ] {
+        let open = json!({ "call": "open", "subject": second.subject(subject.0, subject.1) });
+        second.wait_until(&open, "the namesake", |_| true);
+    }
+    let lines = second.call(json!({ "call": "sign-again", "renumber": true }))["records"].take();
+    assert!(column(&lines, "/problem").iter().all(Value::is_null), "{lines}");
+    let numbers = column(&lines, "/new_number").into_iter().filter(Value::is_string);
+    assert_eq!(numbers.collect::<Vec<_>>(), ["SO-3", "RE-003", "SO-4", "RE-004"]);
+    second.wait_until_sent();
+    assert_eq!(rejected(&second), json!([]));
+    assert_eq!(
+        [open_amount(&first, "RE-001"), open_amount(&second, "RE-003")],
+        [50_000, 0]
+    );
+}
+
+#[test]
+fn payments_never_reach_a_namesake() {
+    let (mut first, second) = sell_apart();
+    let signed = super::outbox(&second).len();
+    first.start();
+    second.wait_until_sent();
+    let ids = column(&rejected(&second), "/id");
+    assert_eq!(ids.len(), signed);
+    // The quotation, the order and the invoice; the deposit and the payment stay.
+    for at in [0, 1, 3] {
+        second.call(json!({ "call": "aside-done", "id": ids[at] }));
+    }
+    let lines = second.call(json!({ "call": "sign-again" }))["records"].take();
+    assert_eq!(column(&lines, "/problem/code")[..2], ["rejected.namesake"; 2]);
+    assert_eq!(open_amount(&first, "RE-001"), 50_000);
+}
+
+#[test]
+fn copy_of_an_edit_keeps_what_a_colleague_saved() {
+    let save = |clerk: &Machine, letterhead: Value| {
+        clerk.call(json!({ "call": "letterhead-save", "letterhead": letterhead }));
+    };
+    let (mut first, mut second) = work_apart(
+        |clerk| save(clerk, json!({ "signatory": "Li" })),
+        |clerk| save(clerk, json!({ "contact": ["123456"] })),
+    );
+    connect_on_day(&mut first, &mut second, 31);
+    let letterhead = json!({ "call": "letterhead" });
+    second.wait_until(&letterhead, "their version", |page| page["signatory"] == "Li");
+    assert_eq!(
+        column(&second.call(json!({ "call": "sign-again" }))["records"], "/problem"),
+        [Value::Null]
+    );
+    second.wait_until(&letterhead, "both", |page| {
+        page["signatory"] == "Li" && page["contact"][0] == "123456"
+    });
+}

@@ -1,0 +1,72 @@
+//! The calls of `cases`.
+
+use super::types::{CebExport, CustomsCase, FilingDraft, FilingInput};
+use super::{receipts, rule_files};
+use crate::filings::types::{CustomsReceiptFile, CustomsReceiptsRead, CustomsRules, FilingReceipts};
+use base::error::Result;
+use systems::customs::formats::ceb::Particulars;
+use systems::customs::records::Regime;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Prefill a customs declaration from a shipment's records.
+    fn filing_draft(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+        /// The customs regime; none: the best fit.
+        regime: Option<Regime>,
+    ) -> Result<FilingDraft> {
+        super::draft_declaration(workspace, &shipment, regime)
+    }
+
+    /// Trade documents and risk findings for a draft declaration, for a filing, or else for all filings that await our
+    /// decision.
+    fn customs_check(
+        workspace: &Workspace,
+        /// The draft declaration.
+        typed: Option<Box<FilingInput>>,
+        /// A filing.
+        filing: Option<String>,
+    ) -> Result<Vec<CustomsCase>> {
+        super::check(workspace, typed.as_deref(), filing.as_deref())
+    }
+
+    /// Messages of a filing for China's customs client.
+    fn ceb_export(
+        workspace: &Workspace,
+        /// The filing.
+        filing: String,
+        /// Details that only that client needs; none: the last ones used.
+        particulars: Option<Box<Particulars>>,
+    ) -> Result<CebExport> {
+        super::messages(workspace, &filing, particulars.map(|given| *given))
+    }
+
+    /// The receipts of China's system for a filing.
+    fn customs_receipts(
+        workspace: &Workspace,
+        /// The filing.
+        filing: String,
+        /// Take its rejections and holds off Home.
+        #[ts(optional)]
+        handled: Option<bool>,
+    ) -> Result<FilingReceipts> {
+        receipts::of_filing(workspace, &filing, handled == Some(true))
+    }
+
+    /// Read receipts of China's system, and keep those of our filings.
+    fn customs_receipts_import(
+        workspace: &Workspace,
+        /// The files.
+        files: Vec<CustomsReceiptFile>,
+    ) -> Result<CustomsReceiptsRead> {
+        receipts::import(workspace, &files)
+    }
+
+    /// The dates of the customs rules and duty rates in use.
+    fn customs_rules(workspace: &Workspace) -> Result<CustomsRules> {
+        rule_files::status(workspace)
+    }
+);

@@ -1,0 +1,435 @@
+//! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
+
+use super::enclosed::EnclosedFields;
+use super::filings::{FINAL_STATUSES, earlier_declarations, find_filing, newest_filings, undecided_filings};
+use super::trade_documents::{BorderSide, Cargo};
+use super::types::{
+    CaseCertificate, CaseFile, CaseFinding, CaseHold, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions,
+};
+use super::{actions, ceb, goods, rule_files};
+use crate::cases;
+use ::goods::labels::mentions;
+use ::goods::{serials, trace};
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::{Subject, Time};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::customs::checks::{self, FindingLevel};
+use systems::customs::duty::{self, Consignment, LandedCost};
+use systems::customs::records::{Decision, Regime};
+use systems::customs::trade_documents::{Day, DeclarationDocument, TradeDocuments};
+use systems::customs::valuation::Valuation;
+use systems::customs::view::FilingView;
+use systems::marketplace::state::Validity;
+use workspace::hooks::effects::effect_message;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{names, timeline, views};
+use workspace::records::compose::PrivateValues;
+use workspace::signing::types::SigningEffect;
+
+/// Risk points for each recent hold that was the declarant's fault.
+const HOLD_POINTS: u32 = 10;
+/// How long such a hold counts: one year, in milliseconds.
+const HOLD_WINDOW_MILLIS: i64 = 365 * 24 * 60 * 60 * 1000;
+/// Maximum holds listed, and maximum origin lots.
+const MAX_HOLDS: usize = 20;
+const MAX_ORIGINS: usize = 60;
+
+/// The points of a finding of this level.
+pub(crate) const fn risk_points(level: FindingLevel) -> u32 {
+    match level {
+        FindingLevel::Contradiction => 20,
+        FindingLevel::Missing => 8,
+        FindingLevel::Look => 3,
+    }
+}
+
+/// The trade documents and risk findings of a draft declaration, of a filing, or of all filings that await us.
+pub(crate) fn check(
+    workspace: &Workspace,
+    input: Option<&FilingInput>,
+    filing: Option<&str>,
+) -> Result<Vec<CustomsCase>> {
+    match (input, filing) {
+        (Some(input), _) => Ok(vec![draft_case(workspace, input)?]),
+        (None, Some(filing)) => {
+            let view = find_filing(workspace, filing)?;
+            let declarant_filings = newest_filings(workspace, &view.owner)?;
+            Ok(vec![filing_case(workspace, &view, &declarant_filings, true)?])
+        }
+        (None, None) => pending_cases(workspace, &newest_filings(workspace, "")?),
+    }
+}
+
+/// The cases that await our decision, by risk points and then by waiting time. `newest` supplies the same firms'
+/// earlier declarations.
+pub fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<CustomsCase>> {
+    let us = workspace.party();
+    let mut cases = Vec::new();
+    for view in &undecided_filings(workspace, &us)? {
+        cases.push(filing_case(workspace, view, newest, false)?);
+    }
+    let waited = |case: &CustomsCase| case.clock.as_ref().map_or(0, |clock| clock.waited);
+    cases.sort_by_key(|case| std::cmp::Reverse((case.points, waited(case))));
+    Ok(cases)
+}
+
+/// The trade documents of a declaration that is being typed, without earlier declarations.
+pub(super) fn draft_documents(workspace: &Workspace, input: &FilingInput) -> Result<(Cargo, TradeDocuments)> {
+    let member = |name: &str| input.private.get(name).cloned().unwrap_or_default();
+    let (values, persons) = (
+        serde_json::from_value(member("values")).ok(),
+        serde_json::from_value(member("persons")).ok(),
+    );
+    let mut declared = DeclarationDocument::from_json(&input.declaration)
+        .with_private_fields(values.as_ref(), persons.as_ref())
+        .with_terms(serde_json::from_value(member("valuation")).ok());
+    declared.number.clone_from(&input.number);
+    declared.date = Some(Day::from_time(workspace.clock.now()));
+    let side = declared.regime.map_or(BorderSide::Europe, BorderSide::from_regime);
+    let cargo = Cargo::find(workspace, input.shipment.as_str(), side, &EnclosedFields::default())?;
+    let cargo = cargo.with_details(serde_json::from_value(member(cases::trade_documents::DETAILS_FIELD)).ok());
+    let documents = cargo.documents_with_declaration(workspace, declared)?;
+    Ok((cargo, documents))
+}
+
+fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase> {
+    let (cargo, mut documents) = draft_documents(workspace, input)?;
+    let (us, today) = (workspace.party().to_string(), Day::from_time(workspace.clock.now()));
+    if let Some(declared) = &documents.declaration {
+        documents.earlier = earlier_declarations(workspace, declared, &newest_filings(workspace, &us)?, &us, None)?;
+    }
+    let findings = declarant_findings(workspace, &cargo, &documents)?;
+    let options = input.landing.clone().unwrap_or_default();
+    Ok(CustomsCase {
+        row: None,
+        clock: None,
+        appeals: Vec::new(),
+        points: findings.iter().map(|finding| finding.points).sum(),
+        agreed: checks::verified_aspects(&documents, findings.iter().map(|found| &found.finding)),
+        findings,
+        holds: Vec::new(),
+        file: Some(Box::new(CaseFile {
+            valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
+            landed: landed_cost(workspace, &documents, &options, today)?,
+            certificates: Vec::new(),
+            origins: Vec::new(),
+            serial_warnings: None,
+            bases: Vec::new(),
+            names: mentions::mentioned_rows(workspace, &[json!(documents)])?,
+            papers: documents,
+        })),
+    })
+}
+
+/// Warns before signing if the trade documents contradict a declaration. It never blocks signing; unreadable input is
+/// left to the rules.
+pub(super) fn contradiction_warning(
+    workspace: &Workspace,
+    payload: &Payload,
+    private: Option<&PrivateValues>,
+) -> Option<SigningEffect> {
+    let (shipment, number, declaration) = match payload {
+        Payload::FilingMade(record) => (record.shipment.clone(), record.number.clone(), &record.declaration),
+        Payload::FilingAmended(record) => {
+            let view = find_filing(workspace, record.filing.as_str()).ok()?;
+            (view.shipment.parse().ok()?, view.number, &record.declaration)
+        }
+        _ => return None,
+    };
+    let case = draft_case(
+        workspace,
+        &FilingInput {
+            shipment,
+            number: Some(number),
+            declaration: json!(declaration),
+            private: private.cloned().unwrap_or_default(),
+            landing: None,
+        },
+    )
+    .ok()?;
+    let levels = case.findings.iter().map(|found| found.finding.level);
+    let count = levels.filter(|level| *level == FindingLevel::Contradiction).count();
+    (count > 0).then(|| effect_message("consequence.contradicted", []).with_value("count", count))
+}
+
+/// The trade documents of a filing, with the same firm's earlier declarations.
+pub(crate) fn trade_documents(
+    workspace: &Workspace,
+    view: &FilingView,
+    all: &[FilingView],
+) -> Result<(Cargo, TradeDocuments)> {
+    let side = BorderSide::from_regime(view.declaration.regime);
+    let cargo = Cargo::find(
+        workspace,
+        &view.shipment,
+        side,
+        &EnclosedFields::for_filing(workspace, view)?,
+    )?;
+    let cargo = cargo.with_details(cases::trade_documents::details_of(workspace, view)?);
+    let (declared, latest) = (
+        cases::trade_documents::declaration_document(workspace, view)?,
+        view.versions.last(),
+    );
+    let earlier = earlier_declarations(
+        workspace,
+        &declared,
+        all,
+        &view.owner,
+        latest.map(|version| version.at.as_str()),
+    )?;
+    let documents = cargo.documents_with_declaration(workspace, declared)?;
+    Ok((cargo, TradeDocuments { earlier, ..documents }))
+}
+
+pub(super) fn filing_case(
+    workspace: &Workspace,
+    view: &FilingView,
+    all: &[FilingView],
+    with_file: bool,
+) -> Result<CustomsCase> {
+    let (cargo, documents) = trade_documents(workspace, view, all)?;
+    let findings = match view.owner == workspace.party().to_string() {
+        true => declarant_findings(workspace, &cargo, &documents)?,
+        false => weighted_findings(workspace, &documents)?,
+    };
+    let holds = declarant_holds(workspace, view, all);
+    let found = findings.iter().map(|finding| finding.points);
+    Ok(CustomsCase {
+        row: Some(names::row(workspace, &parse_subject(&view.subject)?)?),
+        clock: view.clock.clone(),
+        appeals: actions::open_appeals(view)
+            .into_iter()
+            .map(|appeal| appeal.grounds.clone())
+            .collect(),
+        points: found.chain(holds.iter().map(|hold| hold.points)).sum(),
+        agreed: checks::verified_aspects(&documents, findings.iter().map(|found| &found.finding)),
+        findings,
+        holds,
+        file: match with_file {
+            true => Some(Box::new(case_file(workspace, view, &cargo, documents)?)),
+            false => None,
+        },
+    })
+}
+
+pub(crate) fn weighted_findings(workspace: &Workspace, documents: &TradeDocuments) -> Result<Vec<CaseFinding>> {
+    let weighed = |finding: checks::Finding| CaseFinding {
+        points: risk_points(finding.level),
+        finding,
+    };
+    let findings = checks::check_filing_with_packs(documents, &*rule_files::packs(workspace)?);
+    Ok(findings.into_iter().map(weighed).collect())
+}
+
+/// Adds, for the declarant, the problems that would stop the export. They have no points, since they do not concern the
+/// goods.
+pub(crate) fn declarant_findings(
+    workspace: &Workspace,
+    cargo: &Cargo,
+    documents: &TradeDocuments,
+) -> Result<Vec<CaseFinding>> {
+    let mut found = weighted_findings(workspace, documents)?;
+    let obstacles = ceb::export_obstacles(workspace, cargo, documents)?.into_iter();
+    found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
+    found.sort_by_key(|found| found.finding.level);
+    Ok(found)
+}
+
+/// The holds of the same declarant's other goods.
+fn declarant_holds(workspace: &Workspace, view: &FilingView, all: &[FilingView]) -> Vec<CaseHold> {
+    let since = workspace.clock.now().plus_millis(-HOLD_WINDOW_MILLIS);
+    let others = all
+        .iter()
+        .filter(|other| other.owner == view.owner && other.subject != view.subject);
+    let held = others.flat_map(|other| other.decisions.iter().map(move |decision| (other, decision)));
+    let held = held.filter(|(_, decision)| !matches!(decision.decision, Decision::Release | Decision::Inspect));
+    let held = held.filter(|(_, decision)| {
+        decision
+            .appeal
+            .as_ref()
+            .is_none_or(|appeal| appeal.upheld != Some(true))
+    });
+    // A hold is a suspicion until its case is closed.
+    let hold = held.map(|(other, decision)| CaseHold {
+        points: if FINAL_STATUSES.contains(&other.status) && decision.at_fault && decision.at.time >= since {
+            HOLD_POINTS
+        } else {
+            0
+        },
+        filing: other.subject.clone(),
+        record: decision.record.clone(),
+        decision: decision.decision,
+        reason: decision.reason.clone(),
+        at: decision.at.clone(),
+    });
+    let mut holds: Vec<CaseHold> = hold.collect();
+    holds.sort_by_key(|hold| std::cmp::Reverse(hold.at.time));
+    holds.truncate(MAX_HOLDS);
+    holds
+}
+
+fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents: TradeDocuments) -> Result<CaseFile> {
+    let today = Day::from_time(workspace.clock.now());
+    let day = documents.declaration.as_ref().and_then(|declared| declared.date);
+    let filed = view.versions.first().and_then(|version| version.at.parse().ok());
+    let mut certificates = Vec::new();
+    for document in &documents.certificates {
+        let subject = document.number.as_deref().and_then(|number| number.parse().ok());
+        if let (Some(subject), Some(filed)) = (subject, filed) {
+            certificates.extend(certificate_validity(workspace, &subject, filed)?);
+        }
+    }
+    let packs = rule_files::packs(workspace)?;
+    let bases = packs.bases.iter();
+    let bases = bases.filter(|basis| basis.rule.is_in_force(today) && basis.regimes.contains(&view.declaration.regime));
+    let origins = lot_origins(workspace, cargo)?;
+    let warnings = serials::warnings::of_goods(workspace, cargo.goods.iter().flat_map(|line| &line.lots))?;
+    Ok(CaseFile {
+        valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
+        landed: landed_cost(
+            workspace,
+            &documents,
+            &LandedCostOptions::default(),
+            day.unwrap_or(today),
+        )?,
+        names: mentions::mentioned_rows(workspace, &[json!(documents), json!(certificates), json!(origins)])?,
+        bases: bases.cloned().collect(),
+        certificates,
+        origins,
+        serial_warnings: Some(warnings).filter(|warnings| !warnings.is_empty()),
+        papers: documents,
+    })
+}
+
+/// The landed cost, with the user's overrides and duty rates.
+fn landed_cost(
+    workspace: &Workspace,
+    documents: &TradeDocuments,
+    options: &LandedCostOptions,
+    day: Day,
+) -> Result<Option<LandedCost>> {
+    let packs = rule_files::packs(workspace)?;
+    let Some(mut consignment) = consignment_in_euros(documents, options).filter(|one| one.enters_eu(&packs)) else {
+        return Ok(None);
+    };
+    rule_files::fill_rates(workspace, &mut consignment.goods, day)?;
+    let mut landed = duty::landed_cost(&consignment, day, &packs);
+    let is_estimate =
+        |declared: &DeclarationDocument| declared.regime == Some(Regime::EuH1) && declared.customs_value.is_none();
+    landed.complete &= !documents.declaration.as_ref().is_some_and(is_estimate);
+    Ok(Some(landed))
+}
+
+fn consignment_in_euros(documents: &TradeDocuments, options: &LandedCostOptions) -> Option<Consignment> {
+    let mut documents = documents.clone();
+    let declaration = documents.declaration.as_mut()?;
+    if let Some(rate) = declaration.in_euros(1.into()) {
+        let totals = declaration.lines.iter_mut().map(|line| &mut line.total);
+        for amount in totals.chain([
+            &mut declaration.goods,
+            &mut declaration.freight,
+            &mut declaration.customs_value,
+        ]) {
+            *amount = amount.map(|amount| amount.times(rate));
+        }
+        for step in declaration.adjustments.iter_mut().flatten() {
+            step.amount = step.amount.times(rate);
+        }
+        declaration.currency = Some("EUR".to_owned());
+    }
+    let mut consignment = Consignment::from_documents(&documents)?;
+    if let Some(vat) = &options.vat {
+        consignment.vat.clone_from(vat);
+    }
+    if let Some(destination) = &options.destination {
+        consignment.destination.clone_from(destination);
+    }
+    for line in &mut consignment.goods {
+        line.rate = options.rates.get(&line.tariff).copied();
+    }
+    Some(consignment)
+}
+
+/// The validity of a certificate on this ledger when the goods were declared, and now.
+fn certificate_validity(workspace: &Workspace, subject: &Subject, filed: Time) -> Result<Option<CaseCertificate>> {
+    let Some(entry) = workspace.node.entry(subject)? else {
+        return Ok(None);
+    };
+    let (Some(facts), Some(issuer)) = (entry.state.certificate(), subject.owner()) else {
+        return Ok(None);
+    };
+    let history = timeline::history(workspace, subject)?;
+    let mut revoked = history
+        .iter()
+        .filter(|decoded| matches!(decoded.payload, Payload::CertificateRevoked(_)));
+    let revoked = revoked.next().map(|decoded| decoded.stored.time);
+    let at = |time: Time| match revoked {
+        Some(revoked) if revoked <= time => Validity::Revoked,
+        _ if time < facts.valid_from => Validity::Early,
+        _ if facts.valid_until < time => Validity::Expired,
+        _ => Validity::Valid,
+    };
+    Ok(Some(CaseCertificate {
+        subject: subject.to_string(),
+        standard: facts.standard.to_owned(),
+        issuer: issuer.to_string(),
+        declared: at(filed),
+        today: at(workspace.clock.now()),
+    }))
+}
+
+/// The packed lots and their origins, each with its production record.
+pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<CaseOrigin>> {
+    let mut found: BTreeMap<Subject, usize> = BTreeMap::new();
+    for lot in cargo.goods.iter().flat_map(|line| &line.lots) {
+        let next = found.len();
+        found.entry(lot.clone()).or_insert(next);
+        for origin in trace::origins(workspace, lot)? {
+            let next = found.len();
+            found.entry(origin).or_insert(next);
+        }
+    }
+    let mut lots: Vec<(usize, Subject)> = found.into_iter().map(|(lot, place)| (place, lot)).collect();
+    lots.sort_unstable();
+    let mut origins = Vec::new();
+    for (_, lot) in lots {
+        if origins.len() == MAX_ORIGINS {
+            break;
+        }
+        origins.extend(lot_origin(workspace, &lot)?);
+    }
+    Ok(origins)
+}
+
+/// Where and when a lot was made. A withheld lot has no record to show.
+fn lot_origin(workspace: &Workspace, lot: &Subject) -> Result<Option<CaseOrigin>> {
+    Ok(match views::load_view(workspace, lot)? {
+        Some(View::Lot(view)) => {
+            goods::creating_record_id(&PendingView::new(workspace), lot)?.map(|record| CaseOrigin {
+                lot: view.subject,
+                record: record.to_string(),
+                place: view.place,
+                at: view.at,
+                origin: view.origin,
+            })
+        }
+        Some(View::Disclosed(goods)) if lot.as_str().starts_with("lot:") => {
+            let place = goods.place();
+            place.zip(goods.facts).and_then(|(place, facts)| {
+                Some(CaseOrigin {
+                    lot: lot.to_string(),
+                    record: String::new(),
+                    place,
+                    at: facts.at?,
+                    origin: facts.origin,
+                })
+            })
+        }
+        _ => None,
+    })
+}

@@ -1,0 +1,462 @@
+//! Prefills a customs declaration from the order, shipment and trace. Each cell cites its source record, and missing
+//! values are listed.
+
+use super::enclosed::EnclosedFields;
+use super::filings::newest_filings;
+use super::goods::{Goods, creating_record_id};
+use super::trade_documents::{self, BorderSide, Cargo, party_details};
+use super::types::{ExportModes, FilingDraft, PrefilledCell};
+use super::{import_form, rule_files, source};
+use base::convert::{in_language, parse_subject};
+use base::error::{Result, UserError};
+use ledger::{Hash, Party, Subject};
+use node::RowQuery;
+use serde_json::{Value, json};
+use systems::customs::duty::modes::{Sale, choose_export_modes};
+use systems::customs::formats;
+use systems::customs::packs::{Buyer, Packs};
+use systems::customs::records::Regime;
+use systems::customs::trade_documents::{Certificate, Day, Decimal, NamedParty, Persons};
+use systems::customs::valuation::Basis;
+use systems::customs::view::FilingView;
+use systems::marketplace::records::Identifiers;
+use systems::parties::records::Role;
+use systems::shared::goods::{LocalText, PartyRef, Quantity};
+use systems::shared::money::{Prices, minor_digits};
+use systems::{Payload, RuleSet};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{names, numbering};
+use workspace::records::private::read_private_field;
+
+/// Maximum characters of a reference (LRN), and of a description.
+const MAX_REFERENCE_CHARS: usize = 22;
+const MAX_DESCRIPTION_CHARS: usize = 512;
+/// Maximum certificates per line.
+const MAX_CERTIFICATES: usize = 8;
+/// Maximum authorities to choose from.
+const MAX_AUTHORITIES: u32 = 100;
+
+/// Builds a prefilled declaration.
+struct DraftBuilder<'a> {
+    workspace: &'a Workspace,
+    pending: PendingView<'a>,
+    cargo: Cargo,
+    regime: Regime,
+    side: BorderSide,
+    /// The newest record that packed goods.
+    packing: Option<Hash>,
+    cells: Vec<PrefilledCell>,
+    missing: Vec<String>,
+    /// The references of our pending and rejected filings.
+    reserved: Vec<String>,
+}
+
+/// Prefills a declaration for a shipment; without a regime, picks the one that fits our country and the sale.
+pub(crate) fn draft_declaration(workspace: &Workspace, shipment: &str, regime: Option<Regime>) -> Result<FilingDraft> {
+    let side = match regime {
+        Some(regime) => BorderSide::from_regime(regime),
+        None => home_side(workspace, &workspace.party())?,
+    };
+    Ok(prefill(workspace, shipment, side, regime)?.0)
+}
+
+/// Like [`draft_declaration`], at a given border. The draft has a line for each of the cargo's goods.
+pub(crate) fn prefill(
+    workspace: &Workspace,
+    shipment: &str,
+    side: BorderSide,
+    regime: Option<Regime>,
+) -> Result<(FilingDraft, Cargo)> {
+    let us = workspace.party();
+    let cargo = Cargo::find(workspace, shipment, side, &EnclosedFields::default())?;
+    let packs = rule_files::packs(workspace)?;
+    let regime = match regime {
+        Some(regime) => regime,
+        None => default_regime(workspace, &packs, &cargo, side, sold_to_consumers(workspace, &cargo)?),
+    };
+    let pending = PendingView::new(workspace);
+    let decoded = pending.history(&parse_subject(shipment)?)?;
+    let packing = decoded
+        .iter()
+        .rfind(|decoded| matches!(decoded.payload, Payload::Packed(_)));
+    let mut builder = DraftBuilder {
+        packing: packing.map(|decoded| decoded.stored.record.id()),
+        workspace,
+        pending,
+        cargo,
+        regime,
+        side,
+        cells: Vec::new(),
+        missing: Vec::new(),
+        reserved: numbering::unconfirmed_numbers(workspace, "filing")?,
+    };
+    let own_filings = newest_filings(workspace, &us.to_string())?;
+    let previous = builder.previous_persons(&own_filings)?;
+    let persons = builder.draft_persons(&previous)?;
+    let values = builder.line_prices(&parse_subject(shipment)?)?;
+    let authorities = border_authorities(workspace, &us, side)?;
+    let body = builder.draft_body(&us, persons.ioss.is_some(), &authorities, &packs);
+    let entries = (side == BorderSide::Europe)
+        .then(|| import_form::propose(workspace, &builder.cargo, regime, &persons, &own_filings));
+    let incoterm = Basis::for_regime(regime).and(builder.cargo.incoterm());
+    let private = [
+        (import_form::FIELD, entries.transpose()?.map(|entries| json!(entries))),
+        ("persons", Some(json!(persons))),
+        ("valuation", incoterm.map(|incoterm| json!({ "incoterm": incoterm }))),
+        ("values", values.map(|values| json!(values))),
+    ];
+    let private = private
+        .into_iter()
+        .filter_map(|(name, value)| Some((name.to_owned(), value?)));
+    let draft = FilingDraft {
+        regime,
+        body,
+        private: private.collect(),
+        ways: export_modes(&builder.cargo, Day::from_time(workspace.clock.now()), &packs),
+        cells: builder.cells,
+        missing: builder.missing,
+    };
+    Ok((draft, builder.cargo))
+}
+
+/// The border at which a party declares or decides: China's for a party based there, otherwise Europe's.
+fn home_side(workspace: &Workspace, party: &Party) -> Result<BorderSide> {
+    let country = names::row(workspace, &Subject::party(party))?.country;
+    Ok(match country.as_deref() {
+        Some("CN") => BorderSide::China,
+        _ => BorderSide::Europe,
+    })
+}
+
+/// No record marks a consumer. A buyer is taken for one only if it has no business identifier and no other role, and its order grants
+/// a right of withdrawal. In doubt H1 is proposed, which fits any import.
+fn sold_to_consumers(workspace: &Workspace, cargo: &Cargo) -> Result<bool> {
+    for order in &cargo.shipment_orders {
+        let buyer = PendingView::new(workspace).view_with_outbox(&names::subject_of(&order.buyer))?;
+        let private = matches!(buyer, Some(View::Party(buyer) | View::Partner(buyer))
+            if buyer.profile.identifiers.is_empty() && buyer.profile.roles == [Role::Buyer]);
+        if !private || order.periods.as_ref().is_none_or(|periods| periods.withdrawal == 0) {
+            return Ok(false);
+        }
+    }
+    Ok(!cargo.shipment_orders.is_empty())
+}
+
+fn default_regime(workspace: &Workspace, packs: &Packs, cargo: &Cargo, side: BorderSide, consumers: bool) -> Regime {
+    let orders = &cargo.documents.orders;
+    let euros = orders.iter().all(|order| order.currency.as_deref() == Some("EUR"));
+    let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
+    let low = |worth: Decimal| {
+        let limits = packs.eu.low_value.iter();
+        limits
+            .map(|limit| Decimal::from_minor(limit.cents, 2))
+            .any(|max| worth <= max)
+    };
+    match side {
+        BorderSide::China if consumers => Regime::Cn9610,
+        BorderSide::China if workspace.node.rule_status().current < RuleSet::Two => Regime::Cn9710,
+        BorderSide::China => Regime::Cn0110,
+        BorderSide::Europe if consumers && euros && worth.is_some_and(low) => Regime::EuH7,
+        BorderSide::Europe => Regime::EuH1,
+    }
+}
+
+/// The export modes that fit each kind of sale. The declarant chooses, since no record states the kind.
+fn export_modes(cargo: &Cargo, day: Day, packs: &Packs) -> Vec<ExportModes> {
+    let orders = &cargo.documents.orders;
+    let yuan = orders.iter().all(|order| order.currency.as_deref() == Some("CNY"));
+    let worth: Option<Decimal> = orders.iter().map(|order| order.goods).sum();
+    let fen = worth
+        .filter(|_| yuan && !orders.is_empty())
+        .and_then(|worth| worth.to_minor(2));
+    let sales = [Buyer::Business, Buyer::Consumer, Buyer::Warehouse]
+        .into_iter()
+        .flat_map(|buyer| [true, false].map(|online| Sale { buyer, online, fen }));
+    let ways = |sale: Sale| ExportModes {
+        sale,
+        ways: choose_export_modes(&sale, day, packs),
+    };
+    sales.map(ways).collect()
+}
+
+/// Members of the alliance that decide as authorities at that border.
+pub(crate) fn border_authorities(workspace: &Workspace, us: &Party, side: BorderSide) -> Result<Vec<Party>> {
+    let query = RowQuery {
+        type_filter: vec!["alliance".to_owned()],
+        chip: "authority".to_owned(),
+        limit: MAX_AUTHORITIES,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    };
+    let members = workspace.node.rows(&query)?.rows;
+    let mut found = Vec::new();
+    for party in members.iter().filter_map(|member| member.number.parse::<Party>().ok()) {
+        if party != *us && home_side(workspace, &party)? == side {
+            found.push(party);
+        }
+    }
+    Ok(found)
+}
+
+impl DraftBuilder<'_> {
+    /// Records a cell's source, or that its value is missing.
+    fn track_cell(&mut self, cell: &str, record: Option<Hash>, known: bool) {
+        let path = format!("declaration.{cell}");
+        if !known {
+            self.missing.push(path);
+            return;
+        }
+        self.cells.push(PrefilledCell {
+            code: formats::element_name(self.regime, cell).map(str::to_owned),
+            cell: path,
+            record: record.map(|record| record.to_string()),
+        });
+    }
+
+    /// The persons entered in our earlier filings, newest first.
+    fn previous_persons(&self, own_filings: &[FilingView]) -> Result<Vec<Persons>> {
+        let same = own_filings
+            .iter()
+            .filter(|filing| BorderSide::from_regime(filing.declaration.regime) == self.side);
+        let mut found = Vec::new();
+        for filing in same {
+            let record = filing
+                .versions
+                .last()
+                .and_then(|version| trade_documents::parse_record_id(&version.record));
+            let persons = record.map(|record| read_private_field::<Persons>(self.workspace, &record, "persons"));
+            if let Some(persons) = persons.transpose()?.flatten() {
+                found.push(import_form::without_other_firms(
+                    self.workspace,
+                    filing,
+                    persons,
+                    &self.cargo,
+                )?);
+            }
+        }
+        Ok(found)
+    }
+
+    fn draft_persons(&mut self, previous: &[Persons]) -> Result<Persons> {
+        let (consignor, consignee) = (
+            self.cargo.shipment.consignor.clone(),
+            self.cargo.shipment.consignee.clone(),
+        );
+        let mut person = |who: &PartyRef, cell: &str, pick: fn(&Persons) -> Option<&NamedParty>| {
+            let mut person = party_details(&self.pending, who, self.side)?;
+            let (source, addressed) = (
+                creating_record_id(&self.pending, &names::subject_of(who))?,
+                person.address.is_some(),
+            );
+            let before = previous
+                .iter()
+                .filter_map(pick)
+                .find(|before| before.name == person.name);
+            if let Some(before) = before.cloned() {
+                person.number = person.number.or(before.number);
+                person.phone = person.phone.or(before.phone);
+                person.address = person.address.or(before.address);
+            }
+            self.track_cell(&format!("{cell}.name"), source, person.name.is_some());
+            self.track_cell(
+                &format!("{cell}.address"),
+                source.filter(|_| addressed),
+                person.address.is_some(),
+            );
+            Ok::<_, UserError>(person)
+        };
+        let exporter = person(&consignor, "exporter", |persons| persons.exporter.as_ref())?;
+        let consignee = person(&consignee, "consignee", |persons| persons.consignee.as_ref())?;
+        Ok(Persons {
+            exporter: Some(exporter),
+            consignee: Some(consignee),
+            consumer: Some(matches!(self.regime, Regime::EuH7 | Regime::Cn9610 | Regime::Cn1210)),
+            euro: None,
+            ioss: previous
+                .iter()
+                .find_map(|persons| persons.ioss.clone())
+                .filter(|_| self.regime == Regime::EuH7),
+        })
+    }
+
+    /// The line values from the invoices, or else from the orders; `None` if prices are not disclosed to us.
+    fn line_prices(&mut self, shipment: &Subject) -> Result<Option<Prices>> {
+        let orders = &self.cargo.documents.orders;
+        let currency = orders.first().and_then(|order| order.currency.clone());
+        let one = currency.filter(|currency| orders.iter().all(|order| order.currency.as_ref() == Some(currency)));
+        let (prices, record) = source::invoiced_prices(self.workspace, shipment, &self.cargo.goods)?.unzip();
+        let prices = prices.or_else(|| self.prices_in(one?));
+        let record = record.or_else(|| orders.first()?.record);
+        for at in 0..self.cargo.goods.len() {
+            self.track_cell(&format!("lines.{at}.total"), record, prices.is_some());
+        }
+        Ok(prices)
+    }
+
+    fn prices_in(&self, currency: String) -> Option<Prices> {
+        let digits = u32::from(minor_digits(&currency));
+        let orders = &self.cargo.documents.orders;
+        let value = |line: &Goods| {
+            let product = &line.product.view.subject;
+            let priced = orders.iter().flat_map(|order| &order.lines);
+            let priced = priced.filter(|other| other.item.as_ref() == Some(product));
+            let total = priced.map(|other| other.total).sum::<Option<Decimal>>()?;
+            let ordered = self.cargo.shipment_orders.iter().flat_map(|order| &order.lines);
+            let ordered = ordered.filter(|other| other.product == *product);
+            prorated_value(total, &line.quantity, ordered.map(|other| &other.ordered)).to_minor(digits)
+        };
+        let lines = self.cargo.goods.iter().map(value).collect::<Option<Vec<i64>>>()?;
+        let all = |pick: fn(&systems::customs::trade_documents::Order) -> Option<Decimal>| {
+            orders.iter().map(pick).sum::<Option<Decimal>>()
+        };
+        let part = Decimal::from_minor(lines.iter().fold(0_i64, |sum, line| sum.saturating_add(*line)), digits);
+        let freight = all(|order| order.freight)?.pro_rata(part, all(|order| order.goods)?);
+        Some(Prices {
+            freight: freight.to_minor(digits)?,
+            currency,
+            lines,
+        })
+    }
+
+    fn draft_body(&mut self, us: &Party, ioss: bool, authorities: &[Party], packs: &Packs) -> Value {
+        let waybill = self.cargo.documents.waybill.clone().unwrap_or_default();
+        let lines: Vec<Value> = (0..self.cargo.goods.len())
+            .map(|at| self.draft_line(at, ioss))
+            .collect();
+        let packed: Option<i64> = self.cargo.goods.iter().map(|line| line.gross).sum();
+        let gross = waybill.gross.and_then(|gross| gross.to_minor(3)).or(packed);
+        self.track_cell("transport_document", waybill.record, waybill.number.is_some());
+        self.track_cell("packages", self.packing, waybill.packages.is_some());
+        self.track_cell("gross", self.packing, gross.is_some());
+        // Where there is one authority there is no choice.
+        let authority = match authorities {
+            [only] => Some(only.to_string()),
+            _ => None,
+        };
+        json!({
+            "number": self.unused_reference(us),
+            "shipment": self.cargo.shipment.subject,
+            "declaration": {
+                "regime": self.regime,
+                "authority": authority,
+                "transport_document": waybill.number,
+                "packages": waybill.packages,
+                "gross_grams": gross,
+                "lines": lines,
+                "rules": packs.edition(self.regime, Day::from_time(self.workspace.clock.now())),
+            },
+        })
+    }
+
+    fn draft_line(&mut self, at: usize, ioss: bool) -> Value {
+        let line = &self.cargo.goods[at];
+        let (product, page) = (&line.product.view, line.product.listing_page.as_ref());
+        let own = page.map(|(_, page)| page.identifiers.clone()).unwrap_or_default();
+        let identifiers = Identifiers {
+            merchant: own.merchant.or_else(|| Some(product.number.clone())),
+            manufacturer: own.manufacturer,
+            standard: own.standard.or_else(|| product.gtin.clone()),
+        };
+        let description = goods_description(&product.name, product.description.as_ref(), self.side);
+        let valid = self.cargo.documents.certificates.iter().filter(|certificate| {
+            certificate.is_valid_on(Day::from_time(self.workspace.clock.now()))
+                && covers_product(certificate, &product.subject)
+        });
+        let mut certificates: Vec<String> = valid.filter_map(|certificate| certificate.number.clone()).collect();
+        certificates.sort_unstable();
+        certificates.truncate(MAX_CERTIFICATES);
+        let (defined, listed, produced) = (line.product.record, page.map(|(record, _)| *record), line.record);
+        let cells = [
+            ("tariff", defined, product.hs.is_some()),
+            ("description", defined, !description.is_empty()),
+            ("origin", produced.or(listed), line.origin.is_some()),
+            ("quantity", self.packing.or(produced), true),
+            ("net", defined, line.net.is_some()),
+            ("gross", self.packing, line.gross.is_some()),
+            ("merchant", listed.or(defined), true),
+            ("manufacturer", listed, identifiers.manufacturer.is_some()),
+        ];
+        let body = json!({
+            "product": product.subject,
+            "tariff": product.hs,
+            "description": description,
+            "origin": line.origin,
+            "quantity": line.quantity,
+            "net_grams": line.net,
+            "gross_grams": line.gross,
+            "procedures": if ioss { vec!["F48"] } else { Vec::new() },
+            "identifiers": identifiers,
+            "certificates": certificates,
+        });
+        for (name, record, known) in cells {
+            self.track_cell(&format!("lines.{at}.{name}"), record, known);
+        }
+        body
+    }
+
+    /// An unused reference derived from the shipment's number.
+    fn unused_reference(&self, us: &Party) -> String {
+        let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
+        let number: String = self.cargo.shipment.number.chars().map(plain).collect();
+        for attempt in 1..100 {
+            let end = match attempt {
+                1 => format!("-{}", self.regime.code()),
+                _ => format!("-{}-{attempt}", self.regime.code()),
+            };
+            let reference = format!(
+                "{}{end}",
+                number.get(..MAX_REFERENCE_CHARS - end.len()).unwrap_or(&number)
+            );
+            let taken = Subject::owned("filing", us, &reference).map(|subject| self.workspace.node.entry(&subject));
+            if matches!(taken, Ok(Ok(None))) && !self.reserved.contains(&reference) {
+                return reference;
+            }
+        }
+        String::new()
+    }
+}
+
+/// The prorated value of part of the ordered goods. Units may differ: tonnes may be ordered and lots counted in
+/// kilograms.
+fn prorated_value<'a>(total: Decimal, part: &Quantity, ordered: impl Iterator<Item = &'a Quantity>) -> Decimal {
+    let in_its_unit = |amount: &Quantity| Decimal::from_minor(amount.millionths_in(part.unit), 6);
+    total.pro_rata(in_its_unit(part), ordered.map(in_its_unit).sum())
+}
+
+/// The name and description of the goods, in the language of that side.
+fn goods_description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> String {
+    let language = side.language();
+    let more = more.map(|more| in_language(more, language)).unwrap_or_default();
+    let separator = match side {
+        BorderSide::China => "，",
+        BorderSide::Europe => ", ",
+    };
+    let parts = [in_language(name, language), more];
+    let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+    parts.join(separator).chars().take(MAX_DESCRIPTION_CHARS).collect()
+}
+
+/// Whether a certificate is on this ledger and covers the product.
+fn covers_product(certificate: &Certificate, product: &str) -> bool {
+    let number = certificate.number.as_deref().unwrap_or_default();
+    let is_on_ledger = number.starts_with("certificate:");
+    is_on_ledger && certificate.covers.iter().any(|covered| covered == product)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use systems::shared::goods::Unit;
+
+    #[test]
+    fn value_is_prorated_across_mass_units() {
+        let amount = |value, unit| Quantity { value, scale: 0, unit };
+        let ordered = [amount(15, Unit::TNE), amount(5_000_000, Unit::GRM)];
+        let total = Decimal::from(10_000_u32);
+        let worth = |part: Quantity| prorated_value(total, &part, ordered.iter()).to_string();
+        assert_eq!(worth(amount(10_000, Unit::KGM)), "5000");
+        assert_eq!(worth(amount(5, Unit::TNE)), "2500");
+    }
+}

@@ -1,0 +1,91 @@
+//! Forwards the prices and payments of goods with their declaration, as an enclosed invoice would (Implementing
+//! Regulation (EU) 2015/2447, Article 145), so that the authority can detect undervaluation. The field is derived and
+//! cannot be edited.
+
+use super::trade_documents::{parse_record_id, shipment_orders};
+use base::error::Result;
+use ledger::Hash;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::view::FilingView;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::records::private::{self, ENCLOSED_FIELD, read_private_field};
+
+/// Maximum openings that fit in one field.
+const MAX_OPENINGS: usize = 48;
+
+/// Derives the private field of a declaration to an authority; empty if the prices are not disclosed to the declarant.
+pub(crate) fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+    let shipment = match payload {
+        Payload::FilingMade(record) if record.declaration.authority.is_some() => Some(record.shipment.clone()),
+        Payload::FilingAmended(record) if record.declaration.authority.is_some() => {
+            let entry = workspace.node.pending_entry(&record.filing)?;
+            entry.and_then(|entry| Some(entry.state.filing()?.shipment.clone()))
+        }
+        _ => None,
+    };
+    let orders = shipment
+        .map(|shipment| shipment_orders(&PendingView::new(workspace), &shipment))
+        .transpose()?
+        .unwrap_or_default();
+    let payments = orders
+        .iter()
+        .flat_map(|order| &order.invoices)
+        .flat_map(|invoice| &invoice.payments);
+    let records = orders
+        .iter()
+        .map(|order| &order.prices)
+        .chain(payments.map(|payment| &payment.record));
+    let mut openings = Vec::new();
+    for record in records
+        .filter_map(|record| parse_record_id(record.as_deref()?))
+        .take(MAX_OPENINGS)
+    {
+        let own = private::readable_openings(workspace, &record)?.into_iter();
+        openings.extend(own.filter(|opening| matches!(opening.name.as_str(), "prices" | "amount")));
+    }
+    Ok(PrivateValues::from_iter(
+        (!openings.is_empty()).then(|| (ENCLOSED_FIELD.to_owned(), json!(openings))),
+    ))
+}
+
+/// Private fields of other records that came with a declaration.
+#[derive(Default, Deserialize)]
+pub(crate) struct EnclosedFields(BTreeMap<Hash, PrivateValues>);
+
+impl EnclosedFields {
+    /// Loads them from all versions of a filing, since an amendment does not revoke a disclosure.
+    pub(super) fn for_filing(workspace: &Workspace, filing: &FilingView) -> Result<Self> {
+        let mut all = Self::default();
+        for record in filing
+            .versions
+            .iter()
+            .filter_map(|version| parse_record_id(&version.record))
+        {
+            all.0.extend(
+                read_private_field::<Self>(workspace, &record, ENCLOSED_FIELD)?
+                    .unwrap_or_default()
+                    .0,
+            );
+        }
+        Ok(all)
+    }
+
+    /// Reads a private field that was forwarded this way or disclosed to us directly.
+    pub(crate) fn read<T: DeserializeOwned>(
+        &self,
+        workspace: &Workspace,
+        record: &Hash,
+        name: &str,
+    ) -> Result<Option<T>> {
+        match self.0.get(record).and_then(|fields| fields.get(name)) {
+            Some(value) => Ok(T::deserialize(value).ok()),
+            None => read_private_field(workspace, record, name),
+        }
+    }
+}

@@ -1,0 +1,262 @@
+//! Groups the contents of a shipment's packages into customs declaration lines, by product and country of origin.
+
+use base::convert::parse_subject;
+use base::error::Result;
+use formats::gazetteer::known_country;
+use ledger::{Hash, Record, Subject};
+use std::collections::BTreeMap;
+use systems::logistics::records::Package;
+use systems::marketplace::records::Page;
+use systems::shared::goods::{Quantity, Unit};
+use systems::view::{OrderView, ProductView};
+use systems::{Payload, State};
+use trade::packing::types::PackedLine;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+
+/// A product with the records that describe it.
+pub(crate) struct Product {
+    pub(crate) view: ProductView,
+    /// The record that defines it.
+    pub(crate) record: Option<Hash>,
+    /// Its marketplace page, with the id of the record that contains the page.
+    pub(crate) listing_page: Option<(Hash, Page)>,
+}
+
+/// Grouping key: lots with the same product and origin form one line.
+#[derive(Clone)]
+struct LineKey {
+    product: String,
+    origin: Option<String>,
+}
+
+/// Goods of one product that were made in one country.
+pub(crate) struct Goods {
+    pub(crate) product: Product,
+    /// Country of origin.
+    pub(crate) origin: Option<String>,
+    /// Lots and serialised items.
+    pub(crate) lots: Vec<Subject>,
+    /// The record that created the first of the lots.
+    pub(crate) record: Option<Hash>,
+    pub(crate) quantity: Quantity,
+    /// Net mass in grams.
+    pub(crate) net: Option<i64>,
+    /// Gross mass in grams: this line's share of each package, prorated by net mass.
+    pub(crate) gross: Option<i64>,
+}
+
+/// The id of the record that created a subject.
+pub(super) fn creating_record_id(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Hash>> {
+    let waiting = pending
+        .outbox()?
+        .iter()
+        .find(|record| record.subjects().contains(subject));
+    let first = pending.workspace.node.history(subject, 0, 1)?;
+    Ok(first.first().map(|stored| &stored.record).or(waiting).map(Record::id))
+}
+
+impl Product {
+    pub(crate) fn find(pending: &PendingView<'_>, subject: &str) -> Result<Option<Self>> {
+        let subject = parse_subject(subject)?;
+        let Some(View::Product(view)) = pending.signed_view(&subject)? else {
+            return Ok(None);
+        };
+        let listing = view.listing.as_deref().map(parse_subject).transpose()?;
+        Ok(Some(Self {
+            listing_page: listing
+                .map(|listing| listing_page(pending, &listing))
+                .transpose()?
+                .flatten(),
+            record: creating_record_id(pending, &subject)?,
+            view,
+        }))
+    }
+
+    /// Net mass of a quantity in grams.
+    fn net_grams(&self, quantity: &Quantity) -> Option<i64> {
+        let one = quantity.unit.grams().or(self.view.net_grams)?;
+        prorate(one, quantity.millionths()?, 1_000_000)
+    }
+}
+
+/// Loads a listing's current page, reading only the record that contains it.
+fn listing_page(pending: &PendingView<'_>, listing: &Subject) -> Result<Option<(Hash, Page)>> {
+    let state = pending.signed_state(listing)?;
+    let Some(State::Listing(state)) = state.as_deref() else {
+        return Ok(None);
+    };
+    let record = pending.workspace.node.known_record(&state.page)?;
+    let payload = record
+        .map(|record| Payload::parse(record.kind(), record.body_json()))
+        .transpose()?;
+    Ok(match payload {
+        Some(Payload::Listed(record)) => Some((state.page, record.page)),
+        Some(Payload::ListingChanged(record)) => Some((state.page, record.page)),
+        _ => None,
+    })
+}
+
+/// `number * part / whole`; `None` if `whole` is zero or the result overflows.
+pub(super) fn prorate(number: i64, part: i64, whole: i64) -> Option<i64> {
+    let share = (i128::from(number) * i128::from(part)).checked_div(whole.into())?;
+    i64::try_from(share).ok()
+}
+
+fn checked_sum(one: Option<i64>, other: Option<i64>) -> Option<i64> {
+    one?.checked_add(other?)
+}
+
+/// Adds two quantities of the same goods, in the unit of the first.
+fn add_quantities(one: &Quantity, other: &Quantity) -> Quantity {
+    let sum = one
+        .millionths_in(one.unit)
+        .saturating_add(other.millionths_in(one.unit));
+    Quantity::from_millionths(sum, one.unit)
+}
+
+/// The product and origin of a lot or item; `None` for any other subject.
+fn line_key(pending: &PendingView<'_>, goods: &Subject) -> Result<Option<LineKey>> {
+    Ok(match pending.signed_view(goods)? {
+        Some(View::Lot(lot)) => Some(LineKey {
+            // Processed goods originate where they were processed.
+            origin: lot.origin.or_else(|| known_country(&lot.place)),
+            product: lot.product,
+        }),
+        Some(View::Disclosed(goods)) => goods.facts.and_then(|facts| {
+            Some(LineKey {
+                product: facts.product?.to_string(),
+                origin: facts.origin,
+            })
+        }),
+        Some(View::Item(item)) => line_key(pending, &parse_subject(&item.lot)?)?,
+        _ => None,
+    })
+}
+
+/// Builds the declaration lines from the contents of packages.
+pub(super) fn lines_from_packages(pending: &PendingView<'_>, packages: &[Package]) -> Result<Vec<Goods>> {
+    let mut keys_by_subject: BTreeMap<&Subject, Option<LineKey>> = BTreeMap::new();
+    let mut lines: Vec<Goods> = Vec::new();
+    for package in packages {
+        let mut inside = Vec::with_capacity(package.contents.len());
+        for content in &package.contents {
+            let key = match keys_by_subject.get(&content.subject) {
+                Some(key) => key.clone(),
+                None => line_key(pending, &content.subject)?,
+            };
+            keys_by_subject.insert(&content.subject, key.clone());
+            let line = key.map(|key| find_or_add_line(pending, &mut lines, key, content.quantity.unit));
+            let Some(at) = line.transpose()?.flatten() else {
+                continue;
+            };
+            if lines[at].record.is_none() {
+                lines[at].record = creating_record_id(pending, &content.subject)?;
+            }
+            if !lines[at].lots.contains(&content.subject) {
+                lines[at].lots.push(content.subject.clone());
+            }
+            inside.push((at, lines[at].add_quantity(&package.total_of(content))));
+        }
+        distribute_gross_mass(&mut lines, &inside, package.total_gross_grams());
+    }
+    Ok(lines)
+}
+
+/// Gives lines without a gross mass the masses of their product in the packing list, in proportion to their quantity.
+pub(super) fn add_packed_masses(lines: &mut [Goods], packed: &[PackedLine]) {
+    let packed: BTreeMap<&str, &PackedLine> = packed.iter().map(|line| (line.product.as_str(), line)).collect();
+    for line in lines.iter_mut().filter(|line| line.gross.is_none()) {
+        let Some(all) = packed.get(line.product.view.subject.as_str()) else {
+            continue;
+        };
+        let [part, whole] = [&line.quantity, &all.quantity].map(|one| one.millionths_in(all.quantity.unit));
+        let share = |grams: Option<i64>| prorate(grams?, part, whole);
+        line.net = share(all.totals.net_grams).or(line.net);
+        line.gross = share(all.totals.gross_grams);
+    }
+}
+
+/// Builds the lines from the orders when nothing is packed yet, taking the origin from each product's page.
+pub(super) fn lines_from_orders(pending: &PendingView<'_>, orders: &[OrderView]) -> Result<Vec<Goods>> {
+    let mut lines = Vec::new();
+    for line in orders.iter().flat_map(|order| &order.lines) {
+        let key = LineKey {
+            product: line.product.clone(),
+            origin: None,
+        };
+        if let Some(at) = find_or_add_line(pending, &mut lines, key, line.ordered.unit)? {
+            lines[at].add_quantity(&line.ordered);
+        }
+    }
+    for line in &mut lines {
+        line.origin = line.product.listing_page.as_ref().map(|(_, page)| page.origin.clone());
+        line.gross = None;
+    }
+    Ok(lines)
+}
+
+/// The index of the line for these goods, appending one if needed; `None` if the subject is not a product.
+fn find_or_add_line(
+    pending: &PendingView<'_>,
+    lines: &mut Vec<Goods>,
+    key: LineKey,
+    unit: Unit,
+) -> Result<Option<usize>> {
+    let same = |line: &Goods| line.product.view.subject == key.product && line.origin == key.origin;
+    if let Some(at) = lines.iter().position(same) {
+        return Ok(Some(at));
+    }
+    let Some(product) = Product::find(pending, &key.product)? else {
+        return Ok(None);
+    };
+    lines.push(Goods {
+        product,
+        origin: key.origin,
+        lots: Vec::new(),
+        record: None,
+        quantity: Quantity::from_millionths(0, unit),
+        net: Some(0),
+        gross: Some(0),
+    });
+    Ok(Some(lines.len() - 1))
+}
+
+impl Goods {
+    /// Adds a quantity to the line and returns its net mass.
+    fn add_quantity(&mut self, quantity: &Quantity) -> Option<i64> {
+        self.quantity = add_quantities(&self.quantity, quantity);
+        let net = self.product.net_grams(quantity);
+        self.net = checked_sum(self.net, net);
+        net
+    }
+}
+
+/// Distributes a package's gross mass over its lines in proportion to net mass.
+fn distribute_gross_mass(lines: &mut [Goods], inside: &[(usize, Option<i64>)], gross: Option<i64>) {
+    let whole: Option<i64> = inside.iter().map(|(_, net)| *net).sum();
+    for (at, net) in inside {
+        let part = match (inside.len(), gross) {
+            (1, gross) => gross,
+            (_, Some(gross)) => net.zip(whole).and_then(|(net, whole)| prorate(gross, net, whole)),
+            (_, None) => None,
+        };
+        lines[*at].gross = checked_sum(lines[*at].gross, part);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn adds_quantities_in_different_mass_units() {
+        let amount = |value, unit| Quantity { value, scale: 0, unit };
+        let sum = add_quantities(&amount(1, Unit::TNE), &amount(500, Unit::KGM));
+        assert_eq!(sum.to_string(), "1.5 TNE");
+        assert_eq!(
+            add_quantities(&amount(2, Unit::H87), &amount(3, Unit::H87)),
+            amount(5, Unit::H87)
+        );
+    }
+}

@@ -1,0 +1,251 @@
+//! Completes a declaration to the EU: proposes its private field `import_form`, and lists all its data elements.
+
+use super::trade_documents::{BorderSide, Cargo, parse_record_id, party_details};
+use super::types::FilingInput;
+use super::{case, rule_files};
+use crate::filings::data_sets::elements::{Column, ENTERED, element};
+use base::convert::parse_subject;
+use base::error::Result;
+use formats::gazetteer::known_country;
+use ledger::Hash;
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::customs::formats::eu::{self, Declaration, Element};
+use systems::customs::records::Regime;
+use systems::customs::trade_documents::{NamedParty, Persons, TradeDocuments};
+use systems::customs::view::FilingView;
+use systems::shared::goods::{Mode, PartyRef};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{names, views};
+use workspace::records::private::{read_private_field, readable_fields};
+
+pub(super) const FIELD: &str = "import_form";
+/// Our newest filings from which entries are proposed.
+const MAX_EARLIER: usize = 50;
+
+/// The private field: text by the element's name.
+pub(super) type ImportForm = BTreeMap<String, String>;
+
+const DECLARANT: &str = "declarant_name declarant_number declarant_address representative_status representative_number";
+/// Entries that repeat for one exporter, for one importer, and for our firm.
+const OF_EXPORTER: &str = "exporter_postcode exporter_city exporter_country valuation_method valuation_indicators \
+    addition_code deduction_code preference transaction_nature";
+const OF_IMPORTER: &str = "consignee_postcode consignee_city consignee_country requested_procedure previous_procedure";
+const OF_FIRM: &str = "additional_type payment_method office presentation_office supervising_office location_type \
+    location_qualifier location previous_document_type carrier_number freight_payment";
+
+fn newest_record(filing: &FilingView) -> Option<Hash> {
+    parse_record_id(&filing.versions.last()?.record)
+}
+
+/// The persons of an earlier filing, without those that were other firms than in this cargo, whatever their names.
+pub(super) fn without_other_firms(
+    workspace: &Workspace,
+    filing: &FilingView,
+    persons: Persons,
+    cargo: &Cargo,
+) -> Result<Persons> {
+    let earlier = match views::load_view(workspace, &parse_subject(&filing.shipment)?)? {
+        Some(View::Shipment(shipment)) => Some((shipment.consignor, shipment.consignee)),
+        _ => None,
+    };
+    let (consignor, consignee) = earlier.unzip();
+    Ok(Persons {
+        exporter: persons
+            .exporter
+            .filter(|_| consignor.as_ref() == Some(&cargo.shipment.consignor)),
+        consignee: persons
+            .consignee
+            .filter(|_| consignee.as_ref() == Some(&cargo.shipment.consignee)),
+        ..persons
+    })
+}
+
+/// The entries for a new declaration: what the records state, and what our earlier filings had. `own` are those
+/// filings, newest first.
+pub(super) fn propose(
+    workspace: &Workspace,
+    cargo: &Cargo,
+    regime: Regime,
+    persons: &Persons,
+    own: &[FilingView],
+) -> Result<ImportForm> {
+    let mut earlier: Vec<(Persons, ImportForm)> = Vec::new();
+    let imports = own.iter().filter(|filing| !filing.declaration.regime.is_chinese());
+    for filing in imports.take(MAX_EARLIER) {
+        let Some(record) = newest_record(filing) else { continue };
+        let mut fields = readable_fields(workspace, &record)?;
+        let persons = fields
+            .remove("persons")
+            .and_then(|value| serde_json::from_value(value).ok());
+        let form = fields
+            .remove(FIELD)
+            .and_then(|value| serde_json::from_value(value).ok());
+        let persons = without_other_firms(workspace, filing, persons.unwrap_or_default(), cargo)?;
+        earlier.extend(form.map(|form| (persons, form)));
+    }
+    let same = |earlier: &Option<NamedParty>, now: &Option<NamedParty>| {
+        (earlier.as_ref().zip(now.as_ref()))
+            .is_some_and(|(earlier, now)| earlier.name.is_some() && earlier.name == now.name)
+    };
+    let exporter = earlier.iter().find(|one| same(&one.0.exporter, &persons.exporter));
+    let importer = earlier.iter().find(|one| same(&one.0.consignee, &persons.consignee));
+    // An indirect representative declares in its own name, whoever the importer is.
+    let acts_for_another = cargo.shipment.consignee != PartyRef::Party(workspace.party());
+    let is_indirect = |form: &ImportForm| form.get("representative_status").is_some_and(|status| status == "3");
+    let declarant = importer.or_else(|| earlier.iter().find(|one| acts_for_another && is_indirect(&one.1)));
+    let mut form = from_records(workspace, cargo)?;
+    for (source, members) in [
+        (exporter, OF_EXPORTER),
+        (importer, OF_IMPORTER),
+        (declarant, DECLARANT),
+        (earlier.first(), OF_FIRM),
+    ] {
+        let Some((_, before)) = source else { continue };
+        let values = members.split(' ').filter_map(|name| before.get_key_value(name));
+        form.extend(values.map(|(name, value)| (name.clone(), value.clone())));
+    }
+    let column = if regime == Regime::EuH7 { Column::H7 } else { Column::H1 };
+    let applies = |name: &String| {
+        let mut rows = ENTERED.iter().filter(|row| row.0 == name.as_str());
+        rows.any(|row| row.number_in(column).or(row.number_in(Column::Ens)).is_some())
+    };
+    form.retain(|name, _| applies(name));
+    Ok(form)
+}
+
+/// The entries that follow from the records, and the codes of an ordinary purchase.
+fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
+    let (shipment, packs) = (&cargo.shipment, rule_files::packs(workspace)?);
+    let us = party_details(
+        &PendingView::new(workspace),
+        &PartyRef::Party(workspace.party()),
+        BorderSide::Europe,
+    )?;
+    let country = |who: &PartyRef| names::row(workspace, &names::subject_of(who)).map(|row| row.country);
+    let is_member = |code: String| packs.eu.vat_rates.iter().any(|rate| rate.country == code);
+    let entering = shipment
+        .legs
+        .iter()
+        .find(|leg| known_country(&leg.to).is_some_and(is_member));
+    let codes = entering.map(|leg| match leg.mode {
+        Mode::Vessel => ("1", "N705"),
+        Mode::Rail => ("2", "N720"),
+        Mode::Truck => ("3", "N730"),
+        Mode::Air => ("4", "N740"),
+        Mode::Barge => ("8", "N705"),
+    });
+    let delivery = cargo.shipment_orders.iter().find_map(|order| order.delivery.as_ref());
+    let invoices: Vec<_> = cargo.shipment_orders.iter().flat_map(|order| &order.invoices).collect();
+    let waybill = cargo.documents.waybill.as_ref();
+    let text = |text: &str| Some(text.to_owned());
+    let entries = [
+        ("declarant_name", us.name),
+        ("declarant_number", us.number),
+        ("declarant_address", us.address),
+        ("exporter_country", country(&shipment.consignor)?),
+        ("consignee_country", country(&shipment.consignee)?),
+        ("additional_type", text("A")),
+        ("requested_procedure", text("40")),
+        ("previous_procedure", text("00")),
+        ("valuation_method", text("1")),
+        ("preference", text("100")),
+        ("transaction_nature", text("11")),
+        ("delivery_place", delivery.map(|terms| terms.place.name.clone())),
+        ("delivery_locode", delivery.and_then(|terms| terms.place.locode.clone())),
+        ("border_mode", codes.and_then(|codes| text(codes.0))),
+        ("transport_document_type", codes.and_then(|codes| text(codes.1))),
+        (
+            "conveyance",
+            shipment.plan.as_ref().and_then(|plan| plan.conveyance.clone()),
+        ),
+        (
+            "invoice",
+            invoices
+                .first()
+                .filter(|_| invoices.len() == 1)
+                .map(|one| one.number.clone()),
+        ),
+        ("packaging", waybill.and_then(|waybill| waybill.package_kind.clone())),
+    ];
+    Ok(entries
+        .into_iter()
+        .filter_map(|(name, value)| Some((name.to_owned(), value?)))
+        .collect())
+}
+
+/// The elements of a filing, for all data sets.
+pub(crate) fn filed_elements(workspace: &Workspace, filing: &FilingView) -> Result<Declaration> {
+    let (cargo, documents) = case::trade_documents(workspace, filing, &[])?;
+    let record = newest_record(filing);
+    let form: Option<ImportForm> = match &record {
+        Some(record) => read_private_field(workspace, record, FIELD)?,
+        None => None,
+    };
+    complete(&cargo, &documents, &form.unwrap_or_default(), record)
+}
+
+/// The elements of a declaration that is being typed, for all data sets.
+pub(crate) fn typed_elements(workspace: &Workspace, input: &FilingInput) -> Result<Declaration> {
+    let (cargo, documents) = case::draft_documents(workspace, input)?;
+    let form = input.private.get(FIELD).cloned();
+    let form: Option<ImportForm> = form.and_then(|form| serde_json::from_value(form).ok());
+    complete(&cargo, &documents, &form.unwrap_or_default(), None)
+}
+
+fn complete(cargo: &Cargo, documents: &TradeDocuments, form: &ImportForm, record: Option<Hash>) -> Result<Declaration> {
+    let mut declaration = eu::write(documents)?;
+    let entered = ENTERED.iter().filter_map(|row| form.get_key_value(row.0));
+    declaration.elements.extend(entered.map(|(name, value)| Element {
+        record,
+        ..element(name, json!(value))
+    }));
+    declaration.elements.extend(derived(cargo, documents));
+    if let Some(declared) = &documents.declaration {
+        for (item, line) in declaration.items.iter_mut().zip(&declared.lines) {
+            let euros = line.customs_value.and_then(|value| declared.in_euros(value));
+            item.extend(euros.map(|euros| element("statistical_value", json!(euros.rounded(2)))));
+        }
+    }
+    Ok(declaration)
+}
+
+/// Without an order, exporter and importer are taken for seller and buyer.
+fn derived(cargo: &Cargo, documents: &TradeDocuments) -> Vec<Element> {
+    let (shipment, declared) = (&cargo.shipment, documents.declaration.as_ref());
+    let more = shipment
+        .plan
+        .iter()
+        .flat_map(|plan| plan.more_containers.iter().flatten());
+    let containers: Vec<&String> = shipment.container.iter().chain(more).collect();
+    let places = shipment.legs.iter().flat_map(|leg| [&leg.from, &leg.to]);
+    let mut routing: Vec<String> = places.filter_map(known_country).collect();
+    routing.dedup();
+    let order = documents.orders.first();
+    let seller = order.and_then(|order| order.seller.clone());
+    let seller = seller.or_else(|| declared?.exporter.clone()).unwrap_or_default();
+    let buyer = order.and_then(|order| order.buyer.clone());
+    let buyer = buyer.or_else(|| declared?.consignee.clone()).unwrap_or_default();
+    let is_consumer = declared.is_some_and(|declared| declared.is_for_consumer());
+    let values = [
+        ("declaration_type", json!("IM")),
+        ("dispatch_country", json!(routing.first())),
+        (
+            "container_indicator",
+            json!(u8::from(!containers.is_empty()).to_string()),
+        ),
+        ("containers", json!(containers)),
+        ("routing", json!(routing)),
+        ("consignee_type", json!(if is_consumer { "1" } else { "2" })),
+        ("seller_name", json!(seller.name)),
+        ("seller_address", json!(seller.address)),
+        ("buyer_name", json!(buyer.name)),
+        ("buyer_address", json!(buyer.address)),
+    ];
+    let known = values
+        .into_iter()
+        .filter(|(_, value)| !value.is_null() && *value != json!([]));
+    known.map(|(name, value)| element(name, value)).collect()
+}

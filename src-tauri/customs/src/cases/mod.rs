@@ -1,0 +1,84 @@
+//! Customs use cases: drafting and checking declarations, decisions and appeals, and exports for customs systems.
+
+mod actions;
+pub(crate) mod authority;
+pub mod calls;
+pub mod case;
+pub(crate) mod ceb;
+pub(crate) mod codes;
+pub(crate) mod draft;
+mod enclosed;
+mod eu_export;
+pub mod filings;
+mod fob;
+pub(crate) mod form_details;
+mod goods;
+pub(crate) mod import_form;
+pub mod pdf;
+pub mod receipts;
+pub mod report;
+pub(crate) mod rule_files;
+mod sign_preview;
+pub(crate) mod source;
+pub(crate) mod trade_documents;
+pub(crate) mod types;
+pub(crate) mod units;
+
+pub use ceb::save_particulars;
+pub use eu_export::eu_data_elements;
+pub(crate) use filings::find_filing;
+
+use crate::sanctions::query::CLEARANCES_NAMESPACE;
+use crate::sanctions::warnings::sanctions_warnings;
+use base::error::Result;
+use case::check;
+use ceb::export as messages;
+use draft::draft_declaration;
+use systems::Payload;
+use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::types::SigningEffect;
+
+/// The customs system.
+pub struct Customs;
+
+impl BusinessSystem for Customs {
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        match view {
+            View::Filing(view) => actions::filing_actions(view, &viewer.us),
+            _ => Vec::new(),
+        }
+    }
+
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
+        match view {
+            View::Filing(view) => actions::pending_actions(view),
+            _ => Vec::new(),
+        }
+    }
+
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+        enclosed::derived_private_fields(workspace, payload)
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        match payload {
+            Payload::FilingMade(_) | Payload::FilingAmended(_) => Some("consequence.amended"),
+            _ => None,
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
+    }
+
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sanctions_warnings(signing)
+    }
+
+    fn personal_namespaces(&self) -> Vec<&'static str> {
+        [[ceb::NAMESPACE, CLEARANCES_NAMESPACE], receipts::NAMESPACES].concat()
+    }
+}

@@ -1,0 +1,101 @@
+//! Builds the PDF of a customs case. With its evidence embedded, it is all an officer needs offline.
+
+use super::case::{self, trade_documents, weighted_findings};
+use super::filings::newest_filings;
+use super::report::{CustomsCase, Origin};
+use super::trade_documents::parse_record_id;
+use crate::cases;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use systems::Payload;
+use systems::customs::view::FilingView;
+use systems::shared::goods::{LocalText, PartyRef};
+use trade::papers::report_data::{PdfData, letterhead, subject_number};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::query::{names, timeline, views};
+use workspace::records::private::{self, read_private_field};
+
+/// Builds the PDF content for a declaration and its processing history.
+pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<CustomsCase>> {
+    let subject = parse_subject(&view.subject)?;
+    let owner = subject.owner().ok_or(ErrorCode::PaperOfAnother)?;
+    let owner_filings = newest_filings(workspace, &view.owner)?;
+    let (consignment, documents) = trade_documents(workspace, view, &owner_filings)?;
+    let newest = view
+        .versions
+        .last()
+        .and_then(|version| parse_record_id(&version.record));
+    let values = newest.map(|record| read_private_field(workspace, &record, "values"));
+    let persons = newest.map(|record| read_private_field(workspace, &record, "persons"));
+    let (mut source_records, mut lot_origins) = (Vec::new(), Vec::new());
+    for decoded in timeline::history(workspace, &subject)? {
+        // The filing's history also holds the shipment's movements and decisions on other filings.
+        let about_this_filing = decoded
+            .payload
+            .body()
+            .get("filing")
+            .is_some_and(|about| *about == view.subject);
+        let shown = match &decoded.payload {
+            Payload::FilingMade(_) | Payload::FilingAmended(_) => {
+                vec![
+                    private::ENCLOSED_FIELD,
+                    cases::trade_documents::DETAILS_FIELD,
+                    "persons",
+                    "valuation",
+                    "values",
+                ]
+            }
+            Payload::DocumentSupplied(_) => vec!["note"],
+            _ if about_this_filing => Vec::new(),
+            _ => continue,
+        };
+        source_records.push((decoded.stored.record.id(), shown));
+    }
+    for origin in case::lot_origins(workspace, &consignment)? {
+        let record = parse_record_id(&origin.record);
+        let lot = parse_subject(&origin.lot)?;
+        lot_origins.push(Origin {
+            name: names::row(workspace, &lot)?.name,
+            lot: subject_number(&origin.lot)?,
+            maker: manufacturer_name(workspace, &origin.lot)?,
+            place: origin.place,
+            at: origin.at.time,
+            record,
+        });
+        source_records.extend(record.map(|record| (record, Vec::new())));
+    }
+    let authority = view.declaration.authority;
+    Ok(PdfData {
+        content: CustomsCase {
+            declarant: letterhead(workspace, &PartyRef::Party(owner))?,
+            authority: authority
+                .map(|authority| letterhead(workspace, &PartyRef::Party(authority)))
+                .transpose()?,
+            shipment: consignment.shipment.number.clone(),
+            values: values.transpose()?.flatten(),
+            persons: persons.transpose()?.flatten(),
+            findings: weighted_findings(workspace, &documents)?
+                .into_iter()
+                .map(|found| found.finding.reason)
+                .collect(),
+            origins: lot_origins,
+            filing: view.clone(),
+        },
+        record: None,
+        source_records,
+    })
+}
+
+/// The manufacturer of a lot: its owner, unless the lot names another.
+fn manufacturer_name(workspace: &Workspace, lot: &str) -> Result<LocalText> {
+    let lot = parse_subject(lot)?;
+    let other = match views::load_view(workspace, &lot)? {
+        Some(View::Lot(view)) => view.maker,
+        _ => None,
+    };
+    match other.or(lot.owner().map(PartyRef::Party)) {
+        Some(who) => names::display_name(workspace, &who),
+        None => Ok(LocalText::default()),
+    }
+}

@@ -1,0 +1,66 @@
+//! Previews the effects of signing a customs record on the goods and the orders that wait for them.
+
+use super::case::contradiction_warning;
+use base::error::Result;
+use ledger::Subject;
+use systems::Payload;
+use systems::customs::records::{CustomsDecided, Decision};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SigningEffect;
+
+/// The effects of signing one of our kinds.
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    match signing.payload {
+        Payload::CustomsDecided(record) => decision_effects(signing.workspace, record),
+        other => Ok(Vec::from_iter(contradiction_warning(
+            signing.workspace,
+            other,
+            signing.private,
+        ))),
+    }
+}
+
+fn decision_effects(workspace: &Workspace, record: &CustomsDecided) -> Result<Vec<SigningEffect>> {
+    let decision = match record.decision {
+        Decision::Release => "consequence.goods-released",
+        Decision::Refuse => "consequence.goods-refused",
+        Decision::Inspect | Decision::Hold | Decision::Detain => "consequence.goods-held",
+    };
+    let mut lines = vec![effect_message(decision, [])];
+    let subscribers = shipment_subscribers(workspace, &record.filing)?;
+    let of = |name: &'static str| {
+        subscribers
+            .iter()
+            .filter(move |subject| subject.as_str().starts_with(name))
+    };
+    if record.decision.holds_goods() {
+        let waiting = of("order:").count();
+        if waiting > 0 {
+            lines.push(effect_message("consequence.orders-wait", []).with_value("count", waiting));
+        }
+        return Ok(lines);
+    }
+    for filing in of("filing:").filter(|filing| **filing != record.filing) {
+        let filing = workspace.node.pending_entry(filing)?;
+        let facts = filing.as_ref().and_then(|entry| entry.state.filing());
+        if facts.is_some_and(|facts| facts.held.is_some()) {
+            lines.push(effect_message("consequence.goods-held-elsewhere", []));
+            break;
+        }
+    }
+    Ok(lines)
+}
+
+/// The subscribers of a filing's shipment: its orders and all its filings.
+fn shipment_subscribers(workspace: &Workspace, filing: &Subject) -> Result<Vec<Subject>> {
+    let filing = workspace.node.pending_entry(filing)?;
+    let shipment = filing.and_then(|entry| Some(entry.state.filing()?.shipment.clone()));
+    let shipment = shipment
+        .map(|shipment| workspace.node.pending_entry(&shipment))
+        .transpose()?;
+    let shipment = shipment.flatten();
+    let facts = shipment.as_ref().and_then(|entry| entry.state.shipment());
+    Ok(facts.map(|facts| facts.subscribers.to_vec()).unwrap_or_default())
+}

@@ -1,0 +1,200 @@
+//! Takes boxes, prices and masses from the consignment, the model from which invoice and packing list are made too.
+
+use super::codes::{self, tidy};
+use super::form_details::Boxes;
+use super::goods::Goods;
+use crate::export_declaration::types::DeclarationBox as B;
+use base::convert::{in_language, parse_subject};
+use base::error::Result;
+use base::i18n::Language;
+use formats::gazetteer::{known_country, main_code};
+use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
+use systems::customs::formats::ceb::country_code;
+use systems::customs::trade_documents::Decimal;
+use systems::customs::valuation::apportion;
+use systems::parties::records::IdentifierScheme;
+use systems::shared::goods::{Place, Quantity};
+use systems::shared::money::Prices;
+use systems::shared::places::trade_place;
+use trade::packing::types::PackingList;
+use trade::papers::consignment::shipment::of_invoiced_goods;
+use trade::papers::render::consignment::Consignment;
+use workspace::open_ledger::Workspace;
+
+/// A line of the filing: one product from one country.
+pub(crate) struct Line {
+    pub(crate) quantity: Quantity,
+    pub(crate) origin: Option<String>,
+    pub(crate) net: Option<i64>,
+    pub(crate) gross: Option<i64>,
+    /// In minor units, after its share of a discount.
+    amount: Option<i64>,
+}
+
+/// Splits a whole number in proportion to weights, so that the parts add up to it.
+pub(crate) fn split(whole: i64, weights: impl Iterator<Item = i64>) -> Vec<i64> {
+    let weights: Vec<Decimal> = weights.map(|weight| Decimal::from_minor(weight, 6)).collect();
+    let parts = apportion(Decimal::from_minor(whole, 0), &weights, 0).into_iter();
+    parts.map(|part| part.to_minor(0).unwrap_or_default()).collect()
+}
+
+/// The positions of each product's lines.
+pub(crate) fn lines_by_product(goods: &[Goods]) -> BTreeMap<&str, Vec<usize>> {
+    let mut places: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (at, line) in goods.iter().enumerate() {
+        places.entry(&line.product.view.subject).or_default().push(at);
+    }
+    places
+}
+
+/// Divides a value of a product among its lines, by quantity.
+pub(crate) fn spread(lines: &mut [Line], places: &[usize], whole: Option<i64>, set: fn(&mut Line, Option<i64>)) {
+    let Some(unit) = places.first().map(|at| lines[*at].quantity.unit) else {
+        return;
+    };
+    let weights = places.iter().map(|at| lines[*at].quantity.millionths_in(unit));
+    let parts = whole.map(|whole| split(whole, weights)).unwrap_or_default();
+    for (part, at) in places.iter().enumerate() {
+        set(&mut lines[*at], parts.get(part).copied());
+    }
+}
+
+/// The lines for these goods, with the consignment's prices and masses. Before anything is packed it has no lines, and
+/// the goods are those of the orders.
+pub(crate) fn lines(consignment: &Consignment, goods: &[Goods]) -> Vec<Line> {
+    let line = |goods: &Goods| Line {
+        quantity: goods.quantity.clone(),
+        origin: goods.origin.clone(),
+        net: goods.net,
+        gross: goods.gross,
+        amount: None,
+    };
+    let mut lines: Vec<Line> = goods.iter().map(line).collect();
+    let (places, amounts) = (lines_by_product(goods), consignment.net_amounts());
+    for trade in &consignment.lines {
+        let places = places.get(trade.product.as_str()).map_or(&[][..], Vec::as_slice);
+        let amount = amounts.get(&trade.product).copied();
+        spread(&mut lines, places, amount, |line, part| line.amount = part);
+        spread(&mut lines, places, trade.measures.net_grams, |line, part| {
+            line.net = part
+        });
+        spread(&mut lines, places, trade.measures.gross_grams, |line, part| {
+            line.gross = part
+        });
+    }
+    lines
+}
+
+/// The invoiced prices of the lines. The form has no box for a discount, so each line bears its share.
+pub(crate) fn prices(consignment: &Consignment, lines: &[Line]) -> Option<Prices> {
+    let charges = consignment.charges.as_ref()?;
+    Some(Prices {
+        currency: charges.currency.clone(),
+        freight: charges.freight,
+        lines: lines.iter().map(|line| line.amount).collect::<Option<_>>()?,
+    })
+}
+
+/// The prices of a shipment's goods with the record of its first invoice, if its invoices bill exactly these goods.
+pub(super) fn invoiced_prices(
+    workspace: &Workspace,
+    shipment: &Subject,
+    goods: &[Goods],
+) -> Result<Option<(Prices, Hash)>> {
+    let mut quantities = Vec::new();
+    for (product, places) in lines_by_product(goods) {
+        let unit = goods[places[0]].quantity.unit;
+        let parts = places.iter().map(|at| goods[*at].quantity.millionths_in(unit));
+        quantities.push((
+            parse_subject(product)?,
+            Quantity::from_millionths(parts.fold(0, i64::saturating_add), unit),
+        ));
+    }
+    let invoiced = of_invoiced_goods(workspace, shipment, &quantities)?;
+    Ok(invoiced.and_then(|(consignment, record)| Some((prices(&consignment, &lines(&consignment, goods))?, record))))
+}
+
+/// The pallets and loose cartons. Customs count what the manifest counts: these, unless `packages` is the number of
+/// cartons.
+pub(crate) fn pallets(packing: &PackingList, packages: Option<u32>) -> Option<u32> {
+    let counts_pallets = !packing.pallets.is_empty() && packages != Some(packing.totals.packages);
+    counts_pallets.then_some(packing.with_pallets.packages)
+}
+
+fn filled(boxes: impl IntoIterator<Item = (B, Option<String>)>) -> Boxes {
+    let known = boxes.into_iter().filter_map(|(name, text)| Some((name, text?)));
+    known.filter(|(_, text)| !text.is_empty()).collect()
+}
+
+/// The boxes that the records fill, and that cannot be entered.
+pub(crate) fn recorded_boxes(consignment: &Consignment) -> Boxes {
+    let (seller, buyer, packing) = (&consignment.seller, &consignment.buyer, &consignment.packing);
+    let transport = consignment.transport.as_ref();
+    let number = |scheme: IdentifierScheme| {
+        let known = seller.identifiers.iter().find(|known| known.scheme == scheme);
+        known.map(|known| known.value.clone())
+    };
+    let consignee = consignment.consignee.as_ref().unwrap_or(buyer);
+    let contract = consignment.contract.clone();
+    let containers: Vec<&str> = packing
+        .containers
+        .iter()
+        .filter_map(|one| one.number.as_deref())
+        .collect();
+    let (cartons, pallets) = (packing.totals.packages, packing.pallets.len());
+    let loading = (pallets > 0).then(|| format!("共{cartons}箱，{pallets}个托盘"));
+    let marks = packing.marks.as_deref().map(tidy).into_iter().chain(loading);
+    let gross = packing.with_pallets.gross_grams.filter(|grams| *grams > 0);
+    filled([
+        (B::Shipper, Some(in_language(&seller.name, Language::Zh).to_owned())),
+        (B::CreditCode, number(IdentifierScheme::Uscc)),
+        (B::CustomsCode, number(IdentifierScheme::CnCustoms)),
+        (
+            B::Consignee,
+            Some(in_language(&consignee.name, Language::En).to_owned()),
+        ),
+        (B::TradeCountry, Some(codes::country(&buyer.country))),
+        (B::Contract, contract.or_else(|| Some(consignment.orders.join("/")))),
+        (B::Transport, transport.map(|by| codes::transport(by.mode).to_owned())),
+        (B::Conveyance, transport.and_then(|by| by.conveyance.clone())),
+        (B::Bill, transport.and_then(|by| by.document.clone())),
+        (B::Containers, Some(containers.join(" "))),
+        (B::Marks, Some(marks.collect::<Vec<_>>().join("；"))),
+        (B::Packages, (cartons > 0 && pallets == 0).then(|| cartons.to_string())),
+        (B::Gross, gross.map(|grams| Decimal::from_minor(grams, 3).to_string())),
+    ])
+}
+
+fn chinese_name(place: &Place) -> String {
+    let known = main_code(place).and_then(trade_place);
+    known.map_or(place.name.as_str(), |known| known.names[1]).to_owned()
+}
+
+/// The boxes that the records suggest. Customs name ports and packaging more finely than the records do.
+pub(crate) fn proposed_boxes(consignment: &Consignment) -> Boxes {
+    let (transport, packing) = (consignment.transport.as_ref(), &consignment.packing);
+    let mut kinds = packing.ranges.iter().map(|range| range.kind.as_str());
+    let kind = kinds.next().filter(|first| kinds.all(|kind| kind == *first));
+    let has_pallets = !packing.pallets.is_empty();
+    let pallets = if has_pallets { "托盘/" } else { "" };
+    let kind = kind
+        .and_then(codes::package_kind)
+        .map(|kind| format!("{pallets}{kind}"));
+    let destination = transport.and_then(|by| known_country(&by.to));
+    filled([
+        (B::ExitPort, transport.map(|by| chinese_name(&by.loading))),
+        (B::Port, transport.map(|by| chinese_name(&by.discharge))),
+        // The table of ports lists each country too, for goods whose port is not known.
+        (
+            B::PortCode,
+            destination.as_deref().and_then(country_code).map(str::to_owned),
+        ),
+        (B::PackageKind, kind),
+        (
+            B::Packages,
+            has_pallets.then(|| packing.with_pallets.packages.to_string()),
+        ),
+        (B::Carrier, transport.and_then(|by| by.carrier.clone())),
+    ])
+}

@@ -1,0 +1,559 @@
+//! Collects a consignment's trade documents (orders, payments, waybill, certificates, declaration) from the ledger as
+//! input for checks, forms and exports. Private fields not disclosed to us are omitted.
+
+use super::enclosed::EnclosedFields;
+use super::goods::{self, Goods, creating_record_id};
+use crate::export_declaration::types::DeclarationDetails;
+use ::goods::conformity::types::CertificateTerms;
+use ::goods::publications;
+use base::convert::{in_language, parse_subject};
+use base::error::{ErrorCode, Result};
+use base::i18n::Language;
+use formats::gazetteer::known_country;
+use ledger::{Hash, Subject, Time};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::customs::records::Regime;
+use systems::customs::trade_documents::{
+    Certificate, Day, Decimal, DeclarationDocument, NamedParty, Order, OrderLine, PackedGoods, Payment, TradeDocuments,
+    Waybill,
+};
+use systems::customs::view::FilingView;
+use systems::logistics::records::{Package, count_packages};
+use systems::logistics::view::ShipmentView;
+use systems::marketplace::records::Incoterm;
+use systems::parties::records::IdentifierScheme;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::money::{Money, Prices, minor_digits};
+use systems::view::OrderView;
+use trade::{billing, packing};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{corrected, names};
+use workspace::reads::if_here;
+use workspace::records::private::read_private_field;
+
+/// The private field of an export filing that holds its [`DeclarationDetails`].
+pub(crate) const DETAILS_FIELD: &str = "export_form";
+
+/// The border at which a declaration is filed. Documents identify firms by that side's registers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BorderSide {
+    China,
+    Europe,
+}
+
+impl BorderSide {
+    pub(super) const fn from_regime(regime: Regime) -> Self {
+        match regime {
+            Regime::EuH7 | Regime::EuH1 => Self::Europe,
+            Regime::Cn9610 | Regime::Cn9710 | Regime::Cn9810 | Regime::Cn0110 | Regime::Cn1210 => Self::China,
+        }
+    }
+
+    pub(super) const fn language(self) -> Language {
+        match self {
+            Self::China => Language::Zh,
+            Self::Europe => Language::En,
+        }
+    }
+}
+
+/// A shipment with its orders, goods and trade documents.
+pub(crate) struct Cargo {
+    pub(crate) shipment: ShipmentView,
+    /// Its orders.
+    pub(crate) shipment_orders: Vec<OrderView>,
+    /// Its goods, line by line.
+    pub(crate) goods: Vec<Goods>,
+    /// Its trade documents, without a declaration.
+    pub(crate) documents: TradeDocuments,
+    /// What its export declaration states beyond the filing.
+    pub(crate) details: Option<DeclarationDetails>,
+}
+
+/// Parses a record id as it appears in a view.
+pub(super) fn parse_record_id(record: &str) -> Option<Hash> {
+    record.parse().ok()
+}
+
+fn parse_day(time: &str) -> Option<Day> {
+    time.parse().ok().map(Day::from_time)
+}
+
+fn quantity_decimal(quantity: &Quantity) -> Decimal {
+    Decimal::from_minor(quantity.value, quantity.scale.into())
+}
+
+fn money_decimal(amount: i64, currency: &str) -> Decimal {
+    Decimal::from_minor(amount, minor_digits(currency).into())
+}
+
+/// A firm's name, number and address as the documents of `side` state them.
+pub(super) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
+    let party = match pending.view_with_outbox(&names::subject_of(who))? {
+        Some(View::Party(view) | View::Partner(view)) => Some(view),
+        _ => None,
+    };
+    let Some(party) = party.filter(|party| party.undisclosed.is_none()) else {
+        return Ok(NamedParty::default());
+    };
+    let registers: &[IdentifierScheme] = match side {
+        BorderSide::China => &[IdentifierScheme::CnCustoms, IdentifierScheme::Uscc],
+        BorderSide::Europe => &[IdentifierScheme::Eori],
+    };
+    let known = |scheme: &IdentifierScheme| party.profile.identifiers.iter().find(|known| known.scheme == *scheme);
+    Ok(NamedParty {
+        name: Some(in_language(&party.profile.name, side.language()).to_owned()),
+        number: registers.iter().find_map(known).map(|known| known.value.clone()),
+        address: party.profile.address.clone(),
+        phone: None,
+    })
+}
+
+impl Cargo {
+    pub(crate) fn find(
+        workspace: &Workspace,
+        shipment: &str,
+        side: BorderSide,
+        enclosed: &EnclosedFields,
+    ) -> Result<Self> {
+        let (subject, pending) = (parse_subject(shipment)?, &PendingView::new(workspace));
+        let Some(View::Shipment(shipment)) = pending.signed_view(&subject)? else {
+            return Err(ErrorCode::UnknownSubject.at("shipment").with("value", subject));
+        };
+        let (orders, mut documents) = (shipment_orders(pending, &subject)?, TradeDocuments::default());
+        for order in &orders {
+            documents.orders.push(order_document(pending, order, side, enclosed)?);
+            documents
+                .payments
+                .extend(payment_documents(pending, order, side, enclosed)?);
+        }
+        let mut waybill = waybill_document(pending, &subject, &shipment, &orders, side)?;
+        let mut goods = goods::lines_from_packages(pending, &shipment.packages)?;
+        // Masses may be sealed details of the packing. Whoever cannot read them is told that they were not compared.
+        if !goods.is_empty()
+            && let Some(list) = if_here(packing::query::packing_list(workspace, &subject))?
+        {
+            let gross = list.with_pallets.gross_grams.map(|grams| Decimal::from_minor(grams, 3));
+            waybill.gross = gross.or(waybill.gross);
+            goods::add_packed_masses(&mut goods, &list.lines);
+        }
+        documents.waybill = Some(waybill);
+        documents.packed = goods.iter().map(packed_line).collect();
+        if goods.is_empty() {
+            goods = goods::lines_from_orders(pending, &orders)?;
+        }
+        documents.certificates = goods_certificates(pending, &goods)?;
+        Ok(Self {
+            shipment,
+            shipment_orders: orders,
+            goods,
+            documents,
+            details: None,
+        })
+    }
+
+    /// Adds the details of an export declaration. Their pallets go on the waybill, as an enclosed packing list would
+    /// show them: the packing records have only the cartons.
+    pub(crate) fn with_details(mut self, details: Option<DeclarationDetails>) -> Self {
+        let pallets = details.as_ref().and_then(|details| details.pallets);
+        let cartons = self.documents.waybill.as_ref().and_then(|waybill| waybill.packages);
+        let pallets = pallets.filter(|pallets| Some(*pallets) < cartons);
+        if let (Some(pallets), Some(waybill)) = (pallets, &mut self.documents.waybill) {
+            (waybill.packages, waybill.package_kind) = (Some(pallets), Some("PX".to_owned()));
+        }
+        Self { details, ..self }
+    }
+
+    /// The Incoterm of its orders, if they all have the same.
+    pub(crate) fn incoterm(&self) -> Option<Incoterm> {
+        let mut terms = self.documents.orders.iter().map(|order| order.incoterm);
+        let first = terms.next()?;
+        first.filter(|_| terms.all(|other| other == first))
+    }
+
+    /// All trade documents plus this declaration, with the values it shares with them filled in.
+    pub(crate) fn documents_with_declaration(
+        &self,
+        workspace: &Workspace,
+        mut declared: DeclarationDocument,
+    ) -> Result<TradeDocuments> {
+        let (mut documents, pending) = (self.documents.clone(), &PendingView::new(workspace));
+        if let [order] = documents.orders.as_slice() {
+            declared.order.clone_from(&order.number);
+        }
+        declared.destination = self.shipment.legs.last().and_then(|leg| known_country(&leg.to));
+        let net: Option<Decimal> = declared.lines.iter().map(|line| line.net).sum();
+        declared.net = net.filter(|_| !declared.lines.is_empty());
+        let waybill = documents.waybill.as_ref();
+        declared.package_kind = waybill.and_then(|waybill| waybill.package_kind.clone());
+        for name in declared.lines.iter().flat_map(|line| &line.certificates) {
+            let known = |known: &Certificate| known.number.as_ref() == Some(name);
+            if !documents.certificates.iter().any(known) {
+                // A certificate for other goods contradicts the line that cites it.
+                documents.certificates.extend(other_certificate(pending, name)?);
+            }
+        }
+        if let Some(day) = declared.date {
+            add_lapsed_certificates(pending, &self.goods, day, &mut documents.certificates)?;
+        }
+        declared.incoterm = declared.incoterm.or_else(|| self.incoterm());
+        documents.declaration = Some(declared.with_customs_value());
+        Ok(documents)
+    }
+}
+
+/// The orders whose goods a shipment carries.
+pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
+    let (state, mut orders) = (pending.signed_state(shipment)?, Vec::new());
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    for order in subscribers.filter(|subscribers| subscribers.as_str().starts_with("order:")) {
+        if let Some(View::Order(view)) = pending.signed_view(order)? {
+            orders.push(view);
+        }
+    }
+    Ok(orders)
+}
+
+/// What the readable invoices of an order take off its prices, if anything.
+fn invoiced_discount(workspace: &Workspace, order: &OrderView, currency: &str) -> Result<Option<Decimal>> {
+    let (pending, mut discount) = (PendingView::new(workspace), 0_i64);
+    for invoice in &order.invoices {
+        let sheet = if_here(billing::query::read_invoice(
+            &pending,
+            &parse_subject(&invoice.subject)?,
+        ))?;
+        let billed = sheet.filter(|sheet| !sheet.cancelled).and_then(|sheet| sheet.billed);
+        if let Some(billed) = billed.filter(|billed| billed.currency == currency) {
+            discount = discount.saturating_sub(billed.adjustment);
+        }
+    }
+    Ok((discount > 0).then(|| money_decimal(discount, currency)))
+}
+
+/// Builds the order document, with prices if they are readable.
+fn order_document(
+    pending: &PendingView<'_>,
+    order: &OrderView,
+    side: BorderSide,
+    enclosed: &EnclosedFields,
+) -> Result<Order> {
+    let record = order.prices.as_deref().and_then(parse_record_id);
+    let prices: Option<Prices> = record
+        .map(|record| enclosed.read(pending.workspace, &record, "prices"))
+        .transpose()?
+        .flatten();
+    let sum = |pick: fn(&Prices) -> i64| {
+        prices
+            .as_ref()
+            .map(|prices| money_decimal(pick(prices), &prices.currency))
+    };
+    let discount = match &prices {
+        Some(prices) => invoiced_discount(pending.workspace, order, &prices.currency)?,
+        None => None,
+    };
+    let mut lines = Vec::with_capacity(order.lines.len());
+    for (at, line) in order.lines.iter().enumerate() {
+        let total = prices
+            .as_ref()
+            .and_then(|prices| Some(money_decimal(*prices.lines.get(at)?, &prices.currency)));
+        let name = names::row(pending.workspace, &parse_subject(&line.product)?)?.name;
+        lines.push(OrderLine {
+            number: u32::try_from(at + 1).ok(),
+            item: Some(line.product.clone()),
+            description: Some(in_language(&name, side.language()).to_owned()).filter(|name| !name.is_empty()),
+            quantity: Some(quantity_decimal(&line.ordered)),
+            unit: Some(format!("{:?}", line.ordered.unit)),
+            total,
+            ..OrderLine::default()
+        });
+    }
+    Ok(Order {
+        record: match record {
+            Some(record) => Some(record),
+            None => creating_record_id(pending, &parse_subject(&order.subject)?)?,
+        },
+        number: Some(order.number.clone()),
+        buyer: Some(party_details(pending, &order.buyer, side)?),
+        seller: Some(party_details(pending, &order.seller, side)?),
+        incoterm: order.delivery.as_ref().map(|delivery| delivery.incoterm),
+        goods: sum(Prices::goods_total),
+        freight: sum(|prices| prices.freight),
+        discount,
+        total: sum(Prices::total).map(|total| total - discount.unwrap_or_default()),
+        currency: prices.as_ref().map(|prices| prices.currency.clone()),
+        lines,
+        ..Order::default()
+    })
+}
+
+/// The payments that the buyer has reported.
+fn payment_documents(
+    pending: &PendingView<'_>,
+    order: &OrderView,
+    side: BorderSide,
+    enclosed: &EnclosedFields,
+) -> Result<Vec<Payment>> {
+    let mut found = Vec::new();
+    let reported = order.invoices.iter().flat_map(|invoice| &invoice.payments);
+    for record in reported.filter_map(|payment| parse_record_id(payment.record.as_deref()?)) {
+        let paid: Option<Money> = enclosed.read(pending.workspace, &record, "amount")?;
+        found.push(Payment {
+            record: Some(record),
+            order: Some(order.number.clone()),
+            payer: Some(party_details(pending, &order.buyer, side)?),
+            payee: Some(party_details(pending, &order.seller, side)?),
+            amount: paid.as_ref().map(|paid| money_decimal(paid.amount, &paid.currency)),
+            currency: paid.map(|paid| paid.currency),
+        });
+    }
+    Ok(found)
+}
+
+/// Builds the waybill from the shipment plan and the packages.
+fn waybill_document(
+    pending: &PendingView<'_>,
+    subject: &Subject,
+    shipment: &ShipmentView,
+    orders: &[OrderView],
+    side: BorderSide,
+) -> Result<Waybill> {
+    let packages = &shipment.packages;
+    let plan = shipment.plan.as_deref();
+    let cargo = plan.and_then(|plan| plan.cargo.as_ref());
+    let masses = packages.iter().map(Package::total_gross_grams);
+    let weighed =
+        (masses.chain(cargo.map(|cargo| cargo.gross_grams))).try_fold(0_i64, |sum, grams| sum.checked_add(grams?));
+    let count = count_packages(packages).saturating_add(cargo.map_or(0, |cargo| cargo.packages));
+    let bill = plan.and_then(|plan| plan.bill_of_lading.clone());
+    let kind = packages.first().map(|package| &package.kind);
+    let same = packages.iter().all(|package| Some(&package.kind) == kind);
+    Ok(Waybill {
+        record: creating_record_id(pending, subject)?,
+        number: shipment.tracking.clone().or(bill),
+        order: match orders {
+            [order] => Some(order.number.clone()),
+            _ => None,
+        },
+        sender: Some(party_details(pending, &shipment.consignor, side)?),
+        consignee: Some(party_details(pending, &shipment.consignee, side)?),
+        from: shipment.legs.first().and_then(|leg| known_country(&leg.from)),
+        gross: weighed.filter(|_| count > 0).map(|grams| Decimal::from_minor(grams, 3)),
+        packages: (count > 0).then_some(count),
+        package_kind: kind.filter(|_| same).cloned(),
+        ..Waybill::default()
+    })
+}
+
+fn packed_line(line: &Goods) -> PackedGoods {
+    let page = line.product.listing_page.as_ref();
+    PackedGoods {
+        record: line.record,
+        item: Some(line.product.view.subject.clone()),
+        quantity: Some(quantity_decimal(&line.quantity)),
+        unit: Some(format!("{:?}", line.quantity.unit)),
+        origin: line.origin.clone(),
+        materials: page.map(|(_, page)| page.materials.clone()).unwrap_or_default(),
+    }
+}
+
+/// Certificates of the goods. A lot's certificate covers its product only if every other lot has one for the same
+/// standard.
+fn goods_certificates(pending: &PendingView<'_>, goods: &[Goods]) -> Result<Vec<Certificate>> {
+    let (today, mut found) = (Day::from_time(pending.workspace.clock.now()), Vec::<Certificate>::new());
+    let products: BTreeSet<&String> = goods.iter().map(|line| &line.product.view.subject).collect();
+    for product in products {
+        let lines = goods.iter().filter(|line| line.product.view.subject == *product);
+        let lots = lines
+            .flat_map(|line| &line.lots)
+            .map(|lot| load_certificates(pending, lot));
+        let lots = lots.collect::<Result<Vec<_>, _>>()?;
+        for certificate in load_certificates(pending, &parse_subject(product)?)?
+            .iter()
+            .chain(shared_by_all_lots(&lots, today))
+        {
+            add_coverage(&mut found, certificate, product);
+        }
+    }
+    Ok(found)
+}
+
+fn add_coverage(found: &mut Vec<Certificate>, certificate: &Certificate, product: &String) {
+    match found.iter_mut().find(|known| known.number == certificate.number) {
+        Some(known) if known.covers.contains(product) => {}
+        Some(known) => known.covers.push(product.clone()),
+        None => found.push(Certificate {
+            covers: vec![product.clone()],
+            ..certificate.clone()
+        }),
+    }
+}
+
+/// Adds revoked or expired certificates of single lots. They count, although a valid one would not cover the other
+/// lots.
+fn add_lapsed_certificates(
+    pending: &PendingView<'_>,
+    goods: &[Goods],
+    day: Day,
+    found: &mut Vec<Certificate>,
+) -> Result<()> {
+    for line in goods {
+        for lot in &line.lots {
+            let all = load_certificates(pending, lot)?;
+            let renewed = |certificate: &Certificate| {
+                all.iter()
+                    .any(|other| other.standard == certificate.standard && other.is_valid_on(day))
+            };
+            for certificate in all
+                .iter()
+                .filter(|certificate| certificate.revoked == Some(true) || !renewed(certificate))
+            {
+                add_coverage(found, certificate, &line.product.view.subject);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The lot certificates for which every lot has the same certificate or an equivalent valid one.
+fn shared_by_all_lots(lots: &[Vec<Certificate>], today: Day) -> impl Iterator<Item = &Certificate> {
+    lots.iter().flatten().filter(move |certificate| {
+        let as_good = |other: &Certificate| {
+            other.number == certificate.number || (other.standard == certificate.standard && other.is_valid_on(today))
+        };
+        lots.iter().all(|lot| lot.iter().any(as_good))
+    })
+}
+
+/// The certificates of a product or lot, read from its history.
+fn load_certificates(pending: &PendingView<'_>, goods: &Subject) -> Result<Vec<Certificate>> {
+    let mut found = Vec::new();
+    let mut add = |record: Hash, number: String, standard: &str, from: Time, until: Time| {
+        found.push(Certificate {
+            record: Some(record),
+            number: Some(number),
+            standard: Some(standard.to_owned()),
+            from: Some(Day::from_time(from)),
+            until: Some(Day::from_time(until)),
+            ..Certificate::default()
+        });
+    };
+    let mut revoked = Vec::new();
+    for decoded in corrected::apply(pending.workspace, pending.history(goods)?)? {
+        let record = &decoded.stored.record;
+        match &decoded.payload {
+            Payload::Certified(body) => {
+                let number = Subject::owned("certificate", record.party(), &body.number);
+                let number = number.map_or_else(|_| body.number.clone(), |number| number.to_string());
+                add(record.id(), number, &body.standard, body.valid_from, body.valid_until);
+            }
+            Payload::Inspected(body) => {
+                if let Some(certificate) = &body.certificate {
+                    let (from, until) = (certificate.valid_from, certificate.valid_until);
+                    add(
+                        record.id(),
+                        certificate.number.clone(),
+                        &certificate.standard,
+                        from,
+                        until,
+                    );
+                }
+            }
+            Payload::CertificateRevoked(body) => revoked.push(body.certificate.to_string()),
+            _ => {}
+        }
+    }
+    let copies = publications::read::<CertificateTerms>(pending.workspace, goods)?.into_values();
+    found.extend(copies.map(|copy| Certificate {
+        number: Some(copy.number),
+        standard: Some(copy.standard),
+        from: copy.valid_from,
+        until: copy.valid_until,
+        ..Certificate::default()
+    }));
+    for known in &mut found {
+        if known.number.as_ref().is_some_and(|number| revoked.contains(number)) {
+            known.revoked = Some(true);
+        }
+    }
+    Ok(found)
+}
+
+/// Loads a certificate that does not belong to the packed goods.
+fn other_certificate(pending: &PendingView<'_>, subject: &str) -> Result<Option<Certificate>> {
+    let subject = parse_subject(subject)?;
+    let Some(View::Certificate(view)) = pending.signed_view(&subject)? else {
+        return Ok(None);
+    };
+    Ok(Some(Certificate {
+        record: creating_record_id(pending, &subject)?,
+        number: Some(view.subject),
+        standard: Some(view.standard),
+        from: parse_day(&view.valid_from),
+        until: parse_day(&view.valid_until),
+        revoked: Some(view.revoked.is_some()),
+        covers: view.scope,
+    }))
+}
+
+/// The details of a filing's newest version, if it has any that we can read.
+pub(crate) fn details_of(workspace: &Workspace, filing: &FilingView) -> Result<Option<DeclarationDetails>> {
+    match filing
+        .versions
+        .last()
+        .and_then(|version| parse_record_id(&version.record))
+    {
+        Some(record) => read_private_field(workspace, &record, DETAILS_FIELD),
+        None => Ok(None),
+    }
+}
+
+/// Builds a filing's declaration, including the private fields disclosed to us.
+pub(crate) fn declaration_document(workspace: &Workspace, filing: &FilingView) -> Result<DeclarationDocument> {
+    let newest = filing.versions.last();
+    let record = newest.and_then(|version| parse_record_id(&version.record));
+    let declaration = DeclarationDocument::from(&filing.declaration);
+    let declaration = match &record {
+        Some(record) => {
+            let (values, persons) = (
+                read_private_field(workspace, record, "values")?,
+                read_private_field(workspace, record, "persons")?,
+            );
+            declaration
+                .with_private_fields(values.as_ref(), persons.as_ref())
+                .with_terms(read_private_field(workspace, record, "valuation")?)
+        }
+        None => declaration,
+    };
+    Ok(DeclarationDocument {
+        record,
+        number: Some(filing.number.clone()),
+        date: newest.and_then(|version| parse_day(&version.at)),
+        ..declaration
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn certificate_of_one_lot_does_not_cover_other_lots() {
+        let certificate = |number, standard, until| json!({"number": number, "standard": standard, "until": until});
+        let good = certificate("A", "EN 71-3", "2027-01-01");
+        for (other, covers) in [
+            (json!([good]), true),
+            (json!([certificate("B", "EN 71-3", "2027-01-01")]), true),
+            (json!([]), false),
+            (json!([certificate("B", "ISO 9001", "2027-01-01")]), false),
+            (json!([certificate("B", "EN 71-3", "2026-01-01")]), false),
+        ] {
+            let lots: Vec<Vec<Certificate>> = serde_json::from_value(json!([[good], other])).unwrap();
+            let mut found = shared_by_all_lots(&lots, Day::parse("2026-12-01").unwrap());
+            assert_eq!(found.any(|certificate| *certificate == lots[0][0]), covers, "{other}");
+        }
+    }
+}

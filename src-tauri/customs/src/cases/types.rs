@@ -1,0 +1,215 @@
+//! Reply types of the customs calls.
+
+use base::error::UserError;
+use base::replies::GeneratedFile;
+use goods::sightings::types::LotWarnings;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use systems::customs::checks::Finding;
+use systems::customs::duty::LandedCost;
+use systems::customs::duty::modes::{ExportChoice, Sale};
+use systems::customs::formats::ceb::{KnownUnit, Particulars};
+use systems::customs::packs::Basis;
+use systems::customs::records::{Decision, Regime};
+use systems::customs::trade_documents::{Measure, TradeDocuments};
+use systems::customs::valuation::Valuation;
+use systems::customs::view::FilingClockView;
+use systems::marketplace::state::Validity;
+use systems::shared::goods::{EventTime, LocalText, Place};
+use systems::shared::money::Bps;
+use systems::view::Row;
+use ts_rs::TS;
+
+/// A declaration prefilled from a shipment's records.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct FilingDraft {
+    /// The customs regime it is drafted for.
+    pub regime: Regime,
+    /// The body of `customs.filed`, as far as it is known.
+    pub body: Value,
+    /// Its private fields, as far as they are known.
+    #[ts(type = "Record<string, unknown>")]
+    pub private: BTreeMap<String, Value>,
+    /// The official code and source of each prefilled cell.
+    pub cells: Vec<PrefilledCell>,
+    /// Cells that have no value yet.
+    pub missing: Vec<String>,
+    /// China export modes for each kind of sale.
+    pub ways: Vec<ExportModes>,
+}
+
+/// A prefilled cell of a declaration.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PrefilledCell {
+    /// Its path, as used in findings: `declaration.lines.0.tariff`.
+    pub cell: String,
+    /// Its official code: `18 09`, `gcode`.
+    pub code: Option<String>,
+    /// RecordId of its source.
+    pub record: Option<String>,
+}
+
+/// The China export modes that fit a kind of sale.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ExportModes {
+    /// The sale.
+    pub sale: Sale,
+    /// The modes, best first.
+    pub ways: Vec<ExportChoice>,
+}
+
+/// A declaration that is still being edited.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct FilingInput {
+    /// The shipment.
+    #[ts(type = "string")]
+    pub shipment: Subject,
+    /// Our own reference.
+    #[serde(default)]
+    #[ts(optional)]
+    pub number: Option<String>,
+    /// Members of the declaration, as far as they can be read.
+    pub declaration: Value,
+    /// Private fields, as far as they can be read.
+    #[serde(default)]
+    #[ts(type = "Record<string, unknown>")]
+    pub private: BTreeMap<String, Value>,
+    /// Parameters for calculating the landed cost.
+    #[serde(default)]
+    #[ts(optional)]
+    pub landing: Option<LandedCostOptions>,
+}
+
+/// User overrides for the landed cost calculation.
+#[derive(Clone, Debug, Default, Deserialize, TS)]
+#[serde(default, deny_unknown_fields)]
+pub struct LandedCostOptions {
+    /// How value added tax is paid: `F48`, `F49`, `F53`.
+    #[ts(optional)]
+    pub vat: Option<String>,
+    /// Another country of destination.
+    #[ts(optional)]
+    pub destination: Option<String>,
+    /// Ordinary rates of duty by tariff code.
+    pub rates: BTreeMap<String, Bps>,
+}
+
+/// A consignment under review, with its risk findings and trade documents.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CustomsCase {
+    /// The filing; null while it is being typed.
+    pub row: Option<Row>,
+    /// Its processing time and deadlines.
+    pub clock: Option<FilingClockView>,
+    /// The declarant's reasons for appeals that are still unanswered.
+    pub appeals: Vec<LocalText>,
+    /// The findings, most severe first.
+    pub findings: Vec<CaseFinding>,
+    /// Fields that match across the trade documents: `value`, `quantity`, `origin`, `mass`, `packages`, `transport`.
+    #[ts(type = "Array<string>")]
+    pub agreed: Vec<&'static str>,
+    /// Earlier holds of this declarant's goods, newest first, except those overturned on appeal.
+    pub holds: Vec<CaseHold>,
+    /// Total risk points.
+    pub points: u32,
+    /// The supporting details; null in a list of cases.
+    pub file: Option<Box<CaseFile>>,
+}
+
+/// A finding with its risk points.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CaseFinding {
+    /// Its part of the case's points.
+    pub points: u32,
+    /// The finding.
+    #[serde(flatten)]
+    pub finding: Finding,
+}
+
+/// An earlier hold of the same declarant's goods.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CaseHold {
+    /// Its part of the case's points; zero if the declarant was not at fault.
+    pub points: u32,
+    /// The filing.
+    pub filing: String,
+    /// RecordId of the decision.
+    pub record: String,
+    /// The decision.
+    pub decision: Decision,
+    /// Its reason.
+    pub reason: LocalText,
+    /// Its time.
+    pub at: EventTime,
+}
+
+/// The supporting details of a customs case.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CaseFile {
+    /// The contents of each trade document.
+    pub papers: TradeDocuments,
+    /// The steps from the invoice to the customs value; null for H7, and without prices or an Incoterm.
+    pub valuation: Option<Valuation>,
+    /// The landed cost in the EU; null if it cannot be calculated.
+    pub landed: Option<LandedCost>,
+    /// Certificates of the goods.
+    pub certificates: Vec<CaseCertificate>,
+    /// Where the goods come from, back to the raw material.
+    pub origins: Vec<CaseOrigin>,
+    /// The makers' warnings about serials of the packed lots, if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub serial_warnings: Option<Vec<LotWarnings>>,
+    /// Legal bases currently available for a decision.
+    pub bases: Vec<Basis>,
+    /// Table rows of the mentioned subjects.
+    pub names: BTreeMap<String, Row>,
+}
+
+/// A certificate at the time of the declaration, and now.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CaseCertificate {
+    /// Subject.
+    pub subject: String,
+    /// Standard or scheme.
+    pub standard: String,
+    /// Its issuer.
+    pub issuer: String,
+    /// Whether it could be relied on when the goods were declared.
+    pub declared: Validity,
+    /// Whether it can be relied on now.
+    pub today: Validity,
+}
+
+/// The production of a lot.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CaseOrigin {
+    /// The lot.
+    pub lot: String,
+    /// RecordId of the production record; empty if the lot's records are withheld.
+    pub record: String,
+    /// Place of production.
+    pub place: Place,
+    /// Time of production.
+    pub at: EventTime,
+    /// Country of origin, as declared by its maker.
+    pub origin: Option<String>,
+}
+
+/// Messages for China's customs client.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CebExport {
+    /// Details that only China's customs need, as last used or derived from the ledger.
+    pub particulars: Particulars,
+    /// The statutory units to choose from.
+    pub known_units: Vec<KnownUnit>,
+    /// The quantities of each line in its statutory units.
+    pub measures: Vec<Vec<Measure>>,
+    /// Problems for which customs would reject the messages.
+    pub problems: Vec<UserError>,
+    /// The finished messages, still unsigned.
+    pub files: Vec<GeneratedFile>,
+}

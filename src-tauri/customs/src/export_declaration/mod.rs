@@ -1,0 +1,191 @@
+//! An export declaration to China's customs (出口货物报关单), drafted from a shipment under any of China's regimes.
+//!
+//! The filing has one line for each product and origin, so that the checks can compare it with orders and packages. The
+//! form is built from that filing and its private field `export_form`, and merges equal goods.
+
+mod boxes;
+pub mod calls;
+mod form;
+mod goods;
+mod prepare;
+mod remembered;
+mod render;
+mod review;
+pub mod types;
+
+use crate::cases::trade_documents::{BorderSide, Cargo};
+use crate::cases::types::FilingDraft;
+use crate::cases::{case, ceb, draft, filings, rule_files};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{Language, translate};
+use base::replies::GeneratedFile;
+use ledger::Subject;
+use prepare::prepare;
+use systems::customs::checks;
+use systems::customs::formats::ceb::known_units;
+use systems::customs::records::{FilingAmended, FilingMade, Regime};
+use systems::customs::trade_documents::{Day, TradeDocuments};
+use systems::customs::valuation::Valuation;
+use systems::customs::view::FilingStatus;
+use systems::{Payload, RuleSet};
+use types::{DeclarationDraft, DeclarationForm, DeclarationFormat, DeclarationInput};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details::{self, Change};
+
+/// What is wrong with a draft.
+#[derive(Default)]
+struct Issues {
+    /// These prevent signing.
+    problems: Vec<UserError>,
+    warnings: Vec<UserError>,
+}
+
+/// A declaration as it stands.
+pub(crate) struct Prepared {
+    /// Its body and private fields.
+    draft: FilingDraft,
+    cargo: Cargo,
+    documents: TradeDocuments,
+    /// The filing that it amends, and why.
+    amends: Option<(String, String)>,
+    head: prepare::Head,
+    rows: Vec<goods::Row>,
+    form: DeclarationForm,
+    issues: Issues,
+}
+
+/// The declaration of a shipment with the input so far, and the findings of the checks.
+pub(crate) fn draft(workspace: &Workspace, shipment: &str, input: &DeclarationInput) -> Result<DeclarationDraft> {
+    let prepared = prepare(workspace, shipment, input)?;
+    let (documents, issues, regime) = (&prepared.documents, &prepared.issues, prepared.draft.regime);
+    // While entries are missing, the obstacles to the messages would only repeat them.
+    let findings = match issues.problems.is_empty() && issues.warnings.is_empty() {
+        true => case::declarant_findings(workspace, &prepared.cargo, documents)?,
+        false => case::weighted_findings(workspace, documents)?,
+    };
+    let agreed = checks::verified_aspects(documents, findings.iter().map(|found| &found.finding));
+    let today = Day::from_time(workspace.clock.now());
+    let mut modes = rule_files::packs(workspace)?.cn.clone();
+    modes.retain(|mode| mode.rule.is_in_force(today) && mode.regime.is_some());
+    modes.sort_by_key(|mode| (mode.online, mode.regime));
+    let mut authorities = Vec::new();
+    for party in draft::border_authorities(workspace, &workspace.party(), BorderSide::China)? {
+        authorities.push((party.to_string(), names::party_name(workspace, &party)?));
+    }
+    Ok(DeclarationDraft {
+        regime,
+        modes,
+        authorities,
+        columns: goods::columns(&prepared.rows, regime, issues),
+        units: known_units().to_vec(),
+        valuation: documents.declaration.as_ref().and_then(Valuation::from_declared),
+        findings,
+        agreed,
+        amends: prepared.amends.map(|(filing, _)| filing),
+        asked: prepared.head.asked,
+        rows: prepared.rows.into_iter().map(|row| row.shown).collect(),
+        form: prepared.form,
+        problems: prepared.issues.problems,
+        warnings: prepared.issues.warnings,
+        body: prepared.draft.body,
+        private: prepared.draft.private,
+    })
+}
+
+impl Prepared {
+    /// The filing's subject, and the record that makes or amends it.
+    pub(crate) fn change(&self, workspace: &Workspace) -> Result<(String, Change)> {
+        if let Some(problem) = self.issues.problems.first() {
+            return Err(problem.clone());
+        }
+        let made: FilingMade =
+            serde_json::from_value(self.draft.body.clone()).map_err(|error| ErrorCode::BadCall.with("what", error))?;
+        let subject = Subject::owned("filing", &workspace.party(), &made.number);
+        let subject = subject.map_err(|_| ErrorCode::BadSubject.with("value", &made.number))?;
+        let payload = match &self.amends {
+            Some((_, reason)) => Payload::FilingAmended(FilingAmended {
+                filing: subject.clone(),
+                declaration: made.declaration,
+                reason: reason.clone(),
+            }),
+            None => Payload::FilingMade(made),
+        };
+        Ok((subject.to_string(), (payload, self.draft.private.clone())))
+    }
+
+    /// The records that remember the input. Rule set 1 has none, so only the particulars of the messages are saved.
+    pub(crate) fn remember(&self, workspace: &Workspace) -> Result<Vec<Change>> {
+        if workspace.node.rule_status().current < RuleSet::Two {
+            if self.draft.regime != Regime::Cn0110 {
+                let particulars = ceb::default_particulars(workspace, &self.cargo, &self.documents)?;
+                ceb::save_particulars(workspace, &particulars)?;
+            }
+            return Ok(Vec::new());
+        }
+        let mut changes = Vec::new();
+        if let Some((consignor, boxes)) = &self.head.changed {
+            changes.push(details::change(workspace, consignor, boxes)?);
+        }
+        for row in &self.rows {
+            if let Some(cells) = row.changed_details() {
+                changes.push(details::change(workspace, &parse_subject(&row.shown.product)?, &cells)?);
+            }
+        }
+        Ok(changes)
+    }
+
+    /// The key of the notice for a form whose entries are missing or wrong.
+    fn gaps_notice(&self) -> Option<&'static str> {
+        let is_gap = |problem: &UserError| !matches!(problem.field.as_deref(), Some("reason" | "regime"));
+        let has_gaps = self.issues.problems.iter().any(is_gap);
+        has_gaps.then_some("declaration.notice-incomplete")
+    }
+
+    /// The form, which says so if entries are missing.
+    pub(crate) fn file(&self, workspace: &Workspace, format: DeclarationFormat) -> Result<GeneratedFile> {
+        write_file(workspace, &self.form, self.gaps_notice(), format)
+    }
+}
+
+/// The form of a filing. One that was entered field by field gets its details from what is remembered.
+pub(crate) fn filing_file(workspace: &Workspace, filing: &str, format: DeclarationFormat) -> Result<GeneratedFile> {
+    let filing = filings::find_filing(workspace, filing)?;
+    let regime = filing.declaration.regime;
+    if !regime.is_chinese() {
+        return Err(UserError::relayed("format.regime").at("subject"));
+    }
+    let (mut cargo, documents) = case::trade_documents(workspace, &filing, &[])?;
+    let mut gaps = None;
+    if cargo.details.is_none() {
+        let input = DeclarationInput {
+            regime: Some(regime),
+            ..DeclarationInput::default()
+        };
+        let prepared = prepare(workspace, &filing.shipment, &input)?;
+        gaps = prepared.gaps_notice();
+        cargo = prepared.cargo;
+    }
+    let declared = documents.declaration.unwrap_or_default();
+    let form = form::build(&declared, &cargo.details.unwrap_or_default());
+    let notice = (filing.status == FilingStatus::Withdrawn).then_some("declaration.notice-withdrawn");
+    write_file(workspace, &form, notice.or(gaps), format)
+}
+
+fn write_file(
+    workspace: &Workspace,
+    form: &DeclarationForm,
+    notice: Option<&str>,
+    format: DeclarationFormat,
+) -> Result<GeneratedFile> {
+    let excess = (form.items.len() > form::MAX_ITEMS).then_some("declaration.notice-split");
+    let keys = ["declaration.notice"].into_iter().chain(notice).chain(excess);
+    let most = form::MAX_ITEMS.to_string();
+    let notice: String = keys
+        .map(|key| translate(Language::Zh, key, &[("most", &most)]))
+        .collect();
+    let content = render::write(form, &notice, format, workspace.clock.now())?;
+    let name = format!("报关单草单-{}.{}", form.number, remembered::wire_name(format));
+    Ok(GeneratedFile::inline(name, &content))
+}

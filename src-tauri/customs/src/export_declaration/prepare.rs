@@ -1,0 +1,408 @@
+//! Combines a shipment's records, what is remembered and the user's input into a declaration.
+
+use super::boxes::{self, count, grams};
+use super::goods::{self, Known, Row};
+use super::remembered::{FirmDeclaration, wire_name};
+use super::types::{
+    BoxNeed, DeclarationBox as B, DeclarationCell as C, DeclarationDetails, DeclarationInput, DeclarationRow,
+    DeclaredProduct,
+};
+use super::{Issues, Prepared, form};
+use crate::cases::filings::{earlier_declarations, find_filing};
+use crate::cases::form_details::{Boxes, Cells, boxes_of, text_of, unit_cells};
+use crate::cases::source::{self, Line};
+use crate::cases::trade_documents::{BorderSide, Cargo, DETAILS_FIELD, declaration_document, details_of};
+use crate::cases::types::FilingDraft;
+use crate::cases::{ceb, codes, draft, units};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result, UserError};
+use formats::gazetteer::known_country;
+use ledger::Subject;
+use serde_json::{Value, json};
+use systems::RuleSet;
+use systems::customs::records::Regime;
+use systems::customs::trade_documents::{Day, Decimal, DeclarationDocument, DeclaredLine, Persons, TradeDocuments};
+use systems::customs::valuation::{Terms, Valuation};
+use systems::customs::view::{FilingStatus, FilingView};
+use systems::shared::goods::Quantity;
+use systems::shared::money::Prices;
+use trade::papers::consignment;
+use trade::papers::render::consignment::Consignment;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::records::details::DetailsReader;
+
+/// The boxes that an amendment takes over from the version before, unless the records fill them by now.
+const OF_THE_SHIPMENT: [B; 13] = [
+    B::Transport,
+    B::Bill,
+    B::Conveyance,
+    B::Contract,
+    B::Licence,
+    B::Documents,
+    B::Remarks,
+    B::PackageKind,
+    B::PortCode,
+    B::Packages,
+    B::Gross,
+    B::BrandType,
+    B::Preference,
+];
+
+/// The boxes of a declaration.
+pub(super) struct Head {
+    pub(super) asked: Vec<(B, BoxNeed)>,
+    boxes: Boxes,
+    /// The consignor, and the details about it if the input changes them.
+    pub(super) changed: Option<(Subject, FirmDeclaration)>,
+}
+
+/// Everything that a declaration is made from.
+struct Sources<'a> {
+    workspace: &'a Workspace,
+    reader: DetailsReader<'a>,
+    input: &'a DeclarationInput,
+    regime: Regime,
+    cargo: &'a Cargo,
+    consignment: Consignment,
+    /// The details of the version that is amended.
+    earlier: DeclarationDetails,
+}
+
+/// Builds the declaration of a shipment, with whatever is wrong about it.
+pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &DeclarationInput) -> Result<Prepared> {
+    if input.regime.is_some_and(|regime| !regime.is_chinese()) {
+        return Err(UserError::relayed("format.regime").at("regime"));
+    }
+    let subject = parse_subject(shipment)?;
+    let amends = open_filing(workspace, &subject, input.regime)?;
+    let regime = input.regime.or(amends.as_ref().map(|filing| filing.declaration.regime));
+    let (mut draft, cargo) = draft::prefill(workspace, shipment, BorderSide::China, regime)?;
+    let earlier = amends
+        .as_ref()
+        .map(|filing| details_of(workspace, filing))
+        .transpose()?;
+    let sources = Sources {
+        workspace,
+        reader: DetailsReader::new(workspace)?,
+        input,
+        regime: draft.regime,
+        cargo: &cargo,
+        consignment: consignment::of_shipment(workspace, &subject)?,
+        earlier: earlier.flatten().unwrap_or_default(),
+    };
+    let mut issues = Issues::default();
+    let head = sources.head()?;
+    boxes::check(&head.boxes, &head.asked, &mut issues);
+    let mut lines = source::lines(&sources.consignment, &cargo.goods);
+    let rows = sources.rows(&mut lines, &head.boxes)?;
+    let details = sources.details(&head.boxes, &rows);
+    sources.write_body(&mut draft, &details, lines.as_mut_slice());
+    write_addressing(&mut draft.body, input, amends.as_ref());
+    let terms = sources.terms(amends.as_ref(), &mut issues)?;
+    let declared = sources.write_private(&mut draft, &details, &lines, terms);
+    check_consignment(&sources.consignment, &head.boxes, &mut issues);
+    let cargo = cargo.with_details(Some(details.clone()));
+    let us = workspace.party().to_string();
+    let documents = TradeDocuments {
+        earlier: earlier_declarations(workspace, &declared, &[], &us, None)?,
+        ..cargo.documents_with_declaration(workspace, declared)?
+    };
+    let declared = documents.declaration.clone().unwrap_or_default();
+    let form = form::build(&declared, &details);
+    check_goods(&declared, &rows, form.items.len(), &mut issues);
+    check_value(&declared, &mut issues);
+    let reason = input.reason.as_deref().unwrap_or_default().trim().to_owned();
+    if amends.is_some() && reason.is_empty() {
+        issues.problems.push(ErrorCode::DeclarationMissing.at("reason"));
+    }
+    if draft.regime.needs_set_2() && workspace.node.rule_status().current < RuleSet::Two {
+        issues
+            .problems
+            .insert(0, UserError::relayed("shared.rule-set").at("regime"));
+    }
+    Ok(Prepared {
+        draft,
+        cargo,
+        documents,
+        amends: amends.map(|filing| (filing.subject, reason)),
+        head,
+        rows,
+        form,
+        issues,
+    })
+}
+
+/// Our export filing on the shipment that can still be amended, if it has this regime.
+fn open_filing(workspace: &Workspace, shipment: &Subject, regime: Option<Regime>) -> Result<Option<FilingView>> {
+    let state = PendingView::new(workspace).signed_state(shipment)?;
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    let is_ours = |one: &&Subject| one.as_str().starts_with("filing:") && one.owner() == Some(workspace.party());
+    for subject in subscribers.filter(is_ours) {
+        let filing = find_filing(workspace, subject.as_str())?;
+        let (is_open, own) = (
+            filing.status.is_undecided() || filing.status == FilingStatus::Held,
+            filing.declaration.regime,
+        );
+        if is_open && own.is_chinese() && regime.is_none_or(|regime| regime == own) {
+            return Ok(Some(filing));
+        }
+    }
+    Ok(None)
+}
+
+/// Sets the reference and the authority, which an amendment keeps.
+fn write_addressing(body: &mut Value, input: &DeclarationInput, amends: Option<&FilingView>) {
+    if let Some(filing) = amends {
+        body["number"] = json!(filing.number);
+        body["declaration"]["authority"] = json!(filing.declaration.authority);
+    } else if let Some(authority) = &input.authority {
+        body["declaration"]["authority"] = json!((!authority.is_empty()).then_some(authority));
+    }
+}
+
+impl Sources<'_> {
+    fn head(&self) -> Result<Head> {
+        let mut recorded = source::recorded_boxes(&self.consignment);
+        let mut proposed = source::proposed_boxes(&self.consignment);
+        if self.regime != Regime::Cn0110 {
+            // A parcel may go by post, which is no mode of a shipment.
+            proposed.extend(recorded.remove_entry(&B::Transport));
+        }
+        let asked = boxes::asked(self.regime, &recorded);
+        let entered = boxes::entered(&self.input.boxes, &asked);
+        let consignor = names::subject_of(&self.cargo.shipment.consignor);
+        let firm: FirmDeclaration = self.reader.read(&consignor)?.unwrap_or_default();
+        let exit = text_of(&proposed, B::ExitPort);
+        let saved = ceb::saved_particulars(self.workspace)?.filter(|_| self.regime != Regime::Cn0110);
+        let of_messages = saved.as_ref().map(boxes_of).unwrap_or_default();
+        let mut earlier = self.earlier.boxes.clone();
+        earlier.retain(|name, _| OF_THE_SHIPMENT.contains(name));
+        let (ours, here) = (&firm.boxes, firm.boxes_at(exit));
+        let layers = [&of_messages, ours, &proposed, &here, &earlier, &entered, &recorded];
+        let mut boxes = boxes::resolve(self.regime, &layers);
+        boxes.retain(|name, _| recorded.contains_key(name) || asked.iter().any(|(asked, _)| asked == name));
+        let changed = firm.clone().with_entered(exit, &entered, &boxes);
+        Ok(Head {
+            changed: (changed != firm).then_some((consignor, changed)),
+            asked,
+            boxes,
+        })
+    }
+
+    /// One row for each product. Net masses and origins that were entered go into `lines`.
+    fn rows(&self, lines: &mut [Line], boxes: &Boxes) -> Result<Vec<Row>> {
+        let goods = &self.cargo.goods;
+        let mut products: Vec<Vec<usize>> = source::lines_by_product(goods).into_values().collect();
+        products.sort_unstable();
+        let (earlier, mut rows) = (self.earlier.cells_by_product(), Vec::new());
+        for places in &products {
+            let Some(first) = places.first() else { continue };
+            let (product, unit) = (&goods[*first].product.view, lines[*first].quantity.unit);
+            let own = || places.iter().map(|at| &lines[*at]);
+            let lacking = [
+                own().any(|line| line.net.is_none()).then_some(C::Net),
+                own().any(|line| line.origin.is_none()).then_some(C::Origin),
+            ];
+            let millionths = own().fold(0_i64, |sum, line| sum.saturating_add(line.quantity.millionths_in(unit)));
+            let shown = DeclarationRow {
+                product: product.subject.clone(),
+                number: product.number.clone(),
+                quantity: Quantity::from_millionths(millionths, unit),
+                cells: Cells::new(),
+            };
+            let known = Known {
+                product,
+                lacking: lacking.into_iter().flatten().collect(),
+                earlier: earlier.get(product.subject.as_str()).map(|cells| (*cells).clone()),
+                stored: self.reader.read(&parse_subject(&product.subject)?)?,
+            };
+            let mut row = Row::new(known, shown, self.input.goods.get(&product.subject), boxes);
+            self.add_saved_units(&mut row)?;
+            if row.lacking.contains(&C::Net) {
+                source::spread(lines, places, grams(row.cell(C::Net)), |line, part| line.net = part);
+            }
+            for at in places {
+                lines[*at].origin.get_or_insert_with(|| row.cell(C::Origin).to_owned());
+            }
+            rows.push(row);
+        }
+        goods::share_units(&mut rows);
+        Ok(rows)
+    }
+
+    /// Gives a row without statutory units those that were entered for earlier messages.
+    fn add_saved_units(&self, row: &mut Row) -> Result<()> {
+        if row.cell(C::FirstUnit).is_empty() {
+            let line = DeclaredLine {
+                item: Some(row.shown.product.clone()),
+                tariff: Some(row.cell(C::Code).to_owned()),
+                unit: Some(format!("{:?}", row.shown.quantity.unit)),
+                ..DeclaredLine::default()
+            };
+            let saved = units::saved(self.workspace, &line)?;
+            row.shown.cells.extend(saved.iter().flat_map(unit_cells));
+        }
+        Ok(())
+    }
+
+    fn details(&self, boxes: &Boxes, rows: &[Row]) -> DeclarationDetails {
+        let product = |row: &Row| DeclaredProduct {
+            product: row.shown.product.clone(),
+            cells: row.shown.cells.clone(),
+        };
+        DeclarationDetails {
+            boxes: boxes.clone(),
+            goods: rows.iter().map(product).collect(),
+            pallets: source::pallets(&self.consignment.packing, count(text_of(boxes, B::Packages))),
+        }
+    }
+
+    /// Writes the public part over the general draft, which keeps identifiers and certificates.
+    fn write_body(&self, draft: &mut FilingDraft, details: &DeclarationDetails, lines: &mut [Line]) {
+        let gross = grams(text_of(&details.boxes, B::Gross));
+        // The form has no gross mass by line, but a filing does.
+        let nets: Option<Vec<i64>> = lines.iter().map(|line| line.net).collect();
+        let is_unweighed = lines.iter().any(|line| line.gross < line.net);
+        if let Some((gross, nets)) = gross.zip(nets).filter(|_| is_unweighed) {
+            for (line, part) in lines.iter_mut().zip(source::split(gross, nets.into_iter())) {
+                line.gross = Some(part).max(line.net);
+            }
+        }
+        let declaration = &mut draft.body["declaration"];
+        // A filing must name a transport document; general trade is often drafted before the carrier has issued one.
+        let waybill = self.cargo.documents.waybill.as_ref();
+        let document = waybill.and_then(|waybill| waybill.number.as_ref());
+        let document = document.or(details.boxes.get(&B::Bill));
+        let stand_in = (self.regime == Regime::Cn0110).then_some(&self.cargo.shipment.number);
+        declaration["transport_document"] = json!(document.or(stand_in));
+        declaration["packages"] = json!(count(text_of(&details.boxes, B::Packages)));
+        declaration["gross_grams"] = json!(gross);
+        let cells = details.cells_by_product();
+        let written = declaration["lines"].as_array_mut().into_iter().flatten();
+        for ((written, line), goods) in written.zip(&*lines).zip(&self.cargo.goods) {
+            let cell = |cell: C| cells.get(goods.product.view.subject.as_str())?.get(&cell);
+            written["tariff"] = json!(cell(C::Code));
+            written["description"] = json!(cell(C::Name));
+            written["origin"] = json!(line.origin);
+            written["net_grams"] = json!(line.net);
+            written["gross_grams"] = json!(line.gross);
+        }
+    }
+
+    /// The Incoterm, and the costs as entered now or for the version before.
+    fn terms(&self, amends: Option<&FilingView>, issues: &mut Issues) -> Result<Terms> {
+        let earlier = amends.map(|filing| declaration_document(self.workspace, filing));
+        let mut costs = earlier
+            .transpose()?
+            .and_then(|earlier| earlier.costs)
+            .unwrap_or_default();
+        for (cost, text) in &self.input.costs {
+            costs.remove(cost);
+            match Decimal::parse(text) {
+                Ok(amount) => costs.extend([(*cost, amount)]),
+                Err(_) if text.trim().is_empty() => {}
+                Err(_) => {
+                    let error = ErrorCode::DeclarationNumber.with("value", text);
+                    issues.problems.push(error.at(&format!("costs.{}", wire_name(cost))));
+                }
+            }
+        }
+        Ok(Terms {
+            incoterm: self.consignment.delivery.as_ref().map(|delivery| delivery.incoterm),
+            costs,
+        })
+    }
+
+    /// Writes the private fields, and returns the whole declaration as the checks read it.
+    fn write_private(
+        &self,
+        draft: &mut FilingDraft,
+        details: &DeclarationDetails,
+        lines: &[Line],
+        terms: Terms,
+    ) -> DeclarationDocument {
+        let mut take = |name: &str| draft.private.remove(name).unwrap_or_default();
+        let ordered: Option<Prices> = serde_json::from_value(take("values")).ok();
+        let mut persons: Persons = serde_json::from_value(take("persons")).unwrap_or_default();
+        let values = match self.consignment.lines.is_empty() {
+            true => ordered,
+            false => source::prices(&self.consignment, lines),
+        };
+        let code = (details.boxes.get(&B::CustomsCode)).or(details.boxes.get(&B::CreditCode));
+        if let (Some(exporter), Some(code)) = (&mut persons.exporter, code) {
+            exporter.number = Some(code.clone());
+        }
+        let fields = [
+            ("persons", json!(persons)),
+            ("valuation", json!(terms)),
+            ("values", json!(values)),
+            (DETAILS_FIELD, json!(details)),
+        ];
+        let fields = fields.into_iter().filter(|(_, value)| !value.is_null());
+        (draft.private).extend(fields.map(|(name, value)| (name.to_owned(), value)));
+        let declared = DeclarationDocument::from_json(&draft.body["declaration"]);
+        DeclarationDocument {
+            number: draft.body["number"].as_str().map(str::to_owned),
+            date: Some(Day::from_time(self.workspace.clock.now())),
+            ..(declared.with_private_fields(values.as_ref(), Some(&persons))).with_terms(Some(terms))
+        }
+    }
+}
+
+fn check_consignment(consignment: &Consignment, boxes: &Boxes, issues: &mut Issues) {
+    if let Some(transport) = &consignment.transport {
+        if known_country(&transport.to).is_none() {
+            let warning = ErrorCode::DeclarationNoCountry.with("value", &transport.to.name);
+            issues.warnings.push(warning);
+        }
+        // Mail may go by any mode.
+        let (declared, planned) = (text_of(boxes, B::Transport), codes::transport(transport.mode));
+        if declared != planned && codes::mode_of(declared).is_some() {
+            let warning = ErrorCode::DeclarationOtherTransport.with("value", planned);
+            issues.warnings.push(warning.at("boxes.transport"));
+        }
+    }
+    if consignment.differs_from_invoices {
+        issues.warnings.push(ErrorCode::DeclarationOtherInvoice.into());
+    }
+}
+
+fn check_goods(declared: &DeclarationDocument, rows: &[Row], items: usize, issues: &mut Issues) {
+    let regime = declared.regime.unwrap_or(Regime::Cn0110);
+    for (at, row) in rows.iter().enumerate() {
+        let is_own = |line: &&DeclaredLine| line.item.as_ref() == Some(&row.shown.product);
+        if let Some(line) = declared.lines.iter().find(is_own) {
+            row.check(at, line, regime, issues);
+        }
+    }
+    if let Some((net, gross)) = declared.net.zip(declared.gross).filter(|(net, gross)| net > gross) {
+        let error = ErrorCode::DeclarationGross.with("net", net).with("gross", gross);
+        issues.problems.push(error);
+    }
+    if rows.is_empty() {
+        issues.problems.insert(0, ErrorCode::DeclarationNoGoods.into());
+    }
+    if regime == Regime::Cn0110 && items > form::MAX_ITEMS {
+        let error = ErrorCode::DeclarationTooManyItems.with("found", items);
+        issues.problems.insert(0, error.with("most", form::MAX_ITEMS));
+    }
+}
+
+fn check_value(declared: &DeclarationDocument, issues: &mut Issues) {
+    let Some(valuation) = Valuation::from_declared(declared) else {
+        let lacking = (!declared.lines.is_empty()).then_some(ErrorCode::DeclarationNoPrices);
+        issues.problems.extend(lacking.map(UserError::from));
+        return;
+    };
+    for cost in valuation.missing_costs() {
+        let field = format!("costs.{}", wire_name(cost));
+        if issues.problems.iter().all(|known| known.field.as_ref() != Some(&field)) {
+            issues.problems.push(ErrorCode::DeclarationCost.at(&field));
+        }
+    }
+    if valuation.value.is_none() && valuation.missing_costs().next().is_none() {
+        issues.problems.push(ErrorCode::DeclarationCostsExceed.into());
+    }
+}

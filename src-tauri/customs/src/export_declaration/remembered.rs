@@ -1,0 +1,40 @@
+//! What is entered once and proposed from then on: sealed details about each product and about our firm.
+
+use crate::cases::form_details::{Boxes, Cells};
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use workspace::records::details::Details;
+
+/// How a product is declared.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct ProductDeclaration {
+    /// The product's tariff code and unit at the time. When they are corrected, code and units are asked again.
+    pub(super) basis: String,
+    pub(super) cells: Cells,
+}
+
+impl Details for ProductDeclaration {
+    const NAME: &'static str = "export_goods";
+    const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+}
+
+/// Our firm's own boxes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct FirmDeclaration {
+    pub(super) boxes: Boxes,
+    /// The boxes that depend on where the goods leave from, with that place's name.
+    pub(super) exits: Vec<(String, Boxes)>,
+}
+
+impl Details for FirmDeclaration {
+    const NAME: &'static str = "export_boxes";
+    const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+}
+
+/// The name of a box, cell or cost in the path of a field.
+pub(super) fn wire_name(key: impl Serialize) -> String {
+    serde_json::json!(key).as_str().unwrap_or_default().to_owned()
+}

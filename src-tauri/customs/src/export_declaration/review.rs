@@ -1,0 +1,48 @@
+//! The calls that review and print an export declaration. Both remember what was entered, so that it is typed once.
+
+use super::Prepared;
+use super::types::{DeclarationFormat, DeclarationInput, DeclarationReview};
+use base::error::Result;
+use base::logging::warn_on_error;
+use base::replies::GeneratedFile;
+use workspace::open_ledger::Workspace;
+use workspace::signing::review::{review_changes, sign_changes};
+
+/// The review of a shipment's new or amended declaration. The first problem of the draft is the error.
+pub(crate) fn review(workspace: &Workspace, shipment: &str, input: &DeclarationInput) -> Result<DeclarationReview> {
+    let prepared = super::prepare(workspace, shipment, input)?;
+    let (filing, change) = prepared.change(workspace)?;
+    remember(workspace, &prepared);
+    Ok(DeclarationReview {
+        review: review_changes(workspace, vec![change])?,
+        filing,
+    })
+}
+
+/// The form of a filing as it was signed, or of a shipment as it stands, gaps included.
+pub(crate) fn file(
+    workspace: &Workspace,
+    subject: &str,
+    input: Option<&DeclarationInput>,
+    format: DeclarationFormat,
+) -> Result<GeneratedFile> {
+    if subject.starts_with("filing:") {
+        return super::filing_file(workspace, subject, format);
+    }
+    let prepared = super::prepare(workspace, subject, &input.cloned().unwrap_or_default())?;
+    if input.is_some() {
+        remember(workspace, &prepared);
+    }
+    prepared.file(workspace, format)
+}
+
+/// A locked device, or one whose mandate lacks annotations, still gets its form; the input then stays in its draft.
+fn remember(workspace: &Workspace, prepared: &Prepared) {
+    let signed = prepared
+        .remember(workspace)
+        .and_then(|changes| match changes.is_empty() {
+            true => Ok(()),
+            false => sign_changes(workspace, changes).map(drop),
+        });
+    warn_on_error("remember declaration", signed);
+}

@@ -1,0 +1,319 @@
+//! Types of the calls that draft, sign and print an export declaration to China's customs (出口货物报关单).
+
+use crate::cases::types::CaseFinding;
+use base::error::UserError;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use systems::customs::formats::ceb::KnownUnit;
+use systems::customs::packs::ExportMode;
+use systems::customs::records::Regime;
+use systems::customs::trade_documents::Decimal;
+use systems::customs::valuation::{Cost, Valuation};
+use systems::shared::goods::{LocalText, Quantity};
+use ts_rs::TS;
+use workspace::signing::types::Review;
+
+/// A box in the head of the form, or a value that only the e-commerce messages need.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum DeclarationBox {
+    /// 境内发货人.
+    Shipper,
+    /// Its unified social credit code.
+    CreditCode,
+    /// Its ten-character customs registration code.
+    CustomsCode,
+    /// 出境关别.
+    ExitOffice,
+    /// 境外收货人.
+    Consignee,
+    /// 运输方式.
+    Transport,
+    /// 运输工具名称及航次号.
+    Conveyance,
+    /// 提运单号.
+    Bill,
+    /// 生产销售单位.
+    Producer,
+    /// Its credit code.
+    ProducerCode,
+    /// 监管方式.
+    Mode,
+    /// 征免性质.
+    Levy,
+    /// 许可证号.
+    Licence,
+    /// 合同协议号.
+    Contract,
+    /// 贸易国（地区）.
+    TradeCountry,
+    /// 运抵国（地区）.
+    Destination,
+    /// 指运港.
+    Port,
+    /// 离境口岸.
+    ExitPort,
+    /// 包装种类.
+    PackageKind,
+    /// 件数.
+    Packages,
+    /// 毛重, in kilograms.
+    Gross,
+    /// 净重, in kilograms.
+    Net,
+    /// 成交方式.
+    Terms,
+    /// 运费.
+    Freight,
+    /// 保费.
+    Insurance,
+    /// 杂费.
+    OtherCosts,
+    /// 随附单证及编号.
+    Documents,
+    /// 标记唛码.
+    Marks,
+    /// 备注.
+    Remarks,
+    /// 集装箱号.
+    Containers,
+    /// 境内货源地.
+    SourceRegion,
+    /// 品牌类型, `0` to `4`, for goods whose elements do not begin with one.
+    BrandType,
+    /// 出口享惠情况, `0` to `2`, for all goods.
+    Preference,
+    /// 申报单位.
+    Agent,
+    /// Its code.
+    AgentCode,
+    /// Messages: the office of declaration, four digits.
+    Office,
+    /// Messages: the office of exit, four digits.
+    Border,
+    /// Messages: the code of the destination port.
+    PortCode,
+    /// Messages: the sender's number at the data exchange.
+    Exchange,
+    /// Messages: the platform or the warehouse abroad.
+    Platform,
+    /// Messages: its code.
+    PlatformCode,
+    /// Messages: the carrier.
+    Carrier,
+    /// Messages: its code.
+    CarrierCode,
+    /// Messages of 1210: the firm in the bonded zone.
+    Zone,
+    /// Messages of 1210: its code.
+    ZoneCode,
+    /// Messages of 1210: the number of its account book.
+    Book,
+}
+
+/// A value that a declaration states about a product.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum DeclarationCell {
+    /// 商品编号, ten digits.
+    Code,
+    /// 商品名称.
+    Name,
+    /// 申报要素, separated by `|`, beginning with brand type and preference.
+    Elements,
+    /// 法定第一单位, by name or code; `个/千克` gives both units.
+    FirstUnit,
+    /// 法定第二单位.
+    SecondUnit,
+    /// How many of the first unit one sales unit holds, where that follows neither from quantity nor from mass.
+    FirstFactor,
+    /// The same for the second.
+    SecondFactor,
+    /// Net mass of all of it in kilograms, where the records lack it.
+    Net,
+    /// Country of origin, where the records lack it.
+    Origin,
+    /// 1210: its number in the account book.
+    BookItem,
+}
+
+/// What the user has entered. Everything else comes from the records, or from earlier declarations.
+#[derive(Clone, Debug, Default, Deserialize, TS)]
+#[serde(default, deny_unknown_fields)]
+pub struct DeclarationInput {
+    /// One of China's regimes; none: that of our open filing, or the one that fits the sale.
+    #[ts(optional)]
+    pub regime: Option<Regime>,
+    /// Boxes. Those that the records fill are ignored.
+    pub boxes: BTreeMap<DeclarationBox, String>,
+    /// Cells by product subject.
+    pub goods: BTreeMap<String, BTreeMap<DeclarationCell, String>>,
+    /// Costs between the invoice and the FOB value, as decimals.
+    pub costs: BTreeMap<Cost, String>,
+    /// The deciding authority, or empty for none; absent: the only one in the alliance.
+    #[ts(optional)]
+    pub authority: Option<String>,
+    /// Why an open filing is amended.
+    #[ts(optional)]
+    pub reason: Option<String>,
+}
+
+/// The private field `export_form` of a filing: what the form states beyond the declaration.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct DeclarationDetails {
+    /// The boxes that do not follow from the declaration.
+    pub boxes: BTreeMap<DeclarationBox, String>,
+    /// Elements and statutory units of each product.
+    pub goods: Vec<DeclaredProduct>,
+    /// Pallets and loose cartons, if these are counted: the packing records show only cartons.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub pallets: Option<u32>,
+}
+
+/// The cells of one product.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct DeclaredProduct {
+    /// The product's subject.
+    pub product: String,
+    /// The cells that have a value.
+    pub cells: BTreeMap<DeclarationCell, String>,
+}
+
+/// The form as it is printed, in Chinese.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DeclarationForm {
+    /// Our reference.
+    pub number: String,
+    /// The boxes that have a value.
+    pub boxes: BTreeMap<DeclarationBox, String>,
+    /// The items, equal goods merged.
+    pub items: Vec<DeclarationItem>,
+    /// ISO 4217 code of all amounts; empty without prices.
+    pub currency: String,
+    /// The sum of the items, which is the invoice price under the declared terms.
+    pub total: Option<Decimal>,
+    /// The FOB value.
+    pub fob: Option<Decimal>,
+}
+
+/// An item (项) of the form.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct DeclarationItem {
+    /// The article numbers of its products.
+    pub articles: Vec<String>,
+    /// Commodity code.
+    pub code: String,
+    /// Name.
+    pub name: String,
+    /// Declaration elements.
+    pub elements: String,
+    /// The quantities in the first and second statutory unit; empty until they are known.
+    pub statutory: Vec<DeclaredAmount>,
+    /// The quantity sold.
+    pub sold: DeclaredAmount,
+    /// Unit price, to four decimals.
+    pub price: Option<Decimal>,
+    /// Total price.
+    pub total: Option<Decimal>,
+    /// Net mass in kilograms.
+    pub net: Option<Decimal>,
+    /// Country of origin, by name.
+    pub origin: String,
+}
+
+/// A quantity in one of the units of China's customs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct DeclaredAmount {
+    /// How many.
+    pub quantity: Decimal,
+    /// The unit's Chinese name, or its code if we know no name.
+    pub unit: String,
+}
+
+/// How much a box matters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum BoxNeed {
+    /// Signing needs it.
+    Required,
+    /// The messages need it.
+    Messages,
+    /// The records lack it, or it spares typing.
+    Useful,
+    /// It is seldom changed.
+    Rare,
+}
+
+/// A product in the grid of a draft.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DeclarationRow {
+    /// The product's subject.
+    pub product: String,
+    /// Its article number.
+    pub number: String,
+    /// How much is shipped.
+    pub quantity: Quantity,
+    /// Its cells, as entered, remembered or proposed.
+    pub cells: BTreeMap<DeclarationCell, String>,
+}
+
+/// A declaration as it stands with the input so far.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DeclarationDraft {
+    /// Its regime.
+    pub regime: Regime,
+    /// The regimes to choose from.
+    pub modes: Vec<ExportMode>,
+    /// Our open filing that signing would amend.
+    pub amends: Option<String>,
+    /// The authorities to choose from, with their names.
+    pub authorities: Vec<(String, LocalText)>,
+    /// The boxes that can be entered.
+    pub asked: Vec<(DeclarationBox, BoxNeed)>,
+    /// The cells that can be entered.
+    pub columns: Vec<DeclarationCell>,
+    /// The products.
+    pub rows: Vec<DeclarationRow>,
+    /// The statutory units to choose from.
+    pub units: Vec<KnownUnit>,
+    /// The steps to the FOB value; null without prices or an Incoterm.
+    pub valuation: Option<Valuation>,
+    /// The form.
+    pub form: DeclarationForm,
+    /// What prevents signing, at `boxes.BOX`, `goods.ROW.CELL`, `costs.COST` or another member of the input.
+    pub problems: Vec<UserError>,
+    /// What does not prevent it, at the same fields.
+    pub warnings: Vec<UserError>,
+    /// The findings of the checks that every declaration gets.
+    pub findings: Vec<CaseFinding>,
+    /// The aspects that were compared and agree.
+    #[ts(type = "Array<string>")]
+    pub agreed: Vec<&'static str>,
+    /// The body of `customs.filed`, as far as it is known.
+    pub body: Value,
+    /// Its private fields.
+    #[ts(type = "Record<string, unknown>")]
+    pub private: BTreeMap<String, Value>,
+}
+
+/// The review of a new or amended declaration.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DeclarationReview {
+    /// The record.
+    pub review: Review,
+    /// The filing's subject.
+    pub filing: String,
+}
+
+/// The file formats of the form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum DeclarationFormat {
+    /// Laid out like the official form.
+    Pdf,
+    /// A sheet for the broker, with a column for each value.
+    Xlsx,
+}

@@ -1,0 +1,113 @@
+//! Reads the receipts (回执) of China's cross-border e-commerce system, edition 202205. Signatures are not checked.
+
+use crate::filings::types::{AnsweredMessage, CustomsOutcome, CustomsReceipt};
+use base::error::{ErrorCode, Result, UserError};
+use chrono::NaiveDateTime;
+use encoding_rs::{GB18030, UTF_8};
+use ledger::Time;
+use std::collections::BTreeSet;
+use systems::customs::formats::MAX_FILE_BYTES;
+use systems::customs::formats::xml::{self, Element};
+
+const BEIJING_OFFSET_MILLIS: i64 = 8 * 3_600_000;
+/// Characters kept of a remark, and of a number or status.
+const MAX_INFO_CHARS: usize = 1_000;
+const MAX_NUMBER_CHARS: usize = 80;
+/// A message holds at most 100 documents.
+const MAX_DOCUMENTS: usize = 100;
+
+/// The element of a receipt and the roots of the messages that it answers, with the element that has their number.
+#[rustfmt::skip]
+const KINDS: [(&str, AnsweredMessage, &str); 6] = [
+    ("OrderReturn CEB303Message CEB311Message", AnsweredMessage::Order, "orderNo"),
+    ("ReceiptsReturn CEB403Message CEB411Message", AnsweredMessage::Payment, "orderNo"),
+    ("PaymentReturn", AnsweredMessage::Payment, "payTransactionId"),
+    ("LogisticsReturn LogisticsStatusReturn CEB505Message CEB511Message", AnsweredMessage::Waybill, "logisticsNo"),
+    ("InventoryReturn CEB603Message CEB621Message", AnsweredMessage::Declaration, "copNo"),
+    ("InvtCancelReturn CEB605Message CEB623Message", AnsweredMessage::Withdrawal, "copNo"),
+];
+
+/// The receipts in a file.
+pub fn read(bytes: &[u8]) -> Result<Vec<CustomsReceipt>> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(UserError::relayed("format.large"));
+    }
+    let encoding = if std::str::from_utf8(bytes).is_ok() {
+        UTF_8
+    } else {
+        GB18030
+    };
+    let text = encoding.decode(bytes).0;
+    if !text.trim_start().starts_with('<') {
+        return Err(ErrorCode::FilingsNoReceipts.into());
+    }
+    let root = xml::parse(&text)?;
+    let mut found = Vec::new();
+    for node in &root.children {
+        if let Some(status) = node.child_text("returnStatus") {
+            found.extend(receipts_of(node, status)?);
+        }
+    }
+    match found.is_empty() {
+        true => Err(ErrorCode::FilingsNoReceipts.into()),
+        false => Ok(found),
+    }
+}
+
+/// One receipt; for a format error (CEB900), one for each document of the message that it quotes.
+fn receipts_of(node: &Element, status: &str) -> Result<Vec<CustomsReceipt>> {
+    let name = node.child_text("oriMessageType").unwrap_or(&node.name);
+    let kind = KINDS.iter().find(|kind| kind.0.split(' ').any(|known| known == name));
+    let (answers, member) = kind.map_or((AnsweredMessage::Other, "copNo"), |kind| (kind.1, kind.2));
+    let mut numbers = quoted_numbers(node.child_text("oriBizMessage").unwrap_or_default(), member);
+    if numbers.is_empty() {
+        numbers.insert(clean(node.child_text(member).unwrap_or_default(), MAX_NUMBER_CHARS));
+    }
+    let time = node.child_text("returnTime").unwrap_or_default();
+    let unreadable = || {
+        UserError::relayed("format.value")
+            .at("returnTime")
+            .with("found", clean(time, 40))
+    };
+    let at = parse_time(time).ok_or_else(unreadable)?;
+    let receipt = |number| CustomsReceipt {
+        answers,
+        number,
+        status: clean(status, MAX_NUMBER_CHARS),
+        outcome: outcome(status),
+        at,
+        info: clean(node.child_text("returnInfo").unwrap_or_default(), MAX_INFO_CHARS),
+        list_number: node.child_text("invtNo").map(|number| clean(number, MAX_NUMBER_CHARS)),
+    };
+    Ok(numbers.into_iter().map(receipt).collect())
+}
+
+/// The texts of an element in a quoted message, which may be too damaged to parse.
+fn quoted_numbers(message: &str, member: &str) -> BTreeSet<String> {
+    let tags = message.split('<').filter_map(|part| part.split_once('>'));
+    let tags = tags.filter(|(tag, _)| !tag.starts_with('/') && tag.rsplit(':').next() == Some(member));
+    let numbers = tags.take(MAX_DOCUMENTS).map(|(_, text)| clean(text, MAX_NUMBER_CHARS));
+    numbers.filter(|number| !number.is_empty()).collect()
+}
+
+fn clean(text: &str, most: usize) -> String {
+    let plain = text.trim().chars().map(|c| if c.is_control() { ' ' } else { c });
+    plain.take(most).collect()
+}
+
+/// `yyyyMMddHHmmssSSS` in Beijing time, with or without separators and milliseconds.
+fn parse_time(text: &str) -> Option<Time> {
+    let digits: String = text.chars().filter(char::is_ascii_digit).collect();
+    let local = NaiveDateTime::parse_from_str(digits.get(..14)?, "%Y%m%d%H%M%S").ok()?;
+    let millis: i64 = digits.get(14..17).unwrap_or("0").parse().ok()?;
+    Time::from_millis(local.and_utc().timestamp_millis() + millis - BEIJING_OFFSET_MILLIS).ok()
+}
+
+fn outcome(status: &str) -> CustomsOutcome {
+    match status.parse::<i64>() {
+        Ok(..0 | 4 | 100) => CustomsOutcome::Rejected,
+        Ok(500..=600 | 700) => CustomsOutcome::Held,
+        Ok(800 | 899) => CustomsOutcome::Released,
+        _ => CustomsOutcome::Pending,
+    }
+}

@@ -1,0 +1,188 @@
+//! The declarant's side of customs beyond the filing itself: complete data sets and their files, and the user's rules.
+
+pub mod calls;
+pub mod data_sets;
+pub mod duty_rates;
+mod pack;
+pub mod types;
+
+pub use pack::read_pack;
+
+use crate::cases::filings::find_filing;
+use crate::cases::types::FilingInput;
+use crate::cases::{import_form, rule_files};
+use base::convert::{decode_base64, parse_language};
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{Language, translate};
+use base::replies::GeneratedFile;
+use data_sets::elements::Column;
+use data_sets::review::review;
+use formats::list_file::{Cell, Sheet, xlsx};
+use serde_json::{Value, json};
+use systems::customs::trade_documents::{Day, Decimal};
+use types::{CustomsRules, CustomsRulesPart, DataElement, FilingData, FilingFormat};
+use workspace::open_ledger::Workspace;
+
+/// Compares a declaration to the EU, typed or filed, with its data set and that of the entry summary declaration.
+pub(crate) fn data(workspace: &Workspace, typed: Option<&FilingInput>, filing: Option<&str>) -> Result<FilingData> {
+    let declaration = match typed {
+        Some(input) => import_form::typed_elements(workspace, input)?,
+        None => import_form::filed_elements(workspace, &find_filing(workspace, filing.unwrap_or_default())?)?,
+    };
+    let packs = rule_files::packs(workspace)?;
+    let listed = |column: Column| {
+        let mut all = review(&declaration, column, &packs);
+        all.retain(|element| element.item.is_none() || element.problem.is_some());
+        all
+    };
+    Ok(FilingData {
+        data_set: declaration.data_set,
+        elements: listed(declaration.data_set.into()),
+        summary: listed(Column::Ens),
+    })
+}
+
+/// The name of an element in words, with its item.
+#[must_use]
+pub fn element_label(element: &DataElement, language: Language) -> String {
+    let name = translate(language, &format!("filings.elements.{}", element.name), &[]);
+    match element.item {
+        Some(item) => translate(
+            language,
+            "filings.of-item",
+            &[("item", &item.to_string()), ("name", &name)],
+        ),
+        None => name,
+    }
+}
+
+/// A file of a filing. Gaps do not block it, since a broker may fill them; a malformed value blocks the XML.
+pub(crate) fn file(workspace: &Workspace, filing: &str, format: FilingFormat, language: &str) -> Result<GeneratedFile> {
+    let (view, language) = (find_filing(workspace, filing)?, parse_language(language)?);
+    let declaration = import_form::filed_elements(workspace, &view)?;
+    let column = match format {
+        FilingFormat::Wco | FilingFormat::Sheet => declaration.data_set.into(),
+        FilingFormat::Ens | FilingFormat::EnsSheet => Column::Ens,
+    };
+    let all = review(&declaration, column, &*rule_files::packs(workspace)?);
+    let (ending, content) = match format {
+        FilingFormat::Wco => {
+            if let Some(wrong) = all.iter().find(|one| one.problem.is_some() && !one.value.is_empty()) {
+                return Err(ErrorCode::FilingsMalformed.with("element", element_label(wrong, language)));
+            }
+            (
+                ".xml",
+                data_sets::wco::write(&data_sets::elements::numbered(&declaration)).into_bytes(),
+            )
+        }
+        FilingFormat::Sheet => (".xlsx", element_sheet(&all, language)?),
+        FilingFormat::EnsSheet => ("-ENS.xlsx", element_sheet(&all, language)?),
+        FilingFormat::Ens => ("-ENS.json", pretty(&entry_summary(&all))?),
+    };
+    Ok(GeneratedFile::inline(format!("{}{ending}", view.number), &content))
+}
+
+fn pretty(value: &impl serde::Serialize) -> Result<Vec<u8>> {
+    serde_json::to_vec_pretty(value).map_err(UserError::bad_reply)
+}
+
+fn entry_summary(all: &[DataElement]) -> Value {
+    let listed = |elements: &[DataElement]| -> Vec<Value> {
+        let known = elements.iter().filter(|one| !one.value.is_empty());
+        known
+            .map(|one| json!({ "element": one.number, "name": one.name, "value": one.value }))
+            .collect()
+    };
+    let problem = |one: &DataElement| {
+        let problem = one.problem.as_ref()?;
+        Some(json!({ "item": one.item, "name": one.name, "code": problem.code }))
+    };
+    let mut parts = all.chunk_by(|one, next| one.item == next.item).map(listed);
+    let header = parts.next();
+    json!({
+        "entry_summary": "house",
+        "elements": header,
+        "items": parts.collect::<Vec<_>>(),
+        "problems": all.iter().filter_map(problem).collect::<Vec<_>>(),
+    })
+}
+
+fn workbook(title: &str, columns: &[&str], rows: Vec<Vec<Cell>>, language: Language) -> Result<Vec<u8>> {
+    let header = |name: &&str| translate(language, &format!("filings.columns.{name}"), &[]);
+    let sheet = Sheet {
+        title: translate(language, title, &[]),
+        headers: columns.iter().map(header).collect(),
+        rows,
+    };
+    xlsx(&sheet).map_err(UserError::bad_reply)
+}
+
+fn element_sheet(all: &[DataElement], language: Language) -> Result<Vec<u8>> {
+    let row = |one: &DataElement| {
+        let basis = if one.compared {
+            "filings.compared"
+        } else {
+            "filings.unchecked"
+        };
+        let cells = [
+            element_label(one, language),
+            one.number.clone(),
+            one.value.clone(),
+            one.problem
+                .as_ref()
+                .map(|problem| problem.message(language))
+                .unwrap_or_default(),
+            translate(language, basis, &[]),
+        ];
+        Vec::from(cells.map(Cell::Text))
+    };
+    let shown = all.iter().filter(|one| one.required || !one.value.is_empty());
+    let columns = ["element", "number", "value", "problem", "annex"];
+    workbook("filings.data", &columns, shown.map(row).collect(), language)
+}
+
+/// Replaces the rule pack or the duty rates by a file; without one, restores what is built in.
+pub(crate) fn change_rules(workspace: &Workspace, part: CustomsRulesPart, file: Option<&str>) -> Result<CustomsRules> {
+    let bytes = file.map(|file| decode_base64(file, "file")).transpose()?;
+    match part {
+        CustomsRulesPart::Pack => {
+            let pack = bytes.as_deref().map(pack::parse).transpose()?;
+            rule_files::save_pack(workspace, pack.as_ref())?;
+        }
+        CustomsRulesPart::Rates => {
+            let rates = bytes.as_deref().map(duty_rates::read).transpose()?;
+            rule_files::save_rates(workspace, &rates.unwrap_or_default())?;
+        }
+    }
+    rule_files::status(workspace)
+}
+
+/// The rule pack or the duty rates in use, as a file that can be edited and loaded again.
+pub(crate) fn rules_file(workspace: &Workspace, part: CustomsRulesPart, language: &str) -> Result<GeneratedFile> {
+    if part == CustomsRulesPart::Pack {
+        let pack = rule_files::pack_file(workspace)?;
+        return Ok(GeneratedFile::inline(
+            format!("customs-rules-{}.json", pack.edition),
+            &pretty(&pack)?,
+        ));
+    }
+    let row = |row: rule_files::DutyRate| {
+        let percent = row
+            .rate
+            .map(|rate| format!("{} %", Decimal::from_minor(rate.0.into(), 2)));
+        let cells = [
+            Some(row.code),
+            percent.or(row.text),
+            row.origin,
+            row.from.map(String::from),
+            row.to.map(String::from),
+        ];
+        Vec::from(cells.map(|text| text.map_or(Cell::Empty, Cell::Text)))
+    };
+    let rows = rule_files::rates(workspace)?.into_iter().map(row).collect();
+    let columns = ["code", "rate", "origin", "from", "to"];
+    let content = workbook("filings.rates", &columns, rows, parse_language(language)?)?;
+    let loaded = rule_files::status(workspace)?.rates.map(|rates| rates.loaded);
+    let day = loaded.unwrap_or_else(|| Day::from_time(workspace.clock.now()));
+    Ok(GeneratedFile::inline(format!("duty-rates-{day}.xlsx"), &content))
+}

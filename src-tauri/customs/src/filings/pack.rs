@@ -1,0 +1,103 @@
+//! Reads a user's customs rule pack, refusing one that would give wrong totals unnoticed.
+
+use crate::cases::rule_files::PackFile;
+use base::error::{ErrorCode, Result, UserError};
+use serde_json::{Value, json};
+use systems::customs::packs::{DutyCalculation, Packs, RuleInfo};
+use systems::shared::money::Bps;
+use systems::shared::places::country_name;
+
+const MAX_PACK_BYTES: usize = 1 << 20;
+/// Far above any fee or limit, in euro cents.
+const MAX_CENTS: i64 = 100_000_000;
+
+/// Reads and checks the file of a rule pack.
+///
+/// # Errors
+/// If it is no rule pack, or a rule in it is faulty.
+pub fn read_pack(bytes: &[u8]) -> Result<Packs> {
+    parse(bytes).map(Packs::from)
+}
+
+pub(super) fn parse(bytes: &[u8]) -> Result<PackFile> {
+    if bytes.len() > MAX_PACK_BYTES {
+        return Err(ErrorCode::FilingsPackFile.with("what", "> 1 MiB"));
+    }
+    let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
+    let unreadable = |error: serde_json::Error| ErrorCode::FilingsPackFile.with("what", error);
+    let file: PackFile = serde_json::from_slice(bytes).map_err(unreadable)?;
+    let written: Value = serde_json::from_slice(bytes).map_err(unreadable)?;
+    check_members(&written, &json!(file), "")?;
+    check_charges(&Packs::from(file))?;
+    serde_json::from_slice(bytes).map_err(unreadable)
+}
+
+fn faulty(rule: &str, member: &str) -> UserError {
+    ErrorCode::FilingsPackRule.with("rule", rule).with("member", member)
+}
+
+/// Checks what all rules share. A member that was not understood is refused, since it may be a misspelt date.
+fn check_members(written: &Value, understood: &Value, rule: &str) -> Result<()> {
+    let rule = written["id"].as_str().unwrap_or(rule);
+    for (one, other) in written
+        .as_array()
+        .into_iter()
+        .flatten()
+        .zip(understood.as_array().into_iter().flatten())
+    {
+        check_members(one, other, rule)?;
+    }
+    for (name, value) in written
+        .as_object()
+        .into_iter()
+        .flatten()
+        .filter(|member| !member.1.is_null())
+    {
+        let is_valid = match name.as_str() {
+            _ if understood.get(name).is_none() => false,
+            "id" | "source" => value.as_str().is_some_and(|text| !text.trim().is_empty()),
+            "until" => written["from"].as_str() < value.as_str(),
+            "country" => value.as_str().and_then(country_name).is_some(),
+            "rate" => value.as_u64() <= Some(Bps::WHOLE.0.into()),
+            "cents" | "up_to" | "per-item" => value.as_i64().is_some_and(|cents| (0..=MAX_CENTS).contains(&cents)),
+            _ => true,
+        };
+        if !is_valid {
+            return Err(faulty(rule, name));
+        }
+        check_members(value, &understood[name], rule)?;
+    }
+    Ok(())
+}
+
+/// Every consignment must meet a duty, a VAT scheme and at most one VAT rate.
+fn check_charges(packs: &Packs) -> Result<()> {
+    let (eu, is_lasting) = (&packs.eu, |rule: &RuleInfo| rule.from.is_none() && rule.until.is_none());
+    let has_duty = eu.duties.iter().any(|duty| {
+        let is_general = duty.up_to.is_none() && !duty.consumers && duty.except.is_empty();
+        is_lasting(&duty.rule) && is_general && duty.reckoning == DutyCalculation::ByTariff
+    });
+    let has_vat = eu
+        .vat_schemes
+        .last()
+        .is_some_and(|scheme| is_lasting(&scheme.rule) && !scheme.low_value);
+    let parts = [
+        ("eu.duties", has_duty),
+        ("eu.vat_schemes", has_vat),
+        ("eu.vat_rates", !eu.vat_rates.is_empty()),
+        ("eu.low_value", !eu.low_value.is_empty()),
+        ("cn", !packs.cn.is_empty()),
+        ("bases", !packs.bases.is_empty()),
+    ];
+    if let Some((part, _)) = parts.iter().find(|part| !part.1) {
+        return Err(ErrorCode::FilingsPackGap.with("what", part));
+    }
+    let mut rates: Vec<_> = eu.vat_rates.iter().collect();
+    rates.sort_by_key(|rate| (rate.country.clone(), rate.rule.from));
+    for pair in rates.windows(2).filter(|pair| pair[0].country == pair[1].country) {
+        if pair[0].rule.until.is_none_or(|until| Some(until) > pair[1].rule.from) {
+            return Err(faulty(&pair[0].rule.id, "until"));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,16 @@
+//! Declarations, the officer's worklist and risk model, and sanctions screening.
+
+#![allow(
+    missing_docs,
+    reason = "the crate is internal: `pub` only opens an item to the crates above"
+)]
+
+#[cfg(not(any(test, feature = "bindings")))]
+extern crate no_bindings as ts_rs;
+
+pub mod cases;
+pub mod export_declaration;
+pub mod filings;
+pub mod risk;
+pub mod sanctions;
+pub mod worklist;

@@ -1,0 +1,12 @@
+//! The risk model: trained on an authority's labelled declarations, it gives each declaration a sum of points. Nothing
+//! here needs a ledger (decision 0065).
+
+mod fit;
+pub mod model;
+pub(crate) mod prices;
+pub mod table;
+pub mod train;
+
+pub use model::Model;
+pub use table::Declarations;
+pub use train::{TrainOptions, train};

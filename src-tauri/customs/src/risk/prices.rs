@@ -1,0 +1,119 @@
+//! Compares a declared price with the median of the same goods in other declarations.
+
+use super::table::{Declarations, Field};
+use crate::worklist::types::PriceComparison;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::customs::trade_documents::Decimal;
+
+/// Among more lines than this, a declaration's own are not taken out: they cannot move the median.
+const MAX_FILTERED: usize = 2_000;
+
+/// The median price of some goods.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Median {
+    median: Decimal,
+    count: usize,
+}
+
+/// One way to price a line.
+struct Basis {
+    /// Equal for lines that can be compared.
+    key: String,
+    tariff: String,
+    per_kg: bool,
+    price: Decimal,
+}
+
+/// The subheading before the heading, and the kilogram before the unit.
+fn bases(table: &Declarations, row: usize) -> Vec<Basis> {
+    let code = table.tariff(row).unwrap_or_default();
+    let [currency, unit] = [Field::Currency, Field::Unit].map(|field| table.text(row, field).unwrap_or_default());
+    let prices = [
+        (true, "kg".to_owned(), table.price_per(row, Field::Net)),
+        (
+            false,
+            format!("1 {}", unit.to_uppercase()),
+            table.price_per(row, Field::Quantity),
+        ),
+    ];
+    let mut found = Vec::new();
+    for tariff in [6, 4].into_iter().filter_map(|digits| code.get(..digits)) {
+        found.extend(prices.iter().filter_map(|(per_kg, per, price)| {
+            Some(Basis {
+                key: format!("{tariff} {currency}/{per}"),
+                tariff: tariff.to_owned(),
+                per_kg: *per_kg,
+                price: (*price)?,
+            })
+        }));
+    }
+    found
+}
+
+/// Ascending prices by goods, currency and unit, each with the number of its declaration.
+pub(crate) struct Prices(BTreeMap<String, Vec<(Decimal, usize)>>);
+
+fn median(sorted: &[(Decimal, usize)]) -> Option<Median> {
+    let count = sorted.len();
+    let middle = sorted.get(count / 2)?.0 + sorted.get((count - 1) / 2)?.0;
+    let median = middle.pro_rata(1.into(), 2.into());
+    Some(Median { median, count })
+}
+
+impl Prices {
+    /// Takes lines as the number of their declaration, a table and a row of it.
+    pub(crate) fn collect<'a>(lines: impl Iterator<Item = (usize, &'a Declarations, usize)>) -> Self {
+        let mut all: BTreeMap<String, Vec<(Decimal, usize)>> = BTreeMap::new();
+        // A larger price is no price, and could not be read back.
+        let most = Decimal::from_minor(1_000_000_000_000, 0);
+        for (declaration, table, row) in lines {
+            for basis in bases(table, row) {
+                if Decimal::ZERO < basis.price && basis.price < most {
+                    all.entry(basis.key).or_default().push((basis.price, declaration));
+                }
+            }
+        }
+        all.values_mut().for_each(|prices| prices.sort_unstable());
+        Self(all)
+    }
+
+    pub(super) fn medians(&self) -> BTreeMap<String, Median> {
+        let entries = self.0.iter();
+        entries
+            .filter_map(|(key, prices)| Some((key.clone(), median(prices)?)))
+            .collect()
+    }
+
+    fn median_without(&self, key: &str, declaration: usize) -> Option<Median> {
+        let prices = self.0.get(key)?;
+        if prices.len() > MAX_FILTERED {
+            return median(prices);
+        }
+        let others = prices.iter().filter(|(_, of)| *of != declaration);
+        median(&others.copied().collect::<Vec<_>>())
+    }
+
+    /// Compares a line with the other declarations or with the `history`, whichever has more lines of its goods.
+    pub(crate) fn compare(
+        &self,
+        (declaration, table, row): (usize, &Declarations, usize),
+        history: Option<&BTreeMap<String, Median>>,
+    ) -> Option<PriceComparison> {
+        bases(table, row).into_iter().find_map(|basis| {
+            let earlier = history.and_then(|history| history.get(&basis.key)).copied();
+            let known = self.median_without(&basis.key, declaration).into_iter().chain(earlier);
+            let Median { median, count } = known.max_by_key(|known| known.count)?;
+            Some(PriceComparison {
+                line: row + 1,
+                tariff: basis.tariff,
+                currency: table.text(row, Field::Currency).unwrap_or_default().to_owned(),
+                per_kg: basis.per_kg,
+                percent: Decimal::from(100).pro_rata(basis.price, median).to_minor(0)?,
+                price: basis.price,
+                median,
+                count,
+            })
+        })
+    }
+}

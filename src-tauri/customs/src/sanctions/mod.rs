@@ -1,0 +1,151 @@
+//! Sanctions screening: the calls, the clearing of false hits, the export, and the entries on Home.
+
+pub mod background;
+pub mod calls;
+mod lists;
+mod named_firms;
+pub mod names;
+pub mod query;
+pub mod read;
+pub mod types;
+pub mod warnings;
+
+use base::convert::{parse_language, parse_subject};
+use base::error::{ErrorCode, Result};
+use base::i18n;
+use base::replies::{Done, GeneratedFile};
+use formats::list_file::{Cell, Sheet};
+use ledger::Hash;
+use query::{CLEARANCES_NAMESPACE, catalogue, screen_all, screen_names, screen_partners, screen_subjects};
+use serde_json::json;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use types::{SanctionsClearance, SanctionsHit, SanctionsScreening};
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::list_file::sheet_file;
+use workspace::query::list_types::ListFormat;
+
+/// Names in one call.
+const MAX_SCREENED: usize = 10_000;
+const MAX_NOTE_CHARS: usize = 500;
+/// Firms that Home lists one by one.
+const MAX_ON_HOME: usize = 5;
+const COLUMNS: [&str; 9] = [
+    "name",
+    "list",
+    "entry",
+    "reference",
+    "programme",
+    "score",
+    "details",
+    "cleared",
+    "note",
+];
+
+/// Screens the names, else the firms of the subject, else all partners and the names on our documents.
+pub(crate) fn screen(
+    workspace: &Workspace,
+    texts: Option<&[String]>,
+    subject: Option<&str>,
+) -> Result<SanctionsScreening> {
+    match (texts, subject) {
+        (Some(texts), _) if texts.len() > MAX_SCREENED => {
+            let error = ErrorCode::BadLimit.at("names").with("value", texts.len());
+            Err(error.with("expected", MAX_SCREENED))
+        }
+        (Some(texts), _) => screen_names(workspace, &texts.iter().map(String::as_str).collect::<Vec<_>>()),
+        (None, Some(subject)) => {
+            let subject = parse_subject(subject)?;
+            if workspace.pending_state(&subject)?.is_none() {
+                return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
+            }
+            screen_subjects(workspace, &[subject])
+        }
+        (None, None) => screen_all(workspace),
+    }
+}
+
+/// Clears a hit with a note, or opens it again.
+pub(crate) fn clear(workspace: &Workspace, hit: &str, note: Option<&str>) -> Result<Done> {
+    if hit.parse::<Hash>().is_err() {
+        return Err(ErrorCode::SanctionsUnknownHit.at("hit").with("value", hit));
+    }
+    match note.map(str::trim) {
+        None => workspace.local_store.delete(CLEARANCES_NAMESPACE, hit)?,
+        Some(note) if (1..=MAX_NOTE_CHARS).contains(&note.chars().count()) => {
+            let clearance = SanctionsClearance {
+                note: note.to_owned(),
+                at: workspace.clock.now().to_string(),
+            };
+            workspace
+                .local_store
+                .put(CLEARANCES_NAMESPACE, hit, &json!(clearance))?;
+        }
+        Some(_) => return Err(ErrorCode::SanctionsNote.at("note").with("most", MAX_NOTE_CHARS)),
+    }
+    workspace.listeners.emit_session_changed();
+    Ok(Done {})
+}
+
+/// The hits of all partners and documents as a file, cleared ones included.
+pub(crate) fn export(workspace: &Workspace, format: ListFormat, language: &str) -> Result<GeneratedFile> {
+    let (language, screening) = (parse_language(language)?, screen_all(workspace)?);
+    let row = |hit: &SanctionsHit| {
+        let list = screening.lists.iter().find(|list| list.name == hit.list);
+        let cleared = hit.cleared.as_ref();
+        let day = cleared.and_then(|cleared| cleared.at.get(..10)?.parse().ok());
+        vec![
+            Cell::Text(hit.name.clone()),
+            Cell::Text(format!("{} {}", hit.list, list.map_or("", |list| list.date.as_str()))),
+            Cell::Text(hit.entry.clone()),
+            Cell::Text(hit.reference.clone()),
+            Cell::Text(hit.programme.clone()),
+            Cell::Number(hit.score.to_string()),
+            Cell::Text(hit.details.clone()),
+            day.map_or(Cell::Empty, Cell::Day),
+            cleared.map_or(Cell::Empty, |cleared| Cell::Text(cleared.note.clone())),
+        ]
+    };
+    let header = |column: &str| i18n::translate(language, &format!("sanctions.columns.{column}"), &[]);
+    let sheet = Sheet {
+        title: i18n::translate(language, "sanctions.title", &[]),
+        headers: COLUMNS.map(header).to_vec(),
+        rows: screening.hits.iter().map(row).collect(),
+    };
+    sheet_file(workspace, &sheet, format, language)
+}
+
+/// Adds the partners with open hits, and the outdated lists.
+pub fn add_home_entries(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
+    let catalogue = catalogue(workspace)?;
+    for list in catalogue.lists.iter().filter(|list| list.outdated) {
+        let values = [("list", list.name.clone())];
+        home.watch.push(home_entry("sanctions-outdated", None, None, &values));
+    }
+    if background::is_screening(workspace, &catalogue)? {
+        home.watch.push(home_entry("sanctions-screening", None, None, &[]));
+        return Ok(());
+    }
+    let screening = match screen_partners(workspace) {
+        Err(error) if error.code == ErrorCode::SanctionsDamaged => {
+            home.now.push(home_entry("sanctions-damaged", None, None, &[]));
+            return Ok(());
+        }
+        screening => screening?,
+    };
+    let (mut hits, mut seen) = (screening.open_hits(), BTreeSet::new());
+    hits.retain(|hit| seen.insert(hit.subject.clone()));
+    if hits.len() > MAX_ON_HOME {
+        let values = [("count", hits.len().to_string())];
+        home.now.push(home_entry("sanctions-hits", None, None, &values));
+        return Ok(());
+    }
+    for hit in hits {
+        let row = workspace::query::names::row(workspace, &parse_subject(&hit.subject.unwrap_or_default())?)?;
+        let values = [("list", hit.list), ("listed", hit.listed)];
+        home.now.push(home_entry("sanctions-hit", Some(row), None, &values));
+    }
+    Ok(())
+}

@@ -1,0 +1,141 @@
+//! Collects the firms and people that a document names: its parties, and those that it merely states.
+
+use base::convert::{parse_party, parse_subject};
+use base::error::Result;
+use ledger::{Hash, Subject};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use systems::logistics::records::ShipmentPlanned;
+use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
+use trade::sales;
+use workspace::query::pending::PendingView;
+use workspace::query::plan_fields::PlanFields;
+use workspace::query::view_types::View;
+use workspace::query::{names, views};
+use workspace::records::compose::PrivateValues;
+use workspace::records::private::readable_fields;
+
+/// The private fields of a shipment that hold a name, perhaps followed by an address.
+const PLAN_FIELDS: [&str; 4] = ["customer", "notify_party", "from_address", "to_address"];
+
+/// The names in a private field of any record.
+pub(super) fn names_in(field: &str, value: &Value) -> Vec<String> {
+    let pointers: &[&str] = match field {
+        sales::query::TERMS_FIELD => &["/ship_to/name", "/notify/name"],
+        "persons" => &["/exporter/name", "/consignee/name"],
+        "import_form" => &["/declarant_name", "/seller_name", "/buyer_name"],
+        _ if PLAN_FIELDS.contains(&field) => &[""],
+        _ => &[],
+    };
+    let texts = pointers.iter().filter_map(|pointer| value.pointer(pointer)?.as_str());
+    texts.map(str::to_owned).collect()
+}
+
+/// The firms of some documents.
+#[derive(Default)]
+pub struct NamedFirms {
+    /// Parties and partners.
+    pub(super) parties: BTreeSet<Subject>,
+    /// Names that are only text.
+    pub stated: BTreeSet<String>,
+    visited: BTreeSet<Subject>,
+}
+
+impl NamedFirms {
+    fn add_parties(&mut self, parties: impl IntoIterator<Item = PartyRef>) {
+        self.parties
+            .extend(parties.into_iter().map(|who| names::subject_of(&who)));
+    }
+
+    pub(crate) fn add_private_fields(&mut self, fields: &PrivateValues) {
+        self.stated
+            .extend(fields.iter().flat_map(|(field, value)| names_in(field, value)));
+    }
+
+    pub(crate) fn add_plan(&mut self, pending: &PendingView<'_>, plan: &ShipmentPlanned) -> Result<()> {
+        self.add_parties([plan.consignor.clone(), plan.consignee.clone()]);
+        self.stated.extend(plan.carrier.clone());
+        plan.orders
+            .iter()
+            .flatten()
+            .try_for_each(|order| self.add(pending, order))
+    }
+
+    /// Adds the firms of an order and of its shipments, which its invoices print.
+    pub(crate) fn add_invoiced(&mut self, pending: &PendingView<'_>, order: &Subject) -> Result<()> {
+        if let Some(View::Order(view)) = pending.view(order)? {
+            for shipment in &view.shipments {
+                self.add(pending, &parse_subject(&shipment.subject)?)?;
+            }
+        }
+        self.add(pending, order)
+    }
+
+    /// Adds a party or partner, or the firms of a document and of those that it rests on, as far as we may read them.
+    pub fn add(&mut self, pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
+        if matches!(type_of(subject), "party" | "partner") {
+            self.parties.insert(subject.clone());
+            return Ok(());
+        }
+        if !self.visited.insert(subject.clone()) {
+            return Ok(());
+        }
+        let (workspace, Some(found)) = (pending.workspace, pending.find_with_outbox(subject)?) else {
+            return Ok(());
+        };
+        match views::build_view(pending, subject, &found.entry, &found.records)? {
+            Some(View::Order(order)) => {
+                let sheet = sales::query::sheet_of(workspace, order, &found.records)?;
+                self.stated
+                    .extend(names_in(sales::query::TERMS_FIELD, &json!(sheet.terms)));
+                self.add_parties([sheet.view.buyer, sheet.view.seller]);
+            }
+            Some(View::Shipment(shipment)) => {
+                let fields = PlanFields::read(workspace, &found.records)?;
+                self.stated
+                    .extend(PLAN_FIELDS.iter().filter_map(|field| fields.text(field)));
+                self.stated.extend(shipment.plan.and_then(|plan| plan.carrier));
+                self.add_parties([shipment.consignor, shipment.consignee]);
+                self.add_parties(shipment.custody.into_iter().map(|link| link.to));
+                self.add_parties(shipment.offer.map(|offer| offer.to));
+                let subscribers = found.entry.state.subscribers().iter();
+                for order in subscribers.filter(|subscriber| type_of(subscriber) == "order") {
+                    self.add(pending, order)?;
+                }
+            }
+            Some(View::Invoice(invoice)) => {
+                let keyed = invoice.lender.iter().chain([&invoice.seller]);
+                self.add_parties(keyed.filter_map(|party| parse_party(party)).chain([invoice.buyer]));
+                self.add_invoiced(pending, &parse_subject(&invoice.order)?)?;
+            }
+            Some(View::Filing(filing)) => {
+                if let Some(Ok(record)) = filing.versions.last().map(|version| version.record.parse::<Hash>()) {
+                    self.add_private_fields(&readable_fields(workspace, &record)?);
+                }
+                self.add_parties(parse_party(&filing.owner));
+                self.add(pending, &parse_subject(&filing.shipment)?)?;
+            }
+            Some(View::Contract(contract)) => {
+                self.add_parties(
+                    [contract.buyer, contract.seller]
+                        .iter()
+                        .filter_map(|party| parse_party(party)),
+                );
+                self.add(pending, &parse_subject(&contract.order)?)?;
+            }
+            Some(View::Guarantee(guarantee)) => {
+                let sides = [guarantee.guarantor, guarantee.debtor, guarantee.creditor];
+                self.add_parties(sides.iter().filter_map(|party| parse_party(party)));
+            }
+            Some(View::Finance(finance)) => {
+                let keyed = finance.lenders.iter().chain([&finance.seller]);
+                self.add_parties(keyed.filter_map(|party| parse_party(party)).chain(finance.payer));
+            }
+            Some(View::Loan(loan)) => self.add_parties([loan.lender, loan.borrower]),
+            Some(View::Lot(lot)) => self.add_parties(lot.maker.into_iter().chain(parse_party(&lot.owner))),
+            _ => {}
+        }
+        Ok(())
+    }
+}

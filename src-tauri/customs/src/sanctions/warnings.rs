@@ -1,0 +1,118 @@
+//! Warns in a review that a firm named on the document resembles an entry of a sanctions list.
+
+use super::named_firms::NamedFirms;
+use super::query::screen_firms;
+use super::types::SanctionsHit;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::credit::records::LoanStep;
+use systems::logistics::plan::plan_of;
+use systems::marketplace::records::Change;
+use systems::shared::amendment::Lifecycle;
+use trade::billing::query::invoice::TRANSFER_FIELD;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::query::names::subject_of;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::types::SigningEffect;
+
+/// The firms and documents to which a record promises or moves goods or money. None for any other record, such as one
+/// that ends a deal.
+fn concerned(payload: &Payload, private: Option<&PrivateValues>) -> Option<Vec<Subject>> {
+    let is_transfer = private.is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
+    let continues = |change: &Change| !matches!(change, Change::Cancel {});
+    Some(match payload {
+        Payload::Ordered(record) => vec![Subject::party(&record.seller)],
+        Payload::OrderEntered(record) => vec![subject_of(&record.buyer), subject_of(&record.seller)],
+        Payload::QuotationIssued(record) => vec![subject_of(&record.buyer)],
+        Payload::Quoted(record) => vec![record.order.clone()],
+        Payload::OrderAccepted(record) => vec![record.order.clone()],
+        Payload::OrderConfirmed(record) => vec![record.order.clone()],
+        Payload::ChangeOffered(record) if continues(&record.change) => vec![record.order.clone()],
+        Payload::ChangeAnswered(record) if record.agreed.as_ref().is_some_and(continues) => vec![record.order.clone()],
+        Payload::ReturnClosed(record) => vec![record.order.clone()],
+        Payload::Invoiced(record) => vec![record.order.clone()],
+        Payload::InvoiceAnswered(record) if record.owed => vec![record.invoice.clone()],
+        Payload::InvoicePaid(record) => vec![record.invoice.clone()],
+        Payload::PaymentConfirmed(record) => vec![record.invoice.clone()],
+        Payload::Credited(record) => vec![record.invoice.clone()],
+        // A deposit or refund.
+        Payload::MarketplaceAnnotated(record) if is_transfer => vec![record.about.clone()],
+        Payload::ContractOffered(record) => vec![record.order.clone()],
+        Payload::ContractAccepted(record) => vec![record.contract.clone()],
+        // The plan names its firms itself.
+        Payload::ShipmentPlanned(_) => Vec::new(),
+        Payload::ShipmentAmended(record) if record.lifecycle == Lifecycle::Active => Vec::new(),
+        Payload::Packed(record) => vec![record.shipment.clone()],
+        Payload::Departed(record) => vec![record.shipment.clone()],
+        Payload::Delivered(record) => vec![record.shipment.clone()],
+        Payload::HandoverOffered(record) => vec![record.shipment.clone(), subject_of(&record.to)],
+        Payload::HandoverAccepted(record) => vec![record.shipment.clone()],
+        Payload::CustodyStated(record) => vec![record.shipment.clone(), subject_of(&record.to)],
+        Payload::FilingMade(record) => vec![record.shipment.clone()],
+        Payload::FilingAmended(record) => vec![record.filing.clone()],
+        Payload::GuaranteeOffered(record) => vec![Subject::party(&record.debtor), Subject::party(&record.creditor)],
+        Payload::GuaranteeAccepted(record) => vec![record.guarantee.clone()],
+        Payload::FinanceAsked(record) => (record.lenders.iter().map(Subject::party))
+            .chain([record.invoice.clone()])
+            .collect(),
+        Payload::FinanceOffered(record) => vec![record.finance.clone()],
+        Payload::FinanceAccepted(record) => vec![record.finance.clone()],
+        Payload::FinanceDrawn(record) => vec![record.finance.clone()],
+        Payload::FinanceRepaid(record) => vec![record.finance.clone()],
+        Payload::LoanProposed(record) => vec![subject_of(&record.lender), subject_of(&record.borrower)],
+        Payload::LoanUpdated(record) => match record.step {
+            LoanStep::Accepted
+            | LoanStep::PaidOut
+            | LoanStep::Received
+            | LoanStep::RepaymentReported
+            | LoanStep::RepaymentConfirmed => vec![record.loan.clone()],
+            _ => return None,
+        },
+        _ => return None,
+    })
+}
+
+/// Adds the firms that are screened before a record is signed.
+pub fn add_concerned(
+    firms: &mut NamedFirms,
+    pending: &PendingView<'_>,
+    payload: &Payload,
+    private: Option<&PrivateValues>,
+) -> Result<()> {
+    let Some(subjects) = concerned(payload, private) else {
+        return Ok(());
+    };
+    if let Some(fields) = private {
+        firms.add_private_fields(fields);
+    }
+    if let Some(plan) = plan_of(payload) {
+        firms.add_plan(pending, plan)?;
+    }
+    if let Payload::Invoiced(record) = payload {
+        firms.add_invoiced(pending, &record.order)?;
+    }
+    subjects.iter().try_for_each(|subject| firms.add(pending, subject))
+}
+
+/// A warning for each name with an open hit. It never blocks signing.
+pub(crate) fn sanctions_warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    if concerned(signing.payload, signing.private).is_none() {
+        return Ok(Vec::new());
+    }
+    let screening = screen_firms(signing.workspace, |firms, pending| {
+        add_concerned(firms, pending, signing.payload, signing.private)
+    })?;
+    let warning = |hit: SanctionsHit| {
+        effect_message("consequence.sanctions-hit", [])
+            .with_value("screened", hit.name)
+            .with_value("listed", hit.listed)
+            .with_value("list", hit.list)
+    };
+    let (mut hits, mut seen) = (screening.open_hits(), BTreeSet::new());
+    hits.retain(|hit| seen.insert(hit.name.clone()));
+    Ok(hits.into_iter().map(warning).collect())
+}

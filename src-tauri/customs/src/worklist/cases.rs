@@ -1,0 +1,208 @@
+//! Brings filings and declarations from tables into one form.
+
+use super::numbers::recorded_mrn;
+use super::tables::{self, Stored};
+use super::types::{NotedDecision, OfficerCase, RiskReason, RiskSource};
+use super::wording;
+use crate::cases::authority::{AssignedFiling, assigned_filings};
+use crate::risk::table::{Column, Declarations, Field};
+use base::convert::{any_language, in_language, parse_subject};
+use base::error::Result;
+use base::i18n::Language;
+use systems::customs::records::Decision;
+use systems::customs::trade_documents::{Decimal, DeclarationDocument, DeclaredLine};
+use systems::customs::view::{FilingDecisionView, FilingView};
+use systems::shared::money::{Money, minor_digits};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details::DetailsReader;
+
+/// Lines whose goods a list names.
+const NAMED_LINES: usize = 3;
+
+/// A case before it is compared with the others.
+pub(super) struct Case {
+    pub(super) shown: OfficerCase,
+    pub(super) lines: Declarations,
+    pub(super) is_open: bool,
+    /// Whether it was found to be wrong; none while it is open, or if it was withdrawn.
+    pub(super) offence: Option<bool>,
+    /// The files that it came in.
+    pub(super) tables: Vec<String>,
+}
+
+impl Case {
+    fn new(id: String, number: String, lines: Declarations, decisions: Vec<NotedDecision>) -> Self {
+        let first = |field: Field| lines.text(0, field).map(str::to_owned);
+        let mut goods: Vec<&str> = (0..lines.rows.len())
+            .filter_map(|row| lines.text(row, Field::Goods).or(lines.text(row, Field::Tariff)))
+            .collect();
+        goods.dedup();
+        if goods.len() > NAMED_LINES {
+            goods.truncate(NAMED_LINES);
+            goods.push("…");
+        }
+        let last = decisions.last().filter(|last| last.decision.is_final());
+        let offence = last.map(|last| last.at_fault || last.decision == Decision::Refuse);
+        let shown = OfficerCase {
+            id,
+            number,
+            mrn: None,
+            firm: first(Field::Importer).or(first(Field::Declarant)).unwrap_or_default(),
+            eori: first(Field::Eori),
+            goods: goods.join("; "),
+            value: total_value(&lines),
+            points: 0,
+            reasons: Vec::new(),
+            prices: Vec::new(),
+            sanctions_names: Vec::new(),
+            decisions,
+            row: None,
+            table: None,
+            waited: None,
+            appeals: Vec::new(),
+            cells: Vec::new(),
+        };
+        Self {
+            shown,
+            lines,
+            is_open: offence.is_none(),
+            offence,
+            tables: Vec::new(),
+        }
+    }
+}
+
+fn total_value(lines: &Declarations) -> Option<Money> {
+    let currency = lines.text(0, Field::Currency)?;
+    let value = |row: usize| {
+        lines
+            .number(row, Field::Value)
+            .filter(|_| lines.text(row, Field::Currency) == Some(currency))
+    };
+    let total: Decimal = (0..lines.rows.len()).map(value).sum::<Option<Decimal>>()?;
+    Some(Money {
+        amount: total.to_minor(minor_digits(currency).into())?,
+        currency: currency.to_owned(),
+    })
+}
+
+/// A filing's lines. Values are in euros where it states the rate.
+fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> Declarations {
+    let (importer, exporter) = (declared.consignee.as_ref(), declared.exporter.as_ref());
+    let is_european = declared.regime.is_some_and(|regime| !regime.is_chinese());
+    let currency = declared
+        .in_euros(1.into())
+        .map(|_| "EUR".to_owned())
+        .or(declared.currency.clone());
+    let figure = |number: Option<Decimal>| number.map(|number| number.to_string());
+    let cells = |line: &DeclaredLine| {
+        [
+            (Field::Date, declared.date.map(|day| day.to_string())),
+            (Field::Declarant, Some(declarant.to_owned())),
+            (Field::Importer, importer.and_then(|firm| firm.name.clone())),
+            (
+                Field::Eori,
+                importer.and_then(|firm| firm.number.clone()).filter(|_| is_european),
+            ),
+            (Field::Exporter, exporter.and_then(|firm| firm.name.clone())),
+            (Field::Tariff, line.tariff.clone()),
+            (Field::Goods, line.description.clone()),
+            (Field::Origin, line.origin.clone()),
+            (
+                Field::Value,
+                figure(line.total.map(|total| declared.in_euros(total).unwrap_or(total))),
+            ),
+            (Field::Currency, currency.clone()),
+            (Field::Net, figure(line.net)),
+            (Field::Gross, figure(line.gross)),
+            (Field::Quantity, figure(line.quantity)),
+            (Field::Unit, line.unit.clone()),
+        ]
+    };
+    let texts = |line: &DeclaredLine| Vec::from(cells(line).map(|(_, text)| text.unwrap_or_default()));
+    Declarations {
+        columns: Vec::from(cells(&DeclaredLine::default()).map(|(field, _)| Column::from(field))),
+        rows: (1_u32..).zip(declared.lines.iter().map(texts)).collect(),
+    }
+}
+
+fn from_filing(workspace: &Workspace, filing: AssignedFiling, language: Language) -> Result<Case> {
+    let view = &filing.view;
+    let row = names::row(workspace, &parse_subject(&view.subject)?)?;
+    let declarant = view
+        .owner
+        .parse()
+        .ok()
+        .map(|party| names::party_name(workspace, &party));
+    let declarant = declarant.transpose()?.unwrap_or_default();
+    let noted = |one: &FilingDecisionView| NotedDecision {
+        decision: one.decision,
+        at_fault: one.at_fault,
+        note: in_language(&one.reason, language).to_owned(),
+        at: one.at.time.to_string(),
+    };
+    let lines = filing_lines(&filing.declared, any_language(&declarant));
+    let decisions = view.decisions.iter().map(noted).collect();
+    let mut case = Case::new(view.subject.clone(), view.number.clone(), lines, decisions);
+    // A release is never the declarant's fault, but the hold before it may have been.
+    let was_at_fault = view.decisions.iter().any(|one| one.at_fault);
+    case.offence = case
+        .offence
+        .map(|is_refused| is_refused || was_at_fault)
+        .filter(|_| !filing.is_open);
+    case.is_open = filing.is_open;
+    case.shown.row = Some(row);
+    case.shown.waited = view.clock.as_ref().map(|clock| clock.waited).filter(|_| filing.is_open);
+    if let Some(checked) = filing.case {
+        let findings = checked.findings.into_iter().map(|found| RiskReason {
+            source: RiskSource::Finding,
+            points: found.points,
+            text: found.finding.reason,
+        });
+        let holds = checked
+            .holds
+            .iter()
+            .map(|hold| hold.points)
+            .filter(|points| *points > 0);
+        case.shown.reasons = findings
+            .chain(wording::history(holds.clone().count(), holds.sum()))
+            .collect();
+        case.shown.appeals = checked.appeals;
+    }
+    Ok(case)
+}
+
+pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
+    let (lines, changes) = stored.merged();
+    let mrn = stored.mrn.or_else(|| lines.text(0, Field::Mrn).map(str::to_owned));
+    let mut case = Case::new(key, stored.number, lines, stored.decisions);
+    case.shown.mrn = mrn;
+    case.shown.reasons = stored.findings;
+    case.shown.reasons.extend(changes);
+    case.tables = stored.tables.into_iter().map(|(name, _)| name).collect();
+    case.shown.table = case.tables.first().cloned();
+    case
+}
+
+/// Our cases, with at most `closed` closed filings. Filings have findings if they are `is_checked`.
+pub(super) fn load(
+    workspace: &Workspace,
+    closed: usize,
+    is_checked: impl Fn(&FilingView, bool) -> bool,
+) -> Result<Vec<Case>> {
+    let (reader, language) = (
+        DetailsReader::new(workspace)?,
+        settings::language(&workspace.local_store)?,
+    );
+    let mut cases = Vec::new();
+    for filing in assigned_filings(workspace, closed, is_checked)? {
+        let mrn = recorded_mrn(&reader, &filing.view)?;
+        let mut case = from_filing(workspace, filing, language)?;
+        case.shown.mrn = mrn;
+        cases.push(case);
+    }
+    cases.extend(tables::all(workspace)?.into_iter().map(from_table));
+    Ok(cases)
+}

@@ -1,0 +1,67 @@
+//! Lays a later table's lines of a declaration over the earlier ones, so that nothing said before is blanked.
+
+use crate::risk::table::{Column, Declarations, Field};
+use formats::text_table::{day, says_nothing};
+use systems::customs::trade_documents::Decimal;
+
+/// A cell that a later table states differently.
+pub(super) struct ChangedCell {
+    pub(super) column: Column,
+    pub(super) before: String,
+    pub(super) after: String,
+}
+
+/// For each line from `first` on, the earlier line that it restates: one of the same tariff code, or else the next.
+fn restated_lines(all: &Declarations, first: usize) -> Vec<Option<usize>> {
+    let mut free: Vec<(usize, Option<String>)> = (0..first).map(|row| (row, all.tariff(row))).collect();
+    let mut found = Vec::new();
+    for row in first..all.rows.len() {
+        let tariff = all.tariff(row);
+        let same = free.iter().position(|(_, known)| *known == tariff);
+        found.push(same.map(|at| free.remove(at).0));
+    }
+    let mut rest = free.into_iter().map(|(row, _)| row);
+    found.into_iter().map(|same| same.or_else(|| rest.next())).collect()
+}
+
+fn means_the_same(column: &Column, one: &str, other: &str) -> bool {
+    let digits = |text: &str| text.replace([' ', '.'], "");
+    one.to_lowercase() == other.to_lowercase()
+        || match column.field {
+            Some(Field::Date) => day(one) == day(other),
+            Some(Field::Tariff) => digits(one) == digits(other),
+            Some(field) if field.is_amount() => Decimal::parse(one).ok() == Decimal::parse(other).ok(),
+            _ => false,
+        }
+}
+
+/// Merges `later` into `lines`. Cells, columns and lines that it lacks stay as they were.
+pub(super) fn merge(lines: &mut Declarations, later: &Declarations) -> Vec<ChangedCell> {
+    let first = lines.rows.len();
+    lines.append(later);
+    let restated = restated_lines(lines, first);
+    let added = lines.rows.split_off(first);
+    for (_, cells) in &mut lines.rows {
+        cells.resize(lines.columns.len(), String::new());
+    }
+    let mut changes = Vec::new();
+    for (line, earlier) in added.into_iter().zip(restated) {
+        let Some(row) = earlier else {
+            lines.rows.push(line);
+            continue;
+        };
+        for (at, after) in line.1.into_iter().enumerate() {
+            let (column, cell) = (&lines.columns[at], &mut lines.rows[row].1[at]);
+            if says_nothing(&after) {
+                continue;
+            }
+            if says_nothing(cell) {
+                *cell = after;
+            } else if !means_the_same(column, cell, &after) {
+                let (column, before) = (column.clone(), std::mem::replace(cell, after.clone()));
+                changes.push(ChangedCell { column, before, after });
+            }
+        }
+    }
+    changes
+}

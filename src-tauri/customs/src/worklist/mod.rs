@@ -1,0 +1,235 @@
+//! The officer's worklist: filings and declarations from tables, ranked with reasons, and the closed cases.
+
+mod assess;
+pub mod calls;
+mod cases;
+mod merge;
+mod model;
+pub mod numbers;
+mod sanctions;
+mod search;
+pub mod table_check;
+mod tables;
+pub(crate) mod types;
+pub mod wording;
+
+use crate::cases::filings::find_filing;
+use crate::sanctions::query::catalogue;
+use assess::Assessor;
+use base::convert::{check_limit, in_language, parse_language, parse_subject};
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{Language, translate};
+use base::replies::{Done, GeneratedFile};
+use cases::Case;
+use formats::list_file::{self, Cell, Sheet};
+use search::Search;
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use systems::customs::trade_documents::Decimal;
+use systems::shared::money::minor_digits;
+use types::{OfficerCase, OfficerCaseSource, WorklistPage, WorklistQuery};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::list_types::ListFormat;
+use workspace::records::details;
+use workspace::signing::review;
+
+/// Cases of one page.
+const MAX_PAGE_CASES: u32 = 2_000;
+/// The newest closed filings that open cases are compared with. A search reads all.
+const COMPARED_FILINGS: usize = 1_000;
+
+fn source(case: &Case) -> OfficerCaseSource {
+    match case.shown.table {
+        Some(_) => OfficerCaseSource::Table,
+        None => OfficerCaseSource::Ledger,
+    }
+}
+
+/// Our cases, and the ids of those that match. Findings are costly, so only the filings to be listed get them.
+fn load_matching(workspace: &Workspace, query: &WorklistQuery) -> Result<(Vec<Case>, BTreeSet<String>)> {
+    let mut search = Search::new(&query.text);
+    let closed = if query.closed || !search.is_empty() {
+        usize::MAX
+    } else {
+        COMPARED_FILINGS
+    };
+    let lists_filings = !query.closed && query.source != Some(OfficerCaseSource::Table);
+    let lists_all = lists_filings && search.is_empty();
+    let mut all = cases::load(workspace, closed, |_, is_open| is_open && lists_all)?;
+    let (mut matching, mut has_filing) = (BTreeSet::new(), false);
+    for case in &all {
+        if query.source.is_none_or(|wanted| wanted == source(case)) && search.matches(case) {
+            matching.insert(case.shown.id.clone());
+            has_filing |= case.is_open && source(case) == OfficerCaseSource::Ledger;
+        }
+    }
+    if lists_filings && !lists_all && has_filing {
+        all = cases::load(workspace, closed, |view, is_open| {
+            is_open && matching.contains(&view.subject)
+        })?;
+    }
+    Ok((all, matching))
+}
+
+/// All cases that match, in order.
+fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> {
+    let (all, matching) = load_matching(workspace, query)?;
+    let model = model::load(workspace)?;
+    let assessor = Assessor::new(&all, model.as_deref());
+    let has_lists = !catalogue(workspace)?.lists.is_empty();
+    let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
+    let tables: BTreeSet<String> = undecided.flat_map(|case| case.tables.clone()).collect();
+    let mut page = WorklistPage {
+        cases: Vec::new(),
+        open: 0,
+        closed: 0,
+        tables: tables.into_iter().collect(),
+        is_mixed: all.windows(2).any(|pair| source(&pair[0]) != source(&pair[1])),
+    };
+    for (at, mut case) in all
+        .into_iter()
+        .enumerate()
+        .filter(|(_, case)| matching.contains(&case.shown.id))
+    {
+        page.open += usize::from(case.is_open);
+        page.closed += usize::from(!case.is_open);
+        if case.is_open == query.closed {
+            continue;
+        }
+        if case.is_open && has_lists {
+            sanctions::screen(workspace, &mut case)?;
+        }
+        match case.is_open {
+            true => assessor.assess(at, &mut case),
+            false => case.shown.reasons.clear(),
+        }
+        page.cases.push(case.shown);
+    }
+    let changed = |case: &OfficerCase| {
+        let decided = case.decisions.last().map(|last| last.at.clone());
+        decided.or_else(|| Some(case.row.as_ref()?.at.clone()))
+    };
+    match query.closed {
+        true => page.cases.sort_by_cached_key(|case| Reverse(changed(case))),
+        false => (page.cases).sort_by_cached_key(|case| {
+            let rank = (sanctions::has_open_hit(case), case.points, case.waited);
+            (Reverse(rank), case.number.clone())
+        }),
+    }
+    Ok(page)
+}
+
+/// The first cases that match.
+pub(crate) fn page(workspace: &Workspace, query: &WorklistQuery, limit: u32) -> Result<WorklistPage> {
+    let limit = check_limit(limit, MAX_PAGE_CASES)?;
+    let mut page = select(workspace, query)?;
+    page.cases.truncate(limit as usize);
+    Ok(page)
+}
+
+/// One of our cases, assessed against the others as they are today; none if it is not ours.
+pub(crate) fn case(workspace: &Workspace, id: &str) -> Result<Option<OfficerCase>> {
+    let mut all = cases::load(workspace, COMPARED_FILINGS, |view, _| view.subject == id)?;
+    let Some(at) = all.iter().position(|case| case.shown.id == id) else {
+        return Ok(None);
+    };
+    let model = model::load(workspace)?;
+    let assessor = Assessor::new(&all, model.as_deref());
+    let mut case = all.swap_remove(at);
+    sanctions::screen(workspace, &mut case)?;
+    assessor.assess(at, &mut case);
+    if case.shown.table.is_some() {
+        let language = settings::language(&workspace.local_store)?;
+        for (at, column) in case.lines.columns.iter().enumerate() {
+            let cells = (0..case.lines.rows.len()).map(|row| case.lines.cell(row, at).unwrap_or_default());
+            let cells = cells.map(|text| wording::cell_text(column, text, language));
+            case.shown.cells.push((column.name.clone(), cells.collect()));
+        }
+    }
+    Ok(Some(case.shown))
+}
+
+/// Records the MRN of a filing, of which we are the authority or the declarant, or of a declaration from a table.
+pub(crate) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Done> {
+    if !id.starts_with("filing:") {
+        return tables::save_mrn(workspace, id, mrn);
+    }
+    let (view, us) = (find_filing(workspace, id)?, workspace.party());
+    if view.declaration.authority != Some(us) && view.owner != us.to_string() {
+        return Err(ErrorCode::RiskUnknownCase.at("id"));
+    }
+    let mrn = numbers::parse_mrn(mrn)?;
+    let change = details::change(workspace, &parse_subject(id)?, &numbers::Acceptance { mrn })?;
+    review::sign_changes(workspace, vec![change])?;
+    Ok(Done {})
+}
+
+fn sheet_row(case: &OfficerCase, is_open: bool, language: Language) -> Vec<Cell> {
+    let text = |text: Option<&String>| text.map_or(Cell::Empty, |text| Cell::Text(text.clone()));
+    let (value, last) = (case.value.as_ref(), case.decisions.last());
+    let amount = value.map(|value| Decimal::from_minor(value.amount, minor_digits(&value.currency).into()));
+    let reasons: Vec<&str> = case
+        .reasons
+        .iter()
+        .map(|reason| in_language(&reason.text, language))
+        .collect();
+    let decision = last.map(|last| {
+        let name = serde_json::json!(last.decision);
+        translate(
+            language,
+            &format!("risk.decided.{}", name.as_str().unwrap_or_default()),
+            &[],
+        )
+    });
+    let day = last.and_then(|last| last.at.get(..10)?.parse().ok());
+    let mut cells = vec![
+        Cell::Text(case.number.clone()),
+        text(case.mrn.as_ref()),
+        Cell::Text(case.firm.clone()),
+        text(case.eori.as_ref()),
+        Cell::Text(case.goods.clone()),
+        amount.map_or(Cell::Empty, |amount| Cell::Number(amount.to_string())),
+        text(value.map(|value| &value.currency)),
+    ];
+    if is_open {
+        cells.extend([Cell::Number(case.points.to_string()), Cell::Text(reasons.join(" "))]);
+    }
+    cells.extend([
+        text(decision.as_ref()),
+        day.map_or(Cell::Empty, Cell::Day),
+        text(last.map(|last| &last.note)),
+    ]);
+    cells
+}
+
+/// All cases that match, as a file.
+pub(crate) fn export(
+    workspace: &Workspace,
+    query: &WorklistQuery,
+    format: ListFormat,
+    language: &str,
+) -> Result<GeneratedFile> {
+    let (language, page) = (parse_language(language)?, select(workspace, query)?);
+    let columns = "id mrn importer eori goods value currency points reasons decision date note".split(' ');
+    // Closed cases are not assessed.
+    let columns = columns.filter(|name| !(query.closed && matches!(*name, "points" | "reasons")));
+    let sheet = Sheet {
+        title: translate(language, if query.closed { "risk.closed" } else { "risk.open" }, &[]),
+        headers: columns
+            .map(|name| translate(language, &format!("risk.columns.{name}"), &[]))
+            .collect(),
+        rows: page
+            .cases
+            .iter()
+            .map(|case| sheet_row(case, !query.closed, language))
+            .collect(),
+    };
+    let (bytes, ending) = match format {
+        ListFormat::Xlsx => (list_file::xlsx(&sheet).map_err(UserError::bad_reply)?, "xlsx"),
+        ListFormat::Csv => (list_file::csv(&sheet, language), "csv"),
+    };
+    let name = format!("{} {}.{ending}", sheet.title, days::today(workspace));
+    Ok(GeneratedFile::inline(name, &bytes))
+}

@@ -1,0 +1,87 @@
+//! Trains and keeps the model that orders this computer's worklist.
+
+use super::cases;
+use super::types::RiskModelSummary;
+use crate::risk;
+use crate::risk::model::Model;
+use crate::risk::table::{Column, Declarations};
+use crate::risk::train::TrainOptions;
+use base::convert::decode_base64;
+use base::error::{Result, UserError};
+use base::replies::Done;
+use parking_lot::Mutex;
+use serde_json::json;
+use std::sync::Arc;
+use workspace::open_ledger::Workspace;
+
+const NAMESPACE: &str = "risk-model";
+const KEY: &str = "model";
+/// The header under which the outcomes of our own cases are trained.
+const OUTCOME: &str = "case-outcome";
+
+/// The stored model once it has been read, since it may have megabytes.
+#[derive(Default)]
+struct Loaded(Mutex<Option<Arc<Model>>>);
+
+pub(super) fn load(workspace: &Workspace) -> Result<Option<Arc<Model>>> {
+    let loaded = workspace.extension::<Loaded>();
+    let mut model = loaded.0.lock();
+    if model.is_none() {
+        let stored = workspace
+            .local_store
+            .get(NAMESPACE, KEY)?
+            .map(serde_json::from_value::<Model>);
+        *model = stored.transpose().map_err(UserError::bad_reply)?.map(Arc::new);
+    }
+    Ok(model.clone())
+}
+
+/// What the model in use was trained on.
+pub(crate) fn summary(workspace: &Workspace) -> Result<Option<RiskModelSummary>> {
+    Ok(load(workspace)?.map(|model| model.summary.clone()))
+}
+
+/// The lines of our decided cases, oldest decision first, with their outcomes.
+fn closed_cases(workspace: &Workspace) -> Result<Declarations> {
+    let mut all = cases::load(workspace, usize::MAX, |_, _| false)?;
+    all.sort_by_cached_key(|case| case.shown.decisions.last().map(|last| last.at.clone()));
+    let mut table = Declarations::default();
+    let (name, field) = (OUTCOME.to_owned(), None);
+    table.columns.push(Column { name, field });
+    for case in all {
+        let Some(offence) = case.offence else { continue };
+        let first = table.rows.len();
+        table.append(&case.lines);
+        for (_, cells) in &mut table.rows[first..] {
+            cells[0] = u8::from(offence).to_string();
+        }
+    }
+    Ok(table)
+}
+
+/// Trains on a labelled table, or without one on our closed cases, and uses the result. A model's file is used as it is.
+pub(crate) fn train(workspace: &Workspace, file: Option<&str>, label: Option<String>) -> Result<RiskModelSummary> {
+    let options = |label| TrainOptions {
+        label,
+        ..TrainOptions::default()
+    };
+    let model = match file.map(|file| decode_base64(file, "file")).transpose()? {
+        Some(bytes) if bytes.starts_with(b"{") => Model::parse(&bytes)?,
+        Some(bytes) => risk::train(&Declarations::read(&bytes)?, &options(label))?,
+        None => risk::train(&closed_cases(workspace)?, &options(Some(OUTCOME.to_owned())))?,
+    };
+    let (summary, loaded) = (model.summary.clone(), workspace.extension::<Loaded>());
+    let mut kept = loaded.0.lock();
+    workspace.local_store.put(NAMESPACE, KEY, &json!(model))?;
+    *kept = Some(Arc::new(model));
+    Ok(summary)
+}
+
+/// Stops using the model.
+pub(crate) fn remove(workspace: &Workspace) -> Result<Done> {
+    let loaded = workspace.extension::<Loaded>();
+    let mut kept = loaded.0.lock();
+    workspace.local_store.delete(NAMESPACE, KEY)?;
+    *kept = None;
+    Ok(Done {})
+}

@@ -1,0 +1,92 @@
+//! Checks MRN and EORI numbers, and keeps the MRN of a filing as details that its declarant and authority share.
+
+use crate::cases;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::Party;
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::customs::view::FilingView;
+use systems::shared::annotation::Annotation;
+use systems::shared::places::country_name;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{Details, DetailsReader};
+
+/// The number under which customs accepted a declaration.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Acceptance {
+    pub(super) mrn: String,
+}
+
+impl Details for Acceptance {
+    const NAME: &'static str = "customs_acceptance";
+    const KIND: fn(Annotation) -> Payload = Payload::CustomsAnnotated;
+    const IS_SHARED: bool = true;
+}
+
+fn compact(text: &str) -> String {
+    let kept = text.chars().filter(|c| !c.is_whitespace() && *c != '-');
+    kept.collect::<String>().to_ascii_uppercase()
+}
+
+/// Northern Ireland has a code of its own in customs.
+fn is_country(code: &str) -> bool {
+    code == "XI" || country_name(code).is_some()
+}
+
+/// Whether it is an EORI number, however it is spaced.
+pub fn is_eori(text: &str) -> bool {
+    systems::shared::codes::is_eori(&compact(text))
+}
+
+/// Reads an MRN: year, country, 13 letters or digits, and a check digit as in ISO 6346. China's number of a declaration
+/// has 18 digits and no check digit.
+pub fn parse_mrn(text: &str) -> Result<String> {
+    let code = compact(text);
+    let bytes = code.as_bytes();
+    let is_plain = bytes.len() == 18 && bytes.iter().all(u8::is_ascii_alphanumeric);
+    if is_plain && bytes.iter().all(u8::is_ascii_digit) {
+        return Ok(code);
+    }
+    if !is_plain || !bytes[..2].iter().all(u8::is_ascii_digit) || !is_country(&code[2..4]) {
+        return Err(ErrorCode::MrnForm.at("mrn").with("value", text));
+    }
+    // Letters count from 10 and skip the multiples of 11.
+    let value = |byte: u8| match char::from(byte).to_digit(36).unwrap_or(0) {
+        digit @ 0..=10 => digit,
+        letter => letter + (letter - 1) / 10,
+    };
+    let sum: u32 = bytes[..17]
+        .iter()
+        .zip(0_u32..)
+        .map(|(byte, place)| value(*byte) << place)
+        .sum();
+    if value(bytes[17]) != sum % 11 % 10 {
+        return Err(ErrorCode::MrnCheckDigit.at("mrn").with("value", text));
+    }
+    Ok(code)
+}
+
+/// The MRN that the authority recorded, or else the one that the declarant did.
+pub(super) fn recorded_mrn(reader: &DetailsReader<'_>, view: &FilingView) -> Result<Option<String>> {
+    let subject = parse_subject(&view.subject)?;
+    for author in view
+        .declaration
+        .authority
+        .into_iter()
+        .chain(view.owner.parse::<Party>().ok())
+    {
+        match reader.read_of::<Acceptance>(&author, &subject) {
+            Ok(Some(accepted)) => return Ok(Some(accepted.mrn)),
+            Err(error) if error.code != ErrorCode::DetailsNotHere => return Err(error),
+            _ => {}
+        }
+    }
+    Ok(None)
+}
+
+/// The MRN of a filing.
+pub fn filing_mrn(workspace: &Workspace, filing: &str) -> Result<Option<String>> {
+    let view = cases::find_filing(workspace, filing)?;
+    recorded_mrn(&DetailsReader::new(workspace)?, &view)
+}

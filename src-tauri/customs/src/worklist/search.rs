@@ -1,0 +1,74 @@
+//! Matches the words of a search against a case's numbers, cells, notes and tariff texts.
+
+use super::cases::Case;
+use formats::spelling::spelling_key;
+use formats::tariff;
+use std::collections::BTreeMap;
+
+/// A spelling key, and the same with `ae`, `oe` and `ue` read as umlauts.
+struct Key(String, String);
+
+impl Key {
+    fn new(text: &str) -> Self {
+        let key = spelling_key(text);
+        let folded = key.replace("ae", "a").replace("oe", "o").replace("ue", "u");
+        Self(key, folded)
+    }
+
+    fn is_in(&self, texts: &[Self]) -> bool {
+        (texts.iter()).any(|text| text.0.contains(self.0.as_str()) || text.1.contains(self.1.as_str()))
+    }
+}
+
+/// The words that describe a tariff code, in all languages.
+fn tariff_words(code: &str) -> Vec<Key> {
+    let Some(line) = tariff::lookup(code).or_else(|| tariff::lookup(code.get(..4)?)) else {
+        return Vec::new();
+    };
+    let mut words = Vec::new();
+    for name in [Some(line.heading), line.subheading].into_iter().flatten() {
+        for text in [name.en, name.zh, name.de].into_iter().flatten() {
+            words.extend(text.split_whitespace().map(Key::new));
+        }
+    }
+    words
+}
+
+/// Words that must all occur in a case.
+pub(super) struct Search {
+    words: Vec<Key>,
+    /// The words of the tariff codes seen so far.
+    tariffs: BTreeMap<String, Vec<Key>>,
+}
+
+impl Search {
+    pub(super) fn new(text: &str) -> Self {
+        let words = text.split_whitespace().map(Key::new);
+        Self {
+            words: words.filter(|word| !word.0.is_empty()).collect(),
+            tariffs: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.words.is_empty()
+    }
+
+    pub(super) fn matches(&mut self, case: &Case) -> bool {
+        if self.is_empty() {
+            return true;
+        }
+        let (shown, lines) = (&case.shown, &case.lines);
+        let own = [&shown.number].into_iter().chain(&shown.mrn);
+        let notes = shown.decisions.iter().map(|decision| &decision.note);
+        let cells = lines.rows.iter().flat_map(|(_, cells)| cells);
+        let mut texts: Vec<Key> = own.chain(notes).chain(cells).map(|text| Key::new(text)).collect();
+        texts.extend(shown.row.iter().flat_map(|row| &row.code).map(|code| Key::new(code)));
+        let codes: Vec<String> = (0..lines.rows.len()).filter_map(|row| lines.tariff(row)).collect();
+        for code in &codes {
+            self.tariffs.entry(code.clone()).or_insert_with(|| tariff_words(code));
+        }
+        let described: Vec<&Vec<Key>> = codes.iter().filter_map(|code| self.tariffs.get(code)).collect();
+        (self.words.iter()).all(|word| word.is_in(&texts) || described.iter().any(|words| word.is_in(words)))
+    }
+}

@@ -1,0 +1,253 @@
+//! Keeps declarations that came in a table, and the decisions noted on them, in the local store.
+
+use super::merge::{ChangedCell, merge};
+use super::numbers::parse_mrn;
+use super::types::{NotedDecision, OpenedDeclarations, RemovedDeclarations, RiskReason, RiskSource};
+use super::wording::{cell_text, worded};
+use super::{cases, sanctions, table_check};
+use crate::cases::case::risk_points;
+use crate::risk::table::{Declarations, Field};
+use base::convert::decode_base64;
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::translate;
+use base::replies::Done;
+use formats::spelling::spelling_key;
+use formats::text_table;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::customs::checks::{self, Finding, FindingLevel};
+use systems::customs::records::{Decision, Regime};
+use systems::customs::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+
+const NAMESPACE: &str = "officer-declarations";
+/// Declarations kept, decided or not.
+const MAX_DECLARATIONS: usize = 50_000;
+/// Lines of one declaration that are checked.
+const MAX_CHECKED_LINES: usize = 999;
+const MAX_NOTE_CHARS: usize = 2_000;
+/// Changed cells that a case names.
+const NAMED_CHANGES: usize = 5;
+
+/// A declaration from tables.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Stored {
+    /// The name of each file that had it, with its lines there, oldest first. So each can be taken back.
+    pub(super) tables: Vec<(String, Declarations)>,
+    pub(super) number: String,
+    /// The MRN that the officer recorded.
+    pub(super) mrn: Option<String>,
+    pub(super) findings: Vec<RiskReason>,
+    pub(super) decisions: Vec<NotedDecision>,
+}
+
+fn change_reason(table: &str, change: &ChangedCell) -> RiskReason {
+    worded(RiskSource::Finding, 0, |language| {
+        let [before, after] = [&change.before, &change.after].map(|text| cell_text(&change.column, text, language));
+        let values = [
+            ("table", table),
+            ("column", change.column.name.as_str()),
+            ("before", before.as_str()),
+            ("after", after.as_str()),
+        ];
+        translate(language, "risk.reasons.changed", &values)
+    })
+}
+
+impl Stored {
+    /// Its lines after all tables, and the last cells that one of them changed.
+    pub(super) fn merged(&self) -> (Declarations, Vec<RiskReason>) {
+        let mut tables = self.tables.iter();
+        let mut lines = tables.next().map(|(_, lines)| lines.clone()).unwrap_or_default();
+        let mut changes = Vec::new();
+        for (name, later) in tables {
+            changes.extend(merge(&mut lines, later).into_iter().map(|change| (name, change)));
+        }
+        let last = changes.iter().rev().take(NAMED_CHANGES);
+        (lines, last.map(|(name, change)| change_reason(name, change)).collect())
+    }
+
+    fn is_in(&self, table: &str) -> bool {
+        self.tables.iter().any(|(name, _)| name == table)
+    }
+
+    /// Takes in a table's lines, and returns whether they contradict the earlier ones.
+    fn add(&mut self, table: &str, later: Declarations) -> bool {
+        let before = self.merged().0;
+        let mut lines = before.clone();
+        let changes = merge(&mut lines, &later);
+        self.findings = findings(&lines);
+        if lines != before || !self.is_in(table) {
+            self.tables.push((table.to_owned(), later));
+        }
+        !changes.is_empty()
+    }
+}
+
+/// All of them by key.
+pub(super) fn all(workspace: &Workspace) -> Result<BTreeMap<String, Stored>> {
+    let entries = workspace.local_store.list(NAMESPACE)?.into_iter();
+    entries
+        .map(|(key, value, _)| {
+            Ok((
+                key,
+                serde_json::from_value::<Stored>(value).map_err(UserError::bad_reply)?,
+            ))
+        })
+        .collect()
+}
+
+/// The checks of a filing that need no other document.
+fn findings(lines: &Declarations) -> Vec<RiskReason> {
+    let line = |row: usize| DeclaredLine {
+        tariff: lines.tariff(row),
+        description: lines.text(row, Field::Goods).map(str::to_owned),
+        net: lines.number(row, Field::Net),
+        gross: lines.number(row, Field::Gross),
+        ..DeclaredLine::default()
+    };
+    let declaration = DeclarationDocument {
+        regime: Some(Regime::EuH1),
+        lines: (0..lines.rows.len().min(MAX_CHECKED_LINES)).map(line).collect(),
+        ..DeclarationDocument::default()
+    };
+    let found = checks::check(&TradeDocuments {
+        declaration: Some(declaration),
+        ..TradeDocuments::default()
+    });
+    // What a table leaves out is not missing from the declaration.
+    let applies = |finding: &Finding| match finding.check {
+        "description" => lines.position(Field::Goods).is_some(),
+        "mass" => finding.level != FindingLevel::Missing,
+        "tariff" => finding.against.is_some(),
+        _ => false,
+    };
+    let reason = |finding: Finding| RiskReason {
+        source: RiskSource::Finding,
+        points: risk_points(finding.level),
+        text: finding.reason,
+    };
+    found.into_iter().filter(applies).map(reason).collect()
+}
+
+/// The key of a row's declaration. Rows with the same number, date and importer are lines of one; an MRN needs no date.
+fn declaration_key(table: &Declarations, row: usize) -> String {
+    let column = table.position(Field::Id).or(table.position(Field::Mrn));
+    let importer = table.text(row, Field::Importer).map(spelling_key);
+    let identity = match column.and_then(|at| table.cell(row, at)) {
+        Some(number) => match parse_mrn(number) {
+            Ok(mrn) => json!([mrn, importer]),
+            Err(_) => json!([number, table.text(row, Field::Date).and_then(text_table::day), importer]),
+        },
+        None => json!(table.rows[row]),
+    };
+    ledger::Hash::of(identity.to_string().as_bytes()).to_string()
+}
+
+/// Adds the declarations of a file. Those that have a decision stay as they are.
+pub(crate) fn open(workspace: &Workspace, name: &str, file: &str) -> Result<OpenedDeclarations> {
+    let table = Declarations::read(&decode_base64(file, "file")?)?;
+    table_check::check(&table, settings::language(&workspace.local_store)?)?;
+    let mut found: BTreeMap<String, (String, Declarations)> = BTreeMap::new();
+    for (row, number) in table.ids(None)?.into_iter().enumerate() {
+        let (_, lines) = found.entry(declaration_key(&table, row)).or_insert_with(|| {
+            let (columns, rows) = (table.columns.clone(), Vec::new());
+            (number, Declarations { columns, rows })
+        });
+        lines.rows.push(table.rows[row].clone());
+    }
+    let mut known = all(workspace)?;
+    if known.len() + found.keys().filter(|key| !known.contains_key(*key)).count() > MAX_DECLARATIONS {
+        return Err(ErrorCode::RiskTooMany.at("file").with("most", MAX_DECLARATIONS));
+    }
+    let unknown = table.columns.into_iter().filter(|column| column.field.is_none());
+    let mut opened = OpenedDeclarations {
+        added: 0,
+        known: 0,
+        changed: Vec::new(),
+        decided: 0,
+        unknown: unknown.map(|column| column.name).collect(),
+    };
+    let mut entries = Vec::new();
+    for (key, (number, lines)) in found {
+        let mut stored = known.remove(&key).unwrap_or_default();
+        if !stored.decisions.is_empty() {
+            opened.decided += 1;
+            continue;
+        }
+        opened.added += 1;
+        opened.known += usize::from(!stored.tables.is_empty());
+        if stored.add(name, lines) {
+            opened.changed.push(number.clone());
+        }
+        stored.number = number;
+        entries.push((key, json!(stored)));
+    }
+    opened.changed.sort();
+    workspace.local_store.put_all(NAMESPACE, entries.into_iter())?;
+    Ok(opened)
+}
+
+/// Takes back what a table said of declarations that have no decision. Those of other tables too stay, as these had them.
+pub(crate) fn remove(workspace: &Workspace, name: &str) -> Result<RemovedDeclarations> {
+    let (mut removed, mut restored, mut decided) = (Vec::new(), Vec::new(), 0);
+    for (key, mut stored) in all(workspace)?.into_iter().filter(|(_, stored)| stored.is_in(name)) {
+        stored.tables.retain(|(table, _)| table != name);
+        if !stored.decisions.is_empty() {
+            decided += 1;
+        } else if stored.tables.is_empty() {
+            removed.push(key);
+        } else {
+            stored.findings = findings(&stored.merged().0);
+            restored.push((key, json!(stored)));
+        }
+    }
+    let result = RemovedDeclarations {
+        removed: removed.len(),
+        kept: restored.len() + decided,
+    };
+    workspace.local_store.put_all(NAMESPACE, restored.into_iter())?;
+    workspace.local_store.delete_all(NAMESPACE, removed.into_iter())?;
+    Ok(result)
+}
+
+fn load(workspace: &Workspace, id: &str) -> Result<Stored> {
+    let value = workspace.local_store.get(NAMESPACE, id)?;
+    let value = value.ok_or_else(|| ErrorCode::RiskUnknownCase.at("id"))?;
+    serde_json::from_value(value).map_err(UserError::bad_reply)
+}
+
+fn update(workspace: &Workspace, id: &str, change: impl FnOnce(&mut Stored)) -> Result<Done> {
+    let mut stored = load(workspace, id)?;
+    change(&mut stored);
+    workspace.local_store.put(NAMESPACE, id, &json!(stored))?;
+    Ok(Done {})
+}
+
+/// Notes a decision. Earlier ones stay, so a closed case can be corrected or opened again.
+pub(crate) fn decide(workspace: &Workspace, id: &str, decision: Decision, at_fault: bool, note: &str) -> Result<Done> {
+    if note.chars().count() > MAX_NOTE_CHARS {
+        return Err(ErrorCode::RiskNote.at("note").with("most", MAX_NOTE_CHARS));
+    }
+    if decision == Decision::Release && note.trim().is_empty() {
+        let mut case = cases::from_table((id.to_owned(), load(workspace, id)?));
+        sanctions::screen(workspace, &mut case)?;
+        if sanctions::has_open_hit(&case.shown) {
+            return Err(ErrorCode::RiskSanctions.at("note"));
+        }
+    }
+    let noted = NotedDecision {
+        decision,
+        at_fault,
+        note: note.trim().to_owned(),
+        at: workspace.clock.now().to_string(),
+    };
+    update(workspace, id, |stored| stored.decisions.push(noted))
+}
+
+pub(super) fn save_mrn(workspace: &Workspace, id: &str, mrn: &str) -> Result<Done> {
+    let mrn = parse_mrn(mrn)?;
+    update(workspace, id, |stored| stored.mrn = Some(mrn))
+}

@@ -1,0 +1,188 @@
+//! The available actions, awaited answers and home page notes of inquiries, guarantees and invoice financing.
+
+use base::convert::parse_party;
+use ledger::Party;
+use systems::contracts::view::ContractStage;
+use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
+use systems::marketplace::view::InvoiceStatus;
+use systems::shared::money::Bps;
+use systems::view::{ContractView, FinanceView, GuaranteeView, InquiryView, InvoiceView};
+use systems::{KindId, RuleSet};
+use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction};
+
+/// The action on a firm or its credit file: asking for its report.
+pub(crate) fn firm_actions(is_ours: bool) -> Vec<AvailableAction> {
+    vec![(KindId::CreditInquired, is_ours.then_some("credit.own-report"))]
+}
+
+/// The actions on a contract: a third party can guarantee one side.
+pub(crate) fn contract_actions(view: &ContractView, us: &Party) -> Vec<AvailableAction> {
+    let us = us.to_string();
+    let is_third_party = us != view.buyer && us != view.seller;
+    let is_active = matches!(view.stage, ContractStage::Offered | ContractStage::Binding);
+    match is_third_party && is_active {
+        true => vec![(KindId::GuaranteeOffered, None)],
+        false => Vec::new(),
+    }
+}
+
+/// The actions on an invoice: the seller can request financing before it is due.
+pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAction> {
+    if view.seller != us.to_string() || view.standing == InvoiceStatus::Settled {
+        return Vec::new();
+    }
+    let refused = match view.standing {
+        _ if view.pledged.is_some() => Some("credit.invoice-pledged"),
+        InvoiceStatus::Owed if !view.overdue => None,
+        InvoiceStatus::Open | InvoiceStatus::Disputed => Some("credit.invoice-not-owed"),
+        _ => Some("credit.invoice-over"),
+    };
+    vec![(KindId::FinanceAsked, refused)]
+}
+
+/// The actions available to us on an inquiry.
+pub(crate) fn inquiry_actions(view: &InquiryView, us: &Party) -> Vec<AvailableAction> {
+    let us = us.to_string();
+    match view.stage {
+        InquiryStage::Asked if view.about == us => {
+            vec![(KindId::CreditAnswered, view.over.then_some("credit.over"))]
+        }
+        InquiryStage::Consented | InquiryStage::Proved if view.by == us => vec![(KindId::CreditRead, None)],
+        _ => Vec::new(),
+    }
+}
+
+/// The actions available to us on a guarantee.
+pub(crate) fn guarantee_actions(view: &GuaranteeView, us: &Party) -> Vec<AvailableAction> {
+    let us = us.to_string();
+    let over = view.over.then_some("credit.over");
+    let ended = (KindId::GuaranteeReleased, None);
+    match (view.stage, view.creditor == us, view.guarantor == us) {
+        (GuaranteeStage::Offered, true, _) => vec![(KindId::GuaranteeAccepted, over), ended],
+        (GuaranteeStage::Offered, _, true) => vec![ended],
+        (GuaranteeStage::Standing, true, _) => vec![(KindId::GuaranteeCalled, over), ended],
+        _ => Vec::new(),
+    }
+}
+
+/// The actions available to us on a financing request.
+pub(crate) fn finance_actions(view: &FinanceView, us: &Party, rules: RuleSet) -> Vec<AvailableAction> {
+    use FinanceStage::{Asked, Drawn, Pledged, Sent};
+    let us = us.to_string();
+    let (drawn, repaid, ended) = (KindId::FinanceDrawn, KindId::FinanceRepaid, KindId::FinanceEnded);
+    let pledged = Some("credit.invoice-pledged").filter(|rule| view.obstacle.as_deref() == Some(*rule));
+    let kinds = match (view.stage, view.seller == us) {
+        (Asked, true) => {
+            let open = view.offers.iter().any(|offer| !offer.over);
+            let none = (!open).then_some("credit.offer-gone");
+            return vec![(KindId::FinanceAccepted, pledged.or(none)), (ended, None)];
+        }
+        (Asked, false) if view.lenders.contains(&us) && !view.declined.contains(&us) => {
+            let too_early = (rules < RuleSet::Two).then_some("shared.rule-set");
+            return vec![(KindId::FinanceOffered, pledged), (KindId::FinanceDeclined, too_early)];
+        }
+        (Pledged, true) => vec![drawn, ended],
+        (Sent, true) => vec![drawn],
+        (Pledged, false) if accepted_lender(view) == Some(&us) => vec![drawn, ended],
+        (Sent, false) if accepted_lender(view) == Some(&us) => vec![repaid, ended],
+        (Drawn, false) if accepted_lender(view) == Some(&us) => vec![repaid],
+        _ => Vec::new(),
+    };
+    kinds.into_iter().map(|kind| (kind, None)).collect()
+}
+
+/// The lender whose offer was accepted.
+fn accepted_lender(view: &FinanceView) -> Option<&String> {
+    let accepted = view.offers.first().filter(|_| view.stage != FinanceStage::Asked);
+    accepted.map(|offer| &offer.lender)
+}
+
+pub(crate) fn inquiry_pending_actions(view: &InquiryView) -> Vec<PendingAction> {
+    let open = view.stage == InquiryStage::Asked && !view.over;
+    let answer = PendingAction::between(KindId::CreditAnswered, &view.about, &view.by, Some(&view.until));
+    answer.into_iter().filter(|_| open).collect()
+}
+
+pub(crate) fn guarantee_pending_actions(view: &GuaranteeView) -> Vec<PendingAction> {
+    let open = view.stage == GuaranteeStage::Offered && !view.over;
+    let (by, to) = (&view.creditor, &view.guarantor);
+    let answer = PendingAction::between(KindId::GuaranteeAccepted, by, to, Some(&view.until));
+    answer.into_iter().filter(|_| open).collect()
+}
+
+pub(crate) fn finance_pending_actions(view: &FinanceView) -> Vec<PendingAction> {
+    let (seller, due) = (&view.seller, view.due.as_ref());
+    match (view.stage, accepted_lender(view)) {
+        (FinanceStage::Asked, _) if view.obstacle.is_none() => {
+            let offered = |lender: &&String| view.offers.iter().any(|offer| offer.lender == **lender);
+            let silent = view
+                .lenders
+                .iter()
+                .filter(|lender| !offered(lender) && !view.declined.contains(lender));
+            let silent =
+                silent.filter_map(|lender| PendingAction::between(KindId::FinanceOffered, lender, seller, due));
+            let open = view.offers.iter().filter(|offer| !offer.over);
+            let open = open.filter_map(|offer| {
+                let until = Some(&offer.until);
+                PendingAction::between(KindId::FinanceAccepted, seller, &offer.lender, until)
+            });
+            silent.chain(open).collect()
+        }
+        (FinanceStage::Pledged, Some(lender)) => PendingAction::between(KindId::FinanceDrawn, lender, seller, None)
+            .into_iter()
+            .collect(),
+        (FinanceStage::Sent, Some(lender)) => PendingAction::between(KindId::FinanceDrawn, seller, lender, due)
+            .into_iter()
+            .collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// A home page entry about our business with another firm.
+fn home_note(code: &'static str, column: HomeColumn, party: &str, until: Option<&String>) -> Option<HomeNote> {
+    Some(HomeNote {
+        code,
+        column,
+        party: parse_party(party)?,
+        values: Vec::new(),
+        until: until.cloned(),
+    })
+}
+
+/// Notes that a report or proof that we requested has arrived.
+pub(crate) fn inquiry_notes(view: &InquiryView, us: &Party) -> Vec<HomeNote> {
+    let code = match view.stage {
+        InquiryStage::Consented => "credit-report-came",
+        InquiryStage::Proved => "credit-proof-came",
+        _ => return Vec::new(),
+    };
+    let note = home_note(code, HomeColumn::Now, &view.about, view.answered.as_ref());
+    note.into_iter().filter(|_| view.by == us.to_string()).collect()
+}
+
+/// Notes a called guarantee while part of it is unpaid.
+pub(crate) fn guarantee_notes(view: &GuaranteeView, us: &Party) -> Vec<HomeNote> {
+    let us = us.to_string();
+    let called = view.calls.iter().any(|call| call.open > Bps(0));
+    let entry = match (view.guarantor == us, view.creditor == us) {
+        (true, _) => home_note("guarantee-owed", HomeColumn::Now, &view.creditor, None),
+        (_, true) => home_note("guarantee-unpaid", HomeColumn::Waiting, &view.guarantor, None),
+        _ => None,
+    };
+    entry.into_iter().filter(|_| called).collect()
+}
+
+/// Notes an overdue advance, and to the seller each lender that has declined its open request.
+pub(crate) fn finance_notes(view: &FinanceView, us: &Party) -> Vec<HomeNote> {
+    let us = us.to_string();
+    let lender = accepted_lender(view).filter(|_| view.arrears > 0);
+    let entry = lender.and_then(|lender| match (view.seller == us, *lender == us) {
+        (true, _) => home_note("loan-overdue", HomeColumn::Now, lender, view.due.as_ref()),
+        (_, true) => home_note("loan-unpaid", HomeColumn::Waiting, &view.seller, view.due.as_ref()),
+        _ => None,
+    });
+    let is_waiting = view.seller == us && view.stage == FinanceStage::Asked && view.obstacle.is_none();
+    let declined = view.declined.iter().filter(|_| is_waiting);
+    let declined = declined.filter_map(|lender| home_note("finance-declined", HomeColumn::Watch, lender, None));
+    entry.into_iter().chain(declined).collect()
+}

@@ -1,0 +1,170 @@
+//! Previews what the steps of a loan bind to, and warns a lender who is about to exceed its own limit.
+
+use crate::lending::query::{book, figures, loan, schedule};
+use crate::lending::types::LoanSchedule;
+use base::convert::parse_party;
+use base::error::{ErrorCode, Result, UserError};
+use print::values;
+use serde::de::DeserializeOwned;
+use systems::Payload;
+use systems::credit::records::{FinanceOffered, LoanStep, LoanUpdated};
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::shared::money::{Bps, Money};
+use trade::billing::query::invoice::AMOUNT_FIELD;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::reads::if_here;
+use workspace::signing::types::SigningEffect;
+
+/// Stops a side from accepting a loan whose terms it cannot read, or whose instalments do not follow from them.
+pub(super) fn unread_terms_error(workspace: &Workspace, payload: &Payload) -> Option<UserError> {
+    let Payload::LoanUpdated(record) = payload else {
+        return None;
+    };
+    let pending = PendingView::new(workspace);
+    let is_read = || loan::read(&pending, &record.loan).is_ok_and(|loan| loan.sheet.schedule.is_some());
+    (record.step == LoanStep::Accepted && !is_read()).then(|| UserError {
+        retry: true,
+        ..UserError::new(ErrorCode::LendingTermsUnread)
+    })
+}
+
+fn entered<T: DeserializeOwned>(signing: &SigningContext<'_>, name: &str) -> Option<T> {
+    serde_json::from_value(signing.private?.get(name)?.clone()).ok()
+}
+
+fn money(amount: i64, currency: &str) -> LocalText {
+    let currency = currency.to_owned();
+    values::money(&Money { amount, currency })
+}
+
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let workspace = signing.workspace;
+    match signing.payload {
+        Payload::LoanProposed(record) => {
+            let stated = entered(signing, AMOUNT_FIELD).zip(entered(signing, loan::TERMS_FIELD));
+            match stated.and_then(|(amount, terms)| schedule::build(amount, terms).ok()) {
+                Some(schedule) => agreement_effects(signing, [&record.lender, &record.borrower], &schedule),
+                None => Ok(Vec::new()),
+            }
+        }
+        Payload::LoanUpdated(record) => step_effects(signing, record),
+        Payload::FinanceOffered(record) => advance_limit_effects(workspace, record),
+        Payload::FinanceDeclined(_) => Ok(vec![effect_message("consequence.finance-declined", [])]),
+        Payload::GuaranteeOffered(record) => {
+            let value = entered(signing, AMOUNT_FIELD);
+            limit_effects(workspace, &[PartyRef::Party(record.debtor)], value, record.cap)
+        }
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// What each side pays once the loan is agreed.
+fn agreement_effects(
+    signing: &SigningContext<'_>,
+    [lender, borrower]: [&PartyRef; 2],
+    schedule: &LoanSchedule,
+) -> Result<Vec<SigningEffect>> {
+    let (workspace, amount) = (signing.workspace, &schedule.amount);
+    let lends = *lender == PartyRef::Party(*signing.us);
+    let (code, other) = match lends {
+        true => ("consequence.loan-lent", borrower),
+        false => ("consequence.loan-borrowed", lender),
+    };
+    let values = [
+        ("party", names::display_name(workspace, other)?),
+        ("amount", values::money(amount)),
+        ("total", money(schedule.total, &amount.currency)),
+        ("interest", money(schedule.total - amount.amount, &amount.currency)),
+    ];
+    let last = schedule::instalments(schedule).last().map(|last| last.due.to_string());
+    let mut effects = vec![effect_message(code, values).with_value("by", last.unwrap_or_default())];
+    if lends {
+        effects.extend(limit_effects(
+            workspace,
+            std::slice::from_ref(borrower),
+            Some(amount.clone()),
+            Bps::WHOLE,
+        )?);
+    } else if matches!(lender, PartyRef::Party(_)) {
+        effects.push(effect_message("consequence.loan-default-risk", []));
+    }
+    Ok(effects)
+}
+
+fn step_effects(signing: &SigningContext<'_>, record: &LoanUpdated) -> Result<Vec<SigningEffect>> {
+    // The loan may be signed together with this step.
+    let Some(loan) = if_here(loan::read(&PendingView::new(signing.workspace), &record.loan))? else {
+        return Ok(Vec::new());
+    };
+    let (state, sheet) = (&loan.state, &loan.sheet);
+    let Some(schedule) = &sheet.schedule else {
+        return Ok(Vec::new());
+    };
+    let left = sheet
+        .open
+        .saturating_sub(entered::<Money>(signing, AMOUNT_FIELD).map_or(0, |money| money.amount));
+    let (code, amount) = match record.step {
+        LoanStep::Accepted => return agreement_effects(signing, [&state.lender, &state.borrower], schedule),
+        LoanStep::Received => ("consequence.loan-received", schedule.amount.amount),
+        LoanStep::RepaymentConfirmed => ("consequence.loan-left", left),
+        LoanStep::Settled => ("consequence.loan-waived", left),
+        LoanStep::Defaulted if !state.is_one_sided() => ("consequence.loan-defaulted", sheet.overdue),
+        LoanStep::Contested => ("consequence.loan-contested", 0),
+        _ => return Ok(Vec::new()),
+    };
+    Ok(vec![effect_message(
+        code,
+        [("amount", money(amount, &schedule.amount.currency))],
+    )])
+}
+
+fn advance_limit_effects(workspace: &Workspace, offer: &FinanceOffered) -> Result<Vec<SigningEffect>> {
+    let Some(found) = figures::read(&PendingView::new(workspace), &offer.finance)? else {
+        return Ok(Vec::new());
+    };
+    let View::Finance(view) = found.view else {
+        return Ok(Vec::new());
+    };
+    let firms: Vec<PartyRef> = parse_party(&view.seller).into_iter().chain(view.payer).collect();
+    limit_effects(workspace, &firms, found.amount, offer.advance)
+}
+
+/// A warning for each of these firms whose limit a share of this value would exceed, or is in another currency.
+fn limit_effects(
+    workspace: &Workspace,
+    firms: &[PartyRef],
+    value: Option<Money>,
+    share: Bps,
+) -> Result<Vec<SigningEffect>> {
+    let Some(mut more) = value else {
+        return Ok(Vec::new());
+    };
+    more.amount = share.of(more.amount);
+    let (book, has_limits) = book::read_for_alerts(&PendingView::new(workspace))?;
+    let exposures = book::limited(workspace, &book, firms, &more.currency)?;
+    let mut warnings = Vec::new();
+    if !has_limits || exposures.iter().any(|exposure| book::is_unchecked(&book, exposure)) {
+        warnings.push(effect_message("consequence.lending-limits-unchecked", []));
+    }
+    for exposure in exposures {
+        let (code, amount) = if exposure.currency != more.currency {
+            ("consequence.lending-limit-currency", more.amount)
+        } else if exposure.exceeds_with(more.amount) {
+            ("consequence.lending-limit", exposure.total.saturating_add(more.amount))
+        } else {
+            continue;
+        };
+        let values = [
+            ("party", exposure.firm.name),
+            ("amount", money(amount, &more.currency)),
+            ("limit", money(exposure.limit.unwrap_or_default(), &exposure.currency)),
+        ];
+        warnings.push(effect_message(code, values));
+    }
+    Ok(warnings)
+}

@@ -1,0 +1,87 @@
+//! Credit use cases: scores, inquiries, guarantees, invoice financing and loans.
+
+mod actions;
+mod attested;
+pub mod calls;
+mod lending;
+mod open_inquiry;
+pub mod pdf;
+pub(crate) mod proof_field;
+pub mod render;
+pub mod report;
+mod sign_preview;
+pub mod types;
+
+use base::error::{Result, UserError};
+use ledger::{Party, Record};
+use report::{credit_page, deposit_model};
+use systems::Payload;
+use trade::marketplace::unread_amount::unread_amount_error;
+use workspace::hooks::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::types::SigningEffect;
+
+/// The credit system.
+pub struct Credit;
+
+impl BusinessSystem for Credit {
+    fn on_open(&self, workspace: &Workspace) {
+        workspace.node.prefetch_credit_files();
+    }
+
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        let us = &viewer.us;
+        match view {
+            View::Party(_) => actions::firm_actions(viewer.is_owner),
+            View::Credit(view) => actions::firm_actions(view.party == us.to_string()),
+            View::Invoice(view) => actions::invoice_actions(view, us),
+            View::Contract(view) => actions::contract_actions(view, us),
+            View::Inquiry(view) => actions::inquiry_actions(view, us),
+            View::Guarantee(view) => actions::guarantee_actions(view, us),
+            View::Finance(view) => actions::finance_actions(view, us, viewer.workspace.node.rule_status().current),
+            _ => Vec::new(),
+        }
+    }
+
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
+        match view {
+            View::Inquiry(view) => actions::inquiry_pending_actions(view),
+            View::Guarantee(view) => actions::guarantee_pending_actions(view),
+            View::Finance(view) => actions::finance_pending_actions(view),
+            _ => Vec::new(),
+        }
+    }
+
+    fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
+        match view {
+            View::Inquiry(view) => actions::inquiry_notes(view, us),
+            View::Guarantee(view) => actions::guarantee_notes(view, us),
+            View::Finance(view) => actions::finance_notes(view, us),
+            _ => Vec::new(),
+        }
+    }
+
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+        report::derived_private_fields(workspace, payload)
+    }
+
+    fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
+        match payload {
+            Payload::CreditInquired(asked) => open_inquiry::find_conflict(workspace, asked),
+            _ => Ok(lending::unread_terms_error(workspace, payload)),
+        }
+    }
+
+    fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
+        sign_preview::agreed_amount(workspace, payload)?
+            .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        let mut effects = sign_preview::signing_effects(signing)?;
+        effects.extend(lending::signing_effects(signing)?);
+        Ok(effects)
+    }
+}

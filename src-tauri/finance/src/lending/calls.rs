@@ -1,0 +1,92 @@
+//! The calls of `lending`.
+
+use super::query::{self, schedule};
+use super::types::{LendingAssessment, LendingBook, LoanInput, LoanSchedule, LoanSheet, LoanStepInput, LoanTerms};
+use base::error::Result;
+use base::replies::GeneratedFile;
+use workspace::call::Host;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::query::list_types::ListFormat;
+use workspace::signing::types::{Review, SignResult};
+
+calls!(
+    /// The schedule that an amount and terms give.
+    fn loan_preview(
+        _host: &dyn Host,
+        /// The principal.
+        amount: systems::shared::money::Money,
+        /// Interest and repayment.
+        terms: LoanTerms,
+    ) -> Result<LoanSchedule> {
+        schedule::build(amount, terms)
+    }
+
+    /// Reviews a request for a loan, an offer, or a loan with a partner without a key.
+    fn loan_review(
+        workspace: &Workspace,
+        /// The loan.
+        input: Box<LoanInput>,
+    ) -> Result<Review> {
+        super::review_loan(workspace, *input)
+    }
+
+    /// Reviews a step of a loan.
+    fn loan_step_review(
+        workspace: &Workspace,
+        /// The step.
+        input: LoanStepInput,
+    ) -> Result<Review> {
+        super::review_step(workspace, &input)
+    }
+
+    /// A loan's schedule and balance, and our next steps.
+    fn loan(
+        workspace: &Workspace,
+        /// The loan.
+        subject: String,
+    ) -> Result<LoanSheet> {
+        query::loan_sheet(workspace, &subject)
+    }
+
+    /// Payment history, exposure and limits behind a request to us.
+    fn lending_assessment(
+        workspace: &Workspace,
+        /// A request for finance, or a loan.
+        subject: String,
+    ) -> Result<LendingAssessment> {
+        query::assess(workspace, &subject)
+    }
+
+    /// Our open financings, loans and guarantees, with exposure and ageing.
+    fn lending_book(workspace: &Workspace) -> Result<LendingBook> {
+        query::book_page(workspace)
+    }
+
+    /// The positions of the book, or the schedule of a loan, as a file.
+    fn lending_export(
+        workspace: &Workspace,
+        /// The loan whose schedule is wanted; without one, the book.
+        #[ts(optional)]
+        loan: Option<String>,
+        /// The type of the file.
+        format: ListFormat,
+        /// The language of its headers.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        super::export(workspace, loan.as_deref(), format, &language)
+    }
+
+    /// Sets or removes our limit for a firm in one currency.
+    fn lending_limit_save(
+        workspace: &Workspace,
+        /// The firm.
+        firm: systems::shared::goods::PartyRef,
+        /// ISO 4217 code.
+        currency: String,
+        /// In minor units; null removes the limit.
+        amount: Option<i64>,
+    ) -> Result<SignResult> {
+        super::save_limit(workspace, &firm, currency, amount)
+    }
+);

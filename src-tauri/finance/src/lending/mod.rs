@@ -1,0 +1,186 @@
+//! Makes loans and their steps, keeps the lender's limits, and exports its book (protocol section 39).
+
+pub mod calls;
+mod export;
+mod home;
+pub mod query;
+pub(crate) mod types;
+
+pub use home::add_home_entries;
+
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use export::export;
+use ledger::Subject;
+use query::book::{Limit, read_limits};
+use query::loan::{Loan, TERMS_FIELD};
+use serde_json::json;
+use systems::Payload;
+use systems::credit::records::{LoanProposed, LoanStep, LoanUpdated};
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Money;
+use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
+use trade::sales::query::is_currency;
+use types::{LoanInput, LoanStepInput};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, resolve};
+use workspace::query::pending::PendingView;
+use workspace::query::{days, numbering};
+use workspace::records::compose::PrivateValues;
+use workspace::records::details;
+use workspace::signing::review::{review_changes, sign_changes};
+use workspace::signing::types::{Review, SignResult};
+
+/// Days for which a proposal can be accepted.
+const PROPOSAL_DAYS: u64 = 14;
+/// Limits of one lender, so that they fit in one record.
+const MAX_LIMITS: usize = 2_000;
+
+fn note_field(note: Option<&str>) -> PrivateValues {
+    let note = note.map(str::trim).filter(|note| !note.is_empty());
+    note.map(|note| ("note".to_owned(), json!(note))).into_iter().collect()
+}
+
+const fn plain_step(loan: Subject, step: LoanStep) -> LoanUpdated {
+    LoanUpdated {
+        loan,
+        step,
+        share: None,
+        at: None,
+    }
+}
+
+/// Reviews a proposal. A loan with a partner without a key is paid out with it, unless it starts later.
+pub(crate) fn review_loan(workspace: &Workspace, input: LoanInput) -> Result<Review> {
+    let (party, today) = (workspace.party(), days::today(workspace));
+    let (us, other) = (PartyRef::Party(party), resolve(workspace, &input.other)?);
+    let is_one_sided = matches!(other, PartyRef::Partner(_));
+    let schedule = query::schedule::build(input.amount, input.terms)?;
+    let number = match input.number {
+        Some(number) => number,
+        None => numbering::next_number(workspace, "loan", "LN")?,
+    };
+    let mut fields = note_field(input.note.as_deref());
+    fields.insert(AMOUNT_FIELD.to_owned(), json!(schedule.amount));
+    fields.insert(TERMS_FIELD.to_owned(), json!(schedule.terms));
+    let (lender, borrower) = if input.lends { (us, other) } else { (other, us) };
+    let until = days::end_of(today + chrono::Days::new(PROPOSAL_DAYS))?;
+    let proposal = LoanProposed {
+        number: number.clone(),
+        lender,
+        borrower,
+        instalments: query::schedule::instalments(&schedule),
+        grace_days: input.grace_days,
+        until: (!is_one_sided).then_some(until),
+    };
+    let mut changes = vec![(Payload::LoanProposed(proposal), fields)];
+    let start = days::parse_day(&schedule.terms.start, "start")?;
+    // The proposal's own rules report a bad number.
+    if let Ok(subject) = Subject::owned("loan", &party, &number)
+        && is_one_sided
+        && start <= today
+    {
+        let mut payout = plain_step(subject, LoanStep::PaidOut);
+        payout.at = Some(days::start_of(start)?);
+        changes.push((Payload::LoanUpdated(payout), PrivateValues::new()));
+    }
+    if let Some(replaced) = &input.replaces {
+        let declined = plain_step(parse_subject(replaced)?, LoanStep::Cancelled);
+        changes.push((Payload::LoanUpdated(declined), PrivateValues::new()));
+    }
+    review_changes(workspace, changes)
+}
+
+/// Gives a repayment or settlement its share, and returns its amount, if it has one.
+fn add_payment(record: &mut LoanUpdated, loan: &Loan, amount: i64) -> Result<Option<Money>> {
+    let sheet = &loan.sheet;
+    let schedule = sheet.schedule.as_ref().ok_or(ErrorCode::LendingTermsUnread)?;
+    let (before, can_take_back) = match record.step {
+        LoanStep::RepaymentReported => (sheet.paid + sheet.reported, sheet.reported),
+        LoanStep::RepaymentConfirmed if loan.state.is_one_sided() => (sheet.paid, sheet.paid),
+        _ => (sheet.paid, 0),
+    };
+    let is_settlement = record.step == LoanStep::Settled;
+    if (amount == 0 && !is_settlement) || (amount < 0 && can_take_back == 0) {
+        return Err(ErrorCode::BillingAmount.at("amount"));
+    }
+    let currency = schedule.amount.currency.clone();
+    let most = if amount < 0 {
+        can_take_back
+    } else {
+        schedule.total - before
+    };
+    if amount.saturating_abs() > most {
+        let expected = format!("{currency} {}", export::decimal(most, &currency));
+        return Err(ErrorCode::LendingTooMuch.at("amount").with("expected", expected));
+    }
+    if !is_settlement {
+        record.share = Some(query::schedule::share_paid(schedule, before + amount));
+    }
+    Ok((amount != 0).then_some(Money { amount, currency }))
+}
+
+/// Reviews a step of a loan.
+pub(crate) fn review_step(workspace: &Workspace, input: &LoanStepInput) -> Result<Review> {
+    use LoanStep::{Defaulted, PaidOut, Received, RepaymentConfirmed, RepaymentReported, Settled};
+    let mut record = plain_step(parse_subject(&input.loan)?, input.step);
+    let loan = query::loan::read(&PendingView::new(workspace), &record.loan)?;
+    let mut fields = note_field(input.note.as_deref());
+    let is_repayment = matches!(input.step, RepaymentReported | RepaymentConfirmed | Settled);
+    if is_repayment && let Some(money) = add_payment(&mut record, &loan, input.amount.unwrap_or_default())? {
+        fields.insert(AMOUNT_FIELD.to_owned(), json!(money));
+    }
+    if is_repayment || matches!(input.step, PaidOut | Received) {
+        let today = days::today(workspace);
+        let day = input
+            .day
+            .as_deref()
+            .map_or(Ok(today), |day| days::parse_day(day, "day"))?;
+        if day > today {
+            return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));
+        }
+        if let Some(paid_out) = loan.paid_out.filter(|paid_out| is_repayment && day < *paid_out) {
+            let error = ErrorCode::LendingBeforePayout.at("day").with("value", day);
+            return Err(error.with("expected", paid_out));
+        }
+        record.at = Some(days::start_of(day)?);
+    }
+    if input.step == Defaulted {
+        record.share = Some(loan.state.share_past_grace(workspace.clock.now()));
+    }
+    review_changes(workspace, vec![(Payload::LoanUpdated(record), fields)])
+}
+
+/// Sets or removes our limit for a firm in one currency.
+pub(crate) fn save_limit(
+    workspace: &Workspace,
+    firm: &PartyRef,
+    currency: String,
+    amount: Option<i64>,
+) -> Result<SignResult> {
+    if !is_currency(&currency) {
+        return Err(ErrorCode::SalesCurrency.at("currency").with("value", &currency));
+    }
+    if amount.is_some_and(|amount| !(0..=MAX_BILLED).contains(&amount)) {
+        return Err(ErrorCode::BillingAmount.at("amount"));
+    }
+    let (firm, subject) = (resolve(workspace, firm)?, names::subject_of(firm));
+    if workspace.pending_state(&subject)?.is_none() {
+        return Err(ErrorCode::UnknownSubject.at("firm").with("value", &subject));
+    }
+    let mut all = read_limits(workspace)?;
+    for limit in std::mem::take(&mut all.limits) {
+        if resolve(workspace, &limit.firm)? != firm || limit.limit.currency != currency {
+            all.limits.push(limit);
+        }
+    }
+    all.limits.extend(amount.map(|amount| Limit {
+        firm,
+        limit: Money { amount, currency },
+    }));
+    if all.limits.len() > MAX_LIMITS {
+        return Err(ErrorCode::LendingTooManyLimits.with("most", MAX_LIMITS));
+    }
+    let change = details::change(workspace, &Subject::party(&workspace.party()), &all)?;
+    sign_changes(workspace, vec![change])
+}

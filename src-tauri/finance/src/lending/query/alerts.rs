@@ -1,0 +1,97 @@
+//! Finds what threatens the trade behind a financing or a guarantee, from the records that its lender reads.
+
+use crate::lending::types::LendingAlert;
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
+use systems::shared::money::Bps;
+use systems::{Payload, State};
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
+use workspace::query::view_types::View;
+use workspace::query::{names, views};
+
+/// The alerts of a position other than arrears and limits.
+pub(super) fn find(pending: &PendingView<'_>, view: &View) -> Result<Vec<LendingAlert>> {
+    let flags = match view {
+        View::Finance(finance) => return of_invoice(pending, &parse_subject(&finance.invoice)?),
+        View::Loan(loan) => vec![(LendingAlert::Dispute, loan.contested)],
+        View::Guarantee(guarantee) => {
+            let contract = names::row(pending.workspace, &parse_subject(&guarantee.contract)?)?;
+            vec![
+                (LendingAlert::Dispute, contract.status == "disputed"),
+                (
+                    LendingAlert::Called,
+                    guarantee.calls.iter().any(|call| call.open > Bps(0)),
+                ),
+            ]
+        }
+        _ => Vec::new(),
+    };
+    Ok(raised(flags))
+}
+
+fn raised(flags: Vec<(LendingAlert, bool)>) -> Vec<LendingAlert> {
+    flags
+        .into_iter()
+        .filter(|(_, holds)| *holds)
+        .map(|(alert, _)| alert)
+        .collect()
+}
+
+fn of_invoice(pending: &PendingView<'_>, invoice: &Subject) -> Result<Vec<LendingAlert>> {
+    let state = pending.try_state(invoice)?;
+    let Some(subject) = state.as_deref().and_then(State::invoice).map(|facts| facts.order) else {
+        return Ok(Vec::new());
+    };
+    let Some(found) = pending.find(subject)? else {
+        return Ok(Vec::new());
+    };
+    let Some(View::Order(order)) = views::build_view(pending, subject, &found.entry, &found.records)? else {
+        return Ok(Vec::new());
+    };
+    let mut invoices = order.invoices.iter();
+    let is_denied = invoices.any(|one| one.subject == invoice.as_str() && one.standing == InvoiceStatus::Disputed);
+    let mut is_recalled = false;
+    for line in &order.lines {
+        let product = names::row(pending.workspace, &parse_subject(&line.product)?)?;
+        is_recalled |= product.recalled || product.recalled_lots.is_some_and(|lots| lots > 0);
+    }
+    Ok(raised(vec![
+        (
+            LendingAlert::Return,
+            order.returns.iter().any(|one| one.standing != ReturnStatus::Ended),
+        ),
+        (LendingAlert::Dispute, is_denied || has_disputed_claim(&found.records)),
+        (LendingAlert::Recall, is_recalled),
+    ]))
+}
+
+/// A lender does not read the contract, but the contract's records are also the order's.
+fn has_disputed_claim(records: &[DecodedRecord]) -> bool {
+    let find = |id: &ledger::Hash| records.iter().find(|one| one.stored.record.id() == *id);
+    let mut open = BTreeSet::new();
+    for decoded in records {
+        match &decoded.payload {
+            Payload::ClaimDisputed(record) => {
+                open.insert(record.claim);
+            }
+            Payload::DisputeAnswered(record) => {
+                open.retain(|open| record.award().is_none_or(|(claim, _)| claim != *open));
+            }
+            Payload::SettlementAccepted(record) => match find(&record.offer).map(|offer| &offer.payload) {
+                Some(Payload::SettlementOffered(offer)) => {
+                    open.remove(&offer.claim);
+                }
+                // The offer may be in the contract alone.
+                _ => {
+                    open.pop_first();
+                }
+            },
+            _ => {}
+        }
+    }
+    !open.is_empty()
+}

@@ -1,0 +1,159 @@
+//! The amount, balance and arrears of a financing, a loan or a guarantee, whichever side reads it.
+
+use super::{amount_of, days_after, loan};
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::credit::view::{FinanceStage, GuaranteeStage, LoanStage};
+use systems::shared::money::{Bps, Money};
+use systems::view::{FinanceView, GuaranteeView, Row};
+use systems::{Payload, State};
+use trade::sales;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
+use workspace::query::view_types::View;
+use workspace::query::{days, views};
+use workspace::reads::{if_here, or_mark_row};
+
+/// A financing, loan or guarantee in money, as far as this device can read it.
+pub struct Figures {
+    pub view: View,
+    /// The invoice's amount, the principal, or the guarantee's cap.
+    pub amount: Option<Money>,
+    /// Whether the lender or guarantor is bound and not yet released.
+    pub is_open: bool,
+    /// Whether the lender has yet to pay out what is agreed.
+    pub awaits_payout: bool,
+    /// What it has at risk while that is so.
+    pub outstanding: Option<Money>,
+    pub days_late: u32,
+    /// For each payment that was made or is overdue: its days late, and whether it was made.
+    pub payments: Vec<(u32, bool)>,
+}
+
+fn with_amount(money: Option<&Money>, amount: impl FnOnce(i64) -> i64) -> Option<Money> {
+    money.map(|money| Money {
+        amount: amount(money.amount),
+        currency: money.currency.clone(),
+    })
+}
+
+/// `None` for a subject that is not held.
+pub fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Figures>> {
+    let Some(found) = pending.find(subject)? else {
+        return Ok(None);
+    };
+    let view = views::build_view(pending, subject, &found.entry, &found.records)?;
+    let (Some(view), Some(first)) = (view, found.records.first()) else {
+        return Ok(None);
+    };
+    let stated = amount_of(pending.workspace, &first.stored.record.id())?.filter(|money| money.amount > 0);
+    let mut figures = Figures {
+        view: view.clone(),
+        amount: stated,
+        is_open: false,
+        awaits_payout: false,
+        outstanding: None,
+        days_late: 0,
+        payments: Vec::new(),
+    };
+    match &view {
+        View::Finance(finance) => figures.add_finance(pending.workspace, finance, &found.records)?,
+        View::Guarantee(guarantee) => figures.add_guarantee(pending, guarantee)?,
+        View::Loan(_) => figures.add_loan(&loan::read(pending, subject)?),
+        _ => return Ok(None),
+    }
+    figures.outstanding = figures.outstanding.take().filter(|_| figures.is_open);
+    Ok(Some(figures))
+}
+
+impl Figures {
+    fn add_finance(&mut self, workspace: &Workspace, view: &FinanceView, records: &[DecodedRecord]) -> Result<()> {
+        let is_paid_out = matches!(view.stage, FinanceStage::Sent | FinanceStage::Drawn);
+        self.awaits_payout = view.stage == FinanceStage::Pledged;
+        self.is_open = is_paid_out || self.awaits_payout;
+        let (mut received, mut repaid_on, mut seen) = (0_i64, None, BTreeSet::new());
+        for decoded in records.iter().filter(|decoded| seen.insert(decoded.stored.record.id())) {
+            match &decoded.payload {
+                Payload::FinanceRepaid(record) => repaid_on = Some(days::day_of_event(&record.at)),
+                Payload::PaymentConfirmed(record) if record.whole => repaid_on = Some(days::day_of_event(&record.at)),
+                Payload::PaymentConfirmed(_) => {
+                    let part = amount_of(workspace, &decoded.stored.record.id())?.zip(self.amount.as_ref());
+                    let part = part.filter(|(part, whole)| part.currency == whole.currency);
+                    received = received.saturating_add(part.map_or(0, |(part, _)| part.amount.max(0)));
+                }
+                _ => {}
+            }
+        }
+        let advance = view.offers.first().map_or(Bps(0), |offer| offer.advance);
+        self.outstanding = with_amount(self.amount.as_ref(), |whole| (advance.of(whole) - received).max(0));
+        let Some(due) = view.due.as_deref().map(days::day_of_text) else {
+            return Ok(());
+        };
+        if is_paid_out {
+            self.days_late = days_after(due, days::today(workspace));
+        }
+        self.payments.extend(repaid_on.map(|day| (days_after(due, day), true)));
+        self.payments
+            .extend((self.days_late > 0).then_some((self.days_late, false)));
+        Ok(())
+    }
+
+    /// A guarantor does not read the order's prices, and so goes by the value that it entered with its offer.
+    fn add_guarantee(&mut self, pending: &PendingView<'_>, view: &GuaranteeView) -> Result<()> {
+        let contract = pending.try_state(&parse_subject(&view.contract)?)?;
+        let order = contract
+            .as_deref()
+            .and_then(State::contract)
+            .map(|facts| facts.order.clone());
+        let sheet = order.map_or(Ok(None), |order| {
+            if_here(sales::query::order_sheet(pending.workspace, &order))
+        })?;
+        let total = sheet.and_then(|sheet| sheet.total);
+        let value = total.or(self.amount.take());
+        let at_risk = Bps(view.left.0 + view.calls.iter().map(|call| call.open.0).sum::<u32>());
+        self.is_open = view.stage == GuaranteeStage::Standing && at_risk > Bps(0);
+        self.amount = with_amount(value.as_ref(), |value| view.cap.of(value));
+        self.outstanding = with_amount(value.as_ref(), |value| at_risk.of(value));
+        Ok(())
+    }
+
+    fn add_loan(&mut self, loan: &loan::Loan) {
+        self.awaits_payout = loan.state.stage == LoanStage::Agreed;
+        self.is_open = loan.state.is_outstanding() || self.awaits_payout;
+        self.days_late = loan.sheet.days_late;
+        let Some(schedule) = &loan.sheet.schedule else { return };
+        self.outstanding = with_amount(Some(&schedule.amount), |_| loan.sheet.principal_open);
+        let lines = schedule
+            .lines
+            .iter()
+            .map(|line| (line.days_late, line.paid == line.amount()));
+        self.payments = lines
+            .filter(|(days_late, is_paid)| *is_paid || *days_late > 0)
+            .collect();
+    }
+}
+
+/// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.
+pub fn mark_answered(pending: &PendingView<'_>, row: &mut Row) -> Result<()> {
+    if row.r#type != "finance" {
+        return Ok(());
+    }
+    let subject = parse_subject(&row.subject)?;
+    let state = or_mark_row(pending.try_state(&subject), row)?;
+    let Some(State::Finance(finance)) = state.as_deref() else {
+        return Ok(());
+    };
+    let (us, now) = (pending.workspace.party(), pending.workspace.clock.now());
+    let is_seller = subject.owner() == Some(us);
+    let mut offers = finance.offers.iter();
+    let is_offered = offers.any(|offer| now <= offer.until && (is_seller || offer.lender == us));
+    if finance.declined.contains(&us) {
+        "declined".clone_into(&mut row.status);
+    } else if is_offered && finance.stage == FinanceStage::Asked {
+        "offered".clone_into(&mut row.status);
+    }
+    Ok(())
+}

@@ -1,0 +1,53 @@
+//! Reads loans, financings and guarantees in money, and adds them up to the lender's book (protocol section 39).
+
+mod alerts;
+mod assessment;
+pub(crate) mod book;
+pub mod figures;
+pub mod loan;
+pub(crate) mod schedule;
+
+pub(super) use assessment::assess;
+
+use super::types::{LendingBook, LendingFirm, LoanSheet};
+use base::convert::parse_subject;
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::Hash;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Money;
+use trade::billing::query::invoice::{AMOUNT_FIELD, MAX_BILLED};
+use trade::sales::query::is_currency;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, resolve};
+use workspace::query::pending::PendingView;
+use workspace::records::private::read_private_field;
+
+/// A loan's schedule and balance.
+pub(crate) fn loan_sheet(workspace: &Workspace, subject: &str) -> Result<LoanSheet> {
+    Ok(loan::read(&PendingView::new(workspace), &parse_subject(subject)?)?.sheet)
+}
+
+/// Our book.
+pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
+    let (mut book, has_limits) = book::read_for_alerts(&PendingView::new(workspace))?;
+    book.lacks_limits = (!has_limits).then_some(true);
+    Ok(book)
+}
+
+fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm> {
+    let id = resolve(workspace, who)?;
+    let name = names::display_name(workspace, &id)?;
+    Ok(LendingFirm { id, name })
+}
+
+/// A record's private `amount`, if it is readable and within range; no validator has checked it.
+fn amount_of(workspace: &Workspace, record: &Hash) -> Result<Option<Money>> {
+    let money: Option<Money> = read_private_field(workspace, record, AMOUNT_FIELD)?;
+    Ok(money.filter(|money| (-MAX_BILLED..=MAX_BILLED).contains(&money.amount) && is_currency(&money.currency)))
+}
+
+/// Days from a due day to a later day; 0 if that is not later.
+fn days_after(due: NaiveDate, day: NaiveDate) -> u32 {
+    u32::try_from((day - due).num_days()).unwrap_or(0)
+}

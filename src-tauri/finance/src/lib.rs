@@ -1,0 +1,13 @@
+//! Credit reports and proofs, guarantees and loans.
+
+#![allow(
+    missing_docs,
+    reason = "the crate is internal: `pub` only opens an item to the crates above"
+)]
+
+#[cfg(not(any(test, feature = "bindings")))]
+extern crate no_bindings as ts_rs;
+
+pub mod credit;
+pub mod credit_proof;
+pub mod lending;

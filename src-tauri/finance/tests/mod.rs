@@ -1,0 +1,5 @@
+//! Tests `finance` through the application. `app` compiles this folder with its own tests.
+
+mod credit;
+mod credit_proof;
+mod lending;

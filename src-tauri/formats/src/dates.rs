@@ -1,0 +1,356 @@
+//! Parses free-form dates and times, returning every interpretation that a text allows.
+
+use crate::spelling::tokenize;
+use crate::table::Cell;
+use crate::values;
+use base::memo::Memo;
+use chrono::{NaiveDate, NaiveTime, TimeDelta};
+use std::sync::LazyLock;
+
+/// Prefixes of the month names in English and German.
+const MONTH_PREFIXES: [&str; 12] = [
+    "jan",
+    "feb",
+    "mar|mrz|maer",
+    "apr",
+    "may|mai",
+    "jun",
+    "jul",
+    "aug",
+    "sep",
+    "oct|okt",
+    "nov",
+    "dec|dez",
+];
+
+/// Placeholder for a missing year. A leap year, so that every day exists.
+const PLACEHOLDER_YEAR: &str = "2000";
+
+/// The order of the three numbers of a date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DateOrder {
+    /// 15.3.27
+    Dmy,
+    /// 3/15/27
+    Mdy,
+    /// 27.3.15
+    Ymd,
+}
+
+/// A date cell.
+#[derive(Clone, Debug)]
+pub struct ParsedDate {
+    /// The days it may mean, at least one.
+    pub days: Vec<(DateOrder, NaiveDate)>,
+    /// Whether its year is written; if not, only the month and day of `days` count.
+    pub has_year: bool,
+    /// The separator between its numbers, if their order is ambiguous.
+    pub separator: Option<char>,
+    /// The time of day.
+    pub time: Option<NaiveTime>,
+    /// The time's offset from UTC.
+    pub offset: Option<TimeDelta>,
+}
+
+impl ParsedDate {
+    /// The day, if there is only one or these orders agree on one.
+    pub fn day(&self, orders: &[DateOrder]) -> Option<NaiveDate> {
+        let agreed = |days: Vec<NaiveDate>| {
+            days.first()
+                .copied()
+                .filter(|first| days.iter().all(|day| day == first))
+        };
+        let chosen = self.days.iter().filter(|(order, _)| orders.contains(order));
+        agreed(self.days.iter().map(|(_, day)| *day).collect())
+            .or_else(|| agreed(chosen.map(|(_, day)| *day).collect()))
+    }
+}
+
+/// Parses a date cell. A numeric cell is never a day and month, since 12.2 may have been typed as 12.20.
+pub fn parse_cell(cell: &Cell) -> Option<ParsedDate> {
+    static PARSED: LazyLock<Memo<Option<ParsedDate>>> = LazyLock::new(Memo::default);
+    let parsed = PARSED.get(&cell.text, || parse(&cell.text));
+    parsed.filter(|date| date.has_year || !cell.is_numeric)
+}
+
+/// `21.30`, `2130`, `930 Uhr` and `21h30` as `21:30`. A spreadsheet turns a typed `21.30` into the number `21.3`.
+pub fn with_colon(text: &str, is_numeric: bool) -> Option<String> {
+    let text = text.trim_end_matches("Uhr").trim_end_matches('h').trim();
+    let digits = || text.split_at_checked(text.len().checked_sub(2)?);
+    let (hours, minutes) = text.split_once(['.', 'h']).or_else(digits)?;
+    // A number below one is a fraction of a day.
+    let is_cut = is_numeric && hours != "0" && minutes.len() == 1;
+    let clock = format!("{hours}:{minutes}{}", if is_cut { "0" } else { "" });
+    let is_time = (is_cut || minutes.len() == 2) && NaiveTime::parse_from_str(&clock, "%H:%M").is_ok();
+    (is_time && !(is_numeric && hours == "0")).then_some(clock)
+}
+
+/// Reads a date with or without a year, a time and an offset.
+fn parse(text: &str) -> Option<ParsedDate> {
+    parse_with_colon(text).or_else(|| {
+        let (day, clock) = text.trim_end_matches("Uhr").trim().rsplit_once(' ')?;
+        // Without a year before them, four digits are one.
+        let parsed = parse_with_colon(&format!("{day} {}", with_colon(clock, false)?))?;
+        (parsed.has_year || clock.contains(['.', 'h'])).then_some(parsed)
+    })
+}
+
+fn parse_with_colon(text: &str) -> Option<ParsedDate> {
+    let text = with_western_clock(&values::to_half_width(text.trim()));
+    if let Some(parsed) = parse_serial(&text) {
+        return Some(parsed);
+    }
+    let (day, time, offset) = match text.find(':') {
+        Some(colon) => {
+            let day = text[..colon].trim_end_matches(|c: char| c.is_ascii_digit());
+            let (time, offset) = parse_time(&text[day.len()..])?;
+            (day.trim_end_matches(['T', ' ', ',']), Some(time), offset)
+        }
+        None => (text.strip_suffix('Z').unwrap_or(&text), None, None),
+    };
+    let (full, short) = (parse_with_year(day), parse_without_year(day));
+    let has_year = !full.0.is_empty();
+    let (days, separator) = if has_year { full } else { short.unwrap_or_default() };
+    (!days.is_empty()).then_some(ParsedDate {
+        days,
+        has_year,
+        separator,
+        time,
+        offset,
+    })
+}
+
+/// Rewrites `21时30分` and `下午9:30`, as Chinese Windows writes a time, to `21:30` and `9:30PM`.
+fn with_western_clock(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_owned();
+    }
+    let text = text
+        .strip_suffix(['分', '秒'])
+        .filter(|rest| rest.contains(['时', '点']))
+        .unwrap_or(text);
+    let text = text.replace(['时', '点', '分'], ":");
+    let halves = [("上午", "AM"), ("下午", "PM")];
+    match halves.iter().find(|(word, _)| text.contains(*word)) {
+        Some((word, half)) => format!("{}{half}", text.replace(*word, " ")),
+        None => text,
+    }
+}
+
+/// A spreadsheet's count of days, such as `46461.5`, for the years 1982 to 2091.
+fn parse_serial(text: &str) -> Option<ParsedDate> {
+    let (whole, part) = text.split_once(['.', ',']).unwrap_or((text, "0"));
+    let count = whole
+        .parse::<i64>()
+        .ok()
+        .filter(|count| (30_000..70_000).contains(count))?;
+    let fraction = format!("0.{part}")
+        .parse::<f64>()
+        .ok()
+        .filter(|fraction| *fraction < 1.0)?;
+    let moment = NaiveDate::from_ymd_opt(1899, 12, 30)?.and_time(NaiveTime::MIN)
+        + TimeDelta::days(count)
+        + TimeDelta::seconds((fraction * 86_400.0).round() as i64);
+    Some(ParsedDate {
+        days: vec![(DateOrder::Ymd, moment.date())],
+        has_year: true,
+        separator: None,
+        time: Some(moment.time()),
+        offset: None,
+    })
+}
+
+/// `14:30`, `2:30 PM`, `08:00:00.000Z`, `08:00 +0800`, `08:00 UTC+8`.
+fn parse_time(text: &str) -> Option<(NaiveTime, Option<TimeDelta>)> {
+    let text = text.to_ascii_uppercase().replace(' ', "").replace("UHR", "");
+    let (time, zone) = text.split_at(text.find(['+', '-', 'Z', 'U', 'G']).unwrap_or(text.len()));
+    let formats = ["%H:%M", "%H:%M:%S%.f", "%I:%M%p", "%I:%M:%S%p"];
+    let time = formats
+        .iter()
+        .find_map(|format| NaiveTime::parse_from_str(time, format).ok())?;
+    if zone.is_empty() {
+        return Some((time, None));
+    }
+    let shift = ["UTC", "GMT", "Z"]
+        .iter()
+        .find_map(|name| zone.strip_prefix(*name))
+        .unwrap_or(zone);
+    if shift.is_empty() {
+        return Some((time, Some(TimeDelta::zero())));
+    }
+    let digits = shift.strip_prefix(['+', '-'])?.replace(':', "");
+    let number = i64::from(digits.parse::<u16>().ok()?);
+    let (hours, minutes) = if digits.len() > 2 {
+        (number / 100, number % 100)
+    } else {
+        (number, 0)
+    };
+    let sign = if shift.starts_with('-') { -1 } else { 1 };
+    (hours <= 14 && minutes < 60).then(|| (time, Some(TimeDelta::minutes(sign * (hours * 60 + minutes)))))
+}
+
+fn parse_ymd(year: &str, month: &str, day: &str) -> Option<NaiveDate> {
+    let year = match (year.len(), year.parse::<i32>().ok()?) {
+        (2, year) => 2000 + year,
+        (4, year @ 1970..) => year,
+        _ => return None,
+    };
+    NaiveDate::from_ymd_opt(year, month.parse().ok()?, day.parse().ok()?)
+}
+
+fn month_number(word: &str) -> Option<String> {
+    let begins = |names: &&str| names.split('|').any(|name| word.starts_with(name));
+    MONTH_PREFIXES
+        .iter()
+        .position(begins)
+        .map(|index| (index + 1).to_string())
+}
+
+/// The days that a text may mean, and the mark between its numbers.
+type DayCandidates = (Vec<(DateOrder, NaiveDate)>, Option<char>);
+
+/// `12月18日`, `18 Dec`, `Dec 18th`, `18.12.`, `12/18`.
+fn parse_without_year(text: &str) -> Option<DayCandidates> {
+    let tokens = tokenize(&text.replace(['月', '日', '号'], " "));
+    let [a, b] = &tokens[..] else { return None };
+    let (a, b) = (without_ordinal(a), without_ordinal(b));
+    let day =
+        |month: &str, day: &str| parse_ymd(PLACEHOLDER_YEAR, month, day).filter(|_| month.len() <= 2 && day.len() <= 2);
+    let certain = |day: Option<NaiveDate>| Some((vec![(DateOrder::Ymd, day?)], None));
+    match (month_number(a), month_number(b)) {
+        (Some(month), _) => return certain(day(&month, b)),
+        (_, Some(month)) => return certain(day(&month, a)),
+        _ if text.contains('月') => return certain(day(a, b)),
+        _ if text.ends_with('.') => return certain(day(b, a)),
+        _ => {}
+    }
+    let separator = text.chars().find(|c| matches!(c, '.' | '/' | '-'))?;
+    // With points, the month comes first only where the year would.
+    let month_first = if separator == '.' {
+        DateOrder::Ymd
+    } else {
+        DateOrder::Mdy
+    };
+    let readings = [(DateOrder::Dmy, day(b, a)), (month_first, day(a, b))];
+    let possible = readings.into_iter().filter_map(|(order, day)| Some((order, day?)));
+    Some((possible.collect(), Some(separator)))
+}
+
+fn parse_with_year(text: &str) -> DayCandidates {
+    let certain = |day: Option<NaiveDate>| (Vec::from_iter(day.map(|day| (DateOrder::Ymd, day))), None);
+    let tokens = tokenize(&text.replace(['年', '月', '日', '号'], " "));
+    let parts: Vec<&str> = tokens.iter().map(|token| without_ordinal(token)).collect();
+    let (a, b, c) = match parts[..] {
+        [digits] if digits.len() == 8 && digits.is_ascii() => (&digits[..4], &digits[4..6], &digits[6..]),
+        [a, b, c] => (a, b, c),
+        _ => return certain(None),
+    };
+    if let Some(month) = month_number(a) {
+        return certain(parse_ymd(c, &month, b));
+    }
+    if let Some(month) = month_number(b) {
+        return certain(if a.len() == 4 {
+            parse_ymd(a, &month, c)
+        } else {
+            parse_ymd(c, &month, a)
+        });
+    }
+    if a.len() == 4 || text.contains('年') {
+        return certain(parse_ymd(a, b, c));
+    }
+    let separator = text.chars().find(|c| matches!(c, '.' | '/' | '-'));
+    let readings = [
+        (DateOrder::Dmy, parse_ymd(c, b, a)),
+        // The month never comes first with dots, and a leading two-digit year must be recent.
+        (DateOrder::Mdy, parse_ymd(c, a, b).filter(|_| separator != Some('.'))),
+        (DateOrder::Ymd, parse_ymd(a, b, c).filter(|_| a >= "20")),
+    ];
+    let possible = readings.into_iter().filter_map(|(order, day)| Some((order, day?)));
+    (possible.collect(), separator)
+}
+
+/// `15th` is `15`.
+fn without_ordinal(word: &str) -> &str {
+    let number = ["st", "nd", "rd", "th"]
+        .iter()
+        .find_map(|ending| word.strip_suffix(*ending));
+    number.filter(|number| number.parse::<u8>().is_ok()).unwrap_or(word)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parses_chinese_times_of_day() {
+        for (text, time) in [
+            ("2026年12月14日21时30分", "21:30:00"),
+            ("2026年12月14日 9点05分10秒", "09:05:10"),
+            ("2026/12/14 下午9:30", "21:30:00"),
+            ("2026/12/14 上午 12:30:00", "00:30:00"),
+        ] {
+            let parsed = parse(text).unwrap();
+            let found = format!("{} {}", parsed.day(&[]).unwrap(), parsed.time.unwrap());
+            assert_eq!(found, format!("2026-12-14 {time}"), "{text}");
+        }
+    }
+
+    #[test]
+    fn parses_times_without_a_colon() {
+        for text in [
+            "14.12.2026 21.30",
+            "14.12.2026 21.30 Uhr",
+            "2026-12-14 2130",
+            "2026/12/14 21h30",
+        ] {
+            let parsed = parse(text).unwrap();
+            let found = format!("{} {}", parsed.day(&[]).unwrap(), parsed.time.unwrap());
+            assert_eq!(found, "2026-12-14 21:30:00", "{text}");
+        }
+        assert_eq!(with_colon("21.3", true).as_deref(), Some("21:30"));
+        assert_eq!(with_colon("930", true).as_deref(), Some("9:30"));
+        for (text, is_numeric) in [
+            ("21.3", false),
+            ("0.25", true),
+            ("2460", false),
+            ("21", true),
+            ("七点", false),
+        ] {
+            assert_eq!(with_colon(text, is_numeric), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn parses_common_date_formats() {
+        let day = |text: &str| parse(text).unwrap().day(&[]).map(|day| day.to_string());
+        for text in [
+            "2006-06-02",
+            "2006/6/2",
+            "2006年6月2日",
+            "2.6.2006",
+            "2-Jun-06",
+            "June 2nd, 2006",
+            "2. Juni 2006 14:10 Uhr",
+            "2006-06-02T00:00:00Z",
+        ] {
+            assert_eq!(day(text).as_deref(), Some("2006-06-02"), "{text}");
+        }
+        assert_eq!(day("6/25/2006"), day("25/6/2006"));
+        assert_eq!(day("6/2/2006"), None);
+        for text in [
+            "Date Not Captured",
+            "2006-02-30",
+            "",
+            "12",
+            "Dec 2026",
+            "2027年3月",
+            "27年3月",
+            "12/2026",
+            "31.2.",
+            "2006-06-02 25:00",
+            "2006-06-02 10:00 CST",
+        ] {
+            assert!(parse(text).is_none(), "{text}");
+        }
+    }
+}

@@ -1,0 +1,277 @@
+//! Defines the fields that a sheet can fill, and maps columns to them from headers in three languages.
+
+mod definitions;
+mod headers;
+
+pub use headers::{detect_language, mass_unit};
+
+use crate::table::Mapping;
+use definitions::{
+    EVENT_FIELDS, LOT_FIELDS, ORDER_FIELDS, PACKING_FIELDS, PARTNER_FIELDS, PRODUCT_FIELDS, SHIPMENT_FIELDS,
+};
+
+/// The type of a sheet.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SheetKind {
+    /// One shipment per row.
+    Shipments,
+    /// One product per row.
+    Products,
+    /// One partner per row; further rows add contact persons.
+    Partners,
+    /// One lot per row.
+    Lots,
+    /// One order line per row.
+    Orders,
+    /// One product in a range of cartons per row.
+    Packing,
+    /// Status events: one per row, or one per milestone column.
+    Events,
+}
+
+/// How a cell is parsed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CellType {
+    /// Plain text.
+    Text,
+    /// A code: text with leading zeros preserved.
+    Code,
+    /// A number.
+    Number,
+    /// A weight, with its unit in the cell or the header.
+    Mass,
+    /// An amount, perhaps with its currency.
+    Money,
+    /// A date.
+    Date,
+}
+
+/// An importable field.
+#[derive(Clone, Copy, Debug)]
+pub struct Field {
+    /// Its name in mappings and reports.
+    pub name: &'static str,
+    /// A row without it is refused.
+    pub required: bool,
+    /// How its cells are read.
+    pub cell_type: CellType,
+    /// The value is confidential: the record holds a commitment (protocol, section 11) and the local store holds the
+    /// opening.
+    pub private: bool,
+}
+
+/// The fields that products and packing lists have for one carton.
+const CARTON_FIELDS: [&str; 4] = ["per_carton", "net_each", "gross_each", "size"];
+
+const fn optional(name: &'static str, cell_type: CellType) -> Field {
+    Field {
+        name,
+        required: false,
+        cell_type,
+        private: false,
+    }
+}
+
+const fn required(name: &'static str, cell_type: CellType) -> Field {
+    Field {
+        required: true,
+        ..optional(name, cell_type)
+    }
+}
+
+const fn private_field(name: &'static str, cell_type: CellType) -> Field {
+    Field {
+        private: true,
+        ..optional(name, cell_type)
+    }
+}
+
+impl SheetKind {
+    /// The types that are told apart by their mapped columns and have a template.
+    pub const ALL: [Self; 6] = [
+        Self::Shipments,
+        Self::Products,
+        Self::Orders,
+        Self::Packing,
+        Self::Lots,
+        Self::Partners,
+    ];
+
+    /// Whether several rows may form one document.
+    pub const fn has_documents(self) -> bool {
+        !matches!(self, Self::Shipments | Self::Products | Self::Events)
+    }
+
+    /// Whether a later import cannot add a value that this one leaves out.
+    pub const fn is_final(self) -> bool {
+        matches!(self, Self::Lots | Self::Orders | Self::Packing)
+    }
+
+    /// Its fields.
+    pub const fn fields(self) -> &'static [Field] {
+        match self {
+            Self::Shipments => SHIPMENT_FIELDS,
+            Self::Products => PRODUCT_FIELDS,
+            Self::Partners => PARTNER_FIELDS,
+            Self::Lots => LOT_FIELDS,
+            Self::Orders => ORDER_FIELDS,
+            Self::Packing => PACKING_FIELDS,
+            Self::Events => EVENT_FIELDS,
+        }
+    }
+
+    /// Its name in API calls.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Shipments => "shipments",
+            Self::Products => "products",
+            Self::Partners => "partners",
+            Self::Lots => "lots",
+            Self::Orders => "orders",
+            Self::Packing => "packing",
+            Self::Events => "events",
+        }
+    }
+
+    /// Parses its name in API calls.
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL
+            .into_iter()
+            .chain([Self::Events])
+            .find(|sheet| sheet.name() == name)
+    }
+
+    /// The field of this name.
+    pub fn public_field(self, name: &str) -> Option<&'static Field> {
+        self.fields().iter().find(|field| field.name == name)
+    }
+
+    /// Guesses the sheet type by which one recognises more of the headers. Any but products and shipments must also find
+    /// the columns that are typical of it.
+    pub fn guess(headers: &[String]) -> Self {
+        let mut best = Self::products_or_shipments(headers);
+        // Products may state their usual carton, but only a packing list counts cartons.
+        let packing = Self::Packing.guess_mapping(headers).columns;
+        let counts_cartons = packing
+            .values()
+            .any(|field| field.starts_with("carton") || field == "quantity");
+        let fields = best.guess_mapping(headers).columns.into_values();
+        let is_typical = |field: &String| !(counts_cartons && CARTON_FIELDS.contains(&field.as_str()));
+        let mut known = fields.filter(is_typical).count();
+        for sheet in Self::ALL.into_iter().filter(|sheet| sheet.has_documents()) {
+            let mapping = sheet.guess_mapping(headers);
+            let count = mapping.columns.len();
+            if has_required_fields(sheet, &mapping)
+                && (count > known || (count == known && !best.has_required_fields(headers)))
+            {
+                (best, known) = (sheet, count);
+            }
+        }
+        best
+    }
+
+    fn products_or_shipments(headers: &[String]) -> Self {
+        let (products, shipments) = (
+            Self::Products.guess_mapping(headers),
+            Self::Shipments.guess_mapping(headers),
+        );
+        let more = products.columns.len() > shipments.columns.len();
+        if !has_required_fields(Self::Shipments, &shipments) && (more || has_required_fields(Self::Products, &products))
+        {
+            Self::Products
+        } else {
+            Self::Shipments
+        }
+    }
+
+    /// Whether these headers cover every required field.
+    pub fn has_required_fields(self, headers: &[String]) -> bool {
+        has_required_fields(self, &self.guess_mapping(headers))
+    }
+
+    /// Guesses the mapping from the headers: each field gets its best matching column, and each column at most one
+    /// field.
+    pub fn guess_mapping(self, headers: &[String]) -> Mapping {
+        headers::guess_mapping(self, headers)
+    }
+}
+
+/// Whether the sheet has an ETA but no agreed delivery date, so that the first ETA serves as that date.
+pub fn lacks_agreed_date(mapping: &Mapping) -> bool {
+    let has = |name: &str| {
+        mapping
+            .columns
+            .values()
+            .chain(mapping.defaults.keys())
+            .any(|field| field == name)
+    };
+    has("eta") && !has("due")
+}
+
+fn has_required_fields(sheet: SheetKind, mapping: &Mapping) -> bool {
+    let named = || mapping.columns.values().chain(mapping.defaults.keys());
+    let has_any = |fields: &[&str]| named().any(|name| fields.contains(&name.as_str()));
+    // A single order or packing list has its number above the table.
+    match sheet {
+        SheetKind::Partners => {
+            has_any(&["name", "name.en", "name.zh", "name.de"])
+                && has_any(&["country", "address", "city", "contact", "email", "phone", "vat", "role"])
+        }
+        SheetKind::Orders => has_any(&["product"]) && has_any(&["quantity"]) && has_any(&["customer", "price"]),
+        SheetKind::Packing => {
+            has_any(&["product"]) && has_any(&["carton_numbers", "carton_from", "cartons", "per_carton"])
+        }
+        _ => {
+            let mut required = sheet.fields().iter().filter(|field| field.required);
+            required.all(|field| has_any(&[field.name]))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn split_headers(text: &str) -> Vec<String> {
+        text.split('|').map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn recognises_headers_in_three_languages() {
+        for text in [
+            "Shipment No.|Consignor|Consignee|From|To",
+            "Sendungsnummer|Absender|Empfänger|Von|Nach",
+            "货运编号|发货人|收货人|起运地|目的地",
+        ] {
+            let headers = split_headers(text);
+            assert_eq!(SheetKind::guess(&headers), SheetKind::Shipments, "{text}");
+            let mapping = SheetKind::Shipments.guess_mapping(&headers);
+            let fields: Vec<_> = headers.iter().map(|header| mapping.columns[header].as_str()).collect();
+            assert_eq!(fields, ["number", "consignor", "consignee", "from", "to"], "{text}");
+        }
+        for text in [
+            "SKU|Name|Unit|EAN",
+            "Artikelnummer|Bezeichnung|Einheit|EAN",
+            "货号|名称|单位|条码",
+        ] {
+            assert_eq!(SheetKind::guess(&split_headers(text)), SheetKind::Products, "{text}");
+        }
+    }
+
+    #[test]
+    fn carton_columns_make_a_packing_list_only_with_a_count() {
+        let products = "货号|品名|单位|海关编码|装箱数|每箱毛重|外箱尺寸";
+        assert_eq!(SheetKind::guess(&split_headers(products)), SheetKind::Products);
+        let packing = split_headers(&format!("{products}|箱数"));
+        assert_eq!(SheetKind::guess(&packing), SheetKind::Packing);
+    }
+
+    #[test]
+    fn column_maps_to_one_field_only() {
+        let mapping =
+            SheetKind::Shipments.guess_mapping(&split_headers("ID|Country|Vendor|Project Code|Manufacturing Site"));
+        let mut fields: Vec<_> = mapping.columns.values().collect();
+        fields.dedup();
+        assert_eq!(fields.len(), 5);
+    }
+}

@@ -1,0 +1,8 @@
+//! Parses scanned GS1 labels.
+
+mod ai;
+pub mod label;
+#[cfg(test)]
+mod tests;
+
+pub use label::{Label, escape, without_symbology};

@@ -1,0 +1,33 @@
+//! File formats, codes and reference data, without a ledger: tables and their cells, EPCIS, GS1, places and tariff.
+
+#![allow(
+    missing_docs,
+    reason = "the crate is internal: `pub` only opens an item to the crates above"
+)]
+
+#[cfg(not(any(test, feature = "bindings")))]
+extern crate no_bindings as ts_rs;
+
+pub mod cell_value;
+pub mod countries;
+pub mod currencies;
+pub mod dates;
+pub mod epcis;
+pub mod fields;
+pub mod gazetteer;
+pub mod gs1;
+pub mod incoterms;
+pub mod list_file;
+pub mod places;
+pub mod serial_list;
+pub mod serial_ranges;
+pub mod spelling;
+pub mod status_layout;
+pub mod status_words;
+pub mod table;
+pub mod tariff;
+pub mod text_table;
+pub mod values;
+pub mod vat;
+pub mod vocabulary;
+pub mod zones;

@@ -1,0 +1,41 @@
+//! Normalises text for comparison, ignoring case, accents and punctuation.
+
+use unicode_normalization::UnicodeNormalization as _;
+
+/// Whether this is a Chinese character.
+pub fn is_han(c: char) -> bool {
+    matches!(c, '\u{3400}'..='\u{9fff}')
+}
+
+/// The words of a text in lower case and without accents. A change of script ends a word too.
+pub fn tokenize(text: &str) -> Vec<String> {
+    let mut tokens: Vec<String> = Vec::new();
+    let mut script = None;
+    let letters = text.nfkd().flat_map(char::to_lowercase);
+    for c in letters.filter(|c| !matches!(c, '\u{300}'..='\u{36f}')) {
+        let before = std::mem::replace(&mut script, c.is_alphanumeric().then(|| is_han(c)));
+        if script.is_some() && script != before {
+            tokens.push(String::new());
+        }
+        match (tokens.last_mut().filter(|_| script.is_some()), c) {
+            (Some(token), 'ß') => token.push_str("ss"),
+            (Some(token), 'ł') => token.push('l'),
+            (Some(token), _) => token.push(c),
+            (None, _) => {}
+        }
+    }
+    tokens
+}
+
+/// A key shared by all spellings of a term: `HS-Code`, `HSCode` and `hs code` have the same one.
+pub fn spelling_key(text: &str) -> String {
+    // Most texts need no normalisation.
+    if text
+        .chars()
+        .all(|c| c.is_ascii() || matches!(c, '\u{4e00}'..='\u{9fff}'))
+    {
+        let letters = text.chars().filter(|c| !c.is_ascii() || c.is_ascii_alphanumeric());
+        return letters.map(|c| c.to_ascii_lowercase()).collect();
+    }
+    tokenize(text).concat()
+}

@@ -1,0 +1,314 @@
+//! Reads XLSX, XLS, ODS, CSV and HTML files into headers and text cells; each cell records whether it was numeric.
+
+mod cell;
+mod delimited;
+mod encoding;
+mod footer;
+mod html;
+mod layout;
+mod lines;
+pub mod ods;
+pub mod raw;
+pub mod row;
+mod workbook;
+mod xls;
+mod xlsx;
+mod xlsx_hidden;
+
+pub use encoding::is_binary;
+pub use row::Row;
+pub use workbook::is_workbook;
+
+use crate::fields::SheetKind;
+use crate::status_layout;
+use base::error::{ErrorCode, Result};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use ts_rs::TS;
+
+/// Maps column headers to field names, with optional defaults per field.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Mapping {
+    /// Column header → field.
+    pub columns: BTreeMap<String, String>,
+    /// Field → value for every row.
+    #[serde(default)]
+    pub defaults: BTreeMap<String, String>,
+}
+
+/// A sheet of a workbook.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct Worksheet {
+    /// Its name.
+    pub name: String,
+    /// It is hidden, and read only when chosen.
+    pub hidden: bool,
+}
+
+/// Largest file: 64 MiB.
+pub const MAX_FILE_BYTES: usize = 64 * 1024 * 1024;
+
+/// Maximum rows per file.
+const MAX_ROWS: usize = 200_000;
+/// Maximum columns per file.
+const MAX_COLUMNS: usize = 256;
+/// Maximum cells per file, including empty ones before a filled one.
+const MAX_CELLS: usize = 4_000_000;
+/// Maximum text per file: 128 MiB.
+const MAX_TEXT_BYTES: usize = 128 * 1024 * 1024;
+/// Maximum names listed in one note.
+const MAX_LISTED: usize = 40;
+/// The replacement character for undecodable bytes.
+const REPLACEMENT_CHAR: char = '\u{fffd}';
+
+/// A parsed table.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    /// Headers, made unique: a second `Name` is `Name (2)`.
+    pub headers: Vec<String>,
+    /// Rows that are not empty, with their number in the sheet: the row of a spreadsheet, the line of a text.
+    pub rows: Vec<(u32, Row)>,
+    /// How it was located in its file.
+    pub source: TableSource,
+}
+
+/// How a table was located and decoded in its file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TableSource {
+    /// The sheets of a workbook that are not empty.
+    pub sheets: Vec<Worksheet>,
+    /// The one that was read.
+    pub sheet: Option<String>,
+    /// The encoding of a text file.
+    pub encoding: Option<&'static str>,
+    /// The row on which the header starts.
+    pub header_row: u32,
+    /// The separator of a CSV file.
+    pub separator: Option<char>,
+    /// Rows of the table that are hidden or filtered out.
+    pub hidden: BTreeSet<u32>,
+    /// Notes on what was guessed or skipped.
+    pub notes: Vec<FileNote>,
+    /// Formulas that were saved without a value: row, place among the headers, name of the cell.
+    pub uncalculated: Vec<(u32, usize, String)>,
+}
+
+/// A note on the file as a whole.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FileNote {
+    /// Its message code.
+    pub code: &'static str,
+    /// The sheets, rows or cells it names.
+    pub value: String,
+}
+
+/// The user's overrides; everything else is detected.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct ReadOptions<'a> {
+    /// `epcis`, or the name of a type of sheet.
+    pub kind: Option<&'a str>,
+    /// The mapping from columns to fields.
+    pub mapping: Option<&'a Mapping>,
+    /// Name of a sheet of the workbook.
+    pub sheet: Option<&'a str>,
+    /// Label of the encoding of a text file.
+    pub encoding: Option<&'a str>,
+    /// The row on which the header starts, from 1.
+    pub header_row: Option<u32>,
+}
+
+impl ReadOptions<'_> {
+    /// Whether there is a mapping, and these headers have all its columns.
+    fn mapping_applies(&self, headers: &[String]) -> bool {
+        let columns = self.mapping.map(|mapping| &mapping.columns);
+        columns.is_some_and(|columns| !columns.is_empty() && columns.keys().all(|column| headers.contains(column)))
+    }
+
+    /// Whether these are the headers of the table that is wanted.
+    fn accepts_headers(&self, headers: &[String]) -> bool {
+        if self.mapping.is_some_and(|mapping| !mapping.columns.is_empty()) {
+            return self.mapping_applies(headers);
+        }
+        if self.kind.is_none_or(|kind| kind == SheetKind::Events.name()) && status_layout::fits(headers) {
+            return true;
+        }
+        // Almost any row with a name would pass for the header of a list of partners.
+        let wanted = |sheet: &SheetKind| {
+            self.kind
+                .map_or(*sheet != SheetKind::Partners, |kind| kind == sheet.name())
+        };
+        let mut sheets = SheetKind::ALL.into_iter().filter(wanted);
+        sheets.any(|sheet| sheet.has_required_fields(headers))
+    }
+}
+
+/// A cell as text without white space around it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Cell {
+    /// Its text.
+    pub text: String,
+    /// The sheet stores it as a number, so leading zeros of a code are lost.
+    pub is_numeric: bool,
+    /// The cell is unusable: it shows an error such as `#N/A`, or has undecodable characters (U+FFFD).
+    pub broken: bool,
+}
+
+impl Cell {
+    /// A cell of text.
+    pub fn from_text(text: &str) -> Self {
+        Self {
+            text: text.trim().to_owned(),
+            is_numeric: false,
+            broken: text.contains(REPLACEMENT_CHAR),
+        }
+    }
+}
+
+/// Reads a sheet of a workbook, a CSV file or the tables of an HTML file.
+///
+/// # Errors
+/// The file is damaged, empty, too large or in an unknown encoding, or an override does not fit it.
+pub fn read(bytes: &[u8], choices: &ReadOptions<'_>) -> Result<Table> {
+    if is_workbook(bytes) {
+        return workbook::read(bytes, choices);
+    }
+    if let Some(sheet) = choices.sheet {
+        return Err(ErrorCode::ImportNoSheets.at("sheet").with("value", sheet));
+    }
+    let decoded = encoding::decode(bytes, choices.encoding)?;
+    // Excel's "single file web page" wraps its HTML in a mail.
+    if decoded.text.starts_with("MIME-Version:") {
+        return Err(ErrorCode::ImportIsXml.at("as"));
+    }
+    let lines = if decoded.text.trim_start().starts_with('<') {
+        html::read(&decoded.text)?
+    } else {
+        delimited::read(&decoded.text)?
+    };
+    let mut table = layout::locate_table(lines, choices)?;
+    table.source.encoding = Some(decoded.encoding.name());
+    if decoded.guessed {
+        let mut texts = table.rows.iter().flat_map(|(_, cells)| cells.texts());
+        let example = texts.find(|text| !text.is_ascii());
+        let example = example.map(|text| format!(" (“{}”)", text.chars().take(60).collect::<String>()));
+        table.source.notes.push(FileNote {
+            code: "import.encoding-guessed",
+            value: format!("{}{}", decoded.encoding.name(), example.unwrap_or_default()),
+        });
+    }
+    Ok(table)
+}
+
+/// The mapping with its columns named as headers are read, so that it may quote a header with its line break.
+pub fn normalize_mapping(mut mapping: Mapping) -> Mapping {
+    let columns = mapping.columns.into_iter();
+    mapping.columns = columns
+        .map(|(column, field)| (cell::text_cell(&column).text, field))
+        .collect();
+    mapping
+}
+
+/// Joins names for a note, truncating a long list.
+pub fn join_names(mut names: impl Iterator<Item = String>) -> String {
+    let mut shown: Vec<String> = names.by_ref().take(MAX_LISTED).collect();
+    shown.extend(names.next().map(|_| "…".to_owned()));
+    shown.join(", ")
+}
+
+/// The placeholder name of a column without a header, by zero-based index.
+pub fn placeholder_header(index: usize) -> String {
+    format!("({})", index + 1)
+}
+
+fn deduplicate(headers: Vec<String>) -> Vec<String> {
+    let mut taken = BTreeSet::new();
+    let mut copies: BTreeMap<String, usize> = BTreeMap::new();
+    let mut out: Vec<String> = Vec::with_capacity(headers.len());
+    for (i, header) in headers.into_iter().enumerate() {
+        let header = if header.is_empty() {
+            placeholder_header(i)
+        } else {
+            header
+        };
+        let mut name = header.clone();
+        if taken.contains(&name) {
+            // Continue from the last suffix used for this name.
+            let copy = copies.entry(header.clone()).or_insert(1);
+            while taken.contains(&name) {
+                *copy += 1;
+                name = format!("{header} ({copy})");
+            }
+        }
+        taken.insert(name.clone());
+        out.push(name);
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use base::error::UserError;
+
+    fn read(bytes: &[u8]) -> Result<Table, UserError> {
+        super::read(bytes, &ReadOptions::default())
+    }
+
+    fn cell_texts(table: &Table) -> Vec<Vec<&str>> {
+        table.rows.iter().map(|(_, cells)| cells.texts().collect()).collect()
+    }
+
+    #[test]
+    fn detects_delimiter_and_respects_quotes() {
+        for text in ["a,b\n007,\"x;y,z\"\n", "a;b\n007;\"x;y,z\"\n", "a\tb\n007\t\"x;y,z\"\n"] {
+            let table = read(text.as_bytes()).unwrap();
+            assert_eq!(table.headers, ["a", "b"], "{text}");
+            assert_eq!(cell_texts(&table), [["007", "x;y,z"]], "{text}");
+        }
+    }
+
+    #[test]
+    fn byte_order_mark_chinese_and_german_code_pages_are_read() {
+        let (gbk, ..) = encoding_rs::GB18030.encode("编号,名称\n1,被套\n");
+        assert_eq!(cell_texts(&read(&gbk).unwrap()), [["1", "被套"]]);
+        let (latin, ..) = encoding_rs::WINDOWS_1252.encode("Nummer;Name\n1;Bezüge für Größe\n");
+        assert_eq!(cell_texts(&read(&latin).unwrap()), [["1", "Bezüge für Größe"]]);
+        assert_eq!(read("\u{feff}a,b\n1,2\n".as_bytes()).unwrap().headers, ["a", "b"]);
+    }
+
+    #[test]
+    fn one_bad_byte_does_not_change_detected_encoding() {
+        let broken = |text: &str| {
+            let bytes = text.bytes().map(|byte| if byte == b'?' { 0xff } else { byte });
+            read(&bytes.collect::<Vec<_>>()).unwrap()
+        };
+        for text in ["编号,名称\n1,被套\n2,枕?套\n", "Nr;Größe\n1;groß\n2;klein?\n"] {
+            let table = broken(text);
+            assert!(table.headers[1].ends_with(['称', 'e']), "{text}");
+            let marks: Vec<bool> = table.rows.iter().map(|(_, cells)| cells.cells()[1].broken).collect();
+            assert_eq!(marks, [false, true], "{text}");
+        }
+        // Damaged GB 18030 text cannot be decoded.
+        let (gbk, ..) = encoding_rs::GB18030.encode("编号,名称\n1,被套\n");
+        let mut gbk = gbk.into_owned();
+        gbk.extend([b'2', b',', 0xff, 0xff]);
+        assert_eq!(read(&gbk).unwrap_err().code, "import.encoding");
+    }
+
+    #[test]
+    fn duplicate_headers_are_fast_and_columns_are_limited() {
+        let wide = |count: usize| format!("{}\n{}\n", vec!["n"; count].join(","), vec!["1"; count].join(","));
+        assert_eq!(read(wide(MAX_COLUMNS).as_bytes()).unwrap().headers[255], "n (256)");
+        assert_eq!(read(wide(4_000).as_bytes()).unwrap_err().code, "import.too-wide");
+        assert_eq!(deduplicate(vec!["n".to_owned(); 20_000]).len(), 20_000);
+    }
+
+    #[test]
+    fn empty_rows_preserve_numbering_and_headers_are_unique() {
+        let table = read(b"a,a,\n,,\n1,2,3\n").unwrap();
+        assert_eq!(table.headers, ["a", "a (2)", "(3)"]);
+        assert_eq!(table.rows[0].0, 3);
+        assert_eq!(read(b"a,b\n\n").unwrap_err().code, "import.empty");
+    }
+}

@@ -1,0 +1,260 @@
+//! Reads XLSX files cell by cell, after checking their uncompressed size and cell references.
+
+use super::lines::RawSheet;
+use super::workbook::{Workbook, damaged_error, excel_sheets};
+use super::{Worksheet, cell, xlsx_hidden};
+use base::error::{ErrorCode, Result};
+use calamine::{Data, DataRef, Reader as _, Xlsx};
+use quick_xml::Reader;
+use quick_xml::events::{BytesStart, Event};
+use std::io::{BufReader, Cursor, Read};
+use zip::ZipArchive;
+
+/// Maximum uncompressed size of a file: 256 MiB.
+const MAX_UNPACKED_BYTES: u64 = 256 * 1024 * 1024;
+/// Maximum uncompressed size of one part: 192 MiB.
+const MAX_PART_BYTES: u64 = 192 * 1024 * 1024;
+/// Maximum rows and columns of a sheet (ECMA-376, as implemented by Excel).
+const MAX_DIMENSIONS: (u64, u64) = (1_048_576, 16_384);
+/// Maximum shared strings.
+const MAX_SHARED_STRINGS: u64 = 4_000_000;
+/// Maximum formats, sheets and relationships; Excel itself allows 65,490 formats.
+const MAX_FORMATS: u64 = 300_000;
+
+/// An open XLSX file.
+pub(super) struct XlsxWorkbook<'a> {
+    book: Xlsx<Cursor<&'a [u8]>>,
+    summary: ArchiveSummary,
+    bytes: &'a [u8],
+}
+
+/// Opens an archive that was inspected.
+///
+/// # Errors
+/// The file is damaged.
+pub(super) fn open(bytes: &[u8], summary: ArchiveSummary) -> Result<XlsxWorkbook<'_>> {
+    let book = Xlsx::new(Cursor::new(bytes)).map_err(damaged_error)?;
+    Ok(XlsxWorkbook { book, summary, bytes })
+}
+
+impl Workbook for XlsxWorkbook<'_> {
+    fn sheets(&self) -> Vec<Worksheet> {
+        excel_sheets(self.book.sheets_metadata())
+    }
+
+    fn read(&mut self, name: &str, rows: usize) -> Result<RawSheet> {
+        let mut lines = RawSheet::default();
+        let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged_error)?;
+        while let Some((cell, style)) = reader.next_cell_with_style_id().map_err(damaged_error)? {
+            let (row, column) = cell.get_position();
+            let format = reader
+                .styles()
+                .get(style)
+                .and_then(|style| style.number_format.as_ref());
+            let data = Data::from(cell.get_value().clone());
+            let cell = cell::from_excel(&data, format.map(|format| format.format_code.as_str()));
+            lines.put(row.saturating_add(1), column as usize, cell)?;
+            if lines.rows.len() > rows {
+                return Ok(lines);
+            }
+        }
+        drop(reader);
+        // Each of these is another pass over the sheet.
+        if self.summary.formulas {
+            let mut reader = self.book.worksheet_cells_reader(name).map_err(damaged_error)?;
+            while let Some(cell) = reader.next_cell_with_formula_metadata().map_err(damaged_error)? {
+                if cell.formula.is_some() && cell.value == DataRef::Empty {
+                    lines
+                        .uncalculated
+                        .push((cell.pos.0.saturating_add(1), cell.pos.1 as usize));
+                }
+            }
+        }
+        if self.summary.hidden_rows {
+            lines.hidden = xlsx_hidden::hidden_rows(self.bytes, name)?;
+        }
+        if self.summary.merges {
+            for area in self.book.merge_cells_by_sheet_name(name).map_err(damaged_error)? {
+                lines.merge(area.into())?;
+            }
+        }
+        Ok(lines)
+    }
+}
+
+/// Checks a ZIP archive against the limits.
+///
+/// # Errors
+/// It is damaged or unpacks to too much.
+pub(super) fn inspect_archive(bytes: &[u8]) -> Result<ArchiveSummary> {
+    inspect_with_limits(bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES)
+}
+
+/// Decompresses and discards every part, looking for anything that would make the parser allocate excessively.
+fn inspect_with_limits(bytes: &[u8], limit: u64, part_limit: u64) -> Result<ArchiveSummary> {
+    let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(damaged_error)?;
+    let mut remaining = limit;
+    let mut summary = ArchiveSummary::default();
+    for i in 0..zip.len() {
+        let part = zip.by_index(i).map_err(damaged_error)?;
+        let allowed = remaining.min(part_limit);
+        let mut part = LimitedReader {
+            part,
+            remaining: allowed,
+        };
+        let scanned = summary.scan(&mut part);
+        // Parts that are not XML count too.
+        let drained = std::io::copy(&mut part, &mut std::io::sink());
+        if part.remaining == 0 {
+            let limit = if remaining > part_limit { part_limit } else { limit };
+            return Err(ErrorCode::ImportUnpacks.with("expected", limit));
+        }
+        scanned?;
+        drained.map_err(damaged_error)?;
+        remaining -= allowed - part.remaining;
+    }
+    Ok(summary)
+}
+
+/// A reader that ends after a byte limit.
+struct LimitedReader<R> {
+    part: R,
+    remaining: u64,
+}
+
+impl<R: Read> Read for LimitedReader<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
+        let capacity = usize::try_from(self.remaining).unwrap_or(usize::MAX).min(buffer.len());
+        let count = self.part.read(buffer.get_mut(..capacity).unwrap_or_default())?;
+        self.remaining = self.remaining.saturating_sub(count as u64);
+        Ok(count)
+    }
+}
+
+/// The features and counts found while inspecting an archive.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct ArchiveSummary {
+    formulas: bool,
+    merges: bool,
+    hidden_rows: bool,
+    shared_strings: u64,
+    formats: u64,
+}
+
+impl ArchiveSummary {
+    /// Scans a part as the real parser will, stopping where it would stop.
+    fn scan(&mut self, part: impl Read) -> Result<()> {
+        let mut xml = Reader::from_reader(BufReader::new(part));
+        let config = xml.config_mut();
+        config.check_end_names = false;
+        config.expand_empty_elements = true;
+        let mut buffer = Vec::new();
+        loop {
+            buffer.clear();
+            match xml.read_event_into(&mut buffer) {
+                Ok(Event::Start(element)) => self.scan_element(&element)?,
+                Ok(Event::Eof) | Err(_) => return Ok(()),
+                Ok(_) => {}
+            }
+        }
+    }
+
+    fn scan_element(&mut self, element: &BytesStart<'_>) -> Result<()> {
+        let attribute = |name: &'static str| {
+            let mut all = element.attributes();
+            all.with_checks(false);
+            all.flatten()
+                .filter(move |one| one.key.as_ref() == name)
+                .map(|one| one.value)
+        };
+        self.formulas |= element.local_name().as_ref() == "f";
+        self.merges |= element.local_name().as_ref() == "mergeCell";
+        self.hidden_rows |=
+            element.local_name().as_ref() == "row" && attribute("hidden").any(|flag| flag == "1" || flag == "true");
+        match element.local_name().as_ref() {
+            "row" | "c" => attribute("r").try_for_each(|text| check_reference(&text)),
+            "dimension" | "mergeCell" => {
+                attribute("ref").try_for_each(|text| text.split(':').try_for_each(check_reference))
+            }
+            "sst" => {
+                let declared = attribute("uniqueCount");
+                let limit = declared.filter_map(|text| text.parse().ok()).max().unwrap_or(0);
+                check_limit(limit, MAX_SHARED_STRINGS)
+            }
+            "si" => {
+                self.shared_strings += 1;
+                check_limit(self.shared_strings, MAX_SHARED_STRINGS)
+            }
+            "xf" | "font" | "fill" | "border" | "numFmt" | "dxf" | "sheet" | "Relationship" => {
+                self.formats += 1;
+                check_limit(self.formats, MAX_FORMATS)
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+fn check_limit(count: u64, limit: u64) -> Result<()> {
+    if count > limit {
+        Err(ErrorCode::ImportTooManyCells.with("expected", limit))
+    } else {
+        Ok(())
+    }
+}
+
+/// Checks that a reference, `B7` or a row's `7`, is within a sheet's bounds. A malformed one is left to the parser.
+fn check_reference(reference: &str) -> Result<()> {
+    let at = reference.bytes().take_while(u8::is_ascii_alphabetic).count();
+    let (letters, digits) = reference.split_at(at);
+    let digits_only = digits.bytes().take_while(u8::is_ascii_digit).count();
+    let row = digits.get(..digits_only).unwrap_or_default();
+    let column = letters.bytes().try_fold(0_u64, |column, letter| {
+        let digit = u64::from(letter.to_ascii_uppercase() - b'A') + 1;
+        column.checked_mul(26)?.checked_add(digit)
+    });
+    let row = if row.is_empty() { Some(0) } else { row.parse().ok() };
+    if row.is_some_and(|row: u64| row <= MAX_DIMENSIONS.0) && column.is_some_and(|column| column <= MAX_DIMENSIONS.1) {
+        return Ok(());
+    }
+    let shown: String = reference.chars().take(40).collect();
+    Err(ErrorCode::ImportNoSuchCell.with("value", shown))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rejects_oversized_part_or_archive() {
+        let mut book = rust_xlsxwriter::Workbook::new();
+        let sheet = book.add_worksheet();
+        for row in 0..200 {
+            sheet.write_string(row, 0, "x").unwrap();
+        }
+        let bytes = book.save_to_buffer().unwrap();
+        inspect_with_limits(&bytes, MAX_UNPACKED_BYTES, MAX_PART_BYTES).unwrap();
+        for (limit, part, expected) in [(2_000, MAX_PART_BYTES, "2000"), (MAX_UNPACKED_BYTES, 1_500, "1500")] {
+            let error = inspect_with_limits(&bytes, limit, part).unwrap_err();
+            assert_eq!(
+                (error.code.as_str(), error.values["expected"].as_str()),
+                ("import.unpacks", expected)
+            );
+        }
+    }
+
+    #[test]
+    fn references_must_be_within_sheet_bounds() {
+        for good in ["A1", "XFD1048576", "7", "b2"] {
+            assert!(check_reference(good).is_ok(), "{good}");
+        }
+        for bad in [
+            "XFE1",
+            "A1048577",
+            "4294967295",
+            "ZZZZZZZZZZZZZZZZZZZZ1",
+            "A99999999999999999999999",
+        ] {
+            assert_eq!(check_reference(bad).unwrap_err().code, "import.no-such-cell", "{bad}");
+        }
+    }
+}

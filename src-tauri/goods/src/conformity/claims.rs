@@ -1,0 +1,223 @@
+//! Signs suppliers' claims about our goods, and sends their sealed parts to direct customers.
+
+use super::claim_types::{
+    ClaimRecipient, ClaimedGoods, EmissionsClaim, PackagingClaim, PlotsClaim, SupplierClaimInput, SupplierClaimKind,
+    SupplierClaimSet, SupplierClaims,
+};
+use super::query::claims::{self, ClaimDigest, ClaimsMail, MAIL_TOPIC};
+use super::query::goods;
+use super::{optional, own_goods, plots, required};
+use crate::publications;
+use base::error::{ErrorCode, Result};
+use base::replies::Done;
+use ledger::{Hash, Party, Subject};
+use serde_json::json;
+use systems::customs::trade_documents::Decimal;
+use systems::shared::context::type_of;
+use systems::shared::places::country_name;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details::{self, Change};
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+const MATERIALS: [&str; 8] = [
+    "paper",
+    "plastic",
+    "wood",
+    "glass",
+    "steel",
+    "aluminium",
+    "composite",
+    "other",
+];
+const MAX_PARTS: usize = 20;
+/// Characters in one mail: 60,000 bytes at most.
+const MAIL_CHARS: usize = 15_000;
+const MAX_MAILS: usize = 400;
+
+/// The claims of goods for their page, without the coordinates of plots.
+pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SupplierClaims> {
+    let subject = goods::resolve(workspace, subject)?;
+    let mut all = claims::collect(workspace, &subject)?;
+    let customers = customers(workspace, &subject)?;
+    if !customers.is_empty() && all.lines.iter().any(|line| line.details.is_some()) {
+        let sha256 = json!(Hash::of(mail_text(&all).as_bytes()));
+        let (mail, us) = (node::read_mail(&workspace.local_store, MAIL_TOPIC)?, workspace.party());
+        for party in customers {
+            let mut sent = mail.iter().filter(|one| (one.from, one.to) == (us, party));
+            let newest = sent.rfind(|one| one.body["lot"] == subject.as_str());
+            all.customers.push(ClaimRecipient {
+                party: party.to_string(),
+                name: names::contact_name(workspace, &[], &party)?,
+                sent: newest.is_some_and(|one| one.body["sha256"] == sha256),
+            });
+        }
+    }
+    let sets = all.lines.iter_mut().filter_map(|line| line.details.as_mut());
+    sets.filter_map(|set| set.plots.as_mut())
+        .for_each(|claim| claim.plots.clear());
+    Ok(all)
+}
+
+/// The firms with a key to which we have shipped a lot.
+fn customers(workspace: &Workspace, lot: &Subject) -> Result<Vec<Party>> {
+    if workspace.network().is_none() || type_of(lot) != "lot" {
+        return Ok(Vec::new());
+    }
+    let (us, all) = (workspace.party(), claims::deliveries(workspace, lot)?);
+    Ok(all
+        .into_iter()
+        .filter(|(from, to)| *from == us && *to != us)
+        .map(|(_, to)| to)
+        .collect())
+}
+
+/// What a customer gets: the sealed claims and the gaps, without the ids and lot numbers of our inputs.
+fn mail_text(all: &SupplierClaims) -> String {
+    let mut sent = all.clone();
+    sent.lines.retain(|line| line.details.is_some());
+    let of_gaps = sent.gaps.iter_mut().map(|gap| &mut gap.goods);
+    for goods in sent.lines.iter_mut().map(|line| &mut line.goods).chain(of_gaps) {
+        *goods = ClaimedGoods {
+            subject: None,
+            number: String::new(),
+            ..std::mem::take(goods)
+        };
+    }
+    json!(sent).to_string()
+}
+
+/// Sends the sealed claims of a lot and its inputs to a firm that we have shipped it to.
+pub(crate) fn send(workspace: &Workspace, lot: &str, to: &str) -> Result<Done> {
+    if workspace.is_locked() {
+        return Err(ErrorCode::Locked.into());
+    }
+    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
+    let lot = goods::resolve(workspace, lot)?;
+    let customer = customers(workspace, &lot)?
+        .into_iter()
+        .find(|one| one.to_string() == to);
+    let customer = customer.ok_or_else(|| ErrorCode::ClaimRecipient.at("to"))?;
+    let text = mail_text(&claims::collect(workspace, &lot)?);
+    let (sha256, letters) = (Hash::of(text.as_bytes()), text.chars().collect::<Vec<char>>());
+    if letters.len() > MAX_MAILS * MAIL_CHARS {
+        return Err(ErrorCode::ClaimMailLarge.into());
+    }
+    for (part, letters) in letters.chunks(MAIL_CHARS).enumerate() {
+        let body = ClaimsMail {
+            lot: lot.clone(),
+            sha256,
+            part,
+            text: letters.iter().collect(),
+        };
+        network.send_mail(&[customer], MAIL_TOPIC, json!(body))?;
+    }
+    Ok(Done {})
+}
+
+/// Signs a claim: its figures and the digest in public, and the whole of it sealed.
+pub(crate) fn save(workspace: &Workspace, subject: &str, input: SupplierClaimInput) -> Result<SignResult> {
+    let about = own_goods(workspace, subject)?;
+    let mut set: SupplierClaimSet = details::read(workspace, &about)?.unwrap_or_default();
+    let kind = match &input {
+        SupplierClaimInput::Plots { .. } => SupplierClaimKind::Plots,
+        SupplierClaimInput::Emissions(_) => SupplierClaimKind::Emissions,
+        SupplierClaimInput::Packaging(_) => SupplierClaimKind::Packaging,
+        SupplierClaimInput::Withdraw(kind) => *kind,
+    };
+    match input {
+        SupplierClaimInput::Plots { claim, locations } => {
+            set.plots = Some(checked_plots(&claim, &locations, set.plots.take())?);
+        }
+        SupplierClaimInput::Emissions(claim) => set.emissions = Some(checked_emissions(&claim)?),
+        SupplierClaimInput::Packaging(claim) => set.packaging = Some(checked_packaging(claim)?),
+        SupplierClaimInput::Withdraw(SupplierClaimKind::Plots) => set.plots = None,
+        SupplierClaimInput::Withdraw(SupplierClaimKind::Emissions) => set.emissions = None,
+        SupplierClaimInput::Withdraw(SupplierClaimKind::Packaging) => set.packaging = None,
+    }
+    review::sign_changes(workspace, changes(workspace, &about, set, &[kind])?)
+}
+
+/// The records that seal claims, and publish their digest and the figures of these kinds.
+pub fn changes(
+    workspace: &Workspace,
+    about: &Subject,
+    mut set: SupplierClaimSet,
+    kinds: &[SupplierClaimKind],
+) -> Result<Vec<Change>> {
+    set.salt = hex::encode(node::random::<16>()?);
+    let figures = set.figures();
+    let digest: Option<ClaimDigest> = set.digest().filter(|_| !figures.is_empty());
+    let mut changes = Vec::new();
+    for kind in kinds {
+        let of_kind = figures.iter().find(|claim| claim.kind() == *kind);
+        changes.push(publications::change(about, kind.key(), of_kind));
+    }
+    changes.push(publications::change(about, "", digest.as_ref()));
+    changes.push(details::change(workspace, about, &set)?);
+    Ok(changes)
+}
+
+fn check_figure(figure: Decimal, most: u32, field: &str) -> Result<()> {
+    match (Decimal::ZERO..=Decimal::from(most)).contains(&figure) {
+        true => Ok(()),
+        false => Err(ErrorCode::ClaimFigure
+            .at(field)
+            .with("value", figure)
+            .with("most", most)),
+    }
+}
+
+fn checked_plots(claim: &PlotsClaim, locations: &str, before: Option<PlotsClaim>) -> Result<PlotsClaim> {
+    if country_name(&claim.country).is_none() {
+        return Err(ErrorCode::ClaimCountry.at("country").with("value", &claim.country));
+    }
+    if claim.until < claim.from {
+        return Err(ErrorCode::ConformityDays.at("until"));
+    }
+    Ok(PlotsClaim {
+        declared_by: optional(claim.declared_by.as_deref(), 200, "declared_by")?,
+        country: claim.country.clone(),
+        plots: match before.filter(|_| locations.trim().is_empty()) {
+            Some(before) => before.plots,
+            None => plots::parse(locations, &claim.country)?,
+        },
+        ..*claim
+    })
+}
+
+fn checked_emissions(claim: &EmissionsClaim) -> Result<EmissionsClaim> {
+    // No good under the regulation comes near this; a larger figure is in kilograms.
+    const MAX_TONNES: u32 = 100;
+    check_figure(claim.direct, MAX_TONNES, "direct")?;
+    check_figure(claim.indirect.unwrap_or_default(), MAX_TONNES, "indirect")?;
+    if !(2000..2200).contains(&claim.year) {
+        return Err(ErrorCode::ClaimYear.at("year").with("value", claim.year));
+    }
+    Ok(EmissionsClaim {
+        declared_by: optional(claim.declared_by.as_deref(), 200, "declared_by")?,
+        installation: required(&claim.installation, 300, "installation")?,
+        ..*claim
+    })
+}
+
+fn checked_packaging(claim: PackagingClaim) -> Result<PackagingClaim> {
+    let is_known = claim
+        .parts
+        .iter()
+        .all(|part| MATERIALS.contains(&part.material.as_str()));
+    if !is_known || !(1..=MAX_PARTS).contains(&claim.parts.len()) {
+        return Err(ErrorCode::ClaimParts.at("parts").with("most", MAX_PARTS));
+    }
+    for (row, part) in claim.parts.iter().enumerate() {
+        check_figure(part.grams, 10_000_000, &format!("parts.{row}.grams"))?;
+        let recycled = part.recycled_percent.unwrap_or_default();
+        check_figure(recycled, 100, &format!("parts.{row}.recycled_percent"))?;
+    }
+    Ok(PackagingClaim {
+        declared_by: optional(claim.declared_by.as_deref(), 200, "declared_by")?,
+        declaration: optional(claim.declaration.as_deref(), 60, "declaration")?,
+        ..claim
+    })
+}

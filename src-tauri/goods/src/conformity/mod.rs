@@ -1,0 +1,215 @@
+//! Enters paper certificates, changes the firm's rules, and warns on Home of certificates that lapse.
+
+pub mod calls;
+pub mod claim_types;
+pub mod claims;
+mod export;
+mod outline;
+pub mod plots;
+pub mod query;
+mod ticket_types;
+mod tickets;
+pub mod types;
+
+use crate::publications;
+use base::convert::{decode_base64, parse_subject};
+use base::error::{ErrorCode, Result};
+use export::export_claims;
+use formats::spelling::spelling_key;
+use ledger::{Hash, Subject};
+use query::rules::{CustomPack, Exemption};
+use systems::shared::context::type_of;
+use types::{CertificateTerms, ConformityChange, GoodsConformity};
+use unicode_normalization::UnicodeNormalization as _;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::notes;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details::{self, Change};
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+/// Goods that one entry of a certificate names.
+const MAX_COVERED: usize = 400;
+
+/// A typed text as one line that can be signed.
+fn one_line(text: &str) -> String {
+    let words = text.split(|c: char| c.is_whitespace() || c.is_control());
+    let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+    words.join(" ").nfc().collect()
+}
+
+/// Like [`one_line`], for a field of 1 to `most` characters.
+fn required(text: &str, most: usize, field: &str) -> Result<String> {
+    let line = one_line(text);
+    match (1..=most).contains(&line.chars().count()) {
+        true => Ok(line),
+        false => Err(ErrorCode::ConformityText.at(field).with("most", most)),
+    }
+}
+
+/// Like [`required`]; an empty text is none.
+fn optional(text: Option<&str>, most: usize, field: &str) -> Result<Option<String>> {
+    let text = text.filter(|text| !one_line(text).is_empty());
+    text.map(|text| required(text, most, field)).transpose()
+}
+
+/// One of our products or lots.
+fn own_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
+    let subject = query::goods::resolve(workspace, text)?;
+    match subject.owner() == Some(workspace.party()) && matches!(type_of(&subject), "product" | "lot") {
+        true => Ok(subject),
+        false => Err(ErrorCode::ConformityNotOurs.at("goods")),
+    }
+}
+
+/// Signs a change to certificates or rules.
+pub(crate) fn change(workspace: &Workspace, change: ConformityChange) -> Result<SignResult> {
+    let us = Subject::party(&workspace.party());
+    let signed = match change {
+        ConformityChange::Certificate {
+            goods,
+            terms,
+            replaces,
+            attached,
+        } => {
+            let changes = certificate(workspace, &goods, &terms, replaces.as_deref(), !attached.is_empty())?;
+            let (payloads, private): (Vec<_>, Vec<_>) = changes.into_iter().unzip();
+            let prepared = review::review(workspace, &payloads, attached, &private)?;
+            return review::sign(workspace, &prepared.review, None);
+        }
+        ConformityChange::Withdraw { goods, key } => {
+            publications::change::<CertificateTerms>(&own_goods(workspace, &goods)?, &key, None)
+        }
+        ConformityChange::Exempt { product, rule, reason } => {
+            let (rules, mut choices) = query::rules::load(workspace)?;
+            let product = query::goods::Goods::read(workspace, &query::goods::resolve(workspace, &product)?)?.product;
+            let product = product.to_string();
+            choices
+                .exemptions
+                .retain(|one| one.product != product || one.rule != rule);
+            if let Some(reason) = reason {
+                if rules.pack.rules.iter().all(|known| known.id != rule) {
+                    return Err(ErrorCode::BadCall.at("rule").with("what", rule));
+                }
+                let reason = required(&reason, 200, "reason")?;
+                choices.exemptions.push(Exemption { product, rule, reason });
+            }
+            details::change(workspace, &us, &choices)?
+        }
+        ConformityChange::Markets { markets } => {
+            let (rules, mut choices) = query::rules::load(workspace)?;
+            let known: Vec<String> = rules.pack.markets.into_keys().collect();
+            if markets.is_empty() || markets.iter().any(|market| !known.contains(market)) {
+                let error = ErrorCode::ConformityMarket.with("value", markets.join(", "));
+                return Err(error.with("expected", known.join(", ")));
+            }
+            choices.markets = known.into_iter().filter(|market| markets.contains(market)).collect();
+            details::change(workspace, &us, &choices)?
+        }
+        ConformityChange::Pack { file } => {
+            let pack = file.map(|file| query::rules::parse_pack(&decode_base64(&file, "file")?));
+            details::change(
+                workspace,
+                &us,
+                &CustomPack {
+                    pack: pack.transpose()?,
+                },
+            )?
+        }
+    };
+    review::sign_changes(workspace, vec![signed])
+}
+
+/// The records that publish a certificate. Its number is its key, so that entering it twice corrects it.
+fn certificate(
+    workspace: &Workspace,
+    goods: &[String],
+    typed: &CertificateTerms,
+    replaces: Option<&str>,
+    has_files: bool,
+) -> Result<Vec<Change>> {
+    let terms = CertificateTerms {
+        standard: required(&typed.standard, 200, "standard")?,
+        number: required(&typed.number, 60, "number")?,
+        issuer: required(&typed.issuer, 100, "issuer")?,
+        ..*typed
+    };
+    if terms
+        .valid_from
+        .zip(terms.valid_until)
+        .is_some_and(|(from, until)| until < from)
+    {
+        return Err(ErrorCode::ConformityDays.at("valid_until"));
+    }
+    if goods.len() > MAX_COVERED {
+        return Err(ErrorCode::ConformityTooMany.at("goods").with("most", MAX_COVERED));
+    }
+    // One report often has the same number for several standards, and a renewal for several periods.
+    let identity = [&terms.number, &terms.issuer, &terms.standard].map(|text| spelling_key(text));
+    let identity = format!("{} {:?}", identity.join(" "), terms.valid_from.map(String::from));
+    let key = hex::encode(&Hash::of(identity.as_bytes()).as_bytes()[..8]);
+    let covered: Vec<Subject> = goods
+        .iter()
+        .map(|one| own_goods(workspace, one))
+        .collect::<Result<_>>()?;
+    let first = covered
+        .first()
+        .ok_or_else(|| ErrorCode::ConformityNotOurs.at("goods"))?;
+    let mut changes = Vec::new();
+    for about in &covered {
+        let replaced = replaces.filter(|old| *old != key);
+        changes.extend(replaced.map(|old| publications::change::<CertificateTerms>(about, old, None)));
+        changes.push(publications::change(about, &key, Some(&terms)));
+    }
+    if has_files {
+        let title = format!("{} {}", terms.standard, terms.number);
+        changes.push(notes::note_change(workspace, first, &title, false)?);
+    }
+    Ok(changes)
+}
+
+/// Adds the products whose certificates have lapsed or soon will, and the open tickets.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    tickets::add_home_entries(workspace, home)?;
+    let mut products = Vec::new();
+    for product in query::own_products(workspace)? {
+        // A product with one record has no certificate.
+        if workspace.node.entry(&product)?.is_some_and(|entry| entry.count > 1) {
+            products.push(product);
+        }
+    }
+    if products.is_empty() {
+        return Ok(());
+    }
+    let report = match query::assess(workspace, &products, None, query::day_of(workspace.clock.now())) {
+        Err(error) if error.code == ErrorCode::DetailsNotHere => return Ok(()),
+        report => report?,
+    };
+    use types::RequirementState::{Expired, Expiring, Revoked, Upcoming};
+    for (code, states, column) in [
+        ("conformity-lost", [Expired, Revoked], &mut home.now),
+        ("conformity-ending", [Expiring, Upcoming], &mut home.watch),
+    ] {
+        let first_day = |goods: &GoodsConformity| {
+            let all = goods.markets.iter().flat_map(|market| &market.requirements);
+            all.filter(|one| states.contains(&one.state)).map(|one| one.day).min()
+        };
+        let found: Vec<_> = report
+            .goods
+            .iter()
+            .filter_map(|one| Some((first_day(one)?, one)))
+            .collect();
+        let Some((day, first)) = found.iter().min_by_key(|(day, _)| *day) else {
+            continue;
+        };
+        let row = (found.len() == 1).then(|| names::row(workspace, &parse_subject(&first.subject)?));
+        let values = [
+            ("count", found.len().to_string()),
+            ("day", day.map(String::from).unwrap_or_default()),
+        ];
+        column.push(home_entry(code, row.transpose()?, None, &values));
+    }
+    Ok(())
+}

@@ -1,0 +1,40 @@
+//! Finds outlines of plots that cross, touch or retrace themselves, which the EU's information system refuses.
+
+/// Longitude and latitude in millionths of a degree. Products of their differences fit an `i64`.
+pub(super) type Point = (i32, i32);
+/// The two ends of a side, the smaller first.
+type Side = [Point; 2];
+
+/// 1 if `point` is left of the line through a side, −1 if it is right of it, 0 if it is on it.
+fn orientation([from, to]: Side, point: Point) -> i64 {
+    let offset = |(x, y): Point| (i64::from(x - from.0), i64::from(y - from.1));
+    let (along, across) = (offset(to), offset(point));
+    (along.0 * across.1 - along.1 * across.0).signum()
+}
+
+/// Whether two sides share a point; neighbours may share their corner.
+fn meet(first: Side, second: Side, are_neighbours: bool) -> bool {
+    let ends = |side: Side, other: Side| other.map(|point| orientation(side, point));
+    match (ends(first, second), ends(second, first)) {
+        ([0, 0], _) => {
+            let (start, end) = (first[0].max(second[0]), first[1].min(second[1]));
+            start < end || start == end && !are_neighbours
+        }
+        ([a, b], [c, d]) => a != b && c != d && !are_neighbours,
+    }
+}
+
+/// Whether the sides of a closed ring meet only at its corners. No corner follows itself.
+pub(super) fn is_simple(ring: &[Point]) -> bool {
+    let sides = ring.windows(2).map(|ends| [ends[0].min(ends[1]), ends[0].max(ends[1])]);
+    let mut sides: Vec<(Side, usize)> = sides.zip(0..).collect();
+    // From west to east, so that a side is compared only with those that begin before it ends.
+    sides.sort_unstable();
+    sides.iter().enumerate().all(|(at, (side, number))| {
+        let mut near = sides[at + 1..].iter().take_while(|(other, _)| other[0] <= side[1]);
+        !near.any(|(other, other_number)| {
+            let distance = number.abs_diff(*other_number);
+            meet(*side, *other, distance == 1 || distance == sides.len() - 1)
+        })
+    })
+}

@@ -1,0 +1,397 @@
+//! Collects the suppliers' claims of goods and of all their inputs, and finds those that are missing.
+
+use super::goods::{Goods, shipments_of};
+use super::{day_of, rules};
+use crate::conformity::claim_types::{
+    ClaimedGoods, SupplierClaimGap, SupplierClaimKind, SupplierClaimLine, SupplierClaimSet, SupplierClaims,
+    SupplierFigures,
+};
+use crate::conformity::types::ConformityRule;
+use crate::publications::{self, Publication};
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Party, Subject};
+use node::Mail;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
+use systems::shared::reservation::expand;
+use workspace::open_ledger::Workspace;
+use workspace::query::origins::nearest_origins;
+use workspace::records::details::{self, Details};
+
+/// The topic of the mail that takes sealed claims to a customer.
+pub(crate) const MAIL_TOPIC: &str = "supply-chain.claims";
+/// Lots behind one lot.
+const MAX_LOTS: usize = 5_000;
+
+impl Publication for SupplierFigures {
+    const TOPIC: &'static str = "claim";
+    const TRAVELS: bool = true;
+}
+
+/// The hash of the sealed claims. It does not travel: in a customer's passport it would identify the supplier.
+#[derive(PartialEq, Serialize, Deserialize)]
+pub struct ClaimDigest {
+    sha256: Hash,
+    /// Of the plots' own producers. `sha256` leaves them out, because earlier programs drop them before they compare.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    producers: Option<Hash>,
+}
+
+impl Publication for ClaimDigest {
+    const TOPIC: &'static str = "claim-digest";
+}
+
+impl Details for SupplierClaimSet {
+    const NAME: &'static str = "supplier_claims";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The body of a mail: one part of the JSON text of [`SupplierClaims`], which may be larger than a mail.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ClaimsMail {
+    pub(crate) lot: Subject,
+    /// Of the whole text.
+    pub(crate) sha256: Hash,
+    pub(crate) part: usize,
+    pub(crate) text: String,
+}
+
+impl SupplierFigures {
+    pub fn kind(&self) -> SupplierClaimKind {
+        match self {
+            Self::Plots { .. } => SupplierClaimKind::Plots,
+            Self::Emissions { .. } => SupplierClaimKind::Emissions,
+            Self::Packaging { .. } => SupplierClaimKind::Packaging,
+        }
+    }
+}
+
+impl SupplierClaimKind {
+    /// The key of its publication.
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Plots => "plots",
+            Self::Emissions => "emissions",
+            Self::Packaging => "packaging",
+        }
+    }
+}
+
+impl SupplierClaimSet {
+    pub fn figures(&self) -> Vec<SupplierFigures> {
+        let plots = self.plots.as_ref().map(|claim| SupplierFigures::Plots {
+            country: claim.country.clone(),
+            count: saturating_u32(claim.plots.len() as u64),
+            deforestation_free: claim.deforestation_free,
+        });
+        let emissions = self.emissions.as_ref().map(|claim| SupplierFigures::Emissions {
+            direct: claim.direct,
+            indirect: claim.indirect,
+            default_values: claim.default_values,
+        });
+        let packaging = self.packaging.as_ref().map(|claim| SupplierFigures::Packaging {
+            parts: claim.parts.clone(),
+            within_limits: claim.within_limits,
+        });
+        [plots, emissions, packaging].into_iter().flatten().collect()
+    }
+
+    /// `None` if a text has no canonical form.
+    pub fn digest(&self) -> Option<ClaimDigest> {
+        let mut rest = self.clone();
+        let plots = rest.plots.iter_mut().flat_map(|claim| &mut claim.plots);
+        let names: Vec<String> = plots.map(|plot| plot.producer.take().unwrap_or_default()).collect();
+        let producers = Hash::of(format!("{}\n{}", self.salt, names.join("\n")).as_bytes());
+        Some(ClaimDigest {
+            sha256: Hash::of(&ledger::canonical::to_bytes(&rest).ok()?),
+            producers: names.iter().any(|name| !name.is_empty()).then_some(producers),
+        })
+    }
+
+    /// Whether one of these digests is of it. An earlier program passes claims on without the producers.
+    pub fn has_digest_in(&self, published: &[ClaimDigest]) -> bool {
+        self.digest().is_some_and(|own| {
+            let mut same = published.iter().filter(|digest| digest.sha256 == own.sha256);
+            same.any(|digest| own.producers.is_none() || digest.producers == own.producers)
+        })
+    }
+}
+
+/// A product or lot with its claims. Of another firm's lot, these include all that lies behind it.
+struct Node {
+    goods: ClaimedGoods,
+    claims: SupplierClaims,
+    inputs: Vec<Subject>,
+    /// Whether its gaps are those that its supplier has named.
+    is_reported: bool,
+}
+
+/// The claims of goods and their inputs, and the gaps. `customers` is empty.
+pub(crate) fn collect(workspace: &Workspace, subject: &Subject) -> Result<SupplierClaims> {
+    let root = Goods::read(workspace, subject)?.subject;
+    let mail = node::read_mail(&workspace.local_store, MAIL_TOPIC)?;
+    let (mut nodes, mut queue) = (BTreeMap::new(), VecDeque::from([root.clone()]));
+    let mut all = SupplierClaims::default();
+    while let Some(next) = queue.pop_front() {
+        if nodes.contains_key(&next) {
+            continue;
+        }
+        if nodes.len() >= MAX_LOTS {
+            return Err(ErrorCode::ConformityTooMany.with("most", MAX_LOTS));
+        }
+        let node = read_node(workspace, &next, next != root, &mail)?;
+        for line in &node.claims.lines {
+            // Several lots may be of one product.
+            let is_same = |known: &SupplierClaimLine| known.goods.subject == line.goods.subject;
+            if line
+                .goods
+                .subject
+                .as_ref()
+                .is_none_or(|one| !one.starts_with("product:"))
+                || !all
+                    .lines
+                    .iter()
+                    .any(|known| is_same(known) && known.figures == line.figures)
+            {
+                all.lines.push(line.clone());
+            }
+        }
+        queue.extend(node.inputs.iter().cloned());
+        nodes.insert(next, node);
+    }
+    let ((rules, choices), today) = (rules::load(workspace)?, day_of(workspace.clock.now()));
+    let (product, hs) = Goods::read(workspace, &root).map(|goods| (goods.product, goods.hs))?;
+    for rule in &rules.pack.rules {
+        let mut exemptions = choices.exemptions.iter();
+        let is_exempt = exemptions.any(|one| one.rule == rule.id && one.product == product.as_str());
+        if !is_exempt && rules.markets.contains(&rule.market) && rule.is_due(today) && rule.covers(hs.as_deref()) {
+            // Inputs may have been listed earlier than what is made of them, and so by another rule.
+            let alike = rules
+                .pack
+                .rules
+                .iter()
+                .filter(|other| (&other.market, other.claim) == (&rule.market, rule.claim));
+            let covers = |hs: Option<&str>| alike.clone().any(|other| other.is_due(today) && other.covers(hs));
+            add_gaps(rule, &covers, &root, &nodes, &mut all.gaps);
+        }
+    }
+    Ok(all)
+}
+
+/// Plots are needed of the first goods in each chain, emissions of the goods and their precursors, and packaging of the
+/// goods alone. An input without an HS code may be a commodity, so it counts for plots.
+fn add_gaps(
+    rule: &ConformityRule,
+    covers: &dyn Fn(Option<&str>) -> bool,
+    root: &Subject,
+    nodes: &BTreeMap<Subject, Node>,
+    gaps: &mut Vec<SupplierClaimGap>,
+) {
+    // A product has no inputs, and plots differ from lot to lot.
+    let is_asked = |kind: &SupplierClaimKind| *kind != SupplierClaimKind::Plots || type_of(root) != "product";
+    let Some(kind) = rule.claim.filter(is_asked) else {
+        return;
+    };
+    let is_relevant = |node: &Node| match kind {
+        SupplierClaimKind::Plots => node.goods.hs.is_none() || covers(node.goods.hs.as_deref()),
+        SupplierClaimKind::Emissions => covers(node.goods.hs.as_deref()),
+        SupplierClaimKind::Packaging => false,
+    };
+    let (mut seen, mut queue) = (BTreeSet::from([root]), VecDeque::from([root]));
+    while let Some(node) = queue.pop_front().and_then(|next| nodes.get(next)) {
+        let has_kind = |line: &&SupplierClaimLine| line.figures.iter().any(|one| one.kind() == kind);
+        let lines: Vec<&SupplierClaimLine> = node.claims.lines.iter().filter(has_kind).collect();
+        let is_stated = lines.iter().any(|line| line.goods.subject.is_some());
+        let inputs = node
+            .inputs
+            .iter()
+            .filter(|one| nodes.get(*one).is_some_and(is_relevant));
+        let inputs: Vec<&Subject> = inputs.collect();
+        let (is_missing, unsent) = match kind {
+            SupplierClaimKind::Plots => (
+                lines.is_empty() && inputs.is_empty(),
+                lines.iter().any(|line| line.details.is_none()) || !(lines.is_empty() || is_stated || node.is_reported),
+            ),
+            _ => (!is_stated, false),
+        };
+        let own = (is_missing || unsent).then(|| SupplierClaimGap {
+            goods: node.goods.clone(),
+            kind,
+            unsent,
+        });
+        let reported = node.claims.gaps.iter().filter(|gap| gap.kind == kind).cloned();
+        for gap in own.into_iter().chain(reported) {
+            if !gaps.contains(&gap) {
+                gaps.push(gap);
+            }
+        }
+        if kind != SupplierClaimKind::Plots || !is_stated {
+            queue.extend(inputs.into_iter().filter(|one| seen.insert(*one)));
+        }
+    }
+}
+
+fn read_node(workspace: &Workspace, subject: &Subject, is_input: bool, mail: &[Mail]) -> Result<Node> {
+    let goods = Goods::read(workspace, subject)?;
+    let named = |about: &Subject| ClaimedGoods {
+        subject: Some(about.to_string()),
+        number: systems::view::Row::from_subject(about).number,
+        name: goods.name.clone(),
+        hs: goods.hs.clone(),
+        is_input,
+    };
+    let mut node = Node {
+        goods: named(subject),
+        claims: SupplierClaims::default(),
+        inputs: Vec::new(),
+        is_reported: false,
+    };
+    if subject.owner() != Some(workspace.party()) {
+        add_foreign(workspace, &goods, mail, &mut node)?;
+        return Ok(node);
+    }
+    for about in goods.with_product() {
+        let details: Option<SupplierClaimSet> = details::read(workspace, about)?;
+        let figures: Vec<SupplierFigures> = match &details {
+            Some(set) => set.figures(),
+            None => publications::read::<SupplierFigures>(workspace, about)?
+                .into_values()
+                .collect(),
+        };
+        if !figures.is_empty() {
+            let goods = named(about);
+            node.claims.lines.push(SupplierClaimLine {
+                goods,
+                figures,
+                details,
+            });
+        }
+    }
+    if let Some(state) = workspace.pending_state(subject)? {
+        node.inputs = expand(&state, |one| workspace.try_state(one))?.links;
+        node.inputs.retain(|link| type_of(link) == "lot");
+    }
+    Ok(node)
+}
+
+/// Adds what is published of another firm's goods, with the sealed parts that it has sent and that agree with that.
+fn add_foreign(workspace: &Workspace, goods: &Goods, mail: &[Mail], node: &mut Node) -> Result<()> {
+    let own = node.goods.clone();
+    let behind = |name, hs| ClaimedGoods {
+        subject: None,
+        number: own.number.clone(),
+        name,
+        hs,
+        is_input: true,
+    };
+    let (mut published, mut digests) = (Vec::<(ClaimedGoods, SupplierFigures)>::new(), Vec::new());
+    for one in goods.disclosed.iter().flat_map(|facts| &facts.publications) {
+        let about = match one.material.as_ref().filter(|material| material.tier > 0) {
+            Some(material) => behind(material.name.clone().unwrap_or_default(), material.hs.clone()),
+            None => own.clone(),
+        };
+        published.extend(publications::attested::<SupplierFigures>(one).map(|(_, figures)| (about, figures)));
+        let digest = publications::attested::<ClaimDigest>(one).filter(|_| one.material.is_none());
+        digests.extend(digest.map(|(_, digest)| digest));
+    }
+    if goods.disclosed.is_none() {
+        let origins = nearest_origins(workspace, &goods.subject, usize::MAX)?;
+        for about in std::iter::once(&goods.subject).chain(&origins) {
+            let mut named = own.clone();
+            if goods.with_product().any(|one| one == about) {
+                digests.extend(publications::read::<ClaimDigest>(workspace, about)?.into_values());
+            } else {
+                named = behind(Default::default(), Goods::read(workspace, about)?.hs);
+            }
+            let figures = publications::read::<SupplierFigures>(workspace, about)?.into_values();
+            published.extend(figures.map(|figures| (named.clone(), figures)));
+        }
+    }
+    let received = received(workspace, &goods.subject, mail)?;
+    node.is_reported = received.is_some();
+    let received = received.unwrap_or_default();
+    for line in received.lines {
+        let Some(set) = line.details else { continue };
+        let (figures, is_input) = (set.figures(), line.goods.is_input);
+        let is_published = |one: &SupplierFigures| published.iter().any(|(_, known)| known == one);
+        if figures.iter().all(is_published) && (is_input || set.has_digest_in(&digests)) {
+            node.claims.lines.push(SupplierClaimLine {
+                goods: if is_input {
+                    behind(line.goods.name, line.goods.hs)
+                } else {
+                    own.clone()
+                },
+                figures,
+                details: Some(set),
+            });
+        }
+    }
+    for gap in received.gaps.into_iter().filter(|gap| gap.goods.is_input) {
+        let goods = behind(gap.goods.name, gap.goods.hs);
+        node.claims.gaps.push(SupplierClaimGap { goods, ..gap });
+    }
+    let lines = &mut node.claims.lines;
+    published.retain(|(about, figures)| {
+        let is_alike = |line: &SupplierClaimLine| line.goods.subject == about.subject && line.figures.contains(figures);
+        !lines.iter().any(is_alike)
+    });
+    lines.extend(published.into_iter().map(|(goods, figures)| SupplierClaimLine {
+        goods,
+        figures: vec![figures],
+        details: None,
+    }));
+    Ok(())
+}
+
+/// The consignor and consignee of each shipment of a lot, where both have a key.
+pub(crate) fn deliveries(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<(Party, Party)>> {
+    let party = |who: &PartyRef| -> Result<Option<Party>> {
+        Ok(match who {
+            PartyRef::Party(party) => Some(*party),
+            PartyRef::Partner(partner) => workspace.try_state(partner)?.and_then(|state| state.linked_party()),
+        })
+    };
+    let mut sides = BTreeSet::new();
+    for shipment in shipments_of(workspace, lot)? {
+        let state = workspace.try_state(&shipment)?;
+        if let Some(facts) = state.as_ref().and_then(|state| state.shipment()) {
+            sides.extend(party(facts.consignor)?.zip(party(facts.consignee)?));
+        }
+    }
+    Ok(sides)
+}
+
+/// The position of a text's newest mail, and its parts by number.
+type Parts = (usize, BTreeMap<usize, String>);
+
+/// The newest claims about a lot from its owner or from a firm that has shipped it to us. Any member can send mail.
+fn received(workspace: &Workspace, lot: &Subject, mail: &[Mail]) -> Result<Option<SupplierClaims>> {
+    let us = workspace.party();
+    let (mut senders, mut texts) = (None, BTreeMap::<(Party, Hash), Parts>::new());
+    let about_lot = mail
+        .iter()
+        .filter(|one| one.to == us && one.body["lot"] == lot.as_str());
+    for (order, one) in about_lot.enumerate() {
+        if senders.is_none() {
+            senders = Some(deliveries(workspace, lot)?);
+        }
+        let has_shipped = senders.as_ref().is_some_and(|all| all.contains(&(one.from, us)));
+        if let Ok(body) = ClaimsMail::deserialize(&one.body)
+            && (has_shipped || lot.owner() == Some(one.from))
+        {
+            let (newest, parts) = texts.entry((one.from, body.sha256)).or_default();
+            *newest = order;
+            parts.insert(body.part, body.text);
+        }
+    }
+    let whole = texts.into_iter().filter_map(|((_, sha256), (order, parts))| {
+        let text: String = parts.into_values().collect();
+        (Hash::of(text.as_bytes()) == sha256).then_some((order, text))
+    });
+    Ok(whole.max().and_then(|(_, text)| serde_json::from_str(&text).ok()))
+}

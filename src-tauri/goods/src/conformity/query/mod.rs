@@ -1,0 +1,218 @@
+//! Assesses whether goods have the certificates that a market requires on a day.
+
+pub mod claims;
+pub(crate) mod goods;
+pub mod rules;
+
+use super::types::{
+    ConformityQuery, ConformityReport, ConformityRule, ConformityRules, ConformityStatus, GoodsCertificate,
+    GoodsConformity, GoodsRequirement, MarketConformity, RequirementState,
+};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::Goods;
+use ledger::{Subject, Time};
+use node::RowQuery;
+use rules::Choices;
+use std::collections::BTreeSet;
+use systems::customs::trade_documents::Day;
+use systems::marketplace::state::Validity;
+use systems::shared::context::type_of;
+use systems::shared::places::country_name;
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
+
+/// How long before an expiry or a new rule the warning begins.
+const WARNING_DAYS: u64 = 90;
+/// Products or lots in one report.
+const MAX_GOODS: usize = 20_000;
+
+/// The local day of a time.
+pub(crate) fn day_of(time: Time) -> Day {
+    let text = days::day_of(time).to_string();
+    Day::parse(&text).unwrap_or_else(|_| Day::from_time(time))
+}
+
+/// Whether a day is past, or within the time of warning.
+fn is_near(later: Day, day: Day) -> bool {
+    later <= day || later.days_between(day) <= WARNING_DAYS
+}
+
+/// Our active products, by number.
+pub(crate) fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
+    let query = RowQuery {
+        type_filter: vec!["product".to_owned()],
+        by: workspace.party().to_string(),
+        chip: "active".to_owned(),
+        sort: "number".to_owned(),
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let rows = workspace.node.rows(&query)?.rows;
+    rows.iter().map(|row| parse_subject(&row.subject)).collect()
+}
+
+/// Assesses the goods of a query.
+pub(crate) fn report(workspace: &Workspace, query: &ConformityQuery) -> Result<ConformityReport> {
+    if query.subjects.len() > MAX_GOODS {
+        return Err(ErrorCode::ConformityTooMany.with("most", MAX_GOODS));
+    }
+    let named = query.subjects.iter().map(|text| goods::resolve(workspace, text));
+    let named: Vec<Subject> = named.collect::<Result<_>>()?;
+    let (mut day, mut market) = (day_of(workspace.clock.now()), query.market.clone());
+    let subjects = match named.as_slice() {
+        [] => own_products(workspace)?,
+        [shipment] if type_of(shipment) == "shipment" => {
+            let view = shipment_view(&PendingView::new(workspace), shipment)?;
+            let last = view.legs.last();
+            let by_code = || Some(last?.to.locode.as_deref()?.get(..2)?.to_owned());
+            market = market.or_else(|| last?.to.country.clone()).or_else(by_code);
+            let expected = view.expected.as_deref().and_then(|time| time.parse::<Time>().ok());
+            if let Some(arrival) = expected.or(last.and_then(|leg| leg.arrives)) {
+                day = day.max(day_of(arrival));
+            }
+            let contents = view.packages.iter().flat_map(|package| &package.contents);
+            let mut lots = BTreeSet::new();
+            for one in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
+                let lot = (type_of(one) == "item").then(|| goods::link(workspace, one, "lot"));
+                lots.insert(lot.transpose()?.flatten().unwrap_or_else(|| one.clone()));
+            }
+            lots.into_iter().collect()
+        }
+        all => all.to_vec(),
+    };
+    assess(workspace, &subjects, market.as_deref(), query.day.unwrap_or(day))
+}
+
+/// Assesses products and lots for a market or country, or else for the firm's markets.
+pub(crate) fn assess(
+    workspace: &Workspace,
+    subjects: &[Subject],
+    market: Option<&str>,
+    day: Day,
+) -> Result<ConformityReport> {
+    let (rules, choices) = rules::load(workspace)?;
+    let markets = match market {
+        Some(name) => markets_named(&rules, name)?,
+        None => rules.markets.clone(),
+    };
+    let mut assessed = Vec::new();
+    for subject in subjects {
+        let goods = Goods::read(workspace, subject)?;
+        let certificates = goods.certificates(workspace, day)?;
+        let in_market = |market: &String| {
+            let all = rules.pack.rules.iter();
+            let due = all.filter(|rule| rule.market == *market && rule.claim.is_none() && rule.is_due(day));
+            let covering = due.filter(|rule| rule.covers(goods.hs.as_deref()));
+            let requirements = covering.map(|rule| requirement(rule, &goods, &certificates, &choices, day));
+            let requirements: Vec<GoodsRequirement> = requirements.collect();
+            MarketConformity {
+                market: market.clone(),
+                status: status(&requirements, goods.is_current),
+                requirements,
+            }
+        };
+        assessed.push(GoodsConformity {
+            markets: markets.iter().map(in_market).collect(),
+            subject: goods.subject.to_string(),
+            number: goods.number(),
+            product: goods.product.to_string(),
+            name: goods.name,
+            hs: goods.hs,
+            certificates,
+        });
+    }
+    Ok(ConformityReport {
+        day,
+        edition: rules.pack.edition,
+        goods: assessed,
+    })
+}
+
+/// The market of this name, or those of this country; a country without rules stands for itself.
+fn markets_named(rules: &ConformityRules, name: &str) -> Result<Vec<String>> {
+    let (all, country) = (&rules.pack.markets, name.to_uppercase());
+    let is_meant = |market: &&String| market.eq_ignore_ascii_case(name) || all[*market].contains(&country);
+    let found: Vec<String> = all.keys().filter(is_meant).cloned().collect();
+    match (found.is_empty(), country_name(&country)) {
+        (false, _) => Ok(found),
+        (true, Some(_)) => Ok(vec![country]),
+        (true, None) => {
+            let known = all.keys().cloned().collect::<Vec<_>>().join(", ");
+            Err(ErrorCode::ConformityMarket.with("value", name).with("expected", known))
+        }
+    }
+}
+
+fn status(requirements: &[GoodsRequirement], is_current: bool) -> ConformityStatus {
+    use super::types::RequirementState::{Early, Expired, Expiring, Missing, Revoked, Valid};
+    let any = |states: &[RequirementState]| requirements.iter().any(|one| states.contains(&one.state));
+    if any(&[Missing, Early, Expired, Revoked]) {
+        ConformityStatus::NotConforming
+    } else if is_current && any(&[Valid, Expiring]) {
+        ConformityStatus::Conforming
+    } else {
+        ConformityStatus::NotAssessed
+    }
+}
+
+/// The last day of unbroken cover from `first` on: `None` without cover, `Some(None)` if it never ends.
+fn cover_from(certificates: &[&GoodsCertificate], first: Day) -> Option<Option<Day>> {
+    let usable = certificates.iter().filter(|one| one.validity != Validity::Revoked);
+    let mut periods: Vec<_> = usable
+        .map(|one| (one.terms.valid_from, one.terms.valid_until))
+        .collect();
+    periods.retain(|(_, until)| until.is_none_or(|until| first <= until));
+    periods.sort();
+    let mut end: Option<Day> = None;
+    for (from, until) in periods {
+        let follows = |from: Day| end.map_or(from <= first, |end| from <= end || from.days_between(end) == 1);
+        if !from.is_none_or(follows) {
+            break;
+        }
+        if until.is_none() {
+            return Some(None);
+        }
+        end = end.max(until);
+    }
+    end.map(Some)
+}
+
+fn requirement(
+    rule: &ConformityRule,
+    goods: &Goods,
+    certificates: &[GoodsCertificate],
+    choices: &Choices,
+    day: Day,
+) -> GoodsRequirement {
+    let mut exemptions = choices.exemptions.iter();
+    let exemption = exemptions.find(|one| one.rule == rule.id && one.product == goods.product.as_str());
+    let matching = certificates.iter().filter(|one| rule.accepts(&one.terms.standard));
+    let matching: Vec<&GoodsCertificate> = matching.collect();
+    let first = rule.from.map_or(day, |from| from.max(day));
+    let is_near_end = |end: Day| is_near(end, day) && rule.until.is_none_or(|until| end < until);
+    // A certificate without an end sorts last.
+    let newest = (matching.iter()).max_by_key(|one| (one.terms.valid_until.is_none(), one.terms.valid_until));
+    let (state, stated_day) = match (cover_from(&matching, first), newest) {
+        _ if exemption.is_some() => (RequirementState::Exempt, None),
+        (Some(Some(end)), _) if is_near_end(end) => (RequirementState::Expiring, Some(end)),
+        (Some(end), _) => (RequirementState::Valid, end),
+        (None, _) if day < first => (RequirementState::Upcoming, Some(first)),
+        (None, None) => (RequirementState::Missing, None),
+        (None, Some(one)) => match one.validity {
+            Validity::Revoked => (RequirementState::Revoked, None),
+            Validity::Early => (RequirementState::Early, one.terms.valid_from),
+            Validity::Valid | Validity::Expired => (RequirementState::Expired, one.terms.valid_until),
+        },
+    };
+    GoodsRequirement {
+        rule: rule.id.clone(),
+        name: rule.name.clone(),
+        standard: rule.standards.first().cloned().unwrap_or_default(),
+        state,
+        day: stated_day,
+        reason: exemption.map(|one| one.reason.clone()),
+    }
+}

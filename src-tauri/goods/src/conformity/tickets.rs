@@ -1,0 +1,241 @@
+//! Warranty claims and service tickets on a unit. Each version is a record of its own, so that two computers never
+//! overwrite each other's tickets.
+
+use super::query::day_of;
+use super::query::goods::{self, Goods};
+use super::ticket_types::{ServiceTicket, ServiceTicketLine, TicketStatus};
+use super::{one_line, optional};
+use crate::serials;
+use crate::serials::query::Made;
+use crate::serials::shipped_query::ShippedSerials;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use chrono::{Months, NaiveDate};
+use formats::serial_ranges::run_contains;
+use ledger::Subject;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::customs::trade_documents::Day;
+use systems::logistics::view::Stage;
+use systems::shared::annotation::Annotation;
+use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::day_of_event;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
+use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::private::read_private_field;
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+const MAX_TEXT_CHARS: usize = 4_000;
+const MAX_MONTHS: u16 = 600;
+
+impl Details for ServiceTicket {
+    const NAME: &'static str = "service_ticket";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The subject that all our tickets are about, so that the ledger does not show which lots have faults.
+fn register(workspace: &Workspace) -> Result<Subject> {
+    parse_subject(&format!("service:{}:tickets", workspace.party()))
+}
+
+/// The newest version of each ticket.
+fn all(workspace: &Workspace) -> Result<BTreeMap<String, ServiceTicket>> {
+    let mut found: BTreeMap<String, ServiceTicket> = BTreeMap::new();
+    for record in DetailsReader::new(workspace)?.versions::<ServiceTicket>(&register(workspace)?)? {
+        if let Some(ticket) = read_private_field::<ServiceTicket>(workspace, &record, ServiceTicket::NAME)?
+            && found
+                .get(&ticket.id)
+                .is_none_or(|known| known.revision <= ticket.revision)
+        {
+            found.insert(ticket.id.clone(), ticket);
+        }
+    }
+    Ok(found)
+}
+
+/// Our tickets on a product, lot or item, or all of them: open ones first, then the newest.
+pub(crate) fn list(workspace: &Workspace, subject: Option<&str>) -> Result<Vec<ServiceTicketLine>> {
+    let wanted = subject.map(|subject| goods::resolve(workspace, subject)).transpose()?;
+    let (mut lines, mut known) = (Vec::new(), BTreeMap::<Subject, Vec<Delivery>>::new());
+    for ticket in all(workspace)?.into_values() {
+        let unit = parse_subject(&ticket.goods)?;
+        let goods = Goods::read(workspace, &unit)?;
+        if wanted
+            .as_ref()
+            .is_some_and(|one| ![&unit, &goods.subject, &goods.product].contains(&one))
+        {
+            continue;
+        }
+        if !known.contains_key(&unit) {
+            known.insert(unit.clone(), deliveries(workspace, &unit)?);
+        }
+        let delivered = match ticket.delivered {
+            Some(day) => vec![Some(day)],
+            None => possible_days(&known[&unit], ticket.serial.as_deref()),
+        };
+        let (covered, term_ends) = term(&ticket, &delivered);
+        lines.push(ServiceTicketLine {
+            number: goods.number(),
+            name: goods.name,
+            ticket,
+            covered,
+            term_ends,
+        });
+    }
+    lines.sort_by_key(|line| {
+        (
+            line.ticket.status != TicketStatus::Open,
+            std::cmp::Reverse(line.ticket.reported),
+        )
+    });
+    Ok(lines)
+}
+
+/// A shipment of a lot or item to a customer.
+struct Delivery {
+    /// `None` if no delivery is recorded.
+    day: Option<Day>,
+    /// The serial numbers that we have entered for it.
+    runs: Vec<(String, u32)>,
+    /// Whether they are those of all its units.
+    is_complete: bool,
+}
+
+/// The days of the deliveries for which a serial number was entered, or else of all that may have held it.
+fn possible_days(all: &[Delivery], serial: Option<&str>) -> Vec<Option<Day>> {
+    let holds = |one: &Delivery| serial.is_some_and(|serial| one.runs.iter().any(|run| run_contains(run, serial)));
+    let is_entered = all.iter().any(holds);
+    let possible = all.iter().filter(|one| match is_entered {
+        true => holds(one),
+        false => serial.is_none() || !one.is_complete,
+    });
+    possible.map(|one| one.day).collect()
+}
+
+fn deliveries(workspace: &Workspace, unit: &Subject) -> Result<Vec<Delivery>> {
+    let (pending, us, mut found) = (
+        PendingView::new(workspace),
+        PartyRef::Party(workspace.party()),
+        Vec::new(),
+    );
+    for shipment in goods::shipments_of(workspace, unit)? {
+        let view = shipment_view(&pending, &shipment)?;
+        if view.consignee != us && !matches!(view.stage, Stage::Cancelled) {
+            let delivery = view.movements.iter().find(|movement| movement.event == "delivered");
+            let day = delivery.and_then(|one| Day::parse(&day_of_event(&one.at).to_string()).ok());
+            let entered: ShippedSerials = match details::read(workspace, &shipment) {
+                Err(error) if error.code == ErrorCode::DetailsNotHere => ShippedSerials::default(),
+                entered => entered?.unwrap_or_default(),
+            };
+            let of_lot = entered.lots.into_iter().filter(|(lot, _)| lot == unit);
+            let runs: Vec<(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
+            let is_complete = !runs.is_empty()
+                && serials::shipped::lines(workspace, shipment.as_str())?
+                    .iter()
+                    .any(|line| line.lot == unit.as_str() && line.packed == Some(line.count));
+            found.push(Delivery { day, runs, is_complete });
+        }
+    }
+    Ok(found)
+}
+
+/// Whether a claim is within its term, and when that ends. A lot's unit may be of any of its deliveries, so there is an
+/// answer only if all of them give the same.
+fn term(ticket: &ServiceTicket, delivered: &[Option<Day>]) -> (Option<bool>, Option<Day>) {
+    let end = |day: &Option<Day>| {
+        let date: NaiveDate = (*day)?.to_string().parse().ok()?;
+        let end = date.checked_add_months(Months::new(ticket.warranty_months?.into()))?;
+        Day::parse(&end.to_string()).ok()
+    };
+    let ends: Option<Vec<Day>> = delivered.iter().map(end).collect();
+    match ends.as_ref().and_then(|ends| ends.iter().min().zip(ends.iter().max())) {
+        Some((first, last)) => {
+            let is_decided = ticket.reported <= *first || *last < ticket.reported;
+            (
+                is_decided.then_some(ticket.reported <= *first),
+                (first == last).then_some(*first),
+            )
+        }
+        None => (None, None),
+    }
+}
+
+fn lines(typed: &[String], field: &str) -> Result<Vec<String>> {
+    let all = typed.iter().flat_map(|text| text.lines()).map(one_line);
+    let all: Vec<String> = all.filter(|line| !line.is_empty()).collect();
+    match all.iter().map(|line| line.chars().count()).sum::<usize>() <= MAX_TEXT_CHARS {
+        true => Ok(all),
+        false => Err(ErrorCode::ConformityText.at(field).with("most", MAX_TEXT_CHARS)),
+    }
+}
+
+/// The lot or item of a ticket, and its serial number, which must not be one that was never made.
+fn unit(workspace: &Workspace, ticket: &ServiceTicket) -> Result<(Subject, Option<String>)> {
+    let subject = goods::resolve(workspace, &ticket.goods).map_err(|error| error.at("goods"))?;
+    match (type_of(&subject), optional(ticket.serial.as_deref(), 60, "serial")?) {
+        ("item", _) => {
+            let serial = serials::query::unit_of(workspace, &subject)?.map(|(_, serial)| serial);
+            Ok((subject, serial))
+        }
+        ("lot", None) => Ok((subject, None)),
+        ("lot", Some(serial)) => match serials::query::made(workspace, &subject, &serial)? {
+            Made::Never => Err(ErrorCode::TicketSerial.at("serial").with("value", serial)),
+            Made::AsItem(item) => Ok((item, Some(serial))),
+            _ => Ok((subject, Some(serial))),
+        },
+        _ => Err(ErrorCode::TicketUnit.at("goods")),
+    }
+}
+
+/// Signs a new ticket, or the next version of one.
+pub(crate) fn save(workspace: &Workspace, typed: &ServiceTicket) -> Result<SignResult> {
+    let (goods, serial) = unit(workspace, typed)?;
+    let mut ticket = ServiceTicket {
+        id: typed.id.clone(),
+        revision: typed.revision.saturating_add(1),
+        goods: goods.to_string(),
+        serial,
+        customer: optional(typed.customer.as_deref(), 200, "customer")?,
+        problem: lines(&typed.problem, "problem")?,
+        resolution: lines(&typed.resolution, "resolution")?,
+        ..*typed
+    };
+    if ticket.problem.is_empty() {
+        return Err(ErrorCode::ConformityText.at("problem").with("most", MAX_TEXT_CHARS));
+    }
+    if let Some(months) = ticket
+        .warranty_months
+        .filter(|months| !(1..=MAX_MONTHS).contains(months))
+    {
+        let error = ErrorCode::TicketMonths.at("warranty_months");
+        return Err(error.with("value", months).with("most", MAX_MONTHS));
+    }
+    if ticket.reported > day_of(workspace.clock.now()) || ticket.delivered > Some(ticket.reported) {
+        return Err(ErrorCode::TicketDays.at("reported"));
+    }
+    if ticket.id.is_empty() {
+        ticket.id = hex::encode(node::random::<8>()?);
+    } else if all(workspace)?.get(&ticket.id).map(|known| known.revision) != Some(typed.revision) {
+        return Err(ErrorCode::TicketChanged.into());
+    }
+    review::sign_changes(
+        workspace,
+        vec![details::change(workspace, &register(workspace)?, &ticket)?],
+    )
+}
+
+pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let tickets = all(workspace)?.into_values();
+    let count = tickets.filter(|ticket| ticket.status == TicketStatus::Open).count();
+    if count > 0 {
+        home.now
+            .push(home_entry("tickets-open", None, None, &[("count", count.to_string())]));
+    }
+    Ok(())
+}

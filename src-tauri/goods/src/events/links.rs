@@ -1,0 +1,242 @@
+//! What only events know of the ledger's lots: which were made from which, and where they were shipped.
+
+use super::event::{Event, Goods, combine, gln_of};
+use super::log::EventLog;
+use super::resolver::Resolver;
+use crate::serials;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
+use systems::parties::records::IdentifierScheme;
+use systems::shared::goods::{EventTime, PartyRef, Quantity};
+use systems::shared::reservation::expand;
+use systems::supply_chain::formats::epcis::EventType;
+use workspace::open_ledger::Workspace;
+use workspace::query::parties;
+
+/// A lot that went into another, by events alone. They do not tell how much of it did.
+#[derive(Clone)]
+pub struct EventLink {
+    pub from: Subject,
+    pub to: Subject,
+    /// The event that made `to`.
+    pub event: Subject,
+}
+
+/// Goods of a lot at the destination of shipping events.
+pub struct EventDelivery {
+    /// Its GLN, or else its URI; none if the events name none.
+    pub destination: Option<String>,
+    /// The party or partner that has this GLN.
+    pub firm: Option<PartyRef>,
+    /// None if an event gives none.
+    pub quantity: Option<Quantity>,
+    /// Of the units that the events name, sorted.
+    pub serials: Vec<String>,
+    /// The latest of the events.
+    pub event: Subject,
+    pub at: EventTime,
+}
+
+/// The links and deliveries of all lots.
+#[derive(Default)]
+pub struct EventLinks {
+    outputs: BTreeMap<Subject, Vec<EventLink>>,
+    inputs: BTreeMap<Subject, Vec<EventLink>>,
+    deliveries: BTreeMap<Subject, Vec<EventDelivery>>,
+}
+
+/// A lot of the ledger, or goods that only events know.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Node {
+    Lot(Subject),
+    Foreign(String),
+}
+
+/// The events of one transformation, or an association of parts with a whole.
+#[derive(Default)]
+struct Step {
+    inputs: BTreeSet<Node>,
+    /// Each with the position of its event.
+    outputs: BTreeMap<Node, usize>,
+}
+
+impl EventLinks {
+    /// Costs one query if no events are stored.
+    pub fn load(workspace: &Workspace) -> Result<Self> {
+        let (log, mut links) = (EventLog::stored(workspace)?, Self::default());
+        if !log.events.is_empty() {
+            let mut resolver = Resolver::new(workspace)?;
+            links.add_links(workspace, &log, &steps(&log, &mut resolver)?)?;
+            links.add_deliveries(workspace, &log, &mut resolver)?;
+        }
+        Ok(links)
+    }
+
+    /// The links to the lots that were made from this one.
+    pub fn outputs(&self, lot: &Subject) -> &[EventLink] {
+        self.outputs.get(lot).map_or(&[], Vec::as_slice)
+    }
+
+    /// The links from the lots that this one was made from.
+    pub fn inputs(&self, lot: &Subject) -> &[EventLink] {
+        self.inputs.get(lot).map_or(&[], Vec::as_slice)
+    }
+
+    pub fn deliveries(&self, lot: &Subject) -> &[EventDelivery] {
+        self.deliveries.get(lot).map_or(&[], Vec::as_slice)
+    }
+
+    fn add_links(&mut self, workspace: &Workspace, log: &EventLog, steps: &[Step]) -> Result<()> {
+        let mut uses = BTreeMap::<&Node, Vec<&Step>>::new();
+        for step in steps {
+            step.inputs
+                .iter()
+                .for_each(|input| uses.entry(input).or_default().push(step));
+        }
+        for start in uses.keys() {
+            let Node::Lot(from) = start else { continue };
+            let (mut open, mut seen) = (vec![*start], BTreeSet::from([*start]));
+            while let Some(node) = open.pop() {
+                let outputs = uses.get(node).into_iter().flatten().flat_map(|step| &step.outputs);
+                for (output, index) in outputs.filter(|(output, _)| seen.insert(*output)) {
+                    let (Node::Lot(to), Some(event)) = (output, log.events.get(*index)) else {
+                        open.push(output);
+                        continue;
+                    };
+                    if is_missing_link(workspace, from, to)? {
+                        let link = EventLink {
+                            from: from.clone(),
+                            to: to.clone(),
+                            event: event.subject.clone(),
+                        };
+                        self.inputs.entry(to.clone()).or_default().push(link.clone());
+                        self.outputs.entry(from.clone()).or_default().push(link);
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn add_deliveries(&mut self, workspace: &Workspace, log: &EventLog, resolver: &mut Resolver<'_>) -> Result<()> {
+        let mut totals = BTreeMap::<(Subject, Option<&str>), (Option<Quantity>, usize)>::new();
+        let (mut inbound, mut serials) = (BTreeSet::new(), BTreeMap::<_, Vec<String>>::new());
+        for named in log.replay.named.values().filter(|named| !named.shipped.is_empty()) {
+            let Some(lot) = resolver.lot_of(&named.goods)? else {
+                continue;
+            };
+            for (destination, (quantity, index)) in &named.shipped {
+                let key = (lot.clone(), destination.as_deref().map(short_id));
+                let total = match totals.get(&key) {
+                    Some((had, last)) => (combine(had.as_ref(), quantity.as_ref(), 1), *last.max(index)),
+                    None => (quantity.clone(), *index),
+                };
+                serials
+                    .entry(key.clone())
+                    .or_default()
+                    .extend(named.goods.serial.clone());
+                totals.insert(key, total);
+            }
+            // A bought-in lot begins with its receipt, whose destination is therefore our own firm.
+            let events = named.mentions.iter().filter_map(|one| log.events.get(one.event));
+            for receipt in events.filter(|event| event.is_receipt()).take(1) {
+                if resolver
+                    .lot_state(&lot)?
+                    .is_some_and(|state| state.at == receipt.at.time)
+                {
+                    let ours = receipt.destination.iter().chain(&receipt.place);
+                    inbound.extend(ours.map(|id| (lot.clone(), Some(short_id(id)))));
+                }
+            }
+        }
+        totals.retain(|key, _| !inbound.contains(key));
+        let firms = match totals.is_empty() {
+            true => BTreeMap::new(),
+            false => firms_by_gln(workspace)?,
+        };
+        for ((lot, destination), (quantity, index)) in totals {
+            let firm = destination.and_then(|gln| firms.get(gln)).cloned();
+            let is_ours = firm == Some(PartyRef::Party(workspace.party()));
+            let serials = serials.remove(&(lot.clone(), destination)).unwrap_or_default();
+            if let Some(event) = log.events.get(index).filter(|_| !is_ours) {
+                self.deliveries.entry(lot).or_default().push(EventDelivery {
+                    destination: destination.map(str::to_owned),
+                    firm,
+                    quantity,
+                    serials,
+                    event: event.subject.clone(),
+                    at: event.at.clone(),
+                });
+            }
+        }
+        Ok(())
+    }
+}
+
+fn short_id(id: &str) -> &str {
+    gln_of(id).unwrap_or(id)
+}
+
+/// The parties and partners that state a GLN.
+pub(crate) fn firms_by_gln(workspace: &Workspace) -> Result<BTreeMap<String, PartyRef>> {
+    let mut firms = BTreeMap::new();
+    for view in parties::all(workspace, false)? {
+        let Ok(subject) = view.subject.parse::<Subject>() else {
+            continue;
+        };
+        let firm = match subject.owner().filter(|owner| subject == Subject::party(owner)) {
+            Some(party) => PartyRef::Party(party),
+            None => PartyRef::Partner(subject.clone()),
+        };
+        let identifiers = view.profile.identifiers.into_iter();
+        for gln in identifiers.filter(|one| one.scheme == IdentifierScheme::Gln) {
+            // What we have entered counts before what another firm says of itself.
+            if subject.owner() == Some(workspace.party()) || !firms.contains_key(&gln.value) {
+                firms.insert(gln.value, firm.clone());
+            }
+        }
+    }
+    Ok(firms)
+}
+
+/// Whether `to` is a lot that was made, and its records do not name `from` as an input.
+fn is_missing_link(workspace: &Workspace, from: &Subject, to: &Subject) -> Result<bool> {
+    let state = serials::query::state(workspace, to)?;
+    let Some(state) = state.filter(|state| matches!(&**state, State::Lot(lot) if !lot.void)) else {
+        return Ok(false);
+    };
+    Ok(!expand(&state, |subject| workspace.try_state(subject))?
+        .links
+        .contains(from))
+}
+
+fn steps(log: &EventLog, resolver: &mut Resolver<'_>) -> Result<Vec<Step>> {
+    let mut steps = BTreeMap::<&String, Step>::new();
+    let is_active = |(_, event): &(usize, &Event)| event.retraction.is_none();
+    for (index, event) in log.events.iter().enumerate().filter(is_active) {
+        let (inputs, outputs) = match event.kind {
+            EventType::Transformation => (event.inputs.as_slice(), event.goods.as_slice()),
+            EventType::Association if event.action != "DELETE" => (event.goods.as_slice(), event.parent.as_slice()),
+            _ => continue,
+        };
+        let step = steps.entry(&event.transformation).or_default();
+        for goods in inputs {
+            step.inputs.extend(node(goods, resolver)?);
+        }
+        for goods in outputs {
+            step.outputs.extend(node(goods, resolver)?.map(|node| (node, index)));
+        }
+    }
+    Ok(steps.into_values().collect())
+}
+
+/// None for a product without a lot, which would connect all its lots.
+fn node(goods: &Goods, resolver: &mut Resolver<'_>) -> Result<Option<Node>> {
+    Ok(match (resolver.lot_of(goods)?, &goods.lot) {
+        (Some(lot), _) => Some(Node::Lot(lot)),
+        (None, Some(lot)) => Some(Node::Foreign(lot.id.clone())),
+        (None, None) => (goods.is_instance || goods.gtin.is_none()).then(|| Node::Foreign(goods.id.clone())),
+    })
+}

@@ -1,0 +1,242 @@
+//! Replays events in the order of their times: what is in which container, and to whom goods were shipped.
+//!
+//! Source: EPCIS 2.0, sections 7.4.3 and 7.4.6, on the actions of aggregations and associations.
+
+use super::event::{Event, Goods, combine};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::Quantity;
+use systems::supply_chain::formats::epcis::EventType;
+
+/// A destination; none if the shipping event names none.
+pub type Destination = Option<String>;
+
+/// Goods in a container.
+pub struct Content {
+    pub goods: Goods,
+    /// Where this amount of a lot was last shipped to.
+    shipped_to: Option<Destination>,
+}
+
+/// How an event involves goods.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    Made,
+    Used,
+    Seen,
+}
+
+/// An event that names goods, or the container that they were in.
+pub struct Mention {
+    /// Its position in the log.
+    pub event: usize,
+    pub role: Role,
+    pub quantity: Option<Quantity>,
+    pub container: Option<String>,
+}
+
+/// All that is known of one identifier.
+pub struct Named {
+    pub goods: Goods,
+    pub mentions: Vec<Mention>,
+    /// The amount at each destination, with the event that last added to it.
+    pub shipped: BTreeMap<Destination, (Option<Quantity>, usize)>,
+}
+
+/// The state after a run of events.
+#[derive(Default)]
+pub struct Replay {
+    pub named: BTreeMap<String, Named>,
+    /// The container of each instance.
+    pub parents: BTreeMap<String, String>,
+    pub contents: BTreeMap<String, BTreeMap<String, Content>>,
+}
+
+impl Replay {
+    /// Applies the event at `index`. A retracted one is only listed with the goods that it names.
+    pub(super) fn apply(&mut self, index: usize, event: &Event) {
+        let role = if event.creates_goods() { Role::Made } else { Role::Seen };
+        let is_active = event.retraction.is_none();
+        if is_active && event.is_containment() && event.action != "DELETE" {
+            self.pack(event);
+        }
+        for goods in &event.inputs {
+            self.mention(index, goods, Role::Used, None);
+        }
+        let is_delete = event.action == "DELETE";
+        for (goods, container) in self.reached(event, is_active && !(is_delete && event.is_containment())) {
+            let role = if container.is_none() { role } else { Role::Seen };
+            self.mention(index, &goods, role, container.clone());
+            if is_active {
+                self.ship(index, event, &goods, container.as_ref());
+            }
+        }
+        if is_active {
+            self.take_out(event);
+        }
+    }
+
+    /// The goods of an event, each with its container; with `is_nested` also all that is inside them.
+    fn reached(&self, event: &Event, is_nested: bool) -> Vec<(Goods, Option<String>)> {
+        let is_packed = is_nested && event.is_containment() && event.parent.is_some();
+        let listed = event.parent.iter().chain(event.goods.iter().filter(|_| !is_packed));
+        let mut open: Vec<(&Goods, Option<&String>)> = listed.map(|goods| (goods, None)).collect();
+        let (mut reached, mut seen) = (Vec::new(), BTreeSet::new());
+        if is_packed && event.action == "ADD" && event.step == "packing" {
+            // Packing one more carton says nothing about those that are on the pallet already.
+            let parent = event.parent.as_ref().map(|parent| &parent.id);
+            reached.extend(open.drain(..).map(|(goods, _)| (goods.clone(), None)));
+            open.extend(event.goods.iter().map(|goods| (goods, parent)));
+        }
+        // An event may list both a container and what is in it.
+        let (mut loose, mut nested) = (Vec::new(), BTreeSet::new());
+        while let Some((goods, container)) = open.pop() {
+            if !goods.is_instance && container.is_none() {
+                loose.push(goods);
+                continue;
+            }
+            if goods.is_instance && !seen.insert(&goods.id) {
+                continue;
+            }
+            nested.insert(&goods.id);
+            reached.push((goods.clone(), container.cloned()));
+            let inside = self
+                .contents
+                .get(&goods.id)
+                .filter(|_| is_nested && !event.creates_goods());
+            let inside = inside.into_iter().flat_map(BTreeMap::values);
+            open.extend(inside.map(|content| (&content.goods, Some(&goods.id))));
+        }
+        loose.retain(|goods| !nested.contains(&goods.id));
+        reached.extend(loose.into_iter().map(|goods| (goods.clone(), None)));
+        reached
+    }
+
+    fn mention(&mut self, event: usize, goods: &Goods, role: Role, container: Option<String>) {
+        let named = self.named.entry(goods.id.clone()).or_insert_with(|| Named {
+            goods: goods.clone(),
+            mentions: Vec::new(),
+            shipped: BTreeMap::new(),
+        });
+        named.mentions.push(Mention {
+            event,
+            role,
+            quantity: goods.quantity.clone(),
+            container: container.filter(|_| !goods.is_instance),
+        });
+    }
+
+    /// The containers around an instance, innermost first.
+    pub(crate) fn containers_of<'a>(&'a self, id: &str) -> impl Iterator<Item = &'a String> + use<'a> {
+        std::iter::successors(self.parents.get(id), |inner| self.parents.get(*inner))
+    }
+
+    fn pack(&mut self, event: &Event) {
+        let Some(parent) = &event.parent else { return };
+        let mut around: BTreeSet<String> = self.containers_of(&parent.id).cloned().collect();
+        around.insert(parent.id.clone());
+        // Nothing contains itself.
+        for goods in event.goods.iter().filter(|goods| !around.contains(&goods.id)) {
+            if goods.is_instance {
+                self.detach(&goods.id);
+                self.parents.insert(goods.id.clone(), parent.id.clone());
+            }
+            let contents = self.contents.entry(parent.id.clone()).or_default();
+            let (before, mut goods) = (contents.remove(&goods.id), goods.clone());
+            if let Some(before) = &before {
+                let had = before.goods.quantity.as_ref();
+                goods.quantity = match event.action.as_str() {
+                    "ADD" => combine(had, goods.quantity.as_ref(), 1),
+                    _ => goods.quantity.or(had.cloned()),
+                };
+            }
+            let shipped_to = before.and_then(|before| before.shipped_to);
+            contents.insert(goods.id.clone(), Content { goods, shipped_to });
+        }
+    }
+
+    fn detach(&mut self, id: &str) {
+        let parent = self.parents.remove(id);
+        if let Some(contents) = parent.and_then(|parent| self.contents.get_mut(&parent)) {
+            contents.remove(id);
+        }
+    }
+
+    fn empty(&mut self, container: &str) {
+        for id in self.contents.remove(container).unwrap_or_default().keys() {
+            self.parents.remove(id);
+        }
+    }
+
+    /// Removes what an event unpacks, uses up or ends.
+    fn take_out(&mut self, event: &Event) {
+        let is_delete = event.action == "DELETE";
+        let ended = (event.goods.iter()).filter(|_| is_delete && event.kind == EventType::Object);
+        for goods in ended.chain(&event.inputs).filter(|goods| goods.is_instance) {
+            self.detach(&goods.id);
+            self.empty(&goods.id);
+        }
+        let Some(parent) = event.parent.as_ref().filter(|_| is_delete && event.is_containment()) else {
+            return;
+        };
+        if event.goods.is_empty() {
+            self.empty(&parent.id);
+        }
+        let Some(contents) = self.contents.get_mut(&parent.id) else {
+            return;
+        };
+        for goods in &event.goods {
+            let Some(mut content) = contents.remove(&goods.id) else {
+                continue;
+            };
+            self.parents.remove(&goods.id);
+            let left = combine(content.goods.quantity.as_ref(), goods.quantity.as_ref(), -1);
+            if left.as_ref().is_some_and(|left| left.value > 0) {
+                content.goods.quantity = left;
+                contents.insert(goods.id.clone(), content);
+            }
+        }
+    }
+
+    /// Moves goods to the destination of a shipping event. Their receipt repeats that, so it counts only if the shipping
+    /// is unknown or named no destination.
+    fn ship(&mut self, index: usize, event: &Event, goods: &Goods, container: Option<&String>) {
+        let Some(Named { shipped, .. }) = self.named.get_mut(&goods.id) else {
+            return;
+        };
+        let content = container.and_then(|id| self.contents.get_mut(id)?.get_mut(&goods.id));
+        let last = match &content {
+            _ if goods.is_instance => shipped.keys().next().cloned(),
+            Some(content) => content.shipped_to.clone(),
+            None => None,
+        };
+        let is_loose = !goods.is_instance && content.is_none();
+        let is_unnamed = last == Some(None) || (is_loose && shipped.contains_key(&None));
+        let is_unshipped = last.is_none() && (!is_loose || shipped.is_empty());
+        let (source, destination) = (event.source.clone().map(Some), event.destination.clone());
+        let (from, to) = match event.step.as_str() {
+            "shipping" => (last.or(source), Some(destination)),
+            "departing" if !is_loose && (destination.is_some() || is_unshipped) => (last.or(source), Some(destination)),
+            "void_shipping" => (last.or(Some(destination)), None),
+            "receiving" if is_unnamed => (Some(None), Some(destination.or(event.place.clone()))),
+            "receiving" if is_unshipped && destination.is_some() => (source, Some(destination)),
+            _ => return,
+        };
+        let quantity = goods.quantity.as_ref();
+        if let Some((from, (had, event))) = from.and_then(|from| shipped.remove_entry(&from)) {
+            let left = combine(had.as_ref(), quantity, -1);
+            if left.as_ref().is_none_or(|left| left.value > 0) {
+                shipped.insert(from, (left, event));
+            }
+        }
+        if let Some(to) = &to {
+            let total = match shipped.get(to) {
+                Some((had, _)) => combine(had.as_ref(), quantity, 1),
+                None => quantity.cloned(),
+            };
+            shipped.insert(to.clone(), (total, index));
+        }
+        if let Some(content) = content {
+            content.shipped_to = to;
+        }
+    }
+}

@@ -1,0 +1,402 @@
+//! Makes and parses the web addresses on labels (protocol section 35).
+//!
+//! Goods whose GTIN and lot number allow it have a GS1 Digital Link; all others a path of our own. Every directory of an
+//! address is a safe file name, so a static site can hold it.
+
+use super::former;
+use crate::serials;
+use base::error::{ErrorCode, Result};
+use formats::gs1;
+use formats::gs1::label::{Label, escape};
+use ledger::{Subject, ids};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::shared::amendment::amended_subject;
+use systems::shared::annotation::Annotation;
+use systems::shared::context::type_of;
+use systems::{KindId, Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::timeline;
+use workspace::records::details::{self, Change, Details};
+
+/// Maximum length of a base URL, which keeps codes small enough to print.
+const MAX_BASE_LENGTH: usize = 100;
+/// Maximum search results examined for one number.
+const MAX_CANDIDATES: u32 = 200;
+
+/// Where the firm's passports are on the web.
+#[derive(Serialize, Deserialize)]
+struct BaseUrl {
+    url: String,
+}
+
+impl Details for BaseUrl {
+    const NAME: &'static str = "base_url";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The firm's base URL, without a closing slash; `None` until one was given.
+pub fn base_url(workspace: &Workspace) -> Result<Option<String>> {
+    let stored = details::read::<BaseUrl>(workspace, &Subject::party(&workspace.party()))?;
+    Ok(stored.map(|base| base.url))
+}
+
+/// The record that stores a checked base URL; `None` if it is stored already.
+pub fn base_url_change(workspace: &Workspace, url: &str) -> Result<Option<Change>> {
+    if base_url(workspace)?.as_deref() == Some(url) {
+        return Ok(None);
+    }
+    let base = BaseUrl { url: url.to_owned() };
+    details::change(workspace, &Subject::party(&workspace.party()), &base).map(Some)
+}
+
+/// Checks a typed base URL and normalises it: `Lamps.example/p/` is `https://lamps.example/p`.
+pub fn parse_base_url(typed: &str) -> Result<String> {
+    let text = typed.trim();
+    let (scheme, rest) = text.split_once("://").unwrap_or(("https", text));
+    let rest = rest.trim_end_matches('/');
+    let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+    let (host, port) = authority.split_once(':').unwrap_or((authority, "443"));
+    let is_name =
+        |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let url = format!("{}://{}{path}", scheme.to_lowercase(), authority.to_lowercase());
+    let is_valid = ["http", "https"].contains(&scheme.to_lowercase().as_str())
+        && host.split('.').all(is_name)
+        && (host.contains('.') || host == "localhost")
+        && port.parse::<u16>().is_ok()
+        && path
+            .split('/')
+            .skip(1)
+            .all(|part| escape(part) == part && !matches!(part, "" | "." | ".."))
+        && url.len() <= MAX_BASE_LENGTH;
+    let invalid = || {
+        ErrorCode::LabelsBaseUrl
+            .at("base_url")
+            .with("value", text.chars().take(200).collect::<String>())
+    };
+    is_valid.then_some(url).ok_or_else(invalid)
+}
+
+/// The given base URL, or else the stored one.
+pub(crate) fn require_base_url(workspace: &Workspace, given: Option<&str>) -> Result<String> {
+    match given {
+        Some(typed) => parse_base_url(typed),
+        None => base_url(workspace)?.ok_or_else(|| ErrorCode::LabelsNoBaseUrl.at("base_url")),
+    }
+}
+
+/// The address of a product or lot, and of a lot's units.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Address {
+    /// The product or lot.
+    pub goods: Subject,
+    /// The GTIN-14 of the product.
+    pub gtin: Option<String>,
+    /// The article or lot number.
+    pub number: String,
+}
+
+/// Whether GS1 allows a text as a lot or serial number.
+pub(crate) fn is_gs1_value(text: &str) -> bool {
+    let in_set82 = |one: char| one.is_ascii_alphanumeric() || "!\"%&'()*+,-./:;<=>?_".contains(one);
+    (1..=20).contains(&text.len()) && text.chars().all(in_set82)
+}
+
+/// Whether a text is a GS1 value that needs no escape, and that Windows and static hosts take as a directory.
+pub fn is_plain_segment(text: &str) -> bool {
+    let stem = text.split('.').next().unwrap_or_default().to_ascii_uppercase();
+    let is_port = stem.len() == 4 && stem.ends_with(|last: char| last.is_ascii_digit());
+    let is_device = matches!(stem.as_str(), "CON" | "PRN" | "AUX" | "NUL")
+        || (is_port && (stem.starts_with("COM") || stem.starts_with("LPT")));
+    is_gs1_value(text)
+        && escape(text) == text
+        && text.starts_with(|first: char| first.is_ascii_alphanumeric())
+        && !text.ends_with('.')
+        && !is_device
+        && !text.eq_ignore_ascii_case("index.html")
+}
+
+/// Tells apart the goods of different firms, and numbers that differ only in case.
+fn mark(goods: &Subject) -> String {
+    hex::encode(&goods.index_key().as_bytes()[..3])
+}
+
+impl Address {
+    /// The address of a product or lot that we hold or know from its disclosure.
+    pub fn of(workspace: &Workspace, goods: &Subject) -> Result<Self> {
+        let product = match type_of(goods) {
+            "product" => Some(goods.clone()),
+            _ => serials::query::product_of(workspace, goods)?,
+        };
+        Ok(Self {
+            goods: goods.clone(),
+            gtin: product.map(|product| gtin(workspace, &product)).transpose()?.flatten(),
+            number: ids::decode(serials::query::local_part(goods)),
+        })
+    }
+
+    fn is_lot(&self) -> bool {
+        type_of(&self.goods) == "lot"
+    }
+
+    fn gs1_directory(&self) -> Option<String> {
+        let gtin = self.gtin.as_ref()?;
+        match self.is_lot() {
+            true => is_plain_segment(&self.number).then(|| format!("01/{gtin}/10/{}", self.number)),
+            false => Some(format!("01/{gtin}")),
+        }
+    }
+
+    /// Whether it is a GS1 Digital Link.
+    pub fn is_gs1(&self) -> bool {
+        self.gs1_directory().is_some()
+    }
+
+    /// The directory of our own form, which labels have that were printed before the product had a GTIN.
+    fn own_directory(&self) -> String {
+        let number = escape(&self.number).replace('_', "%5F").replace('.', "%2E");
+        let number = number.replace('~', "%7E").replace('%', "_");
+        let kind = if self.is_lot() { "l" } else { "p" };
+        format!("{kind}/{}-{number}", mark(&self.goods))
+    }
+
+    /// The directory of the page, such as `01/GTIN/10/LOT` or `l/3f9a1c-2026_2F11`.
+    pub fn directory(&self) -> String {
+        self.gs1_directory().unwrap_or_else(|| self.own_directory())
+    }
+
+    /// Every directory that a label of these goods may name: with each GTIN that the product has had and without, here
+    /// and on an old ledger.
+    pub(crate) fn all_directories(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
+        let mut all = BTreeSet::from([self.directory(), self.own_directory()]);
+        for goods in former_subjects(workspace, &self.goods)? {
+            all.insert(Self { goods, ..self.clone() }.own_directory());
+        }
+        for gtin in all_gtins(workspace, &self.goods)? {
+            // The address of a GTIN alone belongs to the product of ours that has it now.
+            let is_ours = |product: &Subject| product.owner() == self.goods.owner();
+            if self.is_lot() || !products_with(workspace, &gtin)?.iter().any(is_ours) {
+                all.extend(
+                    Self {
+                        gtin: Some(gtin),
+                        ..self.clone()
+                    }
+                    .gs1_directory(),
+                );
+            }
+        }
+        Ok(all)
+    }
+
+    /// What follows the base URL and a slash. A serial number is `/21/SERIAL` where GS1 and file systems allow it, and
+    /// otherwise the query `?s=SERIAL` of the lot's page.
+    pub fn path(&self, serial: Option<&str>) -> String {
+        match (self.gs1_directory(), serial) {
+            (Some(directory), None) => directory,
+            (Some(directory), Some(serial)) if is_plain_segment(serial) => format!("{directory}/21/{serial}"),
+            (_, Some(serial)) => format!("{}/?s={}", self.directory(), escape(serial)),
+            (None, None) => format!("{}/", self.own_directory()),
+        }
+    }
+
+    /// The whole address.
+    pub fn url(&self, base_url: &str, serial: Option<&str>) -> String {
+        format!("{base_url}/{}", self.path(serial))
+    }
+}
+
+fn gtin(workspace: &Workspace, product: &Subject) -> Result<Option<String>> {
+    if let Some(goods) = workspace.node.disclosed_goods(product)? {
+        let code = goods.facts.and_then(|facts| facts.code);
+        return Ok(code.and_then(|code| Some(code.as_str().strip_prefix("gs1:01/")?.to_owned())));
+    }
+    Ok(match workspace.pending_state(product)?.as_deref() {
+        Some(State::Product(product)) => product.gtin.clone(),
+        _ => None,
+    })
+}
+
+/// Every GTIN that a product, or a lot's product, has had.
+pub fn all_gtins(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<String>> {
+    let product = serials::query::product_of(workspace, goods)?.unwrap_or_else(|| goods.clone());
+    let mut all = former::read(workspace, &product)?.gtins;
+    all.extend(gtin(workspace, &product)?);
+    for version in timeline::history_of_kinds(workspace, &product, &[KindId::ProductDefined, KindId::ProductAmended])? {
+        let typed = version.payload.product().and_then(|details| details.gtin.as_ref());
+        all.extend(typed.map(|gtin| format!("{gtin:0>14}")));
+    }
+    Ok(all)
+}
+
+/// The subjects that migrated goods had on old ledgers.
+fn former_subjects(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
+    let (owners, number) = (
+        former::owners(workspace, goods)?,
+        ids::decode(serials::query::local_part(goods)),
+    );
+    Ok(owners
+        .iter()
+        .filter_map(|owner| Subject::owned(type_of(goods), owner, &number).ok())
+        .collect())
+}
+
+/// Our products that were amended while they had a GTIN, or to give it up, the latest first.
+fn former_claimants(workspace: &Workspace, gtin: &str) -> Result<Vec<Subject>> {
+    let Ok(code) = format!("gs1:01/{gtin}").parse::<Subject>() else {
+        return Ok(Vec::new());
+    };
+    let amendments = workspace.node.history_of_kinds(&code, &[KindId::ProductAmended])?;
+    let products = amendments
+        .iter()
+        .rev()
+        .filter_map(|stored| amended_subject(&stored.record));
+    Ok(products
+        .filter(|product| product.owner() == Some(workspace.party()))
+        .cloned()
+        .collect())
+}
+
+/// What a label says, in either form.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LabelData {
+    /// The GTIN-14, on a GS1 label.
+    pub gtin: Option<String>,
+    /// The mark of the product or lot, on a label of our own form.
+    mark: Option<String>,
+    /// The article number, on a product's label of our own form.
+    pub product: Option<String>,
+    pub lot: Option<String>,
+    pub serial: Option<String>,
+}
+
+impl LabelData {
+    /// Parses a scan: an address on any host, its path alone with the leading slash, or GS1 element strings.
+    pub fn parse(scanned: &str) -> Option<Self> {
+        let scanned = scanned.trim();
+        let text = gs1::without_symbology(scanned).split('#').next()?;
+        let (path, query) = text.split_once('?').unwrap_or((text, ""));
+        let path = path.strip_suffix("index.html").unwrap_or(path).trim_end_matches('/');
+        let in_query = query.split('&').find_map(|pair| pair.strip_prefix("s="));
+        let in_query = in_query.filter(|serial| !serial.is_empty()).map(ids::decode);
+        if let Some(own) = Self::parse_own(path) {
+            let serial = in_query.filter(|_| own.lot.is_some());
+            return Some(Self { serial, ..own });
+        }
+        let label = match text {
+            _ if text.starts_with('/') => Label::parse(&format!("https://host{path}?{query}")),
+            _ if text.contains("://") => Label::parse(&format!("{path}?{query}")),
+            _ => Label::parse(scanned),
+        }?;
+        Some(Self {
+            gtin: Some(label.gtin()?.to_owned()),
+            lot: label.lot().map(str::to_owned),
+            serial: label.serial().map(str::to_owned).or(in_query),
+            ..Self::default()
+        })
+    }
+
+    fn parse_own(path: &str) -> Option<Self> {
+        let mut segments = path.rsplit('/');
+        let (mark, number) = segments.next()?.split_once('-')?;
+        let kind = segments.next().filter(|kind| matches!(*kind, "l" | "p"))?;
+        let number = ids::decode(&number.replace('_', "%"));
+        (mark.len() == 6 && hex::decode(mark).is_ok() && !number.is_empty()).then(|| Self {
+            mark: Some(mark.to_owned()),
+            product: (kind == "p").then(|| number.clone()),
+            lot: (kind == "l").then_some(number),
+            ..Self::default()
+        })
+    }
+
+    /// The lot on the label, or the product if it names neither lot nor serial number; ours before another firm's.
+    /// `None` if we do not know it. It may be void, and need not have the serial number: see [`serials::made`].
+    pub fn find(&self, workspace: &Workspace) -> Result<Option<Subject>> {
+        let candidates = match (&self.lot, &self.product, &self.gtin) {
+            (Some(number), _, _) => numbered(workspace, "lot", number)?,
+            (None, Some(number), _) => numbered(workspace, "product", number)?,
+            (None, None, Some(gtin)) => return self.find_by_gtin(workspace, gtin),
+            (None, None, None) => Vec::new(),
+        };
+        let claimants = self.gtin.as_ref().map(|gtin| products_with(workspace, gtin));
+        let claimants = claimants.transpose()?.unwrap_or_default();
+        for goods in &candidates {
+            let is_it = match &self.mark {
+                Some(wanted) => mark(goods) == *wanted,
+                None => {
+                    Address::of(workspace, goods)?.gtin == self.gtin
+                        || serials::query::product_of(workspace, goods)?
+                            .is_some_and(|product| claimants.contains(&product))
+                }
+            };
+            if is_it {
+                return Ok(Some(goods.clone()));
+            }
+        }
+        // The label may be older than a migration or a change of the GTIN.
+        for goods in candidates {
+            let was_it = match &self.gtin {
+                Some(gtin) => all_gtins(workspace, &goods)?.contains(gtin),
+                None => former_subjects(workspace, &goods)?
+                    .iter()
+                    .any(|former| Some(mark(former)) == self.mark),
+            };
+            if was_it {
+                return Ok(Some(goods));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Whether it is a label of the lot that has this number and these directories.
+    pub(crate) fn names_lot(&self, number: &str, directories: &BTreeSet<String>) -> bool {
+        let start = match (&self.mark, &self.gtin) {
+            _ if self.lot.as_deref() != Some(number) => return false,
+            (Some(mark), _) => format!("l/{mark}-"),
+            (None, Some(gtin)) => format!("01/{gtin}/"),
+            (None, None) => return false,
+        };
+        directories.iter().any(|directory| directory.starts_with(&start))
+    }
+
+    fn find_by_gtin(&self, workspace: &Workspace, gtin: &str) -> Result<Option<Subject>> {
+        for product in [products_with(workspace, gtin)?, former_claimants(workspace, gtin)?].concat() {
+            let Some(serial) = &self.serial else {
+                return Ok(Some(product));
+            };
+            for lot in serials::query::lots_of(workspace, &product)? {
+                if serials::query::made(workspace, &lot, serial)?.is_made() {
+                    return Ok(Some(lot));
+                }
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// The known products or lots with a number, ours first.
+fn numbered(workspace: &Workspace, kind: &str, number: &str) -> Result<Vec<Subject>> {
+    let mut found = Vec::new();
+    if let Ok(ours) = Subject::owned(kind, &workspace.party(), number)
+        && workspace.pending_state(&ours)?.is_some()
+    {
+        found.push(ours);
+    }
+    let rows = workspace.node.search(number, MAX_CANDIDATES)?.into_iter();
+    let rows = rows.filter(|row| row.r#type == kind && row.number == number);
+    found.extend(rows.filter_map(|row| row.subject.parse::<Subject>().ok()));
+    Ok(found)
+}
+
+/// The products that claim a GTIN, the earliest claim first.
+pub(crate) fn products_with(workspace: &Workspace, gtin: &str) -> Result<Vec<Subject>> {
+    let code = format!("01/{gtin}");
+    if let Ok(subject) = format!("gs1:{code}").parse::<Subject>()
+        && let Some(State::Code(state)) = workspace.pending_state(&subject)?.as_deref()
+    {
+        return Ok(state.claims.iter().map(|claim| claim.subject.clone()).collect());
+    }
+    // The code of a withheld product is known only from its disclosure.
+    let rows = workspace.node.search(&code, MAX_CANDIDATES)?.into_iter();
+    let rows = rows.filter(|row| row.r#type == "product" && row.code.as_ref() == Some(&code));
+    Ok(rows.filter_map(|row| row.subject.parse().ok()).collect())
+}

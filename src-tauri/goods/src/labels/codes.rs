@@ -1,0 +1,358 @@
+//! Recognises scanned or typed codes, and resolves them to the subjects they identify, most specific first.
+
+use super::address::LabelData;
+use crate::serials;
+use crate::serials::query::Made;
+use crate::trace::types::UnknownGoods;
+use base::error::{ErrorCode, Result};
+use formats::gs1;
+use formats::gs1::label::{Label, escape};
+use ledger::{Hash, Subject};
+use systems::State;
+use systems::shared::codes::{ContainerNumber, Gtin, S10, Sscc};
+use systems::shared::context::type_of;
+use systems::view::Row;
+use workspace::open_ledger::Workspace;
+
+/// Maximum search results examined for one number.
+const MAX_CANDIDATES: u32 = 100;
+/// More than any serial number has, so that a forged one can be named too.
+const MAX_SERIAL_CHARS: usize = 64;
+
+/// The ledger subjects that match a scanned code.
+#[derive(Default)]
+pub struct ResolvedCode {
+    /// Matching subjects, most specific first: the package's shipment, item, lot, product.
+    pub known: Vec<Subject>,
+    /// The lot or item on the label, if its product is known but it is not on the ledger.
+    pub unknown: Option<UnknownGoods>,
+    /// Set if the code is the label of a lot or unit.
+    pub label: Option<ScannedLabel>,
+}
+
+/// The lot or unit on a label.
+pub struct ScannedLabel {
+    /// The lot, or the product if the label has only a serial number and no lot has that.
+    pub goods: Option<Subject>,
+    pub serial: Option<String>,
+    /// Whether it was made; `None` if only its maker can tell.
+    pub is_made: Option<bool>,
+    /// Whether only an encrypted list of serials can tell, and the keys are locked.
+    pub needs_unlock: bool,
+}
+
+/// Whether a text can be stored and published as a serial number.
+pub(crate) fn is_serial(text: &str) -> bool {
+    text.chars().count() <= MAX_SERIAL_CHARS
+        && !text.contains(char::is_control)
+        && ledger::canonical::to_bytes(&text).is_ok()
+}
+
+/// Whether a lot has a serial number; `None` if that cannot be decided here.
+pub(crate) fn is_made(workspace: &Workspace, lot: &Subject, serial: &str) -> Result<Option<bool>> {
+    let made = if_unlocked(serials::query::made(workspace, lot, serial))?;
+    Ok(made.filter(|made| *made != Made::Undecided).map(|made| made.is_made()))
+}
+
+/// `None` if the read needs the keys, which are locked.
+fn if_unlocked<T>(read: Result<T>) -> Result<Option<T>> {
+    match read {
+        Err(error) if error.code == ErrorCode::Locked => Ok(None),
+        read => read.map(Some),
+    }
+}
+
+/// A lot or item, unless a correction voided it.
+fn unless_void(workspace: &Workspace, goods: Option<Subject>) -> Result<Option<Subject>> {
+    let Some(goods) = goods else { return Ok(None) };
+    Ok(match workspace.try_state(&goods)?.as_deref() {
+        Some(State::Lot(lot)) if lot.void => None,
+        Some(State::Serial(item)) if item.void => None,
+        _ => Some(goods),
+    })
+}
+
+/// Completes what the public codes of a label have given with its lot, series or address of our own form.
+fn resolve_unit(workspace: &Workspace, data: &LabelData, resolved: &mut ResolvedCode) -> Result<()> {
+    let first = |kind: &str| resolved.known.iter().find(|one| type_of(one) == kind).cloned();
+    let (item, lot, product) = (first("item"), first("lot"), first("product"));
+    let serial = data.serial.clone().filter(|serial| is_serial(serial));
+    if let Some(item) = item {
+        let goods = serials::query::unit_of(workspace, &item)?.map(|(lot, _)| lot);
+        // A genuine serial number under another lot's number would escape that lot's recall.
+        let is_made = Some(resolved.unknown.is_none() && (lot.is_none() || lot == goods));
+        resolved.label = Some(ScannedLabel {
+            goods,
+            serial,
+            is_made,
+            needs_unlock: false,
+        });
+        return Ok(());
+    }
+    let goods = match lot {
+        None => {
+            let Some(found) = if_unlocked(data.find(workspace))? else {
+                resolved.ask_to_unlock(None, serial);
+                return Ok(());
+            };
+            unless_void(workspace, found)?
+        }
+        lot => lot,
+    };
+    if let Some(goods) = goods.as_ref().filter(|goods| !resolved.known.contains(goods)) {
+        let at = resolved.known.len() - usize::from(product.is_some());
+        resolved.known.insert(at, goods.clone());
+    }
+    if data.lot.is_none() && data.serial.is_none() {
+        return Ok(());
+    }
+    let mut is_made = Some(goods.is_some());
+    if let Some(lot) = &goods {
+        resolved.unknown = None;
+        if let Some(number) = &data.serial {
+            let Some(made) = if_unlocked(serials::query::made(workspace, lot, number))? else {
+                resolved.ask_to_unlock(Some(lot.clone()), serial);
+                return Ok(());
+            };
+            is_made = (made != Made::Undecided).then(|| made.is_made());
+            let product = serials::query::product_of(workspace, lot)?;
+            resolved.unknown = (!made.is_made()).then(|| UnknownGoods {
+                r#type: "item".to_owned(),
+                number: number.clone(),
+                product: Row::from_subject(product.as_ref().unwrap_or(lot)).number,
+            });
+            if let Made::AsItem(item) = made {
+                resolved.known.insert(0, item);
+            }
+        }
+    }
+    let product = product.filter(|_| goods.is_none() && data.lot.is_none());
+    // Another firm's product has lots that we do not see.
+    let is_foreign = product
+        .as_ref()
+        .is_some_and(|one| one.owner() != Some(workspace.party()));
+    let (goods, is_made) = (goods.or(product), is_made.filter(|_| !is_foreign));
+    resolved.label = Some(ScannedLabel {
+        goods,
+        serial,
+        is_made,
+        needs_unlock: false,
+    });
+    Ok(())
+}
+
+impl ResolvedCode {
+    /// The subject that the code identifies. A product is never substituted for an unknown lot or item.
+    pub fn exact_subject(&self) -> Option<&Subject> {
+        self.known
+            .first()
+            .filter(|_| self.unknown.is_none() && !self.needs_unlock())
+    }
+
+    /// Whether its serial number cannot be checked until the keys are unlocked.
+    pub(crate) fn needs_unlock(&self) -> bool {
+        self.label.as_ref().is_some_and(|label| label.needs_unlock)
+    }
+
+    fn ask_to_unlock(&mut self, goods: Option<Subject>, serial: Option<String>) {
+        self.unknown = None;
+        self.label = Some(ScannedLabel {
+            goods,
+            serial,
+            is_made: None,
+            needs_unlock: true,
+        });
+    }
+}
+
+/// Looks up everything that a label names.
+fn resolve_label(workspace: &Workspace, label: &Label) -> Result<ResolvedCode> {
+    let mut resolved = ResolvedCode::default();
+    if let Some(sscc) = label.sscc() {
+        resolved.known.extend(find_shipment(workspace, sscc)?);
+    }
+    let Some(gtin) = label.gtin() else { return Ok(resolved) };
+    let products = code_claimants(workspace, &format!("gs1:01/{gtin}"))?;
+    let piece = label
+        .serial()
+        .map(|serial| find_item(workspace, gtin, serial))
+        .transpose()?
+        .flatten();
+    let lot = label
+        .lot()
+        .map(|number| find_lot(workspace, &products, number))
+        .transpose()?
+        .flatten();
+    let missing = match (label.serial(), label.lot()) {
+        (Some(serial), _) if piece.is_none() => Some(("item", serial)),
+        (_, Some(number)) if lot.is_none() => Some(("lot", number)),
+        _ => None,
+    };
+    resolved.unknown = missing
+        .zip(products.first())
+        .map(|((kind, number), product)| UnknownGoods {
+            r#type: kind.to_owned(),
+            number: number.to_owned(),
+            product: Row::from_subject(product).number,
+        });
+    let product = products.into_iter().next();
+    resolved.known.extend([piece, lot, product].into_iter().flatten());
+    Ok(resolved)
+}
+
+/// The subjects that claim a public code, earliest claim first.
+fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>> {
+    let Ok(code) = code.parse::<Subject>() else {
+        return Ok(Vec::new());
+    };
+    Ok(match workspace.try_state(&code)?.as_deref() {
+        Some(State::Code(code)) => code.claims.iter().map(|claim| claim.subject.clone()).collect(),
+        _ => Vec::new(),
+    })
+}
+
+/// The one shipment that has a package with this mark.
+fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>> {
+    let mut rows = workspace.node.search(sscc, MAX_CANDIDATES)?;
+    rows.retain(|row| row.r#type == "shipment");
+    Ok(match rows.as_slice() {
+        [row] => row.subject.parse().ok(),
+        _ => None,
+    })
+}
+
+/// The item with this serial number, unless a correction voided it.
+fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<Subject>> {
+    let code = format!("01/{gtin}/21/{}", escape(serial));
+    let mut first = code_claimants(workspace, &format!("gs1:{code}"))?.into_iter().next();
+    if first.is_none() {
+        // The code of a withheld item is known only from its disclosure.
+        let code = ledger::ids::decode(&code);
+        let rows = workspace.node.search(&code, MAX_CANDIDATES)?.into_iter();
+        let mut items = rows.filter(|row| row.r#type == "item" && row.code.as_ref() == Some(&code));
+        first = items.next().and_then(|row| row.subject.parse().ok());
+    }
+    unless_void(workspace, first)
+}
+
+/// Finds a lot by number, since lots have no public code: first the product owner's, then any other party's lot of that
+/// product.
+fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result<Option<Subject>> {
+    let rows = workspace.node.search(number, MAX_CANDIDATES)?;
+    let numbered = rows.iter().filter(|row| row.r#type == "lot" && row.number == number);
+    let others: Vec<Subject> = numbered.filter_map(|row| row.subject.parse().ok()).collect();
+    for product in products {
+        let own = product
+            .owner()
+            .and_then(|owner| Subject::owned("lot", &owner, number).ok());
+        for lot in own.into_iter().chain(others.iter().cloned()) {
+            if let Some(State::Lot(state)) = workspace.try_state(&lot)?.as_deref()
+                && !state.void
+                && state.links.contains(product)
+            {
+                return Ok(Some(lot));
+            }
+        }
+    }
+    Ok(None)
+}
+
+/// A search text, classified by the kind of code it contains.
+pub struct ParsedQuery {
+    pub read_as: &'static str,
+    /// The GS1 data in it.
+    pub label: Option<Label>,
+    /// The goods on it, in GS1's form or ours. A package's label has none.
+    goods: Option<LabelData>,
+    /// The subject it may identify, if it is not a label.
+    subject: Option<Subject>,
+    /// The text to search for in tables.
+    pub text: String,
+}
+
+/// Trims a search text and, for the code printed on a PDF, extracts its record id or subject.
+pub fn normalize_query(text: &str) -> &str {
+    let text = text.trim();
+    let code = gs1::without_symbology(text).strip_prefix(print::report::CODE_PREFIX);
+    code.map_or(text, |code| code.split('?').next().unwrap_or(code))
+}
+
+pub fn parse_query(scanned: &str) -> ParsedQuery {
+    let plain = |read_as, prefix: &str, text: &str| ParsedQuery {
+        read_as,
+        label: None,
+        goods: None,
+        subject: format!("{prefix}{text}").parse().ok(),
+        text: text.to_owned(),
+    };
+    let labelled = |read_as, label: Label| ParsedQuery {
+        read_as: if label.sscc().is_some() { "sscc" } else { read_as },
+        text: label.search_term().to_owned(),
+        goods: LabelData::parse(scanned).filter(|_| label.sscc().is_none()),
+        label: Some(label),
+        subject: None,
+    };
+    let text = gs1::without_symbology(scanned);
+    if text.len() == 64 && text.parse::<Hash>().is_ok() {
+        return plain("record", "", text);
+    }
+    if let Some(label) = Label::parse(scanned) {
+        return labelled("digital-link", label);
+    }
+    if let Some(goods) = LabelData::parse(scanned) {
+        return ParsedQuery {
+            goods: Some(goods),
+            subject: None,
+            ..plain("label", "", text)
+        };
+    }
+    let compact: String = text.chars().filter(|c| !c.is_whitespace() && *c != '-').collect();
+    let compact = compact.to_ascii_uppercase();
+    let key = Sscc::parse(&compact)
+        .map(|_| "00")
+        .or_else(|_| Gtin::parse(&compact).map(|_| "01"));
+    if let Some(label) = key.ok().and_then(|ai| Label::parse(&format!("({ai}){compact}"))) {
+        return labelled("gtin", label);
+    }
+    if let Ok(container) = ContainerNumber::parse(&compact) {
+        return plain("container", "container:", container.as_str());
+    }
+    if S10::parse(&compact).is_ok() {
+        return plain("tracking", "tracking:", &compact);
+    }
+    plain("words", "", text)
+}
+
+/// Resolves a code or identifier to ledger subjects.
+pub fn resolve(workspace: &Workspace, text: &str) -> Result<ResolvedCode> {
+    parse_query(normalize_query(text)).resolve(workspace)
+}
+
+impl ParsedQuery {
+    pub fn resolve(&self, workspace: &Workspace) -> Result<ResolvedCode> {
+        let resolved = self.label.as_ref().map(|label| resolve_label(workspace, label));
+        let mut resolved = resolved.transpose()?.unwrap_or_default();
+        if let Some(goods) = &self.goods {
+            resolve_unit(workspace, goods, &mut resolved)?;
+        }
+        if let Some(subject) = &self.subject
+            && let Some(state) = workspace.try_state(subject)?
+        {
+            let claim = match &*state {
+                State::Code(code) => code.claims.first(),
+                _ => None,
+            };
+            resolved
+                .known
+                .push(claim.map_or(subject, |claim| &claim.subject).clone());
+        }
+        Ok(resolved)
+    }
+
+    /// Whether the only row found is an exact match. Goods that merely share a number with a label's lot or serial are
+    /// not.
+    pub fn is_exact_match(&self, row: &Row) -> bool {
+        let names_goods = self.goods.is_some() || self.label.as_ref().is_some_and(|label| label.gtin().is_some());
+        self.read_as != "words" && (!names_goods || row.r#type == "event")
+    }
+}

@@ -1,0 +1,344 @@
+//! Makes the labels of our products, lots and units.
+
+pub mod address;
+pub mod calls;
+pub mod codes;
+pub mod former;
+pub mod mentions;
+mod render;
+pub mod sscc;
+pub(crate) mod types;
+
+use crate::serials::query::{CodeSecret, Labelled};
+use crate::serials::series::excerpt;
+use crate::serials::{self, find_goods, require_series};
+use address::{Address, is_gs1_value};
+use base::convert::{in_language, parse_language};
+use base::error::{ErrorCode, Result};
+use base::i18n::{Language, translate};
+use base::platform::file_name;
+use base::replies::GeneratedFile;
+use ledger::{Hash, Subject, ids};
+use render::layout::ProductLabel;
+use render::stock::Stock;
+use render::symbol::{Code, Elements, element_string};
+use systems::shared::context::type_of;
+use systems::supply_chain::records::MAX_SERIALS;
+use systems::{RuleSet, State};
+use types::{LabelDrawing, LabelFile, LabelFormat, LabelRequest, LabelSymbol};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details;
+use workspace::signing::review::sign_changes;
+
+/// Labels in one PDF or ZPL file.
+const MAX_LABELS: u32 = 5_000;
+/// Large labels at a high resolution reach this with fewer.
+const MAX_ZPL_BYTES: usize = 96 << 20;
+/// The most characters of a GS1-128 symbol (General Specifications, 5.4).
+const MAX_GS1_128_LENGTH: usize = 48;
+
+/// What all labels of a request have in common.
+struct Template {
+    /// Of the product, or of the lot, also for an item.
+    address: Address,
+    /// An item's serial number.
+    item: Option<String>,
+    /// None if there is none yet; only barcodes that hold an address need one.
+    base_url: Option<String>,
+    symbol: LabelSymbol,
+    stock: Stock,
+    language: Language,
+    name: String,
+    maker: String,
+    article: Option<String>,
+    /// Of the article, lot and serial number, and of the hidden code.
+    captions: [String; 4],
+}
+
+impl Template {
+    fn new(workspace: &Workspace, request: &LabelRequest) -> Result<Self> {
+        let goods = find_goods(workspace, &request.subject)?;
+        let is_void = match serials::query::state(workspace, &goods)?.as_deref() {
+            Some(State::Lot(lot)) => lot.void,
+            Some(State::Serial(item)) => item.void,
+            _ => false,
+        };
+        if is_void || goods.owner() != Some(workspace.party()) {
+            return Err(ErrorCode::LabelsNotOurs.at("subject"));
+        }
+        let unit = serials::query::unit_of(workspace, &goods)?.filter(|_| type_of(&goods) == "item");
+        let address = Address::of(workspace, unit.as_ref().map_or(&goods, |(lot, _)| lot))?;
+        let product = serials::query::product_of(workspace, &goods)?;
+        let product = product.or_else(|| Some(goods.clone()).filter(|goods| type_of(goods) == "product"));
+        let name = match product
+            .as_ref()
+            .map(|one| serials::query::state(workspace, one))
+            .transpose()?
+            .flatten()
+            .as_deref()
+        {
+            Some(State::Product(product)) => product.name.clone(),
+            _ => names::row(workspace, &goods)?.name,
+        };
+        let language = parse_language(request.language.as_deref().unwrap_or("en"))?;
+        let is_zpl = request.format == Some(LabelFormat::Zpl);
+        let stock = request
+            .stock
+            .as_deref()
+            .unwrap_or(if is_zpl { "60x40" } else { "a4-24" });
+        let stock = Stock::parse(&excerpt(stock), request.dpi.unwrap_or(203))?;
+        if is_zpl && stock.positions() > 1 {
+            return Err(ErrorCode::LabelsZplNeedsRoll.at("stock"));
+        }
+        let caption = |name: &str| translate(language, &format!("labels.caption.{name}"), &[]);
+        Ok(Self {
+            address,
+            item: unit.map(|(_, serial)| serial),
+            base_url: match request.base_url.as_deref() {
+                None => address::base_url(workspace)?,
+                given => Some(address::require_base_url(workspace, given)?),
+            },
+            symbol: request.symbol.unwrap_or_default(),
+            stock,
+            language,
+            name: in_language(&name, language).to_owned(),
+            maker: in_language(&names::party_name(workspace, &workspace.party())?, language).to_owned(),
+            article: product.map(|product| ids::decode(serials::query::local_part(&product))),
+            captions: ["article", "lot", "serial", "code"].map(caption),
+        })
+    }
+
+    fn lot(&self) -> Option<&str> {
+        (type_of(&self.address.goods) == "lot").then_some(self.address.number.as_str())
+    }
+
+    fn url(&self, serial: Option<&str>) -> Result<String> {
+        let base_url = self.base_url.as_deref();
+        let base_url = base_url.ok_or_else(|| ErrorCode::LabelsNoBaseUrl.at("base_url"))?;
+        Ok(self.address.url(base_url, serial))
+    }
+
+    /// The element strings that identify a label, the fullest first. A GTIN and a serial number need no lot.
+    fn elements(&self, serial: Option<&str>) -> Vec<Elements> {
+        let all = [("01", self.address.gtin.as_deref()), ("10", self.lot()), ("21", serial)];
+        let all: Elements = all
+            .into_iter()
+            .filter_map(|(ai, value)| Some((ai, value?.to_owned())))
+            .collect();
+        let without_lot: Elements = all.iter().filter(|(ai, _)| *ai != "10").cloned().collect();
+        let mut choices = vec![all];
+        choices.extend(serial.map(|_| without_lot));
+        choices.retain(|one| self.address.gtin.is_some() && one.iter().all(|(_, value)| is_gs1_value(value)));
+        choices
+    }
+
+    fn codes(&self, serial: Option<&str>) -> Result<Vec<Code>> {
+        let mut elements = self.elements(serial);
+        Ok(match self.symbol {
+            LabelSymbol::Qr => vec![Code::Qr(self.url(serial)?)],
+            LabelSymbol::Datamatrix if elements.is_empty() => vec![Code::DataMatrix(self.url(serial)?)],
+            LabelSymbol::Datamatrix => elements.into_iter().map(Code::Gs1DataMatrix).collect(),
+            LabelSymbol::Gs1128 if elements.is_empty() => {
+                vec![Code::Code128(serial.unwrap_or(&self.address.number).to_owned())]
+            }
+            LabelSymbol::Gs1128 => {
+                elements.retain(|one| element_string(one).len() <= MAX_GS1_128_LENGTH);
+                elements.into_iter().map(Code::Gs1128).collect()
+            }
+        })
+    }
+
+    fn draw(&self, serial: Option<&str>, hidden: Option<String>) -> Result<LabelDrawing> {
+        let [article, lot, serial_caption, code] = self.captions.each_ref().map(String::as_str);
+        let numbers = [
+            (article, self.article.as_deref()),
+            ("GTIN", self.address.gtin.as_deref()),
+            (lot, self.lot()),
+            (serial_caption, serial),
+        ];
+        let label = ProductLabel {
+            codes: self.codes(serial)?,
+            name: &self.name,
+            maker: &self.maker,
+            numbers: numbers
+                .into_iter()
+                .filter_map(|(caption, number)| Some((caption, number?)))
+                .collect(),
+            hidden: hidden.map(|hidden| (code, hidden)),
+        };
+        render::draw(&self.stock, &label)
+    }
+
+    /// The serial numbers to print, at most `most`, and the one after them. None for labels without one.
+    fn select(&self, workspace: &Workspace, request: &LabelRequest, most: usize) -> Result<Option<Vec<String>>> {
+        let lot = &self.address.goods;
+        if self.item.is_some() || self.lot().is_none() || request.without_serials == Some(true) {
+            return Ok(self.item.clone().map(|serial| vec![serial]));
+        }
+        let all = match &request.series {
+            Some(record) => vec![require_series(workspace, lot, record)?],
+            None => Vec::from_iter(
+                serials::query::series(workspace, lot)?
+                    .into_iter()
+                    .map(|one| one.series),
+            ),
+        };
+        let items = request
+            .series
+            .is_none()
+            .then(|| serials::query::item_numbers(workspace, lot));
+        let groups = all.iter().map(|series| serials::query::numbers(workspace, lot, series));
+        let from = request.from.as_deref().map(str::trim).filter(|from| !from.is_empty());
+        let mut found: Vec<String> = Vec::new();
+        for group in groups.chain(items) {
+            let start = from.filter(|_| found.is_empty());
+            let rest = group?
+                .into_iter()
+                .skip_while(|serial| start.is_some_and(|start| serial != start));
+            found.extend(rest.take(most + 1 - found.len()));
+            if found.len() > most {
+                break;
+            }
+        }
+        match from {
+            Some(from) if found.is_empty() => Err(ErrorCode::SerialsUnknown.at("from").with("value", excerpt(from))),
+            _ => Ok(Some(found).filter(|found| !found.is_empty())),
+        }
+    }
+
+    /// One row for each label. No cell is altered, as a print shop prints it; one that a spreadsheet would run as a
+    /// formula is refused.
+    fn table(&self, units: &[Option<&str>], secret: Option<&CodeSecret>) -> Result<String> {
+        let mut text = String::from("\u{feff}article,gtin,lot,serial,url,hidden_code\r\n");
+        for serial in units.iter().copied() {
+            let (url, code) = (
+                self.url(serial)?,
+                secret.zip(serial).map(|(secret, one)| secret.code(one)),
+            );
+            let (article, gtin) = (self.article.as_deref(), self.address.gtin.as_deref());
+            let cells = [article, gtin, self.lot(), serial, Some(url.as_str()), code.as_deref()];
+            for (at, cell) in cells.map(Option::unwrap_or_default).into_iter().enumerate() {
+                text.extend((at > 0).then_some(','));
+                if cell.starts_with(['=', '+', '-', '@']) {
+                    return Err(ErrorCode::LabelsFormula.at("format").with("value", cell));
+                } else if cell.contains([',', '"']) {
+                    text += &format!("\"{}\"", cell.replace('"', "\"\""));
+                } else {
+                    text += cell;
+                }
+            }
+            text += "\r\n";
+        }
+        Ok(text)
+    }
+}
+
+/// The first label of a request, or one with the serial number `sample`. It signs nothing and shows no hidden code.
+pub(crate) fn preview(workspace: &Workspace, request: &LabelRequest, sample: Option<&str>) -> Result<LabelDrawing> {
+    let template = Template::new(workspace, request)?;
+    let serial = match sample {
+        Some(sample) => Some(excerpt(sample)),
+        None => template
+            .select(workspace, request, 0)?
+            .and_then(|mut found| found.pop()),
+    };
+    let has_code = request.hidden_code == Some(true) && serial.is_some();
+    template.draw(serial.as_deref(), has_code.then(|| "0000-0000".to_owned()))
+}
+
+/// Signs what must outlast the labels: the base URL, that the goods are labelled, and a new secret.
+fn remember(workspace: &Workspace, template: &Template, new_secret: Option<&CodeSecret>) -> Result<()> {
+    let goods: &Subject = &template.address.goods;
+    let mut changes = Vec::from_iter(
+        new_secret
+            .map(|one| details::change(workspace, goods, one))
+            .transpose()?,
+    );
+    // Rule set 1 has no sealed details; labels without hidden codes need none.
+    if workspace.node.rule_status().current >= RuleSet::Two {
+        if let Some(url) = &template.base_url {
+            changes.extend(address::base_url_change(workspace, url)?);
+        }
+        if !serials::query::is_labelled(workspace, goods)? {
+            changes.push(details::change(workspace, goods, &Labelled {})?);
+        }
+    }
+    match changes.is_empty() {
+        true => Ok(()),
+        false => sign_changes(workspace, changes).map(|_| ()),
+    }
+}
+
+fn zpl_file(stock: &Stock, labels: impl Iterator<Item = Result<LabelDrawing>>) -> Result<Vec<u8>> {
+    let (mut file, count) = (Vec::new(), labels.size_hint().0);
+    for label in labels {
+        let format = render::write_zpl(stock, &label?)?;
+        // Labels are alike in size, so the first decides.
+        if file.is_empty() && format.len() * count > MAX_ZPL_BYTES {
+            return Err(ErrorCode::LabelsCount
+                .at("count")
+                .with("most", MAX_ZPL_BYTES / format.len()));
+        }
+        file.extend(format.into_bytes());
+    }
+    Ok(file)
+}
+
+/// One file of labels.
+pub(crate) fn print(workspace: &Workspace, request: &LabelRequest) -> Result<LabelFile> {
+    let (template, format) = (Template::new(workspace, request)?, request.format.unwrap_or_default());
+    let limit = if format == LabelFormat::Csv {
+        MAX_SERIALS
+    } else {
+        MAX_LABELS
+    };
+    let too_many = || ErrorCode::LabelsCount.at("count").with("most", limit);
+    if request.count.is_some_and(|count| !(1..=limit).contains(&count)) {
+        return Err(too_many());
+    }
+    let (start, positions) = (request.start.unwrap_or(1) as usize, template.stock.positions());
+    if !(1..=positions).contains(&start) {
+        return Err(ErrorCode::LabelsStart.at("start").with("most", positions));
+    }
+    let most = request.count.unwrap_or(limit) as usize;
+    let selected = template.select(workspace, request, most)?;
+    let next = selected.as_ref().and_then(|all| all.get(most).cloned());
+    if next.is_some() && request.count.is_none() {
+        return Err(too_many());
+    }
+    let units: Vec<Option<&str>> = match &selected {
+        Some(all) => all.iter().take(most).map(|serial| Some(serial.as_str())).collect(),
+        None if request.hidden_code == Some(true) => return Err(ErrorCode::LabelsNeedSerials.at("hidden_code")),
+        None => vec![None; request.count.unwrap_or(1) as usize],
+    };
+    let (mut secret, mut is_new) = (None, false);
+    if request.hidden_code == Some(true) {
+        let known = serials::query::code_secrets(workspace, &template.address.goods)?
+            .into_iter()
+            .next();
+        is_new = known.is_none();
+        let fresh = Hash(node::random()?);
+        secret = Some(known.unwrap_or(CodeSecret { secret: fresh }));
+    }
+    let secret = secret.as_ref();
+    let code = |serial: Option<&str>| secret.zip(serial).map(|(secret, serial)| secret.code(serial));
+    let labels = units.iter().map(|serial| template.draw(*serial, code(*serial)));
+    let first = units.first().copied().flatten();
+    let number = Vec::from_iter([Some(template.address.number.as_str()), first].into_iter().flatten()).join("-");
+    let (ending, content) = match format {
+        LabelFormat::Pdf => {
+            let title = translate(template.language, "labels.file-title", &[("number", &number)]);
+            let about = (title.as_str(), template.language, workspace.clock.now());
+            ("pdf", render::write_pdf(&template.stock, labels, start - 1, about)?)
+        }
+        LabelFormat::Zpl => ("zpl", zpl_file(&template.stock, labels)?),
+        LabelFormat::Csv => ("csv", template.table(&units, secret)?.into_bytes()),
+    };
+    remember(workspace, &template, secret.filter(|_| is_new))?;
+    Ok(LabelFile {
+        file: GeneratedFile::inline(file_name("labels", &number, ending), &content),
+        count: units.len() as u32,
+        next,
+    })
+}

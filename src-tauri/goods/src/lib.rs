@@ -1,0 +1,20 @@
+//! Products and lots: origin, serial numbers, labels, passports, conformity and verification.
+
+#![allow(
+    missing_docs,
+    reason = "the crate is internal: `pub` only opens an item to the crates above"
+)]
+
+#[cfg(not(any(test, feature = "bindings")))]
+extern crate no_bindings as ts_rs;
+
+pub mod conformity;
+pub mod events;
+pub mod labels;
+pub mod passport;
+pub mod publications;
+pub mod serials;
+pub mod sightings;
+pub mod supply_chain;
+pub mod trace;
+pub mod verify;

@@ -1,0 +1,166 @@
+//! Reads and signs what the owner adds to a product's passport: texts, contacts and a picture.
+
+use super::our_goods;
+use super::types::{PassportContact, PassportContent, PassportText};
+use crate::publications::{self, Publication};
+use base::convert::{any_language, decode_base64};
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::context::type_of;
+use unicode_normalization::UnicodeNormalization as _;
+use workspace::open_ledger::Workspace;
+use workspace::query::{names, views};
+use workspace::records::details::{self, Details};
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// Keeps the page quick to load on a phone.
+const MAX_PICTURE_BYTES: usize = 200 * 1024;
+/// Maximum characters of a text in one language.
+const MAX_TEXT: usize = 1_200;
+/// Maximum characters of a contact's member.
+const MAX_CONTACT: usize = 300;
+/// The local store's namespace for the contacts that were saved last.
+const DEFAULTS: &str = "passport-defaults";
+
+/// The publication of a product.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct PublishedContent {
+    #[serde(flatten)]
+    pub content: PassportContent,
+    /// The SHA-256 of the picture, which is too large for the ledger.
+    #[serde(default)]
+    pub picture: Option<Hash>,
+}
+
+impl Publication for PublishedContent {
+    const TOPIC: &'static str = "passport";
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Picture {
+    base64: String,
+}
+
+impl Details for Picture {
+    const NAME: &'static str = "passport_picture";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The content of a product, if any was saved.
+pub fn read(workspace: &Workspace, product: &Subject) -> Result<Option<PublishedContent>> {
+    Ok(publications::read(workspace, product)?.remove(""))
+}
+
+/// The picture of one of our products, base64; empty if it has none.
+pub fn picture(workspace: &Workspace, product: Option<&Subject>) -> Result<String> {
+    let stored = product.map(|product| details::read::<Picture>(workspace, product));
+    Ok(stored.transpose()?.flatten().map(|one| one.base64).unwrap_or_default())
+}
+
+/// The content for a product without one: the contacts that were saved last, or else our profile.
+pub(super) fn proposal(workspace: &Workspace) -> Result<PassportContent> {
+    let stored = workspace.local_store.get(DEFAULTS, "contacts")?;
+    if let Some(contacts) = stored.and_then(|stored| serde_json::from_value(stored).ok()) {
+        return Ok(contacts);
+    }
+    let us = workspace.party();
+    let view = views::party_view(workspace, &Subject::party(&us))?;
+    let maker = PassportContact {
+        name: any_language(&names::party_name(workspace, &us)?).to_owned(),
+        address: view.and_then(|view| view.profile.address).unwrap_or_default(),
+        online: String::new(),
+    };
+    Ok(PassportContent {
+        maker,
+        ..PassportContent::default()
+    })
+}
+
+/// A text as a record can hold it.
+fn single_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ").nfc().collect()
+}
+
+fn check(field: &str, text: &str, most: usize) -> Result<()> {
+    ledger::canonical::to_bytes(&text).map_err(|error| ErrorCode::BadText.at(field).with("what", error))?;
+    let length = text.chars().count();
+    if length > most {
+        let error = ErrorCode::PassportTextLong.at(field);
+        return Err(error.with("value", length).with("expected", most));
+    }
+    Ok(())
+}
+
+fn clean_text(field: &str, text: &PassportText) -> Result<PassportText> {
+    let clean = |language: &str, paragraphs: &[String]| -> Result<Vec<String>> {
+        let lines = paragraphs.iter().flat_map(|paragraph| paragraph.lines());
+        let lines: Vec<String> = lines.map(single_line).filter(|line| !line.is_empty()).collect();
+        check(&format!("{field}.{language}"), &lines.join(" "), MAX_TEXT)?;
+        Ok(lines)
+    };
+    Ok(PassportText {
+        en: clean("en", &text.en)?,
+        zh: clean("zh", &text.zh)?,
+        de: clean("de", &text.de)?,
+    })
+}
+
+fn clean_contact(field: &str, contact: &PassportContact) -> Result<PassportContact> {
+    let clean = |member: &str, text: &str| {
+        let line = single_line(text);
+        check(&format!("{field}.{member}"), &line, MAX_CONTACT).map(|()| line)
+    };
+    Ok(PassportContact {
+        name: clean("name", &contact.name)?,
+        address: clean("address", &contact.address)?,
+        online: clean("online", &contact.online)?,
+    })
+}
+
+/// Checks and signs the content of a product. Without `new_picture` the picture stays; an empty one removes it.
+pub(crate) fn save(
+    workspace: &Workspace,
+    product: &str,
+    content: &PassportContent,
+    new_picture: Option<String>,
+) -> Result<SignResult> {
+    let product = our_goods(workspace, product)?;
+    if type_of(&product) != "product" {
+        return Err(ErrorCode::BadSubject.at("product").with("value", product));
+    }
+    let stored = picture(workspace, Some(&product))?;
+    let base64 = new_picture.unwrap_or_else(|| stored.clone());
+    let bytes = decode_base64(&base64, "picture")?;
+    if !bytes.is_empty() && (bytes.len() > MAX_PICTURE_BYTES || node::picture_type(&bytes).is_none()) {
+        let error = ErrorCode::PassportPicture.at("picture");
+        return Err(error.with("size", MAX_PICTURE_BYTES / 1024));
+    }
+    let published = PublishedContent {
+        content: PassportContent {
+            about: clean_text("about", &content.about)?,
+            warnings: clean_text("warnings", &content.warnings)?,
+            maker: clean_contact("maker", &content.maker)?,
+            responsible: clean_contact("responsible", &content.responsible)?,
+        },
+        picture: (!bytes.is_empty()).then(|| Hash::of(&bytes)),
+    };
+    let mut changes = Vec::new();
+    if base64 != stored {
+        changes.push(details::change(workspace, &product, &Picture { base64 })?);
+    }
+    if read(workspace, &product)?.as_ref() != Some(&published) {
+        changes.push(publications::change(&product, "", Some(&published)));
+    }
+    if changes.is_empty() {
+        return Ok(SignResult { records: Vec::new() });
+    }
+    let signed = sign_changes(workspace, changes)?;
+    let contacts = json!({ "maker": published.content.maker, "responsible": published.content.responsible });
+    workspace.local_store.put(DEFAULTS, "contacts", &contacts)?;
+    Ok(signed)
+}

@@ -1,0 +1,172 @@
+//! Publishes the routes of the shipments that the owner of a lot chooses for its passport.
+//!
+//! A route is copied from the shipment's public evidence. That evidence itself stays out of the passport, because it
+//! names the shipment and everything else in it.
+
+use super::our_goods;
+use super::page::public_evidence;
+use super::types::PassportShipment;
+use crate::publications::{self, Publication};
+use crate::{serials, trace};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Subject, ids};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::logistics::state::Stage;
+use systems::projection::{AttestedEvent, AttestedFacts, AttestedShipment};
+use systems::shared::annotation::Annotation;
+use systems::shared::context::type_of;
+use systems::shared::places::localised_name;
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Change, Details};
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// Maximum routes of a lot.
+const MAX_ROUTES: usize = 5;
+/// Maximum stops of a route; the last one is always kept.
+const MAX_STOPS: usize = 30;
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+struct Journey {
+    routes: Vec<Vec<Stop>>,
+}
+
+impl Publication for Journey {
+    const TOPIC: &'static str = "passport-journey";
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+struct Stop {
+    /// `departed`, `arrived`, `delivered`, or `planned` for an end of the route that has no event.
+    what: String,
+    locode: String,
+    /// The local day, `YYYY-MM-DD`.
+    day: Option<String>,
+}
+
+/// Which shipments the routes are of.
+#[derive(Default, Serialize, Deserialize)]
+struct Chosen {
+    shipments: BTreeSet<Subject>,
+}
+
+impl Details for Chosen {
+    const NAME: &'static str = "passport_shipments";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+fn chosen(workspace: &Workspace, lot: &Subject) -> Result<BTreeSet<Subject>> {
+    Ok(details::read::<Chosen>(workspace, lot)?.unwrap_or_default().shipments)
+}
+
+/// The places of the journeys in a statement.
+pub(super) fn locodes(facts: &AttestedFacts) -> Vec<String> {
+    let all = facts.goods.iter().flat_map(|goods| &goods.publications);
+    let routes = all.filter_map(publications::attested::<Journey>);
+    let stops = routes.flat_map(|(_, journey)| journey.routes).flatten();
+    stops.map(|stop| stop.locode).collect()
+}
+
+/// The shipments of a lot that can be shown.
+pub(super) fn choices(workspace: &Workspace, goods: &Subject) -> Result<Vec<PassportShipment>> {
+    if type_of(goods) != "lot" {
+        return Ok(Vec::new());
+    }
+    let (shown, mut found) = (chosen(workspace, goods)?, Vec::new());
+    for subject in trace::shipments_containing(workspace, goods)?.union(&shown) {
+        if let Some(State::Shipment(state)) = workspace.try_state(subject)?.as_deref()
+            && (state.stage != Stage::Cancelled || shown.contains(subject))
+        {
+            found.push(PassportShipment {
+                subject: subject.to_string(),
+                number: ids::decode(serials::query::local_part(subject)),
+                from: localised_name(&state.origin),
+                to: localised_name(&state.destination),
+                is_shown: shown.contains(subject),
+            });
+        }
+    }
+    Ok(found)
+}
+
+fn stop(event: &AttestedEvent) -> Option<Stop> {
+    let what = event.kind.strip_prefix("logistics.")?;
+    let offset: chrono::FixedOffset = event.at.zone.parse().ok()?;
+    let time = chrono::DateTime::from_timestamp_millis(event.at.time.millis())?;
+    matches!(what, "departed" | "arrived" | "delivered").then_some(Stop {
+        what: what.to_owned(),
+        locode: event.place.as_ref()?.locode.clone()?,
+        day: Some(time.with_timezone(&offset).date_naive().to_string()),
+    })
+}
+
+fn route(shipment: &AttestedShipment) -> Vec<Stop> {
+    let mut stops: Vec<Stop> = shipment.events.iter().filter_map(stop).collect();
+    let planned = |locode: &Option<String>, stops: &[Stop]| {
+        let locode = locode
+            .clone()
+            .filter(|end| stops.iter().all(|stop| stop.locode != *end))?;
+        let what = "planned".to_owned();
+        Some(Stop {
+            what,
+            locode,
+            day: None,
+        })
+    };
+    if let Some(origin) = planned(&shipment.origin.locode, &stops) {
+        stops.insert(0, origin);
+    }
+    let destination = planned(&shipment.destination.locode, &stops);
+    stops.extend(destination.filter(|_| shipment.stage != Stage::Delivered));
+    while stops.len() > MAX_STOPS {
+        stops.remove(MAX_STOPS - 1);
+    }
+    stops
+}
+
+/// The publication of these shipments' routes, unless it is the current one.
+fn journey_change(workspace: &Workspace, lot: &Subject, shipments: &BTreeSet<Subject>) -> Result<Option<Change>> {
+    let mut routes = Vec::new();
+    for subject in shipments {
+        let stated = public_evidence(workspace, subject)?.1.shipments;
+        let is_it = |one: &&AttestedShipment| one.subject == *subject && one.stage != Stage::Cancelled;
+        routes.extend(stated.iter().find(is_it).map(route).filter(|stops| !stops.is_empty()));
+    }
+    let journey = (!routes.is_empty()).then_some(Journey { routes });
+    let current = publications::read::<Journey>(workspace, lot)?.remove("");
+    Ok((journey != current).then(|| publications::change(lot, "", journey.as_ref())))
+}
+
+/// Signs which shipments the passport of a lot shows, and their routes.
+pub(crate) fn choose(workspace: &Workspace, lot: &str, shipments: &[String]) -> Result<SignResult> {
+    let lot = our_goods(workspace, lot)?;
+    if shipments.len() > MAX_ROUTES {
+        return Err(ErrorCode::PassportRoutes.at("shipments").with("expected", MAX_ROUTES));
+    }
+    let known = choices(workspace, &lot)?;
+    let is_unknown = |text: &&String| known.iter().all(|one| one.subject != **text);
+    if let Some(unknown) = shipments.iter().find(is_unknown) {
+        return Err(ErrorCode::UnknownSubject.at("shipments").with("value", unknown));
+    }
+    let shipments: BTreeSet<Subject> = shipments
+        .iter()
+        .map(|text| parse_subject(text))
+        .collect::<Result<_>>()?;
+    let mut changes = Vec::from_iter(journey_change(workspace, &lot, &shipments)?);
+    changes.push(details::change(workspace, &lot, &Chosen { shipments })?);
+    sign_changes(workspace, changes)
+}
+
+/// Publishes how far the chosen shipments have come since.
+pub(super) fn refresh(workspace: &Workspace, goods: &Subject) -> Result<()> {
+    let shipments = chosen(workspace, goods)?;
+    if !shipments.is_empty()
+        && let Some(change) = journey_change(workspace, goods, &shipments)?
+    {
+        sign_changes(workspace, vec![change])?;
+    }
+    Ok(())
+}

@@ -1,0 +1,134 @@
+//! Product passports: web pages that hold the public evidence of goods and verify it in the reader's browser
+//! (protocol section 37).
+
+pub mod calls;
+pub mod content;
+pub mod did_web;
+pub mod former_pages;
+mod journey;
+pub mod left_behind;
+pub mod moved;
+pub(crate) mod page;
+pub mod published;
+mod site;
+mod site_files;
+pub mod types;
+
+pub(crate) use page::render;
+
+use crate::{labels, serials};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result, UserError};
+use base::platform::file_name;
+use base::replies::GeneratedFile;
+use ledger::{Subject, ids};
+use page::PageData;
+use systems::shared::context::type_of;
+use types::PassportStatus;
+use workspace::open_ledger::Workspace;
+use workspace::records::submit::POLL_INTERVAL;
+
+/// How often the outbox is polled for records that a passport must include: five seconds.
+const CONFIRMATION_POLLS: u32 = 250;
+
+/// One of our products, lots or items, by its subject or by the number of a lot or product.
+fn our_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
+    let us = workspace.party();
+    let numbered = ["lot", "product"].map(|kind| Subject::owned(kind, &us, text).ok());
+    for goods in parse_subject(text).into_iter().chain(numbered.into_iter().flatten()) {
+        if goods.owner() != Some(us) || !matches!(type_of(&goods), "product" | "lot" | "item") {
+            return Err(ErrorCode::PassportNotOurs.at("subject"));
+        }
+        if workspace.pending_state(&goods)?.is_some() {
+            return Ok(goods);
+        }
+    }
+    Err(ErrorCode::UnknownSubject.at("subject").with("value", text))
+}
+
+/// The product of goods, or the product itself, if it has their owner.
+fn own_product(workspace: &Workspace, goods: &Subject) -> Result<Option<Subject>> {
+    if type_of(goods) == "product" {
+        return Ok(Some(goods.clone()));
+    }
+    Ok(serials::query::product_of(workspace, goods)?.filter(|product| product.owner() == goods.owner()))
+}
+
+/// The goods whose page has the address of these: for an item its lot.
+fn page_goods(workspace: &Workspace, goods: Subject) -> Result<Subject> {
+    if type_of(&goods) != "item" {
+        return Ok(goods);
+    }
+    Ok(serials::query::unit_of(workspace, &goods)?.map_or(goods, |(lot, _)| lot))
+}
+
+/// Brings the journey up to date and waits for our records about the goods, since evidence holds only confirmed ones. A
+/// passport that leaves this computer must not lack a recall that was just signed.
+fn settle(workspace: &Workspace, goods: &Subject) -> Result<()> {
+    moved::require_here(workspace, goods)?;
+    journey::refresh(workspace, goods)?;
+    await_records(workspace, &[Some(goods.clone()), own_product(workspace, goods)?])
+}
+
+/// Waits until our recalls, and our records about `shown`, are confirmed.
+fn await_records(workspace: &Workspace, shown: &[Option<Subject>]) -> Result<()> {
+    let is_needed = |record: &ledger::Record| {
+        record.kind().without_form() == systems::KindId::Recalled.name()
+            || shown.iter().flatten().any(|one| record.subjects().contains(one))
+    };
+    for _ in 0..CONFIRMATION_POLLS {
+        if !workspace.node.outbox()?.iter().any(is_needed) {
+            return Ok(());
+        }
+        std::thread::sleep(POLL_INTERVAL);
+    }
+    Err(UserError {
+        retry: true,
+        ..ErrorCode::PassportUnconfirmed.into()
+    })
+}
+
+/// What the page of a product or lot shows of its passport.
+pub(crate) fn status(workspace: &Workspace, subject: &str) -> Result<PassportStatus> {
+    let goods = page_goods(workspace, our_goods(workspace, subject)?)?;
+    let product = own_product(workspace, &goods)?;
+    let saved = product.as_ref().map(|product| content::read(workspace, product));
+    let saved = saved.transpose()?.flatten();
+    let entry = published::entry(workspace, &goods)?;
+    Ok(PassportStatus {
+        is_saved: saved.is_some(),
+        content: saved.map_or_else(|| content::proposal(workspace), |saved| Ok(saved.content))?,
+        picture: content::picture(workspace, product.as_ref())?,
+        product: product.map(|product| product.to_string()),
+        base_url: match &entry {
+            Some(entry) => Some(entry.base_url.clone()),
+            None => labels::address::base_url(workspace)?,
+        },
+        folder: published::last_folder(workspace)?,
+        published: entry.map(|entry| entry.view(workspace, &goods)).transpose()?,
+        shipments: journey::choices(workspace, &goods)?,
+    })
+}
+
+/// The passport of goods, or of one unit of a lot, as one file.
+pub(crate) fn file(workspace: &Workspace, subject: &str, serial: Option<&str>) -> Result<GeneratedFile> {
+    let goods = our_goods(workspace, subject)?;
+    let (goods, serial) = match type_of(&goods) {
+        "item" => {
+            serials::query::unit_of(workspace, &goods)?.map_or((goods, None), |(lot, serial)| (lot, Some(serial)))
+        }
+        _ => (goods, serial.map(|serial| serial.trim().to_owned())),
+    };
+    settle(workspace, &goods)?;
+    let mut data = PageData::of(workspace, &goods)?;
+    let mut number = ids::decode(serials::query::local_part(&goods));
+    if let Some(serial) = serial {
+        if !serials::query::made(workspace, &goods, &serial)?.is_made() {
+            return Err(ErrorCode::PassportNoSerial.at("serial").with("value", serial));
+        }
+        data = data.for_serial(workspace, &goods, &serial)?;
+        number = format!("{number}-{serial}");
+    }
+    let name = file_name("passport", &number, "html");
+    Ok(GeneratedFile::inline(name, render(&data)?.as_bytes()))
+}

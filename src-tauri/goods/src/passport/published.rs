@@ -1,0 +1,199 @@
+//! Remembers which passports this computer has written to a static site, and tells when they are out of date.
+
+use super::types::{PassportChange, PublishedPassport};
+use super::{left_behind, moved, own_product};
+use crate::labels::address::Address;
+use base::error::Result;
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeSet;
+use systems::KindId;
+use systems::shared::context::type_of;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::{names, recalls};
+
+/// The local store's namespace for the entries, by subject.
+const ENTRIES: &str = "passport-pages";
+/// That for the folder that was written last.
+const FOLDER: &str = "passport-folder";
+
+/// The kinds that change what a passport shows, apart from recalls.
+const SHOWN_KINDS: &[KindId] = &[
+    KindId::ProductAmended,
+    KindId::Inspected,
+    KindId::GoodsCorrected,
+    KindId::Published,
+    KindId::SeriesMade,
+    KindId::Certified,
+    KindId::CertificateRevoked,
+];
+
+/// The last publication of a product or lot.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Entry {
+    pub(super) base_url: String,
+    /// Every directory that it has had, since labels with those addresses may exist.
+    pub(super) directories: BTreeSet<String>,
+    time: Time,
+    /// 0 if the page holds evidence of an old ledger.
+    height: u64,
+    /// Of the goods, their inputs and their items.
+    pub(super) recalls: BTreeSet<String>,
+    items: usize,
+}
+
+/// The items of a lot.
+pub(super) fn items(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
+    let mut derived = match type_of(goods) {
+        "lot" => workspace.node.derived_from(goods)?,
+        _ => Vec::new(),
+    };
+    derived.retain(|one| type_of(one) == "item");
+    Ok(derived)
+}
+
+fn open_recalls(workspace: &Workspace, goods: &Subject, items: &[Subject]) -> Result<BTreeSet<String>> {
+    let mut all = recalls::collect_recalls(workspace, std::slice::from_ref(goods))?;
+    for item in items {
+        all.extend(recalls::direct_recalls(workspace, item)?);
+    }
+    Ok(all.iter().map(recalls::identity).collect())
+}
+
+impl Entry {
+    /// The entry for a page whose evidence is about to be fetched. Whatever happens in between counts as a change.
+    pub(super) fn new(workspace: &Workspace, address: &Address, base_url: &str) -> Result<Self> {
+        let goods = &address.goods;
+        let directories = address.all_directories(workspace)?;
+        let items = items(workspace, goods)?;
+        Ok(Self {
+            base_url: base_url.to_owned(),
+            directories,
+            time: workspace.clock.now(),
+            height: workspace.height(),
+            recalls: open_recalls(workspace, goods, &items)?,
+            items: items.len(),
+        })
+    }
+
+    pub(super) fn change(&self, workspace: &Workspace, goods: &Subject) -> Result<Option<PassportChange>> {
+        let items = items(workspace, goods)?;
+        if open_recalls(workspace, goods, &items)? != self.recalls {
+            return Ok(Some(PassportChange::Recall));
+        }
+        let mut has_changed = items.len() != self.items || self.height == 0;
+        for subject in [Some(goods.clone()), own_product(workspace, goods)?].iter().flatten() {
+            if workspace
+                .node
+                .entry(subject)?
+                .is_some_and(|entry| entry.changed > self.height)
+            {
+                let records = workspace.node.history_of_kinds(subject, SHOWN_KINDS)?;
+                has_changed |= records.iter().any(|stored| stored.height > self.height);
+            }
+        }
+        Ok(has_changed.then_some(PassportChange::Content))
+    }
+
+    pub(super) fn view(&self, workspace: &Workspace, goods: &Subject) -> Result<PublishedPassport> {
+        Ok(PublishedPassport {
+            url: Address::of(workspace, goods)?.url(&self.base_url, None),
+            time: self.time.to_string(),
+            outdated: self.change(workspace, goods)?,
+        })
+    }
+}
+
+pub(super) fn entry(workspace: &Workspace, goods: &Subject) -> Result<Option<Entry>> {
+    Ok(workspace.local_store.get_as(ENTRIES, goods.as_str())?)
+}
+
+/// Whether this computer has published the passport of goods.
+pub fn is_published(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    Ok(entry(workspace, goods)?.is_some())
+}
+
+/// Our entries. The sample's firms share one store.
+pub(super) fn all(workspace: &Workspace) -> Result<Vec<(Subject, Entry)>> {
+    let stored = workspace.local_store.list_as::<Entry>(ENTRIES)?.into_iter();
+    let parsed = stored.filter_map(|(key, entry, _)| Some((key.parse::<Subject>().ok()?, entry)));
+    Ok(parsed
+        .filter(|(goods, _)| goods.owner() == Some(workspace.party()))
+        .collect())
+}
+
+/// Notes that pages were written, into a folder or else an archive.
+pub(super) fn remember(workspace: &Workspace, pages: &[(Subject, Entry)], folder: Option<&str>) -> Result<()> {
+    let entries = pages.iter().map(|(goods, entry)| (goods.to_string(), json!(entry)));
+    workspace.local_store.put_all(ENTRIES, entries)?;
+    Ok(workspace.local_store.put(FOLDER, "last", &json!(folder))?)
+}
+
+/// Takes over the page that migrated goods had on their old ledger, as one that is out of date. If they have a page
+/// here already, that is out of date if `has_changed`.
+pub fn take_over(
+    workspace: &Workspace,
+    goods: &Subject,
+    old_ledger: &Workspace,
+    old: &Subject,
+    has_changed: bool,
+) -> Result<()> {
+    let page = match entry(workspace, goods)? {
+        Some(here) => has_changed.then_some(here),
+        None => entry(old_ledger, old)?,
+    };
+    let Some(page) = page else { return Ok(()) };
+    let folder = last_folder(workspace)?.or(last_folder(old_ledger)?);
+    remember(
+        workspace,
+        &[(goods.clone(), Entry { height: 0, ..page })],
+        folder.as_deref(),
+    )
+}
+
+pub(super) fn last_folder(workspace: &Workspace) -> Result<Option<String>> {
+    let stored = workspace.local_store.get(FOLDER, "last")?;
+    Ok(stored.and_then(|stored| stored.as_str().map(str::to_owned)))
+}
+
+/// The base URLs, apart from this one, under which a page lacks a recall or its end.
+pub(super) fn other_outdated_sites(workspace: &Workspace, base_url: &str) -> Result<Vec<String>> {
+    let mut sites: BTreeSet<String> = left_behind::outdated(workspace)?
+        .into_iter()
+        .map(|(site, _)| site)
+        .collect();
+    for (goods, entry) in all(workspace)? {
+        if entry.base_url != base_url && matches!(entry.change(workspace, &goods)?, Some(PassportChange::Recall)) {
+            sites.insert(entry.base_url);
+        }
+    }
+    sites.remove(base_url);
+    Ok(Vec::from_iter(sites))
+}
+
+/// Adds an entry for the pages that lack a recall or its end, and one for the others that are out of date.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let (mut recalled, mut changed) = (Vec::new(), Vec::new());
+    for (goods, entry) in all(workspace)? {
+        match entry.change(workspace, &goods)? {
+            Some(_) if moved::answering_alliance(workspace, &goods)?.is_some() => {}
+            Some(PassportChange::Recall) => recalled.push(goods),
+            Some(PassportChange::Content) => changed.push(goods),
+            None => {}
+        }
+    }
+    recalled.extend(left_behind::outdated(workspace)?.into_iter().map(|(_, goods)| goods));
+    for (code, pages, column) in [
+        ("passport-recall", recalled, &mut home.now),
+        ("passport-outdated", changed, &mut home.watch),
+    ] {
+        if let Some(first) = pages.first() {
+            let count = [("count", pages.len().to_string())];
+            column.insert(0, home_entry(code, Some(names::row(workspace, first)?), None, &count));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,134 @@
+//! Request and reply types of product passports.
+
+use base::replies::GeneratedFile;
+use serde::{Deserialize, Serialize};
+use systems::shared::goods::LocalText;
+use ts_rs::TS;
+
+/// Paragraphs in each language.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct PassportText {
+    /// English.
+    pub en: Vec<String>,
+    /// Simplified Chinese.
+    pub zh: Vec<String>,
+    /// German.
+    pub de: Vec<String>,
+}
+
+/// A firm that consumers can turn to. Any member may be empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct PassportContact {
+    /// Its name.
+    pub name: String,
+    /// Its postal address.
+    pub address: String,
+    /// An e-mail address or a website.
+    pub online: String,
+}
+
+/// What the owner of a product adds to its passport.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct PassportContent {
+    /// What it is, and how to use and care for it.
+    pub about: PassportText,
+    /// Warnings and safety information.
+    pub warnings: PassportText,
+    /// The manufacturer.
+    pub maker: PassportContact,
+    /// The responsible person in the EU.
+    pub responsible: PassportContact,
+}
+
+/// The passport of one of our products or lots.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PassportStatus {
+    /// The product that has the content; null if it is another firm's.
+    pub product: Option<String>,
+    /// The content; until it is saved, a proposal.
+    pub content: PassportContent,
+    /// Whether the content was saved.
+    pub is_saved: bool,
+    /// The picture, base64; empty if there is none.
+    pub picture: String,
+    /// The base URL of its last publication, or else the firm's.
+    pub base_url: Option<String>,
+    /// The folder into which a site was last published from this computer.
+    pub folder: Option<String>,
+    /// Its last publication from this computer.
+    pub published: Option<PublishedPassport>,
+    /// The shipments of a lot that its journey can show.
+    pub shipments: Vec<PassportShipment>,
+}
+
+/// A passport on a static site.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PublishedPassport {
+    /// Its address.
+    pub url: String,
+    /// When it was written.
+    pub time: String,
+    /// What has changed since; null if nothing.
+    pub outdated: Option<PassportChange>,
+}
+
+/// Why a published passport is out of date.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PassportChange {
+    /// A recall began or ended.
+    Recall,
+    /// Its content, serial numbers, certificates or warnings changed.
+    Content,
+}
+
+/// A shipment of a lot.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PassportShipment {
+    /// The subject.
+    pub subject: String,
+    /// Its number.
+    pub number: String,
+    /// Where it begins.
+    pub from: LocalText,
+    /// Where it ends.
+    pub to: LocalText,
+    /// Whether the passport shows its route.
+    pub is_shown: bool,
+}
+
+/// What to write as a static site.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct PassportSiteRequest {
+    /// A product, a lot, or an item for its lot; also the number of a lot or product.
+    pub subject: Option<String>,
+    /// Also write all published passports that are out of date.
+    pub outdated: Option<bool>,
+    /// The address of the site; by default the firm's.
+    pub base_url: Option<String>,
+    /// The folder to write into, absolute. Without it the reply holds a ZIP archive.
+    pub out: Option<String>,
+}
+
+/// A static site that was written.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct PassportSite {
+    /// The addresses of its passports.
+    pub urls: Vec<String>,
+    /// The number of files.
+    pub files: u32,
+    /// Whether a lot has too many serial numbers for a file each, so that the host must serve `404.html`.
+    pub needs_error_page: bool,
+    /// Other base URLs under which pages still lack a recall or its end.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub other_sites: Option<Vec<String>>,
+    /// The archive, if no folder was given.
+    #[serde(skip_deserializing)]
+    pub archive: Option<GeneratedFile>,
+}

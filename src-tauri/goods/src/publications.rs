@@ -1,0 +1,75 @@
+//! Publications: typed values that the owner of a product or lot makes part of all its evidence (protocol section 34).
+
+use base::error::Result;
+use ledger::Subject;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use systems::projection::AttestedPublication;
+use systems::supply_chain::records::Published;
+use systems::{KindId, Payload};
+use workspace::open_ledger::Workspace;
+use workspace::records::details::Change;
+
+/// A type of published values. Its JSON has no floats or line breaks, at most 6 levels and 16 KB. Stored values must
+/// keep parsing. Any owner can publish any value under any topic, so a reader must not rely on its sense.
+pub trait Publication: Serialize + DeserializeOwned {
+    /// The topic, or with a key the part of it before the first `/`.
+    const TOPIC: &'static str;
+    /// Whether the lots made from the goods show it too.
+    const TRAVELS: bool = false;
+}
+
+/// The record that publishes a value, or with `None` withdraws it. `key` tells several values of one type apart, and is
+/// empty if there is only one.
+pub fn change<T: Publication>(about: &Subject, key: &str, value: Option<&T>) -> Change {
+    let topic = match key.is_empty() {
+        true => T::TOPIC.to_owned(),
+        false => format!("{}/{key}", T::TOPIC),
+    };
+    let record = Published {
+        about: about.clone(),
+        topic,
+        value: json!(value),
+        travels: T::TRAVELS,
+    };
+    (Payload::Published(record), BTreeMap::new())
+}
+
+fn parse<T: Publication>(topic: &str, value: &Value) -> Option<(String, T)> {
+    let (name, key) = topic.split_once('/').unwrap_or((topic, ""));
+    let value = (name == T::TOPIC).then(|| T::deserialize(value).ok())??;
+    Some((key.to_owned(), value))
+}
+
+/// The key and value of a publication in a statement, if it is of this type.
+pub fn attested<T: Publication>(publication: &AttestedPublication) -> Option<(String, T)> {
+    parse(&publication.topic, &publication.value)
+}
+
+/// The current values of a product or lot by key, our unconfirmed ones included. Of goods that we know only from their
+/// disclosure, also those of their lot and product; never those that have travelled.
+pub fn read<T: Publication>(workspace: &Workspace, about: &Subject) -> Result<BTreeMap<String, T>> {
+    if let Some(goods) = workspace.node.disclosed_goods(about)? {
+        let all = goods.facts.iter().flat_map(|facts| &facts.publications);
+        return Ok(all
+            .filter(|one| one.material.is_none())
+            .filter_map(attested)
+            .rev()
+            .collect());
+    }
+    let confirmed = workspace.node.history_of_kinds(about, &[KindId::Published])?;
+    let mut pending = workspace.node.outbox()?;
+    pending.retain(|record| record.subjects().contains(about));
+    let mut current = BTreeMap::new();
+    for record in confirmed.into_iter().map(|stored| stored.record).chain(pending) {
+        if let Payload::Published(published) = Payload::parse(record.kind(), record.body_json())? {
+            current.insert(published.topic, published.value);
+        }
+    }
+    Ok(current
+        .iter()
+        .filter_map(|(topic, value)| parse(topic, value))
+        .collect())
+}

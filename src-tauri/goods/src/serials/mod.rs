@@ -1,0 +1,233 @@
+//! Issues, lists, checks and withdraws the serial numbers of a lot (protocol section 35).
+
+pub mod calls;
+pub(crate) mod list;
+pub mod query;
+pub mod series;
+pub mod shipped;
+pub mod shipped_query;
+pub mod warnings;
+
+use crate::labels;
+use crate::labels::address::Address;
+use crate::labels::types::{SerialCheck, SerialSource, SerialsPage, SeriesLine};
+use base::convert::{decode_base64, saturating_u32};
+use base::error::{ErrorCode, Result};
+use formats::serial_list;
+use formats::serial_ranges::range_from;
+use ledger::{Subject, Time};
+use query::{CODE_ALPHABET, CodeSecret, Made};
+use serde_json::json;
+use series::{add_series, check_count, excerpt, line_of};
+use std::collections::HashSet;
+use systems::shared::context::type_of;
+use systems::supply_chain::records::{MAX_SERIAL_LENGTH, SerialRange, SerialSeries, serial_id};
+use systems::supply_chain::state::LotState;
+use systems::{KindId, RuleSet, State};
+use workspace::open_ledger::Workspace;
+use workspace::reads::if_here;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::DetailsReader;
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+/// Characters of a random serial number: 60 bits.
+const RANDOM_LENGTH: usize = 12;
+/// Proposed for a product's first range. The letters keep a spreadsheet from dropping the zeros.
+const FIRST_SERIAL: &str = "SN000001";
+
+/// The product, lot or item with this subject, or our lot or else product with this number.
+pub fn find_goods(workspace: &Workspace, text: &str) -> Result<Subject> {
+    let ours = ["lot", "product"].map(|kind| Subject::owned(kind, &workspace.party(), text).ok());
+    for goods in text
+        .parse::<Subject>()
+        .ok()
+        .into_iter()
+        .chain(ours.into_iter().flatten())
+    {
+        let is_goods = matches!(type_of(&goods), "product" | "lot" | "item");
+        if is_goods && query::state(workspace, &goods)?.is_some() {
+            return Ok(goods);
+        }
+    }
+    Err(ErrorCode::UnknownSubject.at("subject").with("value", text))
+}
+
+fn lot_state(workspace: &Workspace, lot: &Subject) -> Result<LotState> {
+    match query::state(workspace, lot)?.as_deref() {
+        Some(State::Lot(state)) => Ok(state.clone()),
+        _ => Err(ErrorCode::SerialsNeedLot.at("subject")),
+    }
+}
+
+/// The serial numbers of goods. A draft also proposes the next range, which reads all lots of the product.
+pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Result<SerialsPage> {
+    let goods = find_goods(workspace, subject)?;
+    let lot_of_item = query::unit_of(workspace, &goods)?.filter(|_| type_of(&goods) == "item");
+    let address = Address::of(workspace, lot_of_item.as_ref().map_or(&goods, |(lot, _)| lot))?;
+    let is_ours = goods.owner() == Some(workspace.party());
+    let secrets = DetailsReader::new(workspace)?.versions::<CodeSecret>(&address.goods)?;
+    let mut page = SerialsPage {
+        subject: goods.to_string(),
+        is_digital_link: address.is_gs1(),
+        gtin: address.gtin,
+        base_url: if_here(labels::address::base_url(workspace))?.flatten(),
+        hidden_codes: !secrets.is_empty(),
+        ..SerialsPage::default()
+    };
+    if type_of(&goods) != "lot" {
+        return Ok(page);
+    }
+    let state = lot_state(workspace, &goods)?;
+    for one in query::series(workspace, &goods)? {
+        let mut line = line_of(&one.series, Some(one.record));
+        line.can_withdraw = is_ours && state.series.as_ref().is_some_and(|all| all.can_withdraw(&one.record));
+        page.series.push(line);
+    }
+    let in_series: u64 = page.series.iter().map(|line| u64::from(line.count)).sum();
+    page.serials = saturating_u32(in_series + state.items);
+    page.can_issue = is_ours && workspace.node.rule_status().current >= RuleSet::Two;
+    let gone = match labels::former::read(workspace, &goods) {
+        Err(error) if error.code == ErrorCode::DetailsNotHere => None,
+        past => Some(past?.units_gone),
+    };
+    let taken = gone.map(|gone| u64::from(page.serials).saturating_sub(gone).max(state.serials()));
+    let free = state
+        .units()
+        .zip(taken)
+        .map(|(units, taken)| units.saturating_sub(taken));
+    page.free = free.filter(|_| is_ours).map(saturating_u32);
+    page.next = is_draft.then(|| next_serial(workspace, &goods)).transpose()?;
+    Ok(page)
+}
+
+/// The number after all that have the prefix of the lot's last range, or else of the product's newest.
+fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
+    let Some(product) = query::product_of(workspace, lot)? else {
+        return Ok(FIRST_SERIAL.to_owned());
+    };
+    let mut ends = Vec::new();
+    for (first, count) in labels::former::read(workspace, &product)?
+        .serials
+        .into_values()
+        .flatten()
+    {
+        ends.extend(range_from(&first).map(|range| ((false, Time::MIN), range.first + u64::from(count), range)));
+    }
+    for (other, SerialSeries { count, range, .. }) in query::rejected_series(workspace, &product)? {
+        ends.extend(range.map(|range| ((other == *lot, Time::MIN), range.first + u64::from(count), range)));
+    }
+    workspace.node.wait_for_views();
+    let lots = query::lots_of(workspace, &product)?;
+    for other in lots.into_iter().filter(|other| other.owner() == lot.owner()) {
+        let state = lot_state(workspace, &other)?;
+        let mut runs: Vec<(Option<SerialRange>, u32)> = Vec::new();
+        runs.extend(
+            query::item_numbers(workspace, &other)?
+                .last()
+                .map(|last| (range_from(last), 1)),
+        );
+        runs.extend((query::series(workspace, &other)?.into_iter()).map(|one| (one.series.range, one.series.count)));
+        for (range, count) in runs {
+            ends.extend(range.map(|range| ((other == *lot, state.at), range.first + u64::from(count), range)));
+        }
+    }
+    let Some((_, _, newest)) = ends.iter().max_by_key(|(age, ..)| *age) else {
+        return Ok(FIRST_SERIAL.to_owned());
+    };
+    let alike = ends.iter().filter(|(.., range)| range.prefix == newest.prefix);
+    let next = SerialRange {
+        first: alike.map(|(_, end, _)| *end).max().unwrap_or(1),
+        ..newest.clone()
+    };
+    Ok(next.serial(0))
+}
+
+fn random_serials(count: usize) -> Result<Vec<String>> {
+    let (mut seen, mut serials) = (HashSet::new(), Vec::with_capacity(count));
+    while serials.len() < count {
+        for bytes in node::random::<{ 256 * RANDOM_LENGTH }>()?.chunks(RANDOM_LENGTH) {
+            let serial: String = bytes
+                .iter()
+                .map(|byte| char::from(CODE_ALPHABET[usize::from(byte % 32)]))
+                .collect();
+            // A spreadsheet would round one that reads as a number.
+            if serial.parse::<f64>().is_err() && seen.insert(serial.clone()) {
+                serials.push(serial);
+            }
+        }
+    }
+    serials.truncate(count);
+    Ok(serials)
+}
+
+fn read_source(workspace: &Workspace, lot: &Subject, source: &SerialSource) -> Result<Vec<String>> {
+    match source {
+        SerialSource::Range { first, count } => {
+            let count = check_count(*count as usize)?;
+            let first = first.clone().map_or_else(|| next_serial(workspace, lot), Ok)?;
+            let range = range_from(first.trim()).filter(|_| first.trim().chars().count() <= MAX_SERIAL_LENGTH);
+            let range = range.ok_or_else(|| ErrorCode::SerialsFirst.at("first").with("value", excerpt(&first)))?;
+            Ok((0..count).map(|position| range.serial(position)).collect())
+        }
+        SerialSource::Random(count) => random_serials(check_count(*count as usize)? as usize),
+        SerialSource::Text(text) => serial_list::from_text(text),
+        SerialSource::File(file) => serial_list::from_file(&decode_base64(file, "file")?),
+    }
+}
+
+/// Signs one new series of a lot; a dry run only checks it.
+pub(crate) fn issue(workspace: &Workspace, subject: &str, source: &SerialSource, dry_run: bool) -> Result<SeriesLine> {
+    let lot = find_goods(workspace, subject)?;
+    lot_state(workspace, &lot)?;
+    add_series(workspace, &lot, &read_source(workspace, &lot, source)?, dry_run)
+}
+
+/// Withdraws a series: its serial numbers were never made, and may be issued again.
+pub(crate) fn withdraw(workspace: &Workspace, subject: &str, record: &str, reason: &str) -> Result<SignResult> {
+    let lot = find_goods(workspace, subject)?;
+    // The same correction of another record would void the lot.
+    require_series(workspace, &lot, record)?;
+    let body = json!({ "about": lot, "record": record, "reason": "did-not-occur", "note": reason.trim() });
+    let payload = json!({ "kind": KindId::GoodsCorrected.text(), "body": body });
+    let payload = serde_json::from_value(payload).map_err(|error| ErrorCode::BadCall.with("what", error))?;
+    review::sign_changes(workspace, vec![(payload, PrivateValues::new())])
+}
+
+/// The series of a lot that this record made.
+pub(crate) fn require_series(workspace: &Workspace, lot: &Subject, record: &str) -> Result<SerialSeries> {
+    let mut all = query::series(workspace, lot)?.into_iter();
+    let found = all.find(|one| one.record.to_string() == record).map(|one| one.series);
+    found.ok_or_else(|| ErrorCode::SerialsNoSeries.at("series").with("value", excerpt(record)))
+}
+
+/// Whether a lot has a serial number, with the proofs of that.
+pub(crate) fn check(workspace: &Workspace, subject: &str, serial: &str) -> Result<SerialCheck> {
+    let (lot, serial) = (find_goods(workspace, subject)?, serial.trim());
+    lot_state(workspace, &lot)?;
+    let made = query::made(workspace, &lot, serial)?;
+    let mut check = SerialCheck {
+        made: (made != Made::Undecided).then(|| made.is_made()),
+        ..SerialCheck::default()
+    };
+    match made {
+        Made::InSeries(record) => check.series = Some(record.to_string()),
+        Made::AsItem(item) => check.item = Some(item.to_string()),
+        Made::Never | Made::Undecided => {}
+    }
+    for one in query::series(workspace, &lot)? {
+        let Some(root) = one.series.root else { continue };
+        let leaves = query::list(workspace, &lot, &root)?.map(|list| list.prove(serial));
+        // A list whose length is not the signed count proves nothing.
+        let is_sound =
+            |leaves: &Vec<_>| list::verify(&root, one.series.count, &serial_id(&lot, serial), leaves).is_some();
+        check.proofs.extend(
+            leaves
+                .filter(is_sound)
+                .map(|leaves| (one.record.to_string(), json!(leaves))),
+        );
+    }
+    let shipments = shipped_query::shipments_of(workspace, &lot, serial)?;
+    check.shipments = shipments.iter().map(ToString::to_string).collect();
+    Ok(check)
+}

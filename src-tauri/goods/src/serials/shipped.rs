@@ -1,0 +1,144 @@
+//! Enters which serial numbers of our lots went into a shipment, typed, pasted or scanned.
+
+use super::query;
+use super::series::excerpt;
+use super::shipped_query::ShippedSerials;
+use crate::labels::address::LabelData;
+use crate::labels::types::ShippedSerialsLine;
+use base::convert::{parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result};
+use formats::serial_ranges::{expand, range_from, run_text, runs_of};
+use ledger::{Subject, ids};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
+use systems::logistics::records::Package;
+use systems::supply_chain::records::MAX_SERIALS;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::records::details;
+use workspace::signing::review::sign_changes;
+
+/// Our lots in a shipment that have series, with their packed units if they are counted.
+fn packed_lots(workspace: &Workspace, shipment: &Subject) -> Result<BTreeMap<Subject, Option<u32>>> {
+    let Some(View::Shipment(view)) = PendingView::new(workspace).view_with_outbox(shipment)? else {
+        return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
+    };
+    let mut millionths: BTreeMap<Subject, u64> = BTreeMap::new();
+    for content in view.packages.iter().flat_map(Package::total_contents) {
+        let amount = content.quantity.millionths().unwrap_or_default().unsigned_abs();
+        *millionths.entry(content.subject).or_default() += amount;
+    }
+    let mut lots = BTreeMap::new();
+    for (lot, amount) in millionths {
+        if lot.owner() == Some(workspace.party())
+            && let Some(State::Lot(state)) = workspace.pending_state(&lot)?.as_deref()
+            && !query::series(workspace, &lot)?.is_empty()
+        {
+            lots.insert(lot, state.units().map(|_| saturating_u32(amount / 1_000_000)));
+        }
+    }
+    Ok(lots)
+}
+
+/// Whether no lot has more serial numbers than packed units.
+pub fn are_packed(workspace: &Workspace, shipment: &Subject, entered: &ShippedSerials) -> Result<bool> {
+    let packed = packed_lots(workspace, shipment)?;
+    Ok(entered.lots.iter().all(|(lot, runs)| {
+        let count: u32 = runs.iter().map(|(_, count)| count).sum();
+        packed.get(lot).copied().flatten().is_none_or(|units| count <= units)
+    }))
+}
+
+/// What is entered for each of our lots in a shipment that has series.
+pub(crate) fn lines(workspace: &Workspace, shipment: &str) -> Result<Vec<ShippedSerialsLine>> {
+    let shipment = parse_subject(shipment)?;
+    let lots = packed_lots(workspace, &shipment)?;
+    if lots.is_empty() {
+        return Ok(Vec::new());
+    }
+    let entered: ShippedSerials = details::read(workspace, &shipment)?.unwrap_or_default();
+    let line = |(lot, packed): (Subject, Option<u32>)| {
+        let of_lot = entered.lots.iter().filter(|(known, _)| *known == lot);
+        let runs: Vec<&(String, u32)> = of_lot.flat_map(|(_, runs)| runs).collect();
+        ShippedSerialsLine {
+            number: ids::decode(query::local_part(&lot)),
+            lot: lot.to_string(),
+            packed,
+            count: runs.iter().map(|(_, count)| count).sum(),
+            runs: runs.iter().map(|run| run_text(run, "..")).collect(),
+        }
+    };
+    Ok(lots.into_iter().map(line).collect())
+}
+
+/// The serial numbers from the first to the last, if a text is two of one range with a dash, a tilde or dots between.
+fn span(text: &str) -> Option<Vec<String>> {
+    let mut separators = ["..", "-", "–", "~", "～", "至"]
+        .into_iter()
+        .flat_map(|one| text.match_indices(one));
+    separators.find_map(|(at, separator)| {
+        let (first, last) = (text[..at].trim(), text[at + separator.len()..].trim());
+        let count = range_from(first)?.position(last, MAX_SERIALS)? + 1;
+        Some(expand(&(first.to_owned(), count)))
+    })
+}
+
+/// Replaces the serial numbers of a shipment. Each line is one, a scanned label or a span.
+pub(crate) fn save(workspace: &Workspace, subject: &str, text: &str) -> Result<Vec<ShippedSerialsLine>> {
+    let shipment = parse_subject(subject)?;
+    let lots = packed_lots(workspace, &shipment)?;
+    let mut known: BTreeMap<String, Vec<&Subject>> = BTreeMap::new();
+    for lot in lots.keys() {
+        for one in query::series(workspace, lot)? {
+            for serial in query::numbers(workspace, lot, &one.series)? {
+                known.entry(serial).or_default().push(lot);
+            }
+        }
+    }
+    let mut found: BTreeMap<&Subject, BTreeSet<String>> = BTreeMap::new();
+    for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
+        let label = LabelData::parse(line).filter(|label| label.serial.is_some() && !known.contains_key(line));
+        let (named, list) = match label {
+            Some(label) => (Some(label.find(workspace)?), Vec::from_iter(label.serial)),
+            None if known.contains_key(line) => (None, vec![line.to_owned()]),
+            None => match line.split_once(": ").filter(|_| lots.len() > 1) {
+                Some((lot, rest)) => {
+                    let lot = Subject::owned("lot", &workspace.party(), lot).ok();
+                    (Some(lot), span(rest).unwrap_or_else(|| vec![rest.to_owned()]))
+                }
+                None => (None, span(line).unwrap_or_else(|| vec![line.to_owned()])),
+            },
+        };
+        for serial in list {
+            let all = known.get(&serial).into_iter().flatten().copied();
+            let is_named = |lot: &&Subject| named.as_ref().is_none_or(|named| named.as_ref() == Some(*lot));
+            let code = match Vec::from_iter(all.filter(is_named))[..] {
+                [lot] => {
+                    found.entry(lot).or_default().insert(serial);
+                    continue;
+                }
+                [] => ErrorCode::SerialsNotPacked,
+                _ => ErrorCode::SerialsAmbiguous,
+            };
+            return Err(code.at("text").with("value", excerpt(&serial)));
+        }
+    }
+    let mut entered = ShippedSerials::default();
+    for (lot, list) in found {
+        if let Some(packed) = lots
+            .get(lot)
+            .copied()
+            .flatten()
+            .filter(|packed| list.len() > *packed as usize)
+        {
+            let error = ErrorCode::SerialsMoreThanPacked.at("text").with("serials", list.len());
+            return Err(error
+                .with("units", packed)
+                .with("lot", ids::decode(query::local_part(lot))));
+        }
+        entered.lots.push((lot.clone(), runs_of(Vec::from_iter(list))));
+    }
+    sign_changes(workspace, vec![details::change(workspace, &shipment, &entered)?])?;
+    lines(workspace, subject)
+}

@@ -1,0 +1,70 @@
+//! The warnings about serials that the owner of a lot publishes for buyers and customs (protocol section 34).
+
+use super::query;
+use crate::publications::{self, Publication};
+use crate::sightings::types::LotWarnings;
+use base::error::Result;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::shared::context::type_of;
+use workspace::open_ledger::Workspace;
+
+/// Serials of a lot that a buyer should not accept as they are. A long list is split over several keys.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct SerialWarnings {
+    /// Made, and found on more than one label.
+    pub copied: BTreeSet<String>,
+    /// Made, and destroyed since.
+    pub destroyed: BTreeSet<String>,
+    /// Found on a label, but never made.
+    pub never_made: BTreeSet<String>,
+}
+
+impl Publication for SerialWarnings {
+    const TOPIC: &'static str = "serial-warnings";
+}
+
+impl FromIterator<Self> for SerialWarnings {
+    fn from_iter<I: IntoIterator<Item = Self>>(parts: I) -> Self {
+        let mut all = Self::default();
+        for part in parts {
+            all.copied.extend(part.copied);
+            all.destroyed.extend(part.destroyed);
+            all.never_made.extend(part.never_made);
+        }
+        all
+    }
+}
+
+/// All current warnings of a lot, or of an item that we know only from its disclosure.
+pub fn read(workspace: &Workspace, lot: &Subject) -> Result<SerialWarnings> {
+    let parts = publications::read::<SerialWarnings>(workspace, lot)?;
+    Ok(parts.into_values().collect())
+}
+
+/// The warnings of a lot as the screens show them; none if we do not know it.
+pub(crate) fn of_lot(workspace: &Workspace, lot: &Subject) -> Result<LotWarnings> {
+    let known = workspace.try_state(lot)?.map(|_| read(workspace, lot));
+    let warnings = known.transpose()?.unwrap_or_default();
+    Ok(LotWarnings {
+        lot: lot.to_string(),
+        copied: warnings.copied.into_iter().collect(),
+        destroyed: warnings.destroyed.into_iter().collect(),
+        never_made: warnings.never_made.into_iter().collect(),
+    })
+}
+
+/// The warnings of those lots, and lots of those items, that have any.
+pub fn of_goods<'a>(workspace: &Workspace, goods: impl Iterator<Item = &'a Subject>) -> Result<Vec<LotWarnings>> {
+    let mut lots = BTreeSet::new();
+    for one in goods {
+        let unit = (type_of(one) == "item").then(|| query::unit_of(workspace, one));
+        lots.insert(unit.transpose()?.flatten().map_or_else(|| one.clone(), |(lot, _)| lot));
+    }
+    let all = lots.iter().map(|lot| of_lot(workspace, lot));
+    let mut all = all.collect::<Result<Vec<_>>>()?;
+    all.retain(|one| !(one.copied.is_empty() && one.destroyed.is_empty() && one.never_made.is_empty()));
+    Ok(all)
+}

@@ -1,0 +1,13 @@
+//! Counterfeits: answers scanned labels, keeps their sightings, and turns alarms into warnings (decision 0055).
+
+pub mod alarms;
+pub mod calls;
+pub mod label;
+pub mod members;
+pub mod served;
+mod store;
+pub mod types;
+pub mod verdict;
+pub mod warnings;
+
+pub use served::{ParsedRequest, PassportReply, PassportRequest, PassportVisit, answer};

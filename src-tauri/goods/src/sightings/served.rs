@@ -1,0 +1,256 @@
+//! Answers the requests of `sealroad passport serve`: the page of a label, and the check of its hidden code.
+
+use super::alarms::{Sighting, Source};
+use super::store::Unit;
+use super::types::{SerialAlarm, SightingAct as Act};
+use crate::labels::address::LabelData;
+use crate::labels::{self, codes};
+use crate::passport::did_web::did_document;
+use crate::passport::page::{PageData, ServerReport};
+use crate::serials::query::Made;
+use crate::{passport, serials};
+use base::error::Result;
+use base::logging::warn_on_error;
+use formats::gazetteer::territory::country_of_zone;
+use ledger::Subject;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+use workspace::open_ledger::Workspace;
+
+/// Pages kept, each until the next block.
+const MAX_CACHED: usize = 64;
+const MAX_CACHE_AGE: Duration = Duration::from_secs(60);
+/// Wrong codes for one unit, from all clients together, after which it accepts none until the period ends.
+const MAX_GUESSES: u32 = 20;
+const GUESS_PERIOD: Duration = Duration::from_secs(3_600);
+/// Browsers that hide their time zone name this one.
+const MASKING_ZONE: &str = "Atlantic/Reykjavik";
+
+/// Who asks for a page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PassportVisit {
+    /// Someone who has scanned a label.
+    Person,
+    /// A crawler or a link preview, which is no sighting.
+    Robot,
+    /// Someone who enters a hidden code.
+    Code,
+}
+
+/// A request to the public server. It holds nothing about the client.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct PassportRequest {
+    /// The path, percent-encoded.
+    pub path: String,
+    /// The query, without `?`.
+    pub query: String,
+    /// The posted form.
+    pub body: String,
+    /// Who asks.
+    pub visit: PassportVisit,
+}
+
+/// The answer to a [`PassportRequest`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PassportReply {
+    /// A passport, as HTML.
+    Page(String),
+    /// The page for an unknown label.
+    Unknown(String),
+    /// The DID document.
+    Json(serde_json::Value),
+    /// A page has named its time zone.
+    Noted,
+    /// The path is no label.
+    NotFound,
+    /// The ledger is locked, or its validators cannot be reached.
+    Unavailable,
+}
+
+/// By lot or item: the height and time at which the page was made.
+#[derive(Default)]
+struct PageCache(Mutex<BTreeMap<Subject, (u64, Instant, PageData)>>);
+
+/// By unit: the first wrong code of the period, and their number.
+#[derive(Default)]
+struct Guesses(Mutex<BTreeMap<(Subject, String), (Instant, u32)>>);
+
+/// The value of a field in a query or a posted form.
+fn field(form: &str, name: &str) -> Option<String> {
+    let value = form
+        .split('&')
+        .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
+    Some(ledger::ids::decode(&value.replace('+', " ")))
+}
+
+/// What a request says.
+pub struct ParsedRequest {
+    pub label: LabelData,
+    zone: Option<String>,
+    code: Option<String>,
+    /// Whether the buyer states that the code was still covered.
+    is_new: bool,
+}
+
+impl ParsedRequest {
+    /// `None` if it names no label that could exist.
+    pub fn parse(path: &str, query: &str, body: &str) -> Option<Self> {
+        let label = LabelData::parse(&format!("{path}?{query}")).filter(|_| path.starts_with('/'))?;
+        label.serial.as_deref().is_none_or(codes::is_serial).then(|| Self {
+            label,
+            zone: field(body, "zone").or_else(|| field(query, "zone")),
+            code: field(body, "code"),
+            is_new: field(body, "new").is_some(),
+        })
+    }
+}
+
+/// Answers one request.
+pub fn answer(workspace: &Workspace, request: &PassportRequest) -> Result<PassportReply> {
+    if workspace.is_locked() {
+        return Ok(PassportReply::Unavailable);
+    }
+    let path = request.path.as_str();
+    if path.ends_with("/did.json") {
+        let document = labels::address::base_url(workspace)?.map(|base| did_document(workspace, &base));
+        return Ok(document
+            .transpose()?
+            .map_or(PassportReply::NotFound, PassportReply::Json));
+    }
+    let unknown = || passport::render(&PageData::default()).map(PassportReply::Unknown);
+    let Some(parsed) = ParsedRequest::parse(path, &request.query, &request.body) else {
+        return match path.ends_with(".ico") || path.ends_with(".txt") {
+            true => Ok(PassportReply::NotFound),
+            false => unknown(),
+        };
+    };
+    let goods = match parsed.label.find(workspace)? {
+        Some(goods) if is_public(workspace, &goods)? => Some(goods),
+        // Goods that are not public get the same answer as those that do not exist.
+        _ => None,
+    };
+    if let Some(notice) = passport::left_behind::served(workspace, &parsed.label, goods.is_some())? {
+        return Ok(PassportReply::Page(notice));
+    }
+    goods.map_or_else(unknown, |goods| answer_label(workspace, &goods, &parsed, request.visit))
+}
+
+/// Whether we have labelled goods, or published their passport.
+fn is_public(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    let is_ours = goods.owner() == Some(workspace.party());
+    Ok(is_ours
+        && (passport::published::is_published(workspace, goods)? || serials::query::is_labelled(workspace, goods)?))
+}
+
+fn answer_label(
+    workspace: &Workspace,
+    goods: &Subject,
+    request: &ParsedRequest,
+    visit: PassportVisit,
+) -> Result<PassportReply> {
+    let serial = request.label.serial.as_deref();
+    let made = serial
+        .map(|serial| serials::query::made(workspace, goods, serial))
+        .transpose()?;
+    let unit = Unit {
+        workspace,
+        goods,
+        serial: serial.unwrap_or_default(),
+    };
+    let country = (request.zone.as_deref().filter(|zone| *zone != MASKING_ZONE)).and_then(country_of_zone);
+    let sighting = |act| Sighting::now(workspace, act, Source::Page, country);
+    if visit != PassportVisit::Robot {
+        // A full disk must not hide a recall.
+        let recorded = unit.record(made != Some(Made::Never), sighting(Act::Scan));
+        warn_on_error("record a sighting", recorded);
+    }
+    if visit != PassportVisit::Code && request.zone.is_some() {
+        return Ok(PassportReply::Noted);
+    }
+    // An item may have a recall of its own.
+    let shown = match &made {
+        Some(Made::AsItem(item)) => item,
+        _ => goods,
+    };
+    if let Some(notice) = passport::moved::served(workspace, shown)? {
+        return Ok(PassportReply::Page(notice));
+    }
+    let is_made = made.as_ref().is_some_and(Made::is_made);
+    let mut report = ServerReport {
+        asks_code: is_made && has_codes(workspace, goods),
+        ..ServerReport::default()
+    };
+    if let Some(code) = request.code.as_deref().filter(|_| report.asks_code) {
+        let (result, first) = (check_code(unit, code)?, unit.first(&[Act::Claim])?);
+        if result.is_none() && (first.is_none() || request.is_new) {
+            unit.record(true, sighting(Act::Claim))?;
+        }
+        let first = first.filter(|_| result.is_none());
+        report.code_result = result.or(Some(if first.is_some() { "again" } else { "first" }));
+        report.first_day = first.map(|time| time.to_string().chars().take(10).collect());
+    }
+    let open = unit.open_alarms()?;
+    if open.is_proved {
+        report.is_copied = true;
+        report.alarms.extend(open.alarms.iter().map(|alarm| match alarm {
+            SerialAlarm::SecondClaim => "second-claim",
+            SerialAlarm::SaleAfterDestruction => "sale-after-destruction",
+            SerialAlarm::ImpossibleTravel => "impossible-travel",
+            SerialAlarm::NeverMade => "never-made",
+        }));
+    }
+    let lot = || cached(workspace, goods, || PageData::of(workspace, goods));
+    let mut data = match (serial, &made) {
+        (Some(serial), Some(Made::AsItem(item))) => {
+            cached(workspace, item, || lot()?.for_serial(workspace, goods, serial))?
+        }
+        (Some(serial), _) => lot()?.for_serial(workspace, goods, serial)?,
+        (None, _) => lot()?,
+    };
+    data.server = Some(report);
+    passport::render(&data).map(PassportReply::Page)
+}
+
+/// Codes that cannot be read still exist. Entering one then fails, but the page and its recalls are shown.
+fn has_codes(workspace: &Workspace, goods: &Subject) -> bool {
+    !serials::query::code_secrets(workspace, goods).is_ok_and(|secrets| secrets.is_empty())
+}
+
+/// Why a hidden code is refused; `None` if it is right.
+fn check_code(unit: Unit<'_>, code: &str) -> Result<Option<&'static str>> {
+    let (guesses, key) = (
+        unit.workspace.extension::<Guesses>(),
+        (unit.goods.clone(), unit.serial.to_owned()),
+    );
+    let mut guesses = guesses.0.lock();
+    guesses.retain(|_, (since, _)| since.elapsed() < GUESS_PERIOD);
+    if guesses.get(&key).is_some_and(|(_, count)| *count >= MAX_GUESSES) {
+        return Ok(Some("too-many"));
+    }
+    if serials::query::is_hidden_code(unit.workspace, unit.goods, unit.serial, code)? {
+        return Ok(None);
+    }
+    guesses.entry(key).or_insert_with(|| (Instant::now(), 0)).1 += 1;
+    Ok(Some("wrong"))
+}
+
+/// The page of goods as of the newest block.
+fn cached(workspace: &Workspace, goods: &Subject, make: impl FnOnce() -> Result<PageData>) -> Result<PageData> {
+    let (cache, height) = (workspace.extension::<PageCache>(), workspace.height());
+    {
+        let mut pages = cache.0.lock();
+        pages.retain(|_, (at, since, _)| *at == height && since.elapsed() < MAX_CACHE_AGE);
+        if let Some((.., data)) = pages.get(goods) {
+            return Ok(data.clone());
+        }
+    }
+    let data = make()?;
+    let mut pages = cache.0.lock();
+    if pages.len() >= MAX_CACHED {
+        pages.pop_first();
+    }
+    pages.insert(goods.clone(), (height, Instant::now(), data.clone()));
+    Ok(data)
+}

@@ -1,0 +1,211 @@
+//! Keeps the sightings of our own units and their open alarms in the local store.
+
+use super::alarms::{HOUR_MILLIS, Sighting, Source, alarms};
+use super::types::{SerialAlarm, SightingAct as Act};
+use crate::serials;
+use base::error::Result;
+use ledger::{Subject, Time};
+use parking_lot::Mutex;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use workspace::open_ledger::Workspace;
+
+/// The sightings by unit, and under the lot alone their number by country.
+const SIGHTINGS: &str = "sightings";
+/// The open alarms by unit.
+const ALARMS: &str = "serial-alarms";
+/// Sightings kept for a unit, of each act and source, so that strangers cannot push out the others.
+const MAX_KEPT: usize = 24;
+/// Open alarms of a lot beyond which the page's visitors raise no more.
+const MAX_UNPROVED: u32 = 100;
+/// Open alarms that are read at once.
+pub(super) const MAX_LISTED: u32 = 1_000;
+
+/// Held while a unit is read and written back.
+#[derive(Default)]
+struct WriteLock(Mutex<()>);
+
+/// The alarms of a unit that nobody has decided on.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct OpenAlarms {
+    pub(super) alarms: BTreeSet<SerialAlarm>,
+    /// Whether one follows from trusted sightings alone. Buyers then see it before it is published.
+    pub(super) is_proved: bool,
+}
+
+/// One of our lots, or a product if the label names no lot, with a serial, which is empty on a lot's own label.
+#[derive(Clone, Copy)]
+pub(super) struct Unit<'a> {
+    pub(super) workspace: &'a Workspace,
+    pub(super) goods: &'a Subject,
+    pub(super) serial: &'a str,
+}
+
+fn read<T: DeserializeOwned + Default>(workspace: &Workspace, space: &str, key: &str) -> Result<T> {
+    Ok(workspace.local_store.get_as(space, key)?.unwrap_or_default())
+}
+
+/// The number of a lot's sightings by country, which is empty where it is not known.
+pub(super) fn totals(workspace: &Workspace, goods: &Subject) -> Result<BTreeMap<String, u32>> {
+    read(workspace, SIGHTINGS, goods.as_str())
+}
+
+/// The open alarms of a lot, or of all, each with its lot and serial.
+pub(super) fn open_alarms(
+    workspace: &Workspace,
+    goods: Option<&Subject>,
+    limit: u32,
+) -> Result<Vec<(Subject, String, OpenAlarms)>> {
+    let prefix = goods.map(|goods| format!("{goods} ")).unwrap_or_default();
+    let page = workspace
+        .local_store
+        .page_as::<OpenAlarms>(ALARMS, &prefix, limit)?
+        .into_iter();
+    let parsed = page
+        .filter(|(key, _)| key.starts_with(&prefix))
+        .filter_map(|(key, alarms)| {
+            let (goods, serial) = key.split_once(' ')?;
+            Some((goods.parse().ok()?, serial.to_owned(), alarms))
+        });
+    Ok(parsed.collect())
+}
+
+/// Adds a sighting and counts it. Returns false if it only repeats a recent one.
+fn add(kept: &mut Vec<Sighting>, totals: &mut BTreeMap<String, u32>, new: Sighting) -> bool {
+    let is_alike = |one: &Sighting| (one.act, one.source) == (new.act, new.source);
+    let is_recent = |one: &Sighting| is_alike(one) && one.until.plus_millis(HOUR_MILLIS) > new.until;
+    let is_repeat = |one: &Sighting| is_recent(one) && (new.country.is_none() || one.country == new.country);
+    if new.act != Act::Claim && kept.iter().any(is_repeat) {
+        return false;
+    }
+    // A page is requested first, and its script names the time zone afterwards.
+    let unplaced = kept.iter().position(|one| is_recent(one) && one.country.is_none());
+    if let Some(at) = unplaced.filter(|_| new.act == Act::Scan) {
+        kept.remove(at);
+        totals
+            .entry(String::new())
+            .and_modify(|count| *count = count.saturating_sub(1));
+    }
+    let alike: Vec<usize> = (0..kept.len()).filter(|at| is_alike(&kept[*at])).collect();
+    if alike.len() >= MAX_KEPT {
+        // The first stays, as it dates the first sale.
+        kept.remove(alike[1]);
+    }
+    let count = totals.entry(new.country.clone().unwrap_or_default()).or_default();
+    *count = count.saturating_add(1);
+    kept.push(new);
+    true
+}
+
+impl Unit<'_> {
+    fn key(&self) -> String {
+        format!("{} {}", self.goods, self.serial)
+    }
+
+    /// Its sightings, oldest first.
+    pub(super) fn sightings(&self) -> Result<Vec<Sighting>> {
+        read(self.workspace, SIGHTINGS, &self.key())
+    }
+
+    pub(super) fn open_alarms(&self) -> Result<OpenAlarms> {
+        read(self.workspace, ALARMS, &self.key())
+    }
+
+    /// The time of its first sighting with one of these acts.
+    pub(super) fn first(&self, acts: &[Act]) -> Result<Option<Time>> {
+        let mut all = self.sightings()?.into_iter();
+        Ok(all.find(|one| acts.contains(&one.act)).map(|one| one.until))
+    }
+
+    /// Stores a sighting and the alarms that it raises.
+    pub(super) fn record(&self, is_made: bool, sighting: Sighting) -> Result<()> {
+        let (workspace, lock) = (self.workspace, self.workspace.extension::<WriteLock>());
+        let _guard = lock.0.lock();
+        let is_from_stranger = sighting.source == Source::Page && !sighting.is_trusted();
+        let (mut kept, mut totals) = (self.sightings()?, totals(workspace, self.goods)?);
+        if !add(&mut kept, &mut totals, sighting) {
+            return Ok(());
+        }
+        let before = self.open_alarms()?;
+        let mut open = before.clone();
+        // All units of a lot share its own label.
+        if !self.serial.is_empty() {
+            let trusted: Vec<Sighting> = kept.iter().filter(|one| one.is_trusted()).cloned().collect();
+            open.alarms.extend(alarms(is_made, &kept));
+            open.is_proved |= is_made && !alarms(is_made, &trusted).is_empty();
+        }
+        if open != before {
+            let published = serials::warnings::read(workspace, self.goods)?;
+            let is_known = published.copied.contains(self.serial) || published.never_made.contains(self.serial);
+            let listed = open_alarms(workspace, Some(self.goods), MAX_UNPROVED)?.len();
+            let has_room = !is_from_stranger || listed < MAX_UNPROVED as usize;
+            if has_room && !is_known {
+                workspace.local_store.put(ALARMS, &self.key(), &json!(open))?;
+                workspace.listeners.emit_session_changed();
+            } else if !is_made {
+                // Anybody can invent serials without end.
+                return Ok(());
+            }
+        }
+        let entries = [(self.key(), json!(kept)), (self.goods.to_string(), json!(totals))];
+        Ok(workspace.local_store.put_all(SIGHTINGS, entries.into_iter())?)
+    }
+}
+
+/// Closes the alarms of units, and forgets what would raise them again. The first claim stays, and a destruction if
+/// `keeps_destruction`.
+pub(super) fn close(workspace: &Workspace, goods: &Subject, serials: &[String], keeps_destruction: bool) -> Result<()> {
+    let lock = workspace.extension::<WriteLock>();
+    let _guard = lock.0.lock();
+    let (mut changed, mut keys) = (Vec::new(), Vec::new());
+    for serial in serials {
+        let unit = Unit {
+            workspace,
+            goods,
+            serial,
+        };
+        let all = unit.sightings()?;
+        let first = |act: Act| all.iter().find(|one| one.act == act);
+        let destruction = first(Act::Destruction).filter(|_| keeps_destruction);
+        let claim = first(Act::Claim).filter(|claim| destruction.is_none_or(|end| claim.from <= end.until));
+        let kept: Vec<&Sighting> = claim.into_iter().chain(destruction).collect();
+        changed.extend((kept.len() != all.len()).then(|| (unit.key(), json!(kept))));
+        keys.push(unit.key());
+    }
+    workspace.local_store.put_all(SIGHTINGS, changed.into_iter())?;
+    Ok(workspace.local_store.delete_all(ALARMS, keys.into_iter())?)
+}
+
+/// Notes that we have destroyed units, in one write.
+pub(super) fn note_destroyed(workspace: &Workspace, goods: &Subject, serials: &[String]) -> Result<()> {
+    let (lock, mut changed) = (workspace.extension::<WriteLock>(), Vec::new());
+    let _guard = lock.0.lock();
+    for serial in serials {
+        let unit = Unit {
+            workspace,
+            goods,
+            serial,
+        };
+        let mut kept = unit.sightings()?;
+        let destruction = Sighting::now(workspace, Act::Destruction, Source::Own, None);
+        add(&mut kept, &mut BTreeMap::new(), destruction);
+        changed.push((unit.key(), json!(kept)));
+    }
+    Ok(workspace.local_store.put_all(SIGHTINGS, changed.into_iter())?)
+}
+
+impl Sighting {
+    /// A sighting at this moment.
+    pub fn now(workspace: &Workspace, act: Act, source: Source, country: Option<&str>) -> Self {
+        let now = workspace.clock.now();
+        Self {
+            act,
+            from: now,
+            until: now,
+            country: country.map(str::to_owned),
+            source,
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! Adds the answer to a label to what Verify says of a scanned code or a passport file.
+
+use super::label::{self, Findings};
+use super::types::LabelAnswer;
+use crate::labels::former::FormerRecall;
+use crate::labels::{self, codes};
+use crate::serials::list::LeafProof;
+use crate::serials::warnings::SerialWarnings;
+use crate::verify::types::Verdict;
+use crate::{publications, serials, verify};
+use base::convert::{decode_base64, encode_base64};
+use base::error::Result;
+use ledger::disclosure::Disclosure;
+use ledger::{Subject, ids};
+use serde::Deserialize;
+use systems::projection::{AttestedFacts, AttestedGoods};
+use systems::shared::context::type_of;
+use systems::supply_chain::records::serial_id;
+use workspace::local::trusted_networks::TrustStore;
+use workspace::open_ledger::Workspace;
+
+/// What precedes the data in a passport's HTML.
+const DATA_START: &str = r#"id="passport-data">"#;
+
+/// The part of a passport's data that can be proved.
+#[derive(Deserialize)]
+pub struct PassportFile {
+    pub evidence: String,
+    serial: Option<String>,
+    #[serde(default)]
+    proofs: Vec<LeafProof>,
+}
+
+impl PassportFile {
+    /// `None` for any other file.
+    pub fn parse(bytes: &[u8]) -> Option<Self> {
+        let html = std::str::from_utf8(bytes)
+            .ok()
+            .filter(|text| text.trim_start().starts_with('<'))?;
+        serde_json::from_str(html.split_once(DATA_START)?.1.split_once("</script")?.0).ok()
+    }
+
+    /// Whether a lot has the serial, by its series and the file's proofs.
+    fn is_made(&self, lot: &AttestedGoods, serial: &str) -> bool {
+        labels::former::attested_series(lot)
+            .iter()
+            .any(|one| match (&one.series.range, &one.series.root) {
+                (Some(range), _) => range.position(serial, one.series.count).is_some(),
+                (None, Some(root)) => {
+                    let id = serial_id(&lot.subject, serial);
+                    serials::list::verify(root, one.series.count, &id, &self.proofs) == Some(true)
+                }
+                (None, None) => false,
+            })
+    }
+
+    /// The answer from evidence that has passed every check.
+    pub fn answer(&self, is_recalled: bool) -> Option<LabelAnswer> {
+        let statement = Disclosure::parse(self.evidence.as_bytes()).ok()?.statement;
+        let facts = AttestedFacts::of(&statement).ok()?;
+        let find = |subject: &Subject| facts.goods.iter().find(|goods| goods.subject == *subject);
+        let goods = find(&statement.about).filter(|goods| type_of(&goods.subject) != "product")?;
+        let lot = goods.lot.as_ref().and_then(find).unwrap_or(goods);
+        let (serial, is_made) = match (type_of(&goods.subject), &self.serial) {
+            ("item", _) => {
+                let local = serials::query::local_part(&goods.subject);
+                let product = goods
+                    .product
+                    .as_ref()
+                    .map(|product| format!("{}.", serials::query::local_part(product)));
+                let serial = product.and_then(|product| local.strip_prefix(&product));
+                (serial.or(local.rsplit('.').next()).map(ids::decode), true)
+            }
+            (_, Some(serial)) => (Some(serial.clone()), self.is_made(lot, serial)),
+            (_, None) => (None, true),
+        };
+        let own = lot.publications.iter().filter(|one| one.material.is_none());
+        let mut former = own.clone().filter_map(publications::attested::<FormerRecall>);
+        let is_recalled = is_recalled
+            || serial
+                .as_ref()
+                .is_some_and(|serial| former.any(|(_, recall)| recall.serials.contains(serial)));
+        let parts = own.filter_map(publications::attested::<SerialWarnings>);
+        let findings = Findings {
+            serial: serial.as_deref(),
+            is_made: Some(is_made && !goods.void && !lot.void),
+            is_recalled,
+            warnings: &parts.map(|(_, part)| part).collect(),
+        };
+        Some(findings.answer())
+    }
+}
+
+/// Verifies an evidence file, or the evidence in a passport.
+pub(crate) fn of_file(
+    store: &TrustStore<'_>,
+    file: &str,
+    anchor: Option<&str>,
+    not_before: Option<u32>,
+) -> Result<Verdict> {
+    let Some(passport) = PassportFile::parse(&decode_base64(file, "file")?) else {
+        return verify::verify(store, file, anchor, not_before);
+    };
+    let mut verdict = verify::verify(store, &encode_base64(passport.evidence.as_bytes()), anchor, not_before)?;
+    if verdict.attested.is_some() {
+        verdict.label = passport.answer(!verdict.recalls.is_empty());
+    }
+    Ok(verdict)
+}
+
+/// Verifies a code against our ledger.
+pub fn of_code(workspace: &Workspace, code: &str) -> Result<Verdict> {
+    let mut verdict = verify::verify_code(workspace, code)?;
+    if let Some(scanned) = codes::resolve(workspace, code)?.label {
+        verdict.label = Some(label::answer(workspace, &scanned, !verdict.recalls.is_empty())?);
+    }
+    Ok(verdict)
+}

@@ -1,0 +1,37 @@
+//! The available actions on products, lots and items.
+
+use systems::KindId;
+use workspace::hooks::system::{AvailableAction, Viewer};
+use workspace::query::view_types::View;
+
+/// The actions available to the viewer.
+pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    let owner_only = viewer.non_owner_refusal();
+    match view {
+        View::Product(_) => vec![
+            (KindId::LotMade, None),
+            (KindId::Inspected, None),
+            (KindId::Recalled, owner_only),
+        ],
+        View::Lot(_) => vec![
+            (KindId::SerialMade, owner_only),
+            (KindId::Processed, None),
+            (KindId::Inspected, None),
+            (KindId::GoodsCorrected, owner_only),
+            (KindId::Recalled, owner_only),
+            (KindId::ShipmentPlanned, None),
+        ],
+        View::Item(_) => vec![
+            (KindId::Inspected, None),
+            (KindId::GoodsCorrected, owner_only),
+            (KindId::Recalled, owner_only),
+        ],
+        View::Disclosed(goods) if goods.subject.as_str().starts_with("lot:") => vec![
+            (KindId::Processed, None),
+            (KindId::Inspected, None),
+            (KindId::ShipmentPlanned, None),
+        ],
+        View::Disclosed(_) => vec![(KindId::Inspected, None)],
+        _ => Vec::new(),
+    }
+}

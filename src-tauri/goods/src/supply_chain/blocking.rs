@@ -1,0 +1,178 @@
+//! Keeps recalled goods, and all that is made from them, from being processed, packed or dispatched (decision 0056).
+
+use super::recall_cases;
+use super::recall_types::RecallStatus;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Record, Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::logistics::records::Package;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::PartyRef;
+use systems::{Payload, RuleSet, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+use workspace::query::recalls;
+use workspace::query::view_types::View;
+use workspace::records::details::{self, Details};
+use workspace::records::private::find_record;
+use workspace::records::subjects::parse_payload;
+
+/// An event that is dated this long before the recall is history entered late, which the trace needs: one day.
+const HISTORY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+
+/// Sealed details about a shipment: whether it may carry recalled goods, for disposal or as a return.
+#[derive(Serialize, Deserialize)]
+pub struct CarriesRecalled(pub bool);
+
+impl Details for CarriesRecalled {
+    const NAME: &'static str = "carries_recalled";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The refusal of a record that would move recalled goods on. `earlier` are the records signed together with it.
+pub(super) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+    // Under set 1 a shipment could not be exempted.
+    if workspace.node.rule_status().current < RuleSet::Two {
+        return Ok(None);
+    }
+    match payload {
+        Payload::Processed(step) => {
+            let blocked = recalled_at(workspace, step.inputs.iter().map(|input| &input.lot), step.at.time)?;
+            let first = step
+                .inputs
+                .iter()
+                .enumerate()
+                .find(|(_, input)| blocked.contains(&input.lot));
+            Ok(first.map(|(at, input)| {
+                let error = ErrorCode::RecallBlockedInput.at(&format!("inputs.{at}.lot"));
+                error.with("value", number_of(&input.lot))
+            }))
+        }
+        Payload::Packed(packed) => {
+            blocked_cargo(workspace, &packed.shipment, &packed.packages, packed.at.time, earlier)
+        }
+        // What a carrier reports has happened already.
+        Payload::Departed(departed) if departed.reported.is_none() => {
+            let shipment = &departed.shipment;
+            let state = workspace.pending_state(shipment)?;
+            let facts = state.as_deref().and_then(State::shipment);
+            if facts.is_none_or(|facts| *facts.consignor != PartyRef::Party(workspace.party())) {
+                return Ok(None);
+            }
+            match PendingView::new(workspace).view_with_outbox(shipment)? {
+                Some(View::Shipment(view)) if view.movements.iter().all(|moved| moved.event != "departed") => {
+                    blocked_cargo(workspace, shipment, &view.packages, departed.at.time, earlier)
+                }
+                _ => Ok(None),
+            }
+        }
+        _ => Ok(None),
+    }
+}
+
+/// Those of these goods that are recalled, unless `at` is well before their recall.
+fn recalled_at<'a>(
+    workspace: &Workspace,
+    goods: impl Iterator<Item = &'a Subject>,
+    at: Time,
+) -> Result<BTreeSet<Subject>> {
+    let goods: BTreeSet<&Subject> = goods.collect();
+    if goods.is_empty() {
+        return Ok(BTreeSet::new());
+    }
+    let recalled = workspace.node.with_outbox(|tables| {
+        let mut recalled = Vec::new();
+        for one in goods.iter().copied() {
+            recalled.extend(tables.row(one)?.is_some_and(|row| row.recalled).then_some(one));
+        }
+        Ok(recalled)
+    })?;
+    let mut blocked = BTreeSet::new();
+    for one in recalled {
+        let inherited = recalls::inherited_recalls(workspace, one)?.into_iter();
+        let all = inherited
+            .map(|(_, recall)| recall)
+            .chain(recalls::direct_recalls(workspace, one)?);
+        let since = all.filter_map(|recall| recall.since.parse::<Time>().ok()).min();
+        if at.plus_millis(HISTORY_MILLIS) > since.unwrap_or_else(|| workspace.clock.now()) {
+            blocked.insert(one.clone());
+        }
+    }
+    // Only their owner can recall goods on the ledger, so our recall of a supplier's is not there.
+    for case in recall_cases::all(workspace)? {
+        let named = case
+            .details
+            .scope
+            .subjects
+            .iter()
+            .filter_map(|one| one.parse::<Subject>().ok());
+        let named: BTreeSet<Subject> = named.filter(|one| one.owner() != Some(workspace.party())).collect();
+        if named.is_empty() || case.status() == RecallStatus::Withdrawn || at.plus_millis(HISTORY_MILLIS) <= case.since
+        {
+            continue;
+        }
+        for one in goods.iter().copied() {
+            let links = workspace.try_state(one)?.map(|state| state.links()).unwrap_or_default();
+            if named.contains(one) || links.iter().any(|link| named.contains(link)) {
+                blocked.insert(one.clone());
+            }
+        }
+    }
+    Ok(blocked)
+}
+
+fn blocked_cargo(
+    workspace: &Workspace,
+    shipment: &Subject,
+    packages: &[Package],
+    at: Time,
+    earlier: &[Record],
+) -> Result<Option<UserError>> {
+    let contents = || packages.iter().flat_map(|package| &package.contents);
+    let blocked = recalled_at(workspace, contents().map(|content| &content.subject), at)?;
+    if blocked.is_empty() || details::read(workspace, shipment)?.is_some_and(|allowed: CarriesRecalled| allowed.0) {
+        return Ok(None);
+    }
+    let consignee = consignee_of(workspace, shipment, earlier)?
+        .map(|who| names::resolve(workspace, &who))
+        .transpose()?;
+    for content in contents().filter(|content| blocked.contains(&content.subject)) {
+        let sources = sources_of(workspace, &content.subject, content.received_in.as_ref())?.into_iter();
+        let sources = sources.map(|source| names::resolve(workspace, &source).map(Some));
+        if !sources.collect::<Result<Vec<_>>>()?.contains(&consignee) {
+            let error = ErrorCode::RecallBlockedCargo.with("value", number_of(&content.subject));
+            return Ok(Some(error.with("shipment", number_of(shipment))));
+        }
+    }
+    Ok(None)
+}
+
+fn consignee_of(workspace: &Workspace, shipment: &Subject, earlier: &[Record]) -> Result<Option<PartyRef>> {
+    if let Some(state) = workspace.pending_state(shipment)? {
+        return Ok(state.shipment().map(|facts| facts.consignee.clone()));
+    }
+    let mut records = earlier.iter().filter(|record| record.subjects().contains(shipment));
+    Ok(records.find_map(|record| match parse_payload(record)? {
+        Payload::ShipmentPlanned(plan) => Some(plan.consignee),
+        _ => None,
+    }))
+}
+
+/// The firms to which goods may go back: ours, their owner and maker, and the one that sent them to us.
+fn sources_of(workspace: &Workspace, goods: &Subject, received_in: Option<&Subject>) -> Result<Vec<PartyRef>> {
+    let firms = goods.owner().into_iter().chain([workspace.party()]);
+    let mut sources: Vec<PartyRef> = firms.map(PartyRef::Party).collect();
+    if let Some(State::Lot(lot)) = workspace.try_state(goods)?.as_deref()
+        && let Some(Payload::LotMade(made)) = find_record(workspace, &lot.founded)?.as_ref().and_then(parse_payload)
+    {
+        sources.extend(made.maker);
+    }
+    if let Some(shipment) = received_in
+        && let Some(state) = workspace.pending_state(shipment)?
+    {
+        sources.extend(state.shipment().map(|facts| facts.consignor.clone()));
+    }
+    Ok(sources)
+}

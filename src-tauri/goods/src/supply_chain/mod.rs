@@ -1,0 +1,57 @@
+//! Supply chain use cases: products, lots, items and their recalls.
+
+mod actions;
+pub mod blocking;
+pub mod calls;
+pub mod catalog;
+pub mod epcis;
+pub mod home;
+pub mod making;
+mod production;
+pub mod recall_cases;
+pub mod recall_types;
+mod sign_preview;
+
+use crate::serials;
+use base::error::{Result, UserError};
+use ledger::Record;
+use systems::Payload;
+use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::signing::types::SigningEffect;
+
+/// The supply chain system.
+pub struct SupplyChain;
+
+impl BusinessSystem for SupplyChain {
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        actions::available_actions(view, viewer)
+    }
+
+    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+        // The rules refuse a second item with a serial number, but do not look into series.
+        if let Payload::SerialMade(item) = payload
+            && let Err(error) =
+                serials::query::require_unused(workspace, &item.product, &[item.serial.as_str()].into(), false)
+        {
+            return Ok(Some(error));
+        }
+        blocking::find_blocked(workspace, payload, earlier)
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        match payload {
+            Payload::LotMade(_) | Payload::SerialMade(_) | Payload::Processed(_) | Payload::Inspected(_) => {
+                Some("consequence.permanent")
+            }
+            Payload::ProductDefined(_) | Payload::ProductAmended(_) => Some("consequence.editable"),
+            Payload::Recalled(_) => Some("consequence.ended"),
+            _ => None,
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
+    }
+}

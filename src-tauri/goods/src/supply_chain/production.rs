@@ -1,0 +1,281 @@
+//! Enters a lot with its materials and files in one signature, and creates what the materials need.
+
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{Language, translate};
+use formats::spelling::spelling_key;
+use ledger::Subject;
+use node::RowQuery;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::cmp::Ordering;
+use std::collections::BTreeMap;
+use systems::State;
+use systems::shared::goods::{LocalText, Quantity};
+use systems::shared::places::country_name;
+use systems::supply_chain::records::{CorrectionReason, LotMade};
+use systems::supply_chain::state::LotState;
+use ts_rs::TS;
+use workspace::notes;
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::signing::review;
+use workspace::signing::types::Review;
+
+/// A material of a new lot. Products, suppliers and lots that do not exist yet are created.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct LotMaterial {
+    /// The number or name of its product; not needed for a lot that exists.
+    pub material: Option<String>,
+    /// The number of its lot.
+    pub number: Option<String>,
+    /// How much was used.
+    pub quantity: Option<Quantity>,
+    /// How much of its lot was received in all, if that is more than is recorded.
+    pub received: Option<Quantity>,
+    /// The supplier's name.
+    pub supplier: Option<String>,
+    /// Its country of origin.
+    pub origin: Option<String>,
+}
+
+/// Rows searched for a name that was typed.
+const MAX_CANDIDATES: u32 = 200;
+/// Maximum code points of a number.
+const MAX_NUMBER_CHARS: usize = 60;
+
+/// The records that precede the lot.
+struct Batch<'a> {
+    workspace: &'a Workspace,
+    lot: &'a LotMade,
+    changes: Vec<Change>,
+    /// The products and suppliers that the batch creates, by type, spelling and country.
+    created: BTreeMap<(&'static str, String, Option<String>), Subject>,
+}
+
+/// Reviews a lot. With materials it is made from them; `attached` become an internal note on it.
+pub(crate) fn review_lot(
+    workspace: &Workspace,
+    lot: &LotMade,
+    materials: &[LotMaterial],
+    difference: Option<String>,
+    attached: Vec<String>,
+) -> Result<Review> {
+    let mut batch = Batch {
+        workspace,
+        lot,
+        changes: Vec::new(),
+        created: BTreeMap::new(),
+    };
+    let mut inputs = Vec::new();
+    for (row, material) in materials.iter().enumerate() {
+        let missing = |field: &str| {
+            let error = ErrorCode::MaterialIncomplete.at(&format!("materials.{row}.{field}"));
+            error.with("row", row + 1)
+        };
+        let quantity = material.quantity.as_ref().ok_or_else(|| missing("quantity"))?;
+        inputs.push(json!({ "lot": batch.input_lot(material, quantity, missing)?, "quantity": quantity }));
+    }
+    if inputs.is_empty() {
+        batch.add("supply-chain.lot-made.1", json!(lot))?;
+    } else {
+        // A processed lot is ours, and originates where it was processed.
+        if lot.maker.is_some() || lot.place.country.as_ref().is_some_and(|country| *country != lot.origin) {
+            return Err(ErrorCode::MaterialMaker.into());
+        }
+        let mut place = lot.place.clone();
+        place.country = Some(lot.origin.clone());
+        let output = json!({ "number": lot.number, "product": lot.product, "quantity": lot.quantity });
+        let body = json!({ "inputs": inputs, "outputs": [output], "place": place, "at": lot.at,
+            "difference": difference });
+        batch.add("supply-chain.processed.1", body)?;
+    }
+    if !attached.is_empty() {
+        let subject = batch.own("lot", &lot.number)?;
+        batch.changes.push(notes::note_change(workspace, &subject, "", false)?);
+    }
+    let (payloads, private): (Vec<_>, Vec<_>) = batch.changes.into_iter().unzip();
+    let review = review::review(workspace, &payloads, attached, &private)?;
+    let shortage = review.problems.iter().find_map(|problem| shortage(problem, materials));
+    shortage.map_or(Ok(review), Err)
+}
+
+/// Names the material of which the rules found too little.
+fn shortage(problem: &UserError, materials: &[LotMaterial]) -> Option<UserError> {
+    let row = problem
+        .field
+        .as_deref()?
+        .strip_prefix("inputs.")?
+        .strip_suffix(".quantity")?;
+    let number = typed(materials.get(row.parse::<usize>().ok()?)?.number.as_ref())?;
+    let error = ErrorCode::MaterialShort.at(&format!("materials.{row}.quantity"));
+    Some(error.with("value", number).with("left", problem.values.get("left")?))
+}
+
+fn typed(text: Option<&String>) -> Option<&str> {
+    text.map(|text| text.trim()).filter(|text| !text.is_empty())
+}
+
+impl Batch<'_> {
+    fn add(&mut self, kind: &str, body: Value) -> Result<()> {
+        let payload = serde_json::from_value(json!({ "kind": kind, "body": body })).map_err(UserError::bad_reply)?;
+        self.changes.push((payload, PrivateValues::new()));
+        Ok(())
+    }
+
+    fn own(&self, subject_type: &str, number: &str) -> Result<Subject> {
+        Subject::owned(subject_type, &self.workspace.party(), number)
+            .map_err(|_| ErrorCode::BadSubject.with("value", number))
+    }
+
+    /// The lot of a material: ours of that number, or else a new one of the quantity received or used.
+    fn input_lot(
+        &mut self,
+        material: &LotMaterial,
+        quantity: &Quantity,
+        missing: impl Fn(&str) -> UserError,
+    ) -> Result<Subject> {
+        let number = typed(material.number.as_ref()).ok_or_else(|| missing("number"))?;
+        let (lot, name) = (self.own("lot", number)?, typed(material.material.as_ref()));
+        if let Some(state) = self.workspace.pending_state(&lot)? {
+            // Two suppliers may use the same number.
+            let product = name.map(|name| self.find("product", name, None)).transpose()?;
+            let is_same = product.is_none_or(|found| found.is_some_and(|found| state.links().contains(&found)));
+            if !is_same {
+                return Err(ErrorCode::MaterialDiffers.with("value", number));
+            }
+            if let (State::Lot(state), Some(received)) = (&*state, &material.received) {
+                self.raise_quantity(&lot, state, received)
+                    .map_err(|error| error.with("value", number))?;
+            }
+            return Ok(lot);
+        }
+        let quantity = material.received.as_ref().unwrap_or(quantity);
+        let origin = typed(material.origin.as_ref()).ok_or_else(|| missing("origin"))?;
+        let product = self.product(name.ok_or_else(|| missing("material"))?, quantity)?;
+        let supplier = typed(material.supplier.as_ref()).map(|name| self.supplier(name, origin));
+        let maker = supplier.transpose()?.map(|partner| json!({ "partner": partner }));
+        // Of the place where bought goods were made, only the country is known.
+        let country = country_name(origin).and_then(|name| name.en);
+        let place = json!({ "name": country.as_deref().unwrap_or(origin), "country": origin });
+        let body = json!({ "number": number, "product": product, "quantity": quantity, "place": place,
+            "at": self.lot.at, "origin": origin, "maker": maker });
+        self.add("supply-chain.lot-made.1", body)?;
+        Ok(lot)
+    }
+
+    /// Corrects a lot to the quantity received. A smaller one more likely means a further delivery, and is refused.
+    fn raise_quantity(&mut self, lot: &Subject, state: &LotState, received: &Quantity) -> Result<()> {
+        let recorded = Quantity::from_millionths(state.made, state.unit);
+        match received.millionths_in(state.unit).cmp(&state.made) {
+            Ordering::Less => Err(ErrorCode::MaterialReceived.with("expected", recorded)),
+            Ordering::Equal => Ok(()),
+            Ordering::Greater => {
+                // The record keeps the note, whatever language its reader has.
+                let notes =
+                    [Language::En, Language::Zh, Language::De].map(|one| translate(one, "materials.raised", &[]));
+                let body = json!({ "about": lot, "record": state.founded, "reason": CorrectionReason::IncorrectEntry,
+                    "quantity": received, "note": notes.join(" / ") });
+                self.add("supply-chain.corrected.1", body)
+            }
+        }
+    }
+
+    /// Our product or partner with this number, or with this name and no other country.
+    fn find(&self, subject_type: &'static str, name: &str, country: Option<&str>) -> Result<Option<Subject>> {
+        let key = spelling_key(name);
+        if let Some(created) = self
+            .created
+            .get(&(subject_type, key.clone(), country.map(str::to_owned)))
+        {
+            return Ok(Some(created.clone()));
+        }
+        let query = RowQuery {
+            type_filter: vec![subject_type.to_owned()],
+            by: self.workspace.party().to_string(),
+            text: name.to_owned(),
+            limit: MAX_CANDIDATES,
+            ..RowQuery::default()
+        };
+        let mut rows = self.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
+        rows.retain(|row| {
+            let countries = row.country.as_deref().filter(|known| !known.is_empty()).zip(country);
+            countries.is_none_or(|(known, stated)| known == stated)
+                || row.name.texts().all(|text| spelling_key(text) != key)
+        });
+        let numbered = rows.iter().find(|row| row.number.eq_ignore_ascii_case(name));
+        let mut named = rows
+            .iter()
+            .filter(|row| row.name.texts().any(|text| spelling_key(text) == key));
+        match (numbered, named.next(), named.next()) {
+            (Some(row), ..) | (None, Some(row), None) => Ok(Some(parse_subject(&row.subject)?)),
+            (None, Some(_), Some(_)) => Err(ErrorCode::MaterialAmbiguous.with("value", name)),
+            (None, None, _) => Ok(None),
+        }
+    }
+
+    fn product(&mut self, name: &str, quantity: &Quantity) -> Result<Subject> {
+        if let Some(product) = self.find("product", name, None)? {
+            return Ok(product);
+        }
+        let number = self.free_number("product", "M")?;
+        let body = json!({ "number": number, "name": LocalText::in_all_languages(name), "unit": quantity.unit });
+        self.add("supply-chain.product-defined.1", body)?;
+        let product = self.own("product", &number)?;
+        self.created
+            .insert(("product", spelling_key(name), None), product.clone());
+        Ok(product)
+    }
+
+    fn supplier(&mut self, name: &str, country: &str) -> Result<Subject> {
+        if let Some(partner) = self.find("partner", name, Some(country))? {
+            return Ok(partner);
+        }
+        let id = systems::parties::sealed::partner_id(node::random()?);
+        let profile = json!({ "name": LocalText::in_all_languages(name), "country": country, "identifiers": [],
+            "roles": ["manufacturer"], "visibility": "unlisted" });
+        let key = spelling_key(name);
+        let has_namesake = match self.find("partner", name, None) {
+            Err(error) if error.code == ErrorCode::MaterialAmbiguous => true,
+            found => {
+                found?.is_some()
+                    || self
+                        .created
+                        .keys()
+                        .any(|(kind, known, _)| *kind == "partner" && *known == key)
+            }
+        };
+        let number = if has_namesake {
+            format!("{country} {name}")
+        } else {
+            name.to_owned()
+        };
+        let number: String = number.chars().take(MAX_NUMBER_CHARS).collect();
+        self.add(
+            "parties.partner-named.1",
+            json!({ "number": number.trim(), "id": id, "profile": profile }),
+        )?;
+        let partner = self.own("partner", &id)?;
+        self.created.insert(
+            ("partner", spelling_key(name), Some(country.to_owned())),
+            partner.clone(),
+        );
+        Ok(partner)
+    }
+
+    /// The first number of the series `M-001`, `M-002` … that is not in use.
+    fn free_number(&self, subject_type: &str, prefix: &str) -> Result<String> {
+        let mut count = 0;
+        loop {
+            count += 1;
+            let number = format!("{prefix}-{count:03}");
+            let subject = self.own(subject_type, &number)?;
+            if !self.created.values().any(|one| *one == subject) && self.workspace.pending_state(&subject)?.is_none() {
+                return Ok(number);
+            }
+        }
+    }
+}

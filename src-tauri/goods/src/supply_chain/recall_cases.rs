@@ -1,0 +1,133 @@
+//! Stores our recalls and their progress as sealed details.
+//!
+//! All are about one subject, and each record replaces only its own recall or holder, so two clerks do not overwrite
+//! each other.
+
+use super::recall_types::{RecallClosing, RecallProgress, RecallScope, RecallStatus, RecallTerms};
+use base::error::{ErrorCode, Result};
+use ledger::{Record, Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::annotation::{Annotation, notes_subject};
+use workspace::open_ledger::Workspace;
+use workspace::query::timeline;
+use workspace::records::details::{self, Change, Details};
+use workspace::records::private::read_private_field;
+
+/// One of our recalls.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct CaseDetails {
+    /// Random, so that firms in different tiers cannot match their notices.
+    pub id: String,
+    pub number: String,
+    pub scope: RecallScope,
+    pub terms: RecallTerms,
+    /// The direct customers at its start, so that Home need not trace the goods.
+    pub customers: Vec<String>,
+    /// The id of the supplier's notice that it passes on.
+    pub notice: Option<String>,
+    pub closing: Option<RecallClosing>,
+}
+
+impl Details for CaseDetails {
+    const NAME: &'static str = "recall_case";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// What we have entered about one holder in one recall.
+#[derive(Serialize, Deserialize)]
+pub struct ProgressDetails {
+    pub recall: String,
+    pub holder: String,
+    pub progress: RecallProgress,
+}
+
+impl Details for ProgressDetails {
+    const NAME: &'static str = "recall_progress";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// A recall with its progress.
+pub struct Case {
+    pub details: CaseDetails,
+    /// The claimed time of its first record, which its `recalled` records share.
+    pub since: Time,
+    /// By holder.
+    pub progress: BTreeMap<String, RecallProgress>,
+}
+
+impl Case {
+    pub fn status(&self) -> RecallStatus {
+        match &self.details.closing {
+            None => RecallStatus::Open,
+            Some(closing) if closing.withdrawn => RecallStatus::Withdrawn,
+            Some(_) => RecallStatus::Closed,
+        }
+    }
+}
+
+fn register(workspace: &Workspace) -> Result<Subject> {
+    Subject::owned("recalls", &workspace.party(), "all").map_err(|error| ErrorCode::ProgramFault.with("what", error))
+}
+
+/// The record that stores a recall or a holder's progress.
+pub fn change<T: Details>(workspace: &Workspace, value: &T) -> Result<Change> {
+    details::change(workspace, &register(workspace)?, value)
+}
+
+/// Whether a record stores a recall or progress.
+pub fn is_stored_by(record: &Record) -> bool {
+    let mut fields = record.commits().iter();
+    fields.any(|field| field.name == CaseDetails::NAME || field.name == ProgressDetails::NAME)
+}
+
+/// Our recalls, oldest first, unconfirmed ones included.
+pub fn all(workspace: &Workspace) -> Result<Vec<Case>> {
+    let notes = notes_subject(&workspace.party(), &register(workspace)?, false);
+    // In this order, or a record that is confirmed in between would be in neither.
+    let unconfirmed = timeline::pending_records(workspace, &workspace.node.outbox()?, &notes)?;
+    let mut cases: Vec<Case> = Vec::new();
+    for decoded in timeline::history(workspace, &notes)?.into_iter().chain(unconfirmed) {
+        let record = decoded.stored.record;
+        if let Some(details) = read_private_field::<CaseDetails>(workspace, &record.id(), CaseDetails::NAME)? {
+            match cases.iter_mut().find(|case| case.details.id == details.id) {
+                Some(case) => case.details = details,
+                None => cases.push(Case {
+                    details,
+                    since: record.claimed(),
+                    progress: BTreeMap::new(),
+                }),
+            }
+        } else if let Some(entry) =
+            read_private_field::<ProgressDetails>(workspace, &record.id(), ProgressDetails::NAME)?
+            && let Some(case) = cases.iter_mut().find(|case| case.details.id == entry.recall)
+        {
+            case.progress.insert(entry.holder, entry.progress);
+        }
+    }
+    Ok(cases)
+}
+
+/// The recall with this id or number, or the one that passes on the notice with this id.
+pub fn find(workspace: &Workspace, id: &str) -> Result<Option<Case>> {
+    let is_meant = |case: &Case| {
+        let details = &case.details;
+        details.id == id || details.number == id || details.notice.as_deref() == Some(id)
+    };
+    Ok(all(workspace)?.into_iter().rfind(is_meant))
+}
+
+/// Like [`find`], for a recall that must exist.
+pub fn require(workspace: &Workspace, id: &str) -> Result<Case> {
+    find(workspace, id)?.ok_or_else(|| ErrorCode::RecallUnknown.at("id").with("value", id))
+}
+
+/// `RC-YEAR-NN`, counting within the year.
+pub fn next_number(workspace: &Workspace) -> Result<String> {
+    let now = workspace.clock.now().to_string();
+    let stem = format!("RC-{}-", now.get(..4).unwrap_or_default());
+    let counter = |case: &Case| case.details.number.strip_prefix(&stem)?.parse::<u32>().ok();
+    let last = all(workspace)?.iter().filter_map(counter).max().unwrap_or_default();
+    Ok(format!("{stem}{:02}", last.saturating_add(1)))
+}

@@ -1,0 +1,349 @@
+//! Builds the upstream and downstream trace graph of goods from states and records.
+
+pub mod calls;
+pub mod types;
+
+use crate::events::links::EventLinks;
+use crate::supply_chain::making;
+use base::convert::{parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use systems::shared::context::type_of;
+use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::shared::state_parts::StoredPlace;
+use systems::{KindId, Payload, State};
+use types::{SharedInput, Trace, TraceEdge, TraceFirm, TraceNode};
+use workspace::open_ledger::Workspace;
+use workspace::query::origins::nearest_origins;
+use workspace::query::timeline::{self, DecodedRecord};
+use workspace::query::{corrected, disclosed, names, rows};
+use workspace::records::subjects::creating_record;
+
+/// Maximum nodes in a graph: a full shipment, and as many again.
+const MAX_NODES: usize = 1_000;
+
+/// Returns the goods that the subject derives from, transitively: its lot, product and input lots. Excludes the subject
+/// itself.
+pub fn origins(workspace: &Workspace, subject: &Subject) -> Result<Vec<Subject>> {
+    nearest_origins(workspace, subject, 2 * MAX_NODES)
+}
+
+/// Goods that one record moved from one subject to another.
+struct Flow {
+    from: Subject,
+    to: Subject,
+    quantity: Quantity,
+    /// How many lots share the quantity.
+    lots: usize,
+    record: Hash,
+}
+
+const ONE_PIECE: Quantity = Quantity {
+    value: 1,
+    scale: 0,
+    unit: Unit::H87,
+};
+
+/// Returns the flows that a record describes.
+fn record_flows(decoded: &DecodedRecord) -> Vec<Flow> {
+    let record = &decoded.stored.record;
+    let flow = |from: &Subject, to: &Subject, quantity: &Quantity, lots| Flow {
+        from: from.clone(),
+        to: to.clone(),
+        quantity: quantity.clone(),
+        lots,
+        record: record.id(),
+    };
+    match &decoded.payload {
+        Payload::Processed(step) => {
+            let made = step.outputs.iter();
+            let made = made.filter_map(|output| Subject::owned("lot", record.party(), &output.number).ok());
+            let mut flows = Vec::new();
+            for lot in made {
+                let inputs = step.inputs.iter();
+                flows.extend(inputs.map(|input| flow(&input.lot, &lot, &input.quantity, step.outputs.len())));
+            }
+            flows
+        }
+        Payload::SerialMade(made) => {
+            let pieces = record.subjects().iter().filter(|subject| has_prefix(subject, "item:"));
+            pieces.map(|piece| flow(&made.lot, piece, &ONE_PIECE, 1)).collect()
+        }
+        Payload::Packed(packed) => {
+            let contents = packed.total_contents();
+            contents
+                .map(|content| flow(&content.subject, &packed.shipment, &content.quantity, 1))
+                .collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn has_prefix(subject: &Subject, prefix: &str) -> bool {
+    subject.as_str().starts_with(prefix)
+}
+
+/// Returns the flows one step upstream, towards the raw material.
+fn incoming_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+    let records = match type_of(subject) {
+        "shipment" => timeline::history_of_kinds(workspace, subject, &[KindId::Packed])?,
+        "lot" | "item" => {
+            let founding = workspace.node.history(subject, 0, 1)?.pop();
+            Vec::from_iter(founding.map(|one| timeline::decode_whole(workspace, one)).transpose()?)
+        }
+        _ => Vec::new(),
+    };
+    let flows = records.iter().flat_map(record_flows);
+    Ok(flows.filter(|flow| flow.to == *subject).collect())
+}
+
+/// Returns the flows one step downstream, towards the buyer. A lot's serialised items are too many to draw, so they are
+/// counted towards their shipments.
+fn outgoing_flows(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+    const USES: [KindId; 4] = [
+        KindId::Processed,
+        KindId::InputsReserved,
+        KindId::Packed,
+        KindId::PackingReserved,
+    ];
+    if !matches!(type_of(subject), "lot" | "item") {
+        return Ok(Vec::new());
+    }
+    if workspace.node.disclosed_goods(subject)?.is_some() {
+        return flows_of_withheld(workspace, subject);
+    }
+    let records = timeline::history_of_kinds(workspace, subject, &USES)?;
+    let flows = records.iter().flat_map(record_flows);
+    let mut flows: Vec<Flow> = flows.filter(|flow| flow.from == *subject).collect();
+    if matches!(workspace.try_state(subject)?.as_deref(), Some(State::Lot(lot)) if lot.items > 0) {
+        flows.extend(flows_of_items(workspace, subject)?.into_iter().map(|flow| Flow {
+            from: subject.clone(),
+            ..flow
+        }));
+    }
+    Ok(flows)
+}
+
+/// Returns the flows from a lot's items to their shipments. Only without an index is each item read.
+fn flows_of_items(workspace: &Workspace, lot: &Subject) -> Result<Vec<Flow>> {
+    let mut flows = Vec::new();
+    if rows::catch_up(workspace) {
+        let items = BTreeSet::from_iter(workspace.node.derived_from(lot)?);
+        for shipment in workspace.node.shipments_of_items(lot)? {
+            let packed = incoming_flows(workspace, &shipment)?.into_iter();
+            flows.extend(packed.filter(|flow| has_prefix(&flow.from, "item:") && items.contains(&flow.from)));
+        }
+        return Ok(flows);
+    }
+    let made = timeline::history_of_kinds(workspace, lot, &[KindId::SerialMade])?;
+    for flow in made.iter().flat_map(record_flows) {
+        flows.extend(outgoing_flows(workspace, &flow.to)?);
+    }
+    Ok(flows)
+}
+
+/// Returns the flows out of withheld goods, which are found in the records of the shipments and lots that we read.
+fn flows_of_withheld(workspace: &Workspace, subject: &Subject) -> Result<Vec<Flow>> {
+    let (mut sources, mut targets) = (BTreeSet::from([subject.clone()]), BTreeSet::new());
+    for derived in workspace.node.derived_from(subject)? {
+        if has_prefix(&derived, "item:") {
+            targets.extend(workspace.node.derived_from(&derived)?);
+            sources.insert(derived);
+        } else {
+            targets.insert(derived);
+        }
+    }
+    let mut flows = Vec::new();
+    for target in &targets {
+        let ours = incoming_flows(workspace, target)?.into_iter();
+        flows.extend(ours.filter(|flow| sources.contains(&flow.from)).map(|flow| Flow {
+            from: subject.clone(),
+            ..flow
+        }));
+    }
+    Ok(flows)
+}
+
+/// Returns the shipments that a lot or item was packed into.
+pub fn shipments_containing(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<Subject>> {
+    let targets = outgoing_flows(workspace, goods)?.into_iter().map(|flow| flow.to);
+    Ok(targets.filter(|target| has_prefix(target, "shipment:")).collect())
+}
+
+struct Graph<'a> {
+    workspace: &'a Workspace,
+    steps: BTreeMap<Subject, i32>,
+    /// The sum of all flows between two subjects.
+    edges: BTreeMap<(Subject, Subject), Flow>,
+    events: &'a EventLinks,
+    /// The edges that only EPCIS events give, each with its event.
+    event_edges: BTreeMap<(Subject, Subject), Subject>,
+    limit: usize,
+    truncated: bool,
+}
+
+impl Graph<'_> {
+    fn add(&mut self, flow: Flow) {
+        let ends = (flow.from.clone(), flow.to.clone());
+        if let Some(sum) = self.edges.get_mut(&ends) {
+            let unit = sum.quantity.unit;
+            let total = sum
+                .quantity
+                .millionths_in(unit)
+                .saturating_add(flow.quantity.millionths_in(unit));
+            sum.quantity = Quantity::from_millionths(total, unit);
+        } else {
+            self.edges.insert(ends, flow);
+        }
+    }
+
+    /// Queues a subject that is new; false if the graph has no place for it.
+    fn visit(&mut self, subject: &Subject, step: i32, queue: &mut VecDeque<(Subject, i32)>) -> bool {
+        if !self.steps.contains_key(subject) {
+            if self.steps.len() >= self.limit {
+                self.truncated = true;
+                return false;
+            }
+            self.steps.insert(subject.clone(), step);
+            queue.push_back((subject.clone(), step));
+        }
+        true
+    }
+
+    /// Walks breadth-first in one direction: -1 upstream, 1 downstream.
+    fn walk(&mut self, start: &Subject, direction: i32) -> Result<()> {
+        let mut queue = VecDeque::from([(start.clone(), 0)]);
+        let next = if direction < 0 { incoming_flows } else { outgoing_flows };
+        while let Some((subject, step)) = queue.pop_front() {
+            for flow in next(self.workspace, &subject)? {
+                let neighbour = if direction < 0 { &flow.from } else { &flow.to };
+                if self.visit(neighbour, step + direction, &mut queue) {
+                    self.add(flow);
+                }
+            }
+            let events = self.events;
+            let links = if direction < 0 {
+                events.inputs(&subject)
+            } else {
+                events.outputs(&subject)
+            };
+            for link in links {
+                let neighbour = if direction < 0 { &link.from } else { &link.to };
+                if self.visit(neighbour, step + direction, &mut queue) {
+                    self.event_edges
+                        .insert((link.from.clone(), link.to.clone()), link.event.clone());
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+fn trace_firm(workspace: &Workspace, who: &PartyRef) -> Result<TraceFirm> {
+    Ok(TraceFirm {
+        id: names::id_of(who),
+        name: names::display_name(workspace, who)?,
+    })
+}
+
+fn country_of(place: &StoredPlace) -> Option<String> {
+    place.locode.as_deref()?.get(..2).map(str::to_owned)
+}
+
+fn trace_node(workspace: &Workspace, subject: &Subject, step: i32) -> Result<TraceNode> {
+    let mut node = TraceNode {
+        row: names::row(workspace, subject)?,
+        step,
+        firm: None,
+        sender: None,
+        country: None,
+        day: None,
+    };
+    let (time, origin, place) = match workspace.try_state(subject)?.as_deref() {
+        Some(State::Lot(lot)) => (lot.at, lot.origin.clone(), country_of(&lot.place)),
+        Some(State::Serial(item)) => (item.at, None, country_of(&item.place)),
+        Some(State::Shipment(shipment)) => {
+            let transport = node.row.transport.as_ref();
+            let named = transport.and_then(|transport| transport.destination.country.clone());
+            node.country = named.or_else(|| country_of(&shipment.destination));
+            node.day = transport.map(|transport| transport.date.clone());
+            node.firm = Some(trace_firm(workspace, &shipment.consignee)?);
+            node.sender = Some(trace_firm(workspace, &shipment.consignor)?);
+            return Ok(node);
+        }
+        _ => return Ok(node),
+    };
+    let founding = workspace.node.history(subject, 0, 1)?.pop();
+    let founding = Vec::from_iter(founding.map(timeline::decode).transpose()?);
+    let founding = corrected::apply(workspace, founding)?
+        .pop()
+        .map(|decoded| decoded.payload);
+    let maker = making::maker(subject, founding.as_ref());
+    node.firm = maker.as_ref().map(|maker| trace_firm(workspace, maker)).transpose()?;
+    if let (Some(firm), Some(goods)) = (&mut node.firm, disclosed::view(workspace, subject)?) {
+        firm.name = goods.maker;
+    }
+    node.day = Some(making::made_on(time, founding.as_ref()).to_string());
+    let named = match &founding {
+        Some(Payload::Processed(step)) => step.place.country.clone(),
+        Some(Payload::SerialMade(made)) => made.place.country.clone(),
+        _ => None,
+    };
+    node.country = origin.or(place).or(named);
+    Ok(node)
+}
+
+fn trace_edge(flow: Flow) -> TraceEdge {
+    let shared = (flow.lots > 1).then(|| SharedInput {
+        quantity: flow.quantity.clone(),
+        lots: saturating_u32(flow.lots as u64),
+    });
+    TraceEdge {
+        from: flow.from.to_string(),
+        to: flow.to.to_string(),
+        quantity: shared.is_none().then_some(flow.quantity),
+        shared,
+        record: flow.record.to_string(),
+    }
+}
+
+/// Returns the graph around a subject in both directions, with all its nodes if `is_whole`.
+pub(crate) fn trace(workspace: &Workspace, subject: &str, is_whole: bool) -> Result<Trace> {
+    let subject = parse_subject(subject)?;
+    if workspace.node.entry(&subject)?.is_none() && workspace.node.disclosed_goods(&subject)?.is_none() {
+        return Err(ErrorCode::UnknownSubject.at("subject").with("value", &subject));
+    }
+    let events = EventLinks::load(workspace)?;
+    let mut graph = Graph {
+        workspace,
+        events: &events,
+        event_edges: BTreeMap::new(),
+        steps: BTreeMap::from([(subject.clone(), 0)]),
+        edges: BTreeMap::new(),
+        limit: if is_whole { usize::MAX } else { MAX_NODES },
+        truncated: false,
+    };
+    graph.walk(&subject, -1)?;
+    graph.walk(&subject, 1)?;
+    let mut nodes = Vec::with_capacity(graph.steps.len());
+    for (subject, step) in &graph.steps {
+        nodes.push(trace_node(workspace, subject, *step)?);
+    }
+    nodes.sort_by(|a, b| a.step.cmp(&b.step).then_with(|| a.row.subject.cmp(&b.row.subject)));
+    let mut edges: Vec<TraceEdge> = graph.edges.into_values().map(trace_edge).collect();
+    for ((from, to), event) in graph.event_edges {
+        edges.extend(creating_record(workspace, &event)?.map(|record| TraceEdge {
+            from: from.to_string(),
+            to: to.to_string(),
+            quantity: None,
+            shared: None,
+            record: record.id().to_string(),
+        }));
+    }
+    Ok(Trace {
+        nodes,
+        edges,
+        cut: graph.truncated,
+    })
+}

@@ -1,0 +1,153 @@
+//! Summarises verified evidence for an audience (form 3), for the Verify screen and the terminal.
+
+use super::types::{AttestedSummary, Journey};
+use base::convert::{in_language, saturating_u32};
+use base::i18n::{Language, translate};
+use ledger::disclosure::{Audience, Disclosure};
+use ledger::{Report, Subject, Verdict};
+use systems::projection::{AttestedFacts, AttestedNotice, AttestedPlace, DisclosedGoods, NoticeKind};
+use systems::shared::goods::{LocalText, PartyRef, Place};
+use systems::shared::places::{country_name, localised_name};
+use systems::shared::state_parts::StoredPlace;
+use systems::supply_chain::view::RecallView;
+use systems::view::Row;
+use workspace::query::disclosed::{material_text, recall_view};
+
+/// Goods described one by one; the rest are only counted.
+const MAX_GOODS: usize = 20;
+
+/// Parses evidence of form 3, only if it passed every check.
+#[must_use]
+pub fn verified_disclosure(report: &Report, bytes: &[u8]) -> Option<Disclosure> {
+    let passed = matches!(report.verdict(), Verdict::Accepted | Verdict::Consistent);
+    (passed && Disclosure::is_form(bytes)).then(|| Disclosure::parse(bytes).ok())?
+}
+
+/// What a file shows. If this program cannot read its facts, that is nothing and `readable` is false.
+#[must_use]
+pub fn summary(file: &Disclosure) -> AttestedSummary {
+    let facts = AttestedFacts::of(&file.statement);
+    let readable = facts.is_ok();
+    let (facts, about) = (facts.unwrap_or_default(), &file.statement.about);
+    let mut goods = facts.disclosed_goods(file.head.time);
+    let is_main = |one: &DisclosedGoods| one.subject == *about || facts.claims.contains(&one.subject);
+    let is_lot = |one: &DisclosedGoods| one.subject.as_str().starts_with("lot:");
+    // A shipment's items count towards their lots.
+    if goods.iter().any(is_main) {
+        goods.retain(is_main);
+    } else if goods.iter().any(is_lot) {
+        goods.retain(is_lot);
+    }
+    let goods_count = saturating_u32(goods.len() as u64);
+    goods.truncate(MAX_GOODS);
+    let others = facts.notices.iter().filter(|notice| notice.kind != NoticeKind::Recall);
+    AttestedSummary {
+        readable,
+        audience: match &file.statement.audience {
+            Audience::Public => None,
+            Audience::Party(party) => Some(facts.firm_name(&PartyRef::Party(*party))),
+            Audience::Partner(partner) => Some(facts.firm_name(&PartyRef::Partner(partner.clone()))),
+        },
+        goods,
+        goods_count,
+        notices: others.cloned().collect(),
+        claimants: facts.claimants,
+        stage: facts
+            .shipments
+            .iter()
+            .find(|one| one.subject == *about)
+            .map(|one| one.stage),
+    }
+}
+
+/// The open recalls in a file, each with the shown subjects that it names or else affects.
+#[must_use]
+pub fn recalls(file: &Disclosure) -> Vec<(RecallView, Vec<Subject>)> {
+    let notices = AttestedFacts::of(&file.statement).unwrap_or_default().notices;
+    let with_goods = |notice: AttestedNotice| {
+        let recall = recall_view(&notice);
+        (recall, if notice.hidden { notice.affects } else { notice.names })
+    };
+    let recalls = notices.into_iter().filter(|notice| notice.kind == NoticeKind::Recall);
+    recalls.map(with_goods).collect()
+}
+
+/// The goods, route and firms of the shipment that a file is about.
+pub(super) fn journey(facts: &AttestedFacts, about: &Subject) -> Option<Journey> {
+    let shipment = facts.shipments.iter().find(|one| one.subject == *about)?;
+    let place = |place: &AttestedPlace| {
+        Some(Place {
+            name: place.name.clone().or_else(|| place.locode.clone())?,
+            country: None,
+            locode: place.locode.clone(),
+            gln: None,
+            point: None,
+        })
+    };
+    let is_packed = |goods: &Subject| shipment.contents.iter().any(|content| content.goods == *goods);
+    let packed = facts.goods.iter().filter(|goods| is_packed(&goods.subject));
+    Some(Journey {
+        goods: packed
+            .map(|goods| (goods.name.clone(), Row::from_subject(&goods.subject).number))
+            .collect(),
+        ends: place(&shipment.origin).zip(place(&shipment.destination)),
+        consignor: shipment.consignor.as_ref().map(|who| facts.firm_name(who)),
+        consignee: shipment.consignee.as_ref().map(|who| facts.firm_name(who)),
+    })
+}
+
+/// A summary as lines of text: what the goods are, who made them, where and from what, and what is withheld.
+#[must_use]
+pub fn summary_lines(summary: &AttestedSummary, language: Language) -> Vec<String> {
+    let text = |key: &str, values: &[(&str, &str)]| translate(language, key, values);
+    if !summary.readable {
+        return vec![text("disclosed.unreadable", &[])];
+    }
+    let mut lines = Vec::new();
+    for goods in &summary.goods {
+        lines.extend(goods_lines(goods, language));
+    }
+    let more = (summary.goods_count as usize).saturating_sub(summary.goods.len());
+    lines.extend((more > 0).then(|| text("disclosed.more", &[("n", &more.to_string())])));
+    for notice in &summary.notices {
+        let (kind, day) = (serde_json::json!(notice.kind), notice.since.to_string());
+        let hidden = if notice.hidden { "-hidden" } else { "" };
+        let key = format!("disclosed.notice.{}{hidden}", kind.as_str().unwrap_or_default());
+        let standard = notice.standard.as_deref().unwrap_or_default();
+        lines.push(text(
+            &key,
+            &[("day", day.get(..10).unwrap_or(&day)), ("standard", standard)],
+        ));
+    }
+    lines.push(match &summary.audience {
+        Some(name) => text("disclosed.for-party", &[("name", in_language(name, language))]),
+        None => text("disclosed.for-public", &[]),
+    });
+    lines
+}
+
+fn goods_lines(goods: &DisclosedGoods, language: Language) -> Vec<String> {
+    let Some(facts) = &goods.facts else { return Vec::new() };
+    let local = |text: &LocalText| in_language(text, language).to_owned();
+    let town = facts.locode.clone().map(|locode| StoredPlace {
+        gln: None,
+        locode: Some(locode.clone()),
+        name: locode,
+    });
+    let materials = facts.materials.iter().map(|one| material_text(one, language));
+    let answers = [
+        ("maker", Some(local(&goods.maker))),
+        ("place", town.map(|town| local(&localised_name(&town)))),
+        (
+            "origin",
+            facts.origin.as_deref().and_then(country_name).map(|name| local(&name)),
+        ),
+        ("materials", materials.reduce(|all, next| format!("{all}; {next}"))),
+    ];
+    let mut lines = vec![format!("{} ({})", local(&facts.name), goods.number)];
+    for (key, answer) in answers {
+        let label = translate(language, &format!("disclosed.{key}"), &[]);
+        lines.extend(answer.map(|answer| format!("  {label}: {answer}")));
+    }
+    lines
+}

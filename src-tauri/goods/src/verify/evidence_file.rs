@@ -1,0 +1,67 @@
+//! Finds the evidence in a file to verify: an evidence file, a product passport or a PDF.
+
+use crate::sightings::types::LabelAnswer;
+use crate::sightings::verdict::PassportFile;
+use print::embedded::{self, PdfProblem};
+
+/// Maximum size of a file that may contain evidence.
+pub const MAX_FILE_BYTES: usize = embedded::MAX_PDF_BYTES;
+
+/// A file to verify. Nothing in it is checked yet.
+pub struct EvidenceFile(Content);
+
+enum Content {
+    Plain(Vec<u8>),
+    Passport(PassportFile),
+    Pdf(Vec<u8>),
+}
+
+impl EvidenceFile {
+    /// Takes any file that is neither a passport nor a PDF for evidence.
+    ///
+    /// # Errors
+    /// The key of the message that says why a PDF has no evidence to check.
+    pub fn read(bytes: Vec<u8>) -> Result<Self, &'static str> {
+        if let Some(passport) = PassportFile::parse(&bytes) {
+            return Ok(Self(Content::Passport(passport)));
+        }
+        if !embedded::is_pdf(&bytes) {
+            return Ok(Self(Content::Plain(bytes)));
+        }
+        match embedded::evidence(&bytes) {
+            Ok(evidence) => Ok(Self(Content::Pdf(evidence))),
+            Err(PdfProblem::None) => Err("check.pdf.none"),
+            Err(PdfProblem::Several) => Err("check.pdf.several"),
+            Err(PdfProblem::Damaged) => Err("check.pdf.damaged"),
+            Err(PdfProblem::Limit) => Err("check.pdf.limit"),
+        }
+    }
+
+    /// The bytes of the evidence.
+    #[must_use]
+    pub fn evidence(&self) -> &[u8] {
+        match &self.0 {
+            Content::Plain(bytes) | Content::Pdf(bytes) => bytes,
+            Content::Passport(passport) => passport.evidence.as_bytes(),
+        }
+    }
+
+    /// `passport` or `pdf`, if the evidence is only a part of the file.
+    #[must_use]
+    pub fn container(&self) -> Option<&'static str> {
+        match self.0 {
+            Content::Plain(_) => None,
+            Content::Passport(_) => Some("passport"),
+            Content::Pdf(_) => Some("pdf"),
+        }
+    }
+
+    /// The answer to the label of a passport of a lot or unit. Its evidence must have passed every check.
+    #[must_use]
+    pub fn label(&self, is_recalled: bool) -> Option<LabelAnswer> {
+        match &self.0 {
+            Content::Passport(passport) => passport.answer(is_recalled),
+            Content::Plain(_) | Content::Pdf(_) => None,
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! Turns the events of an import into products, lots, processing and series.
+//!
+//! The lots that a file names are brought to what all stored events say of them, so a repeat changes nothing.
+
+mod master_data;
+mod plan;
+mod processing;
+pub(crate) mod steps;
+mod totals;
+
+use crate::files::types::ImportOptions;
+use base::error::Result;
+use base::i18n::Language;
+use goods::events::event::{Event, Goods, LotName};
+use goods::events::log::{EventLog, is_echo};
+use goods::events::resolver::Resolver;
+use ledger::Subject;
+use master_data::MasterData;
+use plan::Planner;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use steps::GoodsPlan;
+use systems::supply_chain::formats::epcis::{EventSummary, Json};
+use workspace::open_ledger::Workspace;
+
+/// What the events of a document come to, each given with the subject that it has once it is stored.
+pub(crate) fn plan(
+    workspace: &Workspace,
+    file: Vec<(Subject, &EventSummary)>,
+    header: Option<&Json>,
+    options: &ImportOptions,
+    may_assume_origin: bool,
+    language: Language,
+) -> Result<GoodsPlan> {
+    let (mut resolver, choices) = (Resolver::new(workspace)?, options.defaults.clone().unwrap_or_default());
+    let stored = EventLog::stored(workspace)?;
+    let stored = stored.events.iter().map(|event| (event.subject.clone(), event.clone()));
+    let (mut events, mut in_file) = (BTreeMap::<Subject, Event>::from_iter(stored), BTreeSet::new());
+    for (subject, summary) in file {
+        if let Some(mut event) = Event::read(subject, summary, events.len())
+            && !is_echo(workspace, &event)?
+        {
+            if let Some(earlier) = events.get(&event.subject) {
+                (event.retraction, event.arrival) = (event.retraction.or(earlier.retraction), earlier.arrival);
+            }
+            in_file.insert(event.subject.clone());
+            events.insert(event.subject.clone(), event);
+        }
+    }
+    let mut chosen_lots = BTreeSet::new();
+    for event in events.values_mut() {
+        if event.creates_goods() && in_file.contains(&event.subject) {
+            for goods in &mut event.goods {
+                chosen_lots.extend(assign_lot(goods, &choices, &mut resolver)?);
+            }
+        }
+    }
+    let log = EventLog::new(events.into_values().collect());
+    let master = MasterData::read(header);
+    let mut planner = Planner::new(workspace, resolver, master, choices, language)?;
+    planner.chosen_lots = chosen_lots;
+    planner.may_assume_origin = may_assume_origin;
+    planner.plan(&log, &in_file)
+}
+
+/// The user's value for a product, as `origin.GTIN`, or else for all, as `origin`.
+fn choice<'a>(choices: &'a BTreeMap<String, String>, field: &str, product: &str) -> Option<&'a str> {
+    let value = choices.get(&format!("{field}.{product}")).or(choices.get(field));
+    value.map(|value| value.trim()).filter(|value| !value.is_empty())
+}
+
+/// Puts new goods without a lot into the one that the user has named, and returns its identifier.
+fn assign_lot(
+    goods: &mut Goods,
+    choices: &BTreeMap<String, String>,
+    resolver: &mut Resolver<'_>,
+) -> Result<Option<String>> {
+    let gtin = goods.gtin.as_ref().filter(|_| goods.lot.is_none());
+    let Some(lot) = gtin.and_then(|gtin| Some(LotName::of_gtin(gtin, choice(choices, "lot", gtin)?))) else {
+        return Ok(None);
+    };
+    if resolver.lot_of(goods)?.is_some() {
+        return Ok(None);
+    }
+    let id = lot.id.clone();
+    if !goods.is_instance {
+        goods.id.clone_from(&id);
+    }
+    goods.lot = Some(Arc::new(lot));
+    Ok(Some(id))
+}

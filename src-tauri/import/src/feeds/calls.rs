@@ -1,0 +1,54 @@
+//! The calls of `feeds`.
+
+use super::types::{FeedSetting, FeedsPage};
+use super::{endpoints, folder};
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+/// Changes a status feed and returns the new page.
+fn update_feeds(workspace: &Workspace, change: impl FnOnce(&Workspace) -> Result<()>) -> Result<FeedsPage> {
+    change(workspace)?;
+    super::page(workspace)
+}
+
+calls!(
+    /// The watched folder and the carriers' endpoints, with what last came of each.
+    fn feeds(workspace: &Workspace) -> Result<FeedsPage> {
+        super::page(workspace)
+    }
+
+    /// Read the folder and poll every endpoint now.
+    fn feeds_check(workspace: &Workspace) -> Result<FeedsPage> {
+        super::check(workspace)
+    }
+
+    /// Choose the watched folder.
+    fn feed_folder(
+        workspace: &Workspace,
+        /// An absolute path; null to stop.
+        folder: Option<String>,
+    ) -> Result<FeedsPage> {
+        update_feeds(workspace, |open| folder::choose(open, folder.as_deref()))
+    }
+
+    /// Add an endpoint, or change the one with its name.
+    fn feed_save(
+        workspace: &Workspace,
+        /// Its settings.
+        setting: FeedSetting,
+        /// Its token; null keeps the saved one if the URL is the same, and an empty one removes it.
+        token: Option<String>,
+    ) -> Result<FeedsPage> {
+        update_feeds(workspace, |open| endpoints::save(open, &setting, token.as_deref()))
+    }
+
+    /// Remove an endpoint and its token.
+    fn feed_remove(
+        workspace: &Workspace,
+        /// Its name.
+        name: String,
+    ) -> Result<FeedsPage> {
+        update_feeds(workspace, |open| endpoints::remove(open, &name))
+    }
+);

@@ -1,0 +1,169 @@
+//! Imports each new or changed status file of the watched folder. It never moves, changes or deletes a file.
+
+use super::types::{FeedFile, FeedRun};
+use super::{NAMESPACE, apply, load, new_run, require_keys, store};
+use crate::files::status;
+use base::error::{ErrorCode, Result, UserError};
+use base::files::read_file;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::time::{Duration, SystemTime};
+use workspace::open_ledger::Workspace;
+use workspace::reads::discard_if_damaged;
+
+const FOLDER_KEY: &str = "folder";
+const FILES_KEY: &str = "files";
+const ENDINGS: [&str; 7] = ["xlsx", "xlsm", "xls", "ods", "csv", "tsv", "json"];
+/// Maximum status files in the folder.
+const MAX_FILES: usize = 5_000;
+/// Maximum files on the page.
+const MAX_LISTED: usize = 20;
+/// A file is read once it has not changed for this long, since it may still be being written.
+const SETTLE_TIME: Duration = Duration::from_secs(2);
+
+/// The time of a file's last change, and its size.
+type Stamp = (SystemTime, u64);
+
+/// What was last seen in a folder.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Seen {
+    folder: String,
+    failed: Option<UserError>,
+    files: BTreeMap<String, SeenFile>,
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct SeenFile {
+    /// None if it must be tried again although it has not changed.
+    stamp: Option<Stamp>,
+    run: FeedRun,
+}
+
+fn seen(workspace: &Workspace) -> Result<Option<Seen>> {
+    let Some(folder) = load::<Option<String>>(workspace, NAMESPACE, FOLDER_KEY)? else {
+        return Ok(None);
+    };
+    let seen: Seen = load(workspace, NAMESPACE, FILES_KEY)?;
+    Ok(Some(match seen.folder == folder {
+        true => seen,
+        false => Seen {
+            folder,
+            ..Seen::default()
+        },
+    }))
+}
+
+/// The folder, why it cannot be listed, and its files.
+pub(super) fn status(workspace: &Workspace) -> Result<(Option<String>, Option<UserError>, Vec<FeedFile>)> {
+    let Some(seen) = seen(workspace)? else {
+        return Ok((None, None, Vec::new()));
+    };
+    let files = seen
+        .files
+        .into_iter()
+        .map(|(name, file)| FeedFile { name, run: file.run });
+    let mut files: Vec<FeedFile> = files.collect();
+    files.sort_by(|a, b| (b.run.failed.is_some(), &b.run.at).cmp(&(a.run.failed.is_some(), &a.run.at)));
+    files.truncate(MAX_LISTED);
+    Ok((Some(seen.folder), seen.failed, files))
+}
+
+/// Chooses the folder, or none to stop.
+pub(crate) fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<()> {
+    require_keys(workspace)?;
+    let folder = folder.map(str::trim).filter(|folder| !folder.is_empty());
+    match folder.map(Path::new) {
+        Some(path) if path.is_absolute() => drop(list(path).map_err(|error| error.at("folder"))?),
+        Some(path) => return Err(ErrorCode::KeysPathRelative.at("folder").with("value", path.display())),
+        None => workspace.local_store.delete(NAMESPACE, FILES_KEY)?,
+    }
+    store(workspace, FOLDER_KEY, &folder)
+}
+
+fn stamp(path: &Path) -> Option<Stamp> {
+    let metadata = std::fs::metadata(path).ok().filter(std::fs::Metadata::is_file)?;
+    let modified = metadata.modified().unwrap_or(SystemTime::UNIX_EPOCH);
+    Some((modified.max(SystemTime::UNIX_EPOCH), metadata.len()))
+}
+
+/// The status files by name, without hidden ones and the lock files of spreadsheet programs.
+fn list(folder: &Path) -> Result<BTreeMap<String, Stamp>> {
+    let failed = |error: std::io::Error| match error.kind() {
+        std::io::ErrorKind::NotFound => ErrorCode::FolderMissing.with("path", folder.display()),
+        _ => UserError::file(folder, &error),
+    };
+    let mut files = BTreeMap::new();
+    for entry in std::fs::read_dir(folder).map_err(failed)? {
+        let name = entry.map_err(failed)?.file_name().to_string_lossy().into_owned();
+        let ending = name.rsplit_once('.').map(|(_, ending)| ending.to_lowercase());
+        if !name.starts_with(['.', '~']) && ending.is_some_and(|ending| ENDINGS.contains(&ending.as_str())) {
+            files.extend(stamp(&folder.join(&name)).map(|stamp| (name, stamp)));
+        }
+        if files.len() > MAX_FILES {
+            return Err(ErrorCode::FeedsFolderFull.with("expected", MAX_FILES));
+        }
+    }
+    Ok(files)
+}
+
+/// Imports the files that are new or have changed, oldest first. With `retries`, also those that could not be read:
+/// the user may have chosen their columns since.
+pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn() -> bool) -> Result<()> {
+    let Some(before) = seen(workspace)? else { return Ok(()) };
+    let (folder, mut seen) = (Path::new(&before.folder), before.clone());
+    let listed = list(folder);
+    seen.failed = listed.as_ref().err().cloned();
+    let mut changed: Vec<(String, Stamp)> = Vec::new();
+    // What is known of a drive that is not connected is kept.
+    if let Ok(listed) = listed {
+        seen.files
+            .retain(|name, file| listed.contains_key(name) && !(retries && file.run.failed.is_some()));
+        let is_known = |name: &String, stamp| seen.files.get(name).is_some_and(|file| file.stamp == Some(stamp));
+        changed.extend(listed.into_iter().filter(|(name, stamp)| !is_known(name, *stamp)));
+    }
+    changed.sort_by_key(|(_, stamp)| *stamp);
+    let is_settled = |(modified, _): &Stamp| modified.elapsed().is_ok_and(|age| age >= SETTLE_TIME);
+    if !changed.iter().all(|(_, stamp)| is_settled(stamp)) {
+        std::thread::sleep(SETTLE_TIME);
+    }
+    for (name, listed) in changed {
+        let is_watched = load::<Option<String>>(workspace, NAMESPACE, FOLDER_KEY)?.as_ref() == Some(&seen.folder);
+        if is_cancelled() || !is_watched {
+            break;
+        }
+        let path = folder.join(&name);
+        if stamp(&path) == Some(listed) {
+            let file = import(workspace, &path, &name, listed);
+            seen.files.insert(name, file);
+        }
+    }
+    match seen == before {
+        true => Ok(()),
+        false => store(workspace, FILES_KEY, &seen),
+    }
+}
+
+/// Only a file whose content is at fault is not tried again: another may be open in a program, or the disk full.
+fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp) -> SeenFile {
+    let mut run = new_run(workspace);
+    let (failed, is_final) = match read_file(path).map(|bytes| status::read_file(workspace, name, &bytes)) {
+        Ok(Ok(events)) => (apply(workspace, name, &events, &mut run).err(), false),
+        Ok(Err(error)) => (Some(error), true),
+        Err(error) => {
+            let is_final = error.code == ErrorCode::FileLarge;
+            (Some(error), is_final)
+        }
+    };
+    SeenFile {
+        stamp: (failed.is_none() || is_final).then_some(stamp),
+        run: FeedRun { failed, ..run },
+    }
+}
+
+/// Deletes the choice of the folder and its list of files, where damaged.
+pub(super) fn reset_damaged(workspace: &Workspace) -> Result<()> {
+    let local = &workspace.local_store;
+    discard_if_damaged::<Option<String>>(local, NAMESPACE, FOLDER_KEY)?;
+    discard_if_damaged::<Seen>(local, NAMESPACE, FILES_KEY)
+}

@@ -1,0 +1,138 @@
+//! Imports the status of shipments unattended, from a watched folder and from carriers' endpoints. Nothing is read or
+//! asked until the user sets one up.
+
+pub mod calls;
+mod endpoints;
+mod folder;
+mod poll;
+mod request;
+pub mod types;
+
+use base::background::BackgroundTask;
+use base::error::{ErrorCode, Result};
+use base::logging::warn_on_error;
+use parking_lot::Mutex;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
+use shipping::tracking;
+use shipping::tracking::types::StatusEvent;
+use std::sync::Weak;
+use std::sync::mpsc::{RecvTimeoutError, TryRecvError};
+use std::time::Duration;
+use types::{FeedRun, FeedsPage};
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+
+const NAMESPACE: &str = "feeds";
+/// How often the thread looks for new files and due polls. A terminal command ends before the first look.
+const CHECK_INTERVAL: Duration = Duration::from_secs(30);
+
+/// Held during a round.
+#[derive(Default)]
+struct RoundLock(Mutex<()>);
+
+fn load<T: DeserializeOwned + Default>(workspace: &Workspace, namespace: &str, key: &str) -> Result<T> {
+    Ok(workspace.local_store.get_as(namespace, key)?.unwrap_or_default())
+}
+
+fn store(workspace: &Workspace, key: &str, value: &impl Serialize) -> Result<()> {
+    workspace.local_store.put(NAMESPACE, key, &json!(value))?;
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
+/// Hands events to the status pipeline, and adds the outcome to `run`.
+fn apply(workspace: &Workspace, source: &str, events: &[StatusEvent], run: &mut FeedRun) -> Result<()> {
+    if !events.is_empty() {
+        let report = tracking::apply(workspace, source, events, false)?;
+        run.new += report.new;
+        run.repeats += report.repeats;
+        run.problems += report.conflicts + report.unmatched;
+    }
+    Ok(())
+}
+
+fn new_run(workspace: &Workspace) -> FeedRun {
+    FeedRun {
+        at: workspace.clock.now().to_string(),
+        ..FeedRun::default()
+    }
+}
+
+/// Only the owner of the keys may have records signed unattended.
+fn require_keys(workspace: &Workspace) -> Result<()> {
+    match (workspace.is_sample(), workspace.is_locked()) {
+        (true, _) => Err(ErrorCode::FeedsSample.into()),
+        (_, true) => Err(ErrorCode::Locked.into()),
+        _ => Ok(()),
+    }
+}
+
+/// The sources, and what last came of each.
+pub(crate) fn page(workspace: &Workspace) -> Result<FeedsPage> {
+    let (folder, folder_failed, files) = folder::status(workspace)?;
+    Ok(FeedsPage {
+        folder,
+        folder_failed,
+        files,
+        endpoints: endpoints::lines(workspace)?,
+    })
+}
+
+/// Reads the folder and polls every endpoint now.
+pub(crate) fn check(workspace: &Workspace) -> Result<FeedsPage> {
+    require_keys(workspace)?;
+    run_round(workspace, true, &|| false)?;
+    page(workspace)
+}
+
+/// Reads the folder, and polls the endpoints that are due, or `all`.
+pub fn run_round(workspace: &Workspace, all: bool, is_cancelled: &dyn Fn() -> bool) -> Result<()> {
+    let lock = workspace.extension::<RoundLock>();
+    // The thread must not wait for a round that the user started, or it could not be stopped.
+    let Some(_guard) = (if all { Some(lock.0.lock()) } else { lock.0.try_lock() }) else {
+        return Ok(());
+    };
+    folder::scan(workspace, all, is_cancelled)?;
+    for endpoint in endpoints::saved(workspace)? {
+        poll::run_if_due(workspace, &endpoint, all, is_cancelled)?;
+    }
+    Ok(())
+}
+
+/// Names the sources that fail.
+pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let page = page(workspace)?;
+    let mut names = Vec::from_iter(page.folder_failed.and(page.folder));
+    let files = page.files.into_iter().filter(|file| file.run.failed.is_some());
+    names.extend(files.map(|file| file.name).take(3));
+    for endpoint in page.endpoints {
+        names.extend(endpoint.last.and_then(|run| run.failed).map(|_| endpoint.setting.name));
+    }
+    if !names.is_empty() {
+        let entry = home_entry("feeds-failed", None, None, &[("sources", names.join(", "))]);
+        home.now.push(entry);
+    }
+    Ok(())
+}
+
+/// Starts the thread.
+pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
+    BackgroundTask::spawn("feeds", move |shutdown| {
+        while shutdown.recv_timeout(CHECK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            let Some(workspace) = workspace.upgrade() else { return };
+            if !workspace.is_locked() {
+                let is_stopped = || shutdown.try_recv() != Err(TryRecvError::Empty);
+                warn_on_error("check the status feeds", run_round(&workspace, false, &is_stopped));
+            }
+        }
+    })
+}
+
+/// Deletes the settings that are damaged, so that they can be entered again.
+pub fn reset_damaged(workspace: &Workspace) -> Result<()> {
+    folder::reset_damaged(workspace)?;
+    endpoints::reset_damaged(workspace)
+}

@@ -1,0 +1,81 @@
+//! The calls of `files`.
+
+use super::template;
+use super::types::{CorrectedCell, ImportOptions, ImportPreview, ImportProgress};
+use base::error::Result;
+use base::replies::GeneratedFile;
+use formats::table::Mapping;
+use std::sync::Arc;
+use workspace::call::Host;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Preview an import: detect the file's type and columns, and whether it was imported before.
+    fn import_preview(
+        host: &dyn Host,
+        /// File name.
+        name: String,
+        /// The file, base64.
+        file: String,
+        /// `epcis`, `shipments`, `products`; none: guess.
+        r#as: Option<String>,
+        /// Column → field; none: remembered or guessed.
+        mapping: Option<Mapping>,
+        /// Overrides for format detection.
+        #[ts(optional)]
+        options: Option<ImportOptions>,
+    ) -> Result<ImportPreview> {
+        super::preview(
+            &*host.workspace()?,
+            host.local_store(),
+            name,
+            file,
+            r#as.as_deref(),
+            mapping,
+            options.unwrap_or_default(),
+        )
+    }
+
+    /// An empty workbook for `shipments` or `products`, with headers in `language`.
+    fn import_template(
+        _host: &dyn Host,
+        /// `shipments` or `products`.
+        r#as: String,
+        /// `en`, `zh`, `de`.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        template::template_file(&r#as, &language)
+    }
+
+    /// Start a previewed import in the background.
+    fn import_start(
+        workspace: &Arc<Workspace>,
+        /// From `ImportPreview`.
+        import: String,
+        /// Mapping to use and remember.
+        mapping: Option<Mapping>,
+        /// Cells corrected by hand before signing.
+        mended: Vec<CorrectedCell>,
+    ) -> Result<ImportProgress> {
+        super::start(workspace, &import, mapping, mended)
+    }
+
+    /// The progress of an import.
+    fn import_progress(
+        workspace: &Workspace,
+        /// The import's id.
+        import: String,
+    ) -> Result<ImportProgress> {
+        super::progress(workspace, &import)
+    }
+
+    /// Cancel an import without leaving a partial batch.
+    fn import_cancel(
+        workspace: &Workspace,
+        /// The import's id.
+        import: String,
+    ) -> Result<ImportProgress> {
+        super::cancel(workspace, &import)
+    }
+);

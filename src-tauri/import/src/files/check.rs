@@ -1,0 +1,162 @@
+//! Composes the records of imported rows as the real run will, including private fields, and checks them against the
+//! rules. Nothing is signed or stored.
+
+use super::ready::ReadyRow;
+use super::row_problem;
+use super::rows::{self, ValidRow};
+use super::types::RowProblem;
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{self, Language};
+use ledger::{Party, PublicKey, Record, RecordDraft};
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::parties::records::PartnerNamed;
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::{Composer, Signer};
+use workspace::records::subjects::created_subjects;
+
+/// The rule that a subject cannot be created twice.
+pub(super) const ALREADY_EXISTS: &str = "shared.already-exists";
+/// Records of partners that are kept for later sections.
+const MAX_KEPT_PARTNERS: usize = 20_000;
+
+/// The outcome of a check.
+#[derive(Default)]
+pub(super) struct CheckedRows {
+    pub(super) ready: Vec<ReadyRow>,
+    /// The partners that the ready rows need and the ledger does not hold, by number.
+    pub(super) partners: BTreeMap<String, PartnerNamed>,
+    pub(super) refused: Vec<RowProblem>,
+    pub(super) doubtful: Vec<RowProblem>,
+}
+
+/// Checks the sections of one file.
+pub(super) struct Checker<'a> {
+    workspace: &'a Workspace,
+    party: Party,
+    key: PublicKey,
+    language: Language,
+    /// By number, the record that creates a partner; none if it exists.
+    partners: Mutex<BTreeMap<String, Option<Record>>>,
+}
+
+impl<'a> Checker<'a> {
+    pub(super) fn new(workspace: &'a Workspace, language: Language) -> Result<Self> {
+        let identity = workspace.identity();
+        // A missing key is an error of the import, not of its rows.
+        let key = Signer::new(workspace, &identity).key()?.public();
+        Ok(Self {
+            workspace,
+            party: identity.party,
+            key,
+            language,
+            partners: Mutex::default(),
+        })
+    }
+
+    /// Checks each row on the state that the rows before it would leave.
+    pub(super) fn check(&self, valid: Vec<ValidRow>) -> Result<CheckedRows> {
+        let (workspace, language) = (self.workspace, self.language);
+        let (mut checked, mut composer) = (CheckedRows::default(), Composer::new(workspace));
+        let mut partners = BTreeMap::new();
+        for partner in valid.iter().flat_map(|row| &row.partners) {
+            if !partners.contains_key(&partner.number) {
+                partners.insert(partner.number.clone(), self.partner_record(&mut composer, partner)?);
+            }
+        }
+        let mut records: Vec<Record> = partners.values().flatten().cloned().collect();
+        let (partner_count, mut checkable) = (records.len(), Vec::with_capacity(valid.len()));
+        let problem =
+            |row: &ValidRow, error: UserError| violation_problem((row.row, &row.id, &row.payload), &error, language);
+        composer.preload(&self.party, valid.iter().map(|row| &row.payload))?;
+        for row in valid {
+            let draft = composer.draft_with_private(&self.party, &row.payload, &row.private, workspace.clock.now());
+            let warnings = row.warnings.iter();
+            let warnings = warnings.map(|warning| row_problem(row.row, &row.id, warning, language));
+            checked.doubtful.extend(warnings);
+            match draft.and_then(|(draft, _)| self.record_of(draft)) {
+                Ok(record) => {
+                    records.push(record);
+                    checkable.push(row);
+                }
+                Err(error) => checked.refused.push(problem(&row, error)),
+            }
+        }
+        let mut outcomes = workspace.node.check(&records)?.into_iter();
+        for outcome in outcomes.by_ref().take(partner_count) {
+            outcome?;
+        }
+        for (row, outcome) in checkable.into_iter().zip(outcomes) {
+            if let Err(violation) = outcome {
+                checked.refused.push(problem(&row, violation.into()));
+                continue;
+            }
+            for partner in row.partners {
+                if partners.get(&partner.number).is_some_and(Option::is_some) {
+                    checked.partners.entry(partner.number.clone()).or_insert(partner);
+                }
+            }
+            checked.ready.push(ReadyRow {
+                row: row.row,
+                id: row.id,
+                payload: row.payload,
+                private: row.private,
+            });
+        }
+        Ok(checked)
+    }
+
+    fn record_of(&self, draft: RecordDraft) -> Result<Record> {
+        let record = draft.for_dry_run(self.key);
+        record.map_err(|error| ErrorCode::BadRecord.with("what", error))
+    }
+
+    fn partner_record(&self, composer: &mut Composer<'_>, partner: &PartnerNamed) -> Result<Option<Record>> {
+        if let Some(known) = self.partners.lock().get(&partner.number) {
+            return Ok(known.clone());
+        }
+        let (payload, party) = (Payload::PartnerNamed(partner.clone()), &self.party);
+        let stored = match created_subjects(&payload, party).first() {
+            Some(subject) => composer.entry(subject)?,
+            None => None,
+        };
+        let draft = stored.is_none().then(|| composer.draft(party, &payload)).transpose()?;
+        let record = draft.map(|draft| self.record_of(draft)).transpose()?;
+        let mut known = self.partners.lock();
+        if known.len() < MAX_KEPT_PARTNERS {
+            known.insert(partner.number.clone(), record.clone());
+        }
+        Ok(record)
+    }
+}
+
+/// Converts a rule violation of a row, given by number, id and payload, to a report entry.
+pub(super) fn violation_problem(
+    (row, id, payload): (u32, &str, &Payload),
+    error: &UserError,
+    language: Language,
+) -> RowProblem {
+    // An error without a field, such as a duplicate, refers to the row's number.
+    let path = error.field.as_deref().unwrap_or("number");
+    let value = error.values.get("value").cloned();
+    let field = match payload {
+        Payload::EventCaptured(_) => path.to_owned(),
+        _ => rows::field_of(path.strip_prefix("details.").unwrap_or(path), |_| false),
+    };
+    RowProblem {
+        row,
+        id: id.to_owned(),
+        field,
+        value: value.or_else(|| value_at(payload, path)).unwrap_or_default(),
+        code: error.code.clone(),
+        reason: i18n::format_message(language, &error.code, &error.values),
+    }
+}
+
+/// The payload's value at a path such as `legs.0.from.name`, as cell text.
+fn value_at(payload: &Payload, path: &str) -> Option<String> {
+    let payload = serde_json::to_value(payload).ok()?;
+    let value = payload.pointer(&format!("/body/{}", path.replace('.', "/")))?;
+    Some(value.as_str().map_or_else(|| value.to_string(), str::to_owned))
+}

@@ -1,0 +1,259 @@
+//! What the readers of partners, lots, orders and packing lists share: our firm, its products and partners, and the
+//! defaults and questions for what a sheet leaves out.
+
+use super::completion::{self, Completion};
+use super::existing::field_label;
+use super::matching::PartnerDirectory;
+use super::rows::RowParser;
+use super::types::{ImportNote, ImportQuestion, ImportReport};
+use super::{ImportFile, notes, streets};
+use base::convert::{in_language, parse_subject};
+use base::error::{ErrorCode, Result};
+use base::i18n::{self, Language};
+use chrono::NaiveDate;
+use formats::cell_value::ImportValue;
+use formats::spelling::spelling_key;
+use formats::{countries, places, table};
+use ledger::Subject;
+use node::RowQuery;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::parties::records::{PartnerNamed, Profile};
+use systems::shared::goods::{LocalText, PartyRef, Place, Unit};
+use workspace::open_ledger::Workspace;
+use workspace::query::{days, names, views};
+
+/// A partner that the import creates.
+#[derive(Clone)]
+pub(super) struct NewPartner {
+    pub(super) subject: Subject,
+    pub(super) record: PartnerNamed,
+}
+
+/// A firm that a row names.
+pub(super) struct Firm {
+    pub(super) who: PartyRef,
+    pub(super) name: LocalText,
+    /// Empty if it is not known.
+    pub(super) country: String,
+    pub(super) new: Option<NewPartner>,
+    pub(super) completion: Option<Completion>,
+}
+
+impl Firm {
+    pub(super) fn value(&self) -> ImportValue {
+        ImportValue::Firm {
+            subject: names::subject_of(&self.who).to_string(),
+            name: self.name.clone(),
+            country: self.country.clone(),
+        }
+    }
+}
+
+/// One of our products.
+#[derive(Clone)]
+pub(super) struct Product {
+    pub(super) subject: Subject,
+    pub(super) number: String,
+    pub(super) unit: Unit,
+    /// Its number and name.
+    pub(super) label: String,
+}
+
+/// The state of one pass over a file.
+pub(super) struct Context<'a> {
+    pub(super) workspace: &'a Workspace,
+    pub(super) file: &'a ImportFile,
+    pub(super) language: Language,
+    pub(super) today: NaiveDate,
+    /// This very file was imported before, so a stored document that differs has been changed since.
+    pub(super) is_repeated: bool,
+    pub(super) profile: Profile,
+    pub(super) firms: PartnerDirectory,
+    /// Whether this computer has the authority to change partners.
+    pub(super) may_amend_partners: bool,
+    /// The spelling keys of the names that several firms of the file have, each after the field that shows it.
+    pub(super) namesakes: BTreeSet<(&'static str, String)>,
+    products: Vec<Product>,
+    /// Positions in `products` by rank and key; see [`product_keys`].
+    product_index: BTreeMap<(usize, String), BTreeSet<usize>>,
+    notes: BTreeMap<&'static str, Vec<String>>,
+    /// Field → the values that stand in for it.
+    defaults: BTreeMap<&'static str, BTreeSet<String>>,
+    questions: BTreeMap<&'static str, ImportQuestion>,
+}
+
+/// The keys under which a text is looked up, in this order: number as written, number in any spelling, GTIN, name.
+fn product_keys(text: &str) -> [String; 4] {
+    let key = spelling_key(text);
+    [text.to_owned(), key.clone(), format!("{key:0>14}"), key]
+}
+
+impl<'a> Context<'a> {
+    pub(super) fn load(
+        workspace: &'a Workspace,
+        file: &'a ImportFile,
+        language: Language,
+        is_repeated: bool,
+    ) -> Result<Self> {
+        let us = workspace.party();
+        let own = views::party_view(workspace, &Subject::party(&us))?.ok_or(ErrorCode::SharedNotRegistered)?;
+        let firms = PartnerDirectory::load(workspace, language)?;
+        let query = RowQuery {
+            type_filter: vec!["product".to_owned()],
+            by: us.to_string(),
+            limit: u32::MAX,
+            ..RowQuery::default()
+        };
+        let (mut products, mut product_index) = (Vec::new(), BTreeMap::<_, BTreeSet<usize>>::new());
+        for row in workspace.node.with_outbox(|tables| tables.rows(&query))?.rows {
+            let numbers = [(0, row.number.clone()), (1, spelling_key(&row.number))];
+            let gtin = row.code.iter().map(|gtin| (2, format!("{gtin:0>14}")));
+            let names = row.name.texts().map(|name| (3, spelling_key(name)));
+            for key in numbers.into_iter().chain(gtin).chain(names) {
+                product_index.entry(key).or_default().insert(products.len());
+            }
+            products.push(Product {
+                subject: parse_subject(&row.subject)?,
+                number: row.number.clone(),
+                unit: row.quantity.as_ref().map_or(Unit::H87, |quantity| quantity.unit),
+                label: format!("{} {}", row.number, in_language(&row.name, language)),
+            });
+        }
+        Ok(Self {
+            workspace,
+            file,
+            language,
+            today: days::today(workspace),
+            is_repeated,
+            profile: own.profile,
+            firms,
+            may_amend_partners: completion::may_amend(workspace)?,
+            namesakes: BTreeSet::new(),
+            products,
+            product_index,
+            notes: BTreeMap::new(),
+            defaults: BTreeMap::new(),
+            questions: BTreeMap::new(),
+        })
+    }
+
+    /// The header of the column that fills a field.
+    pub(super) fn header(&self, field: &str) -> Option<&'a str> {
+        let mut columns = self.file.mapping.columns.iter();
+        let found = columns.find(|(_, mapped)| *mapped == field);
+        found.map(|(header, _)| header.as_str())
+    }
+
+    /// The product of a row, by its number, GTIN or name. The column of names counts only where that of numbers is empty.
+    pub(super) fn product(&self, row: &mut RowParser<'_>) -> Option<Product> {
+        let named = row.cell("product").is_none() && row.cell("name").is_some();
+        let field = if named { "name" } else { "product" };
+        let text = row.require(field)?;
+        let mut keys = product_keys(&text).into_iter().enumerate();
+        let found = keys.find_map(|key| self.product_index.get(&key).filter(|_| !key.1.is_empty()));
+        match found.into_iter().flatten().collect::<Vec<_>>()[..] {
+            [only] => return self.products.get(*only).cloned(),
+            [] => row.add_error(field, &text, "import.product-unknown"),
+            _ => row.add_error(field, &text, "import.product-ambiguous"),
+        }
+        None
+    }
+
+    /// The town in a firm's address, else its country.
+    pub(super) fn seat_of(&self, address: Option<&str>, country: &str) -> Option<Place> {
+        let town = address.and_then(streets::town_of_address);
+        let town = town.filter(|town| town.contains(char::is_alphabetic));
+        let town = town.map(|town| places::parse(&town, false).0);
+        let name = systems::shared::places::country_name(country)?;
+        let mut place = town
+            .filter(|town| town.country.as_deref().is_none_or(|found| found == country))
+            .unwrap_or_else(|| places::unlisted_place(in_language(&name, self.language), None));
+        place.country = Some(country.to_owned());
+        Some(place)
+    }
+
+    /// Where our firm is.
+    pub(super) fn own_seat(&self) -> Place {
+        let seat = self.seat_of(self.profile.address.as_deref(), &self.profile.country);
+        seat.unwrap_or_else(|| places::unlisted_place(&self.profile.country, None))
+    }
+
+    /// Adds a value to the note with this code.
+    pub(super) fn note(&mut self, code: &'static str, value: String) {
+        self.notes.entry(code).or_default().push(value);
+    }
+
+    /// Notes that `value` stands in for a field that the sheet leaves out.
+    pub(super) fn state_default(&mut self, field: &'static str, value: &str) {
+        self.defaults.entry(field).or_default().insert(value.to_owned());
+    }
+
+    /// Asks once for a field that the sheet leaves out and that is too weighty for a default. Until it is answered, the
+    /// first choice applies and the row gets a warning.
+    pub(super) fn ask(
+        &mut self,
+        row: &mut RowParser<'_>,
+        field: &'static str,
+        choices: &[&'static str],
+    ) -> &'static str {
+        let answer = (self.file.options.formats.as_ref()).and_then(|formats| formats.get(field));
+        let chosen = choices
+            .iter()
+            .copied()
+            .find(|choice| Some(*choice) == answer.map(String::as_str));
+        let label = |choice: &str| {
+            let label = i18n::catalog(self.language).get(&format!("import.choices.{choice}"));
+            label.map_or(choice, String::as_str).to_owned()
+        };
+        let used = chosen.or(choices.first().copied()).unwrap_or_default();
+        if chosen.is_none() {
+            row.warn(field, &label(used), "import.term-assumed");
+        }
+        let reading = |choice: &&str| ((*choice).to_owned(), ImportValue::Text(label(choice)));
+        let question = ImportQuestion {
+            field: field.to_owned(),
+            column: String::new(),
+            example: String::new(),
+            readings: choices.iter().map(reading).collect(),
+            chosen: chosen.map(str::to_owned),
+        };
+        self.questions.insert(field, question);
+        used
+    }
+
+    /// Whether the user takes the file's value in this conflict.
+    pub(super) fn overwrites(&self, row: u32, field: &str) -> bool {
+        let mut chosen = self.file.options.overwrite.iter().flatten();
+        self.file.options.overwrite_all == Some(true) || chosen.any(|cell| cell.0 == row && cell.1 == field)
+    }
+
+    /// Adds the notes to the report and returns the questions.
+    pub(super) fn finish(self, report: &mut ImportReport) -> Vec<ImportQuestion> {
+        for (field, values) in self.defaults {
+            let (code, value) = ("import.default-used", table::join_names(values.into_iter()));
+            let label = field_label(field, self.language);
+            report.notes.push(ImportNote {
+                code: code.to_owned(),
+                reason: i18n::translate(self.language, code, &[("field", &label), ("value", &value)]),
+                value,
+            });
+        }
+        for (code, values) in self.notes {
+            let value = table::join_names(values.into_iter());
+            report.notes.push(notes::import_note(code, &value, self.language));
+        }
+        self.questions.into_values().collect()
+    }
+}
+
+impl RowParser<'_> {
+    /// The ISO code of the country in a cell.
+    pub(super) fn parse_country(&mut self, field: &str) -> Option<String> {
+        let text = self.given_text(field)?;
+        let country = countries::parse_exact(&text);
+        if country.is_none() {
+            self.add_error(field, &text, "import.country-unknown");
+        }
+        country
+    }
+}

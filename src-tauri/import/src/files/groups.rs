@@ -1,0 +1,140 @@
+//! Groups the rows of a sheet by the partner, lot, order or packing list that they belong to.
+
+use super::context::Context;
+use super::likeness::{Likeness, Particulars};
+use super::rows::RowParser;
+use formats::countries;
+use formats::fields::SheetKind;
+use formats::spelling::spelling_key;
+use std::collections::BTreeMap;
+
+/// The rows of one document; at least one.
+pub(super) struct RowGroup<'a> {
+    /// Its number or name.
+    pub(super) id: String,
+    pub(super) rows: Vec<RowParser<'a>>,
+}
+
+impl<'a> RowGroup<'a> {
+    pub(super) fn first(&mut self) -> &mut RowParser<'a> {
+        &mut self.rows[0]
+    }
+
+    /// The first row that fills a field of the whole document, else its first row. A later row that fills the field
+    /// differently gets an error, so call this once for a field.
+    pub(super) fn stating(&mut self, field: &str) -> &mut RowParser<'a> {
+        let at = self.rows.iter().position(|row| row.cell(field).is_some());
+        let at = at.unwrap_or_default();
+        // In an amount or a date, punctuation counts.
+        let key = |text: &str| match field {
+            "freight" | "ordered" => text.to_owned(),
+            "country" | "customer_country" => country_key(text),
+            _ => spelling_key(text),
+        };
+        let stated = self.rows[at].text(field).map(|text| key(&text));
+        for row in &mut self.rows {
+            if let Some(text) = row.text(field).filter(|text| Some(key(text)) != stated) {
+                row.add_error(field, &text, "import.differs-from-above");
+            }
+        }
+        &mut self.rows[at]
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        self.rows.iter().any(RowParser::has_errors)
+    }
+}
+
+fn country_key(text: &str) -> String {
+    countries::parse_exact(text).unwrap_or_else(|| spelling_key(text))
+}
+
+/// The group of a partner's row without a number: the last of the most alike `namesakes`, or else the `next`.
+fn place_among(namesakes: &mut Vec<(usize, Particulars)>, stated: Particulars, next: usize) -> usize {
+    let rated = namesakes.iter_mut().map(|group| (group.1.likeness(&stated), group));
+    let possible = rated.filter(|(likeness, _)| *likeness >= Likeness::Possible);
+    if let Some((_, (place, known))) = possible.max_by_key(|(likeness, _)| *likeness) {
+        known.append(stated);
+        return *place;
+    }
+    namesakes.push((next, stated));
+    next
+}
+
+/// Notes the customers' names that have several numbers or countries.
+fn note_namesakes(context: &mut Context<'_>, rows: &[RowParser<'_>]) {
+    let mut first = BTreeMap::new();
+    for row in rows {
+        let Some(name) = row.text("customer") else { continue };
+        let country = row.given_text("customer_country").map(|text| country_key(&text));
+        for (field, value) in [
+            ("customer_number", row.given_text("customer_number")),
+            ("customer_country", country),
+        ] {
+            let key = (field, spelling_key(&name));
+            if value.is_some_and(|value| *first.entry(key.clone()).or_insert_with(|| value.clone()) != value) {
+                context.namesakes.insert(key);
+            }
+        }
+    }
+}
+
+/// What names the document of a row.
+fn document_id(sheet: SheetKind, row: &RowParser<'_>) -> Option<String> {
+    let fields: &[&str] = match sheet {
+        SheetKind::Partners => &["number", "name", "name.en", "name.zh", "name.de"],
+        SheetKind::Packing => &["shipment", "order"],
+        _ => &["number"],
+    };
+    fields.iter().find_map(|field| row.text(field))
+}
+
+/// Groups rows by their number, in the order of the sheet. Order lists and packing lists often have it only in the first
+/// row of each document.
+pub(super) fn group_rows<'a>(
+    context: &mut Context<'_>,
+    sheet: SheetKind,
+    rows: Vec<RowParser<'a>>,
+) -> Vec<RowGroup<'a>> {
+    let (mut groups, mut places) = (Vec::<RowGroup<'a>>::new(), BTreeMap::new());
+    let (mut previous, mut by_name) = (None, BTreeMap::<String, Vec<_>>::new());
+    note_namesakes(context, &rows);
+    for mut row in rows {
+        row.remove_unreadable();
+        let id = document_id(sheet, &row);
+        let place = match (&id, previous) {
+            (Some(name), _) if sheet == SheetKind::Partners && row.cell("number").is_none() => {
+                let namesakes = by_name.entry(spelling_key(name)).or_default();
+                let place = place_among(namesakes, Particulars::of_row(&row, name), groups.len());
+                if namesakes.len() > 1 {
+                    context.namesakes.insert(("name", spelling_key(name)));
+                }
+                place
+            }
+            (Some(id), _) => *places.entry(id.clone()).or_insert(groups.len()),
+            (None, Some(previous)) if matches!(sheet, SheetKind::Orders | SheetKind::Packing) => {
+                // With a customer of its own it may as well begin another order, so neither is taken.
+                if context.header("number").is_some() && context.header("customer").and(row.cell("customer")).is_some()
+                {
+                    row.add_error("number", "", "import.missing");
+                } else if groups
+                    .get(previous)
+                    .is_some_and(|group: &RowGroup<'a>| !group.id.is_empty())
+                {
+                    context.note("import.rows-continued", row.line.to_string());
+                }
+                previous
+            }
+            (None, _) => groups.len(),
+        };
+        previous = Some(place);
+        match groups.get_mut(place) {
+            Some(group) => group.rows.push(row),
+            None => groups.push(RowGroup {
+                id: id.unwrap_or_default(),
+                rows: vec![row],
+            }),
+        }
+    }
+    groups
+}

@@ -1,0 +1,202 @@
+//! Reads a row of a list of lots.
+
+use super::context::{Context, Firm, Product};
+use super::document_firms::FirmCells;
+use super::documents::Document;
+use super::field_values::{self, FieldValues};
+use super::groups::RowGroup;
+use super::legs;
+use super::rows::RowParser;
+use base::convert::parse_subject;
+use base::error::Result;
+use chrono::{NaiveDate, NaiveTime};
+use formats::cell_value::{self, ImportValue};
+use formats::zones;
+use ledger::{Subject, Time};
+use systems::Payload;
+use systems::parties::records::Role;
+use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
+use systems::supply_chain::records::LotMade;
+use systems::view::LotView;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{days, names};
+use workspace::records::compose::PrivateValues;
+
+/// A new lot. One that is stored is never changed, since its quantity may have been used.
+pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
+    let id = group.id.clone();
+    if group.rows.len() > 1 {
+        for row in &mut group.rows {
+            row.add_error("number", &id, "import.lot-twice");
+        }
+        return Ok(None);
+    }
+    let row = group.first();
+    let number = row.require("number").and_then(|_| row.parse_code("number"));
+    let product = context.product(row);
+    let quantity = row.require("quantity").and(product.as_ref());
+    let quantity = quantity.and_then(|product| row.parse_quantity("quantity", product.unit));
+    let (day, place) = (row.parse_day("made"), row.parse_place("place"));
+    let origin = row.parse_country("origin");
+    let stored = stored_lot(context, number.as_deref())?;
+    let maker = read_maker(context, row, origin.as_deref(), stored.as_ref())?;
+    if day.is_some_and(|day| day > context.today) {
+        row.add_error("made", &row.text("made").unwrap_or_default(), "import.day-ahead");
+    }
+    let (Some(number), Some(product), Some(quantity), false) = (number, product, quantity, row.has_errors()) else {
+        return Ok(None);
+    };
+    if let Some(stored) = stored {
+        let differences = other_goods(context, row.line, &number, &stored, &product, &quantity)?;
+        if !differences.is_empty() {
+            context.report_differences(row, &number, differences);
+            return Ok(None);
+        }
+        let kept = other_values(context, &stored, day, place, origin, maker);
+        return Ok(Document::keeping(group, kept));
+    }
+    let maker = maker.filter(|maker| maker.who != PartyRef::Party(context.workspace.party()));
+    let (place, origin) = place_and_origin(context, place, origin, maker.as_ref());
+    let day = day.unwrap_or_else(|| {
+        context.state_default("made", &context.today.to_string());
+        context.today
+    });
+    let values: FieldValues = field_values::collect(vec![
+        ("number", Some(ImportValue::Text(number.clone()))),
+        ("product", Some(ImportValue::Text(product.label))),
+        ("quantity", Some(cell_value::quantity_value(&quantity))),
+        ("unit", Some(ImportValue::Unit(quantity.unit))),
+        ("made", Some(ImportValue::Day(day.to_string()))),
+        ("place", Some(ImportValue::Place(place.clone()))),
+        ("origin", Some(ImportValue::Text(origin.clone()))),
+        ("maker", maker.as_ref().map(Firm::value)),
+    ]);
+    let lot = Payload::LotMade(LotMade {
+        number,
+        product: product.subject,
+        quantity,
+        net_grams: None,
+        at: start_of_day(day, &place, context.workspace.clock.now()),
+        place,
+        origin,
+        maker: maker.as_ref().map(|maker| maker.who.clone()),
+        serials: None,
+        brought: None,
+    });
+    Ok(Some(Document {
+        values: vec![values],
+        partner: maker.and_then(|maker| maker.new),
+        build: Some(Box::new(move |_| Ok(vec![(lot.clone(), PrivateValues::new())]))),
+        ..Document::default()
+    }))
+}
+
+fn stored_lot(context: &Context<'_>, number: Option<&str>) -> Result<Option<LotView>> {
+    let Some(Ok(subject)) = number.map(|number| Subject::owned("lot", &context.workspace.party(), number)) else {
+        return Ok(None);
+    };
+    Ok(match PendingView::new(context.workspace).view_with_outbox(&subject)? {
+        Some(View::Lot(stored)) => Some(stored),
+        _ => None,
+    })
+}
+
+fn read_maker(
+    context: &mut Context<'_>,
+    row: &mut RowParser<'_>,
+    origin: Option<&str>,
+    stored: Option<&LotView>,
+) -> Result<Option<Firm>> {
+    let cells = FirmCells {
+        field: "maker",
+        role: Role::Manufacturer,
+        number: None,
+        country: origin.unwrap_or_default().to_owned(),
+        address: None,
+        is_seat: false,
+        stored: stored.and_then(|stored| stored.maker.as_ref()),
+    };
+    context.firm(row, &cells)
+}
+
+fn other_goods(
+    context: &Context<'_>,
+    row: u32,
+    number: &str,
+    stored: &LotView,
+    product: &Product,
+    quantity: &Quantity,
+) -> Result<Vec<String>> {
+    let mut differences = Vec::from_iter(context.other_quantity(row, number, &stored.made, quantity));
+    if stored.product != product.subject.as_str() {
+        let old = names::row(context.workspace, &parse_subject(&stored.product)?)?.number;
+        differences.push(context.difference(row, number, "product", [old, product.number.clone()]));
+    }
+    Ok(differences)
+}
+
+/// The fields that the row states differently, each with its stored value.
+fn other_values(
+    context: &Context<'_>,
+    stored: &LotView,
+    day: Option<NaiveDate>,
+    place: Option<Place>,
+    origin: Option<String>,
+    maker: Option<Firm>,
+) -> Vec<(&'static str, String)> {
+    let (mut kept, made) = (Vec::new(), days::day_of_event(&stored.at));
+    if day.is_some_and(|day| day != made) {
+        kept.push(("made", made.to_string()));
+    }
+    if place.is_some_and(|place| !legs::same_place(&place, &stored.place)) {
+        kept.push(("place", stored.place.name.clone()));
+    }
+    if origin.is_some() && origin != stored.origin {
+        kept.push(("origin", stored.origin.clone().unwrap_or_default()));
+    }
+    let made_by = stored
+        .maker
+        .clone()
+        .unwrap_or(PartyRef::Party(context.workspace.party()));
+    if maker.is_some_and(|maker| maker.who != made_by) {
+        kept.push(("maker", context.firms.labels(&[made_by])));
+    }
+    kept
+}
+
+/// What the row leaves out is taken from the maker, else from our firm.
+fn place_and_origin(
+    context: &mut Context<'_>,
+    place: Option<Place>,
+    origin: Option<String>,
+    maker: Option<&Firm>,
+) -> (Place, String) {
+    let place = place.unwrap_or_else(|| {
+        let seat = maker.and_then(|maker| context.seat_of(None, &maker.country));
+        let seat = seat.unwrap_or_else(|| context.own_seat());
+        context.state_default("place", &seat.name);
+        seat
+    });
+    let origin = origin.unwrap_or_else(|| {
+        let makers = maker.map(|maker| &maker.country).filter(|country| !country.is_empty());
+        let country = makers
+            .or(place.country.as_ref())
+            .unwrap_or(&context.profile.country)
+            .clone();
+        context.state_default("origin", &country);
+        country
+    });
+    (place, origin)
+}
+
+/// Midnight at a place, which is how an event without a time of day is stored; `now` if that is still to come there.
+fn start_of_day(day: NaiveDate, place: &Place, now: Time) -> EventTime {
+    let local = day.and_time(NaiveTime::MIN);
+    let utc = zones::to_utc(local, Some(place)).0;
+    let time = Time::from_millis(utc.and_utc().timestamp_millis());
+    EventTime {
+        time: time.map_or(now, |time| time.min(now)),
+        zone: zones::offset_text(local - utc),
+    }
+}

@@ -1,0 +1,495 @@
+//! Imports spreadsheets and EPCIS files: parses them into records, validates those, then signs them in batches.
+
+mod amend;
+pub mod calls;
+pub mod capture;
+mod cells;
+mod check;
+mod completion;
+mod container;
+mod context;
+mod conventions;
+mod detect;
+mod differences;
+mod document_firms;
+mod documents;
+mod epcis;
+mod existing;
+pub mod field_values;
+mod groups;
+mod history;
+mod immutable_fields;
+mod job;
+mod legs;
+mod likeness;
+mod lot;
+mod matching;
+mod notes;
+mod order;
+mod order_lines;
+mod packing;
+mod packing_rows;
+mod partners;
+mod plan;
+mod preview;
+mod problems;
+mod product;
+mod profile;
+mod profile_match;
+mod questions;
+mod ready;
+mod route;
+mod rows;
+mod run;
+mod sanctions;
+mod schedule;
+mod shipment;
+mod shipment_firms;
+pub mod status;
+mod status_sheet;
+mod stored_order;
+mod streets;
+pub mod survey;
+pub mod template;
+pub mod terms;
+pub mod types;
+mod years;
+
+pub use job::stop_all;
+
+use base::convert::decode_base64;
+use base::error::{ErrorCode, Result};
+use base::i18n::{self, Language};
+use chrono::{DateTime, NaiveDate};
+use detect::DetectedFile;
+use formats::fields::SheetKind;
+use formats::table::{self, MAX_FILE_BYTES, Mapping, ReadOptions, Table};
+use job::{ImportJob, PlanBasis};
+use ledger::{Hash, Party, Subject};
+use node::LocalStore;
+use rows::{Importer, Remark};
+use serde_json::json;
+use shipping::tracking::types::StatusEvent;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use systems::Payload;
+use types::{CorrectedCell, ImportOptions, ImportPreview, ImportProgress, RowProblem};
+use workspace::local::import_history::{IMPORTED_NAMESPACE, MAPPINGS_NAMESPACE, SOURCES_NAMESPACE};
+use workspace::local::settings::language;
+use workspace::open_ledger::Workspace;
+use workspace::query::timeline::DecodedRecord;
+use workspace::query::view_types::SourceFile;
+use workspace::query::views;
+
+/// Rows shown as a sample.
+const SAMPLE_ROWS: usize = 20;
+
+/// A parsed import file.
+#[derive(Clone)]
+pub(crate) struct ImportFile {
+    /// Its name.
+    name: String,
+    /// SHA-256.
+    hash: Hash,
+    /// Its parsed content.
+    content: ImportContent,
+    /// The mapping in use.
+    mapping: Mapping,
+    /// The user's import options.
+    options: ImportOptions,
+    /// Whether another system sent it, so that nobody sees its report.
+    is_unattended: bool,
+}
+
+impl ImportFile {
+    /// The key under which it is recorded as imported; each later sheet of a workbook counts as a separate file.
+    fn imported_file_key(&self) -> String {
+        if let ImportContent::Sheet(_, table) = &self.content
+            && let (Some(sheet), Some(first)) = (&table.source.sheet, table.source.sheets.first())
+            && *sheet != first.name
+        {
+            return format!("{}:{}", self.hash, Hash::of(sheet.as_bytes()));
+        }
+        self.hash.to_string()
+    }
+}
+
+#[derive(Clone)]
+enum ImportContent {
+    Sheet(SheetKind, Arc<Table>),
+    Epcis(Arc<Vec<u8>>),
+    Events(Arc<Vec<StatusEvent>>),
+}
+
+impl ImportContent {
+    fn name(&self) -> &'static str {
+        match self {
+            Self::Sheet(sheet, _) => sheet.name(),
+            Self::Epcis(_) => "epcis",
+            Self::Events(_) => SheetKind::Events.name(),
+        }
+    }
+
+    const fn is_status(&self) -> bool {
+        matches!(self, Self::Events(_) | Self::Sheet(SheetKind::Events, _))
+    }
+}
+
+/// Previews an import: detects the file's type and columns and reports what would be imported.
+pub(crate) fn preview(
+    workspace: &Workspace,
+    settings_store: &LocalStore,
+    name: String,
+    file: String,
+    kind: Option<&str>,
+    mapping: Option<Mapping>,
+    options: ImportOptions,
+) -> Result<ImportPreview> {
+    let bytes = decode_base64(&file, "file")?;
+    drop(file);
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
+    }
+    questions::check(&options)?;
+    let mapping = mapping.map(table::normalize_mapping);
+    let choices = ReadOptions {
+        kind,
+        mapping: mapping.as_ref(),
+        sheet: options.sheet.as_deref(),
+        encoding: options.encoding.as_deref(),
+        header_row: options.header_row,
+    };
+    let mut file = parse_file(&workspace.local_store, name, bytes, &choices, options.clone())?;
+    job::make_room(workspace, &mut file);
+    let language = match &options.language {
+        Some(tag) => Language::from_locale(tag),
+        None => language(settings_store)?,
+    };
+    let corrections = options.corrections.as_deref().unwrap_or_default();
+    let basis = PlanBasis::now(workspace, &file, corrections)?;
+    let mut plan = plan::plan_import(workspace, &file, corrections, language)?;
+    let values = plan.values.take();
+    // The report of a table is that of the file itself, so that a corrected cell can be corrected again.
+    let uncorrected = match values.is_some() && !corrections.is_empty() {
+        true => Some(plan::plan_import(workspace, &file, &[], language)?),
+        false => None,
+    };
+    let reported = uncorrected.as_ref().unwrap_or(&plan);
+    let mut preview = build_preview(&file, reported);
+    let job = ImportJob::new(file, language, reported.ready_count());
+    *job.plan.lock() = basis.map(|basis| (basis, plan));
+    (preview.import, preview.values) = (job::add(workspace, job)?, values);
+    Ok(preview)
+}
+
+/// Parses a file with a detected type and mapping, without validating it against a ledger. Rows that mean nothing
+/// without one, such as the lines of an order, count as errors.
+///
+/// # Errors
+/// It cannot be imported.
+pub fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
+    }
+    let (sheet, table) = match detect::detect("", bytes, &ReadOptions::default())? {
+        DetectedFile::Table(sheet, table) => (sheet, table),
+        DetectedFile::Events(events) => {
+            let (lines, valid) = (events.len(), Vec::new());
+            return Ok(ParsedImport {
+                lines,
+                valid,
+                errors: lines,
+            });
+        }
+        DetectedFile::Epcis => {
+            let read = epcis::read(bytes);
+            return Ok(ParsedImport {
+                lines: read.events,
+                valid: read.valid.into_iter().map(|valid| valid.payload).collect(),
+                errors: read.errors.len(),
+            });
+        }
+    };
+    // Without a ledger there is no clock, and the result must depend on the bytes alone.
+    let importer = Importer {
+        party,
+        today: NaiveDate::default(),
+        seals_addresses: true,
+    };
+    let (mapping, options) = (sheet.guess_mapping(&table.headers), ImportOptions::default());
+    if sheet == SheetKind::Events {
+        status::read_standalone(&table, &mapping, &importer)?;
+    }
+    let reader = rows::SheetReader::new(sheet, &table, &mapping, &[], &options, &importer);
+    let survey = survey::Survey::of(&reader);
+    let mut parsed = ParsedImport {
+        lines: table.rows.len(),
+        valid: Vec::new(),
+        errors: 0,
+    };
+    for section in &survey.sections {
+        let read = rows::read(&reader, &survey, section, &importer);
+        parsed.valid.extend(read.valid.into_iter().map(|valid| valid.payload));
+        parsed.errors += read.invalid.len();
+    }
+    Ok(parsed)
+}
+
+fn parse_file(
+    local_store: &LocalStore,
+    name: String,
+    bytes: Vec<u8>,
+    choices: &ReadOptions<'_>,
+    options: ImportOptions,
+) -> Result<ImportFile> {
+    let hash = Hash::of(&bytes);
+    let (sheet, table) = match detect::detect(&name, &bytes, choices)? {
+        DetectedFile::Table(sheet, table) => (sheet, table),
+        document => {
+            let content = match document {
+                DetectedFile::Events(events) => ImportContent::Events(Arc::new(events)),
+                _ => ImportContent::Epcis(Arc::new(bytes)),
+            };
+            return Ok(ImportFile {
+                name,
+                hash,
+                content,
+                mapping: Mapping::default(),
+                options,
+                is_unattended: false,
+            });
+        }
+    };
+    let mut mapping = match choices.mapping {
+        Some(mapping) => mapping.clone(),
+        None => match saved_mapping(local_store, sheet, &table.headers)? {
+            Some(mapping) => mapping,
+            None => {
+                detect::check_sheet_kind(sheet, &table.headers)?;
+                sheet.guess_mapping(&table.headers)
+            }
+        },
+    };
+    mapping.defaults.extend(options.defaults.clone().unwrap_or_default());
+    check_mapping(sheet, &table.headers, &mapping)?;
+    Ok(ImportFile {
+        name,
+        hash,
+        content: ImportContent::Sheet(sheet, Arc::new(table)),
+        mapping,
+        options,
+        is_unattended: false,
+    })
+}
+
+fn check_mapping(sheet: SheetKind, headers: &[String], mapping: &Mapping) -> Result<()> {
+    let column = mapping.columns.keys().find(|column| !headers.contains(column));
+    if let Some(column) = column {
+        return Err(ErrorCode::ImportNoSuchColumn.at("mapping").with("value", column));
+    }
+    let mut taken = BTreeSet::new();
+    if let Some(field) = mapping.columns.values().find(|field| !taken.insert(*field)) {
+        return Err(ErrorCode::ImportFieldTwice.at("mapping").with("value", field));
+    }
+    let fields = mapping.columns.values().chain(mapping.defaults.keys());
+    match fields.into_iter().find(|field| sheet.public_field(field).is_none()) {
+        Some(field) => Err(ErrorCode::ImportNoSuchField.at("mapping").with("value", field)),
+        None => Ok(()),
+    }
+}
+
+/// The key of a remembered mapping, independent of header order.
+fn sheet_key(sheet: SheetKind, headers: &[String]) -> String {
+    let mut sorted = headers.to_vec();
+    sorted.sort();
+    format!("{}:{}", sheet.name(), Hash::of(sorted.join("\u{1f}").as_bytes()))
+}
+
+fn saved_mapping(local_store: &LocalStore, sheet: SheetKind, headers: &[String]) -> Result<Option<Mapping>> {
+    let stored = local_store.get(MAPPINGS_NAMESPACE, &sheet_key(sheet, headers))?;
+    // An error would block these headers for good. The preview shows the guessed mapping, which then replaces this one.
+    let stored: Option<Mapping> = stored.and_then(|value| serde_json::from_value(value).ok());
+    let Some(mut stored) = stored.filter(|mapping| check_mapping(sheet, headers, mapping).is_ok()) else {
+        return Ok(None);
+    };
+    // Earlier releases had no field for an ETA, and remembered such a column as the agreed date.
+    let guessed = sheet.guess_mapping(headers).columns;
+    if stored.columns.values().all(|field| field != "eta")
+        && let Some((column, _)) = guessed.iter().find(|(_, field)| *field == "eta")
+        && let Some(field) = stored.columns.get_mut(column).filter(|field| *field == "due")
+    {
+        "eta".clone_into(field);
+    }
+    Ok(Some(stored))
+}
+
+/// Remembers that this file was imported, and how its columns were read.
+fn mark_imported(workspace: &Workspace, file: &ImportFile) -> Result<()> {
+    let when = workspace.clock.now();
+    workspace.local_store.put(
+        IMPORTED_NAMESPACE,
+        &file.imported_file_key(),
+        &json!({ "name": file.name, "as": file.content.name(), "when": when }),
+    )?;
+    if let ImportContent::Sheet(sheet, table) = &file.content {
+        // The next file with these headers is for another customer or order.
+        let (mut mapping, once) = (file.mapping.clone(), file.options.defaults.clone().unwrap_or_default());
+        mapping.defaults.retain(|field, _| !once.contains_key(field));
+        let key = sheet_key(*sheet, &table.headers);
+        workspace.local_store.put(MAPPINGS_NAMESPACE, &key, &json!(mapping))?;
+    }
+    Ok(())
+}
+
+/// Stores the source file of these records.
+fn save_source(workspace: &Workspace, file: &ImportFile, records: impl Iterator<Item = Hash>) -> Result<()> {
+    let source = json!(SourceFile {
+        name: file.name.clone(),
+        hash: file.hash.to_string(),
+        when: workspace.clock.now().to_string(),
+    });
+    Ok(workspace
+        .local_store
+        .put_all(SOURCES_NAMESPACE, records.map(|id| (id.to_string(), source.clone())))?)
+}
+
+/// The file a record was taken from.
+pub fn source_file(workspace: &Workspace, decoded: Option<&DecodedRecord>) -> Result<Option<SourceFile>> {
+    let Some(decoded) = decoded else { return Ok(None) };
+    let record = decoded.stored.record.id().to_string();
+    Ok(workspace.local_store.get_as(SOURCES_NAMESPACE, &record)?)
+}
+
+/// When this exact file was imported before.
+fn previous_import(local_store: &LocalStore, file: &ImportFile) -> Result<Option<String>> {
+    #[derive(serde::Deserialize)]
+    struct Imported {
+        when: String,
+    }
+    let stored: Option<Imported> = local_store.get_as(IMPORTED_NAMESPACE, &file.imported_file_key())?;
+    Ok(stored.map(|imported| imported.when))
+}
+
+/// The preview without its id and values.
+fn build_preview(file: &ImportFile, plan: &plan::ImportPlan) -> ImportPreview {
+    let (columns, fields, sample) = match &file.content {
+        ImportContent::Epcis(_) | ImportContent::Events(_) => (Vec::new(), Vec::new(), Vec::new()),
+        ImportContent::Sheet(sheet, table) => {
+            let fields = sheet
+                .fields()
+                .iter()
+                .map(|field| (field.name.to_owned(), field.required))
+                .collect();
+            let texts = |cells: &table::Row| cells.texts().map(str::to_owned).collect();
+            let sample = table
+                .rows
+                .iter()
+                .take(SAMPLE_ROWS)
+                .map(|(_, cells)| texts(cells))
+                .collect();
+            (table.headers.clone(), fields, sample)
+        }
+    };
+    let source = match &file.content {
+        ImportContent::Sheet(_, table) => Some(&table.source),
+        ImportContent::Epcis(_) | ImportContent::Events(_) => None,
+    };
+    ImportPreview {
+        milestones: status::milestone_headers(file),
+        sheets: source.map(|source| source.sheets.clone()),
+        sheet: source.and_then(|source| source.sheet.clone()),
+        encoding: source.and_then(|source| source.encoding).map(str::to_owned),
+        header_row: source.map(|source| source.header_row),
+        import: String::new(),
+        r#as: file.content.name().to_owned(),
+        columns,
+        fields,
+        mapping: file.mapping.clone(),
+        sample,
+        report: problems::limited(&plan.report, file.options.max_problems),
+        values: None,
+        questions: plan.questions.clone(),
+    }
+}
+
+/// Starts a previewed import in the background.
+pub(crate) fn start(
+    workspace: &Arc<Workspace>,
+    import: &str,
+    mapping: Option<Mapping>,
+    corrections: Vec<CorrectedCell>,
+) -> Result<ImportProgress> {
+    let job = job::find(workspace, import)?;
+    let mapping = mapping.map(table::normalize_mapping);
+    if let (Some(mapping), ImportContent::Sheet(sheet, table)) = (&mapping, &job.file().content) {
+        check_mapping(*sheet, &table.headers, mapping)?;
+    }
+    if let ImportContent::Sheet(sheet, _) = &job.file().content
+        && let Some(cell) = corrections
+            .iter()
+            .find(|cell| sheet.public_field(&cell.field).is_none())
+    {
+        return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
+    }
+    run::start(workspace, &job, import, mapping, corrections)?;
+    Ok(job.progress())
+}
+
+/// The progress of an import.
+pub(crate) fn progress(workspace: &Workspace, import: &str) -> Result<ImportProgress> {
+    Ok(job::find(workspace, import)?.progress())
+}
+
+/// Cancels an import after the current batch and waits for it to stop.
+pub(crate) fn cancel(workspace: &Workspace, import: &str) -> Result<ImportProgress> {
+    let job = job::find(workspace, import)?;
+    job.cancel();
+    job.join();
+    Ok(job.progress())
+}
+
+/// The importing party, which must be registered, and today's date.
+fn current_importer(workspace: &Workspace) -> Result<Importer> {
+    let party = workspace.party();
+    let view = views::party_view(workspace, &Subject::party(&party))?;
+    view.ok_or(ErrorCode::SharedNotRegistered)?;
+    let now = DateTime::from_timestamp_millis(workspace.clock.now().millis()).unwrap_or_default();
+    Ok(Importer {
+        party,
+        today: now.date_naive(),
+        seals_addresses: workspace.node.rule_status().current >= systems::RuleSet::Two,
+    })
+}
+
+/// Converts a remark into a localised report entry.
+fn row_problem(row: u32, id: &str, remark: &Remark, language: Language) -> RowProblem {
+    // A column has a display name; a path in a document is shown unchanged.
+    let label = i18n::catalog(language).get(&format!("import.fields.{}", remark.field));
+    let values = BTreeMap::from([
+        ("value".to_owned(), remark.value.clone()),
+        ("stored".to_owned(), remark.stored.clone()),
+        ("field".to_owned(), label.unwrap_or(&remark.field).clone()),
+    ]);
+    RowProblem {
+        row,
+        id: id.to_owned(),
+        field: remark.field.clone(),
+        value: remark.value.clone(),
+        code: match remark.code {
+            cells::NEGATIVE_NUMBER_CODE => "import.not-a-number".to_owned(),
+            code => code.to_owned(),
+        },
+        reason: i18n::format_message(language, remark.code, &values),
+    }
+}
+
+/// The result of parsing an import file.
+#[derive(Clone, Debug)]
+pub struct ParsedImport {
+    /// Rows of a sheet, events of a document.
+    pub lines: usize,
+    /// Payloads of the valid rows or events.
+    pub valid: Vec<Payload>,
+    /// Number of errors in the other rows or events, or in the document as a whole.
+    pub errors: usize,
+}

@@ -1,0 +1,296 @@
+//! Plans an import: reads the file, compares it with the ledger and checks every row against the rules. A sheet is
+//! planned in sections, so that memory does not grow with its rows.
+
+use super::check::{ALREADY_EXISTS, CheckedRows, Checker};
+use super::context::Context;
+use super::documents::{self, DocumentPlan};
+use super::existing::{self, ExistingRow, ReconcileSummary};
+use super::matching::PartnerDirectory;
+use super::ready::ReadyRows;
+use super::rows::{self, Importer, Remark, SheetReader};
+use super::survey::Survey;
+use super::types::{CorrectedCell, ImportQuestion, ImportReport, ImportValues};
+use super::{
+    ImportContent, ImportFile, current_importer, epcis, immutable_fields, notes, preview, previous_import, questions,
+    row_problem, sanctions, status,
+};
+use crate::event_goods::steps::GoodsPlan;
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result};
+use base::i18n::Language;
+use formats::fields::SheetKind;
+use parking_lot::Mutex;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use workspace::open_ledger::Workspace;
+
+/// Sections that are planned at the same time, if there are as many cores.
+const MAX_THREADS: usize = 4;
+
+/// The result of a dry run of an import.
+#[derive(Default)]
+pub(super) struct ImportPlan {
+    /// Partners that do not exist yet, needed by the rows.
+    pub(super) partners: Vec<Payload>,
+    pub(super) ready: ReadyRows,
+    /// Partners, lots, orders or packing lists, which take the place of the above.
+    pub(super) documents: Option<DocumentPlan>,
+    /// The products, lots and series that EPCIS events come to.
+    pub(super) goods: Option<GoodsPlan>,
+    /// Columns that can be read in more than one way.
+    pub(super) questions: Vec<ImportQuestion>,
+    /// The first rows as they will be signed; none for events.
+    pub(super) values: Option<ImportValues>,
+    /// The outcome, if everything ready is signed.
+    pub(super) report: ImportReport,
+}
+
+impl ImportPlan {
+    /// The number of rows ready to sign.
+    pub(super) fn ready_count(&self) -> u32 {
+        match &self.documents {
+            Some(documents) => documents.values.new + documents.values.changed,
+            None if self.report.status.is_some() => self.report.accepted,
+            None => saturating_u32(self.ready.count() as u64),
+        }
+    }
+
+    /// Completes the report once all rows are checked.
+    fn close_report(&mut self) {
+        if self.report.already_imported.is_some() {
+            // Existing rows are expected when a file is imported again.
+            self.report.refused.retain(|problem| problem.code != ALREADY_EXISTS);
+        }
+        self.report.refused.sort_by_key(|problem| problem.row);
+        self.report.doubtful.sort_by_key(|problem| problem.row);
+        self.report.accepted = self.ready_count();
+    }
+}
+
+/// Reads the file and checks every row against the rules.
+pub(super) fn plan_import(
+    workspace: &Workspace,
+    file: &ImportFile,
+    corrections: &[CorrectedCell],
+    language: Language,
+) -> Result<ImportPlan> {
+    let report = || -> Result<ImportReport> {
+        Ok(ImportReport {
+            already_imported: previous_import(&workspace.local_store, file)?,
+            ..ImportReport::default()
+        })
+    };
+    match &file.content {
+        ImportContent::Events(_) | ImportContent::Sheet(SheetKind::Events, _) => {
+            let (report, questions) = status::run(workspace, file, corrections, language, false)?;
+            Ok(ImportPlan {
+                report,
+                questions,
+                ..ImportPlan::default()
+            })
+        }
+        ImportContent::Epcis(bytes) => plan_events(workspace, file, bytes, language, report()?),
+        ImportContent::Sheet(sheet, table) => {
+            let (mut report, importer) = (report()?, current_importer(workspace)?);
+            let reader = SheetReader::new(*sheet, table, &file.mapping, corrections, &file.options, &importer);
+            if sheet.has_documents() {
+                notes::add_file_notes(file, corrections, language, &mut report);
+                let plan = plan_documents(workspace, file, &reader, language, report)?;
+                return sanctions::with_warnings(workspace, plan, language);
+            }
+            let directory = match sheet {
+                SheetKind::Shipments => PartnerDirectory::load(workspace, language)?,
+                _ => PartnerDirectory::default(),
+            };
+            let planner = SheetPlanner {
+                workspace,
+                file,
+                language,
+                checker: Checker::new(workspace, language)?,
+                survey: Survey::of(&reader),
+                reader,
+                importer,
+                directory: Mutex::new(directory),
+            };
+            sanctions::with_warnings(workspace, planner.plan(corrections, report)?, language)
+        }
+    }
+}
+
+/// An EPCIS document is imported atomically, the default of an EPCIS repository (EPCIS 2.0, capture interface,
+/// GS1-Capture-Error-Behaviour: rollback). One with an event that the rules refuse gives neither events nor goods.
+fn plan_events(
+    workspace: &Workspace,
+    file: &ImportFile,
+    bytes: &[u8],
+    language: Language,
+    mut report: ImportReport,
+) -> Result<ImportPlan> {
+    let read = epcis::read(bytes);
+    let goods = epcis::plan_goods(workspace, &read, file, language)?;
+    report.rows = saturating_u32(read.events as u64);
+    let errors = read.errors.iter();
+    let errors = errors.map(|(row, id, error)| row_problem(*row, id, error, language));
+    report.refused.extend(errors);
+    let valid = if read.errors.is_empty() {
+        epcis::mark_retractions(workspace, read.valid)?
+    } else {
+        if !read.valid.is_empty() {
+            let whole = Remark::new("/", &read.valid.len().to_string(), "import.epcis.whole");
+            report.refused.push(row_problem(0, "", &whole, language));
+        }
+        Vec::new()
+    };
+    let checked = Checker::new(workspace, language)?.check(valid)?;
+    report.refused.extend(checked.refused);
+    report.doubtful.extend(checked.doubtful);
+    let mut plan = ImportPlan {
+        ready: ReadyRows::pack(&checked.ready)?,
+        report,
+        ..ImportPlan::default()
+    };
+    plan.close_report();
+    if epcis::reject_whole_document(&mut plan.report, language) {
+        plan.ready = ReadyRows::default();
+    }
+    let is_valid = plan.report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS);
+    plan.goods = goods.filter(|_| is_valid);
+    plan.report.goods = plan.goods.as_ref().and_then(GoodsPlan::report);
+    Ok(plan)
+}
+
+fn plan_documents(
+    workspace: &Workspace,
+    file: &ImportFile,
+    reader: &SheetReader<'_>,
+    language: Language,
+    mut report: ImportReport,
+) -> Result<ImportPlan> {
+    report.rows = saturating_u32(reader.table.rows.len() as u64);
+    // With values for all rows, the same file may stand for another order.
+    let has_defaults = file.options.defaults.iter().flatten().next().is_some();
+    let context = Context::load(
+        workspace,
+        file,
+        language,
+        report.already_imported.is_some() && !has_defaults,
+    )?;
+    let mut documents = documents::plan(context, reader, &mut report)?;
+    Ok(ImportPlan {
+        questions: std::mem::take(&mut documents.questions),
+        values: Some(documents.values.clone()),
+        documents: Some(documents),
+        report,
+        ..ImportPlan::default()
+    })
+}
+
+/// Plans a sheet of products or shipments. Only rows with the same number can make the rules refuse one another, and
+/// those are in one section.
+struct SheetPlanner<'a> {
+    workspace: &'a Workspace,
+    file: &'a ImportFile,
+    language: Language,
+    reader: SheetReader<'a>,
+    survey: Survey,
+    importer: Importer,
+    directory: Mutex<PartnerDirectory>,
+    checker: Checker<'a>,
+}
+
+/// The plan of one section.
+struct SectionPlan {
+    /// The problems found before the rules were asked.
+    report: ImportReport,
+    checked: CheckedRows,
+    packed: ReadyRows,
+    existing: Vec<ExistingRow>,
+    summary: ReconcileSummary,
+    notes: Vec<Remark>,
+}
+
+impl SheetPlanner<'_> {
+    fn plan(&self, corrections: &[CorrectedCell], report: ImportReport) -> Result<ImportPlan> {
+        let (file, language) = (self.file, self.language);
+        let mut plan = ImportPlan {
+            report,
+            questions: self.reader.conventions.questions.clone(),
+            ..ImportPlan::default()
+        };
+        let (mut values, mut summary) = (ImportValues::default(), ReconcileSummary::default());
+        let (mut partners, mut remarks, mut noted) = (BTreeMap::new(), Vec::new(), BTreeSet::new());
+        let threads = std::thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS));
+        for sections in self.survey.sections.chunks(threads) {
+            for section in self.plan_in_parallel(sections)? {
+                preview::add_rows(&mut values, &section.checked.ready, section.existing);
+                plan.ready.append(section.packed);
+                summary.append(section.summary);
+                for (number, partner) in section.checked.partners {
+                    partners.entry(number).or_insert(partner);
+                }
+                let is_new = |note: &Remark| noted.insert((note.code, note.field.clone(), note.value.clone()));
+                remarks.extend(section.notes.into_iter().filter(is_new));
+                let (early, late) = (section.report, (section.checked.refused, section.checked.doubtful));
+                plan.report.refused.extend(early.refused.into_iter().chain(late.0));
+                plan.report.doubtful.extend(early.doubtful.into_iter().chain(late.1));
+            }
+        }
+        plan.partners = partners.into_values().map(Payload::PartnerNamed).collect();
+        preview::finish(self.workspace, &mut values, &plan.partners)?;
+        plan.values = Some(values);
+        plan.report.rows = saturating_u32(self.reader.table.rows.len() as u64);
+        plan.report.notes = notes::from_cell_remarks(&remarks, &file.mapping, language);
+        plan.report.notes.extend(summary.notes(language));
+        notes::add_file_notes(file, corrections, language, &mut plan.report);
+        plan.close_report();
+        questions::explain_warnings(&plan.questions, language, &mut plan.report.doubtful);
+        let mode = questions::mode_question(&mut plan.report, &file.options);
+        plan.questions.extend(mode);
+        Ok(plan)
+    }
+
+    /// Plans the first section on this thread and each other on one of its own.
+    fn plan_in_parallel(&self, sections: &[Vec<usize>]) -> Result<Vec<SectionPlan>> {
+        std::thread::scope(|scope| {
+            let mut threads = Vec::new();
+            for section in sections.iter().skip(1) {
+                let thread = std::thread::Builder::new().name("import-plan".to_owned());
+                let thread = thread.spawn_scoped(scope, move || self.plan_section(section));
+                threads.push(thread.map_err(|error| ErrorCode::NoThread.with("what", error))?);
+            }
+            let mut plans: Vec<_> = sections.iter().take(1).map(|first| self.plan_section(first)).collect();
+            for thread in threads {
+                let panicked = |_| Err(ErrorCode::ProgramFault.with("what", "import"));
+                plans.push(thread.join().unwrap_or_else(panicked));
+            }
+            plans.into_iter().collect()
+        })
+    }
+
+    fn plan_section(&self, section: &[usize]) -> Result<SectionPlan> {
+        let (workspace, language) = (self.workspace, self.language);
+        let read = rows::read(&self.reader, &self.survey, section, &self.importer);
+        let mut report = ImportReport::default();
+        for invalid in &read.invalid {
+            let problem = |remark: &Remark| row_problem(invalid.row, &invalid.id, remark, language);
+            report.refused.extend(invalid.errors.iter().map(problem));
+            report.doubtful.extend(invalid.warnings.iter().map(problem));
+        }
+        let skipped = read.skipped.iter();
+        let skipped = skipped.map(|(row, id, remark)| row_problem(*row, id, remark, language));
+        report.doubtful.extend(skipped);
+        let (valid, existing, summary) =
+            existing::reconcile(workspace, self.file, read.valid, &self.directory, language, &mut report)?;
+        let mut checked = self.checker.check(valid)?;
+        notes::explain_duplicates(&mut checked, &existing, language);
+        immutable_fields::explain_rejections(workspace, &existing, language, &mut checked.refused)?;
+        Ok(SectionPlan {
+            report,
+            packed: ReadyRows::pack(&checked.ready)?,
+            checked,
+            existing,
+            summary,
+            notes: read.notes,
+        })
+    }
+}

@@ -1,0 +1,49 @@
+//! Shortens the lists of problems in a report, since a long sheet can have the same one in every row.
+
+use super::types::{ImportReport, RowProblem, UnlistedRows};
+use std::collections::BTreeMap;
+
+/// A copy of the report that lists each code for the first `limit` rows that have it, and counts the other rows.
+pub(super) fn limited(report: &ImportReport, limit: Option<u32>) -> ImportReport {
+    let limit = limit.unwrap_or(u32::MAX);
+    let (refused, unlisted_refused) = split(&report.refused, limit);
+    let (doubtful, unlisted_doubtful) = split(&report.doubtful, limit);
+    ImportReport {
+        rows: report.rows,
+        accepted: report.accepted,
+        refused,
+        doubtful,
+        unlisted_refused,
+        unlisted_doubtful,
+        already_imported: report.already_imported.clone(),
+        notes: report.notes.clone(),
+        status: report.status.clone(),
+        goods: report.goods.clone(),
+    }
+}
+
+/// A row is listed with all its problems or none.
+fn split(problems: &[RowProblem], limit: u32) -> (Vec<RowProblem>, Vec<UnlistedRows>) {
+    let (mut listed, mut rows_by_code) = (Vec::new(), BTreeMap::<&str, u32>::new());
+    let mut unlisted = BTreeMap::<Vec<&str>, u32>::new();
+    for row in problems.chunk_by(|one, next| one.row == next.row) {
+        let mut codes: Vec<&str> = row.iter().map(|problem| problem.code.as_str()).collect();
+        codes.sort_unstable();
+        codes.dedup();
+        let mut is_listed = false;
+        for code in &codes {
+            let count = rows_by_code.entry(code).or_default();
+            is_listed |= *count < limit;
+            *count += 1;
+        }
+        match is_listed {
+            true => listed.extend_from_slice(row),
+            false => *unlisted.entry(codes).or_default() += 1,
+        }
+    }
+    let unlisted = unlisted.into_iter().map(|(codes, rows)| UnlistedRows {
+        codes: codes.into_iter().map(str::to_owned).collect(),
+        rows,
+    });
+    (listed, unlisted.collect())
+}

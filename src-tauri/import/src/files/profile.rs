@@ -1,0 +1,395 @@
+//! Reads the rows of one partner: its profile, its contact persons and, for a customer, its usual terms.
+
+use super::context::Context;
+use super::documents::Document;
+use super::field_values::{self, FieldValues, IDENTIFIER_FIELDS};
+use super::groups::RowGroup;
+use super::history::FieldHistory;
+use super::profile_match::{self, ProfileMatch};
+use super::rows::RowParser;
+use super::types::ImportChange;
+use super::{completion, partners, terms};
+use base::convert::any_language;
+use base::error::Result;
+use base::i18n;
+use formats::cell_value::ImportValue;
+use formats::spelling::spelling_key;
+use formats::{countries, vat, vocabulary};
+use ledger::Subject;
+use membership::parties::identifiers;
+use systems::Payload;
+use systems::parties::records::{ContactPerson, Identifier, IdentifierScheme, PartnerNamed, Profile, Registered, Role};
+use systems::shared::amendment::Lifecycle;
+use systems::shared::goods::{LocalText, PartyRef};
+use trade::sales;
+use trade::sales::terms::terms_change;
+use trade::sales::types::CustomerTerms;
+use workspace::open_ledger::Workspace;
+use workspace::query::amendment;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+
+pub(super) const ADDRESS_FIELDS: [&str; 3] = ["address", "postcode", "city"];
+const CONTACT_FIELDS: [&str; 4] = ["contact", "position", "email", "phone"];
+
+/// A new partner, or the changes to a stored one. Empty cells change nothing.
+pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Result<Option<Document>> {
+    let number = group.first().parse_code("number");
+    let (mut profile, usual) = (read_profile(context, group), terms::read(group));
+    if group.has_errors() {
+        return Ok(None);
+    }
+    let mut record = partners::new_partner(any_language(&profile.name), Role::Buyer, String::new());
+    record.profile = profile.clone();
+    match profile_match::find(context, group, &record, number.as_deref())? {
+        Some(ProfileMatch {
+            who: PartyRef::Partner(subject),
+            is_unlikely,
+        }) => {
+            return amend(
+                context,
+                group.first().line,
+                &subject,
+                number,
+                &profile,
+                &usual,
+                is_unlikely,
+            )
+            .map(Some);
+        }
+        Some(_) if merged(&context.profile, &profile, &[]) == context.profile => {
+            return Ok(Some(Document::unchanged()));
+        }
+        Some(_) => {
+            context.note("import.own-firm", group.id.clone());
+            return Ok(None);
+        }
+        None if group.has_errors() => return Ok(None),
+        None => {}
+    }
+    if profile.roles.is_empty() {
+        profile.roles.push(Role::Buyer);
+        context.state_default("role", &i18n::translate(context.language, "values.roles.buyer", &[]));
+    }
+    if profile.country.is_empty() {
+        profile.country = inferred_country(&profile).unwrap_or_default();
+        match profile.country.as_str() {
+            "" => context.note("import.countries-missing", group.id.clone()),
+            country => context.note("import.countries-inferred", format!("{} ({country})", group.id)),
+        }
+    }
+    let mut values = field_values::collect(field_values::profile_entries(&profile));
+    values.extend(field_values::collect(terms::entries(&usual, context.language)));
+    values.extend(
+        number
+            .clone()
+            .map(|number| ("number".to_owned(), ImportValue::Text(number))),
+    );
+    record.profile = profile;
+    let new = context
+        .firms
+        .create(record, number.as_deref(), &context.workspace.party())?;
+    let subject = new.subject.clone();
+    let build = move |workspace: &Workspace| match usual == CustomerTerms::default() {
+        true => Ok(Vec::new()),
+        false => Ok(vec![terms_change(workspace, &subject, &usual)?]),
+    };
+    Ok(Some(Document {
+        values: vec![values],
+        partner: Some(new),
+        build: Some(Box::new(build)),
+        ..Document::default()
+    }))
+}
+
+fn inferred_country(profile: &Profile) -> Option<String> {
+    let by_identifier = profile.identifiers.iter().find_map(|id| match id.scheme {
+        IdentifierScheme::Uscc | IdentifierScheme::CnCustoms => Some("CN".to_owned()),
+        IdentifierScheme::EuVat => countries::parse_exact(id.value.get(..2)?),
+        _ => None,
+    });
+    let by_address = profile.address.as_deref().and_then(countries::find_in_text);
+    by_address.map(str::to_owned).or(by_identifier)
+}
+
+/// The cells of [`ADDRESS_FIELDS`] as one line.
+pub(super) fn join_address([street, postcode, city]: [Option<String>; 3]) -> Option<String> {
+    let town = [postcode, city].into_iter().flatten().collect::<Vec<_>>().join(" ");
+    let parts: Vec<String> = street.into_iter().chain((!town.is_empty()).then_some(town)).collect();
+    (!parts.is_empty()).then(|| parts.join(", "))
+}
+
+/// What the rows state; country and roles may be empty.
+fn read_profile(context: &Context<'_>, group: &mut RowGroup<'_>) -> Profile {
+    for field in ["name", "name.en", "name.zh", "name.de"] {
+        group.stating(field);
+    }
+    let address = join_address(ADDRESS_FIELDS.map(|field| group.stating(field).given_text(field)));
+    let mut profile = Profile {
+        name: group.first().parse_names(),
+        country: group.stating("country").parse_country("country").unwrap_or_default(),
+        address,
+        identifiers: Vec::new(),
+        roles: Vec::new(),
+        visibility: None,
+        contacts: None,
+    };
+    for (field, scheme) in IDENTIFIER_FIELDS {
+        let identifier = group.stating(field).parse_identifier(field, scheme, context.workspace);
+        profile.identifiers.extend(identifier);
+    }
+    for row in &mut group.rows {
+        profile.roles.extend(row.parse_roles());
+        merge_contacts(&row.parse_contacts(), &mut profile, false);
+    }
+    normalize(&mut profile);
+    profile
+}
+
+fn normalize(profile: &mut Profile) {
+    profile.identifiers.sort();
+    profile.identifiers.dedup();
+    profile.roles.sort();
+    profile.roles.dedup();
+}
+
+impl RowParser<'_> {
+    /// A column of tax numbers holds Chinese credit codes beside VAT numbers.
+    fn parse_identifier(&mut self, field: &str, scheme: IdentifierScheme, workspace: &Workspace) -> Option<Identifier> {
+        let text = self.given_code(field)?;
+        let value = text.replace([' ', '.', '-'], "").to_uppercase();
+        let other = (scheme == IdentifierScheme::EuVat).then_some(IdentifierScheme::Uscc);
+        let candidates = std::iter::once(scheme).chain(other).map(|scheme| Identifier {
+            scheme,
+            value: value.clone(),
+        });
+        let is_valid = |identifier: &Identifier| {
+            let mut profile = partners::new_partner("x", Role::Buyer, "CN".to_owned()).profile;
+            profile.identifiers.push(identifier.clone());
+            Payload::Registered(Registered { profile })
+                .access_set(&workspace.party())
+                .is_ok()
+                && identifiers::refusal(identifier, workspace.node.rule_status().current).is_none()
+        };
+        let found = candidates.into_iter().find(is_valid);
+        match &found {
+            Some(identifier) if vat::is_doubtful(identifier) => self.warn(field, &text, "import.vat-doubtful"),
+            Some(_) => {}
+            None => {
+                let code = match vat::is_disputed(&Identifier { scheme, value }) {
+                    true => "import.vat-disputed",
+                    false => "import.identifier-invalid",
+                };
+                self.discard_cell(field, &text, code);
+            }
+        }
+        found
+    }
+
+    fn parse_roles(&mut self) -> Vec<Role> {
+        let text = self.given_text("role").unwrap_or_default();
+        let words = text
+            .split([',', ';', '/', '，', '；', '、'])
+            .filter(|word| !word.trim().is_empty());
+        let roles: Option<Vec<Role>> = words.map(vocabulary::parse_role).collect();
+        roles.unwrap_or_else(|| {
+            self.discard_cell("role", &text, "import.role-unknown");
+            Vec::new()
+        })
+    }
+
+    /// Names between semicolons are several persons. One without a name is called by its address or number.
+    fn parse_contacts(&self) -> Vec<ContactPerson> {
+        let cells = CONTACT_FIELDS.map(|field| self.given_text(field).unwrap_or_default());
+        let count = cells[0].split(';').count();
+        let person = |i: usize| {
+            let [name, position, email, phone] = cells.each_ref().map(|cell| {
+                let part = cell.splitn(count, ';').nth(i).unwrap_or_default().trim();
+                (!part.is_empty()).then(|| part.to_owned())
+            });
+            Some(ContactPerson {
+                name: name.or_else(|| email.clone()).or_else(|| phone.clone())?,
+                position,
+                email,
+                phone,
+            })
+        };
+        (0..count.min(100)).filter_map(person).collect()
+    }
+}
+
+/// Persons of one name with different e-mail addresses are two, unless `is_update` and each side has only one.
+fn merge_contacts(persons: &[ContactPerson], profile: &mut Profile, is_update: bool) {
+    for new in persons.iter().cloned() {
+        let (all, name) = (profile.contacts.get_or_insert_default(), spelling_key(&new.name));
+        let is_named = |person: &ContactPerson| spelling_key(&person.name) == name;
+        let is_only = |list: &[ContactPerson]| list.iter().filter(|person| is_named(person)).count() == 1;
+        let is_changed = is_update && is_only(persons) && is_only(all);
+        let email = |person: &ContactPerson| person.email.as_deref().map(str::to_lowercase);
+        let same = all.iter().position(|old| is_named(old) && email(old) == email(&new));
+        let fits = |old: &ContactPerson| is_named(old) && (is_changed || old.email.is_none() || new.email.is_none());
+        let place = same.or_else(|| all.iter().position(fits));
+        match place.and_then(|place| all.get_mut(place)) {
+            Some(old) => {
+                old.position = new.position.or(old.position.take());
+                old.email = new.email.or(old.email.take());
+                old.phone = new.phone.or(old.phone.take());
+            }
+            None => all.push(new),
+        }
+    }
+}
+
+/// The stored profile with what the rows state, except in the `kept` fields.
+fn merged(stored: &Profile, new: &Profile, kept: &[&str]) -> Profile {
+    let mut all = stored.clone();
+    let takes = |field: &str| !kept.contains(&field);
+    let LocalText { en, zh, de } = &mut all.name;
+    for (field, new, old) in [
+        ("name.en", &new.name.en, en),
+        ("name.zh", &new.name.zh, zh),
+        ("name.de", &new.name.de, de),
+    ] {
+        let is_known = |text: &String| {
+            stored
+                .name
+                .texts()
+                .any(|known| spelling_key(known) == spelling_key(text))
+        };
+        if takes(field) && new.as_ref().is_some_and(|text| !is_known(text)) {
+            old.clone_from(new);
+        }
+    }
+    if takes("country") && !new.country.is_empty() {
+        all.country.clone_from(&new.country);
+    }
+    if takes("address") && new.address.is_some() {
+        all.address.clone_from(&new.address);
+    }
+    all.roles.extend(new.roles.iter().filter(|_| takes("role")));
+    for (field, scheme) in IDENTIFIER_FIELDS {
+        let found = new.identifiers.iter().find(|id| id.scheme == scheme);
+        if let Some(id) = found.filter(|id| takes(field) && !stored.identifiers.contains(id)) {
+            all.identifiers.retain(|old| old.scheme != scheme);
+            all.identifiers.push(id.clone());
+        }
+    }
+    let persons = new.contacts.iter().flatten().filter(|person| {
+        let mut known = stored.contacts.iter().flatten();
+        takes("contact") || known.any(|old| spelling_key(&old.name) == spelling_key(&person.name))
+    });
+    let persons = persons.map(|person| ContactPerson {
+        name: person.name.clone(),
+        position: person.position.clone().filter(|_| takes("position")),
+        email: person.email.clone().filter(|_| takes("email")),
+        phone: person.phone.clone().filter(|_| takes("phone")),
+    });
+    merge_contacts(&persons.collect::<Vec<_>>(), &mut all, true);
+    normalize(&mut all);
+    all
+}
+
+fn merged_terms(stored: &CustomerTerms, new: &CustomerTerms, kept: &[&str]) -> CustomerTerms {
+    let (takes, old) = (|field: &str| !kept.contains(&field), stored.clone());
+    let is_other = |code: &Option<String>| code.is_none() || old.place.as_ref().is_none_or(|old| old.locode != *code);
+    let place = new
+        .place
+        .clone()
+        .filter(|place| takes("place") && is_other(&place.locode));
+    CustomerTerms {
+        currency: new.currency.clone().filter(|_| takes("currency")).or(old.currency),
+        incoterm: new.incoterm.filter(|_| takes("incoterm")).or(old.incoterm),
+        place: place.or(old.place),
+        schedule: new.schedule.clone().filter(|_| takes("payment_terms")).or(old.schedule),
+        ..old
+    }
+}
+
+/// Replaces a generated number by that of the file, so that a namesake with another number is not matched too.
+fn give_number(context: &mut Context<'_>, partner: &mut PartnerNamed, number: String) -> Option<ImportChange> {
+    if partner.number == number {
+        return None;
+    }
+    if !context.may_amend_partners || !completion::is_sealed(partner) {
+        context.note(
+            "import.numbers-unknown",
+            format!("{} ({number})", any_language(&partner.profile.name)),
+        );
+        return None;
+    }
+    partner.number.clone_from(&number);
+    Some(ImportChange {
+        field: "number".to_owned(),
+        old: None,
+        new: Some(ImportValue::Text(number)),
+        conflict: false,
+        applied: true,
+    })
+}
+
+/// A field that was corrected by hand or would return to an earlier value is a conflict, and so is any stored term.
+fn amend(
+    context: &mut Context<'_>,
+    row: u32,
+    subject: &Subject,
+    number: Option<String>,
+    new: &Profile,
+    usual: &CustomerTerms,
+    may_be_another: bool,
+) -> Result<Document> {
+    let (workspace, language) = (context.workspace, context.language);
+    let Some(found) = PendingView::new(workspace).find_with_outbox(subject)? else {
+        return Ok(Document::unchanged());
+    };
+    let Some(Payload::PartnerAmended(mut amendment)) = amendment::initial_amendment(&found.entry.state, &found.records)
+    else {
+        return Ok(Document::unchanged());
+    };
+    if amendment.lifecycle != Lifecycle::Active {
+        context.note("import.rows-inactive", any_language(&new.name).to_owned());
+        return Ok(Document::unchanged());
+    }
+    let history = FieldHistory::load(workspace, &found, &Payload::PartnerAmended(amendment.clone()))?;
+    let stored = amendment.details.profile.clone();
+    let stored_terms =
+        sales::query::customer_terms(workspace, &PartyRef::Partner(subject.clone()))?.unwrap_or_default();
+    let values = |profile: &Profile, usual: &CustomerTerms| -> FieldValues {
+        field_values::collect([field_values::profile_entries(profile), terms::entries(usual, language)].concat())
+    };
+    let (old, edited) = (values(&stored, &stored_terms), history.edited_by_hand());
+    let term_values = field_values::collect(terms::entries(&stored_terms, language));
+    let numbering = number.and_then(|number| give_number(context, &mut amendment.details, number));
+    let (is_renumbered, mut differences) = (numbering.is_some(), Vec::from_iter(numbering));
+    for (field, value) in values(&merged(&stored, new, &[]), &merged_terms(&stored_terms, usual, &[])) {
+        if old.get(&field) != Some(&value) {
+            let conflict = may_be_another
+                || edited.contains(field.as_str())
+                || history.had_value(&field, &value)
+                || term_values.contains_key(&field);
+            differences.push(ImportChange {
+                old: old.get(&field).cloned(),
+                new: Some(value),
+                conflict,
+                applied: !conflict || context.overwrites(row, &field),
+                field,
+            });
+        }
+    }
+    let kept = differences.iter().filter(|change| !change.applied);
+    let kept: Vec<&str> = kept.map(|change| change.field.as_str()).collect();
+    amendment.details.profile = merged(&stored, new, &kept);
+    let mut changes = Vec::new();
+    if is_renumbered || amendment.details.profile != stored {
+        changes.push((Payload::PartnerAmended(amendment), PrivateValues::new()));
+    }
+    let usual = merged_terms(&stored_terms, usual, &kept);
+    if usual != stored_terms {
+        changes.push(terms_change(workspace, subject, &usual)?);
+    }
+    let mut document = Document::unchanged();
+    if !changes.is_empty() {
+        document.build = Some(Box::new(move |_| Ok(changes.clone())));
+    }
+    document.differences = Some(differences);
+    Ok(document)
+}

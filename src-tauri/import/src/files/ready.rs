@@ -1,0 +1,83 @@
+//! Holds the rows that passed the checks until they are signed, compressed to a twentieth of their size in memory.
+
+use base::error::{ErrorCode, Result, UserError};
+use flate2::Compression;
+use flate2::read::{DeflateDecoder, DeflateEncoder};
+use serde::{Deserialize, Serialize};
+use std::collections::VecDeque;
+use std::io::Read as _;
+use systems::Payload;
+use workspace::records::compose::PrivateValues;
+
+/// A row ready to be signed.
+#[derive(Serialize, Deserialize)]
+pub(super) struct ReadyRow {
+    pub(super) row: u32,
+    pub(super) id: String,
+    pub(super) payload: Payload,
+    pub(super) private: PrivateValues,
+}
+
+/// A queue of ready rows.
+#[derive(Default)]
+pub(super) struct ReadyRows {
+    count: usize,
+    /// The first rows.
+    unpacked: Vec<ReadyRow>,
+    /// The others, as lists in compressed JSON.
+    packed: VecDeque<Box<[u8]>>,
+}
+
+fn fault(error: impl ToString) -> UserError {
+    ErrorCode::ProgramFault.with("what", error)
+}
+
+fn unpack(bytes: &[u8]) -> Result<Vec<ReadyRow>> {
+    let mut text = Vec::new();
+    DeflateDecoder::new(bytes).read_to_end(&mut text).map_err(fault)?;
+    serde_json::from_slice(&text).map_err(fault)
+}
+
+impl ReadyRows {
+    pub(super) fn pack(rows: &[ReadyRow]) -> Result<Self> {
+        let (text, mut bytes) = (serde_json::to_vec(rows).map_err(fault)?, Vec::new());
+        let mut encoder = DeflateEncoder::new(text.as_slice(), Compression::fast());
+        encoder.read_to_end(&mut bytes).map_err(fault)?;
+        Ok(Self {
+            count: rows.len(),
+            unpacked: Vec::new(),
+            packed: VecDeque::from([Box::from(bytes.as_slice())]),
+        })
+    }
+
+    pub(super) const fn count(&self) -> usize {
+        self.count
+    }
+
+    /// Adds rows of which none has been taken.
+    pub(super) fn append(&mut self, later: Self) {
+        self.count += later.count;
+        self.packed.extend(later.packed);
+    }
+
+    /// Visits all rows, unpacking one list at a time.
+    pub(super) fn visit(&self, mut visit: impl FnMut(&ReadyRow) -> Result<()>) -> Result<()> {
+        self.unpacked.iter().try_for_each(&mut visit)?;
+        for bytes in &self.packed {
+            unpack(bytes)?.iter().try_for_each(&mut visit)?;
+        }
+        Ok(())
+    }
+
+    /// Removes up to `count` rows from the front.
+    pub(super) fn take(&mut self, count: usize) -> Result<Vec<ReadyRow>> {
+        while self.unpacked.len() < count
+            && let Some(bytes) = self.packed.pop_front()
+        {
+            self.unpacked.extend(unpack(&bytes)?);
+        }
+        let count = count.min(self.unpacked.len());
+        self.count -= count;
+        Ok(self.unpacked.drain(..count).collect())
+    }
+}

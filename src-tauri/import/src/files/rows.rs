@@ -1,0 +1,542 @@
+//! Parses sheet rows into payloads, private fields, errors and warnings.
+
+use super::conventions::Conventions;
+use super::groups::RowGroup;
+use super::partners::FirmClues;
+use super::survey::{Survey, VariantGroups};
+use super::types::{CorrectedCell, ImportOptions};
+use super::{product, shipment, streets, terms};
+use chrono::NaiveDate;
+use formats::fields::{CellType, Field, SheetKind, lacks_agreed_date};
+use formats::table::row::Row;
+use formats::table::{self, Cell, Mapping, Table};
+use formats::values::{self, Decimal};
+use formats::{currencies, vocabulary};
+use ledger::Party;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::parties::records::PartnerNamed;
+use systems::shared::goods::Unit;
+use workspace::records::compose::PrivateValues;
+
+/// Maximum rule violations collected per row.
+const MAX_VIOLATIONS: usize = 16;
+
+/// An error or warning that is not tied to a row number yet.
+pub(crate) struct Remark {
+    /// Field.
+    pub(crate) field: String,
+    /// The offending value.
+    pub(crate) value: String,
+    /// Message code.
+    pub(crate) code: &'static str,
+    /// The stored value or firm that the message names, if any.
+    pub(crate) stored: String,
+}
+
+impl Remark {
+    /// A remark on a field; on the whole row or file where `field` is empty.
+    pub(crate) fn new(field: &str, value: &str, code: &'static str) -> Self {
+        Self {
+            field: field.to_owned(),
+            value: value.to_owned(),
+            code,
+            stored: String::new(),
+        }
+    }
+
+    pub(super) fn with_stored(self, stored: String) -> Self {
+        Self { stored, ..self }
+    }
+}
+
+/// A row that parsed without errors.
+pub(crate) struct ValidRow {
+    /// Row of the sheet.
+    pub(crate) row: u32,
+    /// Its own id.
+    pub(crate) id: String,
+    /// The payload to sign.
+    pub(crate) payload: Payload,
+    /// Fields for commitments.
+    pub(crate) private: PrivateValues,
+    /// Partners that must be created first.
+    pub(crate) partners: Vec<PartnerNamed>,
+    /// What the sheet says of consignor and consignee; empty for other rows.
+    pub(super) clues: Vec<FirmClues>,
+    /// Its warnings.
+    pub(crate) warnings: Vec<Remark>,
+}
+
+/// A row with errors.
+pub(crate) struct InvalidRow {
+    /// Row of the sheet.
+    pub(crate) row: u32,
+    /// Its own id as far as it could be read.
+    pub(crate) id: String,
+    /// Its errors.
+    pub(crate) errors: Vec<Remark>,
+    /// Its warnings, which remain after the errors are corrected.
+    pub(crate) warnings: Vec<Remark>,
+}
+
+/// The result of parsing a sheet.
+#[derive(Default)]
+pub(crate) struct ParsedSheet {
+    /// Valid rows, in sheet order.
+    pub(crate) valid: Vec<ValidRow>,
+    /// Invalid rows, in sheet order.
+    pub(crate) invalid: Vec<InvalidRow>,
+    /// Rows skipped without an error: row number, id and reason.
+    pub(crate) skipped: Vec<(u32, String, Remark)>,
+    /// Remarks on cells that the report gives once for the file.
+    pub(crate) notes: Vec<Remark>,
+}
+
+/// The importing party and the import date.
+pub(crate) struct Importer {
+    /// Our party.
+    pub(crate) party: Party,
+    /// The day of the import.
+    pub(crate) today: NaiveDate,
+    /// Whether a street address in a place goes into a private field.
+    pub(crate) seals_addresses: bool,
+}
+
+/// The cells of one row by field.
+pub(super) struct RowParser<'a> {
+    sheet: SheetKind,
+    /// Its row of the sheet.
+    pub(super) line: u32,
+    cells: BTreeMap<&'static str, Cell>,
+    corrected: BTreeSet<&'static str>,
+    /// The formats inferred for the file.
+    pub(super) conventions: &'a Conventions,
+    /// The currency that is written in each cell of money.
+    pub(super) currencies: BTreeMap<&'static str, &'static str>,
+    errors: Vec<Remark>,
+    warnings: Vec<Remark>,
+    notes: Vec<Remark>,
+}
+
+/// A table with its mapping, corrections and inferred formats.
+pub(super) struct SheetReader<'a> {
+    pub(super) sheet: SheetKind,
+    pub(super) table: &'a Table,
+    pub(super) conventions: Conventions,
+    mapping: &'a Mapping,
+    corrections: &'a [CorrectedCell],
+    columns: Vec<Option<&'static Field>>,
+    /// The columns without a header.
+    nameless: Vec<usize>,
+    eta_is_due: bool,
+    seals_addresses: bool,
+    reads_hidden: bool,
+}
+
+impl<'a> SheetReader<'a> {
+    pub(super) fn new(
+        sheet: SheetKind,
+        table: &'a Table,
+        mapping: &'a Mapping,
+        corrections: &'a [CorrectedCell],
+        options: &ImportOptions,
+        importer: &Importer,
+    ) -> Self {
+        let columns = column_fields(sheet, table, mapping);
+        let is_shipments = sheet == SheetKind::Shipments;
+        Self {
+            sheet,
+            table,
+            conventions: Conventions::infer(sheet, table, &columns, options, importer.today),
+            mapping,
+            corrections,
+            nameless: (0..columns.len())
+                .filter(|i| columns[*i].is_none() && table.headers[*i] == table::placeholder_header(*i))
+                .collect(),
+            columns,
+            eta_is_due: is_shipments && options.eta_only != Some(true) && lacks_agreed_date(mapping),
+            seals_addresses: is_shipments && importer.seals_addresses,
+            reads_hidden: options.hidden_rows == Some(true),
+        }
+    }
+
+    /// Whether a row is left out because it is hidden.
+    pub(super) fn skips(&self, row: u32) -> bool {
+        !self.reads_hidden && self.table.source.hidden.contains(&row)
+    }
+
+    /// The cells of a row by field.
+    pub(super) fn row(&self, number: u32, cells: &Row) -> RowParser<'_> {
+        let mut row = RowParser::new(self.sheet, number, &self.conventions);
+        for (field, value) in &self.mapping.defaults {
+            row.put_cell(self.sheet.public_field(field), Cell::from_text(value));
+        }
+        for (column, field) in self.columns.iter().enumerate().filter(|(_, field)| field.is_some()) {
+            row.put_cell(*field, cells.get(column).unwrap_or_default());
+        }
+        // A separator inside a text puts every cell after it into the wrong column, and the last under no header.
+        for cell in self.nameless.iter().filter_map(|i| cells.get(*i)) {
+            if !cell.text.is_empty() {
+                row.warn("", &cell.text, "import.no-header");
+            }
+        }
+        for cell in self.corrections.iter().filter(|cell| cell.row == number) {
+            let is_eta = self.eta_is_due && cell.field == "due";
+            row.apply_correction(if is_eta { "eta" } else { &cell.field }, &cell.value);
+        }
+        if self.seals_addresses {
+            row.seal_addresses();
+        }
+        if self.sheet == SheetKind::Shipments {
+            self.add_package_type(&mut row);
+        }
+        row
+    }
+
+    /// The package type has its own column, or follows the count (`40 CTNS`), or heads its column (`Ctns`).
+    fn add_package_type(&self, row: &mut RowParser<'_>) {
+        let text = row.text("package_type").or_else(|| {
+            let count = row.text("packages")?;
+            let header = self.mapping.columns.iter().find(|(_, field)| *field == "packages");
+            let header = header.filter(|_| !count.contains(char::is_alphabetic));
+            Some(header.map_or(count, |(header, _)| header.clone()))
+        });
+        if let Some(code) = text.as_deref().and_then(vocabulary::parse_package_type) {
+            row.cells.insert("package_type", Cell::from_text(code));
+        }
+    }
+}
+
+/// Reads a section of a sheet of products or shipments.
+pub(super) fn read(reader: &SheetReader<'_>, survey: &Survey, section: &[usize], importer: &Importer) -> ParsedSheet {
+    let mut parsed = ParsedSheet::default();
+    for (number, cells) in section.iter().filter_map(|position| reader.table.rows.get(*position)) {
+        let mut row = reader.row(*number, cells);
+        if reader.skips(*number) {
+            let id = row.text("number").unwrap_or_default();
+            parsed
+                .skipped
+                .push((*number, id, Remark::new("", "", "import.row-hidden")));
+        } else if row.join_group(&survey.groups, reader.mapping) {
+            row.finish(*number, importer, survey, &mut parsed);
+        }
+    }
+    shipment::merge_container_lines(&mut parsed);
+    if reader.eta_is_due {
+        report_eta_as_due(&mut parsed);
+    }
+    parsed
+}
+
+/// The field of each column.
+fn column_fields(sheet: SheetKind, table: &Table, mapping: &Mapping) -> Vec<Option<&'static Field>> {
+    let field = |header: &String| sheet.public_field(mapping.columns.get(header)?);
+    table.headers.iter().map(field).collect()
+}
+
+/// Scripts know the only arrival column of a sheet as the field `due`.
+fn report_eta_as_due(parsed: &mut ParsedSheet) {
+    let valid = parsed.valid.iter_mut().flat_map(|row| &mut row.warnings);
+    let invalid = parsed
+        .invalid
+        .iter_mut()
+        .flat_map(|row| row.errors.iter_mut().chain(&mut row.warnings));
+    for remark in valid.chain(invalid).filter(|remark| remark.field == "eta") {
+        "due".clone_into(&mut remark.field);
+    }
+}
+
+/// Maps a path in a record body (`legs.0.from.name`) to its sheet field; `has` reports which fields have a cell.
+pub(super) fn field_of(path: &str, has: impl Fn(&str) -> bool) -> String {
+    let parts: Vec<&str> = path.split('.').collect();
+    match parts.as_slice() {
+        ["legs", _, end @ ("from" | "to" | "departs"), ..] => (*end).to_owned(),
+        ["name", language] if has(&format!("name.{language}")) => format!("name.{language}"),
+        ["name", ..] => ["name", "name.en", "name.zh", "name.de"]
+            .into_iter()
+            .find(|name| has(name))
+            .unwrap_or("name")
+            .to_owned(),
+        ["cargo", "description"] => "goods".to_owned(),
+        ["cargo", "gross_grams"] => "weight".to_owned(),
+        ["cargo", ..] => "packages".to_owned(),
+        ["net_grams", ..] if has("net_g") && !has("net_kg") => "net_g".to_owned(),
+        ["net_grams", ..] => "net_kg".to_owned(),
+        [first, ..] => (*first).to_owned(),
+        [] => String::new(),
+    }
+}
+
+impl<'a> RowParser<'a> {
+    const fn new(sheet: SheetKind, line: u32, conventions: &'a Conventions) -> Self {
+        Self {
+            sheet,
+            line,
+            cells: BTreeMap::new(),
+            corrected: BTreeSet::new(),
+            conventions,
+            currencies: BTreeMap::new(),
+            errors: Vec::new(),
+            warnings: Vec::new(),
+            notes: Vec::new(),
+        }
+    }
+
+    fn put_cell(&mut self, field: Option<&'static Field>, mut cell: Cell) {
+        let Some(field) = field.filter(|_| !cell.text.is_empty()) else {
+            return;
+        };
+        if field.cell_type != CellType::Text && !cell.text.is_ascii() {
+            // A code with Chinese characters keeps its full-width brackets.
+            let narrow = values::to_half_width(&cell.text);
+            if narrow.is_ascii() || field.cell_type != CellType::Code {
+                cell.text = narrow;
+            }
+        }
+        if field.cell_type == CellType::Money {
+            let (currency, amount) = currencies::split(&cell.text);
+            self.currencies.extend(currency.map(|currency| (field.name, currency)));
+            cell.text = amount.to_owned();
+        }
+        if matches!(field.name, "gtin" | "hs")
+            && let Some(digits) = values::whole_digits(&cell.text)
+        {
+            (cell.text, cell.is_numeric) = (digits, true);
+        }
+        self.cells.insert(field.name, cell);
+    }
+
+    /// Shops name a product only in the row of its first variant.
+    pub(super) fn open_group(&self, groups: &mut VariantGroups) {
+        let Some(group) = self.text("group") else { return };
+        groups.entry(group).or_insert_with(|| {
+            let mut shared = self.cells.clone();
+            shared.retain(|field, _| field.starts_with("name") || matches!(*field, "description" | "material"));
+            (self.line, shared)
+        });
+    }
+
+    /// Takes the names of the group's first row. `false` for a further row that holds no variant, such as that of a
+    /// picture.
+    fn join_group(&mut self, groups: &VariantGroups, mapping: &Mapping) -> bool {
+        let group = self.cell("group").and_then(|group| groups.get(&group.text));
+        let Some((_, shared)) = group.filter(|(first, _)| *first != self.line) else {
+            return true;
+        };
+        let own = |field: &&str| *field != "group" && !mapping.defaults.contains_key(*field);
+        let is_variant = self.cells.keys().any(own);
+        for (field, cell) in shared {
+            self.cells.entry(*field).or_insert_with(|| cell.clone());
+        }
+        is_variant
+    }
+
+    /// Leaves only the town of a street address in a place, and moves the whole text to a private field.
+    fn seal_addresses(&mut self) {
+        for (place, private) in [("from", "from_address"), ("to", "to_address")] {
+            let Some(cell) = self.cells.get(place).filter(|cell| !cell.broken) else {
+                continue;
+            };
+            if let Some(town) = streets::town_of_address(&cell.text) {
+                let address = cell.clone();
+                self.cells.insert(place, Cell::from_text(&town));
+                self.cells.entry(private).or_insert(address);
+            }
+        }
+    }
+
+    /// Applies a user's correction; an empty value clears the cell.
+    fn apply_correction(&mut self, field: &str, value: &str) {
+        let Some(field) = self.sheet.public_field(field) else {
+            return;
+        };
+        self.corrected.insert(field.name);
+        self.cells.remove(field.name);
+        self.currencies.remove(field.name);
+        self.put_cell(Some(field), Cell::from_text(value));
+    }
+
+    fn finish(mut self, number: u32, importer: &Importer, survey: &Survey, parsed: &mut ParsedSheet) {
+        let id = self.text("number").unwrap_or_default();
+        self.remove_unreadable();
+        for field in self.sheet.fields().iter().filter(|field| field.required) {
+            self.require(field.name);
+        }
+        let mut parsed_row = match self.sheet {
+            SheetKind::Shipments => self.parse_shipment(importer, &survey.countries),
+            SheetKind::Products => Some((self.parse_product(), Vec::new())),
+            _ => return parsed.invalid.push(self.parse_without_ledger(id)),
+        };
+        let private = self.private_fields();
+        if let Some((Payload::ShipmentPlanned(plan), _)) = &mut parsed_row {
+            plan.cargo = self.parse_cargo(&private);
+        }
+        if let Some((payload, _)) = &mut parsed_row {
+            self.validate(payload, importer);
+        }
+        // The ledger accepts both claims, but scans are then ambiguous.
+        if let Some(gtin) = survey.shared_gtins.get(&number) {
+            self.warn("gtin", gtin, "import.gtin-twice");
+        }
+        parsed.notes.append(&mut self.notes);
+        match parsed_row {
+            Some((payload, firms)) if self.errors.is_empty() => {
+                let (partners, clues) = firms.into_iter().unzip();
+                parsed.valid.push(ValidRow {
+                    row: number,
+                    id,
+                    payload,
+                    private,
+                    partners,
+                    clues,
+                    warnings: self.warnings,
+                });
+            }
+            _ => parsed.invalid.push(InvalidRow {
+                row: number,
+                id,
+                errors: self.errors,
+                warnings: self.warnings,
+            }),
+        }
+    }
+
+    /// Runs the parsers of a document's row that need no ledger, for fuzzing. Without one the row is never valid.
+    fn parse_without_ledger(mut self, id: String) -> InvalidRow {
+        self.parse_cartons();
+        self.parse_quantity("quantity", Unit::H87);
+        self.parse_money("price", "USD", 4);
+        let (row, rows) = (self.line, vec![self]);
+        let mut group = RowGroup { id, rows };
+        terms::read(&mut group);
+        InvalidRow {
+            row,
+            id: group.id,
+            errors: Vec::new(),
+            warnings: Vec::new(),
+        }
+    }
+
+    /// Removes and reports cells with a spreadsheet error such as `#N/A`, or with undecodable bytes.
+    pub(super) fn remove_unreadable(&mut self) {
+        let broken: Vec<_> = self.cells.extract_if(.., |_, cell| cell.broken).collect();
+        for (field, cell) in broken {
+            if cell.text.contains(char::REPLACEMENT_CHARACTER) {
+                self.add_error(field, &cell.text, "import.cell-unreadable");
+            } else if self.sheet.is_final() {
+                self.add_error(field, &cell.text, "import.bad-cell");
+            } else if self.sheet.public_field(field).is_some_and(|field| field.required) {
+                self.add_error(field, &cell.text, "import.cell-error");
+            } else {
+                self.warn(field, &cell.text, "import.cell-error");
+            }
+        }
+    }
+
+    /// Collects every stateless rule violation of the row, not just the first. A row with an error is never signed, so
+    /// invalid values can be replaced to continue; a valid payload is not changed.
+    fn validate(&mut self, payload: &mut Payload, importer: &Importer) {
+        for _ in 0..MAX_VIOLATIONS {
+            let Err(violation) = payload.access_set(&importer.party) else {
+                return;
+            };
+            let field = field_of(&violation.field, |name| self.cells.contains_key(name));
+            let value = self.text(&field).unwrap_or_default();
+            self.add_error(&field, &value, violation.rule);
+            let replaced = match payload {
+                Payload::ProductDefined(product) => product::replace_invalid(product, &violation.field),
+                Payload::ShipmentPlanned(shipment) => shipment::replace_invalid(shipment, &violation.field),
+                _ => false,
+            };
+            if !replaced {
+                return;
+            }
+        }
+    }
+
+    /// The text of a cell that must be filled.
+    pub(super) fn require(&mut self, field: &str) -> Option<String> {
+        let text = self.text(field);
+        if text.is_none() && self.errors.iter().all(|error| error.field != field) {
+            self.add_error(field, "", "import.missing");
+        }
+        text
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        !self.errors.is_empty()
+    }
+
+    /// Its errors, warnings and notes.
+    pub(super) fn into_remarks(self) -> [Vec<Remark>; 3] {
+        [self.errors, self.warnings, self.notes]
+    }
+
+    pub(super) fn add_error(&mut self, field: &str, value: &str, code: &'static str) {
+        self.errors.push(Remark::new(field, value, code));
+    }
+
+    pub(super) fn warn(&mut self, field: &str, value: &str, code: &'static str) {
+        self.warnings.push(Remark::new(field, value, code));
+    }
+
+    pub(super) fn push_error(&mut self, error: Remark) {
+        self.errors.push(error);
+    }
+
+    /// A warning that names a stored value or firm.
+    pub(super) fn warn_of_stored(&mut self, field: &str, value: &str, code: &'static str, stored: String) {
+        self.warnings.push(Remark::new(field, value, code).with_stored(stored));
+    }
+
+    /// A remark that the report gives once for all rows.
+    pub(super) fn add_note(&mut self, field: &str, value: &str, code: &'static str) {
+        self.notes.push(Remark::new(field, value, code));
+    }
+
+    /// Reports an unusable cell: as a warning, or as an error if the value is the user's own correction or a later
+    /// import could not add it.
+    pub(super) fn discard_cell(&mut self, field: &str, value: &str, code: &'static str) {
+        if self.sheet.is_final() {
+            // These messages say that the field was left out.
+            let code = match code {
+                "import.not-a-date" => "import.bad-date",
+                "import.not-a-number" | "import.negative" => "import.bad-number",
+                other => other,
+            };
+            self.add_error(field, value, code);
+        } else if self.corrected.contains(field) {
+            self.add_error(field, value, code);
+        } else {
+            self.warn(field, value, code);
+        }
+    }
+
+    pub(super) fn text(&self, field: &str) -> Option<String> {
+        self.cells.get(field).map(|cell| cell.text.clone())
+    }
+
+    pub(super) fn cell(&self, field: &str) -> Option<&Cell> {
+        self.cells.get(field)
+    }
+
+    /// Fields that become commitments; dates and numbers as text, since a commitment's value holds no fractions.
+    fn private_fields(&mut self) -> PrivateValues {
+        let mut fields = PrivateValues::new();
+        for field in self.sheet.fields().iter().filter(|field| field.private) {
+            let value = match field.cell_type {
+                CellType::Text if field.name == "origin" => self.parse_origin(),
+                CellType::Text => self.text(field.name),
+                CellType::Code if field.name == "size" => self.parse_usual_size(),
+                CellType::Code => self.parse_code(field.name),
+                CellType::Number | CellType::Money => self.parse_number(field.name).map(Decimal::to_text),
+                CellType::Mass => self.parse_kilograms(field.name).map(Decimal::to_text),
+                CellType::Date => self.parse_date(field.name, None).map(|time| time.to_string()),
+            };
+            fields.extend(value.map(|value| (field.name.to_owned(), json!(value))));
+        }
+        fields
+    }
+}

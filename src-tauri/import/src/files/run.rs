@@ -1,0 +1,297 @@
+//! Runs an import: signs the rows of its plan batch by batch until done or cancelled.
+
+use super::check::{ALREADY_EXISTS, violation_problem};
+use super::documents::{self, DocumentPlan};
+use super::job::{ImportJob, PlanBasis};
+use super::plan::{ImportPlan, plan_import};
+use super::ready::ReadyRow;
+use super::types::{CorrectedCell, RowProblem};
+use super::{ImportContent, ImportFile, mark_imported, save_source, status};
+use crate::event_goods::steps::GoodsPlan;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::run_logged;
+use formats::fields::SheetKind;
+use formats::table::Mapping;
+use ledger::Record;
+use node::{BatchTicket, Outcome};
+use serde_json::json;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use systems::Payload;
+use workspace::follow_up;
+use workspace::open_ledger::{Identity, Workspace};
+use workspace::records::compose::{Composer, PrivateValues, SaltedFields, Signer};
+use workspace::records::submit::{reporting_stored_records, take_receipts};
+use workspace::records::{edits, private};
+use workspace::signing::types::SignResult;
+
+/// Rows signed and submitted at once; between two batches an import can be cancelled.
+const BATCH_SIZE: usize = 200;
+/// A long file has larger batches, since each costs the same waits for the disk.
+const LARGE_BATCH_SIZE: usize = 1_000;
+/// The rows from which a file is long.
+const MANY_ROWS: usize = 5_000;
+/// Batches that may wait in memory to be indexed.
+const MAX_VIEWS_LAG: u64 = 6;
+
+/// Starts the import on its own thread.
+pub(super) fn start(
+    workspace: &Arc<Workspace>,
+    job: &Arc<ImportJob>,
+    import: &str,
+    mapping: Option<Mapping>,
+    corrections: Vec<CorrectedCell>,
+) -> Result<()> {
+    {
+        let mut progress = job.progress.lock();
+        if progress.state == "running" {
+            return Err(UserError::new(ErrorCode::ImportRunning));
+        }
+        progress.state = "running".to_owned();
+        progress.done = 0;
+        progress.error = None;
+    }
+    job.cancelled.store(false, Ordering::Release);
+    if let Some(mapping) = mapping {
+        job.file.lock().mapping = mapping;
+    }
+    let (workspace, worker, import) = (Arc::clone(workspace), Arc::clone(job), import.to_owned());
+    let work = move || {
+        let notify = || {
+            workspace
+                .listeners
+                .emit(&json!({ "event": "import", "import": import }))
+        };
+        let run = || reporting_stored_records(|| run_import(&workspace, &worker, &corrections, &notify));
+        match run_logged("import", run) {
+            Ok(state) => worker.update_progress(|progress| {
+                tracing::info!(state, accepted = progress.report.accepted, "import ended");
+                progress.state = state.to_owned();
+            }),
+            Err(error) => worker.update_progress(|progress| {
+                progress.state = "failed".to_owned();
+                progress.error = Some(error);
+            }),
+        }
+        notify();
+    };
+    let thread = std::thread::Builder::new().name("import".to_owned()).spawn(work);
+    match thread {
+        Ok(thread) => *job.thread.lock() = Some(thread),
+        Err(error) => {
+            job.update_progress(|progress| progress.state = "failed".to_owned());
+            return Err(ErrorCode::NoThread.with("what", error));
+        }
+    }
+    Ok(())
+}
+
+fn run_import(
+    workspace: &Workspace,
+    job: &ImportJob,
+    corrections: &[CorrectedCell],
+    notify: &dyn Fn(),
+) -> Result<&'static str> {
+    let file = job.file();
+    if file.content.is_status() {
+        let (report, _) = status::run(workspace, &file, corrections, job.language, true)?;
+        job.update_progress(|progress| {
+            (progress.done, progress.of, progress.report) = (report.accepted, report.accepted, report)
+        });
+        remember_file(workspace, file);
+        return Ok("done");
+    }
+    let basis = PlanBasis::now(workspace, &file, corrections)?;
+    let mut plan = match job.take_plan(basis.as_ref()) {
+        Some(previewed) => previewed,
+        None => plan_import(workspace, &file, corrections, job.language)?,
+    };
+    let total = plan.ready_count();
+    plan.report.accepted = 0;
+    job.update_progress(|progress| {
+        progress.of = total;
+        progress.report = std::mem::take(&mut plan.report);
+    });
+    if let (Some(documents), ImportContent::Sheet(sheet, _)) = (&plan.documents, &file.content)
+        && !sign_documents(workspace, job, *sheet, documents, notify)?
+    {
+        return Ok("cancelled");
+    }
+    if !sign_rows(workspace, job, &file, &mut plan, notify)? {
+        return Ok("cancelled");
+    }
+    finish_import(workspace, job, &file, plan.goods)
+}
+
+fn remember_file(workspace: &Workspace, file: ImportFile) {
+    follow_up::run(workspace, "remember an imported file", move |workspace| {
+        mark_imported(workspace, &file)
+    });
+}
+
+/// Signs the goods of an EPCIS file, whose events are stored by now, and remembers the file.
+fn finish_import(
+    workspace: &Workspace,
+    job: &ImportJob,
+    file: &ImportFile,
+    goods: Option<GoodsPlan>,
+) -> Result<&'static str> {
+    if let Some(mut goods) = goods {
+        goods.sign(workspace)?;
+        job.update_progress(|progress| progress.report.goods = goods.report());
+    }
+    // If no row was imported, the file may be tried again with other options.
+    let is_imported = {
+        let report = &job.progress.lock().report;
+        report.accepted > 0 || report.refused.iter().all(|problem| problem.code == ALREADY_EXISTS)
+    };
+    if is_imported {
+        remember_file(workspace, file.clone());
+    }
+    // Wait for the indexes, so that the imported rows are visible once `done` is reported.
+    workspace.node.wait_for_views();
+    Ok("done")
+}
+
+/// Signs documents batch by batch. Returns false if the import was cancelled.
+fn sign_documents(
+    workspace: &Workspace,
+    job: &ImportJob,
+    sheet: SheetKind,
+    plan: &DocumentPlan,
+    notify: &dyn Fn(),
+) -> Result<bool> {
+    let file = job.file();
+    // An amendment without a source file is a correction by hand.
+    let on_signed = |signed: SignResult| match sheet {
+        SheetKind::Partners => save_source(
+            workspace,
+            &file,
+            signed.records.iter().filter_map(|(id, _)| id.parse().ok()),
+        ),
+        _ => Ok(()),
+    };
+    for batch in documents::batches(sheet, &plan.ready) {
+        if job.cancelled.load(Ordering::Acquire) {
+            return Ok(false);
+        }
+        let refused = documents::sign(workspace, batch, job.language, &on_signed)?;
+        job.advance(batch.iter().map(|document| document.rows.len()).sum(), refused);
+        notify();
+    }
+    Ok(true)
+}
+
+/// Signs the partners and the rows. Returns false if the import was cancelled.
+fn sign_rows(
+    workspace: &Workspace,
+    job: &ImportJob,
+    file: &ImportFile,
+    plan: &mut ImportPlan,
+    notify: &dyn Fn(),
+) -> Result<bool> {
+    let (identity, is_epcis) = (workspace.identity(), matches!(file.content, ImportContent::Epcis(_)));
+    let size = match plan.ready.count() < MANY_ROWS {
+        true => BATCH_SIZE,
+        false => LARGE_BATCH_SIZE,
+    };
+    let settle =
+        |batch: Option<SubmittedBatch>| batch.map_or(Ok(()), |batch| batch.settle(workspace, job).map(|()| notify()));
+    let (mut partners, mut submitted, mut has_begun) = (plan.partners.as_slice(), None, false);
+    while plan.ready.count() > 0 {
+        // The last of the partners are created with the first rows.
+        let (created, later) = partners.split_at(partners.len().min(LARGE_BATCH_SIZE));
+        let rows = plan.ready.take(if later.is_empty() { size } else { 0 });
+        partners = later;
+        // The node writes the batch before meanwhile.
+        let signed = rows.and_then(|rows| SignedBatch::sign(workspace, &identity, created, rows));
+        settle(submitted.take())?;
+        workspace.node.limit_views_lag(MAX_VIEWS_LAG);
+        // An EPCIS document cannot be cancelled after its first batch.
+        if job.cancelled.load(Ordering::Acquire) && !(is_epcis && has_begun) {
+            return Ok(false);
+        }
+        (submitted, has_begun) = (Some(signed?.submit(workspace, file)?), true);
+        // Rows build on their partners, and events on earlier events.
+        if is_epcis || !created.is_empty() {
+            settle(submitted.take())?;
+        }
+    }
+    settle(submitted).map(|()| true)
+}
+
+/// The records of some partners and then of some rows, of which nothing is stored yet.
+struct SignedBatch {
+    partners: usize,
+    rows: Vec<ReadyRow>,
+    records: Vec<Record>,
+    salted: Vec<SaltedFields>,
+}
+
+/// A batch that the node is writing.
+struct SubmittedBatch {
+    partners: usize,
+    rows: Vec<ReadyRow>,
+    ticket: BatchTicket,
+}
+
+impl SignedBatch {
+    fn sign(workspace: &Workspace, identity: &Identity, partners: &[Payload], rows: Vec<ReadyRow>) -> Result<Self> {
+        let signer = Signer::new(workspace, identity);
+        let (mut composer, none) = (Composer::new(workspace), PrivateValues::new());
+        composer.preload(&identity.party, rows.iter().map(|row| &row.payload))?;
+        let payloads = partners.iter().map(|partner| (partner, &none));
+        let (mut records, mut salted) = (Vec::new(), Vec::new());
+        for (payload, private) in payloads.chain(rows.iter().map(|row| (&row.payload, &row.private))) {
+            let (draft, openings) =
+                composer.draft_with_private(&identity.party, payload, private, workspace.clock.now())?;
+            records.push(signer.sign(draft)?);
+            salted.push(openings);
+        }
+        Ok(Self {
+            partners: partners.len(),
+            rows,
+            records,
+            salted,
+        })
+    }
+
+    /// Stores the openings of private fields before the records are submitted.
+    fn submit(self, workspace: &Workspace, file: &ImportFile) -> Result<SubmittedBatch> {
+        private::store_openings(workspace, &self.records, self.salted)?;
+        edits::note(workspace, &self.records)?;
+        // An amendment without a source file is a correction by hand.
+        let rows = self.records.iter().skip(self.partners).zip(&self.rows);
+        let sourced =
+            rows.filter(|(_, row)| !matches!(row.payload, Payload::ProductDefined(_) | Payload::ShipmentPlanned(_)));
+        save_source(workspace, file, sourced.map(|(record, _)| record.id()))?;
+        Ok(SubmittedBatch {
+            partners: self.partners,
+            rows: self.rows,
+            ticket: workspace.node.submit_batch(self.records)?,
+        })
+    }
+}
+
+impl SubmittedBatch {
+    /// Waits for the outcome and adds it to the job's progress.
+    fn settle(self, workspace: &Workspace, job: &ImportJob) -> Result<()> {
+        let receipts = take_receipts(self.ticket.wait())?;
+        private::discard_refused(workspace, &receipts)?;
+        let refused: Vec<RowProblem> = receipts
+            .into_iter()
+            .skip(self.partners)
+            .zip(&self.rows)
+            .filter_map(|(receipt, row)| match receipt.outcome {
+                Outcome::Refused(violation) => Some(violation_problem(
+                    (row.row, &row.id, &row.payload),
+                    &violation.into(),
+                    job.language,
+                )),
+                Outcome::Confirmed { .. } | Outcome::Signed => None,
+            })
+            .collect();
+        job.advance(self.rows.len(), refused);
+        Ok(())
+    }
+}

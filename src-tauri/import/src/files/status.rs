@@ -1,0 +1,204 @@
+//! Reads status events from sheets and documents for `shipping::tracking`, and reports on them as an import.
+
+use super::rows::{Importer, Remark};
+use super::status_sheet::{SheetEvents, Source, milestone_columns};
+use super::types::{CorrectedCell, ImportOptions, ImportQuestion, ImportReport, RowProblem};
+use super::{ImportContent, ImportFile, current_importer, notes, parse_file, questions, row_problem};
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{self, Language};
+use formats::fields::SheetKind;
+use formats::status_layout;
+use formats::table::{MAX_FILE_BYTES, Mapping, ReadOptions, Table};
+use shipping::tracking::types::{ShipmentStatus, StatusEvent, StatusLine, StatusOutcome};
+use shipping::tracking::{self, dcsa};
+use workspace::open_ledger::Workspace;
+
+/// Lines of each outcome in a preview.
+const MAX_PREVIEWED: usize = 500;
+
+/// The events of a document in a carrier's format; none if the bytes are something else.
+pub(super) fn read_document(bytes: &[u8]) -> Option<Result<Vec<StatusEvent>>> {
+    dcsa::read_document(bytes)
+}
+
+/// The events of a file that nobody previews. Rows that cannot be read are among them, with their error.
+pub fn read_file(workspace: &Workspace, name: &str, bytes: &[u8]) -> Result<Vec<StatusEvent>> {
+    if bytes.len() > MAX_FILE_BYTES {
+        return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
+    }
+    let choices = ReadOptions {
+        kind: Some(SheetKind::Events.name()),
+        ..ReadOptions::default()
+    };
+    // Nobody would see a note that hidden rows were left out.
+    let options = ImportOptions {
+        hidden_rows: Some(true),
+        ..ImportOptions::default()
+    };
+    let file = parse_file(
+        &workspace.local_store,
+        name.to_owned(),
+        bytes.to_vec(),
+        &choices,
+        options,
+    )?;
+    let mut read = read(workspace, &file, &[])?;
+    if read.events.is_empty()
+        && matches!(&file.content, ImportContent::Sheet(_, table) if !status_layout::fits(&table.headers))
+    {
+        return Err(ErrorCode::StatusNotASheet.into());
+    }
+    for (mut event, remark) in read.unread {
+        let is_time = !remark.value.is_empty() && remark.value == event.time;
+        let code = if is_time {
+            ErrorCode::StatusTime
+        } else {
+            ErrorCode::StatusUnread
+        };
+        event.error = Some(code.with("value", remark.value));
+        read.events.push(event);
+    }
+    Ok(read.events)
+}
+
+fn read(workspace: &Workspace, file: &ImportFile, corrections: &[CorrectedCell]) -> Result<SheetEvents> {
+    match &file.content {
+        ImportContent::Sheet(_, table) => {
+            let (mapping, options) = (&file.mapping, &file.options);
+            Source {
+                table,
+                mapping,
+                corrections,
+                options,
+            }
+            .read(&current_importer(workspace)?)
+        }
+        ImportContent::Events(events) => Ok(SheetEvents {
+            events: events.to_vec(),
+            ..SheetEvents::default()
+        }),
+        ImportContent::Epcis(_) => Ok(SheetEvents::default()),
+    }
+}
+
+/// Reads a table without a ledger, for fuzzing.
+pub(super) fn read_standalone(table: &Table, mapping: &Mapping, importer: &Importer) -> Result<()> {
+    let options = &ImportOptions::default();
+    Source {
+        table,
+        mapping,
+        corrections: &[],
+        options,
+    }
+    .read(importer)
+    .map(drop)
+}
+
+/// The headers of the columns that are read although they have no field.
+pub(super) fn milestone_headers(file: &ImportFile) -> Vec<String> {
+    let ImportContent::Sheet(SheetKind::Events, table) = &file.content else {
+        return Vec::new();
+    };
+    let milestones = milestone_columns(table, &file.mapping).into_iter();
+    milestones.map(|(column, _)| table.headers[column].clone()).collect()
+}
+
+/// Previews the events of a file, or signs them, and fills in the report.
+pub(super) fn run(
+    workspace: &Workspace,
+    file: &ImportFile,
+    corrections: &[CorrectedCell],
+    language: Language,
+    signs: bool,
+) -> Result<(ImportReport, Vec<ImportQuestion>)> {
+    let (read, overwrite) = (
+        read(workspace, file, corrections)?,
+        file.options.overwrite_all == Some(true),
+    );
+    let mut status = match signs {
+        true => tracking::apply(workspace, &file.name, &read.events, overwrite)?,
+        false => tracking::preview(workspace, &read.events, overwrite)?,
+    };
+    let rows = match &file.content {
+        ImportContent::Sheet(_, table) => table.rows.len(),
+        _ => read.events.len(),
+    };
+    let mut report = ImportReport {
+        rows: saturating_u32(rows as u64),
+        accepted: status.new,
+        ..ImportReport::default()
+    };
+    let unread = |(event, remark): &(StatusEvent, Remark)| {
+        // The usual messages say that the field was left out.
+        let code = if remark.code == "import.not-a-date" {
+            "import.bad-date"
+        } else {
+            remark.code
+        };
+        row_problem(
+            event.row,
+            number_of(event),
+            &Remark::new(&remark.field, &remark.value, code),
+            language,
+        )
+    };
+    report.refused.extend(read.unread.iter().map(unread));
+    questions::explain_warnings(&read.questions, language, &mut report.refused);
+    let problems = status.lines.iter().filter(|line| line.is_problem());
+    report.refused.extend(problems.map(|line| line_problem(line, language)));
+    report.refused.sort_by_key(|problem| problem.row);
+    notes::add_file_notes(file, corrections, language, &mut report);
+    report
+        .notes
+        .extend(notes::from_cell_remarks(&read.notes, &file.mapping, language));
+    let mut listed = [0; 4];
+    status.lines.retain(|line| {
+        listed[line.outcome as usize] += 1;
+        listed[line.outcome as usize] <= MAX_PREVIEWED
+    });
+    report.status = Some(Box::new(status));
+    Ok((report, read.questions))
+}
+
+fn number_of(event: &StatusEvent) -> &str {
+    let numbers = [&event.container, &event.bill_of_lading, &event.number, &event.reference];
+    numbers.into_iter().flatten().next().map_or("", String::as_str)
+}
+
+/// A conflict or an unmatched line as the terminal prints it.
+fn line_problem(line: &StatusLine, language: Language) -> RowProblem {
+    let describe = |status: &ShipmentStatus| {
+        let kind = serde_json::json!(status.kind);
+        let kind = i18n::translate(
+            language,
+            &format!("tracking.kinds.{}", kind.as_str().unwrap_or_default()),
+            &[],
+        );
+        let place = status.place.as_ref().map_or("", |place| place.name.as_str());
+        format!("{kind} {place} {}", status.at.time)
+    };
+    let event = &line.event;
+    let mut reason = line
+        .reason
+        .as_ref()
+        .map(|reason: &UserError| reason.message(language))
+        .unwrap_or_default();
+    if let Some(signed) = &line.signed {
+        reason = format!("{reason} ({})", describe(signed));
+    }
+    let as_written = || format!("{} {}", event.text.as_deref().unwrap_or_default(), event.time);
+    let code = if line.outcome == StatusOutcome::Conflict {
+        "status.conflict"
+    } else {
+        "status.unmatched"
+    };
+    RowProblem {
+        row: event.row,
+        id: number_of(event).to_owned(),
+        field: String::new(),
+        value: line.reported.as_ref().map_or_else(as_written, describe),
+        code: code.to_owned(),
+        reason,
+    }
+}

@@ -1,0 +1,262 @@
+//! Compares the rows of an order with the stored one, and cancels it if their status says so.
+
+use super::context::Context;
+use super::documents::{Build, Document};
+use super::groups::RowGroup;
+use super::rows::RowParser;
+use super::types::ImportChange;
+use super::{field_values, legs};
+use base::convert::{in_language, parse_subject};
+use base::error::{Result, UserError};
+use base::i18n::{self, Language};
+use formats::cell_value::{self, ImportValue};
+use formats::spelling::spelling_key;
+use ledger::{Hash, Subject};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+use systems::marketplace::records::{Change, ChangeAnswered, ChangeOffered, Declined};
+use systems::marketplace::state::OrderStage;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::minor_digits;
+use systems::{Payload, Violation};
+use trade::sales;
+use trade::sales::types::{CustomerTerms, OrderSheet};
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::records::compose::PrivateValues;
+
+/// What a status comes to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Status {
+    /// A draft or quotation.
+    NoOrder,
+    Order,
+    Cancelled,
+}
+
+/// Each status with the stages that have it, and other systems' words for it.
+const STATUS_WORDS: [(Status, [OrderStage; 2], &str); 2] = [
+    (
+        Status::NoOrder,
+        [OrderStage::Enquired, OrderStage::Quoted],
+        "draft quotation quotationsent quote angebot entwurf 草稿 报价 报价单",
+    ),
+    (
+        Status::Cancelled,
+        [OrderStage::Declined, OrderStage::Cancelled],
+        "canceled cancel void voided storno annulliert abgebrochen 作废 已作废 取消",
+    ),
+];
+
+/// Other systems' words for an order that stands.
+const ORDER_WORDS: &str = "open new active confirmed approved salesorder processing shipped delivered paid completed \
+    offen neu bestätigt freigegeben versandt geliefert bezahlt 已确认 已审核 生产中 待发货 已发货 已付款 已完成";
+
+/// The statuses of the rows that are not understood. They count as orders, but may mean a cancellation.
+pub(super) fn unknown_statuses(group: &RowGroup<'_>) -> BTreeSet<String> {
+    static KNOWN: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
+        let languages = [Language::En, Language::Zh, Language::De].into_iter();
+        let labels = languages
+            .flat_map(|language| [OrderStage::Ordered, OrderStage::Agreed].map(|stage| stage_label(stage, language)));
+        labels
+            .chain(ORDER_WORDS.split(' ').map(str::to_owned))
+            .map(|text| spelling_key(&text))
+            .collect()
+    });
+    let texts = group.rows.iter().filter_map(|row| row.given_text("status"));
+    texts
+        .filter(|text| !KNOWN.contains(&spelling_key(text)) && Status::parse(text) == Status::Order)
+        .collect()
+}
+
+fn stage_label(stage: OrderStage, language: Language) -> String {
+    i18n::translate(language, &format!("states.{stage:?}").to_lowercase(), &[])
+}
+
+impl Status {
+    fn parse(text: &str) -> Self {
+        let key = spelling_key(text);
+        let is_label = |stage: &OrderStage| {
+            let labels = [Language::En, Language::Zh, Language::De].map(|language| stage_label(*stage, language));
+            labels.iter().any(|label| spelling_key(label) == key)
+        };
+        let mut all = STATUS_WORDS.iter();
+        let found =
+            all.find(|(_, stages, words)| words.split(' ').any(|word| word == key) || stages.iter().any(is_label));
+        found.map_or(Self::Order, |(status, ..)| *status)
+    }
+
+    fn of_stage(stage: OrderStage) -> Self {
+        let found = STATUS_WORDS.iter().find(|(_, stages, _)| stages.contains(&stage));
+        found.map_or(Self::Order, |(status, ..)| *status)
+    }
+
+    /// The status of an order. A line that alone is cancelled, or not yet ordered, gets an error.
+    pub(super) fn read(group: &mut RowGroup<'_>) -> Self {
+        let texts: Vec<Option<String>> = group.rows.iter().map(|row| row.given_text("status")).collect();
+        let first = texts[0].as_deref().map_or(Self::Order, Self::parse);
+        let all: Vec<Self> = texts
+            .iter()
+            .map(|text| text.as_deref().map_or(first, Self::parse))
+            .collect();
+        if all.iter().all(|status| *status == first) {
+            return first;
+        }
+        if !all.contains(&Self::Order) {
+            return Self::NoOrder;
+        }
+        for (row, text) in group.rows.iter_mut().zip(texts) {
+            if let Some(text) = text.filter(|text| Self::parse(text) != Self::Order) {
+                row.add_error("status", &text, "import.line-status");
+            }
+        }
+        Self::Order
+    }
+}
+
+/// The fields beside the lines that the rows state differently, each with its stored value.
+pub(super) fn other_terms(
+    group: &mut RowGroup<'_>,
+    stored: &OrderSheet,
+    stated: &CustomerTerms,
+    language: Language,
+) -> Vec<(&'static str, String)> {
+    let mut kept = Vec::new();
+    if Status::of_stage(stored.view.stage) != Status::Order {
+        kept.push(("status", stage_label(stored.view.stage, language)));
+    }
+    if let Some(delivery) = &stored.view.delivery {
+        if stated.incoterm.is_some_and(|new| new != delivery.incoterm) {
+            kept.push(("incoterm", format!("{:?}", delivery.incoterm)));
+        }
+        if (stated.place.as_ref()).is_some_and(|new| !legs::same_place(new, &delivery.place)) {
+            kept.push(("place", delivery.place.name.clone()));
+        }
+        // A deadline is the end of a day at its place, or on the computer that entered it.
+        let day = match field_values::time_value(delivery.by, Some(&delivery.place)) {
+            Some(ImportValue::Day(day)) => day,
+            _ => days::day_of(delivery.by).to_string(),
+        };
+        let due = group.rows.iter_mut().filter_map(|row| row.parse_day("due")).max();
+        if due.is_some_and(|new| new.to_string() != day) {
+            kept.push(("due", day));
+        }
+    }
+    let wording = stated.schedule.as_deref().map(sales::query::schedule_wording);
+    if wording.is_some() && wording != stored.payment_terms {
+        let old = stored.payment_terms.as_ref();
+        kept.push((
+            "payment_terms",
+            old.map_or("", |old| in_language(old, language)).to_owned(),
+        ));
+    }
+    let ordered = days::day_of(stored.date);
+    if (group.stating("ordered").parse_day("ordered")).is_some_and(|new| new != ordered) {
+        kept.push(("ordered", ordered.to_string()));
+    }
+    let reference = group.stating("reference").given_code("reference");
+    if reference.is_some() && reference != stored.terms.reference {
+        kept.push(("reference", stored.terms.reference.clone().unwrap_or_default()));
+    }
+    let currency = stored.currency.as_deref().unwrap_or_default();
+    let freight = group
+        .stating("freight")
+        .parse_money("freight", currency, minor_digits(currency));
+    if freight.is_some_and(|(new, _)| new != stored.freight)
+        && let ImportValue::Number(old) = cell_value::money_value(stored.freight, currency)
+    {
+        kept.push(("freight", old));
+    }
+    kept
+}
+
+/// What rows that are cancelled, or no order, mean for the stored order. A cancellation is final, so it is a conflict if
+/// anything rests on the order, or if it may be meant for only some lines.
+pub(super) fn apply_status(
+    context: &Context<'_>,
+    group: &mut RowGroup<'_>,
+    stored: &OrderSheet,
+    status: Status,
+) -> Result<Option<Document>> {
+    let (view, language) = (&stored.view, context.language);
+    let old = stage_label(view.stage, language);
+    // A firm with a key must agree itself.
+    let needs_consent = view.stage == OrderStage::Agreed && matches!(view.buyer, PartyRef::Party(_));
+    if status != Status::Cancelled || needs_consent {
+        return Ok(Document::keeping(group, vec![("status", old)]));
+    }
+    let has_products = |row: &&mut RowParser<'_>| row.cell("product").or(row.cell("name")).is_some();
+    let is_marked_throughout =
+        (group.rows.iter()).all(|row| row.cell("number").is_none() || row.given_text("status").is_some());
+    let products = group.rows.iter_mut().filter(has_products);
+    let products: BTreeSet<Subject> = products.filter_map(|row| Some(context.product(row)?.subject)).collect();
+    let ordered: BTreeSet<Subject> = stored.lines.iter().map(|line| line.product.clone()).collect();
+    let obstacle = if !view.shipments.is_empty() || !view.invoices.is_empty() || view.contract.is_some() {
+        Some("import.cancel-begun")
+    } else if !is_marked_throughout || !(products.is_empty() || products == ordered) {
+        Some("import.cancel-partial")
+    } else {
+        None
+    };
+    let row = group.first();
+    let applied = obstacle.is_none() || context.overwrites(row.line, "status");
+    let mut document = match obstacle.filter(|_| !applied) {
+        Some(code) => {
+            row.warn("status", &row.text("status").unwrap_or_default(), code);
+            Document::default()
+        }
+        None => cancellation(parse_subject(&view.subject)?, view.stage),
+    };
+    document.differences = Some(vec![ImportChange {
+        field: "status".to_owned(),
+        old: Some(ImportValue::Text(old)),
+        new: Some(ImportValue::Text(stage_label(OrderStage::Cancelled, language))),
+        conflict: obstacle.is_some(),
+        applied,
+    }]);
+    Ok(Some(document))
+}
+
+/// Whether the stored order has this status already.
+pub(super) fn has_status(stored: &OrderSheet, status: Status) -> bool {
+    Status::of_stage(stored.view.stage) == status
+}
+
+/// An agreed order is cancelled as on its page: we propose it, and enter the consent of the customer, who has no key.
+fn cancellation(order: Subject, stage: OrderStage) -> Document {
+    let signing = |payload: Payload| -> Build { Box::new(move |_| Ok(vec![(payload.clone(), PrivateValues::new())])) };
+    if stage != OrderStage::Agreed {
+        return Document {
+            build: Some(signing(Payload::OrderDeclined(Declined { order }))),
+            ..Document::default()
+        };
+    }
+    let proposal = Payload::ChangeOffered(ChangeOffered {
+        order: order.clone(),
+        change: Change::Cancel {},
+        parts: None,
+    });
+    let consent: Build = Box::new(move |workspace: &Workspace| {
+        let open = sales::query::order_sheet(workspace, &order)?.view.change;
+        let offer = open.and_then(|open| open.record.parse::<Hash>().ok());
+        let gone = || {
+            UserError::from(Violation {
+                rule: "marketplace.offer-gone",
+                field: "offer".to_owned(),
+                values: BTreeMap::new(),
+            })
+        };
+        let answer = ChangeAnswered {
+            order: order.clone(),
+            offer: offer.ok_or_else(gone)?,
+            agreed: Some(Change::Cancel {}),
+            parts: None,
+        };
+        Ok(vec![(Payload::ChangeAnswered(answer), PrivateValues::new())])
+    });
+    Document {
+        build: Some(signing(proposal)),
+        follow_up: Some(consent),
+        ..Document::default()
+    }
+}

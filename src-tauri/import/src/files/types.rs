@@ -1,0 +1,256 @@
+//! Request and reply types of the import calls.
+
+use base::error::UserError;
+use formats::cell_value::ImportValue;
+use formats::table::{Mapping, Worksheet};
+use goods::events::types::EventGoodsReport;
+use serde::{Deserialize, Serialize};
+use shipping::tracking::types::StatusReport;
+use std::collections::BTreeMap;
+use systems::shared::goods::LocalText;
+use ts_rs::TS;
+
+/// A cell that the user corrected.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct CorrectedCell {
+    /// Row of the sheet: 2 is the first below the header.
+    pub row: u32,
+    /// Field.
+    pub field: String,
+    /// New text.
+    pub value: String,
+}
+
+/// The user's choices for reading a file. They hold for the import that starts from this preview.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct ImportOptions {
+    /// Name of the sheet of a workbook; none: the first visible one with the needed columns.
+    pub sheet: Option<String>,
+    /// Encoding of a text file, such as `gbk` or `windows-1250`; none: detected.
+    pub encoding: Option<String>,
+    /// The row on which the header starts, from 1; none: detected.
+    pub header_row: Option<u32>,
+    /// Field → `point`, `comma`, `dmy`, `mdy` or `ymd`. The keys `numbers` and `dates` apply to all such columns. The
+    /// key `mode` sets the mode of new shipments that have none: `rail`, `sea`, `air`, `road` or `barge`. The keys
+    /// `currency`, `incoterm` and `weights` answer the questions on orders and packing lists.
+    pub formats: Option<BTreeMap<String, String>>,
+    /// Field → value for every row that has none. Unlike the defaults of a mapping, these are not remembered.
+    pub defaults: Option<BTreeMap<String, String>>,
+    /// Import hidden rows too.
+    pub hidden_rows: Option<bool>,
+    /// An ETA column fills the ETA alone. Otherwise it also gives a new shipment its agreed date, if no column does.
+    pub eta_only: Option<bool>,
+    /// Conflicts, by row and field, in which the file's value is taken.
+    pub overwrite: Option<Vec<(u32, String)>>,
+    /// Take the file's value in every conflict.
+    pub overwrite_all: Option<bool>,
+    /// Corrected cells. The previewed values include them; the report is that of the file itself.
+    pub corrections: Option<Vec<CorrectedCell>>,
+    /// Store the events of an EPCIS file, and create no products, lots or serial numbers from them.
+    pub events_only: Option<bool>,
+    /// Language of the report; none: that of the settings.
+    pub language: Option<String>,
+    /// List each code of a problem for this many rows, and none while the import runs; the other rows are counted.
+    /// None: list all.
+    pub max_problems: Option<u32>,
+}
+
+/// A column that can be read in more than one way, or a field such as `mode` or `currency` that rows leave out.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ImportQuestion {
+    /// Its field.
+    pub field: String,
+    /// Its header.
+    pub column: String,
+    /// A cell of it.
+    pub example: String,
+    /// Each format that fits, with what the example then means.
+    pub readings: Vec<(String, ImportValue)>,
+    /// The format that was chosen. Until there is one, such cells are left out and the mode is road.
+    pub chosen: Option<String>,
+}
+
+/// Preview of the rows that are not rejected.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct ImportValues {
+    /// Number of rows that are new.
+    pub new: u32,
+    /// Number of rows that amend what is stored.
+    pub changed: u32,
+    /// Number of rows for which nothing is signed.
+    pub unchanged: u32,
+    /// Number of rows with a conflict; each is also changed or unchanged.
+    pub conflicts: u32,
+    /// The first 500 rows of each of these groups.
+    pub rows: Vec<ImportRow>,
+    /// The partners that will be created, each with its country or an empty text.
+    #[ts(as = "Option<Vec<(LocalText, String)>>", optional)]
+    pub partners: Vec<(LocalText, String)>,
+}
+
+/// A row as it will be signed.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ImportRow {
+    /// Row of the sheet.
+    pub row: u32,
+    /// Its own number.
+    pub id: String,
+    /// `new`, `changed`, `unchanged`.
+    pub state: String,
+    /// The fields of a new row.
+    pub values: BTreeMap<String, ImportValue>,
+    /// Its differences from the stored values.
+    pub changes: Vec<ImportChange>,
+}
+
+/// A field in which a row differs from what is stored.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ImportChange {
+    /// Field.
+    pub field: String,
+    /// Stored now.
+    pub old: Option<ImportValue>,
+    /// In the file.
+    pub new: Option<ImportValue>,
+    /// The stored value is a correction by hand, or the file would put back an earlier value.
+    pub conflict: bool,
+    /// The file's value will be signed.
+    pub applied: bool,
+}
+
+/// The preview of an import file.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ImportPreview {
+    /// The id to pass to `import-start`.
+    pub import: String,
+    /// `epcis`, `events`, `shipments`, `products`, `partners`, `lots`, `orders`, `packing`.
+    pub r#as: String,
+    /// Column headers of a sheet; empty for EPCIS.
+    pub columns: Vec<String>,
+    /// Fields a column can be given to, with whether they are required.
+    pub fields: Vec<(String, bool)>,
+    /// The mapping in use.
+    pub mapping: Mapping,
+    /// First rows as text.
+    pub sample: Vec<Vec<String>>,
+    /// Outcome if imported now.
+    pub report: ImportReport,
+    /// The sheets of a workbook that are not empty.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub sheets: Option<Vec<Worksheet>>,
+    /// The sheet that was read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub sheet: Option<String>,
+    /// The encoding in which a text file was read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub encoding: Option<String>,
+    /// The row on which the header of a table starts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub header_row: Option<u32>,
+    /// The columns of a status sheet that are read as milestones.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub milestones: Vec<String>,
+    /// Preview of a table's rows.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub values: Option<ImportValues>,
+    /// Columns whose format the user must choose, or has chosen.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<ImportQuestion>>", optional)]
+    pub questions: Vec<ImportQuestion>,
+}
+
+/// A note on something guessed or skipped in the file as a whole.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ImportNote {
+    /// Its message code.
+    pub code: String,
+    /// The sheets, rows, columns or encoding it names.
+    pub value: String,
+    /// The message, in the requested language.
+    pub reason: String,
+}
+
+/// The outcome of an import or dry run (the format of `sealroad import --json`).
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct ImportReport {
+    /// Rows or events in the file.
+    pub rows: u32,
+    /// Number of valid ones.
+    pub accepted: u32,
+    /// Errors of the rejected ones.
+    pub refused: Vec<RowProblem>,
+    /// Warnings about accepted ones.
+    pub doubtful: Vec<RowProblem>,
+    /// The rejected rows that `max_problems` leaves out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<UnlistedRows>>", optional)]
+    pub unlisted_refused: Vec<UnlistedRows>,
+    /// The rows with warnings that `max_problems` leaves out.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<UnlistedRows>>", optional)]
+    pub unlisted_doubtful: Vec<UnlistedRows>,
+    /// When this exact file was imported before, if it was.
+    pub already_imported: Option<String>,
+    /// Notes on the file as a whole; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<ImportNote>>", optional)]
+    pub notes: Vec<ImportNote>,
+    /// For status events: their outcomes, with the first 500 lines of each. Conflicts and unmatched ones are also refused.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub status: Option<Box<StatusReport>>,
+    /// For an EPCIS file: the products, lots and serial numbers that its events come to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub goods: Option<Box<EventGoodsReport>>,
+}
+
+/// Rows whose problems are counted but not listed.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct UnlistedRows {
+    /// The codes that each of them has.
+    pub codes: Vec<String>,
+    /// Their number.
+    pub rows: u32,
+}
+
+/// A problem with a row.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct RowProblem {
+    /// Row of the sheet (2 is the first below the header) or number of the event (from 1).
+    pub row: u32,
+    /// Its own id, as far as it could be read.
+    pub id: String,
+    /// Field.
+    pub field: String,
+    /// The offending value.
+    pub value: String,
+    /// Message code.
+    pub code: String,
+    /// The message, in the requested language.
+    pub reason: String,
+}
+
+/// The progress of an import.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ImportProgress {
+    /// `running`, `done`, `cancelled`, `failed`.
+    pub state: String,
+    /// Rows done.
+    pub done: u32,
+    /// Total rows to import.
+    pub of: u32,
+    /// The report so far.
+    pub report: ImportReport,
+    /// Why it failed.
+    pub error: Option<UserError>,
+}

@@ -1,0 +1,271 @@
+//! Reads the lines of an order or price list from pasted text or a file. It signs nothing: what it cannot read for
+//! certain goes to the grid as written, and what it leaves out is listed.
+
+pub mod calls;
+mod columns;
+mod figure;
+mod prose;
+#[cfg(test)]
+mod tests;
+
+use base::convert::decode_base64;
+use base::error::{ErrorCode, Result, UserError};
+use figure::{Figure, is_product_of, parse_currency, plain_text};
+use formats::spelling::tokenize;
+use formats::table::Cell;
+use formats::table::raw::{clean_cell, read_sheets, split_text};
+use formats::values::DecimalMark;
+use formats::vocabulary::parse_unit;
+use goods::supply_chain::catalog::{Catalog, CatalogProduct};
+use std::collections::BTreeSet;
+use systems::shared::goods::Unit;
+use trade::sales::query::{MAX_LINES, MAX_LIST_PRICES};
+use trade::sales::types::{LineColumn, LinesSource, PastedLine, PastedLines};
+
+/// Longest pasted text: 1 MiB.
+const MAX_TEXT_BYTES: usize = 1024 * 1024;
+/// Largest file as base64: 16 MiB of content, since orders often hold pictures.
+const MAX_FILE_BYTES: usize = 16 * 1024 * 1024 / 3 * 4;
+/// Rows that are looked at; twice the longest list.
+const MAX_ROWS: usize = 2 * MAX_LIST_PRICES;
+/// Leading rows searched for the header.
+const HEADER_SEARCH_ROWS: usize = 40;
+/// Characters of a line of running text that are read.
+const MAX_PROSE_CHARS: usize = 500;
+/// First words of a row of totals.
+const TOTAL_WORDS: &str = "total totals subtotal sub grand sum summe gesamt gesamtsumme gesamtbetrag zwischensumme \
+    nettosumme insgesamt 合计 总计 小计 共计 总金额 总额 合 总";
+
+/// Reads the lines and matches them with these products.
+pub fn read_lines(source: &LinesSource, products: &[CatalogProduct]) -> Result<PastedLines> {
+    let reader = Reader {
+        catalog: Catalog::new(products),
+        is_price_list: source.price_list == Some(true),
+        chosen: source.columns.as_deref(),
+    };
+    let too_large = |field: &str, mib: usize| ErrorCode::SalesBlockLarge.at(field).with("most", mib);
+    let read = match (&source.file, source.text.as_deref().unwrap_or_default()) {
+        (Some(file), _) if file.len() > MAX_FILE_BYTES => return Err(too_large("file", 16)),
+        (Some(file), _) => {
+            let sheets = read_sheets(&decode_base64(file, "file")?, MAX_ROWS)?;
+            let read = sheets.iter().map(|rows| reader.table(rows));
+            let mut read = read.collect::<Result<Vec<_>>>()?.into_iter();
+            read.find(|read| !read.lines.is_empty()).unwrap_or_default()
+        }
+        (None, text) if text.len() > MAX_TEXT_BYTES => return Err(too_large("text", 1)),
+        (None, text) => reader.text(text)?,
+    };
+    match read.lines.len() {
+        0 => Err(ErrorCode::SalesNoLines.into()),
+        count if count > reader.max_lines() => Err(reader.too_many()),
+        _ => Ok(read),
+    }
+}
+
+struct Reader<'a> {
+    catalog: Catalog<'a>,
+    is_price_list: bool,
+    chosen: Option<&'a [LineColumn]>,
+}
+
+/// A row with what its columns hold.
+struct Row<'a> {
+    cells: &'a [Cell],
+    roles: &'a [LineColumn],
+}
+
+impl<'a> Row<'a> {
+    fn all(&self, role: LineColumn) -> impl Iterator<Item = &'a Cell> {
+        let cells = self.cells.iter().zip(self.roles);
+        let cells = cells.filter(move |(cell, other)| **other == role && !cell.text.is_empty());
+        cells.map(|(cell, _)| cell)
+    }
+
+    fn text(&self, role: LineColumn) -> &'a str {
+        self.all(role).next().map_or("", |cell| cell.text.as_str())
+    }
+
+    fn figures(&self) -> [Option<Figure>; 3] {
+        let roles = [LineColumn::Quantity, LineColumn::Price, LineColumn::Amount];
+        roles.map(|role| self.all(role).next().and_then(Figure::parse))
+    }
+}
+
+fn row_text(cells: &[Cell]) -> String {
+    let texts = cells.iter().map(|cell| cell.text.as_str());
+    texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join(" ")
+}
+
+impl Reader<'_> {
+    const fn max_lines(&self) -> usize {
+        if self.is_price_list { MAX_LIST_PRICES } else { MAX_LINES }
+    }
+
+    fn too_many(&self) -> UserError {
+        ErrorCode::SalesTooManyLines.with("most", self.max_lines())
+    }
+
+    /// Reads a text as a table if its lines have separators, and else as running text.
+    fn text(&self, text: &str) -> Result<PastedLines> {
+        let lines = text.split(['\r', '\n']).map(|line| line.trim_start_matches(['>', ' ']));
+        let lines: Vec<&str> = lines.filter(|line| !line.trim().is_empty()).collect();
+        if lines.len() > MAX_ROWS {
+            return Err(self.too_many());
+        }
+        let count = |mark: char| lines.iter().filter(|line| line.contains(mark)).count();
+        let is_csv = |line: &&str| line.split(',').count() > 2 && !line.contains(", ") && !line.contains("  ");
+        let has_commas = lines.iter().all(is_csv);
+        let separator = ['\t', '|'].into_iter().find(|mark| count(*mark) > 0);
+        let separator = separator.or((count(';') * 2 > lines.len()).then_some(';'));
+        if let Some(separator) = separator.or(has_commas.then_some(',')) {
+            let read = self.table(&split_text(&lines.join("\n"), separator)?)?;
+            // A signature may have a bar, and a sentence commas.
+            if !read.lines.is_empty() {
+                return Ok(read);
+            }
+        }
+        let cells_of = |line: &&str| {
+            let cells = line.split("  ").map(clean_cell);
+            cells.filter(|cell| !cell.text.is_empty()).collect::<Vec<Cell>>()
+        };
+        let aligned: Vec<Vec<Cell>> = lines.iter().map(cells_of).collect();
+        let header = aligned.iter().find_map(|row| columns::from_header(row));
+        let widths = aligned.iter().filter(|row| row.len() > 2 && !self.is_total(row));
+        // With a cell left empty, aligned columns cannot be told apart by their order.
+        if header.is_some_and(|header| widths.map(Vec::len).all(|width| width == header.len())) {
+            return self.table(&aligned);
+        }
+        let split = |line: &&str| {
+            let line: String = clean_cell(line).text.chars().take(MAX_PROSE_CHARS).collect();
+            prose::split_line(&line, &self.catalog, self.is_price_list)
+        };
+        let rows: Vec<Vec<Cell>> = lines.iter().map(split).collect();
+        let written = |index: usize| row_text(&aligned[index]);
+        Ok(self.lines(&rows, &prose::COLUMNS, &written))
+    }
+
+    fn table(&self, rows: &[Vec<Cell>]) -> Result<PastedLines> {
+        if rows.len() > MAX_ROWS {
+            return Err(self.too_many());
+        }
+        let mut leading = rows.iter().take(HEADER_SEARCH_ROWS).enumerate();
+        let header = leading.find_map(|(index, row)| Some((index, columns::from_header(row)?)));
+        let (above, body) = rows.split_at(header.as_ref().map_or(0, |(index, _)| index + 1));
+        let has_figure = |row: &&[Cell]| row.len() > 1 && row.iter().any(|cell| Figure::parse(cell).is_some());
+        let data = body.iter().map(Vec::as_slice).filter(has_figure);
+        let data: Vec<&[Cell]> = data.filter(|row| !self.is_total(row)).collect();
+        let roles = match (self.chosen, header) {
+            (Some(chosen), _) => chosen.to_vec(),
+            (None, Some((_, mut roles))) => {
+                // `Item` heads the positions as often as the article numbers.
+                if roles.first() == Some(&LineColumn::Number) && columns::is_position(&data, 0) {
+                    roles[0] = LineColumn::Ignored;
+                }
+                roles
+            }
+            (None, None) => columns::from_values(&data, &self.catalog, self.is_price_list),
+        };
+        let mut read = self.lines(body, &roles, &|index| row_text(&body[index]));
+        let labels = above.last().map(Vec::as_slice).or(data.first().copied());
+        let label = |column: usize| labels.and_then(|row| row.get(column)).map(|cell| cell.text.clone());
+        let labelled = roles.iter().enumerate();
+        read.columns = labelled
+            .map(|(column, role)| (label(column).unwrap_or_default(), *role))
+            .collect();
+        let words = above.last().into_iter().flatten();
+        let words = words.flat_map(|cell| cell.text.split([' ', '(', ')', '（', '）', '/', '[', ']']));
+        for currency in words.filter_map(parse_currency) {
+            if !read.currencies.iter().any(|known| known == currency) {
+                read.currencies.push(currency.to_owned());
+            }
+        }
+        Ok(read)
+    }
+
+    fn is_total(&self, cells: &[Cell]) -> bool {
+        let is_known = |cell: &Cell| self.catalog.by_name(&cell.text).is_some();
+        let first = cells.iter().find(|cell| !cell.text.is_empty());
+        let word = first.filter(|cell| !is_known(cell) && self.catalog.by_code(&cell.text).is_none());
+        let word = word.and_then(|cell| tokenize(&cell.text).into_iter().next());
+        word.is_some_and(|word| TOTAL_WORDS.split_whitespace().any(|total| total == word))
+    }
+
+    /// `written` gives a row as it was pasted.
+    fn lines(&self, rows: &[Vec<Cell>], roles: &[LineColumn], written: &dyn Fn(usize) -> String) -> PastedLines {
+        let row_of = |index: usize| Row {
+            cells: &rows[index],
+            roles,
+        };
+        let figures = (0..rows.len()).flat_map(|index| row_of(index).figures());
+        let figures: Vec<Figure> = figures.flatten().collect();
+        let marks: BTreeSet<DecimalMark> = figures.iter().filter_map(Figure::mark).collect();
+        let mark = marks.first().copied().filter(|_| marks.len() == 1);
+        let currencies: BTreeSet<&str> = figures.iter().filter_map(|figure| figure.currency).collect();
+        let mut read = PastedLines {
+            currencies: currencies.into_iter().map(str::to_owned).collect(),
+            ..PastedLines::default()
+        };
+        for (index, cells) in rows.iter().enumerate() {
+            if self.is_total(cells) {
+                let [_, price, amount] = row_of(index).figures();
+                let total = amount.or(price).and_then(|total| total.value(mark, false));
+                read.total = total.map(plain_text).or(read.total);
+            } else if let Some(line) = self.line(&row_of(index), mark) {
+                read.lines.push(line);
+            } else if columns::from_header(cells).is_none() {
+                read.skipped
+                    .extend(Some(written(index)).filter(|text| text.contains(char::is_alphanumeric)));
+            }
+        }
+        read
+    }
+
+    fn line(&self, row: &Row<'_>, mark: Option<DecimalMark>) -> Option<PastedLine> {
+        let (mut number, mut name) = (row.text(LineColumn::Number), row.text(LineColumn::Name));
+        let mut codes = row.all(LineColumn::Number).chain(row.all(LineColumn::Name));
+        let by_code = codes.find_map(|cell| self.catalog.by_code(&cell.text));
+        // A column `Product` may hold names.
+        if name.is_empty() && !columns::is_like_code(number) {
+            std::mem::swap(&mut number, &mut name);
+        }
+        let by_name = self.catalog.by_name(name);
+        let product = by_code.or(by_name.filter(|_| number.is_empty()));
+        let [quantity, price, amount] = row.figures();
+        let needed = match self.is_price_list {
+            true => LineColumn::Price,
+            false => LineColumn::Quantity,
+        };
+        let is_left_empty = row.roles.contains(&needed) && row.text(needed).is_empty() && price.is_none();
+        let has_digits = row.text(needed).contains(|c: char| c.is_ascii_digit());
+        let is_described = !(number.is_empty() && name.is_empty()) && (has_digits || price.is_some());
+        if !is_described && (product.is_none() || is_left_empty) {
+            return None;
+        }
+        let unit_word = row.text(LineColumn::Unit);
+        let stated = parse_unit(unit_word).or(quantity.as_ref().and_then(|quantity| quantity.unit));
+        let unit = stated.or(product.map(|product| product.unit));
+        let is_count = matches!(unit, Some(Unit::H87 | Unit::SET | Unit::PR));
+        let figures = [(&quantity, is_count), (&price, false), (&amount, false)];
+        let values = figures.map(|(figure, is_count)| figure.as_ref()?.value(mark, is_count));
+        let follows = matches!(values, [Some(a), Some(b), Some(c)] if is_product_of(a, b, c));
+        let text = |place: usize, role: LineColumn| match (values[place], figures[place].0) {
+            (Some(value), _) => plain_text(value),
+            (None, Some(figure)) => figure.digits.clone(),
+            (None, None) => row.text(role).to_owned(),
+        };
+        Some(PastedLine {
+            product: product.cloned(),
+            suggestion: by_name.filter(|_| product.is_none()).cloned(),
+            number: number.to_owned(),
+            name: name.to_owned(),
+            quantity: text(0, LineColumn::Quantity),
+            unit: stated.map_or_else(|| unit_word.to_owned(), |unit| format!("{unit:?}")),
+            price: text(1, LineColumn::Price),
+            amount: if follows {
+                String::new()
+            } else {
+                text(2, LineColumn::Amount)
+            },
+        })
+    }
+}

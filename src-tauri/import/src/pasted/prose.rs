@@ -1,0 +1,113 @@
+//! Takes apart a line of running text, such as `2. LT-100 table lamp, 500 pcs x USD 3.85`.
+
+use super::columns::is_like_code;
+use super::figure::{Figure, parse_currency};
+use formats::spelling::is_han;
+use formats::table::Cell;
+use formats::values::to_half_width;
+use formats::vocabulary::parse_unit;
+use goods::supply_chain::catalog::Catalog;
+use systems::shared::goods::Unit;
+use trade::sales::types::LineColumn::{self, Amount, Name, Number, Price, Quantity};
+
+/// The cells that [`split_line`] returns.
+pub(super) const COLUMNS: [LineColumn; 5] = [Number, Name, Quantity, Price, Amount];
+/// Words that join the parts of a line, in lower case.
+const JOINERS: &str = "x × * @ à = - – • at of je zu per each qty quantity price menge preis 数量 单价 金额";
+
+/// The words of a line. Chinese has no spaces, so a change of script ends a word too.
+fn words_of(line: &str) -> Vec<String> {
+    let (mut spaced, mut was_han) = (String::new(), false);
+    for c in to_half_width(line).chars() {
+        if is_han(c) != std::mem::replace(&mut was_han, is_han(c)) {
+            spaced.push(' ');
+        }
+        match c {
+            '@' | '=' | '×' | '*' | ':' | ';' | '。' | '、' | '\t' => spaced.push(' '),
+            _ => spaced.push(c),
+        }
+    }
+    let mut words: Vec<&str> = spaced.split_whitespace().collect();
+    let is_position = |word: &&str| word.strip_suffix(['.', ')']).is_some_and(|n| n.parse::<u16>().is_ok());
+    if words.first().is_some_and(is_position) {
+        words.remove(0);
+    }
+    let words = words.into_iter().map(|word| word.trim_matches([',', '/']));
+    words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
+fn figure_of(word: &str) -> Option<Figure> {
+    Figure::parse(&Cell::from_text(word))
+}
+
+/// Joins each number with the currency before or after it and the unit after it.
+fn join_figures(words: Vec<String>) -> Vec<String> {
+    // In `3,85 EUR 385,00 EUR` the currency follows its number.
+    let currency_leads = words.last().is_none_or(|word| parse_currency(word).is_none());
+    let mut joined: Vec<String> = Vec::new();
+    for word in words {
+        let joins = joined
+            .last()
+            .is_some_and(|last| match (figure_of(last), figure_of(&word)) {
+                (None, Some(next)) => currency_leads && next.currency.is_none() && parse_currency(last).is_some(),
+                _ => false,
+            });
+        match joined.last_mut() {
+            Some(last) if joins => *last = format!("{last} {word}"),
+            _ => joined.push(word),
+        }
+    }
+    let mut figures: Vec<String> = Vec::new();
+    for word in joined {
+        let head = word.split('/').next().unwrap_or_default();
+        let is_suffix = parse_currency(head).is_some() || parse_unit(head).is_some() || word == "x";
+        match figures.last_mut() {
+            Some(last) if is_suffix && figure_of(last).is_some() => *last = format!("{last} {word}"),
+            _ => figures.push(word),
+        }
+    }
+    figures
+}
+
+/// The cells of a line, in the order of [`COLUMNS`].
+pub(super) fn split_line(line: &str, catalog: &Catalog<'_>, is_price_list: bool) -> Vec<Cell> {
+    let mut words = words_of(line);
+    // A bare number is an article number only at the start.
+    let is_known = |(place, word): (usize, &String)| {
+        catalog.by_code(word).is_some() && (place == 0 || word.len() >= 8 || figure_of(word).is_none())
+    };
+    let known = words.iter().enumerate().position(is_known);
+    let mut number = known.map(|place| words.remove(place));
+    let mut words = join_figures(words);
+    words.retain(|word| !JOINERS.split(' ').any(|joiner| joiner == word.to_lowercase()));
+    let mut take = |test: &dyn Fn(&str, &Figure) -> bool| {
+        let mut all = words.iter();
+        let place = all.position(|word| figure_of(word).is_some_and(|figure| test(word, &figure)));
+        place.map(|place| words.remove(place))
+    };
+    let [mut price, mut amount] = [(); 2].map(|()| take(&|_, figure| figure.currency.is_some()));
+    // A length or mass may be part of the name, so only a count is taken from anywhere.
+    let is_count = |figure: &Figure| matches!(figure.unit, Some(Unit::H87 | Unit::SET | Unit::PR));
+    let mut quantity = take(&|_, figure| is_count(figure)).or_else(|| take(&|word, _| word.ends_with('x')));
+    let is_marked = quantity.is_some() || price.is_some();
+    let has_quantity = quantity.is_some() || is_price_list;
+    let open = usize::from(!has_quantity) + if price.is_some() { 0 } else { 2 };
+    let at_end = words.iter().rev().take_while(|word| figure_of(word).is_some()).count();
+    let mut rest = words.split_off(words.len() - at_end.min(open)).into_iter();
+    if !has_quantity {
+        quantity = rest.next();
+    }
+    if price.is_none() {
+        (price, amount) = (rest.next(), rest.next());
+    }
+    if number.is_none() && words.first().is_some_and(|word| is_like_code(word)) {
+        number = Some(words.remove(0));
+    }
+    let name = words.join(" ");
+    // Addresses and telephone numbers end in digits too.
+    if !is_marked && number.is_none() && catalog.by_name(&name).is_none() {
+        (quantity, price, amount) = (None, None, None);
+    }
+    let cells = [number, Some(name), quantity, price, amount];
+    Vec::from(cells.map(|text| Cell::from_text(&text.unwrap_or_default())))
+}

@@ -1,0 +1,17 @@
+//! Tests of imports.
+
+mod cells;
+mod changed_documents;
+mod documents;
+mod epcis;
+mod existing;
+mod file_types;
+mod long;
+mod malformed;
+mod namesakes;
+mod places;
+mod preview;
+pub(crate) mod run;
+mod status;
+mod values;
+mod xlsx;

@@ -1,0 +1,102 @@
+//! Answers applicants and pending votes in one step.
+
+use super::decisions::{self, Decision};
+use super::joining_types::{DecisionAnswer, DecisionKind};
+use super::validators::validator_change;
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n;
+use node::{Network, ValidatorDescriptor};
+use systems::Payload;
+use systems::alliance::records::{MemberVoted, ValidatorsProposed, ValidatorsVoted};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
+use workspace::signing::sign;
+use workspace::signing::types::SignResult;
+
+/// Gives one answer to these pending decisions. Nothing is signed unless all of it can be.
+pub(crate) fn decide(workspace: &Workspace, ids: &[String], answer: DecisionAnswer) -> Result<SignResult> {
+    if workspace.is_locked() {
+        return Err(ErrorCode::Locked.into());
+    }
+    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
+    let mut chosen = decisions::pending(workspace)?;
+    chosen.retain(|decision| ids.contains(&decision.line.id));
+    if let Some(id) = ids.iter().find(|id| chosen.iter().all(|one| one.line.id != **id)) {
+        return Err(ErrorCode::ApplyGone.with("value", id));
+    }
+    let payloads = match answer {
+        DecisionAnswer::No => votes_on_proposals(&chosen, false),
+        DecisionAnswer::Yes => votes_for(workspace, network, &chosen, true)?,
+        DecisionAnswer::MemberOnly => votes_for(workspace, network, &chosen, false)?,
+    };
+    let mut signed = SignResult { records: Vec::new() };
+    if !payloads.is_empty() {
+        let records = sign::sign_payloads(workspace, &payloads)?;
+        if let Some(problem) = sign::find_problems(workspace, &records)?.into_iter().next() {
+            return Err(problem);
+        }
+        signed = signed_from_receipts(submit_with_timeout(workspace, records)?)?;
+    } else if answer != DecisionAnswer::No {
+        return Err(UserError::relayed("alliance.vote-unchanged"));
+    }
+    let declined: Vec<String> = chosen.into_iter().flat_map(|decision| decision.codes).collect();
+    if answer == DecisionAnswer::No && !declined.is_empty() {
+        network.applications().review(&declined)?;
+    }
+    workspace.listeners.emit_session_changed();
+    Ok(signed)
+}
+
+fn votes_on_proposals(chosen: &[Decision], approve: bool) -> Vec<Payload> {
+    let proposals = chosen.iter().filter_map(|decision| decision.proposal);
+    let vote = |proposal| Payload::ValidatorsVoted(ValidatorsVoted { proposal, approve });
+    proposals.map(vote).collect()
+}
+
+/// Our votes for the members, and with `validators` for the proposals, and one new proposal of all the candidates.
+fn votes_for(workspace: &Workspace, network: &Network, chosen: &[Decision], validators: bool) -> Result<Vec<Payload>> {
+    if chosen.iter().any(|decision| decision.line.kind == DecisionKind::Device) {
+        return Err(ErrorCode::ApplyNeedsScope.into());
+    }
+    // A reason is public, so it never names an applicant, who may want to stay unlisted.
+    let reason = i18n::translate(settings::language(&workspace.local_store)?, "joining.reason", &[]);
+    let mut votes: Vec<_> = chosen.iter().filter_map(|decision| decision.member_vote).collect();
+    votes.sort_unstable();
+    votes.dedup();
+    let mut payloads = Vec::new();
+    for (party, standing) in votes {
+        let reason = reason.clone();
+        payloads.push(Payload::MemberVoted(MemberVoted {
+            party,
+            standing,
+            reason,
+        }));
+    }
+    if !validators {
+        return Ok(payloads);
+    }
+    for candidate in chosen.iter().flat_map(|decision| &decision.candidates) {
+        ensure_reachable(network, candidate)?;
+    }
+    payloads.extend(votes_on_proposals(chosen, true));
+    let offers = chosen.iter().filter(|decision| decision.proposal.is_none());
+    let candidates = offers.flat_map(|decision| &decision.candidates);
+    let mut changes: Vec<_> = candidates.map(|candidate| validator_change(candidate, 1)).collect();
+    changes.sort_by_key(|change| change.key);
+    if !changes.is_empty() {
+        payloads.push(Payload::ValidatorsProposed(ValidatorsProposed { changes, reason }));
+    }
+    Ok(payloads)
+}
+
+/// In a small network a new validator is needed for every block, even for the one that would vote it out again.
+fn ensure_reachable(network: &Network, candidate: &ValidatorDescriptor) -> Result<()> {
+    if network.applications().can_reach(candidate) {
+        return Ok(());
+    }
+    let address = candidate.addresses.first().map(ToString::to_string).unwrap_or_default();
+    let mut error = ErrorCode::ApplyUnreachable.with("address", address);
+    error.retry = true;
+    Err(error.with("name", &candidate.name))
+}

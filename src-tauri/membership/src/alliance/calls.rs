@@ -1,0 +1,53 @@
+//! The calls of `alliance`.
+
+use super::joining_types::{ApplicationsPage, DecisionAnswer};
+use super::types::{InvitationReply, NetworkPage};
+use super::{admission, decisions, page, upgrade};
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SignResult;
+
+calls!(
+    /// Network status: validators, sync progress and peers.
+    fn network(workspace: &Workspace) -> Result<NetworkPage> {
+        page::network_page(workspace)
+    }
+
+    /// As a validator's operator, approve the newest rule set, after a backup.
+    fn approve_rules(workspace: &Workspace) -> Result<NetworkPage> {
+        upgrade::approve(workspace)?;
+        page::network_page(workspace)
+    }
+
+    /// Create an invitation to our network.
+    fn invite(
+        workspace: &Workspace,
+        /// For another device of our own firm, which the invitation then names.
+        #[ts(optional)]
+        device: Option<bool>,
+    ) -> Result<InvitationReply> {
+        page::invite(workspace, device == Some(true))
+    }
+
+    /// Our application, and the applicants and votes that await our decision.
+    fn applications(
+        workspace: &Workspace,
+        /// Wait for the validators' answers, instead of showing their last ones.
+        #[ts(optional)]
+        fresh: Option<bool>,
+    ) -> Result<ApplicationsPage> {
+        decisions::page(workspace, fresh == Some(true))
+    }
+
+    /// Answer pending decisions, signing the votes without a review.
+    fn decide(
+        workspace: &Workspace,
+        /// From `PendingDecision`.
+        ids: Vec<String>,
+        /// Our answer to all of them.
+        answer: DecisionAnswer,
+    ) -> Result<SignResult> {
+        admission::decide(workspace, &ids, answer)
+    }
+);

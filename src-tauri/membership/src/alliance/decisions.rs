@@ -1,0 +1,327 @@
+//! Lists what awaits our firm's decision: applicants, votes on members, and proposed changes of validators.
+
+use super::joining_types::{ApplicationsPage, DecisionKind, PendingDecision};
+use super::page::{member_subjects, party_name};
+use super::validator_watch::descriptor_from_change;
+use super::validators::{admission_weight, current_validators, quorum_weight, weight_of};
+use super::{application, stamps};
+use base::convert::{any_language, saturating_u32};
+use base::error::Result;
+use ledger::{Hash, Party, PublicKey, Subject, ValidatorSet};
+use node::{Applicant, ApplyResponse, Purpose, ValidatorDescriptor, short_code};
+use parking_lot::Mutex;
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use systems::alliance::records::MemberVote;
+use systems::alliance::state::{MemberState, MemberStatus, Proposal, ValidatorsState, is_operator};
+use systems::alliance::view::key_of;
+use systems::shared::goods::LocalText;
+use systems::{Entry, Payload, State};
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::records::private::find_record;
+
+/// Namespace and key of the last list number given out, and of the numbers of the listed decisions.
+const NUMBERS_KEY: (&str, &str) = ("alliance", "decision-numbers");
+/// Maximum decisions on Home.
+const MAX_ON_HOME: usize = 10;
+
+/// A pending decision with the votes that a yes casts.
+pub(crate) struct Decision {
+    pub(crate) line: PendingDecision,
+    /// Our vote on a member, unless it is cast or needless.
+    pub(crate) member_vote: Option<(Party, MemberVote)>,
+    /// The validators that it adds.
+    pub(crate) candidates: Vec<ValidatorDescriptor>,
+    pub(crate) proposal: Option<Hash>,
+    /// The codes that a no declines.
+    pub(crate) codes: Vec<String>,
+}
+
+impl Decision {
+    fn new(id: String, kind: DecisionKind, name: LocalText, party: &Party) -> Self {
+        let line = PendingDecision {
+            id: id.clone(),
+            number: 0,
+            kind,
+            name,
+            party: party.to_string(),
+            key: None,
+            code: None,
+            country: String::new(),
+            contact: String::new(),
+            addresses: Vec::new(),
+            since: None,
+            member: true,
+            votes: 0,
+            needed: 0,
+            voted: false,
+        };
+        Self {
+            line,
+            member_vote: None,
+            candidates: Vec::new(),
+            proposal: None,
+            codes: vec![id],
+        }
+    }
+
+    fn add_candidate(&mut self, candidate: ValidatorDescriptor) {
+        let addresses = candidate.addresses.iter().map(ToString::to_string);
+        self.line.addresses.extend(addresses);
+        self.candidates.push(candidate);
+    }
+}
+
+/// The id of the votes to give a party a standing.
+fn vote_id(party: &Party, standing: MemberVote) -> String {
+    short_code(&Hash::of(json!([party, standing]).to_string().as_bytes()))
+}
+
+/// The governance states with our outbox applied, so that a vote counts here as soon as it is signed.
+struct Governance<'a> {
+    workspace: &'a Workspace,
+    set: ValidatorSet,
+    outbox: BTreeMap<Subject, Entry>,
+}
+
+impl Governance<'_> {
+    fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+        match self.outbox.get(subject) {
+            Some(entry) => Ok(Some(Arc::clone(&entry.state))),
+            None => self.workspace.try_state(subject),
+        }
+    }
+
+    fn member(&self, party: &Party) -> Result<MemberState> {
+        Ok(match self.state(&Subject::member(party))?.as_deref() {
+            Some(State::Member(member)) => member.clone(),
+            _ => MemberState::default(),
+        })
+    }
+
+    /// The decided set and the proposals that are still open.
+    fn validators(&self) -> Result<ValidatorsState> {
+        let mut state = match self.state(&Subject::validators())?.as_deref() {
+            Some(State::Validators(state)) => state.clone(),
+            _ => ValidatorsState::default(),
+        };
+        state.proposals.retain(|one| one.is_open(self.workspace.clock.now()));
+        Ok(state)
+    }
+
+    /// The party's name, or else the end of its id.
+    fn name(&self, party: &Party, fallback: Option<&str>) -> Result<LocalText> {
+        let id = party.to_string();
+        let short = format!("…{}", id.get(id.len().saturating_sub(8)..).unwrap_or_default());
+        party_name(self.workspace, party, Some(fallback.unwrap_or(&short)))
+    }
+
+    fn count_member_votes(&self, decision: &mut Decision, party: Party, member: &MemberState, standing: MemberVote) {
+        let wants = |operator: &Party| member.vote_of(operator) == Some(standing);
+        let line = &mut decision.line;
+        line.votes = saturating_u32(weight_of(&self.set, wants));
+        line.needed = saturating_u32(match standing {
+            MemberVote::Admitted => admission_weight(&self.set),
+            MemberVote::Suspended | MemberVote::Authority => quorum_weight(&self.set),
+        });
+        line.voted = wants(&self.workspace.party());
+        line.member = member.standing.may_submit();
+        decision.member_vote = (!line.voted).then_some((party, standing));
+    }
+
+    /// `None` if nothing is left to decide but a proposal.
+    fn on_applicant(&self, applicant: &Applicant, validators: &ValidatorsState) -> Result<Option<Decision>> {
+        let (party, application) = (applicant.party, &applicant.application);
+        let code = applicant.code(&self.workspace.node.network());
+        let mut decision = Decision::new(code.clone(), DecisionKind::Member, application.name.clone(), &party);
+        let line = &mut decision.line;
+        (line.key, line.code) = (Some(applicant.key.to_string()), Some(code));
+        (line.country, line.contact) = (application.country.clone(), application.contact.clone());
+        line.since = Some(application.made.to_string());
+        if application.purpose == Purpose::Device {
+            line.kind = DecisionKind::Device;
+            let own = self.state(&Subject::party(&party))?;
+            let is_granted = matches!(own.as_deref(), Some(State::Party(own)) if own.keys.iter().any(|one| one.key == applicant.key));
+            return Ok((party == self.workspace.party() && !is_granted).then_some(decision));
+        }
+        let member = self.member(&party)?;
+        let needs_no_admission = validators.stamps.is_some() && member.standing != MemberStatus::Suspended;
+        let is_member = needs_no_admission || member.standing.may_submit() || is_operator(&party, &self.set);
+        if !is_member {
+            self.count_member_votes(&mut decision, party, &member, MemberVote::Admitted);
+            decision.codes.push(vote_id(&party, MemberVote::Admitted));
+        }
+        let is_proposed = |key: &PublicKey| {
+            let mut changes = validators.proposals.iter().flat_map(|one| &one.changes);
+            changes.any(|change| change.key == *key)
+                || validators.set.as_ref().is_some_and(|set| set.get(key).is_some())
+        };
+        let offered = application.validator();
+        let offered = offered.filter(|offered| offered.party == party && !is_proposed(&offered.vote));
+        if let Some(offered) = offered {
+            decision.add_candidate(offered.clone());
+            let line = &mut decision.line;
+            (line.kind, line.voted) = (DecisionKind::Validator, false);
+            (line.votes, line.needed) = (0, saturating_u32(quorum_weight(&self.set)));
+        }
+        let is_ours_to_decide = is_operator(&self.workspace.party(), &self.set);
+        Ok((is_ours_to_decide && (!is_member || offered.is_some())).then_some(decision))
+    }
+
+    /// One decision for each standing that an operator wants a party to have.
+    fn on_member(&self, party: Party) -> Result<Vec<Decision>> {
+        let member = self.member(&party)?;
+        let mut decisions = Vec::new();
+        for (standing, kind) in [
+            (MemberVote::Admitted, DecisionKind::Member),
+            (MemberVote::Suspended, DecisionKind::Suspension),
+            (MemberVote::Authority, DecisionKind::Authority),
+        ] {
+            if member.votes.iter().any(|vote| vote.standing == standing) {
+                let mut decision = Decision::new(vote_id(&party, standing), kind, self.name(&party, None)?, &party);
+                self.count_member_votes(&mut decision, party, &member, standing);
+                decisions.push(decision);
+            }
+        }
+        Ok(decisions)
+    }
+
+    fn on_proposal(&self, proposal: &Proposal, applicants: &[Applicant]) -> Result<Decision> {
+        let id = proposal.id.to_string();
+        let mut decision = Decision::new(id, DecisionKind::Proposal, LocalText::default(), &proposal.by);
+        // Only the record has the addresses.
+        let record = find_record(self.workspace, &proposal.id)?;
+        let changes = match record.and_then(|record| Payload::parse(record.kind(), record.body_json()).ok()) {
+            Some(Payload::ValidatorsProposed(proposed)) => proposed.changes,
+            _ => proposal.changes.clone(),
+        };
+        let (mut parts, mut codes) = (Vec::new(), Vec::new());
+        for change in &changes {
+            let name = self.name(&change.party, change.seat.as_ref().map(|seat| seat.name.as_str()))?;
+            let (name, is_new) = (any_language(&name), self.set.get(&change.key).is_none());
+            parts.push(match (change.weight, is_new) {
+                (0, _) => format!("− {name}"),
+                (1, true) => format!("+ {name}"),
+                (weight, true) => format!("+ {name} × {weight}"),
+                (weight, false) => format!("{name} × {weight}"),
+            });
+            if let Some(candidate) = descriptor_from_change(change).filter(|_| is_new) {
+                let offers =
+                    |one: &&Applicant| one.party == change.party && one.application.validator() == Some(&candidate);
+                let applicant = applicants.iter().find(offers);
+                codes.extend(applicant.map(|one| one.code(&self.workspace.node.network())));
+                decision.add_candidate(candidate);
+            }
+        }
+        let line = &mut decision.line;
+        line.name = LocalText::in_all_languages(&parts.join(", "));
+        line.code = (!codes.is_empty()).then(|| codes.join(", "));
+        line.votes = saturating_u32(proposal.tally(&self.set).0);
+        line.needed = saturating_u32(quorum_weight(&self.set));
+        line.voted = proposal.vote_of(&self.workspace.party()).is_some();
+        (decision.proposal, decision.codes) = (Some(proposal.id), Vec::new());
+        Ok(decision)
+    }
+}
+
+/// Everything that awaits our firm's decision, as far as is known without asking the validators.
+pub(crate) fn pending(workspace: &Workspace) -> Result<Vec<Decision>> {
+    let Some(network) = workspace.network() else {
+        return Ok(Vec::new());
+    };
+    let ApplyResponse { applicants, declined } = network.applications().pending()?;
+    let set = current_validators(&workspace.node)?;
+    let we_operate = is_operator(&workspace.party(), &set);
+    if applicants.is_empty() && !we_operate {
+        return Ok(Vec::new());
+    }
+    let outbox = workspace.node.pending_entries()?;
+    let governance = Governance { workspace, set, outbox };
+    let validators = governance.validators()?;
+    let mut decisions = Vec::new();
+    for applicant in &applicants {
+        decisions.extend(governance.on_applicant(applicant, &validators)?);
+    }
+    if !we_operate {
+        return Ok(decisions);
+    }
+    for subject in member_subjects(workspace)? {
+        let Some(party) = key_of(subject.as_str()).and_then(|key| key.parse::<Party>().ok()) else {
+            continue;
+        };
+        for decision in governance.on_member(party)? {
+            let id = &decision.line.id;
+            // The votes on an applicant are shown with its application.
+            if !declined.contains(id) && decisions.iter().all(|one| !one.codes.contains(id)) {
+                decisions.push(decision);
+            }
+        }
+    }
+    for proposal in &validators.proposals {
+        decisions.push(governance.on_proposal(proposal, &applicants)?);
+    }
+    Ok(decisions)
+}
+
+/// Serialises the giving out of list numbers.
+#[derive(Default)]
+struct Numbering(Mutex<()>);
+
+/// Numbers the lines. A number is never reused, so a list that changes cannot redirect a vote.
+fn number(workspace: &Workspace, lines: &mut [PendingDecision]) -> Result<()> {
+    let numbering = workspace.extension::<Numbering>();
+    let _exclusive = numbering.0.lock();
+    let stored = workspace.local_store.get(NUMBERS_KEY.0, NUMBERS_KEY.1)?;
+    let stored = stored.and_then(|value| serde_json::from_value::<(u32, BTreeMap<String, u32>)>(value).ok());
+    let (before, known) = stored.unwrap_or_default();
+    let mut last = before;
+    for line in lines.iter_mut() {
+        line.number = known.get(&line.id).copied().unwrap_or_else(|| {
+            last = last.saturating_add(1);
+            last
+        });
+    }
+    if last != before {
+        let listed: BTreeMap<&str, u32> = lines.iter().map(|line| (line.id.as_str(), line.number)).collect();
+        let value = json!([last, listed]);
+        workspace.local_store.put(NUMBERS_KEY.0, NUMBERS_KEY.1, &value)?;
+    }
+    Ok(())
+}
+
+/// Our application and the pending decisions. `fresh` waits for the validators' lists.
+pub fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
+    let own = application::status(workspace)?;
+    // The validators list nothing to a device that still waits for its mandate.
+    let has_mandate = own.as_ref().is_none_or(|own| own.kind != DecisionKind::Device);
+    if let Some(network) = workspace.network() {
+        network.applications().watch();
+        if fresh && has_mandate && workspace.try_state(&Subject::party(&workspace.party()))?.is_some() {
+            network.applications().review(&[])?;
+        }
+    }
+    let mut lines: Vec<PendingDecision> = pending(workspace)?.into_iter().map(|one| one.line).collect();
+    number(workspace, &mut lines)?;
+    Ok(ApplicationsPage { own, pending: lines })
+}
+
+/// Adds the decisions on which we have not voted.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let mut decisions = pending(workspace)?;
+    decisions.retain(|one| !one.line.voted);
+    let more = decisions.len().saturating_sub(MAX_ON_HOME);
+    for Decision { line, .. } in decisions.into_iter().take(MAX_ON_HOME) {
+        let code = format!("decide-{}", json!(line.kind).as_str().unwrap_or_default());
+        let mut entry = home_entry(&code, None, line.since, &[]);
+        entry.names.insert("party".to_owned(), line.name);
+        home.now.push(entry);
+    }
+    if more > 0 {
+        let count = [("count", more.to_string())];
+        home.now.push(home_entry("decide-more", None, None, &count));
+    }
+    stamps::add_home_entry(workspace, home)
+}

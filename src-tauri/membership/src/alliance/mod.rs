@@ -1,0 +1,54 @@
+//! Alliance ledgers, which several firms operate together: creating, joining and opening one, and reporting its status.
+
+mod admission;
+pub mod application;
+pub mod calls;
+pub mod candidacy;
+pub mod connect;
+pub mod decisions;
+pub mod joining_types;
+pub mod local_state;
+pub mod page;
+pub mod setup;
+mod sign_preview;
+pub mod stamps;
+pub mod types;
+pub mod upgrade;
+pub mod validator_watch;
+pub mod validators;
+
+use base::error::{ErrorCode, Result};
+use systems::Payload;
+use workspace::hooks::system::{BusinessSystem, SigningContext};
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SigningEffect;
+
+/// The alliance system.
+pub struct Alliance;
+
+impl BusinessSystem for Alliance {
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
+        match payload {
+            // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach
+            // it.
+            Payload::ValidatorsProposed(_) if !workspace.is_alliance() => Err(ErrorCode::NotInAnAlliance.into()),
+            // Only founding makes a network open.
+            Payload::DifficultyVoted(_) if !workspace.is_alliance() => Err(ErrorCode::AllianceNotOpen.into()),
+            _ => Ok(()),
+        }
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        match payload {
+            Payload::MemberVoted(_)
+            | Payload::ValidatorsProposed(_)
+            | Payload::ValidatorsVoted(_)
+            | Payload::DifficultyVoted(_) => Some("consequence.voted"),
+            _ => None,
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
+    }
+}

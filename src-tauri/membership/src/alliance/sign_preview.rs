@@ -1,0 +1,41 @@
+//! Previews the effects of signing a vote or a change of the validator set.
+
+use super::stamps::millis_per_record;
+use super::validators::current_validators;
+use base::error::Result;
+use ledger::Validator;
+use systems::Payload;
+use systems::alliance::records::ValidatorChange;
+use systems::shared::goods::LocalText;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SigningEffect;
+
+/// The effects of signing one of our kinds.
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    Ok(vec![match signing.payload {
+        Payload::ValidatorsProposed(proposed) if quorum_needs_new_validators(signing.workspace, &proposed.changes)? => {
+            effect_message("consequence.new-needed", [])
+        }
+        Payload::DifficultyVoted(vote) => {
+            let millis = LocalText::in_all_languages(&millis_per_record(vote.difficulty).to_string());
+            effect_message("consequence.difficulty", [("millis", millis)])
+        }
+        _ => return Ok(Vec::new()),
+    }])
+}
+
+/// Whether a quorum after these changes would need the added validators. If one of those never runs, it could not be
+/// voted out again.
+fn quorum_needs_new_validators(workspace: &Workspace, changes: &[ValidatorChange]) -> Result<bool> {
+    let set = current_validators(&workspace.node)?;
+    let new = changes.iter().filter(|change| set.get(&change.key).is_none());
+    let new: u64 = new.map(|change| change.weight).sum();
+    let weight = |one: &Validator| {
+        let change = changes.iter().find(|change| change.key == one.key);
+        change.map_or(one.weight, |change| change.weight)
+    };
+    let remaining: u64 = set.validators().iter().map(weight).sum();
+    Ok(remaining * 3 <= (remaining + new) * 2)
+}

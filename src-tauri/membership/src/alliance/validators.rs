@@ -1,0 +1,100 @@
+//! The current validator set, which of its members are reachable, and whether we have caught up with them.
+
+use base::convert::saturating_u32;
+use base::error::Result;
+use ledger::{CommitCertificate, Party, Profile, PublicKey, Subject, ValidatorSet};
+use node::transport::Presence;
+use node::{Node, ValidatorDescriptor};
+use systems::alliance::records::{ValidatorChange, ValidatorEndpoint};
+use workspace::open_ledger::Workspace;
+
+/// Maximum difference between a block's time and our clock, in milliseconds.
+const MAX_CLOCK_SKEW_MILLIS: i64 = 15_000;
+
+/// Whether we have reached the height that peers report. Until then the local state is too stale to validate against.
+pub fn is_synced(workspace: &Workspace) -> Result<bool> {
+    if workspace.node.genesis().profile() == Profile::Solo && workspace.node.entry(&Subject::validators())?.is_none() {
+        // Only its records show that a solo ledger has been opened to others and now enforces membership.
+        return Ok(false);
+    }
+    let Some(peers) = workspace.node.peer_heights()? else {
+        return Ok(true);
+    };
+    let height = workspace.height();
+    let set = current_validators(&workspace.node)?;
+    let is_only_validator = matches!(set.validators(), [only] if only.party == workspace.party());
+    Ok(is_only_validator || (peers.reporting > 0 && height >= peers.highest))
+}
+
+/// The validator set that certifies the next block.
+pub fn current_validators(node: &Node) -> Result<ValidatorSet> {
+    let next = node.head().map_or(0, |head| head.height) + 1;
+    Ok(node.validators_of(next)?)
+}
+
+/// The weight of the validators whose operator satisfies `counts`.
+pub(crate) fn weight_of(set: &ValidatorSet, counts: impl Fn(&Party) -> bool) -> u64 {
+    let counted = set.validators().iter().filter(|one| counts(&one.party));
+    counted.map(|one| one.weight).sum()
+}
+
+/// The weight that admits a member: more than a third.
+pub(crate) fn admission_weight(set: &ValidatorSet) -> u64 {
+    set.weight() / 3 + 1
+}
+
+/// The weight of a quorum: more than two thirds.
+pub(crate) fn quorum_weight(set: &ValidatorSet) -> u64 {
+    set.weight() * 2 / 3 + 1
+}
+
+/// The change that gives a validator this weight and publishes its address.
+pub fn validator_change(descriptor: &ValidatorDescriptor, weight: u64) -> ValidatorChange {
+    ValidatorChange {
+        key: descriptor.vote,
+        party: descriptor.party,
+        weight,
+        seat: Some(ValidatorEndpoint {
+            addresses: descriptor.addresses.iter().map(ToString::to_string).collect(),
+            name: descriptor.name.clone(),
+            node: descriptor.node,
+        }),
+    }
+}
+
+/// Returns the number of reachable validators and the size of the current set.
+pub fn reachable_validators(workspace: &Workspace) -> Result<(u32, u32)> {
+    let certificate = workspace
+        .node
+        .blocks(None, 1)?
+        .pop()
+        .and_then(|block| block.certificate);
+    let set = current_validators(&workspace.node)?;
+    let validators = set.validators().iter();
+    let reached = validators.filter(|one| is_reachable(workspace, certificate.as_ref(), &one.key));
+    Ok((
+        saturating_u32(reached.count() as u64),
+        saturating_u32(set.validators().len() as u64),
+    ))
+}
+
+/// Whether a validator is believed able to vote. The latest certificate alone is not enough: it stays the latest when
+/// too few validators remain for a quorum.
+pub(crate) fn is_reachable(workspace: &Workspace, certificate: Option<&CommitCertificate>, vote: &PublicKey) -> bool {
+    let signed = certificate.is_some_and(|certificate| certificate.signatures.iter().any(|one| one.key == *vote));
+    let presence = workspace.network().map(|network| network.presence(vote));
+    match presence.unwrap_or(Presence::Untried) {
+        // A validator that responds but lags far behind cannot vote.
+        Presence::Online => workspace.network().is_none_or(|network| !network.is_behind(vote)),
+        Presence::Untried => signed,
+        // If only our own connection to it is down, it is still signing blocks.
+        Presence::Offline(since) => {
+            let since = i64::try_from(since.as_millis()).unwrap_or(i64::MAX);
+            let lost = workspace
+                .clock
+                .now()
+                .plus_millis(MAX_CLOCK_SKEW_MILLIS.saturating_sub(since));
+            signed && workspace.node.head().is_some_and(|head| head.time > lost)
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! Builds the confirmations of records that others entered on our behalf.
+
+use base::error::Result;
+use ledger::Hash;
+use node::AwaitedConfirmation;
+use std::collections::BTreeMap;
+use systems::shared::goods::PartyRef;
+use systems::{Payload, logistics, marketplace, supply_chain};
+use workspace::open_ledger::Workspace;
+
+/// The confirming payload for each outbox record that awaits our confirmation.
+pub(crate) fn pending_confirmations(workspace: &Workspace) -> Result<BTreeMap<Hash, Payload>> {
+    let us = workspace.party();
+    let awaited = workspace.node.awaited_confirmations()?.into_iter();
+    let ours = awaited.filter(|(_, awaited)| awaited.party == us);
+    let confirmed = ours.map(|(record, awaited)| (record, confirmation_payload(record, awaited)));
+    Ok(confirmed.collect())
+}
+
+fn confirmation_payload(record: Hash, awaited: AwaitedConfirmation) -> Payload {
+    let AwaitedConfirmation { about, who, .. } = awaited;
+    let partner = match who {
+        PartyRef::Party(_) => None,
+        PartyRef::Partner(partner) => Some(partner),
+    };
+    let is = |kind: &str| about.as_str().starts_with(kind);
+    let (shipment, order) = (is("shipment:"), is("order:"));
+    match partner {
+        partner if shipment => Payload::ShipmentConfirmed(logistics::records::Confirmed {
+            shipment: about,
+            record,
+            partner,
+        }),
+        Some(partner) if order => Payload::OrderConfirmed(marketplace::records::Confirmed {
+            order: about,
+            record,
+            partner,
+        }),
+        partner => Payload::GoodsConfirmed(supply_chain::records::Confirmed { about, record, partner }),
+    }
+}

@@ -1,0 +1,207 @@
+//! Lists the grants that our firm gave and received, all of them or those of one subject.
+
+use super::parties_to;
+use super::types::{GrantLine, GrantStatus, GrantsPage};
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::{Record, Subject, Time};
+use node::RowQuery;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::grants::{grant_reader, grant_subject, is_grantable};
+use systems::shared::goods::PartyRef;
+use systems::view::{GrantView, grants_view};
+use systems::{RuleSet, State};
+use workspace::hooks::home_entries::entry_with_party;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::timeline::{self, DecodedRecord};
+
+/// Maximum ended grants per list. All grants in force are listed.
+const MAX_ENDED: usize = 500;
+/// How long Home announces a grant to us: a week.
+const NEWS_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+/// Maximum such announcements.
+const MAX_NEWS: usize = 10;
+
+/// All grants of our firm.
+pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
+    let (mut given, mut received) = (Vec::new(), Vec::new());
+    let outbox = workspace.node.outbox()?;
+    for pair in our_pairs(workspace, &outbox)? {
+        match pair.owner() == Some(workspace.party()) {
+            true => given.extend(grants_in(workspace, &pair, &outbox)?),
+            false => received.extend(grants_in(workspace, &pair, &outbox)?),
+        }
+    }
+    Ok(GrantsPage {
+        available: workspace.is_alliance() && workspace.node.rule_status().current >= RuleSet::Two,
+        given: into_lines(workspace, given)?,
+        received: into_lines(workspace, received)?,
+    })
+}
+
+/// Announces what other firms have recently shared with us.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let (us, since) = (workspace.party(), workspace.clock.now().plus_millis(-NEWS_MILLIS));
+    let mut grants = Vec::new();
+    for pair in our_pairs(workspace, &[])?
+        .iter()
+        .filter(|pair| pair.owner() != Some(us))
+    {
+        let count = workspace.node.entry(pair)?.map_or(0, |entry| entry.count);
+        let last = workspace.node.history(pair, count.saturating_sub(1), 1)?.pop();
+        if last.is_some_and(|last| last.time >= since) {
+            grants.extend(grants_in(workspace, pair, &[])?);
+        }
+    }
+    grants.retain(|(grant, _)| grant.ended.is_none() && grant.given.parse::<Time>().is_ok_and(|given| given >= since));
+    let lines = into_lines(workspace, grants)?.into_iter();
+    for shared in lines
+        .filter(|shared| shared.status == GrantStatus::InForce)
+        .take(MAX_NEWS)
+    {
+        let is_score = shared.row.r#type == "credit";
+        let code = if is_score { "score-shared" } else { "subject-shared" };
+        let mut announcement = entry_with_party(code, &shared.row, Some(shared.grant.given), shared.other);
+        if is_score {
+            // A firm's score is on its page.
+            announcement.subject = Some(format!("party:{}:self", shared.grant.owner));
+            announcement.row = None;
+        }
+        home.watch.push(announcement);
+    }
+    Ok(())
+}
+
+/// For a subject's page: if we are a party to it, our grants of it that are in force; else the grants of it to us.
+pub fn grants_of_subject(workspace: &Workspace, subject: &Subject, outbox: &[Record]) -> Result<Vec<GrantLine>> {
+    if !workspace.is_alliance() || !is_grantable(subject) {
+        return Ok(Vec::new());
+    }
+    let (us, now) = (workspace.party(), workspace.clock.now());
+    let parties = parties_to(workspace, subject)?;
+    let is_party = parties.contains(&us);
+    let mut pairs = Vec::new();
+    if is_party {
+        let pending = pending_pairs(workspace, outbox);
+        for pair in our_pairs(workspace, outbox)?
+            .into_iter()
+            .filter(|pair| pair.owner() == Some(us))
+        {
+            let state = workspace.try_state(&pair)?;
+            let is_granted = matches!(state.as_deref(), Some(State::Grant(grants)) if grants.covers(subject, now));
+            if is_granted || pending.contains(&pair) {
+                pairs.push(pair);
+            }
+        }
+    } else {
+        pairs.extend(parties.iter().map(|party| grant_subject(party, &us)));
+    }
+    let mut grants = Vec::new();
+    for pair in pairs {
+        grants.extend(grants_in(workspace, &pair, outbox)?);
+    }
+    grants.retain(|(grant, _)| grant.subject == subject.as_str());
+    if is_party || outlasts_grants(workspace, subject, &grants)? {
+        grants.retain(|(_, status)| *status != GrantStatus::Ended);
+    }
+    into_lines(workspace, grants)
+}
+
+/// Whether we still read a subject after the end of our grants, for another reason, as a guarantor reads its contract.
+fn outlasts_grants(workspace: &Workspace, subject: &Subject, grants: &[(GrantView, GrantStatus)]) -> Result<bool> {
+    let ends = grants
+        .iter()
+        .filter_map(|(grant, _)| grant.ended.as_ref()?.parse::<Time>().ok());
+    let Some(end) = ends.max() else { return Ok(false) };
+    let is_served = workspace.node.was_served_after(subject, end)?;
+    if is_served.is_none() {
+        // No record announces that a grant has expired. Asking more than once would restart the count of refusals.
+        workspace.request_subjects(vec![subject.clone()])?;
+    }
+    Ok(is_served == Some(true))
+}
+
+/// The `grant:` subjects of which our firm is owner or reader, including those that only the outbox has.
+fn our_pairs(workspace: &Workspace, outbox: &[Record]) -> Result<BTreeSet<Subject>> {
+    let query = RowQuery {
+        type_filter: vec!["grant".to_owned()],
+        reader: Some(workspace.party()),
+        open: true,
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let rows = workspace.node.rows(&query)?.rows;
+    let mut pairs = pending_pairs(workspace, outbox);
+    pairs.extend(rows.iter().filter_map(|row| row.subject.parse::<Subject>().ok()));
+    Ok(pairs)
+}
+
+/// The `grant:` subjects that our unconfirmed records write.
+fn pending_pairs(workspace: &Workspace, outbox: &[Record]) -> BTreeSet<Subject> {
+    let us = workspace.party();
+    let written = outbox
+        .iter()
+        .filter(|record| *record.party() == us)
+        .flat_map(Record::subjects);
+    written
+        .filter(|subject| grant_reader(subject).is_some())
+        .cloned()
+        .collect()
+}
+
+/// The grants in a `grant:` subject, each with its status on the ledger.
+fn grants_in(workspace: &Workspace, pair: &Subject, outbox: &[Record]) -> Result<Vec<(GrantView, GrantStatus)>> {
+    let stored = workspace.node.history(pair, 0, u32::MAX)?.into_iter();
+    let mut records = stored.map(timeline::decode).collect::<Result<Vec<_>>>()?;
+    let fold = |records: &[DecodedRecord]| {
+        let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
+        let view = grants_view(pair, &committed, workspace.clock.now());
+        view.map(|view| view.grants).unwrap_or_default()
+    };
+    let confirmed: BTreeMap<String, GrantView> = fold(&records)
+        .into_iter()
+        .map(|grant| (grant.subject.clone(), grant))
+        .collect();
+    records.extend(timeline::pending_records(workspace, outbox, pair)?);
+    let with_status = |grant: GrantView| {
+        let status = match (grant.ended.is_some(), confirmed.get(&grant.subject) == Some(&grant)) {
+            (false, true) => GrantStatus::InForce,
+            (false, false) => GrantStatus::Starting,
+            (true, true) => GrantStatus::Ended,
+            (true, false) => GrantStatus::Ending,
+        };
+        (grant, status)
+    };
+    Ok(fold(&records).into_iter().map(with_status).collect())
+}
+
+/// Sorts grants, drops the oldest ended ones, and adds names.
+fn into_lines(workspace: &Workspace, mut grants: Vec<(GrantView, GrantStatus)>) -> Result<Vec<GrantLine>> {
+    let changed = |grant: &GrantView| grant.ended.clone().unwrap_or_else(|| grant.given.clone());
+    grants.sort_by_cached_key(|(grant, status)| (*status == GrantStatus::Ended, std::cmp::Reverse(changed(grant))));
+    let current = grants.partition_point(|(_, status)| *status != GrantStatus::Ended);
+    grants.truncate(current + MAX_ENDED);
+    let lines = grants.into_iter();
+    lines.map(|(grant, status)| line(workspace, grant, status)).collect()
+}
+
+fn line(workspace: &Workspace, grant: GrantView, mut status: GrantStatus) -> Result<GrantLine> {
+    let subject = parse_subject(&grant.subject)?;
+    let is_ours = grant.owner == workspace.party().to_string();
+    // A granted credit file is never served; the validators attest its score.
+    if !is_ours && status == GrantStatus::InForce && !systems::is_sink(&subject) {
+        let is_served = workspace.node.entry(&subject)?.is_some() && !workspace.node.is_withheld(&subject)?;
+        status = if is_served { status } else { GrantStatus::NotServed };
+    }
+    let other = if is_ours { &grant.reader } else { &grant.owner };
+    let other = other.parse().map(PartyRef::Party).ok();
+    let other = other.map(|other| names::display_name(workspace, &other)).transpose()?;
+    Ok(GrantLine {
+        row: names::row(workspace, &subject)?,
+        other: other.unwrap_or_default(),
+        grant,
+        status,
+    })
+}

@@ -1,0 +1,83 @@
+//! Grant use cases: who may give one, what giving it means, and the lists of those given and received.
+
+pub mod calls;
+mod lists;
+mod sign_preview;
+pub mod types;
+
+pub use lists::{add_home_entries, grants_of_subject};
+
+use base::error::{ErrorCode, Result, UserError};
+use chrono::{Local, NaiveDate};
+use ledger::{Party, Record, Subject, Time};
+use lists::grants_page;
+use std::collections::BTreeSet;
+use systems::grants::is_grantable;
+use systems::{KindId, Payload, RuleSet};
+use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext};
+use workspace::open_ledger::Workspace;
+use workspace::reads::Lookups;
+use workspace::signing::types::SigningEffect;
+
+/// The system of grants.
+pub struct Grants;
+
+impl BusinessSystem for Grants {
+    /// The ledger accepts a grant by anybody, but it would have no effect.
+    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+        let Payload::GrantGiven(grant) = payload else {
+            return Ok(None);
+        };
+        let is_new = earlier.iter().any(|record| record.subjects().contains(&grant.subject));
+        let may_grant = is_new || parties_to(workspace, &grant.subject)?.contains(&workspace.party());
+        Ok((!may_grant).then(|| ErrorCode::GrantNotAParty.at("subject").with("value", &grant.subject)))
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        match payload {
+            Payload::GrantGiven(_) => Some("consequence.grant-irreversible"),
+            Payload::GrantEnded(_) => Some("consequence.grant-renewable"),
+            _ => None,
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
+    }
+}
+
+/// The firms whose grant of a subject has effect, as far as this node knows.
+fn parties_to(workspace: &Workspace, subject: &Subject) -> Result<BTreeSet<Party>> {
+    // A firm can consent before its first trade creates its credit file.
+    if systems::is_sink(subject) {
+        return Ok(subject.owner().into_iter().collect());
+    }
+    let Some(state) = workspace.pending_state(subject)? else {
+        return Ok(BTreeSet::new());
+    };
+    Lookups::run(|lookups| {
+        systems::access::parties(subject, &state, &|other| lookups.value(workspace.try_state(other)))
+    })
+}
+
+/// The action that shares a subject, if we are a party to it and there is anybody to share it with.
+pub fn share_action(workspace: &Workspace, subject: &Subject) -> Result<Option<AvailableAction>> {
+    let is_party = || parties_to(workspace, subject).map(|parties| parties.contains(&workspace.party()));
+    let too_early = (workspace.node.rule_status().current < RuleSet::Two).then_some("shared.rule-set");
+    Ok((workspace.is_alliance() && is_grantable(subject) && is_party()?).then_some((KindId::GrantGiven, too_early)))
+}
+
+/// Parses the last day of a grant, `2027-03-31`, as that day's last moment in this machine's time zone.
+///
+/// # Errors
+/// `grant-bad-day`.
+pub fn parse_last_day(text: &str) -> Result<Time> {
+    let day = NaiveDate::parse_from_str(text.trim(), "%Y-%m-%d").ok();
+    let end = day.and_then(|day| {
+        day.and_hms_milli_opt(23, 59, 59, 999)?
+            .and_local_timezone(Local)
+            .latest()
+    });
+    end.and_then(|end| Time::from_millis(end.timestamp_millis()).ok())
+        .ok_or_else(|| ErrorCode::GrantBadDay.at("until").with("value", text))
+}

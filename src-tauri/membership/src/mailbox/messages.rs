@@ -1,0 +1,197 @@
+//! Conversations about an order or a shipment: sealed mail between two of its parties, which is not on the ledger.
+
+use super::types::{Conversation, Correspondent, MessageLine};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use base::replies::Done;
+use ledger::{Hash, Party, Subject};
+use node::Mail;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::entitlement::scope_of;
+use systems::shared::goods::PartyRef;
+use workspace::device;
+use workspace::hooks::home_entries::entry_with_party;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+
+/// The topics, whose first part decides which devices read them.
+const ORDER_TOPIC: &str = "marketplace.message";
+const SHIPMENT_TOPIC: &str = "logistics.message";
+/// Local store namespace of the messages that were shown here, by id.
+const READ_NAMESPACE: &str = "messages-read";
+/// Maximum code points of a message.
+const MAX_TEXT_CHARS: usize = 4_000;
+/// Maximum conversations with unread messages that Home examines, newest first.
+const MAX_ON_HOME: usize = 100;
+
+#[derive(Deserialize)]
+struct Body {
+    subject: Subject,
+    text: String,
+}
+
+struct Message {
+    mail: Mail,
+    text: String,
+    other: Party,
+    unread: bool,
+}
+
+/// The topic of a subject's messages, and the other firms that take part in it. `None` unless our firm does.
+fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static str, BTreeSet<Party>)>> {
+    let (topic, named, owner) = match view {
+        View::Order(order) => (ORDER_TOPIC, vec![&order.buyer, &order.seller], None),
+        View::Shipment(shipment) => {
+            let mut named = vec![&shipment.consignor, &shipment.consignee, &shipment.holder];
+            named.extend(shipment.offer.iter().map(|offer| &offer.to));
+            named.extend(shipment.custody.iter().map(|custody| &custody.to));
+            (SHIPMENT_TOPIC, named, shipment.owner.parse::<Party>().ok())
+        }
+        _ => return Ok(None),
+    };
+    let mut parties = BTreeSet::from_iter(owner);
+    for who in named {
+        if let PartyRef::Party(party) = names::resolve(workspace, who)? {
+            parties.insert(party);
+        }
+    }
+    Ok(parties.remove(&workspace.party()).then_some((topic, parties)))
+}
+
+/// A topic's messages by subject, oldest first.
+fn load(workspace: &Workspace, topic: &str) -> Result<BTreeMap<Subject, Vec<Message>>> {
+    let (us, store) = (workspace.party(), &workspace.local_store);
+    let mut conversations: BTreeMap<Subject, Vec<Message>> = BTreeMap::new();
+    for mail in node::read_mail(store, topic)? {
+        let Ok(Body { subject, text }) = Body::deserialize(&mail.body) else {
+            continue;
+        };
+        let messages = conversations.entry(subject).or_default();
+        let is_ours = mail.from == us;
+        if is_ours {
+            // What a colleague has answered needs no attention here.
+            for answered in messages.iter_mut().filter(|earlier| earlier.other == mail.to) {
+                answered.unread = false;
+            }
+        }
+        messages.push(Message {
+            other: if is_ours { mail.to } else { mail.from },
+            unread: !is_ours && store.get(READ_NAMESPACE, &mail.id.to_string())?.is_none(),
+            text: text.chars().take(MAX_TEXT_CHARS).collect(),
+            mail,
+        });
+    }
+    Ok(conversations)
+}
+
+fn correspondent(workspace: &Workspace, party: &Party) -> Result<Correspondent> {
+    Ok(Correspondent {
+        party: party.to_string(),
+        name: names::contact_name(workspace, &[], party)?,
+    })
+}
+
+/// The conversation on a subject's page; `None` if this device has nobody to write to there and nothing to show.
+pub fn conversation(workspace: &Workspace, subject: &Subject, view: &View) -> Result<Option<Conversation>> {
+    let Some((topic, parties)) = participants(workspace, view)?.filter(|_| workspace.is_alliance()) else {
+        return Ok(None);
+    };
+    let (us, mut messages) = (
+        workspace.party(),
+        load(workspace, topic)?.remove(subject).unwrap_or_default(),
+    );
+    // Any member can send mail that names a subject. A firm that we wrote to stays, even if it no longer takes part.
+    let mut known = parties.clone();
+    known.extend(messages.iter().filter(|one| one.mail.from == us).map(|one| one.other));
+    messages.retain(|message| known.contains(&message.other));
+    if known.is_empty() || !device::may_read(workspace, scope_of(topic))? {
+        return Ok(None);
+    }
+    let line = |message: Message| -> Result<MessageLine> {
+        Ok(MessageLine {
+            id: message.mail.id.to_string(),
+            other: correspondent(workspace, &message.other)?,
+            mine: message.mail.from == us,
+            sent: message.mail.sent.to_string(),
+            unsent: node::is_mail_unsent(&workspace.local_store, &message.mail)?,
+            text: message.text,
+            unread: message.unread,
+        })
+    };
+    Ok(Some(Conversation {
+        parties: (parties.iter().map(|party| correspondent(workspace, party))).collect::<Result<_>>()?,
+        messages: messages.into_iter().map(line).collect::<Result<_>>()?,
+    }))
+}
+
+/// Saves a message to another party of a subject, and sends it as soon as validators can be reached.
+pub(crate) fn send(workspace: &Workspace, subject: &str, to: &str, text: &str) -> Result<Done> {
+    if workspace.is_locked() {
+        return Err(ErrorCode::Locked.into());
+    }
+    let network = workspace.network().ok_or(ErrorCode::NotInAnAlliance)?;
+    let (subject, length) = (parse_subject(subject)?, text.trim().chars().count());
+    if !(1..=MAX_TEXT_CHARS).contains(&length) {
+        return Err(ErrorCode::MessageLength
+            .at("text")
+            .with("value", length)
+            .with("expected", MAX_TEXT_CHARS));
+    }
+    let view = PendingView::new(workspace).view_with_outbox(&subject)?;
+    let found = view
+        .map_or(Ok(None), |view| participants(workspace, &view))?
+        .zip(to.parse::<Party>().ok());
+    let found = found.filter(|((_, parties), party)| parties.contains(party));
+    let ((topic, _), party) = found.ok_or_else(|| ErrorCode::MessageRecipient.at("to").with("value", to))?;
+    if !device::may_read(workspace, scope_of(topic))? {
+        return Err(ErrorCode::MessageMandate.into());
+    }
+    network.send_mail(&[party], topic, json!({ "subject": subject, "text": text.trim() }))?;
+    Ok(Done {})
+}
+
+/// Records that messages were shown on this computer.
+pub(crate) fn mark_read(workspace: &Workspace, ids: &[String]) -> Result<Done> {
+    if let Some(bad) = ids.iter().find(|id| id.parse::<Hash>().is_err()) {
+        return Err(ErrorCode::BadCall.at("ids").with("what", bad));
+    }
+    (workspace.local_store).put_all(READ_NAMESPACE, ids.iter().map(|id| (id.clone(), Value::Null)))?;
+    workspace.listeners.emit_session_changed();
+    Ok(Done {})
+}
+
+/// Adds an entry for each subject and firm with unread messages.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let mut unread: Vec<(Subject, Vec<Message>)> = Vec::new();
+    for topic in [ORDER_TOPIC, SHIPMENT_TOPIC] {
+        for (subject, mut messages) in load(workspace, topic)? {
+            messages.retain(|message| message.unread);
+            if !messages.is_empty() && workspace.try_state(&subject)?.is_some() {
+                unread.push((subject, messages));
+            }
+        }
+    }
+    unread.sort_by_key(|(_, messages)| std::cmp::Reverse(messages.last().map(|message| message.mail.sent)));
+    let pending = PendingView::new(workspace);
+    for (subject, messages) in unread.into_iter().take(MAX_ON_HOME) {
+        let found = pending
+            .view_with_outbox(&subject)?
+            .map_or(Ok(None), |view| participants(workspace, &view))?;
+        let Some((topic, parties)) = found else { continue };
+        for party in parties {
+            let is_theirs = |message: &&Message| message.other == party && message.mail.topic == topic;
+            let theirs: Vec<&Message> = messages.iter().filter(is_theirs).collect();
+            let Some(newest) = theirs.last() else { continue };
+            let (row, name) = (names::row(workspace, &subject)?, correspondent(workspace, &party)?.name);
+            let mut entry = entry_with_party("message-unread", &row, Some(newest.mail.sent.to_string()), name);
+            entry.values.insert("count".to_owned(), theirs.len().to_string());
+            home.now.push(entry);
+        }
+    }
+    Ok(())
+}

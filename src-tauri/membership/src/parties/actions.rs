@@ -1,0 +1,22 @@
+//! The available actions on parties and partners.
+
+use systems::KindId;
+use workspace::hooks::system::{AvailableAction, Viewer};
+use workspace::query::view_types::View;
+
+/// The actions available to the viewer.
+pub(super) fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    let owner_only = viewer.non_owner_refusal();
+    match view {
+        View::Party(_) => vec![
+            (KindId::Updated, owner_only),
+            (KindId::MandateGranted, owner_only),
+            (KindId::MandateRevoked, owner_only),
+        ],
+        View::Partner(partner) => {
+            let linked = partner.party.is_some().then_some("parties.already-linked");
+            vec![(KindId::PartnerLinked, owner_only.or(linked))]
+        }
+        _ => Vec::new(),
+    }
+}

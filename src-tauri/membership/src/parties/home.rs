@@ -1,0 +1,66 @@
+//! Home page entries for keys that expire and for open recovery kit tasks.
+
+use super::types::KeyAuthority;
+use super::{kit, mandates};
+use base::error::Result;
+use ledger::Time;
+use systems::parties::state::Mandate;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::keys;
+use workspace::open_ledger::Workspace;
+
+/// Warns of mandates that expire soon or just expired. This is no lockout, since the grantor can renew them.
+pub fn add_expiring_keys(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
+    let Some(state) = keys::party_state(workspace, &workspace.party())? else {
+        return Ok(());
+    };
+    let days = i64::from(mandates::EXPIRY_WARNING_DAYS) * 24 * 60 * 60 * 1000;
+    let ended = |mandate: &&Mandate| {
+        let ended = mandate
+            .until
+            .is_some_and(|until| until < now && now.plus_millis(-days) <= until);
+        let renews = |other: &Mandate| other.key == mandate.key && other.is_active(now);
+        ended && mandate.revoked.is_none() && !state.keys.iter().any(renews)
+    };
+    let ending = state
+        .expiring_mandates(now, mandates::EXPIRY_WARNING_DAYS)
+        .into_iter()
+        .map(|mandate| ("key-expiring", mandate));
+    let ended = state.keys.iter().filter(ended).map(|mandate| ("key-expired", mandate));
+    for (code, mandate) in ending.chain(ended) {
+        let values = [("label", mandate.label.clone()), ("key", mandate.key.to_string())];
+        let until = mandate.until.map(|until| until.to_string());
+        home.watch.push(home_entry(code, None, until, &values));
+    }
+    Ok(())
+}
+
+/// Warns if the local key has no mandate, and reminds the root key's holder of open recovery kit tasks.
+pub fn add_recovery_tasks(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let identity = workspace.identity();
+    if let Some(own) = mandates::own_key(workspace)?.filter(|_| !workspace.is_sample()) {
+        let code = match own.standing {
+            KeyAuthority::Waiting => Some("key-waiting"),
+            KeyAuthority::Ended => Some("key-ended"),
+            KeyAuthority::Root | KeyAuthority::Granted => None,
+        };
+        home.now.extend(code.map(|code| home_entry(code, None, None, &[])));
+    }
+    let Some(state) = keys::party_state(workspace, &identity.party)?.filter(|_| !workspace.is_sample()) else {
+        return Ok(());
+    };
+    if state.root_key() != workspace.public_key(&identity.key).as_ref() {
+        return Ok(());
+    }
+    let kits = kit::load_all(workspace)?;
+    if kit::sheet_is_on_disk(&state, &kits) {
+        home.now.push(home_entry("kit-file", None, None, &[]));
+    }
+    match state.kit_key() {
+        None => home.watch.push(home_entry("kit-missing", None, None, &[])),
+        Some(key) if !kit::is_tested(&kits, key) => home.watch.push(home_entry("kit-untried", None, None, &[])),
+        Some(_) => {}
+    }
+    Ok(())
+}

@@ -1,0 +1,49 @@
+//! Checks the identifiers that a user enters. Those that a profile already has pass, so that it stays editable.
+
+use base::error::{ErrorCode, Result};
+use systems::parties::records::{Identifier, IdentifierScheme, Profile};
+use systems::parties::sealed::profile_of;
+use systems::shared::codes::is_eori;
+use systems::{Payload, RuleSet};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::records::compose::profile_error;
+
+/// Why a well-formed identifier cannot be entered under these rules.
+pub fn refusal(identifier: &Identifier, rules: RuleSet) -> Option<ErrorCode> {
+    match identifier.scheme {
+        IdentifierScheme::Eori if !is_eori(&identifier.value) => Some(ErrorCode::EoriCountry),
+        _ => (rules < RuleSet::Three && identifier.needs_set_3()).then_some(ErrorCode::VatTooEarly),
+    }
+}
+
+/// Checks the identifiers of a well-formed profile, except the `stored` ones.
+pub fn check_new(profile: &Profile, stored: &[Identifier], rules: RuleSet) -> Result<()> {
+    for (index, identifier) in profile.identifiers.iter().enumerate() {
+        if let Some(code) = refusal(identifier, rules).filter(|_| !stored.contains(identifier)) {
+            return Err(code
+                .at(&format!("profile.identifiers.{index}.value"))
+                .with("value", &identifier.value));
+        }
+    }
+    Ok(())
+}
+
+/// Checks the identifiers that a payload adds to our profile or a partner's.
+pub(super) fn check_payload(workspace: &Workspace, payload: &Payload) -> Result<()> {
+    let Some(profile) = profile_of(payload).filter(|profile| !profile.identifiers.is_empty()) else {
+        return Ok(());
+    };
+    let (pending, mut stored) = (PendingView::new(workspace), Vec::new());
+    let access = payload.access_set(&workspace.party());
+    for subject in access
+        .map_err(|violation| profile_error(profile, violation))?
+        .subjects()
+    {
+        if let Some(View::Party(firm) | View::Partner(firm)) = pending.view_with_outbox(&subject)? {
+            stored.extend(firm.profile.identifiers);
+        }
+    }
+    check_new(profile, &stored, workspace.node.rule_status().current)
+}

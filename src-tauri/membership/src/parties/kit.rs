@@ -1,0 +1,273 @@
+//! Creates and tests the printed recovery kit, and deletes its file (docs/decisions/0011-recovery-kit.md).
+
+use super::mandates::{self, fingerprint, require_root};
+use super::types::{CreatedKit, KeysPage, KitLine, KitTestResult};
+use super::{phrase, recovery_sheet};
+use base::error::{ErrorCode, Result, UserError};
+use base::files::write_new_file;
+use base::i18n::Language;
+use base::replies::GeneratedFile;
+use ledger::{Hash, PublicKey, SecretKey, Time};
+use node::Keystore;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use systems::parties::state::PartyState;
+use workspace::destination;
+use workspace::keys::{self, DECRYPTION_KEY, NODE_KEY, VOTE_KEY};
+use workspace::open_ledger::Workspace;
+use zeroize::Zeroizing;
+
+/// Local store namespace of kit metadata, keyed by did:key. It holds no secrets.
+const KITS_NAMESPACE: &str = "recovery-kits";
+/// Irreplaceable keys, escrowed so that only the kit's phrase decrypts them: local store namespace (keyed by the kit's
+/// did:key), keystore name and domain separator. Without the vote key a ledger with no other validator could never be
+/// written again; the node key lets peers find its validator; the third key decrypts documents.
+const ESCROWED_KEYS: [(&str, &str, &[u8]); 3] = [
+    ("recovery-votes", VOTE_KEY, b"sealroad-kit-vote.1"),
+    ("recovery-nodes", NODE_KEY, b"sealroad-kit-node.1"),
+    ("recovery-reading", DECRYPTION_KEY, b"sealroad-kit-reading.1"),
+];
+
+/// Local metadata of a kit.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct KitInfo {
+    /// When it was created here.
+    made: Option<String>,
+    /// When its phrase was last entered correctly.
+    tried: Option<String>,
+    /// The path of its recovery sheet, until that is deleted.
+    file: Option<PathBuf>,
+}
+
+/// Kits by their keys.
+pub(crate) type Kits = BTreeMap<PublicKey, KitInfo>;
+
+/// Loads the metadata of all kits.
+pub(crate) fn load_all(workspace: &Workspace) -> Result<Kits> {
+    let mut kits = Kits::new();
+    for (key, value, _) in workspace.local_store.list(KITS_NAMESPACE)? {
+        if let (Ok(key), Ok(info)) = (key.parse(), serde_json::from_value(value)) {
+            kits.insert(key, info);
+        }
+    }
+    Ok(kits)
+}
+
+fn save(workspace: &Workspace, key: &PublicKey, info: &KitInfo) -> Result<()> {
+    Ok(workspace
+        .local_store
+        .put(KITS_NAMESPACE, &key.to_string(), &json!(info))?)
+}
+
+/// The newest kit created here, unless the firm has already registered it. Older kits are never registered.
+pub(crate) fn unregistered_kit(state: Option<&PartyState>, kits: &Kits) -> Option<(PublicKey, KitInfo)> {
+    let named = |key: &PublicKey| state.is_some_and(|state| state.keys.iter().any(|mandate| mandate.key == *key));
+    let created = kits.iter().filter(|(_, info)| info.made.is_some());
+    let newest = created.max_by(|(_, one), (_, other)| one.made.cmp(&other.made));
+    newest
+        .filter(|(key, _)| !named(key))
+        .map(|(key, info)| (*key, info.clone()))
+}
+
+/// A kit as the UI shows it. `named` is `Some` if it is on the ledger, with the witnessed time if known.
+pub(crate) fn kit_line(key: &PublicKey, info: KitInfo, named: Option<Option<Time>>) -> KitLine {
+    KitLine {
+        key: key.to_string(),
+        fingerprint: fingerprint(key),
+        named: named.map(|time| time.map_or_else(String::new, |time| time.to_string())),
+        doubtful: false,
+        made: info.made,
+        tried: info.tried,
+        file: info
+            .file
+            .filter(|file| file.exists())
+            .map(|file| file.display().to_string()),
+    }
+}
+
+/// Whether the sheet of the current or pending kit is still on disk, where anyone who copies it can take over the firm.
+/// Sheets of other kits are harmless.
+pub(crate) fn sheet_is_on_disk(state: &PartyState, kits: &Kits) -> bool {
+    let current = state.kit_key().and_then(|key| kits.get(key)).cloned();
+    let new = unregistered_kit(Some(state), kits).map(|(_, info)| info);
+    let mut files = current.into_iter().chain(new).filter_map(|info| info.file);
+    files.any(|file| file.exists())
+}
+
+/// A locally created kit must be tested before it is registered, since that revokes the previous one.
+pub(crate) fn require_tested(workspace: &Workspace, key: &PublicKey) -> Result<()> {
+    let kits = load_all(workspace)?;
+    if kits.contains_key(key) && !is_tested(&kits, key) {
+        return Err(ErrorCode::KeysKitUntried.at("key"));
+    }
+    Ok(())
+}
+
+/// Escrows the irreplaceable keys under a kit. A desktop's node key is skipped, since its peers can be given a new one.
+fn escrow_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<()> {
+    let keys = workspace.keys();
+    let Some(keys) = keys.as_ref() else { return Ok(()) };
+    for (namespace, name, domain) in ESCROWED_KEYS {
+        let sealed = keys.export_key(name, &escrow_secret(domain, seed))?;
+        if let Some(sealed) = sealed.filter(|_| name != NODE_KEY || keys.has(VOTE_KEY)) {
+            workspace.local_store.put(namespace, &key.to_string(), &json!(sealed))?;
+        }
+    }
+    Ok(())
+}
+
+/// Marks kits that lack an escrowed key as untested; entering the phrase again escrows the missing keys.
+pub fn require_retest(workspace: &Workspace) -> Result<()> {
+    for (key, info) in load_all(workspace)? {
+        let mut lacks = false;
+        for (namespace, ..) in ESCROWED_KEYS {
+            lacks |= workspace.local_store.get(namespace, &key.to_string())?.is_none();
+        }
+        if lacks {
+            save(workspace, &key, &KitInfo { tried: None, ..info })?;
+        }
+    }
+    Ok(())
+}
+
+/// Deletes the escrowed keys of all kits except the given ones.
+fn prune_escrow(workspace: &Workspace, retained: &[Option<PublicKey>]) -> Result<()> {
+    let retained: Vec<String> = retained.iter().flatten().map(PublicKey::to_string).collect();
+    for (namespace, ..) in ESCROWED_KEYS {
+        for (key, _, _) in workspace.local_store.list(namespace)? {
+            if !retained.contains(&key) {
+                workspace.local_store.delete(namespace, &key)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Whether its phrase was entered correctly here.
+pub(crate) fn is_tested(kits: &Kits, key: &PublicKey) -> bool {
+    kits.get(key).is_some_and(|info| info.tried.is_some())
+}
+
+/// The output path: a file in the given folder, or the given file path. An existing file is never overwritten.
+fn output_path(workspace: &Workspace, to: Option<&str>, key: &PublicKey) -> Result<PathBuf> {
+    let place = destination::resolve_destination(workspace, to)?;
+    if place.is_dir() {
+        let name = fingerprint(key).replace(' ', "-");
+        return Ok(place.join(format!("sealroad-recovery-kit-{name}.html")));
+    }
+    Ok(place)
+}
+
+/// Creates a kit and writes its recovery sheet. That file is the only copy of the secret, which is neither stored nor
+/// returned.
+pub(crate) fn create(workspace: &Workspace, to: Option<&str>, language: Language) -> Result<CreatedKit> {
+    let state = require_root(workspace)?;
+    let seed = Zeroizing::new(node::random::<32>()?);
+    let key = SecretKey::from_seed(&seed).public();
+    let path = output_path(workspace, to, &key)?;
+    let now = workspace.clock.now().to_string();
+    let page = recovery_sheet::render(workspace, &seed, &key, language)?;
+    if !workspace.is_sample() {
+        prune_escrow(workspace, &[state.kit_key().copied()])?;
+        escrow_keys(workspace, &key, &seed)?;
+    }
+    write_new_file(&path, page.as_bytes())?;
+    save(
+        workspace,
+        &key,
+        &KitInfo {
+            made: Some(now),
+            tried: None,
+            file: Some(path.clone()),
+        },
+    )?;
+    workspace.listeners.emit_session_changed();
+    Ok(CreatedKit {
+        key: key.to_string(),
+        fingerprint: fingerprint(&key),
+        file: GeneratedFile::saved(&path, page.len() as u64),
+    })
+}
+
+/// Derives the secret that encrypts an escrowed key.
+fn escrow_secret(domain: &[u8], seed: &[u8; 32]) -> [u8; 32] {
+    *Hash::of_parts(&[domain, seed]).as_bytes()
+}
+
+/// A key escrowed under a kit.
+pub struct EscrowedKey {
+    /// Its name in the key file.
+    pub name: &'static str,
+    /// The encrypted key.
+    pub sealed: String,
+    /// The secret that decrypts it.
+    pub secret: [u8; 32],
+}
+
+/// The escrowed keys of a kit that its seed can decrypt.
+pub fn escrowed_keys(workspace: &Workspace, key: &PublicKey, seed: &[u8; 32]) -> Result<Vec<EscrowedKey>> {
+    let mut escrowed = Vec::new();
+    for (namespace, name, domain) in ESCROWED_KEYS {
+        let secret = escrow_secret(domain, seed);
+        let sealed = workspace.local_store.get(namespace, &key.to_string())?;
+        let sealed = sealed.and_then(|value| value.as_str().map(str::to_owned));
+        if let Some(sealed) = sealed.filter(|sealed| Keystore::can_import(name, sealed, &secret)) {
+            escrowed.push(EscrowedKey { name, sealed, secret });
+        }
+    }
+    Ok(escrowed)
+}
+
+/// Tests whether a phrase matches the current kit or the newest one created here. Only a tested kit counts as usable.
+pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestResult> {
+    let entered = phrase::parse(text)?;
+    let key = SecretKey::from_seed(&entered.seed).public();
+    let state = keys::party_state(workspace, &workspace.party())?;
+    let mut kits = load_all(workspace)?;
+    let current = state.as_ref().and_then(PartyState::kit_key);
+    let new = unregistered_kit(state.as_ref(), &kits).map(|(key, _)| key);
+    if current != Some(&key) && new != Some(key) {
+        let expected: Vec<String> = current.into_iter().chain(&new).map(fingerprint).collect();
+        return Err(ErrorCode::KeysKitOther
+            .at("words")
+            .with("value", fingerprint(&key))
+            .with(
+                "expected",
+                if expected.is_empty() {
+                    "–".to_owned()
+                } else {
+                    expected.join(", ")
+                },
+            ));
+    }
+    let mut info = kits.remove(&key).unwrap_or_default();
+    info.tried = Some(workspace.clock.now().to_string());
+    save(workspace, &key, &info)?;
+    if !workspace.is_sample() {
+        // The kit may be older than some of our keys, or than this local store.
+        escrow_keys(workspace, &key, &entered.seed)?;
+    }
+    prune_escrow(workspace, &[current.copied(), new])?;
+    workspace.listeners.emit_session_changed();
+    Ok(KitTestResult {
+        key: key.to_string(),
+        fingerprint: fingerprint(&key),
+        named: current == Some(&key),
+    })
+}
+
+/// Deletes the recovery sheet files of all kits.
+pub(crate) fn delete_sheets(workspace: &Workspace) -> Result<KeysPage> {
+    for (key, mut info) in load_all(workspace)? {
+        let Some(file) = info.file.take() else { continue };
+        match std::fs::remove_file(&file) {
+            Err(error) if error.kind() != std::io::ErrorKind::NotFound => return Err(UserError::file(&file, &error)),
+            _ => save(workspace, &key, &info)?,
+        }
+    }
+    workspace.listeners.emit_session_changed();
+    mandates::keys_page(workspace)
+}

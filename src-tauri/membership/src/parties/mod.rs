@@ -1,0 +1,86 @@
+//! Party use cases: profiles, partners, keys and the printed recovery kit.
+
+mod actions;
+pub mod calls;
+pub mod home;
+pub mod identifiers;
+pub mod kit;
+pub mod mandates;
+pub mod phrase;
+mod recovery_sheet;
+mod sign_preview;
+pub mod types;
+
+use crate::sealed;
+use base::error::{Result, UserError};
+use base::logging::warn_on_error;
+use ledger::Record;
+use systems::Payload;
+use systems::parties::records::PartnerNamed;
+use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::records::profiles;
+use workspace::signing::types::SigningEffect;
+
+/// Rows examined for a partner's number; those with exactly that number come first.
+const MAX_SAME_NUMBER: u32 = 100;
+
+/// The parties system.
+pub struct Parties;
+
+impl BusinessSystem for Parties {
+    fn on_open(&self, workspace: &Workspace) {
+        warn_on_error("restore the sealed names", profiles::restore_names(workspace));
+    }
+
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        actions::available_actions(view, viewer)
+    }
+
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
+        identifiers::check_payload(workspace, payload)?;
+        match payload {
+            Payload::RecoveryNamed(named) => kit::require_tested(workspace, &named.key),
+            Payload::PartnerNamed(named) if named.profile.is_unlisted() => require_free_number(workspace, named),
+            _ => Ok(()),
+        }
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        match payload {
+            Payload::PartnerNamed(_) | Payload::PartnerAmended(_) => Some("consequence.editable"),
+            Payload::Registered(_) | Payload::Updated(_) => Some("consequence.replaced"),
+            Payload::MandateGranted(_) | Payload::RecoveryNamed(_) | Payload::AccountStated(_) => {
+                Some("consequence.ended")
+            }
+            _ => None,
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
+    }
+
+    fn on_signed(&self, workspace: &Workspace, records: &[Record]) {
+        // The background thread tries again once the records are confirmed.
+        warn_on_error("share profiles", sealed::on_signed(workspace, records));
+    }
+}
+
+/// The rules cannot see a sealed number, so its uniqueness is checked here.
+fn require_free_number(workspace: &Workspace, named: &PartnerNamed) -> Result<()> {
+    let ours = format!("partner:{}:", workspace.party());
+    let rows = workspace
+        .node
+        .with_outbox(|tables| tables.search(&named.number, MAX_SAME_NUMBER))?;
+    match rows
+        .iter()
+        .find(|row| row.number == named.number && row.subject.starts_with(&ours))
+    {
+        Some(row) => Err(UserError::relayed("shared.already-exists")
+            .at("number")
+            .with("subject", &row.subject)),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,266 @@
+//! Carries out requests to erase: saves each, destroys its fields on this device, passes it on and signs a receipt.
+
+use super::mentions::PersonalValues;
+use super::statements::{Receipt, Request, Signed};
+use super::types::FieldId;
+use super::{receipts, sharing};
+use base::error::Result;
+use ledger::{Hash, Opening, Party, Subject};
+use node::{Network, PrivateValue};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::BTreeSet;
+use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, profile_of};
+use workspace::open_ledger::Workspace;
+use workspace::reads::malformed_keys;
+use workspace::records::private::find_record;
+use workspace::records::profiles;
+
+/// The topic of mail with a request.
+const TOPIC: &str = "erasure";
+/// Local store namespace of all requests, by id.
+const REQUESTS_NAMESPACE: &str = "erasures";
+/// Local store namespace of the requests that are not carried out yet, by id.
+const UNFINISHED_NAMESPACE: &str = "erasures-unfinished";
+
+/// Private fields, each with the author of its record.
+pub(super) type OwnedFields = BTreeSet<(Party, FieldId)>;
+
+/// A request with what was known before anything was destroyed.
+#[derive(Serialize, Deserialize)]
+struct Unfinished {
+    request: Signed<Request>,
+    /// The firms to which this device sent the values.
+    holders: BTreeSet<Party>,
+    /// Whether the request was made on this device, so that our other devices need it too.
+    is_new: bool,
+}
+
+/// All requests with their ids, newest first.
+pub(super) fn requests(workspace: &Workspace) -> Result<Vec<(Hash, Signed<Request>)>> {
+    let stored = workspace
+        .local_store
+        .list_as::<Signed<Request>>(REQUESTS_NAMESPACE)?
+        .into_iter();
+    Ok(stored
+        .filter_map(|(id, request, _)| Some((id.parse().ok()?, request)))
+        .collect())
+}
+
+/// The fields that have been erased, each with the firm that asked for it.
+pub(super) fn erased_fields(workspace: &Workspace) -> Result<OwnedFields> {
+    let mut erased = BTreeSet::new();
+    for (_, request) in requests(workspace)? {
+        let Request { fields, party, .. } = request.statement;
+        erased.extend(fields.into_iter().map(|field| (party, field)));
+    }
+    Ok(erased)
+}
+
+/// The opening of a private field or document that is held here.
+fn held_opening(workspace: &Workspace, field: &FieldId) -> Result<Option<Opening>> {
+    let mut openings = workspace.private.stored_openings(&field.record)?;
+    openings.extend(profiles::copies(workspace, &field.record)?);
+    let documents = workspace.attached_to(&field.record)?.into_iter();
+    openings.extend(documents.map(|document| document.opening));
+    Ok(openings.into_iter().find(|opening| opening.name == field.name))
+}
+
+/// Whether a private field is plain text, such as a note.
+pub(super) fn is_text(opening: &Opening) -> bool {
+    PrivateValue::from_opening(opening).is_some_and(|private| private.value.is_string())
+}
+
+/// The other firms that were sent these fields from here: as a profile, or as readers of our record.
+pub(super) fn holders(workspace: &Workspace, fields: &[FieldId]) -> Result<BTreeSet<Party>> {
+    let (us, mut holders) = (workspace.party(), BTreeSet::new());
+    for field in fields {
+        let Some(record) = find_record(workspace, &field.record)? else {
+            continue;
+        };
+        if let Some(subject) = profiles::sealed_subject(&record) {
+            holders.extend(sharing::recipients(workspace, subject, &field.name)?);
+        } else if let Some(opening) = held_opening(workspace, field)?.filter(|_| *record.party() == us) {
+            holders.extend(Vec::<Party>::deserialize(&opening.value["readers"]).unwrap_or_default());
+        }
+    }
+    holders.remove(&us);
+    Ok(holders)
+}
+
+/// The values of the person who is a contact of `subject`, or is that partner, and whom these fields hold.
+pub(super) fn personal_values(
+    workspace: &Workspace,
+    subject: &Subject,
+    is_contact: bool,
+    fields: &[FieldId],
+) -> Result<PersonalValues> {
+    let mut values = PersonalValues::default();
+    for field in fields {
+        if field.name == PROFILE_FIELD || field.name.starts_with(CONTACT_PREFIX) {
+            let opening = held_opening(workspace, field)?;
+            profiles::field_values(&opening)
+                .values()
+                .for_each(|value| values.add(value));
+        }
+    }
+    if !is_contact {
+        for (_, payload) in profiles::confirmed_versions(&workspace.node, subject)? {
+            values.add(&json!(profile_of(&payload)));
+        }
+    }
+    Ok(values)
+}
+
+/// Saves a verified request, unless it is known; [`resume`] carries it out.
+pub(super) fn save_request(workspace: &Workspace, request: Signed<Request>, is_new: bool) -> Result<()> {
+    let id = request.id(workspace.node.network()).to_string();
+    if workspace.local_store.get(REQUESTS_NAMESPACE, &id)?.is_some() {
+        return Ok(());
+    }
+    save_unfinished(workspace, &id, request, is_new)
+}
+
+fn save_unfinished(workspace: &Workspace, id: &str, request: Signed<Request>, is_new: bool) -> Result<()> {
+    let mut holders = holders(workspace, &request.statement.fields)?;
+    holders.remove(&request.statement.party);
+    let unfinished = Unfinished {
+        request,
+        holders,
+        is_new,
+    };
+    Ok(workspace
+        .local_store
+        .put(UNFINISHED_NAMESPACE, id, &json!(unfinished))?)
+}
+
+/// Saves and carries out the requests in new mail.
+pub(super) fn receive_requests(workspace: &Workspace, network: &Network, handled: &mut BTreeSet<Hash>) -> Result<()> {
+    let mut inbox = network.inbox(TOPIC)?;
+    inbox.retain(|mail| !handled.contains(&mail.id));
+    for mail in inbox {
+        if let Ok(request) = Signed::<Request>::deserialize(&mail.body) {
+            match request.verify(workspace)? {
+                None => continue,
+                Some(true) => save_request(workspace, request, false)?,
+                Some(false) => {
+                    tracing::warn!(from = %mail.from, "ignored a request to erase that its firm has not signed")
+                }
+            }
+        }
+        handled.insert(mail.id);
+    }
+    resume(workspace)
+}
+
+/// Carries out the saved requests. Every step can be repeated, so a crash loses nothing but time.
+pub(super) fn resume(workspace: &Workspace) -> Result<()> {
+    if workspace.is_locked() {
+        return Ok(());
+    }
+    let store = &workspace.local_store;
+    let mut done = Vec::new();
+    for (id, stored) in store.list_with_damaged::<Unfinished>(UNFINISHED_NAMESPACE)? {
+        // Home reports a damaged one, which must not hold up the others.
+        let Some(unfinished) = stored else {
+            continue;
+        };
+        store.put(REQUESTS_NAMESPACE, &id, &json!(unfinished.request))?;
+        let retained = destroy_fields(workspace, &unfinished.request.statement)?;
+        done.push((id, unfinished, retained));
+    }
+    if done.is_empty() {
+        return Ok(());
+    }
+    store.scrub()?;
+    workspace.node.scrub_views()?;
+    for (id, unfinished, retained) in done {
+        acknowledge(workspace, unfinished, retained)?;
+        store.delete(UNFINISHED_NAMESPACE, &id)?;
+    }
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
+/// The ids of the saved requests that cannot be carried out, because they cannot be read.
+pub fn damaged_erasures(workspace: &Workspace) -> Result<Vec<String>> {
+    malformed_keys::<Unfinished>(&workspace.local_store, UNFINISHED_NAMESPACE)
+}
+
+/// Forgets them. One that was begun has a second copy, from which it is carried out again.
+pub fn discard_damaged_erasures(workspace: &Workspace) -> Result<()> {
+    let store = &workspace.local_store;
+    for id in damaged_erasures(workspace)? {
+        match store.get_as::<Signed<Request>>(REQUESTS_NAMESPACE, &id)? {
+            Some(request) => {
+                let is_ours = request.statement.party == workspace.party();
+                save_unfinished(workspace, &id, request, is_ours)?;
+            }
+            None => store.delete(UNFINISHED_NAMESPACE, &id)?,
+        }
+    }
+    super::resume_erasures(workspace)
+}
+
+/// Destroys the fields of a request, and returns how many of them are retained.
+fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
+    let is_ours = request.party == workspace.party();
+    if is_ours {
+        let values = personal_values(workspace, &request.subject, request.contact, &request.fields)?;
+        values.redact_local_entries(workspace)?;
+    }
+    let (mut retained, mut in_mail) = (0, BTreeSet::new());
+    for field in &request.fields {
+        let record = find_record(workspace, &field.record)?;
+        if record.as_ref().is_some_and(|record| *record.party() != request.party) {
+            continue;
+        }
+        in_mail.insert((request.party, field.clone()));
+        let profile = record.as_ref().and_then(profiles::sealed_subject);
+        let held = held_opening(workspace, field)?;
+        // A firm can take back a person or a note, but not its own name or the terms of a trade.
+        let may_erase = match profile {
+            Some(subject) => field.name != PROFILE_FIELD || *subject != Subject::party(&request.party),
+            None => record.is_some() && held.as_ref().is_some_and(is_text),
+        };
+        if is_ours || may_erase {
+            profiles::set_copy(workspace, &field.record, &field.name, None)?;
+            match workspace.network() {
+                Some(network) => network.erase(&field.record, &field.name)?,
+                None => workspace.private.erase(&field.record, &field.name)?,
+            }
+        } else {
+            retained += u32::from(held.is_some());
+        }
+    }
+    if let Some(network) = workspace.network() {
+        sharing::erase_mail(network, &in_mail)?;
+    }
+    // A row that is being written may still show the name.
+    workspace.node.wait_for_views();
+    profiles::refresh_names(workspace, &BTreeSet::from([request.subject.clone()]), &[])?;
+    Ok(retained)
+}
+
+/// Passes a request on to those who were sent the values from here, and signs the receipt.
+fn acknowledge(workspace: &Workspace, unfinished: Unfinished, retained: u32) -> Result<()> {
+    let Unfinished {
+        request,
+        holders,
+        is_new,
+    } = unfinished;
+    let us = workspace.party();
+    let to: Vec<Party> = holders.iter().copied().chain(is_new.then_some(us)).collect();
+    if let Some(network) = workspace.network().filter(|_| !to.is_empty()) {
+        network.send_mail(&to, TOPIC, json!(request))?;
+    }
+    let receipt = Receipt {
+        erasure: request.id(workspace.node.network()),
+        forwarded: holders.into_iter().collect(),
+        height: workspace.height() + 1,
+        party: us,
+        retained,
+        time: workspace.clock.now(),
+    };
+    receipts::issue(workspace, request.statement.party, receipt)
+}

@@ -1,0 +1,290 @@
+//! Finds what erasing a person destroys, shows it, and starts the erasure.
+
+use super::mentions::PersonalValues;
+use super::statements::{MAX_FIELDS, Request, Signed};
+use super::types::{ErasureLine, ErasurePreview, FieldId, Mention};
+use super::{SharedProgress, destroy, receipts};
+use base::convert::{parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result, UserError};
+use formats::spelling::spelling_key;
+use ledger::{Opening, Party, Record, Subject};
+use node::PrivateValue;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::parties::records::{ContactPerson, PartnerNamed, Profile, Visibility};
+use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, is_sealed_field, profile_of};
+use systems::shared::amendment::{Amendment, Lifecycle};
+use systems::shared::goods::LocalText;
+use workspace::backup::{BACKUP_FOLDER, list_folder};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::private::find_record;
+use workspace::records::profiles::{self, PendingVersions, Version};
+use workspace::records::subjects::main_subject;
+use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
+use workspace::signing::sign;
+
+/// Characters shown of a text that mentions a person.
+const MAX_EXCERPT_CHARS: usize = 200;
+
+/// A person in one of our profiles.
+struct Person {
+    subject: Subject,
+    /// All versions of that profile, not opened.
+    versions: Vec<Version>,
+    /// The private fields that hold the person.
+    fields: Vec<FieldId>,
+    /// Those that hold other persons of the same name.
+    namesakes: Vec<FieldId>,
+    values: PersonalValues,
+}
+
+/// How much two entries of one name agree. An e-mail address counts most, as colleagues may share the rest.
+fn likeness(a: &ContactPerson, b: &ContactPerson) -> [bool; 4] {
+    let [email, phone, position] =
+        [(&a.email, &b.email), (&a.phone, &b.phone), (&a.position, &b.position)].map(|(a, b)| {
+            a.as_ref()
+                .zip(b.as_ref())
+                .is_some_and(|(a, b)| a.eq_ignore_ascii_case(b))
+        });
+    [a == b, email, phone, position]
+}
+
+/// The entries that are somebody other than `meant`. Details change over time, so only entries of one version are
+/// known to be different persons. Every other entry belongs to the one that it is most like.
+fn namesakes_of(meant: &ContactPerson, entries: &[(FieldId, ContactPerson)]) -> Vec<FieldId> {
+    let mut others = Vec::new();
+    for version in entries.chunk_by(|a, b| a.0.record == b.0.record) {
+        let persons = version.iter().map(|(_, person)| person);
+        let best = persons.clone().map(|person| likeness(person, meant)).max();
+        others.extend(persons.filter(|person| Some(likeness(person, meant)) < best));
+    }
+    let spared = entries.iter().filter(|(_, person)| {
+        others
+            .iter()
+            .any(|other| likeness(person, other) > likeness(person, meant))
+    });
+    spared.map(|(field, _)| field.clone()).collect()
+}
+
+fn find_person(
+    workspace: &Workspace,
+    subject: &str,
+    contact: Option<&str>,
+    meant: Option<&ContactPerson>,
+) -> Result<Person> {
+    let subject = parse_subject(subject)?;
+    let versions = PendingVersions::load(workspace, &[])?.versions(workspace, &subject)?;
+    let is_partner = versions.first().map(|(_, first)| first.partner().is_some());
+    if subject.owner() != Some(workspace.party()) || !is_partner.is_some_and(|partner| partner || contact.is_some()) {
+        return Err(ErrorCode::ErasureNoPerson.at("subject").with("value", subject));
+    }
+    let key = |name: &str| {
+        Some(spelling_key(name))
+            .filter(|key| !key.is_empty())
+            .unwrap_or(name.to_owned())
+    };
+    let (mut fields, mut entries) = (Vec::new(), Vec::new());
+    for (record, _) in &versions {
+        let values = profiles::field_values(&profiles::held_openings(workspace, record)?);
+        let holds_person = |name: &&String| match contact {
+            None => is_sealed_field(name),
+            Some(contact) => {
+                let held = values.get(*name).and_then(|value| value["name"].as_str());
+                name.starts_with(CONTACT_PREFIX) && held.is_some_and(|held| key(held) == key(contact))
+            }
+        };
+        let names = record.commits().iter().map(|commitment| &commitment.name);
+        for name in names.filter(holds_person) {
+            let field = FieldId {
+                name: name.clone(),
+                record: record.id(),
+            };
+            if let Some(value) = values.get(name).filter(|_| contact.is_some() && meant.is_some()) {
+                let person: ContactPerson = serde_json::from_value(value.clone()).map_err(UserError::bad_reply)?;
+                entries.push((field.clone(), person));
+            }
+            fields.push(field);
+        }
+    }
+    if let Some(meant) = meant.filter(|meant| entries.iter().all(|(_, person)| person != *meant)) {
+        return Err(ErrorCode::ErasureUnknownContact.at("person").with("value", &meant.name));
+    }
+    let namesakes = meant.map(|meant| namesakes_of(meant, &entries)).unwrap_or_default();
+    fields.retain(|field| !namesakes.contains(field));
+    if let Some(contact) = contact.filter(|_| fields.is_empty()) {
+        return Err(ErrorCode::ErasureUnknownContact.at("contact").with("value", contact));
+    }
+    if contact.is_none() {
+        for system in workspace.systems {
+            let held = system.personal_fields(workspace, &subject)?.into_iter();
+            fields.extend(held.map(|(record, name)| FieldId {
+                name: name.to_owned(),
+                record,
+            }));
+        }
+    }
+    let values = destroy::personal_values(workspace, &subject, contact.is_some(), &fields)?;
+    Ok(Person {
+        subject,
+        versions,
+        fields,
+        namesakes,
+        values,
+    })
+}
+
+fn party_names(workspace: &Workspace, parties: impl IntoIterator<Item = Party>) -> Result<Vec<LocalText>> {
+    let others = parties.into_iter().filter(|party| *party != workspace.party());
+    others.map(|party| receipts::firm_name(workspace, &party)).collect()
+}
+
+/// Our other private fields and documents that mention the person.
+fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>> {
+    let us = workspace.party();
+    let mentioning = |opening: &Opening| {
+        let private = PrivateValue::from_opening(opening)?;
+        let text = person.values.find(&private.value)?.to_owned();
+        Some((opening.clone(), text, private.readers))
+    };
+    let mut found = workspace.private.find_own(&us, mentioning)?;
+    let documents = workspace.attachments().into_iter().flat_map(|index| index.all());
+    let documents = documents.filter(|one| one.author == us && person.values.occur_in(&one.document.name));
+    found.extend(documents.map(|one| (one.opening, one.document.name, one.document.readers)));
+    let mut mentions = Vec::new();
+    for (opening, text, readers) in found {
+        let field = FieldId {
+            name: opening.name.clone(),
+            record: opening.record,
+        };
+        let record = find_record(workspace, &field.record)?;
+        // Another firm's profile is no mention, even if that firm is named after the person.
+        if person.fields.contains(&field)
+            || person.namesakes.contains(&field)
+            || (field.name == PROFILE_FIELD && record.is_some())
+        {
+            continue;
+        }
+        let about = record.as_ref().map(main_subject).transpose()?;
+        let holders = destroy::holders(workspace, std::slice::from_ref(&field))?;
+        mentions.push(Mention {
+            row: about.map(|about| names::row(workspace, &about)).transpose()?,
+            text: text.chars().take(MAX_EXCERPT_CHARS).collect(),
+            retained: record.is_some() && !field.name.starts_with(CONTACT_PREFIX) && !destroy::is_text(&opening),
+            readers: party_names(workspace, holders.into_iter().chain(readers).collect::<BTreeSet<_>>())?,
+            field,
+        });
+    }
+    Ok(mentions)
+}
+
+/// What erasing a partner, or a contact person of it or of our own firm, would destroy.
+pub(crate) fn preview_erasure(
+    workspace: &Workspace,
+    subject: &str,
+    contact: Option<&str>,
+    meant: Option<&ContactPerson>,
+) -> Result<ErasurePreview> {
+    let person = find_person(workspace, subject, contact, meant)?;
+    let of_profile = person.fields.iter().filter(|field| is_sealed_field(&field.name));
+    let records: BTreeSet<_> = of_profile.map(|field| field.record).collect();
+    let mut profiles = person.versions.iter().filter_map(|(_, payload)| profile_of(payload));
+    let backups = match list_folder(&workspace.data_path().join(BACKUP_FOLDER)) {
+        Err(error) if error.code == ErrorCode::FileNotFound => Vec::new(),
+        listed => listed?,
+    };
+    Ok(ErasurePreview {
+        name: match contact {
+            Some(name) => LocalText::in_all_languages(name),
+            None => names::row(workspace, &person.subject)?.name,
+        },
+        values: person.values.texts.clone(),
+        versions: saturating_u32(records.len() as u64),
+        mentions: find_mentions(workspace, &person)?,
+        local_entries: saturating_u32(person.values.local_entries(workspace)?.len() as u64),
+        holders: party_names(workspace, destroy::holders(workspace, &person.fields)?)?,
+        in_clear: contact.is_none() && profiles.any(|profile| !profile.is_unlisted()),
+        backups: saturating_u32(backups.len() as u64),
+    })
+}
+
+/// The validated amendment that archives a partner and leaves it no name.
+fn archiving_record(workspace: &Workspace, person: &Person) -> Result<Vec<Record>> {
+    let newest = person.versions.last().and_then(|(_, payload)| payload.partner());
+    let Some((partner, state)) = newest.zip(workspace.pending_state(&person.subject)?) else {
+        return Ok(Vec::new());
+    };
+    let unlisted = Profile {
+        visibility: Some(Visibility::Unlisted),
+        ..partner.profile.clone()
+    };
+    let details = PartnerNamed {
+        profile: unlisted.public_part(),
+        brought: None,
+        ..partner.clone()
+    };
+    let amendment = Amendment {
+        lifecycle: Lifecycle::Archived,
+        ..Amendment::following(state.version(), details)
+    };
+    let records = sign::sign_payloads(workspace, &[Payload::PartnerAmended(amendment)])?;
+    sign::find_problems(workspace, &records)?
+        .into_iter()
+        .next()
+        .map_or(Ok(records), Err)
+}
+
+/// Erases a person and the chosen mentions here, and asks all who hold copies to do so.
+pub(crate) fn erase(
+    workspace: &Workspace,
+    subject: &str,
+    contact: Option<&str>,
+    meant: Option<&ContactPerson>,
+    chosen: Vec<FieldId>,
+) -> Result<Vec<ErasureLine>> {
+    let progress = workspace.extension::<SharedProgress>();
+    let _exclusive = progress.lock();
+    let person = find_person(workspace, subject, contact, meant)?;
+    let mentions: BTreeSet<FieldId> = find_mentions(workspace, &person)?
+        .into_iter()
+        .map(|one| one.field)
+        .collect();
+    if let Some(other) = chosen.iter().find(|field| !mentions.contains(field)) {
+        let error = ErrorCode::ErasureUnknownMention.at("mentions");
+        return Err(error.with("value", format!("{} {}", other.record, other.name)));
+    }
+    let fields: Vec<FieldId> = person
+        .fields
+        .iter()
+        .cloned()
+        .chain(BTreeSet::from_iter(chosen))
+        .collect();
+    let mut requests = Vec::new();
+    // A partner that was never sealed has no fields, but may be in drafts.
+    for fields in fields
+        .chunks(MAX_FIELDS)
+        .chain(fields.is_empty().then_some(&fields[..]))
+    {
+        let request = Request {
+            contact: contact.is_some(),
+            fields: fields.to_vec(),
+            height: workspace.height() + 1,
+            party: workspace.party(),
+            subject: person.subject.clone(),
+            time: workspace.clock.now(),
+        };
+        let request = Signed::new(workspace, request)?;
+        if request.verify(workspace)? != Some(true) {
+            return Err(UserError::relayed("shared.mandate"));
+        }
+        requests.push(request);
+    }
+    if contact.is_none() {
+        signed_from_receipts(submit_with_timeout(workspace, archiving_record(workspace, &person)?)?)?;
+    }
+    for request in requests {
+        destroy::save_request(workspace, request, true)?;
+    }
+    destroy::resume(workspace)?;
+    receipts::erasure_lines(workspace)
+}

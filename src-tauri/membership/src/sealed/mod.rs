@@ -1,0 +1,97 @@
+//! Opens sealed profiles to the firms that need them, and erases persons from them (`docs/protocol.md`, section 27).
+
+pub mod calls;
+mod destroy;
+mod erasure;
+mod mentions;
+mod receipts;
+mod sharing;
+pub mod statements;
+pub mod types;
+
+pub use destroy::{damaged_erasures, discard_damaged_erasures};
+
+use base::error::Result;
+use erasure::{erase, preview_erasure};
+use ledger::{Hash, Record};
+use node::RecordCursor;
+use parking_lot::Mutex;
+use receipts::erasure_lines;
+use serde_json::json;
+use std::collections::BTreeSet;
+use workspace::open_ledger::Workspace;
+use workspace::records::profiles;
+
+/// Local store namespace and key of the position up to which the ledger has been examined.
+const CURSOR_KEY: (&str, &str) = ("profile-scan", "cursor");
+/// Scans that find nothing between two saves of the cursor.
+const SCANS_PER_SAVE: u32 = 200;
+
+/// The progress of the exchange. Its lock keeps a value from being sent while it is erased.
+#[derive(Default)]
+struct Progress {
+    cursor: Option<RecordCursor>,
+    unsaved_scans: u32,
+    /// Mail that needs no further attention. All of it is examined again after a start, to no further effect.
+    handled: BTreeSet<Hash>,
+}
+
+type SharedProgress = Mutex<Progress>;
+
+/// Introduces the firms that records just signed here bring together.
+pub fn on_signed(workspace: &Workspace, records: &[Record]) -> Result<()> {
+    let progress = workspace.extension::<SharedProgress>();
+    let _exclusive = progress.lock();
+    sharing::share_for(workspace, records)
+}
+
+/// Finishes the erasures that a crash interrupted.
+pub fn resume_erasures(workspace: &Workspace) -> Result<()> {
+    let progress = workspace.extension::<SharedProgress>();
+    let _exclusive = progress.lock();
+    destroy::resume(workspace)
+}
+
+/// Handles new mail and newly confirmed records.
+pub fn catch_up(workspace: &Workspace) -> Result<()> {
+    let Some(network) = workspace.network() else {
+        return Ok(());
+    };
+    let progress = workspace.extension::<SharedProgress>();
+    let mut progress = progress.lock();
+    // Erasures come first, so that nothing is stored or passed on that one of them covers.
+    destroy::resume(workspace)?;
+    destroy::receive_requests(workspace, network, &mut progress.handled)?;
+    receipts::receive(workspace, network, &mut progress.handled)?;
+    sharing::receive(workspace, network, &mut progress.handled)?;
+    profiles::refresh_names(workspace, &profiles::awaited_subjects(workspace), &[])?;
+    scan_ledger(workspace, &mut progress)
+}
+
+/// Examines the next confirmed records: those of our firm, whichever device signed them, and changes of profiles.
+fn scan_ledger(workspace: &Workspace, progress: &mut Progress) -> Result<()> {
+    let (namespace, key) = CURSOR_KEY;
+    let cursor = match progress.cursor {
+        Some(cursor) => cursor,
+        None => {
+            serde_json::from_value(workspace.local_store.get(namespace, key)?.unwrap_or_default()).unwrap_or_default()
+        }
+    };
+    let us = workspace.party();
+    let (records, next) = workspace.node.scan_records(cursor, &[&us.to_string(), "\"parties."])?;
+    let mut changed = BTreeSet::new();
+    for subject in records.iter().filter_map(profiles::sealed_subject) {
+        if subject.owner() == Some(us) || profiles::is_read(workspace, subject)? {
+            changed.insert(subject.clone());
+        }
+    }
+    profiles::refresh_names(workspace, &changed, &[])?;
+    sharing::share_for(workspace, &records)?;
+    progress.cursor = Some(next);
+    progress.unsaved_scans += u32::from(next != cursor);
+    if !records.is_empty() || progress.unsaved_scans >= SCANS_PER_SAVE {
+        workspace.local_store.put(namespace, key, &json!(next))?;
+        progress.unsaved_scans = 0;
+    }
+    Ok(())
+}

@@ -1,0 +1,9 @@
+//! Tests of alliance ledgers.
+
+mod applications;
+mod first_order;
+mod joining;
+mod light_update;
+mod open_network;
+mod setup;
+mod solo_to_alliance;

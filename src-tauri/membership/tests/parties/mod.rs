@@ -1,0 +1,5 @@
+//! Tests of keys and the recovery kit.
+
+mod identifiers;
+mod key_lifecycle;
+mod keys;

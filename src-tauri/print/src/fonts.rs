@@ -1,0 +1,183 @@
+//! Fonts, shaping and line breaking (UAX #14) for PDFs. Two fonts together cover our three languages; only
+//! left-to-right text is supported.
+
+use base::assets;
+use krilla::geom::Point;
+use krilla::surface::Surface;
+use krilla::text::{Font, GlyphId, KrillaGlyph};
+use rustybuzz::ttf_parser::OutlineBuilder;
+use rustybuzz::{Direction, Script, ShapePlan, UnicodeBuffer, script};
+use std::borrow::Cow;
+use std::sync::LazyLock;
+use unicode_linebreak::{BreakOpportunity, linebreaks};
+
+static FONTS: LazyLock<Option<FontSet>> = LazyLock::new(|| {
+    let [latin, han] = assets::fonts();
+    let latin = LoadedFont::new(latin?, script::LATIN)?;
+    let han = LoadedFont::new(han?, script::HAN)?;
+    Some(FontSet([latin, han]))
+});
+
+struct LoadedFont {
+    font: Font,
+    shaper: rustybuzz::Face<'static>,
+    /// Cached, since building it takes longer than shaping a line.
+    plan: ShapePlan,
+    script: Script,
+}
+
+impl LoadedFont {
+    fn new(file: Cow<'static, [u8]>, script: Script) -> Option<Self> {
+        let file: &'static [u8] = match file {
+            Cow::Borrowed(file) => file,
+            Cow::Owned(file) => file.leak(),
+        };
+        let shaper = rustybuzz::Face::from_slice(file, 0)?;
+        let plan = ShapePlan::new(&shaper, Direction::LeftToRight, Some(script), None, &[]);
+        Some(Self {
+            font: Font::new(file.into(), 0)?,
+            shaper,
+            plan,
+            script,
+        })
+    }
+
+    /// A character's advance width, in ems.
+    fn advance_width(&self, character: char) -> Option<f32> {
+        let glyph = self.shaper.glyph_index(character)?;
+        let units = self.shaper.glyph_hor_advance(glyph).unwrap_or_default();
+        Some(f32::from(units) / self.units_per_em())
+    }
+
+    fn units_per_em(&self) -> f32 {
+        self.shaper.units_per_em() as f32
+    }
+
+    fn shape(&self, text: &str) -> Vec<KrillaGlyph> {
+        let mut buffer = UnicodeBuffer::new();
+        buffer.push_str(text);
+        buffer.set_direction(Direction::LeftToRight);
+        buffer.set_script(self.script);
+        let shaped = rustybuzz::shape_with_plan(&self.shaper, &self.plan, buffer);
+        let (infos, em) = (shaped.glyph_infos(), self.units_per_em());
+        let places = shaped.glyph_positions().iter().enumerate();
+        let glyph = |(at, place): (usize, &rustybuzz::GlyphPosition)| {
+            let own = infos[at].cluster;
+            let next = infos[at..].iter().map(|info| info.cluster).find(|next| *next != own);
+            let range = own as usize..next.map_or(text.len(), |next| next as usize);
+            let [advance, x, y] = [place.x_advance, place.x_offset, place.y_offset].map(|units| units as f32 / em);
+            KrillaGlyph::new(GlyphId::new(infos[at].glyph_id), advance, x, y, 0.0, range, None)
+        };
+        places.map(glyph).collect()
+    }
+}
+
+/// A font fallback chain: the first font that has a character draws it.
+pub struct FontSet([LoadedFont; 2]);
+
+impl FontSet {
+    /// The fonts bundled with the program.
+    pub fn bundled() -> Option<&'static Self> {
+        FONTS.as_ref()
+    }
+
+    fn font_for(&self, character: char) -> Option<&LoadedFont> {
+        self.0.iter().find(|font| font.advance_width(character).is_some())
+    }
+
+    /// Removes invisible characters and replaces unsupported ones with a box. PDF/A rejects a whole document for one
+    /// missing glyph.
+    pub fn sanitize(&self, text: &str) -> String {
+        let sanitized = |character: char| match character {
+            '\n' => Some('\n'),
+            '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' => None,
+            '\u{fe00}'..='\u{fe0f}' | '\u{feff}' => None,
+            character if character.is_control() => Some(' '),
+            // Private-use characters differ between fonts.
+            '\u{e000}'..='\u{f8ff}' | '\u{f0000}'.. => Some('□'),
+            character => Some(self.font_for(character).map_or('□', |_| character)),
+        };
+        text.chars().filter_map(sanitized).collect()
+    }
+
+    /// Splits a text into runs of one font each; a space joins the preceding run.
+    fn split_runs<'t>(&self, text: &'t str) -> Vec<(&LoadedFont, &'t str)> {
+        let mut runs: Vec<(&LoadedFont, &'t str)> = Vec::new();
+        let mut start = 0;
+        for (at, character) in text.char_indices() {
+            let end = at + character.len_utf8();
+            let font = self.font_for(character).unwrap_or(&self.0[0]);
+            match runs.last_mut() {
+                Some((last, run)) if character == ' ' || std::ptr::eq(*last, font) => *run = &text[start..end],
+                _ => {
+                    start = at;
+                    runs.push((font, &text[at..end]));
+                }
+            }
+        }
+        runs
+    }
+
+    /// A character's advance width in the font that draws it, in ems.
+    fn advance(&self, character: char) -> f32 {
+        let mut advances = self.0.iter().filter_map(|font| font.advance_width(character));
+        advances.next().unwrap_or_default()
+    }
+
+    /// The sum of a line's advances. Shaping adds at most a negligible amount, and is much slower.
+    pub fn unshaped_width(&self, text: &str, size: f32) -> f32 {
+        text.chars().map(|character| self.advance(character)).sum::<f32>() * size
+    }
+
+    /// Traces a character's outline, and returns the units in its em and its advance in ems.
+    pub fn trace(&self, character: char, outline: &mut dyn OutlineBuilder) -> (f32, f32) {
+        let font = self.font_for(character).unwrap_or(&self.0[0]);
+        if let Some(glyph) = font.shaper.glyph_index(character) {
+            font.shaper.outline_glyph(glyph, outline);
+        }
+        (font.units_per_em(), self.advance(character))
+    }
+
+    /// Draws a line at the given position.
+    pub(crate) fn draw(&self, surface: &mut Surface<'_>, [mut x, y]: [f32; 2], size: f32, text: &str) {
+        for (font, run) in self.split_runs(text) {
+            let glyphs = font.shape(run);
+            surface.draw_glyphs(Point::from_xy(x, y), &glyphs, font.font.clone(), run, size, false);
+            x += glyphs.iter().map(|glyph| glyph.x_advance * size).sum::<f32>();
+        }
+    }
+
+    /// Wraps a text to the given width, splitting any word that is too wide by itself.
+    pub fn wrap<'t>(&self, text: &'t str, size: f32, max_width: f32) -> Vec<&'t str> {
+        let advance = |character: char| self.advance(character) * size;
+        let wide = |text: &str| self.unshaped_width(text, size);
+        if !text.is_empty() && !text.contains('\n') && wide(text) <= max_width {
+            return vec![text];
+        }
+        let (mut lines, mut start, mut end, mut filled) = (Vec::new(), 0, 0, 0.0);
+        for (next, how) in linebreaks(text) {
+            let piece = &text[end..next];
+            if filled + wide(piece.trim_end()) > max_width && end > start {
+                lines.push(&text[start..end]);
+                (start, filled) = (end, 0.0);
+            }
+            if wide(piece.trim_end()) > max_width {
+                for (at, character) in piece.char_indices() {
+                    if filled + advance(character) > max_width && end + at > start {
+                        lines.push(&text[start..end + at]);
+                        (start, filled) = (end + at, 0.0);
+                    }
+                    filled += advance(character);
+                }
+            } else {
+                filled += wide(piece);
+            }
+            end = next;
+            if how == BreakOpportunity::Mandatory {
+                lines.push(text[start..end].trim_end_matches('\n'));
+                (start, filled) = (end, 0.0);
+            }
+        }
+        lines
+    }
+}

@@ -1,0 +1,120 @@
+//! The calls of `cases`.
+
+use super::types::{RecallHoldings, RecallPage, RecallPaper, RecallReview, RecallSummary, RecallTemplate};
+use super::{files, page, templates};
+use base::error::Result;
+use base::replies::GeneratedFile;
+use goods::supply_chain::recall_types::{RecallProgress, RecallScope, RecallTerms};
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::{Review, SignResult};
+
+calls!(
+    /// The terms proposed for common risks.
+    fn recall_templates(workspace: &Workspace) -> Result<Vec<RecallTemplate>> {
+        templates::templates(workspace)
+    }
+
+    /// The impact of a recall by holder, as its page will show it.
+    fn recall_preview(
+        workspace: &Workspace,
+        /// The faulty goods.
+        scope: RecallScope,
+    ) -> Result<RecallHoldings> {
+        page::preview(workspace, &scope)
+    }
+
+    /// The impact of a recall as a workbook.
+    fn recall_list(
+        workspace: &Workspace,
+        /// The faulty goods.
+        scope: RecallScope,
+        /// `en`, `zh` or `de`.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        files::spreadsheet(workspace, &scope, &language)
+    }
+
+    /// Prepare a recall for `sign`, which also sends its notices.
+    fn recall_review(
+        workspace: &Workspace,
+        /// The faulty goods.
+        scope: RecallScope,
+        /// What holders are told.
+        terms: RecallTerms,
+        /// The id of the supplier's notice that it acknowledges and passes on.
+        #[ts(optional)]
+        notice: Option<String>,
+    ) -> Result<RecallReview> {
+        super::review(workspace, &scope, &terms, notice.as_deref())
+    }
+
+    /// Our recalls and the notices to acknowledge, newest first.
+    fn recall_cases(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
+        page::list(workspace)
+    }
+
+    /// A recall or notice with its holders.
+    fn recall_case(
+        workspace: &Workspace,
+        /// Its id or number.
+        id: String,
+    ) -> Result<RecallPage> {
+        page::open(workspace, &id)
+    }
+
+    /// The letters, the notice for consumers or the report of a recall.
+    fn recall_paper(
+        workspace: &Workspace,
+        /// Its id or number.
+        id: String,
+        /// Which.
+        paper: RecallPaper,
+        /// For letters: only the one to this holder.
+        #[ts(optional)]
+        customer: Option<String>,
+        /// `en`, `zh` or `de`; without it, each customer's for letters and otherwise English.
+        #[ts(optional)]
+        language: Option<String>,
+    ) -> Result<GeneratedFile> {
+        let choice = (customer.as_deref(), language.as_deref());
+        files::paper(workspace, &id, paper, choice)
+    }
+
+    /// Replace what we have entered about a holder.
+    fn recall_progress(
+        workspace: &Workspace,
+        /// The recall's id or number.
+        id: String,
+        /// A customer's id, or our own.
+        holder: String,
+        /// Its progress.
+        progress: RecallProgress,
+    ) -> Result<SignResult> {
+        super::save_progress(workspace, &id, &holder, &progress)
+    }
+
+    /// Prepare the end of a recall for `sign`.
+    fn recall_end(
+        workspace: &Workspace,
+        /// Its id or number.
+        id: String,
+        /// The cause and the measures taken, or why it was unfounded; 1–1,000 code points.
+        note: String,
+        /// True releases the goods; otherwise they stay recalled.
+        withdrawn: bool,
+    ) -> Result<Review> {
+        super::review_end(workspace, &id, &note, withdrawn)
+    }
+
+    /// Let a shipment carry recalled goods, for disposal or as a return.
+    fn recall_allow(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+        /// False blocks it again.
+        allowed: bool,
+    ) -> Result<SignResult> {
+        super::allow_shipment(workspace, &shipment, allowed)
+    }
+);

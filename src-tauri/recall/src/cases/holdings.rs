@@ -1,0 +1,163 @@
+//! Arranges the impact of a recall by holder, with what each has answered and recovered.
+
+use super::mail;
+use super::types::{RecallAmount, RecallHolding, RecallHoldings, RecallTotals};
+use crate::impact::types::{HolderRole, ImpactHolder, ImpactLine, ImpactStage, RecallImpact};
+use base::convert::{parse_language, parse_party, parse_subject};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::recall_types::{RecallAnswer, RecallProgress};
+use std::collections::BTreeMap;
+use systems::shared::goods::{PartyRef, Quantity, Unit};
+use trade::sales;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+/// The sums of valid quantities by unit, without zeros.
+pub(super) fn by_unit<'a>(quantities: impl IntoIterator<Item = &'a Quantity>) -> Vec<Quantity> {
+    let mut sums: BTreeMap<Unit, i64> = BTreeMap::new();
+    for quantity in quantities {
+        let sum = sums.entry(quantity.unit).or_default();
+        *sum = sum.saturating_add(quantity.millionths().unwrap_or_default());
+    }
+    let sums = sums.into_iter().map(|(unit, sum)| Quantity::from_millionths(sum, unit));
+    sums.filter(|sum| sum.millionths().is_some_and(|sum| sum > 0)).collect()
+}
+
+/// The party or partner that a holder's id names; none for a destination that only EPCIS events know.
+pub(super) fn holder_ref(id: &str) -> Option<PartyRef> {
+    parse_party(id).or_else(|| {
+        parse_subject(id)
+            .ok()
+            .filter(|_| id.starts_with("partner:"))
+            .map(PartyRef::Partner)
+    })
+}
+
+/// The language of a customer's documents, or else the one of its country.
+fn language_of(workspace: &Workspace, id: &str, country: &str) -> Result<String> {
+    let terms = match holder_ref(id).map_or(Ok(None), |who| sales::query::customer_terms(workspace, &who)) {
+        // A warehouse's device does not read them.
+        Err(error) if error.code == ErrorCode::DetailsNotHere => None,
+        terms => terms?,
+    };
+    let agreed = terms.and_then(|terms| parse_language(terms.language?.split('+').next()?).ok());
+    let of_country = match country {
+        "DE" | "AT" | "CH" | "LI" => "de",
+        "CN" | "HK" | "MO" | "TW" => "zh",
+        _ => "en",
+    };
+    Ok(agreed.map_or(of_country, |language| language.tag()).to_owned())
+}
+
+fn amounts(lines: &[ImpactLine]) -> Vec<RecallAmount> {
+    let mut sums: BTreeMap<(&String, &String, Unit), (&ImpactLine, i64, i64)> = BTreeMap::new();
+    // Goods that came back count with the customer that returned them.
+    for line in lines.iter().filter(|line| line.stage != ImpactStage::Returned) {
+        let (goods, unit) = (&line.goods, line.quantity.unit);
+        let product = if goods.product.is_empty() {
+            &goods.lot
+        } else {
+            &goods.product
+        };
+        let (_, held, returned) = sums.entry((&goods.article, product, unit)).or_insert((line, 0, 0));
+        *held = held.saturating_add(line.quantity.millionths_in(unit));
+        *returned = returned.saturating_add(line.returned.millionths_in(unit));
+    }
+    let all = sums
+        .into_iter()
+        .map(|((article, product, unit), (line, held, returned))| RecallAmount {
+            product: product.clone(),
+            article: article.clone(),
+            name: line.goods.name.clone(),
+            affected: Quantity::from_millionths(held.saturating_add(returned), unit),
+            recovered: Quantity::from_millionths(returned, unit),
+        });
+    all.collect()
+}
+
+fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding> {
+    let country = holder.country.unwrap_or_default();
+    // A notice counts only for a shipment of the ledger, so a delivery in EPCIS events needs a letter.
+    let mut shipments = holder.lines.iter().filter_map(|line| line.shipment.as_ref());
+    let is_on_ledger = shipments.all(|one| one.subject.starts_with("shipment:"));
+    Ok(RecallHolding {
+        language: language_of(workspace, &holder.id, &country)?,
+        has_app: is_on_ledger && mail::party_of(workspace, &holder.id)?.is_some(),
+        amounts: amounts(&holder.lines),
+        id: holder.id,
+        name: holder.name,
+        country,
+        lines: holder.lines,
+        answer: RecallAnswer::Awaited,
+        note: String::new(),
+        reported: None,
+    })
+}
+
+/// Our firm and its direct customers, without any progress.
+pub(super) fn of_impact(workspace: &Workspace, impact: RecallImpact) -> Result<RecallHoldings> {
+    let us = PartyRef::Party(workspace.party());
+    let mut own = ImpactHolder {
+        id: names::id_of(&us),
+        name: names::display_name(workspace, &us)?,
+        country: names::row(workspace, &names::subject_of(&us))?.country,
+        role: HolderRole::Own,
+        totals: Vec::new(),
+        lines: Vec::new(),
+    };
+    let mut customers = Vec::new();
+    for holder in impact.holders {
+        match holder.role {
+            HolderRole::Own => own.lines.extend(holder.lines),
+            HolderRole::Customer => customers.push(holding(workspace, holder)?),
+            HolderRole::Supplier => {}
+        }
+    }
+    Ok(RecallHoldings {
+        lots: impact.lots,
+        gaps: impact.gaps,
+        own: holding(workspace, own)?,
+        customers,
+    })
+}
+
+/// What we have entered or a customer has reported, whichever is further.
+pub(super) fn answer(entered: Option<&RecallProgress>, reported: Option<&RecallTotals>) -> RecallAnswer {
+    let reported = reported.map(|totals| match totals.closed {
+        true => RecallAnswer::Done,
+        false => RecallAnswer::Acknowledged,
+    });
+    reported
+        .max(entered.map(|progress| progress.answer))
+        .unwrap_or_default()
+}
+
+/// Adds a holder's progress.
+pub(super) fn add_progress(
+    holder: &mut RecallHolding,
+    entered: Option<&RecallProgress>,
+    reported: Option<&RecallTotals>,
+) {
+    holder.answer = answer(entered, reported);
+    holder.reported = reported.cloned();
+    let Some(entered) = entered else { return };
+    holder.note.clone_from(&entered.note);
+    for amount in &mut holder.amounts {
+        let unit = amount.affected.unit;
+        let mut all = entered.recovered.iter();
+        if let Some((_, quantity)) = all.find(|(product, quantity)| *product == amount.product && quantity.unit == unit)
+            && quantity.millionths() > amount.recovered.millionths()
+        {
+            amount.recovered = quantity.clone();
+        }
+    }
+}
+
+/// Removes the serial numbers, which may be too many for a screen.
+pub(super) fn without_serials(mut holdings: RecallHoldings) -> RecallHoldings {
+    let holders = holdings.customers.iter_mut().chain([&mut holdings.own]);
+    for line in holders.flat_map(|holder| &mut holder.lines) {
+        line.serials = Vec::new();
+    }
+    holdings
+}

@@ -1,0 +1,346 @@
+//! Sends and reads the sealed mail of recalls: notices to direct customers, and their answers, which hold only totals.
+
+use super::types::{RecallHolding, RecallHoldings, RecallPage, RecallTotals};
+use super::{holdings, page};
+use base::convert::{parse_subject, saturating_u32};
+use base::error::Result;
+use base::logging::warn_on_error;
+use goods::serials;
+use goods::supply_chain::recall_cases::{self, Case};
+use goods::supply_chain::recall_types::{RecallAnswer, RecallStatus, RecallTerms};
+use ledger::{Hash, Party, Subject, Time};
+use node::Network;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::resolve;
+use workspace::records::details::other_parties;
+use workspace::records::private::find_record;
+use workspace::signing::types::SignResult;
+
+const NOTICE_TOPIC: &str = "supply-chain.recall-notice";
+const ANSWER_TOPIC: &str = "supply-chain.recall-answer";
+/// Local store namespace of the hash of what this device last had to say, by topic, recipient and recall.
+const SENT_NAMESPACE: &str = "recall-mail-sent";
+/// With the longest texts, this many still fit in one mail.
+const LINES_PER_MAIL: usize = 80;
+/// Bytes of the id and of the number of a recall. An answer repeats the id, and must still fit in a mail.
+const MAX_ID_BYTES: usize = 64;
+/// The least pause between two rounds in the background.
+const ROUND_PAUSE: Duration = Duration::from_secs(1);
+
+/// The mail to a customer.
+#[derive(Serialize, Deserialize)]
+pub struct NoticeBody {
+    recall: String,
+    number: String,
+    status: RecallStatus,
+    terms: RecallTerms,
+    /// Goods, each with the shipment that took them to the recipient.
+    lines: Vec<(Subject, Subject)>,
+}
+
+impl NoticeBody {
+    /// Reads another firm's notice.
+    pub fn parse(body: &Value) -> Option<Self> {
+        let mut body = Self::deserialize(body).ok()?;
+        body.lines.truncate(LINES_PER_MAIL);
+        let is_short = body.recall.len().max(body.number.len()) <= MAX_ID_BYTES;
+        (is_short && body.status != RecallStatus::Received).then_some(body)
+    }
+}
+
+/// The mail to a supplier.
+#[derive(Serialize, Deserialize)]
+pub struct AnswerBody {
+    recall: String,
+    totals: RecallTotals,
+}
+
+impl AnswerBody {
+    /// Reads another firm's answer.
+    pub fn parse(body: &Value) -> Option<Self> {
+        let Self { recall, totals } = Self::deserialize(body).ok()?;
+        // Summing drops what is no valid quantity.
+        let totals = RecallTotals {
+            in_stock: holdings::by_unit(&totals.in_stock),
+            sent_on: holdings::by_unit(&totals.sent_on),
+            recovered: holdings::by_unit(&totals.recovered),
+            acknowledged: totals.acknowledged.min(totals.firms),
+            ..totals
+        };
+        Some(Self { recall, totals })
+    }
+}
+
+/// A supplier's recall, joined from its mails.
+pub(super) struct Notice {
+    pub(super) id: String,
+    pub(super) from: Party,
+    /// The supplier's id for it.
+    recall: String,
+    pub(super) number: String,
+    pub(super) status: RecallStatus,
+    pub(super) since: Time,
+    pub(super) terms: RecallTerms,
+    pub(super) goods: BTreeSet<Subject>,
+}
+
+/// Whether a shipment comes to us, and `from` takes part in it. Any member can send mail that names any shipment.
+fn is_from_supplier(workspace: &Workspace, shipment: &Subject, from: &Party) -> Result<bool> {
+    let state = workspace.pending_state(shipment)?;
+    let consignee = state
+        .and_then(|state| Some(resolve(workspace, state.shipment()?.consignee)))
+        .transpose()?;
+    Ok(consignee == Some(PartyRef::Party(workspace.party())) && other_parties(workspace, shipment)?.contains(from))
+}
+
+/// The notices to our firm about goods that their senders have shipped to it, oldest first.
+pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
+    let (us, mut notices) = (workspace.party(), Vec::<Notice>::new());
+    for mail in node::read_mail(&workspace.local_store, NOTICE_TOPIC)? {
+        let Some(body) = NoticeBody::parse(&mail.body).filter(|_| mail.from != us) else {
+            continue;
+        };
+        let mut goods = BTreeSet::new();
+        for (one, shipment) in body.lines {
+            let is_known = matches!(type_of(&one), "lot" | "item")
+                && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.try_state(&one)?.is_some());
+            if is_known && is_from_supplier(workspace, &shipment, &mail.from)? {
+                goods.insert(one);
+            }
+        }
+        let id = Hash::of(format!("{} {}", mail.from, body.recall).as_bytes()).to_string();
+        match notices.iter_mut().find(|notice| notice.id == id) {
+            Some(notice) => {
+                (notice.status, notice.terms) = (body.status, body.terms);
+                notice.goods.extend(goods);
+            }
+            None if goods.is_empty() => {}
+            None => notices.push(Notice {
+                id,
+                from: mail.from,
+                recall: body.recall,
+                number: body.number,
+                status: body.status,
+                since: mail.sent,
+                terms: body.terms,
+                goods,
+            }),
+        }
+    }
+    Ok(notices)
+}
+
+/// The newest answers to our recalls, by recall and firm.
+pub(super) struct Answers(BTreeMap<(String, Party), RecallTotals>);
+
+impl Answers {
+    pub(super) fn read(workspace: &Workspace) -> Result<Self> {
+        let (us, mut answers) = (workspace.party(), BTreeMap::new());
+        for mail in node::read_mail(&workspace.local_store, ANSWER_TOPIC)? {
+            if let Some(AnswerBody { recall, totals }) = AnswerBody::parse(&mail.body).filter(|_| mail.from != us) {
+                answers.insert((recall, mail.from), totals);
+            }
+        }
+        Ok(Self(answers))
+    }
+
+    /// What a holder has reported about a recall.
+    pub(super) fn of(&self, workspace: &Workspace, recall: &str, holder: &str) -> Result<Option<&RecallTotals>> {
+        Ok(party_of(workspace, holder)?.and_then(|party| self.0.get(&(recall.to_owned(), party))))
+    }
+}
+
+/// The party to which a holder's mail goes.
+pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Result<Option<Party>> {
+    if !workspace.is_alliance() {
+        return Ok(None);
+    }
+    Ok(match (holder.parse::<Party>(), holder.parse::<Subject>()) {
+        (Ok(party), _) => Some(party),
+        (_, Ok(partner)) => workspace.try_state(&partner)?.and_then(|state| state.linked_party()),
+        _ => None,
+    })
+}
+
+/// What we report to the supplier.
+fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
+    let customers = &holdings.customers;
+    let beyond = || customers.iter().filter_map(|customer| customer.reported.as_ref());
+    let sum = |direct: usize, of: fn(&RecallTotals) -> u32| {
+        beyond()
+            .map(of)
+            .fold(saturating_u32(direct as u64), u32::saturating_add)
+    };
+    let answered = customers.iter().filter(|one| one.answer != RecallAnswer::Awaited);
+    // What a customer reports includes what we have entered for it.
+    let entered = customers
+        .iter()
+        .filter(|one| one.reported.as_ref().is_none_or(|all| all.recovered.is_empty()));
+    let entered = entered.chain([&holdings.own]).flat_map(|one| &one.amounts);
+    let recovered = entered
+        .map(|amount| &amount.recovered)
+        .chain(beyond().flat_map(|one| &one.recovered));
+    RecallTotals {
+        closed,
+        in_stock: holdings::by_unit(holdings.own.lines.iter().map(|line| &line.quantity)),
+        sent_on: holdings::by_unit(
+            customers
+                .iter()
+                .flat_map(|one| &one.amounts)
+                .map(|amount| &amount.affected),
+        ),
+        firms: sum(customers.len(), |one| one.firms),
+        acknowledged: sum(answered.count(), |one| one.acknowledged),
+        recovered: holdings::by_unit(recovered),
+    }
+}
+
+/// The goods that a notice names: whole lots, and the items that are affected without their lot.
+fn notice_lines(
+    workspace: &Workspace,
+    page: &RecallPage,
+    customers: &[&RecallHolding],
+) -> Result<Vec<(Subject, Subject)>> {
+    let mut items = BTreeMap::new();
+    for item in page
+        .scope
+        .subjects
+        .iter()
+        .filter(|subject| subject.starts_with("item:"))
+    {
+        let item = parse_subject(item)?;
+        if let Some((lot, serial)) = serials::query::unit_of(workspace, &item)? {
+            items.insert((lot.to_string(), serial), item);
+        }
+    }
+    let (partial, mut found) = (page.holdings.partial_lots(), BTreeSet::new());
+    for line in customers.iter().flat_map(|customer| &customer.lines) {
+        let Some(shipment) = line
+            .shipment
+            .as_ref()
+            .filter(|one| one.subject.starts_with("shipment:"))
+        else {
+            continue;
+        };
+        let (lot, shipment) = (&line.goods.lot, parse_subject(&shipment.subject)?);
+        if partial.contains(lot) {
+            let held = line
+                .serials
+                .iter()
+                .filter_map(|serial| items.get(&(lot.clone(), serial.clone())));
+            found.extend(held.map(|item| (item.clone(), shipment.clone())));
+        } else {
+            found.insert((parse_subject(lot)?, shipment));
+        }
+    }
+    Ok(found.into_iter().collect())
+}
+
+fn notice_bodies(case: &Case, lines: &[(Subject, Subject)]) -> Vec<Value> {
+    let body = |lines: &[(Subject, Subject)]| {
+        json!(NoticeBody {
+            recall: case.details.id.clone(),
+            number: case.details.number.clone(),
+            status: case.status(),
+            terms: case.details.terms.clone(),
+            lines: lines.to_vec(),
+        })
+    };
+    lines.chunks(LINES_PER_MAIL).map(body).collect()
+}
+
+/// Sends these mails unless this device sent the same last time. Comparing with what the firm's other devices sent
+/// would let two that know different things answer each other for ever.
+fn send_if_changed(
+    (workspace, network): (&Workspace, &Network),
+    (topic, to, recall): (&str, Party, &str),
+    bodies: Vec<Value>,
+) -> Result<()> {
+    let (key, hash) = (
+        format!("{topic} {to} {recall}"),
+        json!(Hash::of(json!(bodies).to_string().as_bytes())),
+    );
+    if workspace.local_store.get(SENT_NAMESPACE, &key)?.as_ref() == Some(&hash) {
+        return Ok(());
+    }
+    for body in bodies {
+        network.send_mail(&[to], topic, body)?;
+    }
+    Ok(workspace.local_store.put(SENT_NAMESPACE, &key, &hash)?)
+}
+
+/// Sends what has changed about our recalls. One that has ended is dealt with once more, and then left alone.
+fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
+    let cases = recall_cases::all(workspace)?;
+    if cases.is_empty() {
+        return Ok(());
+    }
+    let (notices, answers) = (notices(workspace)?, Answers::read(workspace)?);
+    for case in cases {
+        let (id, status) = (&case.details.id, case.status());
+        if workspace.local_store.get(SENT_NAMESPACE, id)? == Some(json!(status)) {
+            continue;
+        }
+        let page = page::of_case(workspace, &case, &notices, &answers)?;
+        let mut recipients: BTreeMap<Party, Vec<&RecallHolding>> = BTreeMap::new();
+        for customer in &page.holdings.customers {
+            if let Some(party) = party_of(workspace, &customer.id)? {
+                recipients.entry(party).or_default().push(customer);
+            }
+        }
+        for (party, customers) in recipients {
+            let bodies = notice_bodies(&case, &notice_lines(workspace, &page, &customers)?);
+            send_if_changed((workspace, network), (NOTICE_TOPIC, party, id), bodies)?;
+        }
+        if let Some(notice) = notices.iter().find(|one| Some(&one.id) == case.details.notice.as_ref()) {
+            let body = json!(AnswerBody {
+                recall: notice.recall.clone(),
+                totals: totals(&page.holdings, status != RecallStatus::Open),
+            });
+            send_if_changed((workspace, network), (ANSWER_TOPIC, notice.from, id), vec![body])?;
+        }
+        if status != RecallStatus::Open {
+            workspace.local_store.put(SENT_NAMESPACE, id, &json!(status))?;
+        }
+    }
+    Ok(())
+}
+
+/// When the next round in the background may begin. Its lock keeps two rounds from sending the same.
+#[derive(Default)]
+struct NextRound(Mutex<Option<Instant>>);
+
+/// Sends the notices and answers that records just signed here call for.
+pub fn on_signed(workspace: &Workspace, signed: &SignResult) {
+    let Some(network) = workspace.network() else { return };
+    let last = signed
+        .records
+        .last()
+        .and_then(|(id, _)| find_record(workspace, &id.parse().ok()?).transpose());
+    // A record that cannot be read may call for a notice.
+    if last.is_some_and(|read| read.as_ref().map_or(true, recall_cases::is_stored_by)) {
+        let next = workspace.extension::<NextRound>();
+        let _exclusive = next.0.lock();
+        // The background thread tries again.
+        warn_on_error("send recall notices", send_changes(workspace, network));
+    }
+}
+
+/// Passes on new totals and shipments, taking at most a twentieth of the time.
+pub fn catch_up(workspace: &Workspace) -> Result<()> {
+    let next = workspace.extension::<NextRound>();
+    let (mut next, started) = (next.0.lock(), Instant::now());
+    let Some(network) = workspace.network().filter(|_| next.is_none_or(|due| started >= due)) else {
+        return Ok(());
+    };
+    let sent = send_changes(workspace, network);
+    *next = Some(Instant::now() + ROUND_PAUSE.max(started.elapsed() * 20));
+    sent
+}

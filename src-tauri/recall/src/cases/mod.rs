@@ -1,0 +1,286 @@
+//! Starts a recall, passes on a supplier's, notes its progress and ends it (protocol section 36).
+
+pub mod calls;
+mod files;
+mod holdings;
+pub mod mail;
+pub mod page;
+mod render;
+mod templates;
+pub mod types;
+
+use crate::impact::impact;
+use crate::impact::types::RecallImpact;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::blocking::CarriesRecalled;
+use goods::supply_chain::recall_cases::{self, Case, CaseDetails, ProgressDetails};
+use goods::supply_chain::recall_types::{RecallClosing, RecallProgress, RecallScope, RecallStatus, RecallTerms};
+use ledger::{Hash, Subject};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::supply_chain::records::{RecallEnded, Recalled};
+use systems::{Payload, RuleSet, State};
+use types::RecallReview;
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Change};
+use workspace::records::private::find_record;
+use workspace::records::subjects::parse_payload;
+use workspace::signing::review::{review_changes, sign_changes};
+use workspace::signing::types::{Review, SignResult};
+
+/// Goods in one record.
+const GOODS_PER_RECORD: usize = 32;
+/// Goods that one recall names; their subjects must fit into its sealed details.
+const MAX_GOODS: usize = 8_000;
+/// Code points of the contact, and of a remark.
+const MAX_CONTACT_CHARS: usize = 300;
+const MAX_NOTE_CHARS: usize = 1_000;
+
+/// Sealed details need rule set 2.
+fn require_rule_set(workspace: &Workspace) -> Result<()> {
+    match workspace.node.rule_status().current < RuleSet::Two {
+        true => Err(ErrorCode::RecallRuleSet.into()),
+        false => Ok(()),
+    }
+}
+
+/// A text on one line, as signed values need it.
+fn one_line(text: &str, field: &str, most: usize) -> Result<String> {
+    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let length = line.chars().count();
+    if length > most {
+        return Err(ErrorCode::RecallTextLong
+            .at(field)
+            .with("value", length)
+            .with("most", most));
+    }
+    match ledger::canonical::to_bytes(&line) {
+        Ok(_) => Ok(line),
+        Err(error) => Err(ErrorCode::BadText.at(field).with("what", error)),
+    }
+}
+
+/// The goods that the records name. Buyers read the reason only in a recall of their own lot, so the lots that
+/// would merely inherit it are named too, unless they are used up.
+fn goods_to_name(impact: &RecallImpact) -> Result<Vec<Subject>> {
+    let mut named: BTreeSet<&String> = impact.about.iter().collect();
+    for lot in impact.lots.iter().filter(|lot| lot.own && lot.whole) {
+        if lot.used != lot.quantity && !named.contains(&lot.goods.product) {
+            named.insert(&lot.goods.lot);
+        }
+    }
+    named.into_iter().map(|subject| parse_subject(subject)).collect()
+}
+
+/// The scope as the lots that meet it now, since later lots of a supplier or site are not recalled.
+fn fixed_scope(scope: &RecallScope, impact: &RecallImpact) -> RecallScope {
+    if [&scope.supplier, &scope.site, &scope.from, &scope.to]
+        .iter()
+        .all(|given| given.is_none())
+    {
+        return scope.clone();
+    }
+    let lots = impact.lots.iter().filter(|lot| lot.tier == 0 && lot.whole);
+    let mut subjects: Vec<String> = lots.map(|lot| lot.goods.lot.clone()).collect();
+    let count = subjects.len();
+    subjects.extend(scope.subjects.iter().filter(|one| one.starts_with("item:")).cloned());
+    // The conditions still choose among single items.
+    let conditions = (subjects.len() > count).then(|| scope.clone());
+    RecallScope {
+        subjects,
+        ..conditions.unwrap_or_default()
+    }
+}
+
+/// Refuses a second recall of the same goods on the same terms, which would notify every customer again.
+fn refuse_repeat(workspace: &Workspace, scope: &RecallScope, terms: &RecallTerms) -> Result<()> {
+    let is_same = |case: &Case| {
+        let known = &case.details;
+        case.status() == RecallStatus::Open && known.scope == *scope && known.terms == *terms
+    };
+    match recall_cases::all(workspace)?.into_iter().find(is_same) {
+        Some(case) => Err(ErrorCode::RecallRepeated.with("value", case.details.number)),
+        None => Ok(()),
+    }
+}
+
+/// Prepares a recall of the goods of a scope. With `notice`, it acknowledges a supplier's notice and passes it on.
+pub(crate) fn review(
+    workspace: &Workspace,
+    scope: &RecallScope,
+    terms: &RecallTerms,
+    notice: Option<&str>,
+) -> Result<RecallReview> {
+    require_rule_set(workspace)?;
+    if let Some(id) = notice {
+        if let Some(case) = recall_cases::find(workspace, id)? {
+            return Err(ErrorCode::RecallPassedOn.with("value", case.details.number));
+        }
+        if mail::notices(workspace)?.iter().all(|known| known.id != id) {
+            return Err(ErrorCode::RecallUnknown.at("notice").with("value", id));
+        }
+    }
+    let impact = impact(workspace, scope)?;
+    let (goods, scope) = (goods_to_name(&impact)?, fixed_scope(scope, &impact));
+    if impact.lots.is_empty() && goods.is_empty() {
+        return Err(ErrorCode::RecallNothing.at("subjects"));
+    }
+    let count = goods.len().max(scope.subjects.len());
+    if count > MAX_GOODS {
+        return Err(ErrorCode::RecallTooMany.with("value", count).with("most", MAX_GOODS));
+    }
+    let terms = RecallTerms {
+        contact: one_line(&terms.contact, "contact", MAX_CONTACT_CHARS)?,
+        remedies: Vec::from_iter(terms.remedies.iter().copied().collect::<BTreeSet<_>>()),
+        ..terms.clone()
+    };
+    if notice.is_none() {
+        refuse_repeat(workspace, &scope, &terms)?;
+    }
+    let recalled = |about: &[Subject]| {
+        Payload::Recalled(Recalled {
+            about: about.to_vec(),
+            hazard: terms.hazard,
+            reason: terms.reason.clone(),
+            instruction: terms.instruction.clone(),
+            remedies: (!terms.remedies.is_empty()).then(|| terms.remedies.clone()),
+            contact: (!terms.contact.is_empty()).then(|| terms.contact.clone()),
+        })
+    };
+    // A dealer has no goods of its own to name, and its texts must meet the same rules.
+    let (us, example) = (
+        workspace.party(),
+        parse_subject(&format!("lot:{}:1", workspace.party()))?,
+    );
+    recalled(&[example]).access_set(&us)?;
+    let records = goods.chunks(GOODS_PER_RECORD).map(recalled);
+    let mut changes: Vec<Change> = records.map(|payload| (payload, PrivateValues::new())).collect();
+    let holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
+    let details = CaseDetails {
+        id: hex::encode(node::random::<16>()?),
+        number: recall_cases::next_number(workspace)?,
+        scope,
+        terms,
+        customers: holdings.customers.iter().map(|customer| customer.id.clone()).collect(),
+        notice: notice.map(str::to_owned),
+        closing: None,
+    };
+    changes.push(recall_cases::change(workspace, &details)?);
+    Ok(RecallReview {
+        id: details.id,
+        review: review_changes(workspace, changes)?,
+        holdings,
+    })
+}
+
+/// Replaces what we have entered about a holder, which may be our own firm.
+pub(crate) fn save_progress(
+    workspace: &Workspace,
+    id: &str,
+    holder: &str,
+    progress: &RecallProgress,
+) -> Result<SignResult> {
+    let case = recall_cases::require(workspace, id)?;
+    let holdings = page::read(workspace, id)?.holdings;
+    let known = holdings
+        .customers
+        .iter()
+        .chain([&holdings.own])
+        .find(|known| known.id == holder);
+    let known = known.ok_or_else(|| ErrorCode::RecallHolder.at("holder").with("value", holder))?;
+    for (at, (product, quantity)) in progress.recovered.iter().enumerate() {
+        let mut amounts = known.amounts.iter();
+        let amount = amounts.find(|amount| amount.product == *product && amount.affected.unit == quantity.unit);
+        let most = amount.and_then(|amount| amount.affected.millionths());
+        if quantity.millionths().is_none_or(|entered| Some(entered) > most) {
+            let most = amount.map_or_else(|| "0".to_owned(), |amount| amount.affected.to_string());
+            let most = most.split(' ').next().unwrap_or_default();
+            return Err(ErrorCode::RecallRecovered
+                .at(&format!("recovered.{at}"))
+                .with("most", most));
+        }
+    }
+    let details = ProgressDetails {
+        recall: case.details.id,
+        holder: holder.to_owned(),
+        progress: RecallProgress {
+            note: one_line(&progress.note, "note", MAX_NOTE_CHARS)?,
+            ..progress.clone()
+        },
+    };
+    let signed = sign_changes(workspace, vec![recall_cases::change(workspace, &details)?])?;
+    mail::on_signed(workspace, &signed);
+    Ok(signed)
+}
+
+/// The open recalls that goods name themselves.
+fn open_recalls(workspace: &Workspace, goods: &Subject) -> Result<Vec<Hash>> {
+    let state = workspace.pending_state(goods)?;
+    let open = match state.as_deref() {
+        Some(State::Product(state)) => state.standing.recalls.as_slice(),
+        Some(State::Lot(state)) => state.standing.recalls.as_slice(),
+        Some(State::Serial(state)) => state.standing.recalls.as_slice(),
+        _ => &[],
+    };
+    Ok(open.iter().map(|recall| recall.record).collect())
+}
+
+/// The records that release the goods of a recall from it, and from no other.
+fn releases(workspace: &Workspace, case: &Case, reason: &str) -> Result<Vec<Change>> {
+    let impact = impact(workspace, &page::read(workspace, &case.details.id)?.scope)?;
+    let lots = impact.lots.iter().filter(|lot| lot.own).map(|lot| &lot.goods.lot);
+    let mut records: BTreeMap<Hash, Vec<Subject>> = BTreeMap::new();
+    for goods in impact.about.iter().chain(lots).collect::<BTreeSet<_>>() {
+        let goods = parse_subject(goods)?;
+        for record in open_recalls(workspace, &goods)? {
+            records.entry(record).or_default().push(goods.clone());
+        }
+    }
+    let mut changes = Vec::new();
+    for (recall, about) in records {
+        let record = find_record(workspace, &recall)?.filter(|record| record.claimed() == case.since);
+        if let Some(Payload::Recalled(recalled)) = record.as_ref().and_then(parse_payload)
+            && recalled.reason == case.details.terms.reason
+        {
+            let reason = reason.to_owned();
+            changes.push((
+                Payload::RecallEnded(RecallEnded { recall, about, reason }),
+                PrivateValues::new(),
+            ));
+        }
+    }
+    Ok(changes)
+}
+
+/// Prepares the closing of a recall, after which the goods stay recalled, or its withdrawal, which releases them.
+pub(crate) fn review_end(workspace: &Workspace, id: &str, note: &str, withdrawn: bool) -> Result<Review> {
+    let mut case = recall_cases::require(workspace, id)?;
+    if case.status() == RecallStatus::Withdrawn {
+        return Err(ErrorCode::RecallWithdrawn.with("value", case.details.number));
+    }
+    let note = one_line(note, "note", MAX_NOTE_CHARS)?;
+    if note.is_empty() {
+        return Err(ErrorCode::RecallNoteMissing.at("note"));
+    }
+    let mut changes = match withdrawn {
+        true => releases(workspace, &case, &note)?,
+        false => Vec::new(),
+    };
+    let at = workspace.clock.now().to_string();
+    case.details.closing = Some(RecallClosing { at, note, withdrawn });
+    changes.push(recall_cases::change(workspace, &case.details)?);
+    review_changes(workspace, changes)
+}
+
+/// Allows a shipment to carry recalled goods, or no longer.
+pub(crate) fn allow_shipment(workspace: &Workspace, shipment: &str, allowed: bool) -> Result<SignResult> {
+    let subject = parse_subject(shipment)?;
+    if !matches!(workspace.pending_state(&subject)?.as_deref(), Some(State::Shipment(_))) {
+        return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
+    }
+    sign_changes(
+        workspace,
+        vec![details::change(workspace, &subject, &CarriesRecalled(allowed))?],
+    )
+}

@@ -1,0 +1,179 @@
+//! Reads recalls and suppliers' notices: their list, the page of each, and their entries on Home.
+
+use super::holdings;
+use super::mail::{self, Answers, Notice};
+use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
+use crate::impact::impact;
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::recall_cases::{self, Case};
+use goods::supply_chain::recall_types::{RecallAnswer, RecallScope, RecallStatus};
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::shared::goods::PartyRef;
+use systems::supply_chain::records::Hazard;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
+    Ok(RecallSupplier {
+        name: names::display_name(workspace, &PartyRef::Party(notice.from))?,
+        status: notice.status,
+    })
+}
+
+fn notice_of<'a>(case: &Case, notices: &'a [Notice]) -> Option<&'a Notice> {
+    notices
+        .iter()
+        .find(|notice| Some(&notice.id) == case.details.notice.as_ref())
+}
+
+fn case_summary(workspace: &Workspace, case: &Case, notices: &[Notice], answers: &Answers) -> Result<RecallSummary> {
+    let details = &case.details;
+    let mut acknowledged = 0;
+    for customer in &details.customers {
+        let reported = answers.of(workspace, &details.id, customer)?;
+        acknowledged += u32::from(holdings::answer(case.progress.get(customer), reported) != RecallAnswer::Awaited);
+    }
+    Ok(RecallSummary {
+        id: details.id.clone(),
+        number: details.number.clone(),
+        status: case.status(),
+        since: case.since.to_string(),
+        terms: details.terms.clone(),
+        supplier: notice_of(case, notices)
+            .map(|notice| supplier(workspace, notice))
+            .transpose()?,
+        customers: saturating_u32(details.customers.len() as u64),
+        acknowledged,
+    })
+}
+
+fn notice_summary(workspace: &Workspace, notice: &Notice) -> Result<RecallSummary> {
+    Ok(RecallSummary {
+        id: notice.id.clone(),
+        number: notice.number.clone(),
+        // The supplier's closing leaves the goods dangerous.
+        status: match notice.status {
+            RecallStatus::Withdrawn => RecallStatus::Withdrawn,
+            _ => RecallStatus::Received,
+        },
+        since: notice.since.to_string(),
+        terms: notice.terms.clone(),
+        supplier: Some(supplier(workspace, notice)?),
+        customers: 0,
+        acknowledged: 0,
+    })
+}
+
+/// Our recalls and the notices that we have not acknowledged, newest first.
+pub(crate) fn list(workspace: &Workspace) -> Result<Vec<RecallSummary>> {
+    let (cases, notices) = (recall_cases::all(workspace)?, mail::notices(workspace)?);
+    let (answers, mut all) = (Answers::read(workspace)?, Vec::new());
+    for case in &cases {
+        all.push(case_summary(workspace, case, &notices, &answers)?);
+    }
+    for notice in &notices {
+        if cases
+            .iter()
+            .all(|case| case.details.notice.as_ref() != Some(&notice.id))
+        {
+            all.push(notice_summary(workspace, notice)?);
+        }
+    }
+    all.sort_by(|one, other| other.since.cmp(&one.since));
+    Ok(all)
+}
+
+/// The goods that a notice names, with others.
+pub(super) fn notice_scope(notice: &Notice, others: &[String]) -> RecallScope {
+    let named = notice.goods.iter().map(Subject::to_string);
+    let subjects: BTreeSet<String> = named.chain(others.iter().cloned()).collect();
+    RecallScope {
+        subjects: subjects.into_iter().collect(),
+        ..RecallScope::default()
+    }
+}
+
+/// The page of one of our recalls, with serial numbers.
+pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], answers: &Answers) -> Result<RecallPage> {
+    let details = &case.details;
+    // The supplier may have found more since we passed its notice on.
+    let scope = notice_of(case, notices).map_or_else(
+        || details.scope.clone(),
+        |notice| notice_scope(notice, &details.scope.subjects),
+    );
+    let mut holdings = holdings::of_impact(workspace, impact(workspace, &scope)?)?;
+    for holder in holdings.customers.iter_mut().chain([&mut holdings.own]) {
+        let reported = answers.of(workspace, &details.id, &holder.id)?;
+        holdings::add_progress(holder, case.progress.get(&holder.id), reported);
+    }
+    Ok(RecallPage {
+        summary: case_summary(workspace, case, notices, answers)?,
+        scope,
+        holdings,
+        closing: details.closing.clone(),
+    })
+}
+
+/// The page of a recall or notice, with serial numbers.
+pub(super) fn read(workspace: &Workspace, id: &str) -> Result<RecallPage> {
+    let notices = mail::notices(workspace)?;
+    if let Some(case) = recall_cases::find(workspace, id)? {
+        return of_case(workspace, &case, &notices, &Answers::read(workspace)?);
+    }
+    let notice = notices.iter().find(|notice| notice.id == id);
+    let notice = notice.ok_or_else(|| ErrorCode::RecallUnknown.at("id").with("value", id))?;
+    let scope = notice_scope(notice, &[]);
+    Ok(RecallPage {
+        summary: notice_summary(workspace, notice)?,
+        holdings: holdings::of_impact(workspace, impact(workspace, &scope)?)?,
+        scope,
+        closing: None,
+    })
+}
+
+/// The page of a recall or notice.
+pub(crate) fn open(workspace: &Workspace, id: &str) -> Result<RecallPage> {
+    let page = read(workspace, id)?;
+    Ok(RecallPage {
+        holdings: holdings::without_serials(page.holdings),
+        ..page
+    })
+}
+
+/// Who would be affected by a recall.
+pub(crate) fn preview(workspace: &Workspace, scope: &RecallScope) -> Result<RecallHoldings> {
+    holdings::of_impact(workspace, impact(workspace, scope)?).map(holdings::without_serials)
+}
+
+/// Adds an entry for each notice to acknowledge and each open recall, before all others.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    for recall in list(workspace)?.into_iter().rev() {
+        let awaited = recall.customers.saturating_sub(recall.acknowledged);
+        let is_unfounded = (recall.supplier.as_ref()).is_some_and(|one| one.status == RecallStatus::Withdrawn);
+        let (code, column) = match recall.status {
+            RecallStatus::Received => ("recall-received", &mut home.now),
+            RecallStatus::Open if is_unfounded => ("recall-unfounded", &mut home.now),
+            RecallStatus::Open if awaited > 0 => ("recall-awaited", &mut home.waiting),
+            RecallStatus::Open => ("recall-open", &mut home.watch),
+            RecallStatus::Closed | RecallStatus::Withdrawn => continue,
+        };
+        let values = [
+            ("recall", recall.id),
+            ("number", recall.number),
+            ("count", awaited.to_string()),
+        ];
+        let mut entry = home_entry(code, None, Some(recall.since), &values);
+        entry
+            .names
+            .extend(recall.supplier.map(|one| ("party".to_owned(), one.name)));
+        if recall.status == RecallStatus::Received && recall.terms.hazard == Hazard::Serious {
+            entry.values.insert("hazard".to_owned(), "serious".to_owned());
+        }
+        column.insert(0, entry);
+    }
+    Ok(())
+}

@@ -1,0 +1,49 @@
+//! Standard wordings of common risks in all three languages, so that a customer can read a letter that its supplier
+//! could not have written.
+
+use super::types::RecallTemplate;
+use base::error::Result;
+use base::i18n::{Language, translate};
+use goods::supply_chain::recall_cases;
+use goods::supply_chain::recall_types::RecallTerms;
+use systems::shared::goods::LocalText;
+use systems::supply_chain::records::{Hazard, RecallRemedy};
+use workspace::open_ledger::Workspace;
+
+/// The codes of the messages `recall.risk.CODE` and `recall.reason.CODE`.
+const RISKS: [(&str, Hazard); 8] = [
+    ("shock", Hazard::Serious),
+    ("fire", Hazard::Serious),
+    ("chemical", Hazard::Serious),
+    ("choking", Hazard::Serious),
+    ("contamination", Hazard::Serious),
+    ("injury", Hazard::Serious),
+    ("requirements", Hazard::Other),
+    ("quality", Hazard::Quality),
+];
+
+fn message(key: &str) -> LocalText {
+    let [en, zh, de] = [Language::En, Language::Zh, Language::De].map(|language| Some(translate(language, key, &[])));
+    LocalText { en, zh, de }
+}
+
+/// The terms to propose for each risk, with the contact of our last recall.
+pub(crate) fn templates(workspace: &Workspace) -> Result<Vec<RecallTemplate>> {
+    super::require_rule_set(workspace)?;
+    let last = recall_cases::all(workspace)?.pop();
+    let contact = last.map(|case| case.details.terms.contact).unwrap_or_default();
+    let template = |(risk, hazard): (&str, Hazard)| RecallTemplate {
+        risk: risk.to_owned(),
+        terms: RecallTerms {
+            hazard,
+            reason: message(&format!("recall.reason.{risk}")),
+            instruction: message(match hazard {
+                Hazard::Quality => "recall.instruction.quality",
+                Hazard::Serious | Hazard::Other => "recall.instruction.safety",
+            }),
+            remedies: vec![RecallRemedy::Replacement, RecallRemedy::Refund],
+            contact: contact.clone(),
+        },
+    };
+    Ok(RISKS.map(template).into())
+}

@@ -1,0 +1,162 @@
+//! Types of the calls that start a recall, follow it and close it.
+
+use crate::impact::types::{ImpactGap, ImpactLine, ImpactLot};
+use goods::supply_chain::recall_types::{RecallAnswer, RecallClosing, RecallScope, RecallStatus, RecallTerms};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::shared::goods::{LocalText, Quantity};
+use ts_rs::TS;
+use workspace::signing::types::Review;
+
+/// The terms proposed for a common risk.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallTemplate {
+    /// Its code; its name is the message `recall.risk.CODE`.
+    pub risk: String,
+    /// The terms, in all three languages.
+    pub terms: RecallTerms,
+}
+
+/// How much of one product a holder got, and how much of that is recovered.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallAmount {
+    /// The product's subject, or the lot's if that is not disclosed to us.
+    pub product: String,
+    /// Its article number.
+    pub article: String,
+    /// Its name.
+    pub name: LocalText,
+    /// What the holder has or is about to get, and what it has sent back.
+    pub affected: Quantity,
+    /// What we have entered, and at least what recorded shipments took back.
+    pub recovered: Quantity,
+}
+
+/// What a customer with the application reports. It names nobody; quantities are summed by unit.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct RecallTotals {
+    /// It has closed its own recall.
+    pub closed: bool,
+    /// Its stock of the goods and of what it made from them.
+    pub in_stock: Vec<Quantity>,
+    /// What it has sent on of these.
+    pub sent_on: Vec<Quantity>,
+    /// The firms beyond it, in all tiers.
+    pub firms: u32,
+    /// How many of them have acknowledged.
+    pub acknowledged: u32,
+    /// What it and those firms have recovered.
+    pub recovered: Vec<Quantity>,
+}
+
+/// Our firm or one of its direct customers, with the affected goods that it has.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallHolding {
+    /// A did:key, or the subject of a partner.
+    pub id: String,
+    /// Its name.
+    pub name: LocalText,
+    /// ISO 3166-1 alpha-2; empty if unknown.
+    pub country: String,
+    /// The language of its letter.
+    pub language: String,
+    /// Whether notices reach it in the application.
+    pub has_app: bool,
+    /// By product.
+    pub amounts: Vec<RecallAmount>,
+    /// By lot and shipment. Their serial numbers are only in files.
+    pub lines: Vec<ImpactLine>,
+    /// What we have entered or it has reported, whichever is further.
+    pub answer: RecallAnswer,
+    /// Our remark.
+    pub note: String,
+    /// What it has reported.
+    pub reported: Option<RecallTotals>,
+}
+
+/// Who has how much.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallHoldings {
+    /// The affected lots, by tier.
+    pub lots: Vec<ImpactLot>,
+    /// Where the records leave doubt.
+    pub gaps: Vec<ImpactGap>,
+    /// What is with us.
+    pub own: RecallHolding,
+    /// Our direct customers, by name.
+    pub customers: Vec<RecallHolding>,
+}
+
+impl RecallHoldings {
+    /// The lots of which only single items are affected.
+    pub(crate) fn partial_lots(&self) -> BTreeSet<&String> {
+        let partial = self.lots.iter().filter(|lot| !lot.whole);
+        partial.map(|lot| &lot.goods.lot).collect()
+    }
+}
+
+/// A recall that is ready to be signed.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct RecallReview {
+    /// The id that it will have.
+    pub id: String,
+    /// Its records.
+    pub review: Review,
+    /// Who has how much.
+    pub holdings: RecallHoldings,
+}
+
+/// The supplier whose notice a recall rests on.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallSupplier {
+    /// Its name.
+    pub name: LocalText,
+    /// The stage of its own recall.
+    pub status: RecallStatus,
+}
+
+/// A recall of ours, or a notice to us.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallSummary {
+    /// Its id.
+    pub id: String,
+    /// Its number; of a notice, the supplier's.
+    pub number: String,
+    /// Its stage.
+    pub status: RecallStatus,
+    /// When it was started.
+    pub since: String,
+    /// What it tells holders.
+    pub terms: RecallTerms,
+    /// The supplier, if it came from one.
+    pub supplier: Option<RecallSupplier>,
+    /// How many direct customers it had when it was started.
+    pub customers: u32,
+    /// How many of them have acknowledged.
+    pub acknowledged: u32,
+}
+
+/// The page of a recall or notice.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct RecallPage {
+    /// Its heading.
+    pub summary: RecallSummary,
+    /// The goods from which it starts.
+    pub scope: RecallScope,
+    /// Who has how much now, and how far each has come.
+    pub holdings: RecallHoldings,
+    /// How it ended, if it has.
+    pub closing: Option<RecallClosing>,
+}
+
+/// The documents of a recall.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum RecallPaper {
+    /// A PDF for each customer in a ZIP file, or the PDF for one.
+    Letters,
+    /// The notice for shops and web sites, as PDF.
+    Notice,
+    /// The report on its progress, or its closing report, as PDF.
+    Report,
+}

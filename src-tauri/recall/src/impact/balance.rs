@@ -1,0 +1,253 @@
+//! Books the packings and processings of the affected lots, as in double-entry bookkeeping: each amount leaves one
+//! account and enters another, so nothing is counted twice. Amounts are millionths of the lot's unit.
+
+use super::reach::Reach;
+use super::snapshot::Snapshot;
+use super::types::GapCode;
+use base::error::Result;
+use chrono::NaiveDate;
+use ledger::Subject;
+use node::calendar::day_of_event;
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use systems::logistics::records::Packed;
+use systems::logistics::state::ShipmentState;
+use systems::shared::goods::Unit;
+use systems::shared::reservation::bound_by;
+use systems::{KindId, Payload};
+use workspace::records::parts;
+
+/// One piece.
+pub(super) const PIECE: i64 = 1_000_000;
+
+/// The goods of one lot in one shipment, or in its owner's stock.
+#[derive(Default)]
+pub(super) struct Account {
+    pub(super) received: i64,
+    pub(super) returned: i64,
+    pub(super) passed_on: i64,
+    pub(super) used: i64,
+    pub(super) items_in: Vec<Subject>,
+    pub(super) items_out: Vec<Subject>,
+    /// The goods came back to a firm that had sent them.
+    pub(super) is_return: bool,
+}
+
+/// The accounts of a lot.
+#[derive(Default)]
+pub(super) struct LotAccounts {
+    /// The unit of the first booking; only needed for a lot without a state.
+    pub(super) unit: Option<Unit>,
+    /// By shipment; `None` is the stock of a lot that we own.
+    pub(super) accounts: BTreeMap<Option<Subject>, Account>,
+}
+
+/// A shipment of ours with affected goods.
+pub(super) struct Carrier {
+    pub(super) state: ShipmentState,
+    pub(super) packed_on: NaiveDate,
+}
+
+/// The accounts of all affected lots.
+#[derive(Default)]
+pub(super) struct Balance {
+    pub(super) lots: BTreeMap<Subject, LotAccounts>,
+    pub(super) shipments: BTreeMap<Subject, Carrier>,
+    pub(super) gaps: BTreeSet<(GapCode, Subject)>,
+}
+
+/// What a shipment took of one lot from one account.
+#[derive(Default)]
+struct Transfer {
+    amount: i64,
+    items: Vec<Subject>,
+}
+
+/// Transfers by lot, source account and shipment.
+type Transfers = BTreeMap<(Subject, Option<Subject>, Subject), Transfer>;
+
+/// The packings of a shipment, with the packages of their reservations.
+#[derive(Default)]
+pub(super) struct Packings {
+    pub(super) records: Vec<Packed>,
+    is_any_ours: bool,
+    is_incomplete: bool,
+}
+
+pub(super) fn packings(snapshot: &Snapshot<'_>, shipment: &Subject) -> Result<Packings> {
+    let mut found = Packings::default();
+    for (author, payload) in snapshot.records(shipment, KindId::Packed)? {
+        // The history also has the packings that took from this shipment.
+        if !matches!(&payload, Payload::Packed(packed) if packed.shipment == *shipment) {
+            continue;
+        }
+        let whole = parts::join(snapshot.workspace, payload, &[])?;
+        found.is_any_ours |= author == snapshot.us;
+        found.is_incomplete |= !bound_by(&whole).is_empty();
+        if let Payload::Packed(packed) = whole {
+            found.records.push(packed);
+        }
+    }
+    Ok(found)
+}
+
+impl Balance {
+    fn account(&mut self, lot: &Subject, shipment: Option<&Subject>) -> Option<&mut Account> {
+        self.lots.get_mut(lot)?.accounts.get_mut(&shipment.cloned())
+    }
+
+    /// Opens the stock of our own lots with what was made.
+    fn open(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) {
+        for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
+            let Some(state) = &lot.state else {
+                self.gaps.insert((GapCode::Incomplete, subject.clone()));
+                continue;
+            };
+            // Counting the items themselves leaves out the voided ones.
+            let items = i64::try_from(lot.items.len()).unwrap_or(i64::MAX).saturating_mul(PIECE);
+            let loose = if lot.is_whole { state.made - state.singled } else { 0 };
+            let stock = Account {
+                received: loose.saturating_add(items),
+                items_in: lot.items.clone(),
+                ..Account::default()
+            };
+            let accounts = &mut self.lots.entry(subject.clone()).or_default().accounts;
+            accounts.insert(None, stock);
+        }
+    }
+
+    /// Reads the shipments in which we have a part. Those between other firms are not our business, even where this
+    /// node holds them.
+    fn read_shipments(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Transfers> {
+        let mut lot_of: HashMap<&Subject, &Subject> = HashMap::new();
+        for (subject, lot) in &reach.lots {
+            let whole = lot.is_whole.then_some(subject);
+            lot_of.extend(lot.items.iter().chain(whole).map(|goods| (goods, subject)));
+        }
+        let mut shipments = reach.shipments.clone();
+        shipments.extend(snapshot.pending_subjects("shipment"));
+        let mut transfers = Transfers::new();
+        for subject in shipments {
+            let Some(state) = snapshot.shipment(&subject)? else {
+                self.gaps.insert((GapCode::Incomplete, subject));
+                continue;
+            };
+            let found = packings(snapshot, &subject)?;
+            let is_party = snapshot.is_us(&state.consignor) || snapshot.is_us(&state.consignee);
+            if !(is_party || found.is_any_ours || snapshot.is_ours(&subject)) {
+                continue;
+            }
+            if found.is_incomplete {
+                self.gaps.insert((GapCode::Incomplete, subject.clone()));
+            }
+            let mut packed_on = None;
+            for packed in &found.records {
+                for content in packed.total_contents() {
+                    let Some(&lot) = lot_of.get(&content.subject) else {
+                        continue;
+                    };
+                    packed_on = packed_on.or_else(|| Some(day_of_event(&packed.at)));
+                    let accounts = self.lots.entry(lot.clone()).or_default();
+                    accounts.unit.get_or_insert(content.quantity.unit);
+                    let transfer = transfers.entry((lot.clone(), content.received_in, subject.clone()));
+                    let transfer = transfer.or_default();
+                    let amount = content.quantity.millionths().unwrap_or_default();
+                    transfer.amount = transfer.amount.saturating_add(amount);
+                    transfer
+                        .items
+                        .extend((content.subject != *lot).then_some(content.subject));
+                }
+            }
+            if let Some(packed_on) = packed_on {
+                self.shipments.insert(subject, Carrier { state, packed_on });
+            }
+        }
+        Ok(transfers)
+    }
+
+    /// Whether a shipment brings goods back to us that were with another firm.
+    fn comes_back(&self, snapshot: &Snapshot<'_>, lot: &Subject, from: Option<&Subject>, to: &Subject) -> bool {
+        let is_to_us = |shipment: &Subject| Some(snapshot.is_us(&self.shipments.get(shipment)?.state.consignee));
+        let was_away = from.is_some_and(|from| is_to_us(from).map_or(snapshot.is_ours(lot), |is_to_us| !is_to_us));
+        was_away && is_to_us(to) == Some(true)
+    }
+
+    /// Whether a shipment goes to the firm that had sent us the goods.
+    fn goes_back(&self, snapshot: &Snapshot<'_>, from: &Subject, to: &Subject) -> bool {
+        let both = self.shipments.get(from).zip(self.shipments.get(to));
+        both.is_some_and(|(from, to)| {
+            snapshot.is_us(&from.state.consignee) && from.state.consignor == to.state.consignee
+        })
+    }
+
+    fn book_transfers(&mut self, snapshot: &Snapshot<'_>, transfers: Transfers) {
+        for ((lot, from, to), transfer) in &transfers {
+            let comes_back = self.comes_back(snapshot, lot, from.as_ref(), to);
+            let accounts = &mut self.lots.entry(lot.clone()).or_default().accounts;
+            let account = accounts.entry(Some(to.clone())).or_default();
+            account.received = account.received.saturating_add(transfer.amount);
+            account.items_in.extend(transfer.items.iter().cloned());
+            account.is_return |= comes_back;
+        }
+        for ((lot, from, to), transfer) in transfers {
+            let comes_back = self.comes_back(snapshot, &lot, from.as_ref(), &to);
+            let goes_back = from.as_ref().is_some_and(|from| self.goes_back(snapshot, from, &to));
+            let Some(source) = self.account(&lot, from.as_ref()) else {
+                if snapshot.is_ours(&lot) {
+                    self.gaps.insert((GapCode::UnknownSender, to));
+                }
+                continue;
+            };
+            // What a customer returned and then gets again is sold anew.
+            let goes_back = goes_back && !source.is_return;
+            match comes_back || goes_back {
+                true => source.returned = source.returned.saturating_add(transfer.amount),
+                false => source.passed_on = source.passed_on.saturating_add(transfer.amount),
+            }
+            source.items_out.extend(transfer.items);
+            if let Some(target) = self.account(&lot, Some(&to)) {
+                target.is_return |= goes_back;
+            }
+        }
+    }
+
+    /// Books the inputs of our processings, each record once however many outputs it has.
+    fn book_inputs(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
+        let mut steps = BTreeMap::new();
+        for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
+            if let (Some(state), Some(payload)) = (&lot.state, &lot.founding) {
+                steps.entry(state.founded).or_insert_with(|| (subject, payload.clone()));
+            }
+        }
+        for (_, subject) in &reach.gaps {
+            let Some(state) = snapshot.lot(subject)? else { continue };
+            if let Some(payload) = snapshot.founding(subject, &state)? {
+                steps.entry(state.founded).or_insert((subject, payload));
+            }
+        }
+        for (subject, payload) in steps.into_values() {
+            let Payload::Processed(step) = payload else { continue };
+            if step.reservations.is_some() {
+                self.gaps.insert((GapCode::Incomplete, subject.clone()));
+            }
+            for input in &step.inputs {
+                if reach.lots.get(&input.lot).is_some_and(|lot| lot.is_whole)
+                    && let Some(source) = self.account(&input.lot, input.received_in.as_ref())
+                {
+                    let amount = input.quantity.millionths().unwrap_or_default();
+                    source.used = source.used.saturating_add(amount);
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Books all that happened to the affected goods. What an open reservation holds has not left its account.
+pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
+    let mut balance = Balance::default();
+    balance.open(snapshot, reach);
+    let transfers = balance.read_shipments(snapshot, reach)?;
+    balance.book_transfers(snapshot, transfers);
+    balance.book_inputs(snapshot, reach)?;
+    Ok(balance)
+}

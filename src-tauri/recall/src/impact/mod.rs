@@ -1,0 +1,27 @@
+//! Computes what a recall reaches: every affected lot, unit and holder, with exact quantities.
+//!
+//! The index of the views says which lots and shipments to read (`reach`). The amounts come from the records that
+//! packed and processed the goods (`balance`), so no item is read by itself.
+
+mod balance;
+pub mod calls;
+mod reach;
+mod report;
+mod scope;
+mod snapshot;
+pub mod types;
+
+use base::error::Result;
+use goods::supply_chain::recall_types::RecallScope;
+use snapshot::Snapshot;
+use types::RecallImpact;
+use workspace::open_ledger::Workspace;
+
+/// The impact of recalling the goods of a scope, unconfirmed records included. Nothing is cut off.
+pub(crate) fn impact(workspace: &Workspace, scope: &RecallScope) -> Result<RecallImpact> {
+    let snapshot = Snapshot::new(workspace)?;
+    let faulty = scope::resolve(&snapshot, scope)?;
+    let reach = reach::walk(&snapshot, &faulty)?;
+    let balance = balance::count(&snapshot, &reach)?;
+    report::build(&snapshot, &faulty, &reach, &balance)
+}

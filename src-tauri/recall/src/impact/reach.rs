@@ -1,0 +1,109 @@
+//! Walks from the faulty goods to every lot made from them, and collects the items and shipments of all these.
+
+use super::scope::Faulty;
+use super::snapshot::Snapshot;
+use super::types::GapCode;
+use base::error::Result;
+use goods::events::links::EventLinks;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use systems::Payload;
+use systems::shared::context::type_of;
+use systems::supply_chain::state::LotState;
+
+/// An affected lot.
+pub(super) struct ReachedLot {
+    pub(super) tier: u32,
+    /// None for another firm's lot without a disclosure.
+    pub(super) state: Option<LotState>,
+    /// The record that made it, if we may read that.
+    pub(super) founding: Option<Payload>,
+    /// False if only `items` are affected.
+    pub(super) is_whole: bool,
+    /// Its affected items.
+    pub(super) items: Vec<Subject>,
+}
+
+/// The affected lots, and the shipments that may hold them.
+#[derive(Default)]
+pub(super) struct Reach {
+    pub(super) lots: BTreeMap<Subject, ReachedLot>,
+    pub(super) shipments: BTreeSet<Subject>,
+    /// The lots whose records name an affected lot of ours as an input, and which so inherit its recall.
+    pub(super) inheriting: BTreeSet<Subject>,
+    pub(super) gaps: BTreeSet<(GapCode, Subject)>,
+    /// What only EPCIS events know.
+    pub(super) events: EventLinks,
+}
+
+impl Reach {
+    /// Adds a lot unless it is voided.
+    fn add(&mut self, snapshot: &Snapshot<'_>, subject: &Subject, tier: u32) -> Result<Option<&mut ReachedLot>> {
+        let state = snapshot.lot(subject)?;
+        if state.as_ref().is_some_and(|lot| lot.void) {
+            if tier > 0 && snapshot.is_ours(subject) {
+                self.gaps.insert((GapCode::VoidedOutput, subject.clone()));
+            }
+            return Ok(None);
+        }
+        let founding = state.as_ref().map(|lot| snapshot.founding(subject, lot));
+        let founding = founding.transpose()?.flatten();
+        Ok(Some(self.lots.entry(subject.clone()).or_insert(ReachedLot {
+            tier,
+            state,
+            founding,
+            is_whole: true,
+            items: Vec::new(),
+        })))
+    }
+}
+
+/// Walks breadth-first, so a lot that several paths lead to is visited once, at its lowest tier.
+pub(super) fn walk(snapshot: &Snapshot<'_>, faulty: &Faulty) -> Result<Reach> {
+    let mut reach = Reach {
+        events: EventLinks::load(snapshot.workspace)?,
+        ..Reach::default()
+    };
+    let mut seen = faulty.lots.clone();
+    let mut queue: VecDeque<(Subject, u32)> = seen.iter().map(|lot| (lot.clone(), 0)).collect();
+    while let Some((subject, tier)) = queue.pop_front() {
+        let Some(lot) = reach.add(snapshot, &subject, tier)? else {
+            continue;
+        };
+        let derived = snapshot.derived_from(&subject)?.into_iter();
+        let (items, others): (Vec<Subject>, Vec<Subject>) = derived.partition(|next| type_of(next) == "item");
+        lot.items = items;
+        if !lot.items.is_empty() {
+            let shipments = snapshot.workspace.node.shipments_of_items(&subject)?;
+            reach.shipments.extend(shipments);
+        }
+        for next in others {
+            if type_of(&next) == "shipment" {
+                reach.shipments.insert(next);
+                continue;
+            }
+            if snapshot.is_ours(&subject) {
+                reach.inheriting.insert(next.clone());
+            }
+            if seen.insert(next.clone()) {
+                queue.push_back((next, tier + 1));
+            }
+        }
+        // These inherit no recall, so it must name them.
+        for link in reach.events.outputs(&subject) {
+            reach.gaps.insert((GapCode::LinkedByEvents, link.to.clone()));
+            if seen.insert(link.to.clone()) {
+                queue.push_back((link.to.clone(), tier + 1));
+            }
+        }
+    }
+    for (subject, items) in faulty.items.iter().filter(|(lot, _)| !seen.contains(*lot)) {
+        if let Some(lot) = reach.add(snapshot, subject, 0)? {
+            (lot.is_whole, lot.items) = (false, items.iter().cloned().collect());
+        }
+        for item in items {
+            reach.shipments.extend(snapshot.derived_from(item)?);
+        }
+    }
+    Ok(reach)
+}

@@ -1,0 +1,424 @@
+//! Turns the accounts of the affected lots into the lists of lots and holders.
+
+use super::balance::{Account, Balance, Carrier};
+use super::reach::{Reach, ReachedLot};
+use super::scope::Faulty;
+use super::snapshot::{Snapshot, link};
+use super::types::{
+    GapCode, HolderRole, ImpactGap, ImpactGoods, ImpactHolder, ImpactLine, ImpactLot, ImpactShipment, ImpactStage,
+    ImpactTotal, RecallImpact,
+};
+use base::convert::{any_language, parse_subject};
+use base::error::{ErrorCode, Result};
+use base::i18n::{Language, translate};
+use goods::events::event::amount_in;
+use goods::events::links::{EventDelivery, EventLinks};
+use goods::serials::query::local_part;
+use goods::supply_chain::making;
+use goods::{labels, serials};
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use systems::State;
+use systems::logistics::state::Stage;
+use systems::shared::goods::{LocalText, PartyRef, Quantity, Unit};
+use systems::shared::places::localised_name;
+use systems::supply_chain::records::SerialSeries;
+use systems::view::Row;
+use trade::sales;
+use workspace::query::names;
+use workspace::reads::if_here;
+
+fn number_of(subject: &Subject) -> String {
+    Row::from_subject(subject).number
+}
+
+/// The serial numbers of the items that entered an account and did not leave it.
+fn held_serials(account: &Account, product: Option<&Subject>) -> Vec<String> {
+    // An item's number is `ARTICLE.SERIAL`.
+    let prefix = product.map(|product| format!("{}.", local_part(product)));
+    let gone: HashSet<&Subject> = account.items_out.iter().collect();
+    let held = account.items_in.iter().filter(|item| !gone.contains(item));
+    let serial = |item: &Subject| {
+        let number = local_part(item);
+        let short = prefix.as_ref().and_then(|prefix| number.strip_prefix(prefix.as_str()));
+        ledger::ids::decode(short.unwrap_or(number))
+    };
+    let mut serials: Vec<String> = held.map(serial).collect();
+    serials.sort();
+    serials
+}
+
+/// The sum of quantities of one lot or product.
+fn sum<'a>(quantities: impl Iterator<Item = &'a Quantity>, unit: Unit) -> Quantity {
+    let amounts = quantities.map(|quantity| quantity.millionths_in(unit));
+    Quantity::from_millionths(amounts.fold(0, i64::saturating_add), unit)
+}
+
+fn totals(lines: &[ImpactLine]) -> Vec<ImpactTotal> {
+    let mut by_product: BTreeMap<(&str, &str, Unit), Vec<&ImpactLine>> = BTreeMap::new();
+    for line in lines {
+        let goods = &line.goods;
+        // Lots of undisclosed products are not added up.
+        let product = if goods.product.is_empty() {
+            &goods.lot
+        } else {
+            &goods.product
+        };
+        let key = (goods.article.as_str(), product.as_str(), line.quantity.unit);
+        by_product.entry(key).or_default().push(line);
+    }
+    let totals = by_product.into_iter().map(|((_, _, unit), lines)| ImpactTotal {
+        product: lines[0].goods.product.clone(),
+        article: lines[0].goods.article.clone(),
+        name: lines[0].goods.name.clone(),
+        quantity: sum(lines.iter().map(|line| &line.quantity), unit),
+    });
+    totals.collect()
+}
+
+/// The goods that EPCIS events sent to one destination. The latest event stands in for a shipment.
+fn event_line(delivery: &EventDelivery, goods: &ImpactGoods, unit: Unit, consignor: String) -> ImpactLine {
+    let amount = delivery
+        .quantity
+        .as_ref()
+        .and_then(|quantity| amount_in(quantity, unit));
+    let [quantity, none] = [amount.unwrap_or_default(), 0].map(|amount| Quantity::from_millionths(amount, unit));
+    ImpactLine {
+        goods: goods.clone(),
+        stage: ImpactStage::Delivered,
+        shipment: Some(ImpactShipment {
+            subject: delivery.event.to_string(),
+            number: "EPCIS".to_owned(),
+            consignor,
+            reference: None,
+            orders: Vec::new(),
+            containers: None,
+            destination: destination_name(delivery.destination.as_deref()),
+            day: Some(node::calendar::day_of_event(&delivery.at).to_string()),
+            delivered: None,
+        }),
+        received: quantity.clone(),
+        returned: none.clone(),
+        passed_on: none.clone(),
+        used: none,
+        quantity,
+        serials: delivery.serials.clone(),
+    }
+}
+
+fn destination_name(destination: Option<&str>) -> LocalText {
+    let unnamed = |language| Some(translate(language, "mapping.no-destination", &[]));
+    match destination {
+        Some(gln) if !gln.contains(':') => LocalText::in_all_languages(&format!("GLN {gln}")),
+        Some(uri) => LocalText::in_all_languages(uri),
+        None => LocalText {
+            en: unnamed(Language::En),
+            zh: unnamed(Language::Zh),
+            de: unnamed(Language::De),
+        },
+    }
+}
+
+fn event_holder(destination: Option<String>, lines: Vec<ImpactLine>) -> ImpactHolder {
+    ImpactHolder {
+        name: destination_name(destination.as_deref()),
+        id: destination.unwrap_or_else(|| "unnamed".to_owned()),
+        country: None,
+        role: HolderRole::Customer,
+        totals: totals(&lines),
+        lines,
+    }
+}
+
+struct Report<'a> {
+    snapshot: &'a Snapshot<'a>,
+    balance: &'a Balance,
+    shipments: BTreeMap<&'a Subject, ImpactShipment>,
+    /// Each holder's lines, and whether any of them is not a return.
+    lines: BTreeMap<PartyRef, (Vec<ImpactLine>, bool)>,
+    gaps: BTreeSet<(GapCode, Subject)>,
+    events: &'a EventLinks,
+    /// The lines of destinations in EPCIS events that are no firm of the ledger.
+    destinations: BTreeMap<Option<String>, Vec<ImpactLine>>,
+}
+
+impl<'a> Report<'a> {
+    fn add_shipment(&mut self, subject: &'a Subject, carrier: &Carrier) -> Result<()> {
+        let (row, state) = (names::row(self.snapshot.workspace, subject)?, &carrier.state);
+        if row.discrepancy.is_some_and(|found| found.shortage) {
+            self.gaps.insert((GapCode::Shortage, subject.clone()));
+        }
+        let (departed, more) = row
+            .transport
+            .map(|one| (one.departed, one.more_containers))
+            .unwrap_or_default();
+        let first = state.container.clone();
+        let orders = state.tells.iter().skip(state.held.len());
+        let sheets = orders
+            .clone()
+            .filter_map(|order| if_here(sales::query::order_sheet(self.snapshot.workspace, order)).transpose());
+        let sheets = sheets.collect::<Result<Vec<_>>>()?.into_iter();
+        // The letter goes to the consignee, who must not learn another buyer's reference.
+        let references = sheets
+            .filter(|sheet| sheet.view.buyer == state.consignee)
+            .filter_map(|sheet| sheet.terms.reference);
+        let shipment = ImpactShipment {
+            subject: row.subject,
+            number: row.number,
+            consignor: names::id_of(&state.consignor),
+            reference: row
+                .reference
+                .or_else(|| references.reduce(|all, next| format!("{all}, {next}"))),
+            orders: orders.map(number_of).collect(),
+            containers: first.map(|first| [vec![first], more.unwrap_or_default()].concat()),
+            destination: localised_name(&state.destination),
+            day: departed.or_else(|| Some(carrier.packed_on.to_string())),
+            delivered: self.snapshot.delivered_on(subject, state)?.map(|day| day.to_string()),
+        };
+        self.shipments.insert(subject, shipment);
+        Ok(())
+    }
+
+    fn goods(&self, subject: &Subject, product: Option<&Subject>) -> Result<ImpactGoods> {
+        let state = product.map(|product| self.snapshot.state(product));
+        let name = match state.transpose()?.flatten().as_deref() {
+            Some(State::Product(product)) => product.name.clone(),
+            _ => names::row(self.snapshot.workspace, subject)?.name,
+        };
+        Ok(ImpactGoods {
+            lot: subject.to_string(),
+            number: number_of(subject),
+            product: product.map(Subject::to_string).unwrap_or_default(),
+            article: product.map(number_of).unwrap_or_default(),
+            name,
+        })
+    }
+
+    fn series(&self, subject: &Subject, lot: &ReachedLot) -> Result<Vec<SerialSeries>> {
+        // The state of a disclosed lot does not count its series.
+        let may_have = !self.snapshot.is_ours(subject) || lot.state.as_ref().is_some_and(|lot| lot.series.is_some());
+        let found = match (lot.is_whole, may_have) {
+            (false, _) => Vec::new(),
+            (true, false) => labels::former::series(self.snapshot.workspace, subject)?,
+            (true, true) => serials::query::series(self.snapshot.workspace, subject)?,
+        };
+        Ok(found.into_iter().map(|one| one.series).collect())
+    }
+
+    /// Who has the goods of an account, and at which stage.
+    fn locate(&self, shipment: Option<&Subject>, account: &Account) -> (PartyRef, ImpactStage) {
+        let Some(Carrier { state, .. }) = shipment.and_then(|shipment| self.balance.shipments.get(shipment)) else {
+            return (PartyRef::Party(self.snapshot.us), ImpactStage::Stock);
+        };
+        let stage = match state.stage {
+            Stage::Planned | Stage::Packed | Stage::Cancelled => ImpactStage::Packed,
+            Stage::UnderWay | Stage::AtPlace => ImpactStage::InTransit,
+            Stage::Delivered if account.is_return => ImpactStage::Returned,
+            Stage::Delivered if self.snapshot.is_us(&state.consignee) => ImpactStage::Stock,
+            Stage::Delivered => ImpactStage::Delivered,
+        };
+        (state.consignee.clone(), stage)
+    }
+
+    /// Adds a line for each destination that EPCIS events give a lot, and returns their sum.
+    fn add_event_deliveries(&mut self, subject: &Subject, lot: &ReachedLot, goods: &ImpactGoods, unit: Unit) -> i64 {
+        let (events, mut total) = (self.events, 0_i64);
+        for delivery in events.deliveries(subject).iter().filter(|_| lot.is_whole) {
+            let line = event_line(delivery, goods, unit, self.snapshot.us.to_string());
+            total = total.saturating_add(line.quantity.millionths_in(unit));
+            self.gaps.insert((GapCode::ShippedByEvents, subject.clone()));
+            match delivery.firm.clone() {
+                Some(firm) => {
+                    let (lines, is_customer) = self.lines.entry(firm).or_default();
+                    lines.push(line);
+                    *is_customer = true;
+                }
+                None => self
+                    .destinations
+                    .entry(delivery.destination.clone())
+                    .or_default()
+                    .push(line),
+            }
+        }
+        total
+    }
+
+    /// Adds a lot's lines to their holders. None for another firm's lot that never came our way, unless it is faulty.
+    fn add_lot(&mut self, subject: &Subject, lot: &ReachedLot) -> Result<Option<ImpactLot>> {
+        let balance = self.balance;
+        let booked = balance.lots.get(subject);
+        if booked.is_none() && lot.tier > 0 {
+            return Ok(None);
+        }
+        let state = lot.state.as_ref();
+        let product = state.and_then(|state| link(&state.links, "product"));
+        let goods = self.goods(subject, product)?;
+        let unit = state.map(|state| state.unit).or(booked.and_then(|booked| booked.unit));
+        let quantity = |amount: i64| Quantity::from_millionths(amount, unit.unwrap_or(Unit::H87));
+        let (own, series) = (self.snapshot.is_ours(subject), self.series(subject, lot)?);
+        let mut units: u64 = series.iter().filter(|_| own).map(|one| u64::from(one.count)).sum();
+        let (mut at, mut used) = (BTreeMap::<ImpactStage, i64>::new(), 0_i64);
+        let mut sent = self.add_event_deliveries(subject, lot, &goods, unit.unwrap_or(Unit::H87));
+        at.insert(ImpactStage::Delivered, sent);
+        for (shipment, account) in booked.into_iter().flat_map(|booked| &booked.accounts) {
+            let (holder, stage) = self.locate(shipment.as_ref(), account);
+            let held = account.received - account.returned - account.passed_on - account.used;
+            // What only events shipped is still stock on the ledger.
+            let gone = if stage == ImpactStage::Stock {
+                sent.min(held).max(0)
+            } else {
+                0
+            };
+            let held = held - gone;
+            sent -= gone;
+            let line = ImpactLine {
+                goods: goods.clone(),
+                stage,
+                shipment: shipment.as_ref().and_then(|one| self.shipments.get(one)).cloned(),
+                received: quantity(account.received),
+                returned: quantity(account.returned),
+                passed_on: quantity(account.passed_on + gone),
+                used: quantity(account.used),
+                quantity: quantity(held),
+                serials: held_serials(account, product),
+            };
+            let total = at.entry(stage).or_default();
+            *total = total.saturating_add(held);
+            used = used.saturating_add(account.used);
+            units += line.serials.len() as u64;
+            // An empty shelf of our own is not worth a line.
+            if held > 0 || !self.snapshot.is_us(&holder) {
+                let (lines, is_customer) = self.lines.entry(holder).or_default();
+                lines.push(line);
+                *is_customer |= !account.is_return;
+            }
+        }
+        let at_stage = |stage| quantity(at.get(&stage).copied().unwrap_or_default());
+        Ok(Some(ImpactLot {
+            goods,
+            own,
+            tier: lot.tier,
+            made: state.map(|state| making::made_on(state.at, lot.founding.as_ref()).to_string()),
+            whole: lot.is_whole,
+            quantity: quantity(at.values().copied().fold(used, i64::saturating_add)),
+            stock: at_stage(ImpactStage::Stock),
+            used: quantity(used),
+            packed: at_stage(ImpactStage::Packed),
+            in_transit: at_stage(ImpactStage::InTransit),
+            delivered: at_stage(ImpactStage::Delivered),
+            returned: at_stage(ImpactStage::Returned),
+            series,
+            units,
+        }))
+    }
+
+    /// Adds the serial numbers of series that we have entered for our shipments.
+    fn add_entered_serials(&mut self, lots: &[ImpactLot]) -> Result<()> {
+        let with_series = lots.iter().filter(|lot| !lot.series.is_empty());
+        let with_series: BTreeSet<&str> = with_series.map(|lot| lot.goods.lot.as_str()).collect();
+        let mut entered: BTreeMap<Subject, BTreeMap<Subject, Vec<String>>> = BTreeMap::new();
+        for line in self.lines.values_mut().flat_map(|(lines, _)| lines) {
+            let is_wanted = line.quantity.value > 0 && with_series.contains(line.goods.lot.as_str());
+            let Some(shipment) = line.shipment.as_ref().filter(|_| is_wanted) else {
+                continue;
+            };
+            let (shipment, lot) = (parse_subject(&shipment.subject)?, parse_subject(&line.goods.lot)?);
+            if !entered.contains_key(&shipment) {
+                let found = match serials::shipped_query::shipped(self.snapshot.workspace, &shipment) {
+                    Err(error) if error.code == ErrorCode::DetailsNotHere => {
+                        self.gaps.insert((GapCode::Incomplete, shipment.clone()));
+                        BTreeMap::new()
+                    }
+                    found => found?,
+                };
+                entered.insert(shipment.clone(), found);
+            }
+            if let Some(serials) = entered.get_mut(&shipment).and_then(|by_lot| by_lot.remove(&lot)) {
+                line.serials.extend(serials);
+                line.serials.sort();
+                line.serials.dedup();
+            }
+        }
+        Ok(())
+    }
+
+    fn holders(&mut self) -> Result<Vec<ImpactHolder>> {
+        let (workspace, mut holders) = (self.snapshot.workspace, Vec::new());
+        for (who, (mut lines, is_customer)) in std::mem::take(&mut self.lines) {
+            lines.sort_by_cached_key(|line| {
+                let shipment = line.shipment.as_ref().map(|one| (one.day.clone(), one.number.clone()));
+                (shipment, line.goods.number.clone())
+            });
+            holders.push(ImpactHolder {
+                id: names::id_of(&who),
+                name: names::display_name(workspace, &who)?,
+                country: names::row(workspace, &names::subject_of(&who))?.country,
+                role: match (self.snapshot.is_us(&who), is_customer) {
+                    (true, _) => HolderRole::Own,
+                    (false, true) => HolderRole::Customer,
+                    (false, false) => HolderRole::Supplier,
+                },
+                totals: totals(&lines),
+                lines,
+            });
+        }
+        let destinations = std::mem::take(&mut self.destinations).into_iter();
+        holders.extend(destinations.map(|(destination, lines)| event_holder(destination, lines)));
+        holders.sort_by_cached_key(|holder| (holder.role, any_language(&holder.name).to_lowercase()));
+        Ok(holders)
+    }
+}
+
+/// The fewest of our goods whose recall all our affected goods inherit.
+fn to_be_named(snapshot: &Snapshot<'_>, faulty: &Faulty, reach: &Reach) -> Vec<String> {
+    let products = faulty.products.iter().filter(|product| snapshot.is_ours(product));
+    let mut about: BTreeSet<&Subject> = products.collect();
+    for (subject, lot) in reach.lots.iter().filter(|(subject, _)| snapshot.is_ours(subject)) {
+        let product = lot.state.as_ref().and_then(|state| link(&state.links, "product"));
+        if !lot.is_whole {
+            about.extend(&lot.items);
+        } else if !reach.inheriting.contains(subject) && !product.is_some_and(|product| about.contains(product)) {
+            about.insert(subject);
+        }
+    }
+    about.into_iter().map(Subject::to_string).collect()
+}
+
+pub(super) fn build(
+    snapshot: &Snapshot<'_>,
+    faulty: &Faulty,
+    reach: &Reach,
+    balance: &Balance,
+) -> Result<RecallImpact> {
+    let mut report = Report {
+        snapshot,
+        balance,
+        shipments: BTreeMap::new(),
+        lines: BTreeMap::new(),
+        events: &reach.events,
+        destinations: BTreeMap::new(),
+        gaps: reach.gaps.union(&balance.gaps).cloned().collect(),
+    };
+    for (subject, carrier) in &balance.shipments {
+        report.add_shipment(subject, carrier)?;
+    }
+    let mut lots = Vec::new();
+    for (subject, lot) in &reach.lots {
+        lots.extend(report.add_lot(subject, lot)?);
+    }
+    lots.sort_by_cached_key(|lot| (lot.tier, lot.goods.number.clone()));
+    report.add_entered_serials(&lots)?;
+    let holders = report.holders()?;
+    let gaps = report.gaps.iter().map(|(code, subject)| ImpactGap {
+        code: *code,
+        subject: subject.to_string(),
+        number: number_of(subject),
+    });
+    Ok(RecallImpact {
+        about: to_be_named(snapshot, faulty, reach),
+        lots,
+        holders,
+        gaps: gaps.collect(),
+        unconfirmed: snapshot.is_unconfirmed(),
+    })
+}

@@ -1,0 +1,251 @@
+//! Finds the faulty goods that a recall's scope describes.
+
+use super::balance;
+use super::snapshot::{Snapshot, link};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
+use goods::supply_chain::making;
+use goods::supply_chain::recall_types::RecallScope;
+use ledger::{Party, Subject};
+use node::RowQuery;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
+use systems::shared::context::type_of;
+use systems::shared::places::localised_name;
+use systems::shared::reservation::expand;
+use systems::shared::state_parts::StoredPlace;
+use systems::view::RowFilter;
+use workspace::query::names::subject_of;
+
+/// The goods with which a recall starts.
+#[derive(Default)]
+pub(super) struct Faulty {
+    /// Products that are faulty as a whole.
+    pub(super) products: BTreeSet<Subject>,
+    pub(super) lots: BTreeSet<Subject>,
+    /// Single items, by their lot.
+    pub(super) items: BTreeMap<Subject, BTreeSet<Subject>>,
+}
+
+/// The sender and the day of each delivery of a lot to us.
+type Receipts = BTreeMap<Subject, Vec<(Subject, NaiveDate)>>;
+
+/// The conditions of a scope other than its subjects.
+struct Conditions {
+    supplier: Option<Subject>,
+    site: Option<String>,
+    days: Option<[NaiveDate; 2]>,
+    is_by_receipt: bool,
+}
+
+/// A field that is filled in.
+fn given(text: Option<&String>) -> Option<&str> {
+    text.map(|text| text.trim()).filter(|text| !text.is_empty())
+}
+
+fn parse_day(text: Option<&String>, field: &str) -> Result<Option<NaiveDate>> {
+    let parse = |text: &str| {
+        let day = text.parse::<NaiveDate>();
+        day.map_err(|_| ErrorCode::ImpactDay.at(field).with("value", text))
+    };
+    given(text).map(parse).transpose()
+}
+
+fn parse_supplier(snapshot: &Snapshot<'_>, text: &str) -> Result<Subject> {
+    let party = text.parse::<Party>().ok().map(|party| Subject::party(&party));
+    match party.or_else(|| text.parse().ok()) {
+        Some(firm) if type_of(&firm) == "party" => Ok(firm),
+        Some(firm) if type_of(&firm) == "partner" && snapshot.state(&firm)?.is_some() => Ok(firm),
+        _ => Err(ErrorCode::UnknownSubject.at("supplier").with("value", text)),
+    }
+}
+
+fn is_site(place: &StoredPlace, site: &str) -> bool {
+    let names = localised_name(place);
+    let codes = [place.locode.as_deref(), place.gln.as_deref(), Some(place.name.as_str())];
+    let mut texts = codes.into_iter().flatten().chain(names.texts());
+    texts.any(|text| text.to_lowercase() == site)
+}
+
+impl Conditions {
+    fn parse(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Self> {
+        let from = parse_day(scope.from.as_ref(), "from")?;
+        let to = parse_day(scope.to.as_ref(), "to")?;
+        let [first, last] = [from.unwrap_or(NaiveDate::MIN), to.unwrap_or(NaiveDate::MAX)];
+        if first > last {
+            return Err(ErrorCode::ImpactWindow.at("to").with("from", first).with("to", last));
+        }
+        let supplier = given(scope.supplier.as_ref()).map(|text| parse_supplier(snapshot, text));
+        let days = from.or(to).map(|_| [first, last]);
+        Ok(Self {
+            supplier: supplier.transpose()?,
+            site: given(scope.site.as_ref()).map(str::to_lowercase),
+            days,
+            is_by_receipt: days.is_some() && scope.received == Some(true),
+        })
+    }
+
+    fn is_empty(&self) -> bool {
+        self.supplier.is_none() && self.site.is_none() && self.days.is_none()
+    }
+
+    fn admits(&self, snapshot: &Snapshot<'_>, subject: &Subject, receipts: &Receipts) -> Result<bool> {
+        if self.is_empty() {
+            return Ok(true);
+        }
+        let lot = snapshot.lot(subject)?;
+        // Of a lot without a disclosure neither place nor day is known, and so neither rules it out.
+        if let (Some(site), Some(lot)) = (&self.site, &lot)
+            && !is_site(&lot.place, site)
+        {
+            return Ok(false);
+        }
+        let founding = lot.as_ref().map(|lot| snapshot.founding(subject, lot));
+        let founding = founding.transpose()?.flatten();
+        let made = lot.as_ref().map(|lot| making::made_on(lot.at, founding.as_ref()));
+        let maker = making::maker(subject, founding.as_ref()).as_ref().map(subject_of);
+        let mut arrivals = receipts.get(subject).cloned().unwrap_or_default();
+        // A lot that we entered on its maker's behalf, without a shipment, came in on its own date.
+        if arrivals.is_empty() && snapshot.is_ours(subject) {
+            let bought = maker.clone().filter(|maker| *maker != Subject::party(&snapshot.us));
+            arrivals.extend(bought.zip(made));
+        }
+        let is_within = |day: &NaiveDate| self.days.is_none_or(|[first, last]| (first..=last).contains(day));
+        let is_by_maker = self.supplier.is_none() || self.supplier == maker;
+        arrivals.retain(|(sender, _)| is_by_maker || self.supplier.as_ref() == Some(sender));
+        Ok(match self.is_by_receipt {
+            true => arrivals.iter().any(|(_, day)| is_within(day)),
+            false => (is_by_maker || !arrivals.is_empty()) && made.as_ref().is_none_or(is_within),
+        })
+    }
+}
+
+/// All subjects of a type that pass a query, with those of the outbox.
+fn listed(snapshot: &Snapshot<'_>, type_name: &str, query: RowQuery) -> Result<BTreeSet<Subject>> {
+    let query = RowQuery {
+        type_filter: vec![type_name.to_owned()],
+        limit: u32::MAX,
+        ..query
+    };
+    let rows = snapshot.workspace.node.rows(&query)?.rows.into_iter();
+    let confirmed = rows.filter_map(|row| row.subject.parse().ok());
+    Ok(confirmed.chain(snapshot.pending_subjects(type_name)).collect())
+}
+
+/// The deliveries to us, other than returns of what we had sent out.
+fn receipts(snapshot: &Snapshot<'_>) -> Result<Receipts> {
+    let query = RowQuery {
+        filter: RowFilter {
+            party: Some(Subject::party(&snapshot.us).to_string()),
+            ..RowFilter::default()
+        },
+        ..RowQuery::default()
+    };
+    let mut receipts = Receipts::new();
+    for subject in listed(snapshot, "shipment", query)? {
+        let shipment = snapshot.shipment(&subject)?;
+        let Some(shipment) = shipment.filter(|shipment| snapshot.is_us(&shipment.consignee)) else {
+            continue;
+        };
+        let Some(day) = snapshot.delivered_on(&subject, &shipment)? else {
+            continue;
+        };
+        let mut lots = BTreeSet::new();
+        for packed in balance::packings(snapshot, &subject)?.records {
+            for content in packed.packages.iter().flat_map(|package| &package.contents) {
+                let before = content.received_in.as_ref().map(|before| snapshot.shipment(before));
+                let before = before.transpose()?.flatten();
+                if !before.is_some_and(|before| snapshot.is_us(&before.consignor)) {
+                    lots.extend(lot_of(snapshot, &content.subject)?);
+                }
+            }
+        }
+        for lot in lots {
+            receipts
+                .entry(lot)
+                .or_default()
+                .push((subject_of(&shipment.consignor), day));
+        }
+    }
+    Ok(receipts)
+}
+
+/// A lot itself, or the lot of an item.
+fn lot_of(snapshot: &Snapshot<'_>, goods: &Subject) -> Result<Option<Subject>> {
+    if type_of(goods) == "lot" {
+        return Ok(Some(goods.clone()));
+    }
+    let Some(state) = snapshot.state(goods)? else {
+        return Ok(None);
+    };
+    Ok(link(&expand(&state, |part| snapshot.state(part))?.links, "lot").cloned())
+}
+
+/// The goods that the scope names, a product standing for its lots.
+fn named_goods(snapshot: &Snapshot<'_>, texts: &[String]) -> Result<Faulty> {
+    let mut faulty = Faulty::default();
+    for text in texts {
+        let subject = parse_subject(text)?;
+        let is_disclosed = snapshot.workspace.node.disclosed_goods(&subject)?.is_some();
+        match (type_of(&subject), snapshot.state(&subject)?.as_deref()) {
+            (_, Some(State::Serial(item))) if item.void => {}
+            (_, Some(State::Serial(item))) => {
+                if let Some(lot) = link(&item.links, "lot") {
+                    faulty.items.entry(lot.clone()).or_default().insert(subject.clone());
+                }
+            }
+            ("lot", state) if state.is_some() || is_disclosed => faulty.lots.extend([subject.clone()]),
+            ("product", state) if state.is_some() || !snapshot.is_ours(&subject) => {
+                let derived = snapshot.derived_from(&subject)?.into_iter();
+                faulty.lots.extend(derived.filter(|lot| type_of(lot) == "lot"));
+                faulty.products.insert(subject.clone());
+            }
+            (_, Some(_)) => return Err(ErrorCode::ImpactNotGoods.at("subjects").with("value", text)),
+            (_, None) => return Err(ErrorCode::UnknownSubject.at("subjects").with("value", text)),
+        }
+    }
+    Ok(faulty)
+}
+
+/// The goods that meet all conditions of a scope.
+pub(super) fn resolve(snapshot: &Snapshot<'_>, scope: &RecallScope) -> Result<Faulty> {
+    let conditions = Conditions::parse(snapshot, scope)?;
+    let is_open = scope.subjects.is_empty();
+    if is_open && conditions.is_empty() {
+        return Err(ErrorCode::ImpactNoScope.at("subjects"));
+    }
+    let mut faulty = named_goods(snapshot, &scope.subjects)?;
+    // The index does not link a disclosed lot to its product.
+    let has_foreign_product = faulty.products.iter().any(|product| !snapshot.is_ours(product));
+    let needs_receipts = is_open || has_foreign_product || conditions.supplier.is_some() || conditions.is_by_receipt;
+    let receipts = needs_receipts.then(|| receipts(snapshot));
+    let receipts = receipts.transpose()?.unwrap_or_default();
+    for subject in receipts.keys() {
+        let product = snapshot
+            .lot(subject)?
+            .and_then(|lot| link(&lot.links, "product").cloned());
+        if is_open || product.is_some_and(|product| faulty.products.contains(&product)) {
+            faulty.lots.insert(subject.clone());
+        }
+    }
+    if is_open {
+        let query = RowQuery {
+            by: snapshot.us.to_string(),
+            ..RowQuery::default()
+        };
+        let lots = listed(snapshot, "lot", query)?.into_iter();
+        faulty.lots.extend(lots.filter(|lot| snapshot.is_ours(lot)));
+    }
+    let candidates: Vec<Subject> = faulty.lots.iter().chain(faulty.items.keys()).cloned().collect();
+    for lot in candidates {
+        if !conditions.admits(snapshot, &lot, &receipts)? {
+            faulty.lots.remove(&lot);
+            faulty.items.remove(&lot);
+        }
+    }
+    if !conditions.is_empty() {
+        faulty.products.clear();
+    }
+    Ok(faulty)
+}

@@ -1,0 +1,173 @@
+//! Reads goods and shipments with the whole outbox applied.
+
+use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
+use goods::supply_chain::making::local_day;
+use ledger::{Party, Record, Subject};
+use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use systems::logistics::state::{ShipmentState, Stage};
+use systems::shared::context::type_of;
+use systems::shared::goods::PartyRef;
+use systems::shared::reservation::expand;
+use systems::supply_chain::state::LotState;
+use systems::{Entry, KindId, Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::rows;
+use workspace::records::parts;
+use workspace::records::subjects::parse_payload;
+
+/// The ledger as it will be once the outbox is confirmed.
+pub(super) struct Snapshot<'a> {
+    pub(super) workspace: &'a Workspace,
+    pub(super) us: Party,
+    /// The outbox records that write each subject, oldest first.
+    waiting: BTreeMap<Subject, Vec<Record>>,
+    pending: BTreeMap<Subject, Entry>,
+    /// What the outbox adds to the index of the views.
+    derived: BTreeMap<Subject, Vec<Subject>>,
+    has_read_outbox: Cell<bool>,
+}
+
+/// The first link of a type.
+pub(super) fn link<'a>(links: &'a [Subject], type_name: &str) -> Option<&'a Subject> {
+    links.iter().find(|link| type_of(link) == type_name)
+}
+
+impl<'a> Snapshot<'a> {
+    pub(super) fn new(workspace: &'a Workspace) -> Result<Self> {
+        // In this order, or a record that is confirmed in between would be in neither.
+        let mut waiting: BTreeMap<Subject, Vec<Record>> = BTreeMap::new();
+        for record in workspace.node.outbox()? {
+            for subject in record.subjects() {
+                waiting.entry(subject.clone()).or_default().push(record.clone());
+            }
+        }
+        let mut pending = workspace.node.pending_entries()?;
+        pending.retain(|subject, _| waiting.contains_key(subject));
+        // An index that lags would hide affected goods.
+        if !rows::catch_up(workspace) {
+            return Err(ErrorCode::ImpactNoIndex.into());
+        }
+        let mut snapshot = Self {
+            workspace,
+            us: workspace.party(),
+            waiting,
+            pending,
+            derived: BTreeMap::new(),
+            has_read_outbox: Cell::new(false),
+        };
+        let mut derived: BTreeMap<Subject, Vec<Subject>> = BTreeMap::new();
+        for (subject, entry) in &snapshot.pending {
+            let mut sources = expand(&entry.state, |part| snapshot.state(part))?.links;
+            match &*entry.state {
+                State::Lot(_) => {}
+                State::Serial(_) => sources.retain(|source| type_of(source) == "lot"),
+                _ => continue,
+            }
+            for source in sources {
+                derived.entry(source).or_default().push(subject.clone());
+            }
+        }
+        snapshot.derived = derived;
+        snapshot.has_read_outbox.set(false);
+        Ok(snapshot)
+    }
+
+    /// Whether anything that was read depends on the outbox.
+    pub(super) fn is_unconfirmed(&self) -> bool {
+        self.has_read_outbox.get()
+    }
+
+    pub(super) fn is_us(&self, who: &PartyRef) -> bool {
+        *who == PartyRef::Party(self.us)
+    }
+
+    pub(super) fn is_ours(&self, subject: &Subject) -> bool {
+        subject.owner() == Some(self.us)
+    }
+
+    /// A subject's state; of withheld goods, what their disclosure shows.
+    pub(super) fn state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+        match self.pending.get(subject) {
+            Some(entry) => {
+                self.has_read_outbox.set(true);
+                Ok(Some(Arc::clone(&entry.state)))
+            }
+            None => self.workspace.try_state(subject),
+        }
+    }
+
+    pub(super) fn lot(&self, subject: &Subject) -> Result<Option<LotState>> {
+        Ok(match self.state(subject)?.as_deref() {
+            Some(State::Lot(lot)) => Some(lot.clone()),
+            _ => None,
+        })
+    }
+
+    pub(super) fn shipment(&self, subject: &Subject) -> Result<Option<ShipmentState>> {
+        Ok(match self.state(subject)?.as_deref() {
+            Some(State::Shipment(shipment)) => Some(ShipmentState::clone(shipment)),
+            _ => None,
+        })
+    }
+
+    /// The subjects of a type that the outbox writes.
+    pub(super) fn pending_subjects(&self, type_name: &str) -> Vec<Subject> {
+        let of_type = self.pending.keys().filter(|subject| type_of(subject) == type_name);
+        of_type.cloned().collect()
+    }
+
+    /// The lots and items made directly from goods, voided items aside, and the confirmed shipments that hold them.
+    pub(super) fn derived_from(&self, goods: &Subject) -> Result<Vec<Subject>> {
+        let mut found = self.workspace.node.derived_from(goods)?;
+        if let Some(more) = self.derived.get(goods) {
+            self.has_read_outbox.set(true);
+            found.extend(more.iter().cloned());
+            found.sort();
+            found.dedup();
+            let is_void = |entry: &Entry| matches!(&*entry.state, State::Serial(item) if item.void);
+            found.retain(|subject| !self.pending.get(subject).is_some_and(is_void));
+        }
+        Ok(found)
+    }
+
+    /// The record that made a lot, with all its inputs; none if the lot is withheld.
+    pub(super) fn founding(&self, subject: &Subject, lot: &LotState) -> Result<Option<Payload>> {
+        let confirmed = self.workspace.node.history(subject, 0, 1)?.into_iter();
+        let waiting = self.waiting.get(subject).into_iter().flatten().cloned();
+        let mut records = confirmed.map(|stored| stored.record).chain(waiting);
+        let founding = records.find(|record| record.id() == lot.founded);
+        let payload = founding.as_ref().and_then(parse_payload);
+        payload
+            .map(|payload| parts::join(self.workspace, payload, &[]))
+            .transpose()
+    }
+
+    /// A subject's records of one kind with their authors, oldest first; closing records are not joined.
+    pub(super) fn records(&self, subject: &Subject, kind: KindId) -> Result<Vec<(Party, Payload)>> {
+        let confirmed = self.workspace.node.history_of_kinds(subject, &[kind])?.into_iter();
+        let waiting = self.waiting.get(subject).into_iter().flatten().cloned();
+        let mut seen = BTreeSet::new();
+        let records = confirmed.map(|stored| stored.record).chain(waiting);
+        let wanted = records.filter(|record| record.kind().as_str() == kind.text() && seen.insert(record.id()));
+        let parsed = wanted.map(|record| -> Result<(Party, Payload)> {
+            Ok((*record.party(), Payload::parse(record.kind(), record.body_json())?))
+        });
+        parsed.collect()
+    }
+
+    /// The day on which a shipment was delivered.
+    pub(super) fn delivered_on(&self, subject: &Subject, shipment: &ShipmentState) -> Result<Option<NaiveDate>> {
+        let Some(time) = shipment.last.filter(|_| shipment.stage == Stage::Delivered) else {
+            return Ok(None);
+        };
+        let records = self.records(subject, KindId::Delivered)?;
+        let event = records.iter().find_map(|(_, payload)| match payload {
+            Payload::Delivered(delivered) => Some(&delivered.at),
+            _ => None,
+        });
+        Ok(Some(local_day(event, time)))
+    }
+}

@@ -1,0 +1,206 @@
+//! The scope of a recall and its impact: every affected lot, unit and holder. Days are written `2026-11-03`.
+
+use serde::{Deserialize, Serialize};
+use systems::shared::goods::{LocalText, Quantity};
+use systems::supply_chain::records::SerialSeries;
+use ts_rs::TS;
+
+/// All that a recall reaches, as far as our own business goes. What customers with their own keys did with the goods
+/// is theirs to report.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
+pub struct RecallImpact {
+    /// Our products, lots and items that a recall must name so that all our affected goods inherit it; sorted.
+    pub about: Vec<String>,
+    /// The faulty lots and all that were made from them, each once, by tier and number.
+    pub lots: Vec<ImpactLot>,
+    /// Who got them: we first, then the others by name.
+    pub holders: Vec<ImpactHolder>,
+    /// Where the records leave doubt.
+    pub gaps: Vec<ImpactGap>,
+    /// It takes records into account that are not confirmed yet.
+    pub unconfirmed: bool,
+}
+
+/// What names a lot on a list or in a letter.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ImpactGoods {
+    /// The lot's subject.
+    pub lot: String,
+    /// Its number.
+    pub number: String,
+    /// The product's subject; empty if it is not disclosed to us.
+    pub product: String,
+    /// Its article number.
+    pub article: String,
+    /// Its name.
+    pub name: LocalText,
+}
+
+/// An affected lot. `quantity` is the sum of the six amounts after it.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ImpactLot {
+    /// Which lot.
+    pub goods: ImpactGoods,
+    /// It is ours, not a supplier's.
+    pub own: bool,
+    /// 0 for a faulty lot; otherwise the fewest processing steps from one.
+    pub tier: u32,
+    /// The day on which it was made.
+    pub made: Option<String>,
+    /// False if only single items of it are affected.
+    pub whole: bool,
+    /// How much is affected: all that was made, or of another firm's lot all that was sent to us.
+    pub quantity: Quantity,
+    /// With us, never sent out.
+    pub stock: Quantity,
+    /// Processed into other lots, which are listed too.
+    pub used: Quantity,
+    /// In shipments without a recorded departure.
+    pub packed: Quantity,
+    /// In shipments under way.
+    pub in_transit: Quantity,
+    /// With customers.
+    pub delivered: Quantity,
+    /// Back with us, or back with the supplier.
+    pub returned: Quantity,
+    /// Its series of serial numbers, unless only single items are affected.
+    pub series: Vec<SerialSeries>,
+    /// How many serial numbers are affected: those of its items, and all of the series of a lot of ours.
+    pub units: u64,
+}
+
+/// A firm that has affected goods, had them, or is about to get them.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ImpactHolder {
+    /// The did:key of a party or the subject of a partner; else the GLN or URI of a destination in EPCIS events, or
+    /// `unnamed`.
+    pub id: String,
+    /// Its name.
+    pub name: LocalText,
+    /// ISO 3166-1 alpha-2.
+    pub country: Option<String>,
+    /// What it is to us.
+    pub role: HolderRole,
+    /// Its lines, added up for each product.
+    pub totals: Vec<ImpactTotal>,
+    /// One for each lot and shipment, and for our own stock of each lot.
+    pub lines: Vec<ImpactLine>,
+}
+
+/// What a holder is to us.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum HolderRole {
+    /// Our own firm.
+    Own,
+    /// Goods were sent to it.
+    Customer,
+    /// We only sent its own goods back to it.
+    Supplier,
+}
+
+/// How much of a product a holder got.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ImpactTotal {
+    /// The product's subject.
+    pub product: String,
+    /// Its article number.
+    pub article: String,
+    /// Its name.
+    pub name: LocalText,
+    /// What it has or is about to get.
+    pub quantity: Quantity,
+}
+
+/// Where goods are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ImpactStage {
+    /// With us: made here, or received from a supplier.
+    Stock,
+    /// Packed for the holder; no departure is recorded.
+    Packed,
+    /// On the way to the holder.
+    InTransit,
+    /// Delivered to the holder.
+    Delivered,
+    /// Delivered back to the holder, who had sent it out.
+    Returned,
+}
+
+/// Goods of one lot that came to a holder in one way. `received` is the sum of the four amounts after it.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ImpactLine {
+    /// Which lot.
+    pub goods: ImpactGoods,
+    /// Where the goods are.
+    pub stage: ImpactStage,
+    /// The shipment; none for the stock of a lot that we made.
+    pub shipment: Option<ImpactShipment>,
+    /// What the shipment carried, or what was made.
+    pub received: Quantity,
+    /// Of that, sent back.
+    pub returned: Quantity,
+    /// Sent on to another holder.
+    pub passed_on: Quantity,
+    /// Processed.
+    pub used: Quantity,
+    /// What remains with the holder, or is on its way there. It may be zero.
+    pub quantity: Quantity,
+    /// The serial numbers of the items among it, and of a series all that we have entered for the shipment; sorted.
+    pub serials: Vec<String>,
+}
+
+/// A shipment with affected goods.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ImpactShipment {
+    /// Its subject.
+    pub subject: String,
+    /// Its number.
+    pub number: String,
+    /// The consignor: a did:key, or the subject of a partner.
+    pub consignor: String,
+    /// The customer's reference.
+    pub reference: Option<String>,
+    /// The numbers of its orders.
+    pub orders: Vec<String>,
+    /// The numbers of its containers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub containers: Option<Vec<String>>,
+    /// Where its route ends.
+    pub destination: LocalText,
+    /// The day of its departure, else of its packing.
+    pub day: Option<String>,
+    /// The day of its delivery.
+    pub delivered: Option<String>,
+}
+
+/// A doubt about a lot or shipment.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+pub struct ImpactGap {
+    /// Which doubt; its message is `impact.gap.CODE`, with `{number}`.
+    pub code: GapCode,
+    /// The lot or shipment.
+    pub subject: String,
+    /// Its number.
+    pub number: String,
+}
+
+/// Why a quantity may differ from the goods.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum GapCode {
+    /// Some records of a lot or shipment have not arrived on this computer.
+    Incomplete,
+    /// A shipment arrived short; the lines show what was packed.
+    Shortage,
+    /// A lot made from affected goods was voided, and its inputs still count as used.
+    VoidedOutput,
+    /// Our goods came back through a firm that we did not send them to, so one of our customers has that much less.
+    UnknownSender,
+    /// Only EPCIS events connect a lot with an affected input, and what it used of that still counts as stock.
+    LinkedByEvents,
+    /// Goods of a lot were shipped according to EPCIS events, which may repeat a shipment or give no quantity.
+    ShippedByEvents,
+}

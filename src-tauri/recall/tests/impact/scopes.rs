@@ -1,0 +1,132 @@
+//! Tests which goods a scope selects, and what the impact and the trace say of their holders.
+
+use super::{Firm, US};
+use crate::testing::call_error_code;
+use crate::testing::trade::place;
+use recall::impact::types::{GapCode, HolderRole, ImpactStage};
+use serde_json::{Value, json};
+
+/// Lamps made from the wire of two suppliers, and the days 30, 20 and 10 days ago.
+fn lamps() -> (Firm, [String; 3]) {
+    let mut firm = Firm::new(&["Wire Co", "Trader", "Shop"]);
+    let first = firm.go_back(30);
+    firm.make("W1", 100, Some("Wire Co"));
+    firm.make("W2", 100, None);
+    let second = firm.go_back(20);
+    let wire = firm.take("subject", &firm.own("lot", "W2"), 100, None);
+    firm.ship("IN", ["Trader", US], &[wire], 3);
+    let input = firm.take("lot", &firm.own("lot", "W1"), 40, None);
+    firm.process(&[input], &[("批次7".to_owned(), 40)]);
+    let third = firm.go_back(10);
+    firm.site = place("Zhongshan", "CNZSN");
+    let input = firm.take("lot", &firm.own("lot", "W2"), 30, Some("IN"));
+    firm.process(&[input], &[("2026/11-A".to_owned(), 30)]);
+    firm.sign();
+    (firm, [first, second, third])
+}
+
+#[test]
+fn scope_selects_goods_that_meet_all_its_conditions() {
+    let (firm, [first, second, third]) = lamps();
+    let [wire_co, trader] = ["Wire Co", "Trader"].map(|number| firm.own("partner", number));
+    let product = firm.own("product", "P");
+    for (scope, expected) in [
+        (json!({ "supplier": wire_co }), "W1:0 批次7:1"),
+        (json!({ "supplier": trader }), "W2:0 2026/11-A:1"),
+        (json!({ "site": "zhongshan" }), "2026/11-A:0"),
+        (json!({ "site": "CNNBO", "from": second }), "批次7:0"),
+        (json!({ "from": second, "to": third }), "2026/11-A:0 批次7:0"),
+        (json!({ "to": first, "received": true }), "W1:0 批次7:1"),
+        (json!({ "from": second, "received": true }), "W2:0 2026/11-A:1"),
+        (json!({ "supplier": trader, "from": second }), ""),
+        (json!({ "subjects": [product], "from": third }), "2026/11-A:0"),
+        (json!({ "subjects": [product] }), "2026/11-A:0 W1:0 W2:0 批次7:0"),
+    ] {
+        let lots = firm.impact(scope.clone()).lots;
+        let found = Vec::from_iter(lots.iter().map(|lot| format!("{}:{}", lot.goods.number, lot.tier)));
+        assert_eq!(found.join(" "), expected, "{scope}");
+    }
+    assert_eq!(
+        firm.impact(json!({ "supplier": wire_co })).about,
+        [firm.own("lot", "W1")]
+    );
+    assert_eq!(firm.impact(json!({ "subjects": [product] })).about, [product]);
+    for (scope, code) in [
+        (json!({ "site": " " }), "impact.no-scope"),
+        (json!({ "from": "3.11.2026" }), "impact.day"),
+        (json!({ "from": third, "to": first }), "impact.window"),
+        (json!({ "subjects": [firm.own("shipment", "IN")] }), "impact.not-goods"),
+        (json!({ "subjects": [firm.own("lot", "W3")] }), "unknown-subject"),
+        (json!({ "supplier": firm.own("partner", "Nobody") }), "unknown-subject"),
+    ] {
+        let call = json!({ "call": "recall-impact", "scope": scope });
+        assert_eq!(call_error_code(firm.machine.app(), call), code, "{scope}");
+    }
+}
+
+#[test]
+fn holders_are_customers_or_suppliers_and_doubts_are_named() {
+    let (mut firm, [_, received, made]) = lamps();
+    let (wire, lamps) = (firm.own("lot", "W2"), firm.own("lot", "2026/11-A"));
+    for serial in ["1", "2"] {
+        let body = json!({ "serial": serial, "product": firm.own("product", "P"), "lot": lamps });
+        firm.add_event("supply-chain.serial-made", body);
+    }
+    let series = json!({ "count": 20, "range": { "prefix": "SN", "first": 1, "digits": 4 } });
+    firm.add("supply-chain.series-made", json!({ "lot": lamps, "series": series }));
+    let item = firm.own("item", "P.1");
+    let sold = [(&lamps, 12), (&item, 1)].map(|(goods, count)| firm.take("subject", goods, count, None));
+    firm.ship("OUT", [US, "Shop"], &sold, 3);
+    let back = firm.take("subject", &wire, 50, Some("IN"));
+    firm.ship("BACK", [US, "Trader"], &[back], 3);
+    let input = firm.take("lot", &wire, 5, Some("IN"));
+    firm.process(&[input], &[("TYPO".to_owned(), 5)]);
+    let record = firm.sign();
+    firm.correct(&firm.own("lot", "TYPO"), &record, None);
+    firm.sign();
+
+    let entered =
+        json!({ "call": "shipment-serials-save", "shipment": firm.own("shipment", "OUT"), "text": "SN0003..SN0004" });
+    firm.machine.call(entered);
+    let impact = firm.impact(json!({ "subjects": [wire] }));
+    assert_eq!(impact.holders[1].lines[0].serials, ["1", "SN0003", "SN0004"]);
+    let holders = impact
+        .holders
+        .iter()
+        .map(|one| (one.role, one.totals[0].quantity.value));
+    let expected = [
+        (HolderRole::Own, 32),
+        (HolderRole::Customer, 13),
+        (HolderRole::Supplier, 50),
+    ];
+    assert_eq!(Vec::from_iter(holders), expected, "{impact:#?}");
+    assert_eq!(impact.holders[2].lines[0].stage, ImpactStage::Returned);
+    let shipment = impact.holders[1].lines[0].shipment.as_ref().unwrap();
+    assert_eq!(
+        (shipment.number.as_str(), shipment.delivered.as_ref()),
+        ("OUT", Some(&made))
+    );
+    assert_eq!(
+        (impact.lots[1].units, json!(impact.lots[1].series)),
+        (22, json!([series]))
+    );
+    let gaps = impact.gaps.iter().map(|gap| (gap.code, gap.number.as_str()));
+    assert_eq!(Vec::from_iter(gaps), [(GapCode::VoidedOutput, "TYPO")]);
+
+    let single = firm.impact(json!({ "subjects": [item] }));
+    let (lot, line) = (&single.lots[0], &single.holders[0].lines[0]);
+    assert_eq!((lot.whole, lot.quantity.value, lot.units), (false, 1, 1));
+    assert_eq!((single.holders.len(), line.serials.concat().as_str()), (1, "1"));
+    assert_eq!(single.about, [item]);
+
+    let trace = firm.machine.call(json!({ "call": "trace", "subject": wire }));
+    let facts = |number: &str| -> Value {
+        let mut nodes = trace["nodes"].as_array().unwrap().iter();
+        let node = nodes.find(|node| node["row"]["number"] == number).unwrap();
+        let [sender, firm] = ["sender", "firm"].map(|member| &node[member]["name"]["en"]);
+        json!([sender, firm, node["country"], node["day"]])
+    };
+    assert_eq!(facts("IN"), json!(["Trader", "Test firm", "DE", received]));
+    assert_eq!(facts("2026/11-A"), json!([null, "Test firm", "CN", made]));
+    assert_eq!(facts("OUT"), json!(["Test firm", "Shop", "DE", made]));
+}

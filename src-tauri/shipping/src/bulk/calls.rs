@@ -1,0 +1,47 @@
+//! The calls of `bulk`.
+
+use super::types::{BulkDraft, BulkInput, BulkPreview, BulkResult, Train, TrainRun};
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// What several shipments have in common, to prefill an action on all of them.
+    fn bulk_draft(
+        workspace: &Workspace,
+        /// The shipments.
+        #[ts(optional)]
+        shipments: Option<Vec<String>>,
+        /// A train or voyage, whose open shipments are added.
+        #[ts(optional)]
+        train: Option<TrainRun>,
+    ) -> Result<BulkDraft> {
+        super::draft(workspace, shipments, train.as_ref())
+    }
+
+    /// The trains and voyages with open shipments, the latest first.
+    fn trains(workspace: &Workspace) -> Result<Vec<Train>> {
+        super::trains(workspace)
+    }
+
+    /// What an action would do to each shipment.
+    fn bulk_preview(
+        workspace: &Workspace,
+        /// The shipments and the action.
+        input: Box<BulkInput>,
+    ) -> Result<BulkPreview> {
+        super::preview(workspace, &input)
+    }
+
+    /// Sign an action for each shipment that allows it.
+    fn bulk_sign(
+        workspace: &Workspace,
+        /// The shipments and the action.
+        input: Box<BulkInput>,
+        /// That of a preview: nothing is signed if a shipment has changed since.
+        #[ts(optional)]
+        fingerprint: Option<String>,
+    ) -> Result<BulkResult> {
+        super::sign(workspace, &input, fingerprint.as_deref())
+    }
+);

@@ -1,0 +1,63 @@
+//! Finds what the shipments of a bulk action have in common, to prefill it.
+
+use super::parse_shipments;
+use super::route::{MAX_STOPS, place_key};
+use super::shipment::Shipment;
+use super::trains::shipments_of;
+use super::types::{BulkDraft, TrainRun};
+use crate::tracking::positions::Positions;
+use base::error::Result;
+use formats::gazetteer::is_same_place;
+use std::collections::BTreeMap;
+use systems::logistics::view::Stage;
+use systems::shared::goods::Place;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+
+fn most_common<'a>(places: impl Iterator<Item = &'a Place>) -> Option<Place> {
+    let mut counts: BTreeMap<&str, (usize, &Place)> = BTreeMap::new();
+    for place in places {
+        counts.entry(place_key(place)).or_insert((0, place)).0 += 1;
+    }
+    let most = counts.into_values().max_by_key(|(count, _)| *count);
+    most.map(|(_, place)| place.clone())
+}
+
+/// The values with which the dialog for these shipments starts.
+pub(crate) fn draft(
+    workspace: &Workspace,
+    shipments: Option<Vec<String>>,
+    train: Option<&TrainRun>,
+) -> Result<BulkDraft> {
+    let mut shipments = shipments.unwrap_or_default();
+    if let Some(train) = train {
+        shipments.extend(shipments_of(workspace, train)?);
+    }
+    let pending = PendingView::new(workspace);
+    let positions = Positions::new(&pending)?;
+    let found = pending.find_shipments(&parse_shipments(&shipments)?)?;
+    let all = found
+        .into_iter()
+        .filter_map(|(subject, found)| Shipment::new(&subject, found, &positions).transpose());
+    let mut open = all.collect::<Result<Vec<Shipment>>>()?;
+    open.retain(|shipment| shipment.require_open().is_ok());
+    let mut stops: Vec<Place> = Vec::new();
+    for stop in open.iter().flat_map(Shipment::stops_ahead) {
+        if stops.len() + 1 < MAX_STOPS && !stops.iter().any(|known| is_same_place(known, stop)) {
+            stops.push(stop.clone());
+        }
+    }
+    let travelling = || open.iter().filter(|shipment| !shipment.is_at_destination());
+    let is_under_way = |shipment: &&Shipment| shipment.view.stage == Stage::UnderWay;
+    let waiting = travelling().filter(|shipment| !is_under_way(shipment) || shipment.reported_at.is_some());
+    let conveyance = open.first().and_then(Shipment::conveyance);
+    let is_shared = open.iter().all(|shipment| shipment.conveyance() == conveyance);
+    Ok(BulkDraft {
+        shipments,
+        departs_from: most_common(waiting.map(Shipment::present_place)),
+        arrives_at: most_common(travelling().filter(is_under_way).map(|shipment| &shipment.leg.to)),
+        destination: most_common(open.iter().map(|shipment| &shipment.destination)),
+        conveyance: conveyance.filter(|_| is_shared).cloned(),
+        stops,
+    })
+}

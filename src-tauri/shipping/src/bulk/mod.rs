@@ -1,0 +1,229 @@
+//! Applies one action to many shipments: previewed and confirmed once, signed as ordinary records of each shipment.
+
+pub mod calls;
+mod draft;
+mod movements;
+mod plan;
+pub mod route;
+mod shipment;
+mod trains;
+pub mod types;
+
+use crate::eta::contracts::contracts_at_risk;
+use crate::tracking::positions::Positions;
+use base::convert::{parse_subject, saturating_u32, short_hash};
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
+use draft::draft;
+use ledger::{Record, Subject, Time};
+use membership::sealed;
+use node::Outcome;
+use shipment::Shipment;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::shared::goods::Place;
+use trains::trains;
+use types::{BulkAction, BulkChange, BulkInput, BulkLine, BulkPreview, BulkResult, BulkValue};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::Composer;
+use workspace::records::submit::{sign_all, submit_with_timeout};
+
+/// Shipments in one action. Lists show the changes of this many unconfirmed records.
+const MAX_SHIPMENTS: usize = 2_000;
+const MAX_DELAY_DAYS: u32 = 365;
+
+/// What an action does to one shipment.
+#[derive(Default)]
+struct Step {
+    payloads: Vec<Payload>,
+    changes: Vec<BulkChange>,
+    /// The new ETA, if it sets one.
+    eta: Option<Time>,
+}
+
+impl Step {
+    fn of(payload: Payload) -> Self {
+        Self {
+            payloads: vec![payload],
+            ..Self::default()
+        }
+    }
+
+    /// Lists a value, if it changes.
+    fn show(&mut self, field: &str, before: Option<BulkValue>, after: Option<BulkValue>) {
+        if before != after {
+            let field = field.to_owned();
+            self.changes.push(BulkChange { field, before, after });
+        }
+    }
+}
+
+fn time_at(time: Time, place: &Place) -> BulkValue {
+    BulkValue::Time {
+        time: time.to_string(),
+        place: place.clone(),
+    }
+}
+
+/// An action whose records are signed and checked, but not submitted.
+struct Prepared {
+    lines: Vec<BulkLine>,
+    /// Each with the index of its line.
+    records: Vec<(usize, Record)>,
+    fingerprint: String,
+}
+
+fn pass_over(lines: &mut [BulkLine], index: usize, reason: UserError) {
+    if let Some(line) = lines.get_mut(index) {
+        line.changes.clear();
+        line.contracts_at_risk.clear();
+        line.passed_over.get_or_insert(reason);
+    }
+}
+
+/// The subjects of a call, without repeats.
+fn parse_shipments(shipments: &[String]) -> Result<Vec<Subject>> {
+    if shipments.is_empty() || shipments.len() > MAX_SHIPMENTS {
+        let error = ErrorCode::BulkSize.at("shipments");
+        return Err(error.with("expected", MAX_SHIPMENTS).with("value", shipments.len()));
+    }
+    let mut seen = BTreeSet::new();
+    let distinct = shipments.iter().filter(|text| seen.insert(text.as_str()));
+    distinct.map(|text| parse_subject(text)).collect()
+}
+
+fn check_action(action: &BulkAction) -> Result<()> {
+    let (field, value, most) = match action {
+        BulkAction::Delay(delay) => ("days", delay.days.unwrap_or(0) as usize, MAX_DELAY_DAYS as usize),
+        BulkAction::Reroute { stops } => ("stops", stops.len(), route::MAX_STOPS),
+        _ => return Ok(()),
+    };
+    match value <= most {
+        true => Ok(()),
+        false => Err(ErrorCode::BulkTooLarge.at(field).with("expected", most)),
+    }
+}
+
+/// The records for one shipment; the error says why it is passed over.
+fn step(workspace: &Workspace, shipment: &Shipment, action: &BulkAction) -> Result<Step> {
+    if !matches!(action, BulkAction::Restore {}) {
+        shipment.require_open()?;
+    }
+    let us = workspace.party();
+    let step = match action {
+        BulkAction::Depart(movement) => movements::depart(workspace, shipment, movement)?,
+        BulkAction::Arrive(movement) => movements::arrive(shipment, movement)?,
+        BulkAction::Deliver { at } => movements::deliver(shipment, at)?,
+        BulkAction::Delay(delay) => movements::delay(shipment, delay)?,
+        BulkAction::EndDelay { note } => movements::end_delay(shipment, note),
+        BulkAction::Undo { note } => movements::undo(shipment, note),
+        BulkAction::Edit(edit) => plan::edit(shipment, &us, edit)?,
+        BulkAction::Reroute { stops } => plan::reroute(shipment, &us, stops)?,
+        BulkAction::Cancel { reason } => plan::cancel(shipment, &us, reason.clone())?,
+        BulkAction::Restore {} => plan::restore(shipment, &us)?,
+    };
+    match step.changes.is_empty() {
+        true => Err(ErrorCode::BulkUnchanged.into()),
+        false => Ok(step),
+    }
+}
+
+fn prepare(workspace: &Workspace, input: &BulkInput) -> Result<Prepared> {
+    let subjects = parse_shipments(&input.shipments)?;
+    check_action(&input.action)?;
+    let (identity, pending) = (workspace.identity(), PendingView::new(workspace));
+    let (mut found, positions) = (pending.find_shipments(&subjects)?, Positions::new(&pending)?);
+    let (mut composer, mut consignees) = (Composer::new(workspace), BTreeMap::new());
+    let (mut lines, mut owners, mut drafts, mut content) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+    for (index, subject) in subjects.iter().enumerate() {
+        let mut line = BulkLine {
+            shipment: subject.to_string(),
+            number: systems::view::Row::from_subject(subject).number,
+            ..BulkLine::default()
+        };
+        let Some(shipment) = found
+            .remove(subject)
+            .map_or(Ok(None), |found| Shipment::new(subject, found, &positions))?
+        else {
+            line.passed_over = Some(ErrorCode::UnknownSubject.with("value", &line.number));
+            lines.push(line);
+            continue;
+        };
+        line.container.clone_from(&shipment.view.container);
+        line.consignee = match consignees.entry(shipment.view.consignee.clone()) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(names::display_name(workspace, &shipment.view.consignee)?),
+        }
+        .clone();
+        let drafted = step(workspace, &shipment, &input.action).and_then(|step| {
+            let draft = |payload: &Payload| composer.draft(&identity.party, payload);
+            Ok((step.payloads.iter().map(draft).collect::<Result<Vec<_>>>()?, step))
+        });
+        match drafted {
+            Ok((own, step)) => {
+                let text = serde_json::to_vec(&(shipment.entry.count, &step.payloads));
+                content.extend(text.map_err(UserError::bad_reply)?);
+                owners.extend(own.iter().map(|_| index));
+                drafts.extend(own);
+                line.changes = step.changes;
+                if let Some(eta) = step.eta {
+                    line.contracts_at_risk = contracts_at_risk(&pending, subject, eta)?;
+                }
+            }
+            Err(reason) => line.passed_over = Some(reason),
+        }
+        lines.push(line);
+    }
+    let records = sign_all(workspace, &identity, &drafts)?;
+    for (index, outcome) in owners.iter().zip(workspace.node.check(&records)?) {
+        if let Err(violation) = outcome {
+            pass_over(&mut lines, *index, violation.into());
+        }
+    }
+    content.extend(lines.iter().map(|line| u8::from(line.passed_over.is_some())));
+    let is_valid = |(index, _): &(usize, Record)| lines.get(*index).is_some_and(|line| line.passed_over.is_none());
+    Ok(Prepared {
+        records: owners.into_iter().zip(records).filter(is_valid).collect(),
+        lines,
+        fingerprint: short_hash(&content),
+    })
+}
+
+/// What an action would do to each shipment. Nothing is stored.
+pub(crate) fn preview(workspace: &Workspace, input: &BulkInput) -> Result<BulkPreview> {
+    let Prepared { lines, fingerprint, .. } = prepare(workspace, input)?;
+    Ok(BulkPreview { lines, fingerprint })
+}
+
+/// Signs the action for the shipments that allow it. With the fingerprint of a preview, it signs only what that showed.
+pub(crate) fn sign(workspace: &Workspace, input: &BulkInput, previewed: Option<&str>) -> Result<BulkResult> {
+    let mut prepared = prepare(workspace, input)?;
+    if previewed.is_some_and(|previewed| previewed != prepared.fingerprint) {
+        return Err(ErrorCode::BulkStale.into());
+    }
+    let (owners, records): (Vec<usize>, Vec<Record>) = prepared.records.into_iter().unzip();
+    let receipts = match records.is_empty() {
+        true => Vec::new(),
+        false => submit_with_timeout(workspace, records.clone())?,
+    };
+    let mut signed = Vec::with_capacity(receipts.len());
+    for (index, receipt) in owners.into_iter().zip(receipts) {
+        match receipt.outcome {
+            Outcome::Confirmed { .. } => signed.push((receipt.id.to_string(), "confirmed".to_owned())),
+            Outcome::Signed => signed.push((receipt.id.to_string(), "signed".to_owned())),
+            Outcome::Refused(violation) => pass_over(&mut prepared.lines, index, violation.into()),
+        }
+    }
+    warn_on_error("share profiles", sealed::on_signed(workspace, &records));
+    workspace.node.wait_for_views();
+    let total = prepared.lines.len();
+    prepared.lines.retain(|line| line.passed_over.is_some());
+    Ok(BulkResult {
+        changed: saturating_u32((total - prepared.lines.len()) as u64),
+        records: signed,
+        passed_over: prepared.lines,
+    })
+}

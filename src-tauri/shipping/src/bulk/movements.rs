@@ -1,0 +1,213 @@
+//! Builds the movements, delays and corrections of a bulk action.
+
+use super::route::resolve;
+use super::shipment::Shipment;
+use super::types::{BulkDelay, BulkMovement, BulkValue};
+use super::{Step, time_at};
+use base::convert::parse_time;
+use base::error::{ErrorCode, Result};
+use formats::gazetteer::is_same_place;
+use ledger::Time;
+use systems::logistics::records::{
+    Arrived, Corrected, CorrectionReason, Delivered, Departed, ExceptionCode, ExceptionRaised, ExceptionResolved,
+};
+use systems::logistics::view::Stage;
+use systems::shared::goods::{EventTime, Place};
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::amendment::private_fields;
+
+const DAY_MILLIS: i64 = 86_400_000;
+
+fn one_place(place: &Place) -> Option<BulkValue> {
+    Some(BulkValue::Places(vec![place.clone()]))
+}
+
+fn movement_step(event: &str, place: &Place, at: Time, payload: Payload) -> Step {
+    let mut step = Step::of(payload);
+    step.show(event, None, one_place(place));
+    step.show("at", None, Some(time_at(at, place)));
+    step
+}
+
+/// The given place as the shipment names it, or else `usual`.
+fn place_or(shipment: &Shipment, given: Option<&Place>, usual: &Place) -> Place {
+    given.map_or_else(|| usual.clone(), |given| shipment.own_spelling(&resolve(given)))
+}
+
+/// A departure from such a place has no arrival before it, so it is signed as reported.
+fn is_reported_at(shipment: &Shipment, place: &Place) -> bool {
+    shipment.reported_at.as_ref().is_some_and(|at| is_same_place(at, place))
+}
+
+/// Refuses a repeat, which the rules would take from a carrier, and a stage that only a reported movement may skip.
+fn require_new(shipment: &Shipment, event: &str, place: &Place, movement: &BulkMovement) -> Result<()> {
+    let mut same = shipment.view.movements.iter().filter(|known| known.event == event);
+    if same.any(|known| is_same_place(&known.place, place)) {
+        return Err(ErrorCode::BulkRecorded.into());
+    }
+    match (event, shipment.view.stage) {
+        (_, Stage::Planned) => Err(ErrorCode::BulkNoCargo.into()),
+        _ if movement.reported == Some(true) => Ok(()),
+        ("departed", _) if shipment.is_held() => Err(ErrorCode::BulkHeld.into()),
+        ("departed", _) if is_reported_at(shipment, place) => Ok(()),
+        ("departed", Stage::UnderWay) => Err(ErrorCode::BulkUnderWay.into()),
+        ("departed", _) if !is_same_place(shipment.place(), place) => {
+            Err(ErrorCode::BulkElsewhere.with("place", &shipment.present_place().name))
+        }
+        ("arrived", Stage::Packed | Stage::AtPlace) => Err(ErrorCode::BulkNotDeparted.into()),
+        _ => Ok(()),
+    }
+}
+
+/// The seals that an import stored with the plan. Later departures do not repeat them, as nobody has checked them.
+fn seals(workspace: &Workspace, shipment: &Shipment) -> Result<Vec<String>> {
+    if shipment.last_departure().is_some() {
+        return Ok(Vec::new());
+    }
+    let fields = private_fields(workspace, &shipment.records)?;
+    let text = fields.get("seal").and_then(|seal| seal.as_str()).unwrap_or_default();
+    let seals = text.split([',', ';', '，', '、']).map(str::trim);
+    let seals: Vec<String> = seals.filter(|seal| !seal.is_empty()).map(str::to_owned).collect();
+    // More than a departure holds stay with the plan.
+    let fits = seals.len() <= 10 && seals.iter().all(|seal| seal.chars().count() <= 40);
+    Ok(if fits { seals } else { Vec::new() })
+}
+
+pub(super) fn depart(workspace: &Workspace, shipment: &Shipment, movement: &BulkMovement) -> Result<Step> {
+    let place = place_or(shipment, movement.place.as_ref(), shipment.present_place());
+    require_new(shipment, "departed", &place, movement)?;
+    if movement.place.is_none() && shipment.is_at_destination() {
+        return Err(ErrorCode::BulkAtDestination.into());
+    }
+    let mut legs = shipment.view.legs.iter();
+    let leg = legs
+        .find(|leg| is_same_place(&leg.from, &place))
+        .unwrap_or(&shipment.leg);
+    let own = shipment.conveyance();
+    let conveyance = movement.conveyance.as_ref().or(own).cloned();
+    let seals = seals(workspace, shipment)?;
+    let shown = (!seals.is_empty()).then(|| BulkValue::Text(seals.join(", ")));
+    let departed = Departed {
+        shipment: shipment.subject.clone(),
+        place: place.clone(),
+        at: movement.at.clone(),
+        mode: movement.mode.unwrap_or(leg.mode),
+        conveyance: conveyance.clone(),
+        seals,
+        reported: (movement.reported == Some(true) || is_reported_at(shipment, &place)).then_some(true),
+    };
+    let mut step = movement_step("departed", &place, movement.at.time, Payload::Departed(departed));
+    let own = own.filter(|own| Some(*own) != conveyance.as_ref());
+    step.show(
+        "conveyance",
+        own.cloned().map(BulkValue::Text),
+        conveyance.map(BulkValue::Text),
+    );
+    step.show("seals", None, shown);
+    Ok(step)
+}
+
+pub(super) fn arrive(shipment: &Shipment, movement: &BulkMovement) -> Result<Step> {
+    let place = place_or(shipment, movement.place.as_ref(), &shipment.leg.to);
+    require_new(shipment, "arrived", &place, movement)?;
+    let under_way = shipment
+        .last_departure()
+        .filter(|_| shipment.view.stage == Stage::UnderWay);
+    let mode = movement.mode.or(under_way.and_then(|departure| departure.mode));
+    let arrived = Arrived {
+        shipment: shipment.subject.clone(),
+        place: place.clone(),
+        at: movement.at.clone(),
+        mode: mode.unwrap_or(shipment.leg.mode),
+        reported: movement.reported.filter(|reported| *reported),
+    };
+    Ok(movement_step(
+        "arrived",
+        &place,
+        movement.at.time,
+        Payload::Arrived(arrived),
+    ))
+}
+
+pub(super) fn deliver(shipment: &Shipment, at: &EventTime) -> Result<Step> {
+    let view = &shipment.view;
+    let (State::Shipment(state), Stage::AtPlace) = (&*shipment.entry.state, view.stage) else {
+        return Err(ErrorCode::BulkNotArrived.into());
+    };
+    // The rules take any place for the destination if either lacks a code.
+    if !shipment.is_at_destination() && view.holder != view.consignee {
+        return Err(ErrorCode::BulkNotArrived.into());
+    }
+    if view.exceptions.iter().any(|open| open.code == ExceptionCode::Shortage) {
+        return Err(ErrorCode::BulkShort.into());
+    }
+    // The first link is the plan, which counts nothing.
+    let counted = view.custody.iter().skip(1).next_back();
+    let packages = counted.map_or(state.packages, |link| link.packages);
+    let delivered = Delivered {
+        shipment: shipment.subject.clone(),
+        place: shipment.place().clone(),
+        at: at.clone(),
+        packages,
+    };
+    let mut step = movement_step("delivered", shipment.place(), at.time, Payload::Delivered(delivered));
+    step.show("packages", None, Some(BulkValue::Text(packages.to_string())));
+    Ok(step)
+}
+
+pub(super) fn delay(shipment: &Shipment, delay: &BulkDelay) -> Result<Step> {
+    let view = &shipment.view;
+    let stated = view.expected.as_ref().or(view.due.as_ref());
+    let stated = stated.map(|time| parse_time(time, "eta")).transpose()?;
+    let before = stated.or_else(|| view.legs.last()?.arrives);
+    let moved = before.zip(delay.days).filter(|_| !shipment.is_at_destination());
+    let expected = moved.map(|(eta, days)| eta.plus_millis(i64::from(days) * DAY_MILLIS));
+    let mut step = Step::of(Payload::ExceptionRaised(ExceptionRaised {
+        shipment: shipment.subject.clone(),
+        code: ExceptionCode::Delay,
+        packages: Vec::new(),
+        place: place_or(shipment, delay.place.as_ref(), shipment.present_place()),
+        at: delay.at.clone(),
+        note: delay.note.clone(),
+        expected,
+    }));
+    step.eta = expected;
+    step.show("delay", None, Some(BulkValue::Text(delay.note.clone())));
+    let [before, after] = [before, expected.or(before)].map(|eta| Some(time_at(eta?, &shipment.destination)));
+    step.show("eta", before, after);
+    Ok(step)
+}
+
+pub(super) fn end_delay(shipment: &Shipment, note: &str) -> Step {
+    let mut step = Step::default();
+    let delays = shipment.view.exceptions.iter();
+    for open in delays.filter(|open| open.code == ExceptionCode::Delay) {
+        let Ok(exception) = open.record.parse() else { continue };
+        step.payloads.push(Payload::ExceptionResolved(ExceptionResolved {
+            shipment: shipment.subject.clone(),
+            exception,
+            note: note.to_owned(),
+        }));
+        step.show("delay", Some(BulkValue::Text(open.note.clone())), None);
+    }
+    step
+}
+
+pub(super) fn undo(shipment: &Shipment, note: &str) -> Step {
+    let last = shipment.view.movements.last().filter(|last| last.event != "packed");
+    let Some((last, Ok(record))) = last.map(|last| (last, last.record.parse())) else {
+        return Step::default();
+    };
+    let mut step = Step::of(Payload::ShipmentCorrected(Corrected {
+        shipment: shipment.subject.clone(),
+        record,
+        reason: CorrectionReason::DidNotOccur,
+        place: None,
+        at: None,
+        note: note.to_owned(),
+    }));
+    step.show(&last.event, one_place(&last.place), None);
+    step.show("at", Some(time_at(last.at.time, &last.place)), None);
+    step
+}

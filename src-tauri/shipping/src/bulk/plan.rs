@@ -1,0 +1,97 @@
+//! Builds the amendments of a bulk action: new details, another route, cancellation.
+
+use super::shipment::Shipment;
+use super::types::{BulkEdit, BulkValue, StopChange};
+use super::{Step, route, time_at};
+use base::error::{ErrorCode, Result};
+use ledger::{Party, Time};
+use systems::Payload;
+use systems::logistics::records::{Leg, ShipmentPlanned};
+use systems::logistics::view::Stage;
+use systems::shared::amendment::{Amendment, Lifecycle};
+use systems::shared::goods::Place;
+use workspace::query::amendment::initial_amendment;
+
+/// Amends a shipment by `change`, which lists what it changes.
+fn amend(
+    shipment: &Shipment,
+    us: &Party,
+    change: impl FnOnce(&mut Amendment<ShipmentPlanned>, &mut Step),
+) -> Result<Step> {
+    // An amendment names its shipment by number alone, so it would change our own shipment of that number.
+    let ours = initial_amendment(&shipment.entry.state, &shipment.records);
+    let Some(Payload::ShipmentAmended(mut amendment)) = ours.filter(|_| shipment.subject.owner() == Some(*us)) else {
+        return Err(ErrorCode::BulkNotOurs.into());
+    };
+    let mut step = Step::default();
+    change(&mut amendment, &mut step);
+    step.payloads.push(Payload::ShipmentAmended(amendment));
+    Ok(step)
+}
+
+fn set_time(step: &mut Step, field: &str, old: &mut Option<Time>, new: Option<Time>, place: &Place) {
+    if let Some(new) = new {
+        let before = old.replace(new).map(|before| time_at(before, place));
+        step.show(field, before, Some(time_at(new, place)));
+    }
+}
+
+pub(super) fn edit(shipment: &Shipment, us: &Party, edit: &BulkEdit) -> Result<Step> {
+    amend(shipment, us, |amendment, step| {
+        let plan = &mut amendment.details;
+        for (field, old, new) in [
+            ("conveyance", &mut plan.conveyance, &edit.conveyance),
+            ("carrier", &mut plan.carrier, &edit.carrier),
+            ("bill_of_lading", &mut plan.bill_of_lading, &edit.bill_of_lading),
+            ("reference", &mut plan.reference, &edit.reference),
+        ] {
+            if let Some(new) = new {
+                let before = old.replace(new.clone()).map(BulkValue::Text);
+                step.show(field, before, Some(BulkValue::Text(new.clone())));
+            }
+        }
+        let next = plan.legs.get_mut(shipment.legs_done);
+        if let Some(leg) = next.filter(|_| shipment.view.stage != Stage::UnderWay) {
+            set_time(step, "departs", &mut leg.departs, edit.departs, &leg.from);
+        }
+        let eta = edit.eta.filter(|_| !shipment.is_at_destination());
+        step.eta = eta;
+        set_time(step, "eta", &mut plan.eta, eta, &shipment.destination);
+        set_time(step, "due", &mut plan.due, edit.due, &shipment.destination);
+    })
+}
+
+fn places_of(legs: &[Leg]) -> Option<BulkValue> {
+    let places = [&legs.first()?.from].into_iter().chain(legs.iter().map(|leg| &leg.to));
+    Some(BulkValue::Places(places.cloned().collect()))
+}
+
+pub(super) fn reroute(shipment: &Shipment, us: &Party, stops: &[StopChange]) -> Result<Step> {
+    amend(shipment, us, |amendment, step| {
+        let legs = &mut amendment.details.legs;
+        route::change_stops(legs, shipment.legs_done, stops);
+        step.show("route", places_of(&shipment.view.legs), places_of(legs));
+    })
+}
+
+pub(super) fn cancel(shipment: &Shipment, us: &Party, reason: Option<String>) -> Result<Step> {
+    amend(shipment, us, |amendment, step| {
+        (amendment.lifecycle, amendment.reason) = (Lifecycle::Cancelled, reason);
+        let [before, after] = [shipment.view.stage, Stage::Cancelled].map(BulkValue::Stage);
+        step.show("stage", Some(before), Some(after));
+    })
+}
+
+pub(super) fn restore(shipment: &Shipment, us: &Party) -> Result<Step> {
+    amend(shipment, us, |amendment, step| {
+        if std::mem::take(&mut amendment.lifecycle) == Lifecycle::Cancelled {
+            let stage = amendment
+                .details
+                .cargo
+                .as_ref()
+                .map_or(Stage::Planned, |_| Stage::Packed);
+            let [before, after] = [Stage::Cancelled, stage].map(BulkValue::Stage);
+            step.show("stage", Some(before), Some(after));
+        }
+    })
+}

@@ -1,0 +1,104 @@
+//! Lists the trains and voyages: the open shipments that name the same conveyance and leave on the same day.
+
+use super::MAX_SHIPMENTS;
+use super::types::{Train, TrainRun, TrainStep};
+use crate::tracking::positions::Positions;
+use base::error::{ErrorCode, Result};
+use node::Run;
+use std::cmp::Reverse;
+use systems::view::{Row, RowFilter};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments;
+
+/// Runs that the board shows; older ones are found by filtering the list.
+const MAX_TRAINS: u32 = 50;
+/// Rows read to describe the latest runs, few enough that the board still opens at once.
+const MAX_ROWS: u32 = 300;
+
+/// The step that most of the shipments need next; of equally frequent ones the earliest.
+fn next_step(rows: &[Row]) -> TrainStep {
+    let has_arrived = |row: &&Row| row.transport.as_ref().is_some_and(|one| one.at_destination);
+    let arrived = rows.iter().filter(has_arrived).count();
+    let moving = rows.iter().filter(|row| row.status == "under-way").count();
+    let standing = rows.len().saturating_sub(arrived + moving);
+    if arrived > moving.max(standing) {
+        TrainStep::Deliver
+    } else if moving > standing {
+        TrainStep::Arrive
+    } else {
+        TrainStep::Depart
+    }
+}
+
+/// The different values with their counts, the most frequent first.
+fn by_frequency<'a, T: Clone + PartialEq + 'a>(values: impl Iterator<Item = &'a T>) -> Vec<(T, u32)> {
+    let mut found: Vec<(T, u32)> = Vec::new();
+    for value in values {
+        match found.iter_mut().find(|(other, _)| other == value) {
+            Some((_, count)) => *count += 1,
+            None => found.push((value.clone(), 1)),
+        }
+    }
+    found.sort_by_key(|(_, count)| Reverse(*count));
+    found
+}
+
+fn train((run, rows): (Run, Vec<Row>)) -> Option<Train> {
+    let next = match rows.as_slice() {
+        [] => next_step(std::slice::from_ref(&run.first)),
+        rows => next_step(rows),
+    };
+    let destinations = by_frequency(rows.iter().filter_map(|row| Some(&row.transport.as_ref()?.destination)));
+    let etas = by_frequency(rows.iter().filter_map(|row| row.expected.as_ref()));
+    let standing = rows.iter().filter(|row| row.status == "at-place");
+    let stops = by_frequency(standing.filter_map(|row| row.place.as_ref()));
+    let transport = *run.first.transport?;
+    Some(Train {
+        run: TrainRun {
+            conveyance: transport.conveyance?,
+            day: transport.run,
+        },
+        origin: transport.origin,
+        destinations: destinations.into_iter().map(|(place, _)| place).collect(),
+        eta: etas.into_iter().next().map(|(eta, _)| eta),
+        stop: stops.into_iter().next(),
+        shipments: run.shipments,
+        late: run.late,
+        held: run.held,
+        next,
+    })
+}
+
+/// The latest runs that have open shipments.
+pub(crate) fn trains(workspace: &Workspace) -> Result<Vec<Train>> {
+    let (mut runs, pending) = (
+        shipments::runs(workspace, MAX_TRAINS, MAX_ROWS)?,
+        PendingView::new(workspace),
+    );
+    let positions = Positions::new(&pending)?;
+    for row in runs
+        .iter_mut()
+        .flat_map(|(_, rows)| rows)
+        .filter(|row| row.status == "at-place")
+    {
+        positions.update(row)?;
+    }
+    Ok(runs.into_iter().filter_map(train).collect())
+}
+
+/// The open shipments of a run, by number.
+pub(super) fn shipments_of(workspace: &Workspace, run: &TrainRun) -> Result<Vec<String>> {
+    let filter = RowFilter {
+        conveyance: Some(run.conveyance.clone()),
+        run: Some(run.day.clone().unwrap_or_default()),
+        ..RowFilter::default()
+    };
+    let page = shipments::matching(workspace, filter, "open", MAX_SHIPMENTS as u32)?;
+    if page.rows.len() < page.total as usize {
+        return Err(ErrorCode::BulkSize
+            .with("expected", MAX_SHIPMENTS)
+            .with("value", page.total));
+    }
+    Ok(page.rows.into_iter().map(|row| row.subject).collect())
+}

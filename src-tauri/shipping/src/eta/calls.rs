@@ -1,0 +1,17 @@
+//! The calls of `eta`.
+
+use super::types::ShipmentOutlook;
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// A shipment's estimated arrival, dwell alert, contracts at risk and transfer of risk.
+    fn shipment_outlook(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+    ) -> Result<ShipmentOutlook> {
+        super::outlook(workspace, &shipment)
+    }
+);

@@ -1,0 +1,53 @@
+//! What lies ahead of a shipment: when it will arrive, whether it stands too long at a border, which contracts a delay
+//! puts at risk, and where risk passes (decision 0050).
+
+pub mod calls;
+pub(crate) mod contracts;
+mod dwell;
+mod estimate;
+pub(crate) mod history;
+mod journey;
+mod risk;
+#[cfg(test)]
+mod tests;
+pub(crate) mod types;
+
+pub(crate) use contracts::contracts_at_risk;
+pub(crate) use dwell::dwell_alert;
+pub(crate) use estimate::estimate;
+pub(crate) use history::journey_of_row;
+
+use crate::tracking::positions::Positions;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use history::History;
+use journey::Journey;
+use types::ShipmentOutlook;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+
+const HOUR_MILLIS: i64 = 3_600_000;
+const DAY_MILLIS: i64 = 24 * HOUR_MILLIS;
+
+/// The outlook of a shipment, unconfirmed records included.
+pub(crate) fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentOutlook> {
+    let (pending, subject) = (PendingView::new(workspace), parse_subject(shipment)?);
+    let Some((view, records)) = journey::load(&pending, &subject)? else {
+        return Err(ErrorCode::UnknownSubject.at("shipment").with("value", shipment));
+    };
+    let mut outlook = ShipmentOutlook {
+        estimate: None,
+        dwell: None,
+        contracts: Vec::new(),
+        risk: risk::transfers(&pending, &subject, &view, &records)?,
+    };
+    if let Some(journey) = Journey::new(&view, &records).filter(|journey| journey.arrived.is_none()) {
+        let (history, now) = (History::load(workspace)?, workspace.clock.now());
+        outlook.estimate = estimate(&journey, &history, now);
+        let position = Positions::new(&pending)?.of(&subject)?;
+        outlook.dwell = dwell_alert(&journey.at_position(position), &history, now);
+        let arrival = journey.cautious_arrival(outlook.estimate.as_ref(), now);
+        outlook.contracts = contracts_at_risk(&pending, &subject, arrival)?;
+    }
+    Ok(outlook)
+}

@@ -1,0 +1,18 @@
+//! Goods on their way: tracking, forecasts, receiving, temperature and transport documents.
+
+#![allow(
+    missing_docs,
+    reason = "the crate is internal: `pub` only opens an item to the crates above"
+)]
+
+#[cfg(not(any(test, feature = "bindings")))]
+extern crate no_bindings as ts_rs;
+
+pub mod bulk;
+pub mod eta;
+pub mod logistics;
+pub mod map;
+pub mod receiving;
+pub mod temperature;
+pub mod tracking;
+pub mod waybills;

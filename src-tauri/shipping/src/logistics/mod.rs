@@ -1,0 +1,49 @@
+//! Logistics use cases: packing, moving and handing over shipments.
+
+mod actions;
+pub mod home;
+pub mod outlook;
+mod package_marks;
+mod sign_preview;
+
+use base::error::{Result, UserError};
+use ledger::Record;
+use systems::Payload;
+use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::signing::types::SigningEffect;
+
+/// The logistics system.
+pub struct Logistics;
+
+impl BusinessSystem for Logistics {
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        match view {
+            View::Shipment(view) => actions::shipment_actions(view, viewer.us, viewer.is_owner),
+            _ => Vec::new(),
+        }
+    }
+
+    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+        match payload {
+            Payload::Packed(packed) => package_marks::find_conflict(workspace, packed, earlier),
+            _ => Ok(None),
+        }
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        match payload {
+            Payload::Packed(_) | Payload::Departed(_) | Payload::Arrived(_) | Payload::Delivered(_) => {
+                Some("consequence.permanent")
+            }
+            Payload::ShipmentPlanned(_) | Payload::ShipmentAmended(_) => Some("consequence.editable"),
+            Payload::HandoverOffered(_) | Payload::ExceptionRaised(_) => Some("consequence.ended"),
+            _ => None,
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        sign_preview::signing_effects(signing)
+    }
+}

@@ -1,0 +1,17 @@
+//! The calls of `map`.
+
+use super::types::ShipmentMap;
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Where our open shipments are.
+    fn shipment_map(
+        workspace: &Workspace,
+        /// Words to filter by; empty for all.
+        text: String,
+    ) -> Result<ShipmentMap> {
+        super::read(workspace, &text)
+    }
+);

@@ -1,0 +1,109 @@
+//! Reads where our open shipments are and which stops lie ahead of them.
+
+pub mod calls;
+mod types;
+
+use crate::tracking::positions::Positions;
+use base::convert::{parse_subject, saturating_u32};
+use base::error::Result;
+use formats::gazetteer;
+use formats::gazetteer::types::PlaceList;
+use node::RowQuery;
+use std::collections::BTreeMap;
+use systems::logistics::view::ShipmentView;
+use systems::shared::goods::Place;
+use systems::view::Row;
+use types::{MappedShipment, MappedStop, ShipmentMap};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+
+/// Maximum shipments on the map; each one's records are read.
+const MAX_SHIPMENTS: u32 = 5_000;
+
+/// Places with coordinates, each stored once.
+#[derive(Default)]
+struct PlaceIndex {
+    places: Vec<Place>,
+    by_point: BTreeMap<(i64, i64), u32>,
+}
+
+impl PlaceIndex {
+    fn index_of(&mut self, place: &Place) -> Option<u32> {
+        let places = vec![place.clone()];
+        let point = gazetteer::calls::locate(&PlaceList { places }).pop()?.point?;
+        let index = self.by_point.entry((point.lat_e6, point.lon_e6)).or_insert_with(|| {
+            self.places.push(Place {
+                point: Some(point),
+                ..place.clone()
+            });
+            saturating_u32(self.places.len() as u64 - 1)
+        });
+        Some(*index)
+    }
+}
+
+fn place_shipment(row: Row, view: &ShipmentView, reported: Option<u32>, index: &mut PlaceIndex) -> MappedShipment {
+    let moves = view.movements.iter().filter(|one| one.event != "packed");
+    let moves: Vec<_> = moves
+        .filter_map(|one| Some((index.index_of(&one.place)?, one)))
+        .collect();
+    let stops: Vec<Option<u32>> = view.legs.iter().map(|leg| index.index_of(&leg.to)).collect();
+    let reached: Vec<u32> = moves.iter().map(|(place, _)| *place).chain(reported).collect();
+    let is_reached = |stop: &Option<u32>| stop.is_some_and(|stop| reached.contains(&stop));
+    let next = stops.iter().rposition(is_reached).map_or(0, |last| last + 1);
+    let ahead = view.legs.iter().zip(&stops).enumerate().skip(next);
+    let ahead = ahead.filter_map(|(n, (leg, stop))| {
+        let planned = leg.arrives.map(|time| time.to_string());
+        Some(MappedStop {
+            place: (*stop)?,
+            mode: leg.mode,
+            arrives: match n + 1 == stops.len() {
+                true => view.expected.clone().or(planned).or_else(|| view.due.clone()),
+                false => planned,
+            },
+        })
+    });
+    let last = moves.last().filter(|_| reported.is_none());
+    let departure = last.filter(|(_, one)| one.event == "departed" && row.status == "under-way");
+    MappedShipment {
+        at: reached
+            .last()
+            .copied()
+            .or_else(|| index.index_of(&view.legs.first()?.from)),
+        ahead: ahead.collect(),
+        departed: departure.map(|(_, one)| one.at.time.to_string()),
+        row,
+    }
+}
+
+/// Our shipments that are neither delivered nor cancelled and contain the words of `text`.
+pub(crate) fn read(workspace: &Workspace, text: &str) -> Result<ShipmentMap> {
+    let query = RowQuery {
+        type_filter: vec!["shipment".to_owned()],
+        text: text.to_owned(),
+        reader: Some(workspace.party()),
+        open: true,
+        sort: "at".to_owned(),
+        descending: true,
+        limit: MAX_SHIPMENTS,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    };
+    let page = workspace.node.with_outbox(|tables| tables.rows(&query))?;
+    // A delivered shipment counts as open business while it has a discrepancy.
+    let delivered = page.chips.get("delivered").copied().unwrap_or(0);
+    let (pending, mut index, mut shipments) = (PendingView::new(workspace), PlaceIndex::default(), Vec::new());
+    let positions = Positions::new(&pending)?;
+    for mut row in page.rows.into_iter().filter(|row| row.status != "delivered") {
+        if let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? {
+            let reported = positions.update(&mut row)?.and_then(|one| index.index_of(&one.place));
+            shipments.push(place_shipment(row, &view, reported, &mut index));
+        }
+    }
+    Ok(ShipmentMap {
+        places: index.places,
+        shipments,
+        total: page.total.saturating_sub(delivered),
+    })
+}

@@ -1,0 +1,200 @@
+//! Receives a shipment: counts its packages by scanner, signs the receipt with the records that follow from it, and
+//! repacks packages into pallets (decision 0049).
+
+pub mod calls;
+mod count;
+mod expected;
+pub(crate) mod query;
+mod receipt;
+mod records;
+mod scan;
+pub(crate) mod types;
+
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use count::Count;
+use expected::Expected;
+use ledger::Subject;
+use parking_lot::Mutex;
+use query::Repacking;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use systems::Payload;
+use types::{
+    CountChange, CountOf, CountSheet, ReceiptInput, ReceiptPreview, ReceivingPage, RepackedPallet, ScanAnswer,
+    SignedReceipt,
+};
+use workspace::attachments;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::details::{self, Change};
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+/// What the latest count expects, with its draft's id and the height at which it was read, so that a scan need not
+/// read the shipment. Its lock also puts the changes of counts in order.
+type Latest = Mutex<Option<(String, u64, Arc<Expected>)>>;
+
+/// Runs `work` on a count. With `may_be_cached`, unconfirmed records since the last call are not seen.
+fn with_count<T>(
+    workspace: &Workspace,
+    of: &CountOf,
+    may_be_cached: bool,
+    work: impl FnOnce(&mut Count, &Expected) -> Result<T>,
+) -> Result<T> {
+    let latest = workspace.extension::<Latest>();
+    let mut latest = latest.lock();
+    let (mut count, height) = (Count::load(workspace, of)?, workspace.height());
+    let expected = match latest.take() {
+        Some((id, at, known)) if may_be_cached && id == count.id && at == height && known.pasted == count.pasted => {
+            known
+        }
+        _ => Arc::new(Expected::load(workspace, &of.shipment, &count.pasted)?),
+    };
+    *latest = Some((count.id.clone(), height, Arc::clone(&expected)));
+    if count.is_repacking && count.pallet.is_none() {
+        count.pallet = Some(expected.last_pallet.saturating_add(1));
+    }
+    work(&mut count, &expected)
+}
+
+fn sheet_of(workspace: &Workspace, count: &Count, expected: &Expected) -> Result<CountSheet> {
+    Ok(CountSheet {
+        draft: count.id.clone(),
+        number: expected.view.number.clone(),
+        progress: count.progress(expected),
+        place: records::likely_place(workspace, expected)?,
+        is_open_return: expected.is_open_return,
+        pasted: count.pasted.clone(),
+        values: count.form.clone(),
+        attached: count.attached.clone(),
+    })
+}
+
+/// A count as it was left; a new one is not stored before its first change.
+pub(crate) fn sheet(workspace: &Workspace, of: &CountOf) -> Result<CountSheet> {
+    with_count(workspace, of, false, |count, expected| {
+        sheet_of(workspace, count, expected)
+    })
+}
+
+/// Adds a scan to a count and stores it.
+pub(crate) fn scan(workspace: &Workspace, of: &CountOf, code: &str) -> Result<ScanAnswer> {
+    with_count(workspace, of, true, |count, expected| {
+        let mut listed = None;
+        if let Some(marks) = expected.plain_codes(&scan::read_mark(code)?) {
+            count.pasted = marks;
+            count.match_marks(listed.insert(Expected::load(workspace, &of.shipment, &count.pasted)?));
+        }
+        let answer = scan::add(workspace, count, listed.as_ref().unwrap_or(expected), code)?;
+        count.save(workspace, &expected.view).map(|()| answer)
+    })
+}
+
+/// Changes a count and stores it.
+pub(crate) fn change(workspace: &Workspace, of: &CountOf, change: CountChange) -> Result<CountSheet> {
+    with_count(workspace, of, true, |count, expected| {
+        let mut listed = None;
+        match change {
+            CountChange::Undo {} => count.undo(),
+            CountChange::Condition { mark, item, condition } => count.set_condition(&mark, item.as_ref(), condition),
+            CountChange::NextPallet {} => count.start_pallet(expected),
+            CountChange::Form { values, attached } => (count.form, count.attached) = (values, attached),
+            CountChange::Expect { text } => {
+                count.pasted = scan::read_list(&text)?;
+                count.match_marks(listed.insert(Expected::load(workspace, &of.shipment, &count.pasted)?));
+            }
+        }
+        count.save(workspace, &expected.view)?;
+        sheet_of(workspace, count, listed.as_ref().unwrap_or(expected))
+    })
+}
+
+/// The receipt that a count and an input would give, and what is signed with it.
+pub(crate) fn preview(workspace: &Workspace, of: &CountOf, input: &ReceiptInput) -> Result<ReceiptPreview> {
+    with_count(workspace, of, true, |count, expected| {
+        let receipt = receipt::build(workspace, count, expected, input)?;
+        let (steps, may_deliver) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
+        let (mut records, mut exceptions) = (Vec::new(), Vec::new());
+        for step in steps {
+            match step {
+                Payload::ExceptionRaised(raised) => exceptions.push(raised.code),
+                other => records.push(other.kind().as_str().to_owned()),
+            }
+        }
+        let readers = details::other_parties(workspace, &of.shipment)?;
+        let readers = readers.iter().map(|party| names::party_name(workspace, party));
+        Ok(ReceiptPreview {
+            receipt,
+            records,
+            exceptions,
+            may_deliver,
+            readers: readers.collect::<Result<_>>()?,
+        })
+    })
+}
+
+/// The record of our pallets after a count; none if it put nothing on a pallet.
+fn repacking(workspace: &Workspace, shipment: &Subject, count: &Count) -> Result<Option<Change>> {
+    let built = count.pallets();
+    if built.is_empty() {
+        return Ok(None);
+    }
+    let moved: BTreeSet<&String> = built.values().flatten().collect();
+    let mut pallets = query::pallets(workspace, shipment)?;
+    for pallet in &mut pallets {
+        pallet.marks.retain(|mark| !moved.contains(mark));
+    }
+    for (number, marks) in built {
+        match pallets.iter_mut().find(|pallet| pallet.number == number) {
+            Some(pallet) => pallet.marks.extend(marks),
+            None => pallets.push(RepackedPallet { number, marks }),
+        }
+    }
+    details::change(workspace, shipment, &Repacking { pallets }).map(Some)
+}
+
+/// Signs what a count ends in, and discards the count.
+pub(crate) fn sign(
+    workspace: &Workspace,
+    of: &CountOf,
+    input: &ReceiptInput,
+    attached: Vec<String>,
+) -> Result<SignResult> {
+    with_count(workspace, of, false, |count, expected| {
+        let mut changes: Vec<Change> = repacking(workspace, &of.shipment, count)?.into_iter().collect();
+        if !count.is_repacking && (!count.entries.is_empty() || input.unscanned.is_some()) {
+            let receipt = receipt::build(workspace, count, expected, input)?;
+            let (steps, _) = records::steps(workspace, count, expected, &receipt, input.delivers)?;
+            changes.splice(0..0, steps.into_iter().map(|step| (step, Default::default())));
+            // Last, since files are attached to the last record.
+            changes.push(details::change(workspace, &of.shipment, &receipt)?);
+        }
+        if changes.is_empty() {
+            return Err(ErrorCode::ReceiptNothingCounted.into());
+        }
+        let (payloads, private): (Vec<_>, Vec<_>) = changes.into_iter().unzip();
+        let reviewed = review::review(workspace, &payloads, attached, &private)?;
+        review::sign(workspace, &reviewed.review, Some(&count.id))
+    })
+}
+
+/// The receipts of a shipment with their files, oldest first.
+pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SignedReceipt>> {
+    let mut receipts = query::receipts(workspace, shipment)?;
+    for receipt in &mut receipts {
+        let record = receipt.record.parse().map_err(|_| ErrorCode::BadRecord)?;
+        receipt.documents = attachments::for_record(workspace, &record)?;
+    }
+    Ok(receipts)
+}
+
+/// The receipts and pallets of a shipment.
+pub(crate) fn page(workspace: &Workspace, shipment: &str) -> Result<ReceivingPage> {
+    let shipment = parse_subject(shipment)?;
+    Ok(ReceivingPage {
+        receipts: receipts(workspace, &shipment)?,
+        pallets: query::pallets(workspace, &shipment)?,
+        is_counting: Count::load(workspace, &CountOf { shipment, repack: None })?.is_stored,
+    })
+}

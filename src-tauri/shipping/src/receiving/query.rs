@@ -1,0 +1,87 @@
+//! Reads the receipts of a shipment and the pallets that it was repacked into (protocol section 29).
+
+use super::types::{GoodsReceipt, RepackedPallet, SignedReceipt};
+use base::error::Result;
+use ledger::{Party, Subject};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::annotation::{Annotation, notes_subject};
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
+use workspace::query::{names, timeline};
+use workspace::reads::if_here;
+use workspace::records::details::{self, Details, DetailsReader};
+use workspace::records::private::read_private_field;
+
+/// Unlike other details, every version counts: a firm may receive a shipment more than once.
+impl Details for GoodsReceipt {
+    const NAME: &'static str = "receipt";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const IS_SHARED: bool = true;
+}
+
+/// The pallets that a firm has built from a shipment's packages.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Repacking {
+    pub(crate) pallets: Vec<RepackedPallet>,
+}
+
+impl Details for Repacking {
+    const NAME: &'static str = "repacking";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const IS_SHARED: bool = true;
+}
+
+/// The receipts of a shipment that we can read, unconfirmed ones included, oldest first, without their files.
+pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<SignedReceipt>> {
+    let pending = PendingView::new(workspace);
+    let mut authors: BTreeSet<Party> = details::other_parties(workspace, shipment)?.into_iter().collect();
+    authors.insert(workspace.party());
+    for link in shipment_view(&pending, shipment)?.custody {
+        if let PartyRef::Party(former) = link.to {
+            authors.insert(former);
+        }
+    }
+    let (mut found, mut seen) = (Vec::new(), BTreeSet::new());
+    for author in &authors {
+        let notes = notes_subject(author, shipment, true);
+        // In this order, or a record that is confirmed in between would be in neither.
+        let unconfirmed = timeline::pending_records(workspace, pending.outbox()?, &notes)?;
+        for decoded in timeline::history(workspace, &notes)?.into_iter().chain(unconfirmed) {
+            let record = decoded.stored.record;
+            let is_receipt = record.commits().iter().any(|one| one.name == GoodsReceipt::NAME);
+            if is_receipt
+                && seen.insert(record.id())
+                && let Some(receipt) = read_private_field(workspace, &record.id(), GoodsReceipt::NAME)?
+            {
+                found.push(SignedReceipt {
+                    record: record.id().to_string(),
+                    party: author.to_string(),
+                    author: names::party_name(workspace, author)?,
+                    receipt,
+                    documents: Vec::new(),
+                });
+            }
+        }
+    }
+    found.sort_by_key(|one| one.receipt.at.time);
+    Ok(found)
+}
+
+/// The pallets that we repacked a shipment into, or else those of another of its parties; empty if there are none.
+pub(crate) fn pallets(workspace: &Workspace, shipment: &Subject) -> Result<Vec<RepackedPallet>> {
+    let reader = DetailsReader::new(workspace)?;
+    let mut found = reader.read::<Repacking>(shipment)?;
+    for party in details::other_parties(workspace, shipment)? {
+        // What a firm shared before we became a party never reaches us.
+        if found.is_none() {
+            found = if_here(reader.read_of(&party, shipment))?.flatten();
+        }
+    }
+    let mut pallets = found.unwrap_or_default().pallets;
+    pallets.retain(|pallet| !pallet.marks.is_empty());
+    Ok(pallets)
+}

@@ -1,0 +1,263 @@
+//! The ordinary records that follow from a receipt: arrival, change of custody, delivery and exceptions.
+
+use super::count::Count;
+use super::expected::Expected;
+use super::scan::last_shipment;
+use super::types::{GoodsReceipt, SealFinding};
+use base::error::{ErrorCode, Result};
+use base::i18n::translate;
+use ledger::Time;
+use systems::Payload;
+use systems::logistics::records::{
+    Arrived, Confirmed, Content, CustodyStated, Delivered, ExceptionCode, ExceptionRaised, HandoverAccepted, Leg,
+    Package, Packed,
+};
+use systems::shared::goods::{Mode, PartyRef, Place, Quantity, Unit};
+use systems::view::{ShipmentView, Stage};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+
+/// Contents of one package on the ledger.
+pub(super) const ITEMS_PER_PACKAGE: usize = 30;
+/// Marks in one exception, and code points of each.
+const EXCEPTION_MARKS: (usize, usize) = (200, 40);
+/// An ETA without a time is the end of its day.
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+
+fn is_same(one: &Place, other: &Place) -> bool {
+    match (&one.locode, &other.locode) {
+        (Some(one), Some(other)) => one == other,
+        _ => one.name == other.name,
+    }
+}
+
+/// Where a shipment last was; nowhere before its first movement.
+fn last_place(view: &ShipmentView) -> Option<&Place> {
+    view.movements.last().map(|movement| &movement.place)
+}
+
+/// Whether goods are due at their destination and nobody has taken them over on the way, so that their movements were
+/// probably not reported.
+fn is_due(workspace: &Workspace, view: &ShipmentView) -> bool {
+    let eta = view.expected.as_ref().or(view.due.as_ref());
+    let eta = eta.and_then(|eta| eta.parse::<Time>().ok());
+    view.custody.len() <= 1 && eta.is_some_and(|eta| eta <= workspace.clock.now().plus_millis(DAY_MILLIS))
+}
+
+/// Where goods that rest are; for goods in transit, due or sent to us, the end of the route.
+pub(super) fn likely_place(workspace: &Workspace, expected: &Expected) -> Result<Place> {
+    let view = &expected.view;
+    let (origin, destination) = (
+        view.legs.first().map(|leg| &leg.from),
+        view.legs.last().map(|leg| &leg.to),
+    );
+    let is_awaited = view.consignee == PartyRef::Party(workspace.party()) || is_due(workspace, view);
+    let place = match &view.offer {
+        Some(offer) => Some(&offer.place),
+        None if view.stage == Stage::UnderWay || (is_awaited && view.stage != Stage::Delivered) => destination,
+        None => last_place(view).or(origin),
+    };
+    Ok(place.ok_or(ErrorCode::BadRecord)?.clone())
+}
+
+/// The packing of a return: the scanned items, each taken from the shipment that delivered it.
+fn returned_items(
+    workspace: &Workspace,
+    count: &Count,
+    expected: &Expected,
+    receipt: &GoodsReceipt,
+) -> Result<Option<Payload>> {
+    let mut contents = Vec::new();
+    for item in count.items().filter_map(|entry| entry.item.as_ref()) {
+        contents.push(Content {
+            subject: item.clone(),
+            quantity: Quantity {
+                value: 1,
+                scale: 0,
+                unit: Unit::H87,
+            },
+            received_in: last_shipment(workspace, item)?,
+        });
+    }
+    let packages = contents
+        .chunks(ITEMS_PER_PACKAGE)
+        .zip(1_u32..)
+        .map(|(contents, mark)| Package {
+            mark: mark.to_string(),
+            kind: "CT".to_owned(),
+            contents: contents.to_vec(),
+            gross_grams: None,
+            count: None,
+        });
+    let packed = Packed {
+        shipment: expected.shipment.clone(),
+        packages: packages.collect(),
+        place: receipt.place.clone(),
+        at: receipt.at.clone(),
+        reserved: None,
+    };
+    Ok((!contents.is_empty()).then_some(Payload::Packed(packed)))
+}
+
+/// The arrival at the place of receipt, unless the shipment is known to be there.
+fn arrival(expected: &Expected, receipt: &GoodsReceipt) -> Option<Payload> {
+    let view = &expected.view;
+    let rests_at = last_place(view).or_else(|| view.legs.first().map(|leg| &leg.from));
+    let is_there = view.stage != Stage::UnderWay && rests_at.is_some_and(|place| is_same(place, &receipt.place));
+    let leg = view.legs.iter().find(|leg| is_same(&leg.to, &receipt.place));
+    let arrived = Arrived {
+        shipment: expected.shipment.clone(),
+        place: receipt.place.clone(),
+        at: receipt.at.clone(),
+        mode: leg.or(view.legs.last()).map_or(Mode::Truck, |leg: &Leg| leg.mode),
+        // Nobody recorded the departure before it.
+        reported: (view.stage != Stage::UnderWay).then_some(true),
+    };
+    (!is_there).then_some(Payload::Arrived(arrived))
+}
+
+/// The records by which we take the goods over, and whether we can deliver them afterwards.
+fn taking_over(
+    workspace: &Workspace,
+    expected: &Expected,
+    receipt: &GoodsReceipt,
+    remark: String,
+) -> Result<(Vec<Payload>, bool)> {
+    let (view, us) = (&expected.view, PartyRef::Party(workspace.party()));
+    let (shipment, at) = (expected.shipment.clone(), receipt.at.clone());
+    let id = |record: &String| record.parse().map_err(|_| ErrorCode::BadRecord);
+    let is_at_end = view.legs.last().is_some_and(|leg| is_same(&leg.to, &receipt.place));
+    if view.stage == Stage::Delivered {
+        let delivery = view.custody.last().filter(|link| link.single_sourced && link.to == us);
+        // Our confirmation would contradict a receipt of fewer packages.
+        let Some(delivery) = delivery.filter(|link| link.packages == receipt.counted) else {
+            return Ok((Vec::new(), false));
+        };
+        let (record, partner) = (id(&delivery.record)?, None);
+        return Ok((
+            vec![Payload::ShipmentConfirmed(Confirmed {
+                shipment,
+                record,
+                partner,
+            })],
+            false,
+        ));
+    }
+    if let Some(offer) = &view.offer {
+        if offer.to != us {
+            return Ok((Vec::new(), false));
+        }
+        let accepted = HandoverAccepted {
+            shipment,
+            offer: id(&offer.record)?,
+            at,
+            packages: receipt.counted,
+            remark: (receipt.short > 0).then_some(remark),
+        };
+        let is_for_us = view.consignee == us || (is_at_end && matches!(view.consignee, PartyRef::Partner(_)));
+        let may_deliver = is_for_us && view.stage == Stage::AtPlace && is_same(&offer.place, &receipt.place);
+        return Ok((vec![Payload::HandoverAccepted(accepted)], may_deliver));
+    }
+    let acts_for_holder = matches!(view.holder, PartyRef::Partner(_)) && shipment.owner() == Some(workspace.party());
+    if view.holder != us && !acts_for_holder {
+        return Ok((Vec::new(), false));
+    }
+    let mut steps: Vec<Payload> = arrival(expected, receipt).into_iter().collect();
+    let has_arrived = !steps.is_empty() || view.stage == Stage::AtPlace;
+    if acts_for_holder && receipt.counted > 0 {
+        steps.push(Payload::CustodyStated(CustodyStated {
+            shipment,
+            from: view.holder.clone(),
+            to: us,
+            place: receipt.place.clone(),
+            at,
+            packages: receipt.counted,
+        }));
+    }
+    Ok((steps, has_arrived && is_at_end))
+}
+
+/// The exceptions for a receipt's findings. Validators read them, so they name no seal and no weight.
+fn exceptions(expected: &Expected, receipt: &GoodsReceipt, note: impl Fn(&str, u32) -> String) -> Vec<Payload> {
+    let (none, is_seal_off) = (
+        Vec::new(),
+        matches!(receipt.seal, SealFinding::Differs | SealFinding::Broken),
+    );
+    let findings = [
+        (ExceptionCode::Shortage, "short", receipt.short, &receipt.missing_marks),
+        (
+            ExceptionCode::Damage,
+            "damaged",
+            receipt.damaged,
+            &receipt.damaged_marks,
+        ),
+        (ExceptionCode::Seal, "seal", is_seal_off.into(), &none),
+        // A foreign mark is another customer's.
+        (ExceptionCode::Other, "surplus", receipt.surplus, &none),
+        // Missing or surplus packages explain another weight.
+        (
+            ExceptionCode::Other,
+            "weight",
+            (receipt.weight_differs && receipt.short + receipt.surplus == 0).into(),
+            &none,
+        ),
+    ];
+    let found = findings.into_iter().filter(|(_, _, count, _)| *count > 0);
+    let raised = found.map(|(code, name, count, marks)| {
+        // Unscanned marks may be more than the missing packages.
+        let marks = marks
+            .iter()
+            .filter(|mark| marks.len() <= count as usize && mark.chars().count() <= EXCEPTION_MARKS.1);
+        ExceptionRaised {
+            shipment: expected.shipment.clone(),
+            code,
+            packages: marks.take(EXCEPTION_MARKS.0).cloned().collect(),
+            place: receipt.place.clone(),
+            at: receipt.at.clone(),
+            note: note(name, count),
+            expected: None,
+        }
+    });
+    let is_new = |new: &ExceptionRaised| {
+        let mut open = expected.view.exceptions.iter();
+        !open.any(|open| open.code == new.code && open.packages == new.packages && open.note == new.note)
+    };
+    raised.filter(is_new).map(Payload::ExceptionRaised).collect()
+}
+
+/// The records to sign with a receipt, in order, and whether one of them could be the delivery.
+pub(super) fn steps(
+    workspace: &Workspace,
+    count: &Count,
+    expected: &Expected,
+    receipt: &GoodsReceipt,
+    delivers: Option<bool>,
+) -> Result<(Vec<Payload>, bool)> {
+    let (language, all) = (
+        settings::language(&workspace.local_store)?,
+        receipt.expected.to_string(),
+    );
+    let note = |name: &str, count: u32| {
+        let values = [("n", &*count.to_string()), ("all", &*all)];
+        translate(language, &format!("receiving.note.{name}"), &values)
+    };
+    let (mut steps, may_deliver) = taking_over(workspace, expected, receipt, note("short", receipt.short))?;
+    if expected.is_open_return {
+        match returned_items(workspace, count, expected, receipt)? {
+            Some(packed) => steps.insert(0, packed),
+            None => return Ok((exceptions(expected, receipt, note), false)),
+        }
+    }
+    if may_deliver && delivers != Some(false) {
+        steps.push(Payload::Delivered(Delivered {
+            shipment: expected.shipment.clone(),
+            place: receipt.place.clone(),
+            at: receipt.at.clone(),
+            packages: receipt.counted,
+        }));
+    }
+    // After a delivery to someone else we may no longer be a party who can raise one.
+    let before_delivery = steps.len() - usize::from(matches!(steps.last(), Some(Payload::Delivered(_))));
+    steps.splice(before_delivery..before_delivery, exceptions(expected, receipt, note));
+    Ok((steps, may_deliver))
+}

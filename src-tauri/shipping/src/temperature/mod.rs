@@ -1,0 +1,283 @@
+//! A shipment's temperature series and limits, as sealed details shared with its parties, and the excursions in them.
+
+pub mod calls;
+pub mod logger;
+mod types;
+
+use base::convert::{decode_base64, parse_subject};
+use base::error::{ErrorCode, Result};
+use ledger::{Party, Subject};
+use logger::{BELIEVABLE, LoggerClock, MAX_READINGS};
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::LocalText;
+use types::{
+    LoggerFile, LoggerFileReport, TemperatureExcursion, TemperatureInput, TemperatureLimits, TemperaturePage,
+    TemperatureSeries,
+};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::records::details::{self, Details, DetailsReader};
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+/// Maximum series of one firm for one shipment.
+const MAX_SERIES: usize = 20;
+
+impl Details for TemperatureLimits {
+    const NAME: &'static str = "temperature_limits";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const IS_SHARED: bool = true;
+}
+
+/// One firm's series for a shipment.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct TemperatureLog {
+    series: Vec<StoredSeries>,
+}
+
+impl TemperatureLog {
+    fn push(&mut self, mut new: StoredSeries) {
+        // Two loggers may start alike and export under one name.
+        while self.series.iter().any(|old| old.id() == new.id()) {
+            new.name.push('′');
+        }
+        self.series.push(new);
+    }
+
+    /// The log without the series that another one continues, as when two computers have read the same logger.
+    pub fn without_repeats(&self) -> Self {
+        let mut log = Self::default();
+        for series in &self.series {
+            let continues =
+                |other: &StoredSeries| other.steps.len() > series.steps.len() && other.steps.starts_with(&series.steps);
+            if !self.series.iter().any(continues) {
+                log.push(series.clone());
+            }
+        }
+        log
+    }
+
+    pub fn check_size(&self) -> Result<()> {
+        if self.series.len() > MAX_SERIES {
+            return Err(ErrorCode::TemperatureTooManySeries.at("file").with("most", MAX_SERIES));
+        }
+        if self.series.iter().map(|series| series.steps.len()).sum::<usize>() > MAX_READINGS {
+            return Err(ErrorCode::TemperatureTooMany.at("file").with("most", MAX_READINGS));
+        }
+        Ok(())
+    }
+}
+
+impl Details for TemperatureLog {
+    const NAME: &'static str = "temperature_log";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const IS_SHARED: bool = true;
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct StoredSeries {
+    name: String,
+    /// Seconds since the reading before (the first: since 1970), and temperature. Differences halve the size.
+    steps: Vec<(i64, i32)>,
+}
+
+impl StoredSeries {
+    fn new(name: String, readings: &[(i64, i32)]) -> Self {
+        let mut before = 0;
+        let step = |(time, value): &(i64, i32)| (time - std::mem::replace(&mut before, *time), *value);
+        let steps = readings.iter().map(step).collect();
+        Self { name, steps }
+    }
+
+    /// A later download from the same logger has the same id.
+    fn id(&self) -> String {
+        let (time, value) = self.steps.first().copied().unwrap_or_default();
+        format!("{time} {value} {}", self.name)
+    }
+
+    fn view(&self, author: Option<LocalText>, limits: Option<TemperatureLimits>) -> TemperatureSeries {
+        let mut time = 0_i64;
+        let reading = |(step, value): &(i64, i32)| {
+            // Another firm's steps may be anything.
+            time = time.saturating_add(*step.max(&0)).min(i64::from(u32::MAX));
+            (time, *value)
+        };
+        let readings: Vec<(i64, i32)> = self.steps.iter().map(reading).collect();
+        TemperatureSeries {
+            id: self.id(),
+            name: self.name.clone(),
+            author,
+            excursions: excursions(&readings, limits.unwrap_or_default()),
+            readings,
+        }
+    }
+}
+
+/// The runs of readings beyond one limit that last at least the tolerance. A reading on the limit is within it.
+fn excursions(readings: &[(i64, i32)], limits: TemperatureLimits) -> Vec<TemperatureExcursion> {
+    let side = |value: i32| match (limits.min, limits.max) {
+        (_, Some(max)) if value > max => Some(true),
+        (Some(min), _) if value < min => Some(false),
+        _ => None,
+    };
+    let (mut found, mut end) = (Vec::new(), 0);
+    for run in readings.chunk_by(|one, next| side(one.1) == side(next.1)) {
+        end += run.len();
+        let Some((from, first)) = run.first().copied() else {
+            continue;
+        };
+        let Some(too_warm) = side(first) else { continue };
+        let to = readings.get(end).or(run.last()).map_or(from, |after| after.0);
+        let values = run.iter().map(|(_, value)| *value);
+        let peak = values.fold(first, if too_warm { i32::max } else { i32::min });
+        if to - from >= i64::from(limits.tolerance_minutes) * 60 {
+            found.push(TemperatureExcursion {
+                from,
+                to,
+                peak,
+                too_warm,
+            });
+        }
+    }
+    found
+}
+
+/// One firm's data about a shipment.
+#[derive(Clone, Default)]
+struct FirmData {
+    limits: Option<TemperatureLimits>,
+    log: TemperatureLog,
+}
+
+impl FirmData {
+    fn read(workspace: &Workspace, author: &Party, shipment: &Subject) -> Result<Self> {
+        let reader = DetailsReader::new(workspace)?;
+        Ok(Self {
+            limits: reader.read_of(author, shipment)?,
+            log: reader.read_of(author, shipment)?.unwrap_or_default(),
+        })
+    }
+}
+
+fn build_page(workspace: &Workspace, shipment: &Subject, ours: FirmData) -> Result<TemperaturePage> {
+    let (mut firms, mut readers, mut incomplete) = (vec![(None, ours)], Vec::new(), false);
+    for party in details::other_parties(workspace, shipment)? {
+        let name = names::party_name(workspace, &party)?;
+        readers.push(name.clone());
+        // Another firm's missing or malformed data must not hide ours.
+        match FirmData::read(workspace, &party, shipment) {
+            Ok(data) => firms.push((Some(name), data)),
+            Err(_) => incomplete = true,
+        }
+    }
+    let mut stated = firms.iter().filter_map(|(_, data)| data.limits);
+    let limits = stated.find(|limits| limits.min.or(limits.max).is_some());
+    let mut series = Vec::new();
+    for (author, data) in &firms {
+        let stored = data.log.series.iter().filter(|one| !one.steps.is_empty());
+        series.extend(stored.take(MAX_SERIES).map(|one| one.view(author.clone(), limits)));
+    }
+    Ok(TemperaturePage {
+        limits,
+        series,
+        incomplete,
+        readers,
+        file: None,
+    })
+}
+
+/// The temperature data of a shipment, ours and that of its other parties.
+pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<TemperaturePage> {
+    let shipment = parse_subject(subject)?;
+    build_page(
+        workspace,
+        &shipment,
+        FirmData::read(workspace, &workspace.party(), &shipment)?,
+    )
+}
+
+fn add_file(log: &mut TemperatureLog, file: &LoggerFile, clock: LoggerClock<'_>) -> Result<LoggerFileReport> {
+    let data = logger::read(&decode_base64(&file.content, "file")?, clock)?;
+    if data.series.len() > MAX_SERIES {
+        return Err(ErrorCode::TemperatureTooManySeries.at("file").with("most", MAX_SERIES));
+    }
+    let mut added = Vec::new();
+    for (name, readings) in data.series {
+        let name = if name.is_empty() {
+            logger::series_name(&file.name)
+        } else {
+            name
+        };
+        let new = StoredSeries::new(name, &readings);
+        // A file that continues a series replaces it; one that holds only its beginning adds nothing.
+        let is_known = |old: &StoredSeries| old.id() == new.id() && old.steps.starts_with(&new.steps);
+        if !log.series.iter().any(is_known) {
+            log.series.retain(|old| !new.steps.starts_with(&old.steps));
+            added.push(new);
+        }
+    }
+    added.into_iter().for_each(|new| log.push(new));
+    Ok(data.report)
+}
+
+/// Applies the input to our data.
+fn apply(workspace: &Workspace, input: &TemperatureInput, ours: &mut FirmData) -> Result<Option<LoggerFileReport>> {
+    let shipment = parse_subject(&input.subject)?;
+    let Some(View::Shipment(view)) = PendingView::new(workspace).view_with_outbox(&shipment)? else {
+        return Err(ErrorCode::UnknownSubject.with("value", &input.subject));
+    };
+    if let Some(limits) = input.limits {
+        let is_believable = limits.min.iter().chain(&limits.max).all(|one| BELIEVABLE.contains(one));
+        if !is_believable || limits.min.zip(limits.max).is_some_and(|(min, max)| min > max) {
+            return Err(ErrorCode::TemperatureLimits.at("limits"));
+        }
+        ours.limits = Some(limits);
+    }
+    let report = input.file.as_ref().map(|file| {
+        let clock = LoggerClock {
+            zone: file.zone.as_deref(),
+            origin: view.legs.first().map(|leg| &leg.from),
+            now: workspace.clock.now().millis() / 1000,
+        };
+        add_file(&mut ours.log, file, clock)
+    });
+    let (report, series) = (report.transpose()?, &mut ours.log.series);
+    series.retain(|one| !input.remove.as_ref().is_some_and(|ids| ids.contains(&one.id())));
+    ours.log.check_size()?;
+    Ok(report)
+}
+
+/// The page as it would be after [`save`].
+pub(crate) fn preview(workspace: &Workspace, input: &TemperatureInput) -> Result<TemperaturePage> {
+    let shipment = parse_subject(&input.subject)?;
+    let mut ours = FirmData::read(workspace, &workspace.party(), &shipment)?;
+    let file = apply(workspace, input, &mut ours)?;
+    Ok(TemperaturePage {
+        file,
+        ..build_page(workspace, &shipment, ours)?
+    })
+}
+
+/// Signs what the input changes; nothing if it changes nothing.
+pub(crate) fn save(workspace: &Workspace, input: &TemperatureInput) -> Result<Option<SignResult>> {
+    let shipment = parse_subject(&input.subject)?;
+    let before = FirmData::read(workspace, &workspace.party(), &shipment)?;
+    let (mut after, mut changes) = (before.clone(), Vec::new());
+    apply(workspace, input, &mut after)?;
+    if let Some(limits) = after
+        .limits
+        .filter(|limits| *limits != before.limits.unwrap_or_default())
+    {
+        changes.push(details::change(workspace, &shipment, &limits)?);
+    }
+    if after.log != before.log {
+        changes.push(details::change(workspace, &shipment, &after.log)?);
+    }
+    (!changes.is_empty())
+        .then(|| review::sign_changes(workspace, changes))
+        .transpose()
+}

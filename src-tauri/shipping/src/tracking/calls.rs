@@ -1,0 +1,36 @@
+//! The calls of `tracking`.
+
+use super::problems;
+use super::query::status_log;
+use super::types::{ShipmentStatus, StatusProblems, StatusResolution};
+use base::convert;
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Status events that conflict with what is signed or have no shipment.
+    fn status_problems(workspace: &Workspace) -> Result<StatusProblems> {
+        problems::list(workspace)
+    }
+
+    /// Deal with such events.
+    fn status_resolve(
+        workspace: &Workspace,
+        /// The ids of their lines.
+        ids: Vec<String>,
+        /// What to do.
+        resolution: StatusResolution,
+    ) -> Result<StatusProblems> {
+        problems::resolve(workspace, &ids, &resolution)
+    }
+
+    /// A shipment's reported statuses other than movements, oldest first.
+    fn status_log(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+    ) -> Result<Vec<ShipmentStatus>> {
+        status_log(workspace, &convert::parse_subject(&shipment)?)
+    }
+);

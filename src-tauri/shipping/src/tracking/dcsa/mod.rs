@@ -1,0 +1,27 @@
+//! Reads and writes events of DCSA Track & Trace 3.0.
+
+pub mod read;
+mod write;
+
+pub use read::read_document;
+pub use write::write_events;
+
+use formats::status_words::StatusKind;
+use systems::shared::goods::Mode;
+
+/// The equipment events that mean the same in both directions.
+const EQUIPMENT_CODES: [(&str, StatusKind); 5] = [
+    ("STUF", StatusKind::Packed),
+    ("LOAD", StatusKind::Loaded),
+    ("DISC", StatusKind::Discharged),
+    ("GTIN", StatusKind::GateIn),
+    ("GTOT", StatusKind::GateOut),
+];
+
+/// The standard has no code for air.
+const MODES: [(&str, Mode); 4] = [
+    ("VESSEL", Mode::Vessel),
+    ("RAIL", Mode::Rail),
+    ("TRUCK", Mode::Truck),
+    ("BARGE", Mode::Barge),
+];

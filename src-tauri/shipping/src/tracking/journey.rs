@@ -1,0 +1,247 @@
+//! What is signed about a shipment's journey, as far as status events are compared with it.
+
+use super::types::{ShipmentStatus, StatusEvent};
+use super::{places, times};
+use base::error::Result;
+use formats::gazetteer::is_same_place;
+use formats::status_words::StatusKind;
+use ledger::{Hash, Subject, Time};
+use std::cmp::Ordering;
+use systems::logistics::plan::plan_of;
+use systems::logistics::records::{Corrected, CorrectionReason, ExceptionCode, ShipmentPlanned};
+use systems::logistics::summary::package_count;
+use systems::shared::amendment::Version;
+use systems::shared::goods::{EventTime, Mode, Place};
+use systems::view::Stage;
+use systems::{Payload, State};
+use workspace::query::pending::PendingView;
+
+/// Characters kept of a source's own words.
+const MAX_TEXT_CHARS: usize = 200;
+
+/// A signed movement or hold.
+#[derive(Clone)]
+pub(super) struct Step {
+    pub(super) record: Hash,
+    pub(super) status: ShipmentStatus,
+    mode: Option<Mode>,
+}
+
+/// A shipment with its unconfirmed records.
+#[derive(Clone)]
+pub(super) struct Journey {
+    pub(super) subject: Subject,
+    pub(super) plan: ShipmentPlanned,
+    pub(super) version: Option<Version>,
+    /// Sorted by time.
+    pub(super) movements: Vec<Step>,
+    /// Movements that were corrected as not having occurred.
+    pub(super) undone: Vec<Step>,
+    /// Each with whether it is open.
+    pub(super) holds: Vec<(Step, bool)>,
+    /// Every ETA so far; the last is in force.
+    pub(super) etas: Vec<Option<Time>>,
+    /// The packages of the latest count, else all.
+    pub(super) packages: u32,
+}
+
+impl Journey {
+    /// None for a cancelled shipment.
+    pub(super) fn load(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Self>> {
+        let Some(found) = pending.find_with_outbox(subject)? else {
+            return Ok(None);
+        };
+        let plan = found.records.iter().find_map(|one| plan_of(&one.payload));
+        let (State::Shipment(state), Some(plan)) = (&*found.entry.state, plan) else {
+            return Ok(None);
+        };
+        let mut journey = Self {
+            subject: subject.clone(),
+            plan: plan.clone(),
+            version: None,
+            movements: Vec::new(),
+            undone: Vec::new(),
+            holds: Vec::new(),
+            etas: vec![plan.eta],
+            packages: state.packages,
+        };
+        for one in &found.records {
+            journey.add(one.stored.record.id(), &one.payload);
+            if let Some(count) = package_count(&one.payload).filter(|count| count.shipment == *subject) {
+                journey.packages = count.packages.unwrap_or(state.packages);
+            }
+        }
+        Ok((state.stage != Stage::Cancelled).then_some(journey))
+    }
+
+    /// Takes in a record of the shipment.
+    pub(super) fn add(&mut self, record: Hash, payload: &Payload) {
+        let step = |kind: StatusKind, place: &Place, at: &EventTime, mode: Option<Mode>| {
+            let (place, at) = (Some(place.clone()), at.clone());
+            let status = ShipmentStatus {
+                kind,
+                place,
+                at,
+                text: None,
+            };
+            Step { record, status, mode }
+        };
+        match payload {
+            Payload::ShipmentAmended(one) => {
+                let (lifecycle, revision) = (one.lifecycle, one.revision);
+                self.version = Some(Version {
+                    lifecycle,
+                    record,
+                    revision,
+                });
+                self.plan = one.details.clone();
+                self.etas.push(one.details.eta);
+            }
+            Payload::Packed(one) if one.shipment == self.subject => {
+                self.movements.push(step(StatusKind::Packed, &one.place, &one.at, None));
+            }
+            Payload::Departed(one) => {
+                self.movements
+                    .push(step(StatusKind::Departed, &one.place, &one.at, Some(one.mode)))
+            }
+            Payload::Arrived(one) => {
+                self.movements
+                    .push(step(StatusKind::Arrived, &one.place, &one.at, Some(one.mode)))
+            }
+            Payload::Delivered(one) => self
+                .movements
+                .push(step(StatusKind::Delivered, &one.place, &one.at, None)),
+            Payload::ShipmentCorrected(one) => self.correct(one),
+            Payload::ExceptionRaised(one) => {
+                self.etas.extend(one.expected.map(Some));
+                if one.code == ExceptionCode::Held {
+                    self.holds
+                        .push((step(StatusKind::Held, &one.place, &one.at, None), true));
+                }
+            }
+            Payload::ExceptionResolved(one) => {
+                for (hold, is_open) in &mut self.holds {
+                    *is_open &= hold.record != one.exception;
+                }
+            }
+            _ => {}
+        }
+        self.movements.sort_by_key(|step| step.status.at.time);
+    }
+
+    fn correct(&mut self, correction: &Corrected) {
+        let Some(index) = self.movements.iter().position(|step| step.record == correction.record) else {
+            return;
+        };
+        if correction.reason == CorrectionReason::DidNotOccur {
+            self.undone.push(self.movements.remove(index));
+            return;
+        }
+        let status = &mut self.movements[index].status;
+        status.place = correction.place.clone().or_else(|| status.place.take());
+        status.at = correction.at.clone().unwrap_or_else(|| status.at.clone());
+    }
+
+    /// The places of the plan, from the origin to the destination.
+    pub(super) fn stops(&self) -> Vec<&Place> {
+        let legs = &self.plan.legs;
+        let origin = legs.first().map(|leg| &leg.from);
+        origin.into_iter().chain(legs.iter().map(|leg| &leg.to)).collect()
+    }
+
+    pub(super) fn is_destination(&self, place: Option<&Place>) -> bool {
+        let pair = place.zip(self.plan.legs.last());
+        pair.is_some_and(|(place, leg)| is_same_place(place, &leg.to))
+    }
+
+    /// The delivery, or else the arrival at the destination.
+    pub(super) fn end(&self) -> Option<&ShipmentStatus> {
+        let mut statuses = self.movements.iter().map(|step| &step.status);
+        statuses.rfind(|one| match one.kind {
+            StatusKind::Arrived => self.is_destination(one.place.as_ref()),
+            kind => kind == StatusKind::Delivered,
+        })
+    }
+
+    /// The first movement or the planned departure, whichever is earlier.
+    pub(super) fn start(&self) -> Option<Time> {
+        let planned = self.plan.legs.first().and_then(|leg| leg.departs);
+        let moved = self.movements.first().map(|step| step.status.at.time);
+        planned.into_iter().chain(moved).min()
+    }
+
+    /// The place of the newest movement, else the origin.
+    pub(super) fn last_place(&self) -> Option<&Place> {
+        let moved = self.movements.last().and_then(|step| step.status.place.as_ref());
+        moved.or_else(|| self.stops().first().copied())
+    }
+
+    /// An event with its place and time completed; none if its time cannot be read.
+    pub(super) fn complete(&self, event: &StatusEvent, now: Time) -> Option<ShipmentStatus> {
+        let stops = self.stops();
+        let place = match (&event.place, event.kind) {
+            (Some(place), _) => Some(places::on_route(place, &stops)),
+            (None, StatusKind::Departed) => stops.first().copied().cloned(),
+            (None, StatusKind::Arrived | StatusKind::Delivered | StatusKind::Eta) => stops.last().copied().cloned(),
+            (None, _) => None,
+        };
+        let zones: Vec<&Place> = place.iter().chain(self.last_place()).chain(stops).collect();
+        let mut at = times::resolve(&event.time, &zones)?;
+        // What happened today has happened by now.
+        let is_today = times::is_day(&event.time) && (now..now.plus_millis(times::DAY_MILLIS)).contains(&at.time);
+        if is_today && event.kind != StatusKind::Eta {
+            at.time = now;
+        }
+        let text = event.text.as_deref().map(|text| {
+            let allowed = |c: &char| !c.is_control() && ledger::canonical::to_bytes(c).is_ok();
+            text.trim()
+                .chars()
+                .filter(allowed)
+                .take(MAX_TEXT_CHARS)
+                .collect::<String>()
+        });
+        let (kind, text) = (event.kind, text.filter(|text| !text.is_empty()));
+        Some(ShipmentStatus { kind, place, at, text })
+    }
+
+    /// The mode of the leg that begins or ends at the place, else of the latest movement, else of the main leg.
+    pub(super) fn mode_at(&self, status: &ShipmentStatus) -> Mode {
+        let is_here = |place: &Place| status.place.as_ref().is_some_and(|here| is_same_place(here, place));
+        let (legs, departs) = (&self.plan.legs, status.kind == StatusKind::Departed);
+        let own = legs
+            .iter()
+            .find(|leg| is_here(if departs { &leg.from } else { &leg.to }));
+        let modes = legs.iter().map(|leg| leg.mode);
+        let latest = self.movements.last().and_then(|step| step.mode);
+        let long_haul = latest.into_iter().chain(modes).find(|mode| *mode != Mode::Truck);
+        own.map(|leg| leg.mode).or(long_haul).unwrap_or(Mode::Truck)
+    }
+
+    /// Whether a reported movement must come before or after a signed one, as far as the route tells.
+    pub(super) fn order(&self, reported: &ShipmentStatus, mode: Mode, signed: &Step) -> Option<Ordering> {
+        match signed.status.kind {
+            StatusKind::Packed => return Some(Ordering::Greater),
+            StatusKind::Delivered => return Some(Ordering::Less),
+            _ => {}
+        }
+        let (a, b) = (reported.place.as_ref()?, signed.status.place.as_ref()?);
+        if is_same_place(a, b) {
+            let departs = |status: &ShipmentStatus| status.kind == StatusKind::Departed;
+            return Some(departs(reported).cmp(&departs(&signed.status)));
+        }
+        let stops = self.stops();
+        let index = |place: &Place| stops.iter().position(|stop| is_same_place(stop, place));
+        // An unplanned place lies between the ends of the route, unless a truck collects or delivers there.
+        let end = |index: usize, mode: Option<Mode>| match index {
+            _ if mode == Some(Mode::Truck) => None,
+            0 => Some(Ordering::Less),
+            _ => (index + 1 == stops.len()).then_some(Ordering::Greater),
+        };
+        match (index(a), index(b)) {
+            (Some(a), Some(b)) => Some(a.cmp(&b)),
+            (Some(a), None) => end(a, signed.mode),
+            (None, Some(b)) => end(b, Some(mode)).map(Ordering::reverse),
+            (None, None) => None,
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Finds shipments that a transloading, hold or other status shows beyond their last movement. States and tables know
+//! only movements, and no arrival is invented for such a place.
+
+use super::query::{open_hold, read_logs};
+use base::convert::parse_subject;
+use base::error::Result;
+use formats::gazetteer::is_same_place;
+use ledger::{Subject, Time};
+use systems::shared::goods::Place;
+use systems::shared::places::localised_name;
+use systems::shared::state_parts::StoredPlace;
+use systems::view::{Row, Stage};
+use systems::{RuleSet, State};
+use workspace::query::pending::PendingView;
+use workspace::reads::{Lookups, if_here, or_mark_row};
+use workspace::records::details::DetailsReader;
+
+/// Where a shipment was last reported, if that is not where it last moved.
+pub struct Position {
+    pub place: Place,
+    /// The first report from there.
+    pub since: Time,
+}
+
+/// One reader serves many shipments.
+pub struct Positions<'a> {
+    pending: &'a PendingView<'a>,
+    details: DetailsReader<'a>,
+}
+
+impl<'a> Positions<'a> {
+    pub fn new(pending: &'a PendingView<'a>) -> Result<Self> {
+        let details = DetailsReader::new(pending.workspace)?;
+        Ok(Self { pending, details })
+    }
+
+    /// A log that is still on its way from another device gives none.
+    pub fn of(&self, shipment: &Subject) -> Result<Option<Position>> {
+        Lookups::run(|lookups| self.find(shipment, lookups))
+    }
+
+    fn find(&self, shipment: &Subject, lookups: &Lookups) -> Option<Position> {
+        let (pending, entry) = (self.pending, lookups.value(self.pending.entry(shipment))?);
+        let State::Shipment(state) = &*entry.state else {
+            return None;
+        };
+        // Under rule set 1 no departure could follow from there.
+        let has_reports = pending.workspace.node.rule_status().current >= RuleSet::Two;
+        if !has_reports || !matches!(state.stage, Stage::AtPlace | Stage::UnderWay) {
+            return None;
+        }
+        let mut others = systems::access::parties(shipment, &entry.state, &|other: &Subject| {
+            lookups.value(pending.try_state(other))
+        });
+        others.remove(&pending.workspace.party());
+        let mut statuses = lookups.value(if_here(read_logs(
+            &self.details,
+            shipment,
+            others.into_iter().collect(),
+        )))?;
+        if !state.exceptions.is_empty() {
+            let records = lookups.value(pending.find_with_outbox(shipment))?.records;
+            let is_open = |id| state.exceptions.iter().any(|open| open.record == id);
+            statuses.extend(records.iter().filter_map(|record| open_hold(record, is_open)));
+        }
+        statuses.retain(|status| Some(status.at.time) > state.last);
+        statuses.sort_by_key(|status| status.at.time);
+        let mut placed = statuses
+            .iter()
+            .filter_map(|one| Some((one.place.as_ref()?, one.at.time)));
+        let (place, _) = placed.clone().next_back()?;
+        let (_, since) = placed.find(|(other, _)| is_same_place(other, place))?;
+        let last = state.place.as_ref().map(|last| Place {
+            name: last.name.clone(),
+            locode: last.locode.clone(),
+            ..place.clone()
+        });
+        let place = place.clone();
+        (!last.is_some_and(|last| is_same_place(&last, &place))).then_some(Position { place, since })
+    }
+
+    /// Like [`Self::of`], and puts the place into the row. A row whose reports cannot be read is marked.
+    pub fn update(&self, row: &mut Row) -> Result<Option<Position>> {
+        if !is_travelling(row) {
+            return Ok(None);
+        }
+        let position = or_mark_row(self.of(&parse_subject(&row.subject)?), row)?;
+        if let Some(position) = &position {
+            row.place = Some(localised_name(&StoredPlace::from_place(&position.place)));
+        }
+        Ok(position)
+    }
+}
+
+fn is_travelling(row: &Row) -> bool {
+    row.transport.is_some() && matches!(row.status.as_str(), "at-place" | "under-way")
+}
+
+/// Moves the rows of shipments to where they were last reported.
+pub fn show_reported_places(pending: &PendingView<'_>, rows: &mut [Row]) -> Result<()> {
+    if rows.iter().any(is_travelling) {
+        let positions = Positions::new(pending)?;
+        for row in rows {
+            positions.update(row)?;
+        }
+    }
+    Ok(())
+}

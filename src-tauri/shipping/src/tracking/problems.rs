@@ -1,0 +1,134 @@
+//! Keeps conflicts and unmatched events in the local store until a person deals with them.
+
+use super::types::{StatusEvent, StatusLine, StatusOutcome, StatusProblem, StatusProblems, StatusResolution};
+use base::convert::{parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::view::Row;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::local::import_history::STATUS_PROBLEMS_NAMESPACE as PROBLEMS;
+use workspace::open_ledger::Workspace;
+
+/// The ids of events that a person has dismissed.
+const DISMISSED: &str = "status-dismissed";
+/// Problems in one reply.
+const MAX_LISTED: usize = 500;
+
+fn open_ids(workspace: &Workspace) -> Result<Vec<String>> {
+    Ok(workspace.local_store.newest_keys(PROBLEMS, u32::MAX)?)
+}
+
+fn read(workspace: &Workspace, ids: &[String]) -> Result<Vec<StatusProblem>> {
+    let mut problems: Vec<StatusProblem> = Vec::new();
+    for id in ids {
+        problems.extend(workspace.local_store.get_as::<StatusProblem>(PROBLEMS, id)?);
+    }
+    problems.sort_by(|a, b| {
+        (&b.received, a.line.event.row, &a.line.event.time).cmp(&(&a.received, b.line.event.row, &b.line.event.time))
+    });
+    Ok(problems)
+}
+
+/// Turns the problems that were dismissed before into repeats.
+pub(super) fn pass_over_dismissed(workspace: &Workspace, lines: &mut [StatusLine]) -> Result<()> {
+    for line in lines.iter_mut().filter(|line| line.is_problem()) {
+        if workspace.local_store.get(DISMISSED, &line.id)?.is_some() {
+            (line.outcome, line.reason) = (StatusOutcome::Repeat, Some(ErrorCode::StatusDismissed.into()));
+        }
+    }
+    Ok(())
+}
+
+/// Stores the problems among these lines, once for each event, and forgets the events that have none any more.
+pub(super) fn store(workspace: &Workspace, source: &str, lines: &[StatusLine]) -> Result<()> {
+    let received = workspace.clock.now().to_string();
+    let mut problems = BTreeMap::new();
+    for line in lines.iter().filter(|line| line.is_problem()) {
+        let (source, received) = (source.to_owned(), received.clone());
+        problems.entry(line.id.clone()).or_insert_with(|| {
+            json!(StatusProblem {
+                source,
+                received,
+                line: line.clone()
+            })
+        });
+    }
+    let seen: BTreeSet<&String> = lines.iter().map(|line| &line.id).collect();
+    let mut solved = open_ids(workspace)?;
+    solved.retain(|id| seen.contains(id) && !problems.contains_key(id));
+    if !problems.is_empty() || !solved.is_empty() {
+        workspace.local_store.put_all(PROBLEMS, problems.into_iter())?;
+        workspace.local_store.delete_all(PROBLEMS, solved.into_iter())?;
+        workspace.listeners.emit_session_changed();
+    }
+    Ok(())
+}
+
+/// The open problems, newest first.
+pub(crate) fn list(workspace: &Workspace) -> Result<StatusProblems> {
+    let ids = open_ids(workspace)?;
+    Ok(StatusProblems {
+        total: saturating_u32(ids.len() as u64),
+        problems: read(workspace, &ids[..ids.len().min(MAX_LISTED)])?,
+    })
+}
+
+/// Deals with problems, and returns those that are left.
+pub(crate) fn resolve(workspace: &Workspace, ids: &[String], resolution: &StatusResolution) -> Result<StatusProblems> {
+    let problems = read(workspace, ids)?;
+    let number = match resolution {
+        StatusResolution::Assign { shipment } => Some(Row::from_subject(&parse_subject(shipment)?).number),
+        _ => None,
+    };
+    let mut by_source: BTreeMap<&str, Vec<StatusEvent>> = BTreeMap::new();
+    for problem in problems
+        .iter()
+        .filter(|_| !matches!(resolution, StatusResolution::Dismiss {}))
+    {
+        let mut event = problem.line.event.clone();
+        if number.is_some() {
+            (event.container, event.bill_of_lading, event.reference) = (None, None, None);
+            event.number.clone_from(&number);
+        }
+        by_source.entry(&problem.source).or_default().push(event);
+    }
+    let mut applied = BTreeSet::new();
+    for (source, events) in by_source {
+        let report = super::apply(
+            workspace,
+            source,
+            &events,
+            matches!(resolution, StatusResolution::Overwrite {}),
+        )?;
+        applied.extend(report.lines.into_iter().map(|line| line.id));
+    }
+    // What was not applied as it came is done with, and must not come back with the next file.
+    let done = || {
+        problems
+            .iter()
+            .map(|problem| problem.line.id.clone())
+            .filter(|id| !applied.contains(id))
+    };
+    workspace
+        .local_store
+        .put_all(DISMISSED, done().map(|id| (id, json!(true))))?;
+    workspace.local_store.delete_all(PROBLEMS, done())?;
+    workspace.listeners.emit_session_changed();
+    list(workspace)
+}
+
+/// Says on Home that there are problems.
+pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let count = open_ids(workspace)?.len();
+    if count > 0 {
+        home.now.push(home_entry(
+            "status-problems",
+            None,
+            None,
+            &[("count", count.to_string())],
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,54 @@
+//! The calls of `waybills`.
+
+use super::types::{SsccSettings, StatusReportRequest, TransportFile, TransportOptions, TransportPaperRequest};
+use super::{sscc, status};
+use base::error::Result;
+use base::replies::GeneratedFile;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Make one file with a transport document for each of some shipments. Labels get SSCCs.
+    fn transport_paper(
+        workspace: &Workspace,
+        #[serde(flatten)] request: TransportPaperRequest,
+    ) -> Result<TransportFile> {
+        super::print(workspace, &request)
+    }
+
+    /// List the transport documents of a shipment.
+    fn transport_options(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+    ) -> Result<TransportOptions> {
+        super::options(workspace, &shipment)
+    }
+
+    /// The names of the customers for whom there may be a status report.
+    fn report_customers(workspace: &Workspace) -> Result<Vec<String>> {
+        status::customers(workspace)
+    }
+
+    /// Make the status report for one customer.
+    fn status_report(workspace: &Workspace, #[serde(flatten)] request: StatusReportRequest) -> Result<GeneratedFile> {
+        status::report(workspace, &request)
+    }
+
+    /// How this computer numbers SSCCs.
+    fn sscc_settings(workspace: &Workspace) -> Result<SsccSettings> {
+        sscc::settings(workspace)
+    }
+
+    /// Change that.
+    fn sscc_save(
+        workspace: &Workspace,
+        /// The new settings.
+        settings: SsccSettings,
+        /// Continue the numbers of an extension digit that another computer has used, which then issues no more.
+        #[ts(optional)]
+        take_over: Option<bool>,
+    ) -> Result<SsccSettings> {
+        sscc::save(workspace, settings, take_over == Some(true))
+    }
+);

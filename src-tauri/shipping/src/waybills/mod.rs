@@ -1,0 +1,212 @@
+//! Makes transport documents, labels and status reports for one shipment or many.
+
+pub mod calls;
+pub mod query;
+pub mod render;
+pub mod sscc;
+mod status;
+mod types;
+mod units;
+
+use crate::receiving;
+use crate::receiving::types::SignedReceipt;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use base::platform::file_name;
+use base::replies::GeneratedFile;
+use ledger::Subject;
+use node::NumberKind;
+use render::model::Waybill;
+use render::{Issuer, TransportDocument};
+use serde_json::json;
+use std::collections::BTreeSet;
+use systems::shared::goods::{Mode, PartyRef};
+use systems::view::{RowFilter, Stage};
+use trade::papers::render::wording::Languages;
+use trade::papers::types::PaperFormat;
+use trade::papers::{consignment, letterhead};
+use types::{TransportFile, TransportOptions, TransportPaper, TransportPaperRequest};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::today;
+use workspace::query::pending::PendingView;
+use workspace::query::{names, shipments};
+
+/// Shipments in one file.
+const MAX_SHIPMENTS: usize = 2_000;
+
+fn issuer(workspace: &Workspace, language: &str) -> Result<Issuer> {
+    Ok(Issuer {
+        words: Languages::parse(language)?,
+        firm: consignment::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
+        stationery: letterhead::stationery(workspace)?,
+        time: workspace.clock.now(),
+    })
+}
+
+fn read_all(workspace: &Workspace, shipments: &[Subject]) -> Result<Vec<Waybill>> {
+    if shipments.len() > MAX_SHIPMENTS {
+        return Err(ErrorCode::WaybillTooMany.at("shipments").with("most", MAX_SHIPMENTS));
+    }
+    let pending = PendingView::new(workspace);
+    shipments.iter().map(|one| query::read(&pending, one)).collect()
+}
+
+/// The shipment with this subject or number.
+fn find(workspace: &Workspace, text: &str) -> Result<Subject> {
+    if let Ok(subject) = text.parse() {
+        return Ok(subject);
+    }
+    let mut found = shipments::numbered(workspace, &[text.to_owned()])?.concat();
+    found.retain(|(kind, _)| matches!(kind, NumberKind::Number));
+    match found.as_slice() {
+        [(_, row)] => parse_subject(&row.subject),
+        _ => Err(ErrorCode::UnknownSubject.at("shipments").with("value", text)),
+    }
+}
+
+/// The open shipments of one run of a train or voyage.
+fn on_board(workspace: &Workspace, conveyance: &str, run: Option<String>) -> Result<Vec<String>> {
+    let filter = RowFilter {
+        conveyance: Some(conveyance.to_owned()),
+        run,
+        ..RowFilter::default()
+    };
+    let rows = shipments::matching(workspace, filter, "open", MAX_SHIPMENTS as u32 + 1)?.rows;
+    let transports = rows.iter().filter_map(|row| row.transport.as_ref());
+    let runs: BTreeSet<&str> = transports.map(|one| one.run.as_deref().unwrap_or("\"\"")).collect();
+    if runs.len() > 1 {
+        let days = Vec::from_iter(runs).join(", ");
+        return Err(ErrorCode::WaybillRuns
+            .at("run")
+            .with("value", conveyance)
+            .with("expected", days));
+    }
+    Ok(rows.into_iter().map(|row| row.subject).collect())
+}
+
+fn requested(workspace: &Workspace, request: &TransportPaperRequest) -> Result<Vec<Waybill>> {
+    let mut texts = request.shipments.clone();
+    if let Some(conveyance) = &request.conveyance {
+        texts.extend(on_board(workspace, conveyance, request.run.clone())?);
+    }
+    let subjects = texts.iter().take(MAX_SHIPMENTS + 1).map(|text| find(workspace, text));
+    let (mut subjects, mut seen) = (subjects.collect::<Result<Vec<_>>>()?, BTreeSet::new());
+    if texts.len() <= MAX_SHIPMENTS {
+        subjects.retain(|subject| seen.insert(subject.clone()));
+    }
+    let mut waybills = read_all(workspace, &subjects)?;
+    if request.paper == TransportPaper::Manifest {
+        waybills.sort_by_cached_key(|one| (one.view.number.len(), one.view.number.clone()));
+    }
+    if waybills.is_empty() {
+        return Err(ErrorCode::WaybillNoShipments.at("shipments"));
+    }
+    for waybill in &waybills {
+        if let Some(code) = obstacle(workspace, waybill, request.paper)? {
+            return Err(code.at("shipments").with("value", &waybill.view.number));
+        }
+    }
+    Ok(waybills)
+}
+
+/// Why a shipment has no document of this type.
+fn obstacle(workspace: &Workspace, waybill: &Waybill, paper: TransportPaper) -> Result<Option<ErrorCode>> {
+    let has_pallets = || -> Result<bool> {
+        let shipment = parse_subject(&waybill.view.subject)?;
+        Ok(!waybill.packing.pallets.is_empty() || !receiving::query::pallets(workspace, &shipment)?.is_empty())
+    };
+    Ok(match paper {
+        _ if waybill.view.stage == Stage::Cancelled => Some(ErrorCode::WaybillCancelled),
+        TransportPaper::CimSmgs if waybill.stretches(Mode::Rail).next().is_none() => Some(ErrorCode::WaybillNoRail),
+        TransportPaper::Labels if waybill.totals.packages == 0 => Some(ErrorCode::WaybillNoPackages),
+        TransportPaper::PalletList | TransportPaper::PalletLabels if !has_pallets()? => {
+            Some(ErrorCode::WaybillNoPallets)
+        }
+        _ => None,
+    })
+}
+
+/// The documents of a shipment. A manifest is for several.
+pub(crate) fn options(workspace: &Workspace, shipment: &str) -> Result<TransportOptions> {
+    use types::TransportPaper::{CimSmgs, Cmr, Labels, PalletLabels, PalletList, ProofOfDelivery};
+    let waybill = query::read(&PendingView::new(workspace), &parse_subject(shipment)?)?;
+    let mut papers = Vec::new();
+    for paper in [Cmr, CimSmgs, Labels, PalletLabels, PalletList, ProofOfDelivery] {
+        papers.extend(obstacle(workspace, &waybill, paper)?.is_none().then_some(paper));
+    }
+    let customers = status::customers_of(workspace, &waybill)?;
+    Ok(TransportOptions { papers, customers })
+}
+
+/// The newest receipt by the consignee, or else one that was signed at the time of the delivery. That of a warehouse on
+/// the way proves no delivery.
+fn final_receipt(workspace: &Workspace, waybill: &Waybill) -> Result<Option<Box<SignedReceipt>>> {
+    let receipts = receiving::receipts(workspace, &parse_subject(&waybill.view.subject)?)?;
+    let consignee = names::id_of(&waybill.view.consignee);
+    let is_final = |one: &SignedReceipt| {
+        one.party == consignee
+            || waybill
+                .delivery()
+                .is_some_and(|moved| moved.at.time == one.receipt.at.time)
+    };
+    Ok(receipts.into_iter().rfind(is_final).map(Box::new))
+}
+
+/// One file with the requested document for each shipment.
+pub(crate) fn print(workspace: &Workspace, request: &TransportPaperRequest) -> Result<TransportFile> {
+    let (issuer, waybills) = (issuer(workspace, &request.language)?, requested(workspace, request)?);
+    let notes = waybills.iter().filter(|_| request.paper == TransportPaper::Cmr);
+    let boxes: BTreeSet<u8> = notes.flat_map(|one| issuer.incomplete_cmr_boxes(one)).collect();
+    Ok(TransportFile {
+        file: write_file(workspace, request, &issuer, &waybills)?,
+        incomplete_boxes: boxes.into_iter().collect(),
+    })
+}
+
+fn write_file(
+    workspace: &Workspace,
+    request: &TransportPaperRequest,
+    issuer: &Issuer,
+    waybills: &[Waybill],
+) -> Result<GeneratedFile> {
+    let format = request.format.unwrap_or_default();
+    let number = match (waybills, &request.conveyance) {
+        ([one], _) => one.view.number.clone(),
+        (_, Some(conveyance)) => conveyance.clone(),
+        _ => today(workspace).to_string(),
+    };
+    let name = |ending| file_name(json!(request.paper).as_str().unwrap_or_default(), &number, ending);
+    let pending = PendingView::new(workspace);
+    let unconfirmed: BTreeSet<String> = pending.outbox()?.iter().map(|record| record.id().to_string()).collect();
+    let each = waybills.iter();
+    let documents: Result<Vec<TransportDocument<'_>>> = match request.paper {
+        TransportPaper::Cmr => Ok(each.map(TransportDocument::Cmr).collect()),
+        TransportPaper::CimSmgs => Ok(each.map(TransportDocument::RailDataSheet).collect()),
+        TransportPaper::Manifest => Ok(vec![TransportDocument::Manifest(waybills)]),
+        TransportPaper::PalletList => each
+            .map(|one| Ok(TransportDocument::PalletList(one, units::pallets(workspace, one)?)))
+            .collect(),
+        TransportPaper::ProofOfDelivery => each
+            .map(|one| {
+                Ok(TransportDocument::ProofOfDelivery(
+                    one,
+                    final_receipt(workspace, one)?,
+                    &unconfirmed,
+                ))
+            })
+            .collect(),
+        TransportPaper::Labels | TransportPaper::PalletLabels if format == PaperFormat::Xlsx => {
+            let error = ErrorCode::UnknownChoice.at("format");
+            Err(error.with("value", "xlsx").with("expected", "pdf"))
+        }
+        TransportPaper::Labels | TransportPaper::PalletLabels => {
+            let labels = units::labels(workspace, waybills, request)?;
+            let file = issuer.write_labels(&labels, request.stock.unwrap_or_default())?;
+            return Ok(GeneratedFile::inline(name("pdf"), &file));
+        }
+    };
+    Ok(match format {
+        PaperFormat::Pdf => GeneratedFile::inline(name("pdf"), &issuer.write_pdf(&documents?)?),
+        PaperFormat::Xlsx => GeneratedFile::inline(name("xlsx"), &issuer.write_xlsx(&documents?)?),
+    })
+}

@@ -1,0 +1,142 @@
+//! Builds the [`Waybill`] of a shipment from the ledger, its packing, its orders and what was imported with it.
+
+use super::render::model::{Waybill, WaybillGoods};
+use crate::tracking;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::goods::LocalText;
+use systems::view::ShipmentView;
+use trade::packing;
+use trade::packing::query::details;
+use trade::papers::consignment;
+use trade::papers::render::consignment::Consignment;
+use trade::sales::types::NamedAddress;
+use workspace::query::pending::PendingView;
+use workspace::query::plan_fields::{Measures, PlanFields};
+use workspace::query::view_types::View;
+use workspace::query::{names, views};
+use workspace::reads::if_here;
+
+/// The waybill of a shipment, unconfirmed records included. One `pending` serves many shipments.
+pub fn read(pending: &PendingView<'_>, shipment: &Subject) -> Result<Waybill> {
+    let workspace = pending.workspace;
+    let unknown = || ErrorCode::UnknownSubject.at("shipment").with("value", shipment);
+    let found = pending.find_with_outbox(shipment)?.ok_or_else(unknown)?;
+    let Some(View::Shipment(view)) = views::build_view(pending, shipment, &found.entry, &found.records)? else {
+        return Err(unknown());
+    };
+    let subscribers = found.entry.state.subscribers();
+    let has_order = subscribers.iter().any(|one| one.as_str().starts_with("order:"));
+    let trade = match has_order || !view.packages.is_empty() {
+        true => consignment::of_shipment(workspace, shipment)?,
+        false => of_cargo(&view),
+    };
+    let fields = PlanFields::read(workspace, &found.records)?;
+    let mut containers = trade.packing.containers.clone();
+    let seals = fields.complete_containers(&mut containers);
+    let (goods, totals) = goods(&trade, &fields);
+    let plan = view.plan.as_deref().cloned();
+    let (reference, carrier, conveyance, document) = plan.map_or_else(Default::default, |plan| {
+        (plan.reference, plan.carrier, plan.conveyance, plan.bill_of_lading)
+    });
+    let departed = view.movements.iter().rev().find_map(|moved| moved.conveyance.clone());
+    let conveyance = [conveyance.or(departed), fields.text("voyage")].into_iter().flatten();
+    let named = |one: NamedAddress| format!("{}, {}", one.name, one.address);
+    let terms = trade
+        .delivery
+        .map(|one| format!("{:?} {}", one.incoterm, one.place.name));
+    let delivered = found.records.iter().rev().find_map(|one| match &one.payload {
+        Payload::Delivered(delivered) => Some((one.stored.record.party(), delivered.packages)),
+        _ => None,
+    });
+    // A log that is still on its way from another device must not stop a document.
+    let mut statuses = if_here(tracking::query::status_log(workspace, shipment))?.unwrap_or_default();
+    let is_open = |id: Hash| view.exceptions.iter().any(|open| open.record == id.to_string());
+    statuses.extend(
+        found
+            .records
+            .iter()
+            .filter_map(|one| tracking::query::open_hold(one, is_open)),
+    );
+    Ok(Waybill {
+        statuses,
+        consignor: consignment::letterhead(workspace, &view.consignor, None)?,
+        consignee: consignment::letterhead(workspace, &view.consignee, None)?,
+        customer: fields.text("customer"),
+        notify: fields.text("notify_party").or(trade.notify.map(named)),
+        pickup_address: fields.text("from_address"),
+        delivery_address: fields.text("to_address").or(trade.ship_to.map(named)),
+        carrier,
+        conveyance: conveyance.reduce(|vessel, voyage| format!("{vessel} {voyage}")),
+        document: document.or_else(|| view.tracking.clone()),
+        references: reference.map_or(trade.references, |reference| vec![reference]),
+        invoices: trade.invoices.into_iter().map(|(number, _)| number).collect(),
+        incoterm: terms.or_else(|| fields.text("incoterm")),
+        containers,
+        seals,
+        goods,
+        totals,
+        packing: trade.packing,
+        delivered_packages: delivered.map(|(_, packages)| packages),
+        delivered_by: delivered.map(|(by, _)| names::party_name(workspace, by)).transpose()?,
+        view,
+    })
+}
+
+/// Without orders or packages there is nothing more to read.
+fn of_cargo(view: &ShipmentView) -> Consignment {
+    let details = details::PackingDetails {
+        containers: packing::query::current_containers(view, Vec::new()),
+        ..Default::default()
+    };
+    let cargo = view.plan.as_ref().and_then(|plan| plan.cargo.clone());
+    Consignment {
+        packing: packing::query::build_list(&[], &details, &Default::default(), cargo),
+        ..Consignment::default()
+    }
+}
+
+fn goods(trade: &Consignment, fields: &PlanFields) -> (Vec<WaybillGoods>, Measures) {
+    let list = &trade.packing;
+    let mut kinds: BTreeMap<usize, Option<&String>> = BTreeMap::new();
+    for range in &list.ranges {
+        for content in &range.contents {
+            let kind = kinds.entry(content.line).or_insert(Some(&range.kind));
+            *kind = kind.filter(|kind| **kind == range.kind);
+        }
+    }
+    let lines = trade.lines.iter().enumerate().map(|(at, line)| WaybillGoods {
+        name: line.name.clone(),
+        tariff: line.tariff.clone(),
+        kind: kinds.get(&at).copied().flatten().cloned(),
+        measures: line.measures,
+    });
+    let mut goods: Vec<WaybillGoods> = lines.collect();
+    let mut totals = Measures {
+        packages: list.totals.packages,
+        ..list.with_pallets
+    };
+    let mut cargo = Measures {
+        packages: list.cargo.as_ref().map_or(0, |cargo| cargo.packages),
+        gross_grams: list.cargo.as_ref().and_then(|cargo| cargo.gross_grams),
+        ..Measures::default()
+    };
+    // Of a sheet with a line for each container, the import keeps only the first line's figures.
+    if goods.is_empty() && list.containers.len() <= 1 {
+        cargo.gross_grams = cargo.gross_grams.or(fields.scaled("weight", 3));
+        cargo.volume_mm3 = fields.scaled("volume", 9);
+        totals = cargo;
+    }
+    let description = list.cargo.as_ref().map(|cargo| cargo.description.clone());
+    let description = description.or_else(|| fields.text("goods").filter(|_| goods.is_empty()));
+    goods.extend(description.map(|description| WaybillGoods {
+        name: LocalText::in_all_languages(&description),
+        tariff: None,
+        // An import keeps words for which it knows no code.
+        kind: fields.text("package_type").filter(|kind| kind.len() == 2),
+        measures: cargo,
+    }));
+    (goods, totals)
+}

@@ -1,0 +1,107 @@
+//! The one model of a shipment from which every transport document is made, so that they agree.
+
+use crate::tracking::types::ShipmentStatus;
+use formats::gazetteer::is_same_place;
+use print::letterhead::Letterhead;
+use systems::logistics::records::Leg;
+use systems::logistics::view::{MovementView, ShipmentView};
+use systems::shared::goods::{LocalText, Mode, Place, Quantity};
+use trade::packing::types::PackingList;
+use workspace::query::plan_fields::{Measures, PackedContainer};
+
+/// The parties, goods, equipment and route of a shipment, as far as we know them. It holds no price.
+#[derive(Clone, Debug)]
+pub struct Waybill {
+    /// Number, stage, legs, movements, custody and exceptions.
+    pub view: ShipmentView,
+    /// Holds, and what carriers have reported between the movements.
+    pub statuses: Vec<ShipmentStatus>,
+    pub consignor: Letterhead,
+    pub consignee: Letterhead,
+    /// The customer that an import named, who need be neither of them.
+    pub customer: Option<String>,
+    pub notify: Option<String>,
+    /// Where the goods are picked up, if that is not the consignor's address.
+    pub pickup_address: Option<String>,
+    /// Where they are delivered, if that is not the consignee's address.
+    pub delivery_address: Option<String>,
+    /// The carrier of the main carriage.
+    pub carrier: Option<String>,
+    /// Train, or vessel and voyage.
+    pub conveyance: Option<String>,
+    /// The number of the bill of lading or waybill.
+    pub document: Option<String>,
+    /// The customer's references.
+    pub references: Vec<String>,
+    /// The numbers of its invoices.
+    pub invoices: Vec<String>,
+    /// `FCA Xi'an`.
+    pub incoterm: Option<String>,
+    pub containers: Vec<PackedContainer>,
+    /// The seals that are not known to be on a particular container.
+    pub seals: Vec<String>,
+    pub goods: Vec<WaybillGoods>,
+    /// All packages; masses and volume include pallets.
+    pub totals: Measures,
+    /// Ranges, pallets and shipping marks; empty for cargo without lots.
+    pub packing: PackingList,
+    /// The packages that were counted at the delivery.
+    pub delivered_packages: Option<u32>,
+    /// The firm that recorded the delivery.
+    pub delivered_by: Option<LocalText>,
+}
+
+/// A product, or cargo that is known by description.
+#[derive(Clone, Debug, Default)]
+pub struct WaybillGoods {
+    pub name: LocalText,
+    /// The national tariff number, or else the six digits of the HS.
+    pub tariff: Option<String>,
+    /// Package type, UN/ECE Recommendation 21, if all its packages have the same.
+    pub kind: Option<String>,
+    pub measures: Measures,
+}
+
+/// A pallet, or a single package.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct HandlingUnit {
+    pub(crate) number: u32,
+    pub(crate) sscc: Option<String>,
+    /// The marks of its packages; consecutive ones as `first–last`.
+    pub(crate) marks: Vec<String>,
+    /// Its goods, with their quantity if that is known.
+    pub(crate) contents: Vec<(LocalText, Option<Quantity>)>,
+    pub(crate) packages: u32,
+    pub(crate) gross_grams: Option<i64>,
+}
+
+impl Waybill {
+    pub fn origin(&self) -> Option<&Place> {
+        self.view.legs.first().map(|leg| &leg.from)
+    }
+
+    pub fn destination(&self) -> Option<&Place> {
+        self.view.legs.last().map(|leg| &leg.to)
+    }
+
+    /// The first departure.
+    pub(crate) fn departure(&self) -> Option<&MovementView> {
+        self.view.movements.iter().find(|moved| moved.event == "departed")
+    }
+
+    pub fn delivery(&self) -> Option<&MovementView> {
+        self.view.movements.iter().find(|moved| moved.event == "delivered")
+    }
+
+    /// Whether its latest movement is the arrival at this place.
+    pub fn is_at(&self, place: &Place) -> bool {
+        let latest = self.view.movements.last();
+        latest.is_some_and(|moved| moved.event == "arrived" && is_same_place(&moved.place, place))
+    }
+
+    /// The runs of consecutive legs by this mode.
+    pub(crate) fn stretches(&self, mode: Mode) -> impl Iterator<Item = &[Leg]> {
+        let runs = self.view.legs.chunk_by(|one, next| one.mode == next.mode);
+        runs.filter(move |run| run.iter().all(|leg| leg.mode == mode))
+    }
+}

@@ -1,0 +1,171 @@
+//! Issues SSCCs from the firm's GS1 Company Prefix, each once (decision 0051).
+
+use super::types::SsccSettings;
+use base::error::{ErrorCode, Result};
+use goods::labels::sscc::{IssuedSsccs, SsccRun};
+use ledger::Subject;
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use workspace::open_ledger::Workspace;
+use workspace::reads::discard_if_damaged;
+use workspace::records::details::{self, Change, Details};
+use workspace::signing::review::sign_changes;
+
+/// Holds this computer's settings under the party, and the next serial reference of each series under its subject.
+const STORE_NAMESPACE: &str = "sscc";
+/// Digits of an SSCC before its check digit.
+const SSCC_DIGITS: usize = 17;
+const PREFIX_DIGITS: std::ops::RangeInclusive<usize> = 4..=12;
+
+/// Held from reading a counter until its new value is signed.
+#[derive(Default)]
+pub(super) struct Issuing(pub(super) Mutex<()>);
+
+/// The counter of one extension digit and prefix.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+struct Counter {
+    next: u64,
+    /// The signing key of the one computer that issues from it.
+    key: Option<String>,
+}
+
+impl Details for Counter {
+    const NAME: &'static str = "sscc_counter";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+}
+
+/// The SSCCs that begin with one extension digit and prefix.
+struct Series {
+    stem: String,
+    subject: Subject,
+    counter: Counter,
+    /// Our signing key; none while it is locked.
+    key: Option<String>,
+}
+
+impl Series {
+    fn read(workspace: &Workspace, settings: &SsccSettings) -> Result<Self> {
+        let stem = format!("{}{}", settings.extension, settings.prefix);
+        let subject = Subject::owned("sscc", &workspace.party(), &stem);
+        let subject = subject.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
+        let mut counter: Counter = details::read(workspace, &subject)?.unwrap_or_default();
+        // Labels may be on cartons even if their record was rejected, or stayed behind on a solo ledger.
+        let printed = workspace.local_store.get_as::<u64>(STORE_NAMESPACE, subject.as_str())?;
+        counter.next = counter.next.max(printed.unwrap_or(1));
+        let key = workspace.public_key(&workspace.identity().key);
+        Ok(Self {
+            stem,
+            subject,
+            counter,
+            key: key.map(|key| key.to_string()),
+        })
+    }
+
+    fn serial_digits(&self) -> usize {
+        SSCC_DIGITS - self.stem.len()
+    }
+
+    fn require_ours(&self) -> Result<()> {
+        match (&self.counter.key, &self.key) {
+            (Some(issuer), Some(ours)) if issuer != ours => Err(ErrorCode::LabelsOtherComputer.at("extension")),
+            _ => Ok(()),
+        }
+    }
+
+    /// Signs the counter, and then these records.
+    fn sign(mut self, workspace: &Workspace, next: u64, others: Vec<Change>) -> Result<()> {
+        let end = 10_u64.pow(self.serial_digits() as u32);
+        if next > end {
+            return Err(ErrorCode::LabelsUsedUp.at("next").with("most", end - 1));
+        }
+        (self.counter.next, self.counter.key) = (next, self.key.take());
+        let counter = details::change(workspace, &self.subject, &self.counter)?;
+        sign_changes(workspace, std::iter::once(counter).chain(others).collect())?;
+        Ok(workspace
+            .local_store
+            .put(STORE_NAMESPACE, self.subject.as_str(), &json!(next))?)
+    }
+}
+
+/// This computer's settings, with the next serial reference.
+pub(crate) fn settings(workspace: &Workspace) -> Result<SsccSettings> {
+    let stored = workspace
+        .local_store
+        .get_as::<SsccSettings>(STORE_NAMESPACE, &workspace.party().to_string())?;
+    let mut settings: SsccSettings = stored.unwrap_or_default();
+    settings.next = match settings.prefix.is_empty() {
+        true => 1,
+        false => Series::read(workspace, &settings)?.counter.next,
+    };
+    Ok(settings)
+}
+
+/// Checks and stores new settings. A series that another computer issues from is taken over only on request.
+pub(crate) fn save(workspace: &Workspace, mut new: SsccSettings, takes_over: bool) -> Result<SsccSettings> {
+    let issuing = workspace.extension::<Issuing>();
+    let _guard = issuing.0.lock();
+    new.prefix.retain(|one| !one.is_whitespace());
+    if new.extension > 9 {
+        let error = ErrorCode::UnknownChoice.at("extension");
+        return Err(error.with("value", new.extension).with("expected", "0–9"));
+    }
+    if !new.prefix.is_empty() {
+        if !PREFIX_DIGITS.contains(&new.prefix.len()) || !new.prefix.bytes().all(|byte| byte.is_ascii_digit()) {
+            return Err(ErrorCode::LabelsPrefix.at("prefix").with("value", &new.prefix));
+        }
+        let series = Series::read(workspace, &new)?;
+        if !takes_over {
+            series.require_ours()?;
+        }
+        let next = series.counter.next.max(new.next);
+        series.sign(workspace, next, Vec::new())?;
+    }
+    workspace
+        .local_store
+        .put(STORE_NAMESPACE, &workspace.party().to_string(), &json!(new))?;
+    settings(workspace)
+}
+
+/// Adds so many SSCCs to those that each shipment has, for its packages or for its pallets. [`Issuing`] must be held.
+pub(super) fn issue(workspace: &Workspace, needs: Vec<(Subject, IssuedSsccs, u32)>, on_pallets: bool) -> Result<()> {
+    let settings = settings(workspace)?;
+    if settings.prefix.is_empty() {
+        return Err(ErrorCode::LabelsNoPrefix.into());
+    }
+    let series = Series::read(workspace, &settings)?;
+    series.require_ours()?;
+    let (mut next, mut changes) = (series.counter.next, Vec::new());
+    for (shipment, mut issued, count) in needs {
+        let first = format!("{}{next:0width$}", series.stem, width = series.serial_digits());
+        let runs = if on_pallets {
+            &mut issued.pallets
+        } else {
+            &mut issued.packages
+        };
+        runs.push(SsccRun { first, count });
+        changes.push(details::change(workspace, &shipment, &issued)?);
+        next += u64::from(count);
+    }
+    series.sign(workspace, next, changes)
+}
+
+/// Deletes damaged settings, and a damaged note of what was printed. The counter on the ledger stays.
+pub fn reset_damaged(workspace: &Workspace) -> Result<()> {
+    let local = &workspace.local_store;
+    let key = workspace.party().to_string();
+    discard_if_damaged::<SsccSettings>(local, STORE_NAMESPACE, &key)?;
+    let stored = local.get_as::<SsccSettings>(STORE_NAMESPACE, &key)?.unwrap_or_default();
+    if stored.prefix.is_empty() {
+        return Ok(());
+    }
+    let subject = Subject::owned(
+        "sscc",
+        &workspace.party(),
+        &format!("{}{}", stored.extension, stored.prefix),
+    );
+    let subject = subject.map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
+    discard_if_damaged::<u64>(local, STORE_NAMESPACE, subject.as_str())
+}

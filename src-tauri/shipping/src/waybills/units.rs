@@ -1,0 +1,185 @@
+//! Describes the single packages and pallets of a shipment, for labels and the pallet list.
+
+use super::render::labels::{LabelCode, ShippingLabel};
+use super::render::model::{HandlingUnit, Waybill};
+use super::sscc;
+use super::types::{TransportPaper, TransportPaperRequest};
+use crate::receiving;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::labels;
+use goods::labels::sscc::{IssuedSsccs, LabelledPackage};
+use std::collections::BTreeMap;
+use systems::shared::goods::Quantity;
+use trade::packing::query::catalogue::plus;
+use trade::packing::types::PackedRange;
+use workspace::open_ledger::Workspace;
+
+/// Labels in one file.
+const MAX_LABELS: usize = 10_000;
+
+/// The packages of a shipment with what the packing list knows of each.
+struct Packages<'a> {
+    waybill: &'a Waybill,
+    all: Vec<LabelledPackage>,
+    /// By position; none for cargo.
+    ranges: Vec<Option<&'a PackedRange>>,
+    /// Positions by every code that a label may show.
+    positions: BTreeMap<String, usize>,
+}
+
+impl<'a> Packages<'a> {
+    fn new(waybill: &'a Waybill, issued: &IssuedSsccs) -> Self {
+        let all = labels::sscc::packages(&waybill.view, issued);
+        let mut positions = BTreeMap::new();
+        for (at, package) in all.iter().enumerate() {
+            positions.insert(labels::sscc::plain_code(&waybill.view, at, package), at);
+            positions.extend(package.sscc.clone().map(|sscc| (sscc, at)));
+        }
+        let mut ranges = vec![None; all.len()];
+        for range in &waybill.packing.ranges {
+            let first = positions.get(&range.first).copied().unwrap_or(all.len());
+            for place in ranges.iter_mut().skip(first).take(range.totals.packages as usize) {
+                *place = Some(range);
+            }
+        }
+        Self {
+            waybill,
+            all,
+            ranges,
+            positions,
+        }
+    }
+
+    /// The packages at these ascending positions as one unit, with further ones of which only the mark is known.
+    fn unit(&self, number: u32, positions: &[usize], unknown: Vec<String>) -> HandlingUnit {
+        let mut quantities: BTreeMap<usize, Quantity> = BTreeMap::new();
+        let ranges = || positions.iter().map(|at| self.ranges[*at]);
+        for content in ranges().flatten().flat_map(|range| &range.contents) {
+            let sum = quantities.get(&content.line).map(|sum| plus(sum, &content.per_carton));
+            quantities.insert(content.line, sum.unwrap_or_else(|| content.per_carton.clone()));
+        }
+        let goods = &self.waybill.goods;
+        let packed = quantities.into_iter();
+        let packed = packed.filter_map(|(line, sum)| Some((goods.get(line)?.name.clone(), Some(sum))));
+        let has_cargo = !unknown.is_empty() || ranges().any(|range| range.is_none());
+        let cargo = goods.get(self.waybill.packing.lines.len()).filter(|_| has_cargo);
+        let gross = ranges().try_fold(0_i64, |sum, range| sum.checked_add(range?.each.gross_grams?));
+        let mark = |at: &usize| self.all[*at].mark.clone().unwrap_or_else(|| (at + 1).to_string());
+        let marks = positions.chunk_by(|one, next| one + 1 == *next).map(|run| match run {
+            [first, .., last] => format!("{}–{}", mark(first), mark(last)),
+            _ => run.iter().map(mark).collect(),
+        });
+        HandlingUnit {
+            number,
+            sscc: None,
+            contents: packed.chain(cargo.map(|cargo| (cargo.name.clone(), None))).collect(),
+            packages: (positions.len() + unknown.len()) as u32,
+            gross_grams: gross.filter(|_| unknown.is_empty()),
+            marks: marks.chain(unknown).collect(),
+        }
+    }
+}
+
+/// The pallets that hold packages now, by number.
+pub(super) fn pallets(workspace: &Workspace, waybill: &Waybill) -> Result<Vec<HandlingUnit>> {
+    let issued = labels::sscc::issued(workspace, &waybill.view)?;
+    let packages = Packages::new(waybill, &issued);
+    let mut pallet_of: Vec<Option<u32>> = packages.ranges.iter().map(|range| (*range)?.pallet).collect();
+    let mut loads: BTreeMap<u32, (Vec<usize>, Vec<String>)> = BTreeMap::new();
+    for pallet in receiving::query::pallets(workspace, &parse_subject(&waybill.view.subject)?)? {
+        for mark in pallet.marks {
+            match packages.positions.get(&mark) {
+                Some(at) => pallet_of[*at] = Some(pallet.number),
+                None => loads.entry(pallet.number).or_default().1.push(mark),
+            }
+        }
+    }
+    for (at, number) in pallet_of.into_iter().enumerate() {
+        if let Some(number) = number {
+            loads.entry(number).or_default().0.push(at);
+        }
+    }
+    let ssccs: BTreeMap<u32, String> = (1..).zip(labels::sscc::expand(&issued.pallets)).collect();
+    let pallets = loads.into_iter().map(|(number, (positions, unknown))| {
+        let mut pallet = packages.unit(number, &positions, unknown);
+        let packed = waybill.packing.pallets.iter().find(|one| one.number == number);
+        let tare = packed.and_then(|one| one.tare_grams).unwrap_or(0);
+        pallet.gross_grams = pallet.gross_grams.and_then(|gross| gross.checked_add(tare));
+        pallet.sscc = ssccs.get(&number).cloned();
+        pallet
+    });
+    Ok(pallets.collect())
+}
+
+fn package_labels<'a>(workspace: &Workspace, waybill: &'a Waybill) -> Result<Vec<ShippingLabel<'a>>> {
+    let packages = Packages::new(waybill, &labels::sscc::issued(workspace, &waybill.view)?);
+    let label = |(at, package): (usize, &LabelledPackage)| {
+        let mut unit = packages.unit(at as u32 + 1, &[at], Vec::new());
+        unit.marks = Vec::from_iter(package.mark.clone().filter(|mark| package.sscc.as_ref() != Some(mark)));
+        let plain = || LabelCode::Plain(labels::sscc::plain_code(&waybill.view, at, package));
+        ShippingLabel {
+            waybill,
+            code: package.sscc.clone().map_or_else(plain, LabelCode::Sscc),
+            out_of: Some(packages.all.len()),
+            unit,
+        }
+    };
+    Ok(packages.all.iter().enumerate().map(label).collect())
+}
+
+fn pallet_labels<'a>(workspace: &Workspace, waybill: &'a Waybill) -> Result<Vec<ShippingLabel<'a>>> {
+    let label = |unit: HandlingUnit| {
+        let plain = LabelCode::Plain(labels::sscc::plain_pallet_code(&waybill.view, unit.number));
+        ShippingLabel {
+            waybill,
+            code: unit.sscc.clone().map_or(plain, LabelCode::Sscc),
+            out_of: None,
+            unit,
+        }
+    };
+    Ok(pallets(workspace, waybill)?.into_iter().map(label).collect())
+}
+
+/// The labels of all packages or of all pallets. Those without an SSCC get one, which they keep.
+pub(super) fn labels<'a>(
+    workspace: &Workspace,
+    waybills: &'a [Waybill],
+    request: &TransportPaperRequest,
+) -> Result<Vec<ShippingLabel<'a>>> {
+    let on_pallets = request.paper == TransportPaper::PalletLabels;
+    let read = if on_pallets { pallet_labels } else { package_labels };
+    let issuing = workspace.extension::<sscc::Issuing>();
+    let _guard = issuing.0.lock();
+    let (mut count, mut needs) = (0, Vec::new());
+    for waybill in waybills {
+        // Pallets are numbered by position, so those that are gone count too.
+        let numbered = match on_pallets {
+            true => pallets(workspace, waybill)?.last().map_or(0, |last| last.number),
+            false => waybill.totals.packages,
+        };
+        count += numbered as usize;
+        if count > MAX_LABELS {
+            return Err(ErrorCode::LabelsTooMany.at("shipments").with("most", MAX_LABELS));
+        }
+        let issued = labels::sscc::issued(workspace, &waybill.view)?;
+        let lacking = match on_pallets {
+            true => (numbered as usize).saturating_sub(labels::sscc::expand(&issued.pallets).count()),
+            false => {
+                let packages = labels::sscc::packages(&waybill.view, &issued);
+                packages.iter().filter(|one| one.sscc.is_none()).count()
+            }
+        };
+        if lacking > 0 && request.without_sscc != Some(true) {
+            needs.push((parse_subject(&waybill.view.subject)?, issued, lacking as u32));
+        }
+    }
+    if !needs.is_empty() {
+        sscc::issue(workspace, needs, on_pallets)?;
+    }
+    let mut all = Vec::new();
+    for waybill in waybills {
+        all.extend(read(workspace, waybill)?);
+    }
+    Ok(all)
+}

@@ -1,0 +1,3 @@
+//! Tests `shipping::eta`.
+
+mod outlook;

@@ -1,0 +1,8 @@
+//! Tests `shipping` through the application. `app` compiles this folder with its own tests.
+
+mod bulk;
+mod eta;
+mod logistics;
+mod receiving;
+mod temperature;
+mod waybills;

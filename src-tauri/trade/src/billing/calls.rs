@@ -1,0 +1,76 @@
+//! The calls of `billing`.
+
+use super::query;
+use super::query::order::{billing_page, customer_account};
+use super::types::{
+    BankAccount, BillingDraft, BillingInput, BillingPage, CustomerAccount, OwnBankAccount, PaymentInput,
+};
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::Review;
+
+calls!(
+    /// The deposits, invoices and bank account of an order, shipment or invoice.
+    fn billing(
+        workspace: &Workspace,
+        /// The subject.
+        subject: String,
+    ) -> Result<BillingPage> {
+        billing_page(workspace, &subject)
+    }
+
+    /// Calculate an invoice or credit note, proposing what the input leaves out.
+    fn billing_draft(
+        workspace: &Workspace,
+        /// What was entered.
+        input: Box<BillingInput>,
+    ) -> Result<BillingDraft> {
+        super::draft(workspace, &input)
+    }
+
+    /// Prepare an invoice or credit note for signing.
+    fn billing_review(
+        workspace: &Workspace,
+        /// What was entered.
+        input: Box<BillingInput>,
+    ) -> Result<Review> {
+        super::review(workspace, &input)
+    }
+
+    /// Prepare a deposit, payment or refund for signing.
+    fn payment_review(
+        workspace: &Workspace,
+        /// What was entered.
+        input: PaymentInput,
+    ) -> Result<Review> {
+        super::review_payment(workspace, &input)
+    }
+
+    /// A customer's orders and invoices, what it owes and how it has paid.
+    fn customer_account(
+        workspace: &Workspace,
+        /// Its party or partner.
+        subject: String,
+    ) -> Result<CustomerAccount> {
+        customer_account(workspace, &subject)
+    }
+
+    /// Our bank accounts.
+    fn bank_accounts(workspace: &Workspace) -> Result<Vec<OwnBankAccount>> {
+        query::bank_accounts(workspace)
+    }
+
+    /// Prepare the record that adds a bank account, withdraws one, or both.
+    fn bank_account_review(
+        workspace: &Workspace,
+        /// The new account.
+        #[ts(optional)]
+        account: Option<BankAccount>,
+        /// The id of the account to withdraw.
+        #[ts(optional)]
+        withdraws: Option<String>,
+    ) -> Result<Review> {
+        super::review_account(workspace, account.as_ref(), withdraws.as_deref())
+    }
+);

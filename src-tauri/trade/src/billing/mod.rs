@@ -1,0 +1,147 @@
+//! Makes invoices, credit notes, payments and bank accounts (protocol section 32).
+
+mod accounts;
+pub mod calls;
+mod credit_note;
+mod home;
+mod invoice;
+mod payment;
+pub mod query;
+pub(crate) mod types;
+
+pub use home::add_home_entries;
+pub use payment::review_payment;
+
+use accounts::review_account;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result, UserError};
+use chrono::NaiveDate;
+use ledger::Subject;
+use query::invoice::{AMOUNT_FIELD, MAX_BILLED};
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::marketplace::records::PaymentConfirmed;
+use systems::shared::context::type_of;
+use systems::shared::goods::{Quantity, Unit};
+use systems::shared::money::minor_digits;
+use types::{Billed, BillingDraft, BillingInput, BillingQuantity};
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::signing::review::review_changes;
+use workspace::signing::types::Review;
+
+/// A document with the records that issue it.
+type Prepared = (BillingDraft, Vec<Change>);
+
+fn prepare(workspace: &Workspace, input: &BillingInput) -> Result<Prepared> {
+    let about = parse_subject(&input.about)?;
+    match type_of(&about) {
+        "invoice" => credit_note::prepare(workspace, &about, input),
+        _ => invoice::prepare(workspace, &about, input),
+    }
+}
+
+/// The invoice or credit note that this input gives, with proposals for what it leaves out.
+pub(crate) fn draft(workspace: &Workspace, input: &BillingInput) -> Result<BillingDraft> {
+    Ok(prepare(workspace, input)?.0)
+}
+
+/// Reviews the records of an invoice or credit note. Its first problem is the error.
+pub(crate) fn review(workspace: &Workspace, input: &BillingInput) -> Result<Review> {
+    let (draft, changes) = prepare(workspace, input)?;
+    match draft.problems.into_iter().next() {
+        Some(problem) => Err(problem),
+        None => review_changes(workspace, changes),
+    }
+}
+
+/// An amount for an error message: `USD 1200.50`.
+fn money_text(amount: i64, currency: &str) -> String {
+    format!("{currency} {}", decimal_text(amount, minor_digits(currency)))
+}
+
+fn quantity_text(millionths: i64, unit: Unit) -> String {
+    let quantity = Quantity::from_millionths(millionths, unit);
+    decimal_text(quantity.value, quantity.scale)
+}
+
+fn decimal_text(value: i64, scale: u8) -> String {
+    let digits = format!("{:0>width$}", value.max(0), width = usize::from(scale) + 1);
+    match digits.split_at(digits.len() - usize::from(scale)) {
+        (whole, "") => whole.to_owned(),
+        (whole, part) => format!("{whole}.{part}"),
+    }
+}
+
+/// Checks an amount that may be zero.
+fn check_amount(amount: Option<i64>, field: &str) -> Result<Option<i64>> {
+    match amount {
+        Some(amount) if !(0..=MAX_BILLED).contains(&amount) => Err(ErrorCode::BillingAmount.at(field)),
+        _ => Ok(amount),
+    }
+}
+
+/// Trims a line of text and checks its length.
+fn check_text(text: &str, least: usize, most: usize, field: &str) -> Result<String> {
+    let text = text.trim();
+    if !(least..=most).contains(&text.chars().count()) || text.contains(char::is_control) {
+        return Err(ErrorCode::BillingText.at(field).with("least", least).with("most", most));
+    }
+    Ok(text.to_owned())
+}
+
+/// The day that was entered, or else today.
+fn day_or_today(workspace: &Workspace, day: Option<&str>) -> Result<NaiveDate> {
+    day.map_or_else(|| Ok(days::today(workspace)), |day| days::parse_day(day, "day"))
+}
+
+/// The entered quantity of each of a document's lines, in millionths of the line's unit.
+fn entered_quantities(entered: &[BillingQuantity], lines: &[(&str, Unit)]) -> Result<Vec<i64>> {
+    let mut unseen: BTreeMap<&str, usize> = lines.iter().enumerate().map(|(at, line)| (line.0, at)).collect();
+    let mut quantities = vec![0; lines.len()];
+    for (index, line) in entered.iter().enumerate() {
+        let at = unseen.remove(line.product.as_str());
+        let at = at.filter(|at| lines[*at].1 == line.quantity.unit);
+        let Some((at, quantity)) = at.zip(line.quantity.millionths()) else {
+            let field = format!("lines.{index}");
+            return Err(ErrorCode::BillingLine.at(&field).with("value", &line.product));
+        };
+        quantities[at] = quantity;
+    }
+    Ok(quantities)
+}
+
+/// An error about the line at this position of a draft.
+fn line_error(code: ErrorCode, at: usize, most: i64, unit: Unit) -> UserError {
+    code.at(&format!("lines.{at}"))
+        .with("expected", quantity_text(most, unit))
+}
+
+fn amount_field(amount: i64, currency: &str) -> PrivateValues {
+    [(
+        AMOUNT_FIELD.to_owned(),
+        json!({ "amount": amount, "currency": currency }),
+    )]
+    .into()
+}
+
+/// The private fields of an invoice or credit note.
+fn billed_fields(name: &str, billed: &Billed) -> PrivateValues {
+    let mut fields = amount_field(billed.payable(), &billed.currency);
+    fields.insert(name.to_owned(), json!(billed));
+    fields
+}
+
+/// The record that closes an invoice of which nothing is left to pay.
+fn settlement(workspace: &Workspace, invoice: &Subject) -> Result<Change> {
+    let confirmed = PaymentConfirmed {
+        invoice: invoice.clone(),
+        payment: None,
+        whole: true,
+        at: days::start_of(days::today(workspace))?,
+    };
+    Ok((Payload::PaymentConfirmed(confirmed), PrivateValues::new()))
+}

@@ -1,0 +1,166 @@
+//! Records deposits, payments and refunds, each with its amount, day, bank charges and reference.
+
+use super::query::book::OrderBook;
+use super::query::invoice::{MAX_BILLED, TRANSFER_FIELD, read_invoice};
+use super::query::order::order_balance;
+use super::types::{BankTransfer, PaymentInput};
+use super::{amount_field, check_amount, check_text, day_or_today, money_text};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject};
+use serde_json::json;
+use systems::Payload;
+use systems::marketplace::records::{Paid, PaymentConfirmed};
+use systems::marketplace::state::OrderStage;
+use systems::marketplace::view::InvoiceStatus;
+use systems::shared::context::type_of;
+use systems::shared::goods::{EventTime, PartyRef};
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+use workspace::records::details;
+use workspace::signing::review::review_changes;
+use workspace::signing::types::Review;
+
+fn require_at_most(amount: i64, most: i64, code: ErrorCode, currency: &str) -> Result<()> {
+    match amount <= most {
+        true => Ok(()),
+        false => Err(code.at("amount").with("expected", money_text(most, currency))),
+    }
+}
+
+fn annotation(workspace: &Workspace, about: &Subject) -> Result<Payload> {
+    Ok(Payload::MarketplaceAnnotated(details::annotation(
+        workspace, about, true,
+    )?))
+}
+
+/// Records, each with the part of a transfer that it takes, bank charges included.
+type Parts = Vec<(Payload, i64)>;
+
+/// The records of a deposit or its refund, and the order's currency. A signed invoice cannot set off a later deposit, so
+/// what no further invoice can set off pays the open ones, oldest first.
+fn deposit(pending: &PendingView<'_>, order: &Subject, (gross, at): (i64, EventTime)) -> Result<(Parts, String)> {
+    let book = OrderBook::read(pending, order)?;
+    // A pro forma invoice of a quotation is often paid before anybody enters the order.
+    let is_open = gross < 0 || !matches!(book.view.stage, OrderStage::Declined | OrderStage::Cancelled);
+    if book.view.seller != PartyRef::Party(pending.workspace.party()) || !is_open {
+        return Err(ErrorCode::BillingNotSeller.with("value", &book.view.number));
+    }
+    let no_prices = || ErrorCode::BillingNoPrices.with("value", &book.view.number);
+    let balance = order_balance(pending, &book)?.ok_or_else(no_prices)?;
+    let (unused, currency) = (balance.deposit_received - balance.deposit_used, balance.currency);
+    let uncovered = (balance.total - balance.invoiced - unused).max(0);
+    let (mut parts, mut rest) = (Parts::new(), gross);
+    for sheet in book.invoices.iter().filter(|sheet| sheet.lender.is_none()) {
+        let Some(sums) = sheet.balance.as_ref().filter(|sums| sums.currency == currency) else {
+            continue;
+        };
+        let part = (rest - uncovered).min(sums.open - sums.reported);
+        if part > 0 {
+            let confirmed = PaymentConfirmed {
+                invoice: parse_subject(&sheet.subject)?,
+                payment: None,
+                whole: part == sums.open,
+                at: at.clone(),
+            };
+            parts.push((Payload::PaymentConfirmed(confirmed), part));
+            rest -= part;
+        }
+    }
+    let most = (uncovered + gross - rest).min(uncovered.max(balance.deposit_open));
+    match gross < 0 {
+        true => require_at_most(-gross, unused, ErrorCode::BillingRefundTooMuch, &currency)?,
+        false if gross == 0 => return Err(ErrorCode::BillingAmount.at("amount")),
+        false => require_at_most(gross, most, ErrorCode::BillingDepositTooMuch, &currency)?,
+    }
+    if rest != 0 {
+        parts.push((annotation(pending.workspace, order)?, rest));
+    }
+    Ok((parts, currency))
+}
+
+/// The record of a payment or refund, and the invoice's currency.
+fn payment(
+    pending: &PendingView<'_>,
+    invoice: Subject,
+    input: &PaymentInput,
+    (gross, at): (i64, EventTime),
+) -> Result<(Payload, String)> {
+    let (sheet, us) = (read_invoice(pending, &invoice)?, pending.workspace.party());
+    let no_amount = || ErrorCode::BillingNoPrices.with("value", &sheet.number);
+    let balance = sheet.balance.as_ref().ok_or_else(no_amount)?;
+    let (currency, write_off) = (balance.currency.clone(), input.write_off == Some(true));
+    if gross < 0 {
+        if invoice.owner() != Some(us) {
+            return Err(ErrorCode::BillingAmount.at("amount"));
+        }
+        // A settled invoice cannot be reopened, so only what a credit note left over is refunded.
+        let is_settled = sheet.standing == InvoiceStatus::Settled;
+        let most = if is_settled { -balance.open } else { balance.paid };
+        require_at_most(-gross, most, ErrorCode::BillingRefundTooMuch, &currency)?;
+        return Ok((annotation(pending.workspace, &invoice)?, currency));
+    }
+    let is_buyer = sheet.buyer == PartyRef::Party(us);
+    if gross == 0 && (is_buyer || !(write_off || balance.open == 0)) {
+        return Err(ErrorCode::BillingAmount.at("amount"));
+    }
+    let most = balance.open - if is_buyer { balance.reported } else { 0 };
+    require_at_most(gross, most, ErrorCode::BillingPaymentTooMuch, &currency)?;
+    if is_buyer {
+        return Ok((Payload::InvoicePaid(Paid { invoice, at }), currency));
+    }
+    let report = input.confirms.as_deref().map(|id| {
+        let unknown = |_| ErrorCode::UnknownRecord.at("confirms").with("value", id);
+        id.parse::<Hash>().map_err(unknown)
+    });
+    let confirmed = PaymentConfirmed {
+        invoice,
+        payment: report.transpose()?,
+        whole: write_off || gross == balance.open,
+        at,
+    };
+    Ok((Payload::PaymentConfirmed(confirmed), currency))
+}
+
+/// Reviews a deposit on an order, or a payment or refund of an invoice.
+pub fn review_payment(workspace: &Workspace, input: &PaymentInput) -> Result<Review> {
+    let (about, day) = (
+        parse_subject(&input.about)?,
+        day_or_today(workspace, input.day.as_deref())?,
+    );
+    if day > days::today(workspace) {
+        return Err(ErrorCode::BillingFutureDay.at("day").with("value", day));
+    }
+    if !(-MAX_BILLED..=MAX_BILLED).contains(&input.amount) {
+        return Err(ErrorCode::BillingAmount.at("amount"));
+    }
+    let charges = check_amount(input.charges, "charges")?.unwrap_or_default();
+    let transfer = BankTransfer {
+        day: day.to_string(),
+        // Taking a payment back takes its charges back too.
+        charges: if input.amount < 0 { -charges } else { charges },
+        reference: check_text(input.reference.as_deref().unwrap_or_default(), 0, 140, "reference")?,
+    };
+    let (pending, gross) = (PendingView::new(workspace), input.amount + transfer.charges);
+    let received = (gross, days::start_of(day)?);
+    let (parts, currency) = if type_of(&about) == "order" {
+        deposit(&pending, &about, received)?
+    } else {
+        let (payload, currency) = payment(&pending, about, input, received)?;
+        (vec![(payload, gross)], currency)
+    };
+    let (mut changes, mut charges_left) = (Vec::new(), transfer.charges);
+    for (payload, part) in parts {
+        let charges = charges_left.min(part.abs());
+        charges_left -= charges;
+        let mut fields = amount_field(part - charges, &currency);
+        let transfer = BankTransfer {
+            charges,
+            ..transfer.clone()
+        };
+        fields.insert(TRANSFER_FIELD.to_owned(), json!(transfer));
+        changes.push((payload, fields));
+    }
+    review_changes(workspace, changes)
+}

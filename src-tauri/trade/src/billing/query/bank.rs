@@ -1,0 +1,366 @@
+//! Reads bank accounts, forwards them with orders and invoices, and checks those that arrive against the records of the
+//! seller's root key and against the accounts that it gave before.
+
+use super::book::{deposits_of, order_records, orders_between};
+use super::invoice::AMOUNT_FIELD;
+use crate::billing::types::{BankAccount, BankNotice, BankStanding, InvoiceSheet, OwnBankAccount};
+use crate::sales::query::TERMS_FIELD;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Commitment, Hash, Opening, Party, Subject, Time};
+use node::PrivateValue;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use systems::Payload;
+use systems::marketplace::view::InvoiceStatus;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Prices;
+use systems::view::OrderView;
+use workspace::keys;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
+use workspace::records::compose::PrivateValues;
+use workspace::records::private::{read_private_field, readable_openings};
+
+/// The private field of `parties.account-stated`.
+pub(crate) const ACCOUNT_FIELD: &str = "account";
+/// The private field of an offer, acceptance or invoice that names the account to pay into. Before the record is
+/// composed it may hold the account's id.
+pub(crate) const BANK_FIELD: &str = "bank";
+
+/// The value of [`BANK_FIELD`]: an account with what opens the commitment of the record that states it.
+#[derive(Clone, Serialize, Deserialize)]
+struct Forwarded {
+    account: BankAccount,
+    proof: Option<Proof>,
+}
+
+#[derive(Clone, Copy, Serialize, Deserialize)]
+struct Proof {
+    record: Hash,
+    salt: Hash,
+}
+
+/// A record of a party's root key that states an account.
+struct Statement {
+    record: Hash,
+    commitment: Commitment,
+    withdrawn: Option<Time>,
+    is_suspect: bool,
+    /// Its content, if it is ours.
+    own: Option<Forwarded>,
+}
+
+/// All that a party has stated about its accounts, oldest first.
+struct Statements {
+    party: Party,
+    all: Vec<Statement>,
+}
+
+impl Statements {
+    fn read(pending: &PendingView<'_>, party: &Party) -> Result<Self> {
+        let (workspace, mut all) = (pending.workspace, Vec::<Statement>::new());
+        let state = keys::party_state(workspace, party)?;
+        let found = pending.find_with_outbox(&Subject::party(party))?;
+        for decoded in found.iter().flat_map(|found| &found.records) {
+            let (Payload::AccountStated(body), stored) = (&decoded.payload, &decoded.stored) else {
+                continue;
+            };
+            let record = stored.record.id();
+            for earlier in all.iter_mut().filter(|one| Some(one.record) == body.withdraws) {
+                earlier.withdrawn.get_or_insert(stored.time);
+            }
+            let commitment = stored.record.commits().iter().find(|one| one.name == ACCOUNT_FIELD);
+            let Some(commitment) = commitment.filter(|_| all.iter().all(|one| one.record != record)) else {
+                continue;
+            };
+            all.push(Statement {
+                record,
+                commitment: commitment.clone(),
+                withdrawn: None,
+                is_suspect: (state.as_ref())
+                    .is_some_and(|state| state.is_suspect(stored.record.key(), stored.height, stored.time)),
+                own: readable_openings(workspace, &record)?.iter().find_map(forward),
+            });
+        }
+        Ok(Self { party: *party, all })
+    }
+
+    /// Our accounts that are not withdrawn by `time`. One that a stolen key may have stated is never proposed.
+    fn usable(&self, time: Option<Time>) -> impl Iterator<Item = &Forwarded> {
+        let holds = move |one: &&Statement| one.withdrawn.is_none_or(|end| time.is_some_and(|time| time < end));
+        let all = self.all.iter().filter(holds).filter(|one| !one.is_suspect);
+        all.filter_map(|one| one.own.as_ref())
+    }
+
+    /// Our oldest account in this currency, or else the oldest for any currency.
+    fn default_for(&self, currency: Option<&str>, time: Option<Time>) -> Option<&Forwarded> {
+        let of = |currency: Option<&str>| {
+            self.usable(time)
+                .find(|one| one.account.currency.as_deref() == currency)
+        };
+        of(currency).or_else(|| of(None))
+    }
+
+    fn standing(&self, forwarded: &Forwarded) -> BankStanding {
+        let opened = forwarded.proof.and_then(|Proof { record, salt }| {
+            let value = PrivateValue {
+                readers: vec![self.party],
+                value: json!(forwarded.account),
+            };
+            let commitment = Commitment::to(ACCOUNT_FIELD, &json!(value), &salt).ok()?;
+            let mut all = self.all.iter();
+            all.find(|one| one.record == record && one.commitment == commitment)
+        });
+        match opened.filter(|statement| !statement.is_suspect) {
+            None => BankStanding::Unsigned,
+            Some(statement) if statement.withdrawn.is_some() => BankStanding::Withdrawn,
+            Some(_) => BankStanding::Signed,
+        }
+    }
+}
+
+fn forward(opening: &Opening) -> Option<Forwarded> {
+    let value = PrivateValue::from_opening(opening).filter(|_| opening.name == ACCOUNT_FIELD)?;
+    Some(Forwarded {
+        account: serde_json::from_value(value.value).ok()?,
+        proof: Some(Proof {
+            record: opening.record,
+            salt: opening.salt,
+        }),
+    })
+}
+
+fn id_of(forwarded: &Forwarded) -> Option<String> {
+    forwarded.proof.map(|proof| proof.record.to_string())
+}
+
+/// Our bank accounts in use, oldest first.
+pub(crate) fn bank_accounts(workspace: &Workspace) -> Result<Vec<OwnBankAccount>> {
+    let statements = Statements::read(&PendingView::new(workspace), &workspace.party())?;
+    let own = |one: &Forwarded| {
+        Some(OwnBankAccount {
+            id: id_of(one)?,
+            account: one.account.clone(),
+        })
+    };
+    Ok(statements.usable(None).filter_map(own).collect())
+}
+
+/// The id of the account to propose for an order's invoice: the order's own while it is in use.
+pub(crate) fn proposed_account(pending: &PendingView<'_>, order: &Subject, currency: &str) -> Result<Option<String>> {
+    let statements = Statements::read(pending, &pending.workspace.party())?;
+    let stated = match order_records(pending, order)? {
+        Some((view, records)) => account_of_order(pending.workspace, &statements, &view, &records)?,
+        None => None,
+    };
+    let stated = stated.map(|(_, forwarded)| forwarded);
+    let stated = stated.filter(|one| statements.standing(one) == BankStanding::Signed);
+    Ok((stated.as_ref().or_else(|| statements.default_for(Some(currency), None))).and_then(id_of))
+}
+
+/// Completes the private fields of our offer, acceptance or invoice with the account to pay into: the one whose id
+/// they hold in [`BANK_FIELD`] or in their terms, or else the default for their currency.
+pub(crate) fn attach_account(workspace: &Workspace, payload: &Payload, private: &mut PrivateValues) -> Result<()> {
+    let us = workspace.party();
+    let sells = match payload {
+        Payload::Quoted(_) | Payload::QuotationIssued(_) | Payload::OrderAccepted(_) | Payload::Invoiced(_) => true,
+        Payload::OrderEntered(entered) => entered.seller == PartyRef::Party(us),
+        _ => false,
+    };
+    if !sells || private.get(BANK_FIELD).is_some_and(Value::is_object) {
+        return Ok(());
+    }
+    let pending = PendingView::new(workspace);
+    let statements = Statements::read(&pending, &us)?;
+    let mut id = private.remove(BANK_FIELD).and_then(|id| id.as_str().map(str::to_owned));
+    // Terms are copied from earlier orders, so the account that they name may be withdrawn.
+    let agreed = private
+        .get(TERMS_FIELD)
+        .and_then(|terms| terms["bank_account"].as_str());
+    let agreed = statements
+        .usable(None)
+        .filter_map(id_of)
+        .find(|id| Some(id.as_str()) == agreed);
+    id = id.or(agreed);
+    let money = private.get("prices").or_else(|| private.get(AMOUNT_FIELD));
+    let mut currency = money.and_then(|money| money["currency"].as_str().map(str::to_owned));
+    if let (Payload::OrderAccepted(accepted), None, false) = (payload, &id, statements.all.is_empty()) {
+        if let Some((view, _)) = order_records(&pending, &accepted.order)? {
+            currency = order_currency(workspace, &view)?;
+        }
+        id = proposed_account(&pending, &accepted.order, currency.as_deref().unwrap_or_default())?;
+    }
+    let chosen = match &id {
+        None => statements.default_for(currency.as_deref(), None),
+        Some(_) => {
+            let known = statements.usable(None).find(|one| id_of(one) == id);
+            Some(known.ok_or_else(|| ErrorCode::BillingAccountUnknown.at(BANK_FIELD))?)
+        }
+    };
+    private.extend(chosen.map(|chosen| (BANK_FIELD.to_owned(), json!(chosen))));
+    Ok(())
+}
+
+fn order_currency(workspace: &Workspace, order: &OrderView) -> Result<Option<String>> {
+    let Some(record) = order.prices.as_ref().and_then(|id| id.parse::<Hash>().ok()) else {
+        return Ok(None);
+    };
+    Ok(read_private_field::<Prices>(workspace, &record, "prices")?.map(|prices| prices.currency))
+}
+
+fn names_account(decoded: &DecodedRecord, seller: &Party) -> bool {
+    let record = &decoded.stored.record;
+    record.party() == seller && record.commits().iter().any(|field| field.name == BANK_FIELD)
+}
+
+/// The account on an order, with the time at which the seller named it. Our own order without one is printed with our
+/// default account.
+fn account_of_order(
+    workspace: &Workspace,
+    seller: &Statements,
+    order: &OrderView,
+    records: &[DecodedRecord],
+) -> Result<Option<(Time, Forwarded)>> {
+    let is_offer = |decoded: &&DecodedRecord| !matches!(decoded.payload, Payload::Invoiced(_));
+    let mut offers = records.iter().rev().filter(is_offer);
+    if let Some(stored) = offers
+        .find(|one| names_account(one, &seller.party))
+        .map(|one| &one.stored)
+    {
+        let forwarded: Option<Forwarded> = read_private_field(workspace, &stored.record.id(), BANK_FIELD)?;
+        return Ok(forwarded.map(|forwarded| (stored.time, forwarded)));
+    }
+    let (Some(first), Some(_)) = (records.first(), seller.all.iter().find(|one| one.own.is_some())) else {
+        return Ok(None);
+    };
+    let (currency, time) = (order_currency(workspace, order)?, first.stored.time);
+    let default = seller.default_for(currency.as_deref(), Some(time));
+    Ok(default.map(|default| (time, default.clone())))
+}
+
+/// An account that a seller has given a buyer.
+struct Given {
+    time: Time,
+    account: BankAccount,
+    /// When the buyer first paid into it. A buyer with a key must have reported that itself.
+    paid: Option<Time>,
+}
+
+/// The accounts on an order and on its invoices.
+fn given_with(pending: &PendingView<'_>, seller: &Statements, order: &Subject) -> Result<Vec<Given>> {
+    let workspace = pending.workspace;
+    let Some((view, records)) = order_records(pending, order)? else {
+        return Ok(Vec::new());
+    };
+    let is_keyless = matches!(view.buyer, PartyRef::Partner(_));
+    let mut given = Vec::new();
+    if let Some((time, Forwarded { account, .. })) = account_of_order(workspace, seller, &view, &records)? {
+        let currency = order_currency(workspace, &view)?.unwrap_or_default();
+        let deposits = deposits_of(pending, &view, &currency)?;
+        let paid = deposits.lines.first().map(|(time, _)| *time).filter(|_| is_keyless);
+        given.push(Given { time, account, paid });
+    }
+    for invoice in &view.invoices {
+        let record = invoice.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
+        let Some(Forwarded { account, .. }) = read_private_field(workspace, &record, BANK_FIELD)? else {
+            continue;
+        };
+        let paid = records.iter().find(|one| match &one.payload {
+            Payload::InvoicePaid(paid) => paid.invoice.as_str() == invoice.subject,
+            Payload::PaymentConfirmed(confirmed) => is_keyless && confirmed.invoice.as_str() == invoice.subject,
+            _ => false,
+        });
+        given.push(Given {
+            time: invoice.made.parse().map_err(|_| ErrorCode::BadRecord)?,
+            account,
+            paid: paid.map(|one| one.stored.time),
+        });
+    }
+    Ok(given)
+}
+
+/// The account that the buyer knew before `time`, if `account` is not one of them. It knows the first that it was given
+/// and those that it has paid into, so repeating a new account does not clear the flag.
+fn changed_from(
+    pending: &PendingView<'_>,
+    seller: &Statements,
+    buyer: &PartyRef,
+    (time, account): (Time, &BankAccount),
+) -> Result<Option<String>> {
+    let mut given = Vec::new();
+    for row in orders_between(pending, &seller.party, buyer)? {
+        given.extend(given_with(pending, seller, &parse_subject(&row.subject)?)?);
+    }
+    given.retain(|one| one.time < time);
+    given.sort_by_key(|one| one.time);
+    let is_known = |(index, one): &(usize, &Given)| *index == 0 || one.paid.is_some_and(|paid| paid < time);
+    let known = given.iter().enumerate().filter(is_known).map(|(_, one)| &one.account);
+    let known: Vec<&BankAccount> = known.collect();
+    let is_same = |other: &&BankAccount| other.number == account.number && other.bic.get(..8) == account.bic.get(..8);
+    let last = known.last().filter(|_| !known.iter().any(is_same));
+    Ok(last.map(|last| last.number.clone()))
+}
+
+/// Judges the account on a document. While one of ours is unpaid, our current account replaces a withdrawn one.
+fn notice(
+    pending: &PendingView<'_>,
+    seller: &Statements,
+    (order, is_unpaid): (&OrderView, bool),
+    (mut time, mut forwarded): (Time, Forwarded),
+) -> Result<BankNotice> {
+    if is_unpaid && seller.standing(&forwarded) == BankStanding::Withdrawn {
+        let currency = order_currency(pending.workspace, order)?;
+        if let Some(current) = seller.default_for(currency.as_deref(), None) {
+            (time, forwarded) = (pending.workspace.clock.now(), current.clone());
+        }
+    }
+    let standing = seller.standing(&forwarded);
+    // Most firms have only ever had one account, which saves reading all their orders.
+    let changed_from = match standing == BankStanding::Signed && seller.all.len() == 1 {
+        true => None,
+        false => changed_from(pending, seller, &order.buyer, (time, &forwarded.account))?,
+    };
+    Ok(BankNotice {
+        account: forwarded.account,
+        standing,
+        changed_from,
+    })
+}
+
+/// The account that an order's deposit is paid into, as its pro forma invoice prints it.
+pub(crate) fn bank_of_order(workspace: &Workspace, order: &Subject) -> Result<Option<BankNotice>> {
+    let pending = PendingView::new(workspace);
+    let Some((view, records)) = order_records(&pending, order)? else {
+        return Ok(None);
+    };
+    let PartyRef::Party(seller) = &view.seller else {
+        return Ok(None);
+    };
+    let seller = Statements::read(&pending, seller)?;
+    let stated = account_of_order(workspace, &seller, &view, &records)?;
+    stated
+        .map(|stated| notice(&pending, &seller, (&view, true), stated))
+        .transpose()
+}
+
+/// The account that an invoice is paid into: its own, or else its order's.
+pub(super) fn bank_of_invoice(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<BankNotice>> {
+    let (workspace, is_unpaid) = (pending.workspace, sheet.standing != InvoiceStatus::Settled);
+    let order = order_records(pending, &parse_subject(&sheet.order)?)?;
+    let (Some((view, records)), Ok(seller), None) = (order, sheet.seller.parse::<Party>(), &sheet.lender) else {
+        return Ok(None);
+    };
+    let mut issued = records.iter().filter(|one| names_account(one, &seller));
+    let issued = issued.find(|one| one.stored.record.id().to_string() == sheet.record);
+    let seller = Statements::read(pending, &seller)?;
+    let stated = match issued.map(|one| &one.stored) {
+        Some(stored) => read_private_field::<Forwarded>(workspace, &stored.record.id(), BANK_FIELD)?
+            .map(|forwarded| (stored.time, forwarded)),
+        None => account_of_order(workspace, &seller, &view, &records)?,
+    };
+    stated
+        .map(|stated| notice(pending, &seller, (&view, is_unpaid), stated))
+        .transpose()
+}

@@ -1,0 +1,60 @@
+//! Finds the departure from which terms against a B/L copy or a letter of credit count.
+
+use crate::billing::types::{DepartureBasis, InvoiceSheet};
+use crate::sales::types::{OrderSheet, PaymentTrigger};
+use crate::{packing, sales};
+use base::convert::parse_subject;
+use base::error::Result;
+use chrono::{Days, NaiveDate};
+use systems::shared::goods::Mode;
+use systems::view::ShipmentView;
+use workspace::query::days::{day_of, day_of_event};
+use workspace::query::pending::PendingView;
+use workspace::query::shipments;
+use workspace::reads::{Lookups, if_here};
+
+/// The longest period that an order allows after the shipping documents; `None` if no instalment waits for them.
+pub(crate) fn days_after_departure(order: &OrderSheet) -> Option<u16> {
+    let instalments = order.schedule.iter().map(|part| part.instalment);
+    let waiting = instalments.filter(|one| matches!(one.due, PaymentTrigger::BlCopy | PaymentTrigger::LetterOfCredit));
+    waiting.map(|one| one.days).max()
+}
+
+/// The mode of the main carriage. The lorry to the port gives no bill of lading.
+pub(crate) fn main_mode(view: &ShipmentView) -> Option<Mode> {
+    let mut modes = [Mode::Vessel, Mode::Air, Mode::Rail].into_iter();
+    let main = modes.find(|mode| view.legs.iter().any(|leg| leg.mode == *mode));
+    main.or_else(|| view.legs.first().map(|leg| leg.mode))
+}
+
+/// The recorded or else the planned departure of the main carriage.
+pub(crate) fn departure(view: &ShipmentView) -> Option<(NaiveDate, DepartureBasis)> {
+    let mode = main_mode(view)?;
+    let main = view.legs.iter().find(|leg| leg.mode == mode)?;
+    let mut movements = view.movements.iter();
+    let departed = movements.find(|one| one.event == "departed" && one.mode.is_none_or(|mode| mode == main.mode));
+    let recorded = departed.map(|one| (day_of_event(&one.at), DepartureBasis::Recorded));
+    recorded.or_else(|| main.departs.map(|time| (day_of(time), DepartureBasis::Planned)))
+}
+
+/// The due date that the departure gives as it is known now, which may be later than was expected on the invoice.
+/// `None` if the terms do not wait for it, or we do not read them or the shipment.
+pub fn due_by_departure(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<Option<NaiveDate>> {
+    Lookups::run(|lookups| {
+        let named = invoice.billed.as_ref()?.shipment.as_deref();
+        let order = lookups.value(if_here(sales::query::order_sheet(
+            pending.workspace,
+            &parse_subject(&invoice.order).ok()?,
+        )))?;
+        let days = days_after_departure(&order)?;
+        let shipment = match named {
+            Some(named) => parse_subject(named).ok()?,
+            None => {
+                let shipped = lookups.value(if_here(packing::query::shipped_of(pending.workspace, &order.view)))?;
+                shipped.shipments.first()?.shipment.clone()
+            }
+        };
+        let (day, _) = departure(&lookups.value(if_here(shipments::shipment_view(pending, &shipment)))?)?;
+        day.checked_add_days(Days::new(days.into()))
+    })
+}

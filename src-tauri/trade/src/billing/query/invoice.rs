@@ -1,0 +1,321 @@
+//! Folds the records of one invoice into its sheet and balance. No validator has checked their private fields, so
+//! malformed ones count as absent.
+
+use super::due::due_by_departure;
+use super::view_and_records;
+use crate::billing::types::{BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, PaymentLine};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
+use ledger::{Hash, Party, Record, Subject};
+use serde::de::DeserializeOwned;
+use systems::Payload;
+use systems::marketplace::records::PaymentConfirmed;
+use systems::marketplace::view::InvoiceStatus;
+use systems::shared::annotation::notes_subject;
+use systems::shared::money::Money;
+use systems::view::InvoiceView;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{self, day_of_event, day_of_text, today};
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::{self, DecodedRecord};
+use workspace::query::view_types::View;
+use workspace::records::compose::PrivateValues;
+use workspace::records::private::readable_fields;
+
+/// The private field with the sum that an invoice, credit note or payment is for.
+pub const AMOUNT_FIELD: &str = "amount";
+/// The private field with an invoice's [`Billed`].
+pub(crate) const BILLED_FIELD: &str = "billed";
+/// The private field with a credit note's [`Billed`].
+pub(crate) const CREDITED_FIELD: &str = "credited";
+/// The private field with a payment's [`BankTransfer`].
+pub const TRANSFER_FIELD: &str = "transfer";
+/// The largest amount in minor units, so that no sum over a history overflows.
+pub const MAX_BILLED: i64 = 99_999_999_999_999;
+
+const fn is_amount(amount: i64) -> bool {
+    -MAX_BILLED <= amount && amount <= MAX_BILLED
+}
+
+fn take<T: DeserializeOwned>(fields: &mut PrivateValues, name: &str) -> Option<T> {
+    serde_json::from_value(fields.remove(name)?).ok()
+}
+
+fn take_money(fields: &mut PrivateValues) -> Option<Money> {
+    take(fields, AMOUNT_FIELD).filter(|money: &Money| is_amount(money.amount))
+}
+
+/// What a record bills, if that adds up to the amount that it commits to.
+fn take_billed(fields: &mut PrivateValues, name: &str, money: &Money) -> Option<Billed> {
+    take(fields, name).filter(|billed: &Billed| {
+        let is_part = |amount: i64| (0..=MAX_BILLED).contains(&amount);
+        let mut lines = billed.lines.iter();
+        lines.all(|line| is_part(line.amount) && line.quantity.millionths().is_some() && line.price.0 >= 0)
+            && [billed.goods(), billed.freight, billed.deposit]
+                .into_iter()
+                .all(is_part)
+            && is_amount(billed.adjustment)
+            && billed.day.parse::<NaiveDate>().is_ok()
+            && (billed.payable(), &billed.currency) == (money.amount, &money.currency)
+    })
+}
+
+/// Whether a record commits to an amount that this device does not hold.
+fn lacks_amount(workspace: &Workspace, record: &Record) -> Result<bool> {
+    Ok(record.commits().iter().any(|field| field.name == AMOUNT_FIELD)
+        && !readable_fields(workspace, &record.id())?.contains_key(AMOUNT_FIELD))
+}
+
+/// The payment in a record's private fields, if it is in this currency.
+fn read_payment(workspace: &Workspace, record: &Hash, currency: &str, day: NaiveDate) -> Result<Option<PaymentLine>> {
+    let mut fields = readable_fields(workspace, record)?;
+    let money = take_money(&mut fields).filter(|money| money.currency == currency);
+    let is_valid = |transfer: &BankTransfer| is_amount(transfer.charges) && transfer.day.parse::<NaiveDate>().is_ok();
+    let transfer = take(&mut fields, TRANSFER_FIELD).filter(is_valid);
+    Ok(money.map(|money| PaymentLine {
+        record: record.to_string(),
+        amount: money.amount,
+        transfer: transfer.unwrap_or_else(|| on_day(day)),
+        confirmed: true,
+    }))
+}
+
+fn on_day(day: NaiveDate) -> BankTransfer {
+    BankTransfer {
+        day: day.to_string(),
+        ..BankTransfer::default()
+    }
+}
+
+/// Payments with the times of their records, oldest first.
+#[derive(Default)]
+pub(super) struct AnnotatedPayments {
+    pub(super) lines: Vec<(ledger::Time, PaymentLine)>,
+    /// Whether there are others, whose amounts this device lacks.
+    pub(super) is_incomplete: bool,
+}
+
+/// The payments that a seller has recorded in annotations: deposits on an order, and refunds.
+pub(super) fn annotated_payments(
+    pending: &PendingView<'_>,
+    seller: &Party,
+    about: &Subject,
+    currency: &str,
+) -> Result<AnnotatedPayments> {
+    let (workspace, notes) = (pending.workspace, notes_subject(seller, about, true));
+    let unconfirmed = timeline::pending_records(workspace, pending.outbox()?, &notes)?;
+    let mut found = AnnotatedPayments::default();
+    for decoded in timeline::history(workspace, &notes)?.into_iter().chain(unconfirmed) {
+        let (record, time) = (&decoded.stored.record, decoded.stored.time);
+        let is_payment = record.commits().iter().any(|field| field.name == TRANSFER_FIELD);
+        // It may have been confirmed since the outbox was read.
+        if is_payment
+            && found
+                .lines
+                .iter()
+                .all(|(_, line)| line.record != record.id().to_string())
+        {
+            let line = read_payment(workspace, &record.id(), currency, days::day_of(time))?;
+            found.is_incomplete |= line.is_none() && lacks_amount(workspace, record)?;
+            found.lines.extend(line.map(|line| (time, line)));
+        }
+    }
+    Ok(found)
+}
+
+/// An invoice without its bank account.
+pub fn read_invoice(pending: &PendingView<'_>, invoice: &Subject) -> Result<InvoiceSheet> {
+    match view_and_records(pending, invoice)? {
+        Some((View::Invoice(view), records)) => build_sheet(pending, &view, &records),
+        _ => Err(ErrorCode::UnknownSubject.with("value", invoice)),
+    }
+}
+
+/// Builds the sheet from records that include the invoice's, oldest first.
+pub(super) fn build_sheet(
+    pending: &PendingView<'_>,
+    view: &InvoiceView,
+    records: &[DecodedRecord],
+) -> Result<InvoiceSheet> {
+    let (workspace, subject) = (pending.workspace, parse_subject(&view.subject)?);
+    let issued = view.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
+    let mut fields = readable_fields(workspace, &issued)?;
+    let money = take_money(&mut fields);
+    let billed = money
+        .as_ref()
+        .and_then(|money| take_billed(&mut fields, BILLED_FIELD, money));
+    let mut sheet = InvoiceSheet {
+        subject: view.subject.clone(),
+        number: view.number.clone(),
+        record: view.record.clone(),
+        order: view.order.clone(),
+        seller: view.seller.clone(),
+        buyer: view.buyer.clone(),
+        made: view.made.clone(),
+        day: (billed.as_ref()).map_or_else(|| day_of_text(&view.made).to_string(), |billed| billed.day.clone()),
+        due: day_of_text(&view.due).to_string(),
+        standing: view.standing,
+        cancelled: false,
+        lender: view.lender.clone(),
+        billed,
+        balance: None,
+        payments: Vec::new(),
+        credit_notes: Vec::new(),
+        bank: None,
+        is_incomplete: None,
+    };
+    let (Some(money), Some(seller)) = (money, subject.owner()) else {
+        if let Some(issuing) = records.iter().find(|decoded| decoded.stored.record.id() == issued) {
+            note_missing_amount(workspace, &mut sheet, issuing)?;
+        }
+        return Ok(sheet);
+    };
+    let mut balance = InvoiceBalance {
+        total: sheet.billed.as_ref().map_or(money.amount, Billed::total),
+        amount: money.amount,
+        open: money.amount,
+        currency: money.currency,
+        ..InvoiceBalance::default()
+    };
+    let refunds = annotated_payments(pending, &seller, &subject, &balance.currency)?;
+    sheet.is_incomplete = refunds.is_incomplete.then_some(true);
+    let mut refunds = refunds.lines;
+    let mut seen = std::collections::BTreeSet::new();
+    for decoded in records {
+        let record = &decoded.stored.record;
+        if record.subjects().contains(&subject) && seen.insert(record.id()) {
+            let earlier = refunds.partition_point(|(time, _)| *time <= decoded.stored.time);
+            for (_, line) in refunds.drain(..earlier) {
+                add_payment(&mut sheet, &mut balance, line);
+            }
+            apply(workspace, &mut sheet, &mut balance, decoded, records)?;
+        }
+    }
+    sheet.cancelled = sheet.credited_total() >= balance.total.max(1);
+    for (_, line) in refunds {
+        add_payment(&mut sheet, &mut balance, line);
+    }
+    sheet.balance = Some(close_balance(pending, &sheet, balance)?);
+    Ok(sheet)
+}
+
+fn note_missing_amount(workspace: &Workspace, sheet: &mut InvoiceSheet, decoded: &DecodedRecord) -> Result<()> {
+    if lacks_amount(workspace, &decoded.stored.record)? {
+        sheet.is_incomplete = Some(true);
+    }
+    Ok(())
+}
+
+fn apply(
+    workspace: &Workspace,
+    sheet: &mut InvoiceSheet,
+    balance: &mut InvoiceBalance,
+    decoded: &DecodedRecord,
+    records: &[DecodedRecord],
+) -> Result<()> {
+    let id = decoded.stored.record.id();
+    match &decoded.payload {
+        Payload::InvoicePaid(paid) => {
+            let line = read_payment(workspace, &id, &balance.currency, day_of_event(&paid.at))?;
+            sheet.payments.extend(line.map(|line| PaymentLine {
+                confirmed: false,
+                ..line
+            }));
+        }
+        Payload::PaymentConfirmed(record) => {
+            let stated = read_payment(workspace, &id, &balance.currency, day_of_event(&record.at))?;
+            if stated.is_none() {
+                note_missing_amount(workspace, sheet, decoded)?;
+                // Only a confirmed report counts, so a buyer cannot hide its arrears by withholding an amount.
+                let report = record.payment.filter(|_| !record.whole);
+                if let Some(report) = records.iter().find(|other| Some(other.stored.record.id()) == report) {
+                    note_missing_amount(workspace, sheet, report)?;
+                }
+            }
+            confirm(sheet, balance, (&id, record), stated);
+        }
+        Payload::Credited(record) => {
+            let mut fields = readable_fields(workspace, &id)?;
+            let money = take_money(&mut fields).filter(|money| money.currency == balance.currency);
+            if money.is_none() {
+                note_missing_amount(workspace, sheet, decoded)?;
+            }
+            if let Some(credited) = money.and_then(|money| take_billed(&mut fields, CREDITED_FIELD, &money)) {
+                balance.credited += credited.payable();
+                // What was waived was never paid, so crediting it is no reason for a refund.
+                let waived = balance.written_off.min(credited.payable()).max(0);
+                balance.written_off -= waived;
+                balance.open -= credited.payable() - waived;
+                sheet.credit_notes.push(CreditNote {
+                    record: id.to_string(),
+                    number: record.number.clone(),
+                    made: decoded.stored.time.to_string(),
+                    credited,
+                });
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+/// A confirmation that states no amount is for the amount that the buyer reported, or for all that is open if it settles
+/// the invoice. One that states an amount and settles the invoice waives the rest.
+fn confirm(
+    sheet: &mut InvoiceSheet,
+    balance: &mut InvoiceBalance,
+    (id, record): (&Hash, &PaymentConfirmed),
+    stated: Option<PaymentLine>,
+) {
+    let report = record.payment.map(|report| report.to_string());
+    let reported = sheet
+        .payments
+        .iter()
+        .position(|line| Some(&line.record) == report.as_ref());
+    let reported = reported.map(|index| sheet.payments.remove(index).amount);
+    let line = stated.unwrap_or_else(|| PaymentLine {
+        record: id.to_string(),
+        amount: match record.whole {
+            true => balance.open.max(0),
+            false => reported.unwrap_or_default(),
+        },
+        transfer: on_day(day_of_event(&record.at)),
+        confirmed: true,
+    });
+    add_payment(sheet, balance, line);
+    if record.whole {
+        balance.written_off = balance.open.max(0);
+        balance.open -= balance.written_off;
+    }
+}
+
+fn add_payment(sheet: &mut InvoiceSheet, balance: &mut InvoiceBalance, line: PaymentLine) {
+    let gross = line.amount + line.transfer.charges;
+    balance.paid += gross;
+    balance.open -= gross;
+    if gross != 0 {
+        sheet.payments.push(line);
+    }
+}
+
+fn close_balance(
+    pending: &PendingView<'_>,
+    sheet: &InvoiceSheet,
+    mut balance: InvoiceBalance,
+) -> Result<InvoiceBalance> {
+    let is_settled = sheet.standing == InvoiceStatus::Settled && balance.open <= 0;
+    let unconfirmed = sheet.payments.iter().filter(|line| !line.confirmed && !is_settled);
+    balance.reported = unconfirmed.map(|line| line.amount).sum();
+    let received = sheet.payments.iter().filter(|line| line.confirmed && line.amount > 0);
+    let last = received.filter_map(|line| line.transfer.day.parse::<NaiveDate>().ok());
+    let paid_on = last.max().filter(|_| is_settled);
+    let until = paid_on.or((balance.open > 0).then_some(today(pending.workspace)));
+    let late = until.zip(sheet.due.parse::<NaiveDate>().ok());
+    let late = late.filter(|(until, due)| until > due);
+    let by_departure = late.map_or(Ok(None), |_| due_by_departure(pending, sheet))?;
+    let late = late.map(|(until, due)| (until, by_departure.unwrap_or(due).max(due)));
+    balance.days_late = late.map_or(0, |(until, due)| u32::try_from((until - due).num_days()).unwrap_or(0));
+    balance.paid_on = paid_on.map(|day| day.to_string());
+    Ok(balance)
+}

@@ -1,0 +1,111 @@
+//! Reads invoices, credit notes, payments and bank accounts from records and their private fields (protocol section 32).
+
+pub(crate) mod bank;
+pub mod book;
+pub mod due;
+pub mod invoice;
+pub mod order;
+pub(crate) mod rejected;
+
+pub(super) use bank::bank_accounts;
+pub(crate) use bank::bank_of_order;
+pub use invoice::read_invoice;
+
+use super::types::{CreditNote, InvoiceSheet};
+use crate::packing;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use book::OrderBook;
+use ledger::Subject;
+use systems::Payload;
+use systems::view::Row;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{timeline, views};
+
+/// An invoice with its lines, payments, credit notes and bank account.
+pub(crate) fn invoice_sheet(workspace: &Workspace, invoice: &Subject) -> Result<InvoiceSheet> {
+    let pending = PendingView::new(workspace);
+    let mut sheet = read_invoice(&pending, invoice)?;
+    if !sheet.cancelled {
+        sheet.bank = bank::bank_of_invoice(&pending, &sheet)?;
+    }
+    Ok(sheet)
+}
+
+/// Gives the row of an invoice that is credited in full the status `cancelled`. The tables cannot: amounts are private.
+/// If they cannot be read, a settled one is only `closed`, so that one invoice neither fails a list nor passes for paid.
+pub fn mark_cancelled(pending: &PendingView<'_>, row: &mut Row) {
+    if row.r#type == "invoice" {
+        match is_cancelled(pending, &row.subject) {
+            Ok(Some(false)) => {}
+            Ok(Some(true)) => (row.status, row.due) = ("cancelled".to_owned(), None),
+            Ok(None) | Err(_) if row.status == "settled" => row.status = "closed".to_owned(),
+            Ok(None) | Err(_) => {}
+        }
+    }
+}
+
+/// `None` if the invoice has a credit note whose amount this device lacks.
+fn is_cancelled(pending: &PendingView<'_>, subject: &str) -> Result<Option<bool>> {
+    let Some((View::Invoice(view), records)) = view_and_records(pending, &parse_subject(subject)?)? else {
+        return Ok(Some(false));
+    };
+    let notes = records
+        .iter()
+        .filter(|record| matches!(record.payload, Payload::Credited(_)))
+        .count();
+    if notes == 0 {
+        return Ok(Some(false));
+    }
+    let sheet = invoice::build_sheet(pending, &view, &records)?;
+    Ok((sheet.cancelled || sheet.credit_notes.len() == notes).then_some(sheet.cancelled))
+}
+
+/// The credit note of this number, or else the newest, with its invoice.
+pub(crate) fn credit_note_sheet(
+    workspace: &Workspace,
+    invoice: &Subject,
+    number: Option<&str>,
+) -> Result<(CreditNote, InvoiceSheet)> {
+    let sheet = read_invoice(&PendingView::new(workspace), invoice)?;
+    let mut notes = sheet.credit_notes.iter().rev();
+    let note = notes.find(|note| number.is_none_or(|number| number == note.number));
+    Ok((note.cloned().ok_or(ErrorCode::PaperTooEarly)?, sheet))
+}
+
+/// The invoices for a shipment's goods that are not wholly credited, oldest first for each order. An invoice that names
+/// no shipment counts if its order has no other.
+pub(crate) fn invoices_of_shipment(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
+    let pending = PendingView::new(workspace);
+    let mut found = Vec::new();
+    for order in packing::query::orders_of(workspace, shipment)? {
+        let Some(book) = OrderBook::find(&pending, &order)? else {
+            continue;
+        };
+        for sheet in book.invoices_of(shipment.as_str()) {
+            found.push(parse_subject(&sheet.subject)?);
+        }
+    }
+    Ok(found)
+}
+
+/// `amount × part ÷ whole`, rounded half up; 0 if there is no whole.
+pub fn pro_rata(amount: i64, part: i64, whole: i64) -> i64 {
+    let doubled = 2 * i128::from(amount) * i128::from(part) + i128::from(whole);
+    let share = doubled.checked_div(2 * i128::from(whole)).unwrap_or_default();
+    i64::try_from(share).unwrap_or(i64::MAX)
+}
+
+/// A subject's view with the records behind it, unconfirmed ones included.
+fn view_and_records(
+    pending: &PendingView<'_>,
+    subject: &Subject,
+) -> Result<Option<(View, Vec<timeline::DecodedRecord>)>> {
+    let Some(found) = pending.find_with_outbox(subject)? else {
+        return Ok(None);
+    };
+    let view = views::build_view(pending, subject, &found.entry, &found.records)?;
+    Ok(view.map(|view| (view, found.records)))
+}

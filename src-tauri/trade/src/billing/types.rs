@@ -1,0 +1,497 @@
+//! Types of invoices, credit notes, payments, customers' accounts and bank accounts.
+//!
+//! Amounts are in minor units of their currency. Days are `YYYY-MM-DD`.
+
+use crate::sales::types::UnitPrice;
+use base::error::UserError;
+use serde::{Deserialize, Serialize};
+use systems::marketplace::view::InvoiceStatus;
+use systems::shared::goods::{LocalText, PartyRef, Quantity};
+use systems::view::Row;
+use ts_rs::TS;
+
+/// A bank account as documents print it: the private field `account`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct BankAccount {
+    /// The beneficiary's name.
+    pub holder: String,
+    /// The bank's name.
+    pub bank: String,
+    /// The bank's address; may be empty.
+    #[serde(default)]
+    pub address: String,
+    /// The IBAN or the account number, without spaces.
+    pub number: String,
+    /// The BIC; may be empty.
+    #[serde(default)]
+    pub bic: String,
+    /// ISO 4217 code; none if it takes any currency.
+    pub currency: Option<String>,
+}
+
+impl BankAccount {
+    /// Whether its number is a valid IBAN.
+    #[must_use]
+    pub fn is_iban(&self) -> bool {
+        systems::shared::codes::Iban::parse(&self.number).is_ok()
+    }
+}
+
+/// One of our bank accounts.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct OwnBankAccount {
+    /// RecordId of the record that states it.
+    pub id: String,
+    /// The account.
+    pub account: BankAccount,
+}
+
+/// What the seller's own records say of a bank account on one of its documents.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum BankStanding {
+    /// Its root key signed it.
+    Signed,
+    /// Its root key signed it, and has withdrawn it since.
+    Withdrawn,
+    /// No record of its root key holds it, or that key was reported stolen by then.
+    Unsigned,
+}
+
+/// The account that an order or invoice is to be paid into.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BankNotice {
+    /// The account.
+    pub account: BankAccount,
+    /// Whether the seller's root key signed it.
+    pub standing: BankStanding,
+    /// The number of the account that the seller gave this buyer before, if this is a new one. Documents say so.
+    pub changed_from: Option<String>,
+}
+
+/// A line of an invoice or credit note.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct BilledLine {
+    /// The product.
+    pub product: String,
+    /// How much.
+    pub quantity: Quantity,
+    /// The order's unit price.
+    pub price: UnitPrice,
+    /// The line's amount.
+    pub amount: i64,
+}
+
+/// What an invoice or credit note bills: the private field `billed` of the one, `credited` of the other.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct Billed {
+    /// The document's date.
+    pub day: String,
+    /// ISO 4217 code.
+    pub currency: String,
+    /// The shipment that carries the goods.
+    pub shipment: Option<String>,
+    /// The goods, in the order of the order's lines.
+    pub lines: Vec<BilledLine>,
+    /// Freight and insurance.
+    pub freight: i64,
+    /// An amount beside goods and freight: negative on an invoice (a discount or penalty), positive on a credit note.
+    pub adjustment: i64,
+    /// The deposit that an invoice sets off, or that a credit note frees for another invoice.
+    pub deposit: i64,
+    /// The reason for the adjustment or the credit note; may be empty.
+    pub reason: String,
+}
+
+impl Billed {
+    /// The price of the goods.
+    #[must_use]
+    pub fn goods(&self) -> i64 {
+        self.lines.iter().fold(0, |sum, line| sum.saturating_add(line.amount))
+    }
+
+    /// The document's total, before the deposit.
+    #[must_use]
+    pub fn total(&self) -> i64 {
+        self.goods()
+            .saturating_add(self.freight)
+            .saturating_add(self.adjustment)
+    }
+
+    /// The total less the deposit: the private field `amount`.
+    #[must_use]
+    pub fn payable(&self) -> i64 {
+        self.total().saturating_sub(self.deposit)
+    }
+}
+
+/// The particulars of a payment: the private field `transfer`, beside its `amount`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct BankTransfer {
+    /// The day on which the money was sent or received.
+    pub day: String,
+    /// What banks kept of it. It counts as paid.
+    pub charges: i64,
+    /// The bank's or payer's reference; may be empty.
+    pub reference: String,
+}
+
+/// A payment or deposit; negative for a refund or a correction.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PaymentLine {
+    /// RecordId.
+    pub record: String,
+    /// The amount received, or sent if it is unconfirmed.
+    pub amount: i64,
+    /// Its day, charges and reference.
+    pub transfer: BankTransfer,
+    /// False while only the buyer has reported it.
+    pub confirmed: bool,
+}
+
+/// What is left of an invoice: `open = amount − credited − paid − written_off`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
+pub struct InvoiceBalance {
+    /// ISO 4217 code.
+    pub currency: String,
+    /// The invoice's total, before the deposit.
+    pub total: i64,
+    /// The total less the deposit that it sets off.
+    pub amount: i64,
+    /// What credit notes take off that amount.
+    pub credited: i64,
+    /// Confirmed payments with their bank charges, less refunds.
+    pub paid: i64,
+    /// The rest that the payee waived.
+    pub written_off: i64,
+    /// Still to pay; negative if the seller owes it.
+    pub open: i64,
+    /// Payments that only the buyer has reported. They are part of `open`.
+    pub reported: i64,
+    /// The day of the last payment, once it is settled.
+    pub paid_on: Option<String>,
+    /// Days from the due date to `paid_on`, or to today while something is open; 0 if not late.
+    pub days_late: u32,
+}
+
+/// A credit note.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CreditNote {
+    /// RecordId.
+    pub record: String,
+    /// The seller's own number.
+    pub number: String,
+    /// When it was issued.
+    pub made: String,
+    /// What it credits.
+    pub credited: Billed,
+}
+
+/// An invoice with all that this device can read of it.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct InvoiceSheet {
+    /// Subject.
+    pub subject: String,
+    /// The seller's own number.
+    pub number: String,
+    /// The record that issued it.
+    pub record: String,
+    /// Its order.
+    pub order: String,
+    /// The issuer's did:key.
+    pub seller: String,
+    /// The debtor.
+    pub buyer: PartyRef,
+    /// When it was issued.
+    pub made: String,
+    /// Its date.
+    pub day: String,
+    /// The last day for payment.
+    pub due: String,
+    /// Current status.
+    pub standing: InvoiceStatus,
+    /// Whether credit notes take back all of it. The ledger knows no amounts, so `standing` does not say.
+    pub cancelled: bool,
+    /// The did:key of the payee while it is pledged.
+    pub lender: Option<String>,
+    /// What it bills; none if it names only an amount.
+    pub billed: Option<Billed>,
+    /// What is left; none if its amount is not disclosed to us.
+    pub balance: Option<InvoiceBalance>,
+    /// Payments and refunds, oldest first.
+    pub payments: Vec<PaymentLine>,
+    /// Credit notes, oldest first.
+    pub credit_notes: Vec<CreditNote>,
+    /// The account to pay into; none while a lender is the payee, and in lists of invoices.
+    pub bank: Option<BankNotice>,
+    /// Set if this device lacks its amount, or that of a payment or credit note, so that `balance` may be wrong.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_incomplete: Option<bool>,
+}
+
+impl InvoiceSheet {
+    /// What its credit notes take off its total, including the deposit that they free.
+    pub fn credited_total(&self) -> i64 {
+        self.credit_notes.iter().map(|note| note.credited.total()).sum()
+    }
+}
+
+/// The deposits of an order and how much of it is invoiced.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct OrderBalance {
+    /// ISO 4217 code.
+    pub currency: String,
+    /// The order's total.
+    pub total: i64,
+    /// Goods and freight invoiced, less those credited.
+    pub invoiced: i64,
+    /// The deposit that the payment schedule asks for.
+    pub deposit_agreed: i64,
+    /// That deposit and what the schedule asks for before shipment.
+    pub advance_agreed: i64,
+    /// Deposits received, with their bank charges and those settled under the order's contract.
+    pub deposit_received: i64,
+    /// The part of them that invoices have set off.
+    pub deposit_used: i64,
+    /// Payments of its invoices that make up for a deposit which had not come before them.
+    pub deposit_late: i64,
+    /// What is still to come of the agreed deposit.
+    pub deposit_open: i64,
+    /// The deposits and their refunds, oldest first.
+    pub deposits: Vec<PaymentLine>,
+    /// Set if this device lacks the amount of a deposit, or one of its invoices is incomplete.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_incomplete: Option<bool>,
+}
+
+/// How an invoice's total divides into deposit and balance.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct InvoiceSplit {
+    /// Its share of the deposit, received or not.
+    pub deposit: i64,
+    /// What is still to come of that share.
+    pub deposit_open: i64,
+    /// The total less the deposit.
+    pub balance: i64,
+}
+
+/// How the day of a departure is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum DepartureBasis {
+    /// The goods have left.
+    Recorded,
+    /// The shipment's plan names it.
+    Planned,
+    /// A fixed allowance after the invoice's date.
+    Assumed,
+}
+
+/// The departure from which a proposed due date counts.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct DueDeparture {
+    /// Its day.
+    pub day: String,
+    /// How that is known.
+    pub basis: DepartureBasis,
+}
+
+/// The money side of an order, shipment or invoice.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BillingPage {
+    /// Of an order whose prices we read: its balance.
+    pub order: Option<OrderBalance>,
+    /// Its invoices, oldest first; of an invoice, itself. Only that one has its lines.
+    pub invoices: Vec<InvoiceSheet>,
+    /// Of an invoice whose order has a deposit: its deposit and balance.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub split: Option<InvoiceSplit>,
+    /// Of an invoice: an open request for its financing in which we have a part.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub financing_request: Option<String>,
+    /// Of an order or invoice: the account to pay into.
+    pub bank: Option<BankNotice>,
+    /// How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rejected: Option<u32>,
+}
+
+/// A quantity to invoice or credit.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct BillingQuantity {
+    /// The product of an order line.
+    pub product: String,
+    /// How much, in the line's unit.
+    pub quantity: Quantity,
+}
+
+/// An invoice or a credit note to be made. What is left out is proposed; a credit note without `lines`, `freight` and
+/// `reduction` cancels the invoice.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields, default)]
+#[ts(optional_fields)]
+pub struct BillingInput {
+    /// The order or shipment to invoice, or the invoice to credit.
+    pub about: String,
+    /// Of a shipment's orders, the one to invoice. Of an order's shipments, the one to invoice; empty for none.
+    pub source: Option<String>,
+    /// Our own number.
+    pub number: Option<String>,
+    /// The document's date.
+    pub day: Option<String>,
+    /// Of an invoice: the last day for payment.
+    pub due: Option<String>,
+    /// The goods; lines that are not listed are not billed.
+    pub lines: Option<Vec<BillingQuantity>>,
+    /// Freight and insurance.
+    pub freight: Option<i64>,
+    /// An amount to take off beside goods and freight, not negative.
+    pub reduction: Option<i64>,
+    /// Of an invoice: the deposit to set off.
+    pub deposit: Option<i64>,
+    /// The reason for the reduction or the credit note.
+    pub reason: Option<String>,
+    /// Of an invoice: the id of our bank account.
+    pub bank: Option<String>,
+    /// Of an invoice: a note to print on it.
+    pub note: Option<String>,
+    /// Of an invoice: it is meant to bill more than was ordered or shipped.
+    pub exceed: Option<bool>,
+}
+
+/// A line that can be invoiced or credited.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BillableLine {
+    /// The product.
+    pub product: String,
+    /// Its number.
+    pub number: String,
+    /// Its name.
+    pub name: LocalText,
+    /// The unit price.
+    pub price: UnitPrice,
+    /// The quantity ordered; for a credit note, invoiced.
+    pub whole: Quantity,
+    /// The quantity invoiced before; for a credit note, credited before.
+    pub before: Quantity,
+}
+
+/// An invoice or credit note as it would be signed, with all that its form shows.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BillingDraft {
+    /// The order to invoice, or the invoice to credit.
+    pub target: Row,
+    /// The customer's name.
+    pub customer: LocalText,
+    /// The choices for `source`.
+    pub sources: Vec<Row>,
+    /// The chosen one.
+    pub source: Option<String>,
+    /// Our own number.
+    pub number: String,
+    /// Of an invoice: the last day for payment.
+    pub due: Option<String>,
+    /// Of an invoice: the id of our bank account.
+    pub bank: Option<String>,
+    /// Of an invoice against a B/L copy or a letter of credit: what the proposed due date counts from.
+    pub departure: Option<DueDeparture>,
+    /// Of an invoice: what is not recorded of the order's agreed deposit.
+    pub deposit_open: i64,
+    /// The lines to choose from.
+    pub lines: Vec<BillableLine>,
+    /// What it bills.
+    pub billed: Billed,
+    /// Its total, before the deposit.
+    pub total: i64,
+    /// Of an invoice: the deposit that is not set off yet. Of a credit note: the most that can be credited.
+    pub available: i64,
+    /// The numbers of the order's earlier invoices, or of the invoice's earlier credit notes.
+    pub earlier: Vec<String>,
+    /// Why it cannot be signed.
+    pub problems: Vec<UserError>,
+}
+
+/// A deposit on an order, or a payment of an invoice that we received or, as its buyer, sent.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct PaymentInput {
+    /// The order or invoice.
+    pub about: String,
+    /// The amount received or sent, in its currency. Negative for a refund, or to correct a mistake.
+    pub amount: i64,
+    /// The day; none for today.
+    pub day: Option<String>,
+    /// What banks kept of it.
+    pub charges: Option<i64>,
+    /// The bank's or payer's reference.
+    pub reference: Option<String>,
+    /// RecordId of the buyer's report that this confirms.
+    pub confirms: Option<String>,
+    /// Waives the rest of the invoice.
+    pub write_off: Option<bool>,
+}
+
+/// What a customer owes in one currency.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
+pub struct CustomerBalance {
+    /// ISO 4217 code.
+    pub currency: String,
+    /// The sum of open invoices, less what we owe on credited ones.
+    pub open: i64,
+    /// The same by age: not due, and 1–30, 31–60, 61–90 and more days late.
+    pub ageing: [i64; 5],
+    /// Deposits that no invoice has set off.
+    pub deposits: i64,
+    /// The part of agreed orders that is not invoiced.
+    pub uninvoiced: i64,
+}
+
+/// How a customer has paid its settled invoices.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, TS)]
+pub struct PaymentHabit {
+    /// Invoices that it has paid.
+    pub paid: u32,
+    /// Those paid by their due date.
+    pub on_time: u32,
+    /// Mean days late over all of them, rounded.
+    pub mean_days_late: u32,
+    /// The longest delay in days.
+    pub most_days_late: u32,
+}
+
+/// An order of a customer.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CustomerOrder {
+    /// Its row.
+    pub row: Row,
+    /// Its balance, if we read its prices.
+    pub balance: Option<OrderBalance>,
+}
+
+/// What we have sold to a customer, what it owes and how it has paid.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct CustomerAccount {
+    /// By currency.
+    pub balances: Vec<CustomerBalance>,
+    /// How it has paid.
+    pub habit: PaymentHabit,
+    /// Its orders and quotations, newest first.
+    pub orders: Vec<CustomerOrder>,
+    /// Its invoices without their lines: open ones first, then newest first.
+    pub invoices: Vec<InvoiceSheet>,
+    /// The number of orders of which this device lacks an amount, if any. `balances` may then be wrong.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub incomplete: Option<u32>,
+    /// How many of its invoices, credit notes and payments are rejected and so in no balance, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rejected: Option<u32>,
+}

@@ -1,0 +1,60 @@
+//! The calls of `buyers`.
+
+use super::types::{OpinionsPage, TenderOrder, TenderStep};
+use base::error::Result;
+use base::replies::GeneratedFile;
+use systems::marketplace::view::PledgeTotals;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::Review;
+
+calls!(
+    /// The flags and endorsements of a seller or a listing; null under rule set 1.
+    fn opinions(
+        workspace: &Workspace,
+        /// A party or a listing.
+        about: String,
+    ) -> Result<Option<OpinionsPage>> {
+        super::opinions(workspace, &about)
+    }
+
+    /// The quotations or pledges of a tender of which we are a side.
+    fn tender_orders(
+        workspace: &Workspace,
+        /// The tender.
+        subject: String,
+    ) -> Result<Vec<TenderOrder>> {
+        super::orders(workspace, &subject)
+    }
+
+    /// The same side by side, as a workbook.
+    fn tender_export(
+        workspace: &Workspace,
+        /// The tender.
+        subject: String,
+        /// `en`, `zh` or `de`.
+        language: String,
+    ) -> Result<GeneratedFile> {
+        super::export(workspace, &subject, &language)
+    }
+
+    /// The totals of a group order; null while the validators give none.
+    fn pledge_totals(
+        workspace: &Workspace,
+        /// The tender.
+        subject: String,
+    ) -> Result<Option<PledgeTotals>> {
+        super::pledge_totals(workspace, &subject)
+    }
+
+    /// Prepare a pledge, the seller's price or the end of a tender for signing.
+    fn tender_review(
+        workspace: &Workspace,
+        /// The tender.
+        subject: String,
+        /// What to do.
+        step: TenderStep,
+    ) -> Result<Review> {
+        super::review(workspace, &subject, step)
+    }
+);

@@ -1,0 +1,102 @@
+//! Gets the tally of opinions and the totals of a group order, and keeps the last of each for use offline.
+
+use super::tenders;
+use super::types::OpinionsPage;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Party, Subject};
+use node::MarketStatement;
+use serde_json::json;
+use systems::credit::records::credit_file;
+use systems::marketplace::records::{OpinionStance, opinion_subject};
+use systems::marketplace::view::PledgeTotals;
+use systems::{KindId, Payload, RuleSet, State};
+use workspace::open_ledger::Workspace;
+use workspace::reads::Lookups;
+use workspace::records::subjects::parse_payload;
+
+/// The local store's namespace; its keys are the subjects that statements are about.
+const NAMESPACE: &str = "market-statements";
+
+/// The statement about a subject, and whether it is current.
+fn statement(workspace: &Workspace, about: &Subject) -> Result<(Option<MarketStatement>, bool)> {
+    let store = &workspace.local_store;
+    let stored = store.get(NAMESPACE, about.as_str())?;
+    let stored = stored.and_then(|value| serde_json::from_value::<MarketStatement>(value).ok());
+    let Ok(fresh) = workspace.node.market_statement(about) else {
+        return Ok((stored, false));
+    };
+    // Most listings that are looked at have no voices.
+    let is_empty =
+        matches!(&fresh, MarketStatement::Opinions(tally) if tally.flags.total + tally.endorsements.total == 0);
+    let is_news = stored.map_or(!is_empty, |stored| stored != fresh);
+    if is_news && workspace.node.is_light()? {
+        store.put(NAMESPACE, about.as_str(), &json!(fresh))?;
+    }
+    Ok((Some(fresh), true))
+}
+
+/// The opinions of a seller or a listing; none under rule set 1.
+pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<Option<OpinionsPage>> {
+    let about = parse_subject(about)?;
+    let state = workspace.pending_state(&about)?;
+    let (seller, product) = match (about.owner(), state.as_deref()) {
+        (Some(seller), Some(State::Party(_))) => (seller, None),
+        (Some(seller), Some(State::Listing(listing))) => (seller, listing.offered_product()),
+        _ => return Err(ErrorCode::UnknownSubject.at("about").with("value", &about)),
+    };
+    if workspace.node.rule_status().current < RuleSet::Two {
+        return Ok(None);
+    }
+    let own = workspace.pending_state(&opinion_subject(&workspace.party(), &about)?)?;
+    let (statement, current) = statement(workspace, &about)?;
+    Ok(Some(OpinionsPage {
+        tally: match statement {
+            Some(MarketStatement::Opinions(tally)) => Some(*tally),
+            _ => None,
+        },
+        current,
+        own: match own.as_deref() {
+            Some(State::Opinion(own)) if own.stance != OpinionStance::Withdraw => Some(own.stance),
+            _ => None,
+        },
+        order: newest_purchase(workspace, &seller, product)?.map(|order| order.to_string()),
+    }))
+}
+
+/// Our newest order under which we have received goods of the seller, or that product. Our credit file holds all our
+/// goods receipts, however old.
+fn newest_purchase(workspace: &Workspace, seller: &Party, product: Option<&Subject>) -> Result<Option<Subject>> {
+    let (us, theirs) = (workspace.party(), credit_file(seller));
+    if us == *seller {
+        return Ok(None);
+    }
+    let receipts = workspace
+        .node
+        .history_of_kinds(&credit_file(&us), &[KindId::GoodsReceived])?;
+
+    let records = receipts.iter().rev().map(|stored| &stored.record);
+    for record in records.filter(|record| record.subjects().contains(&theirs)) {
+        let Some(Payload::GoodsReceived(receipt)) = parse_payload(record) else {
+            continue;
+        };
+        let state = Lookups::run(|lookups| {
+            let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
+            lookup(&receipt.order).and_then(|state| systems::parts::whole_state(&state, &lookup))
+        })?;
+        let order = state.as_deref().and_then(State::order);
+        if order.is_some_and(|order| order.proves_purchase(&us, seller, product)) {
+            return Ok(Some(receipt.order));
+        }
+    }
+    Ok(None)
+}
+
+/// The totals of a group order: the last known ones if the validators give none now.
+pub(crate) fn pledge_totals(workspace: &Workspace, subject: &str) -> Result<Option<PledgeTotals>> {
+    let (subject, _) = tenders::load(workspace, subject)?;
+    Ok(match statement(workspace, &subject)?.0 {
+        Some(MarketStatement::Pledges(totals)) => Some(totals),
+        _ => None,
+    })
+}

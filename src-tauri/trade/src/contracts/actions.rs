@@ -1,0 +1,226 @@
+//! The available actions on contracts, the answers they await, and reminders of claims.
+
+use base::convert::parse_party;
+use ledger::Party;
+use systems::KindId;
+use systems::contracts::evaluate::Step;
+use systems::contracts::records::{ClauseAmount, Condition};
+use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
+use systems::contracts::wording;
+use systems::marketplace::state::OrderStage;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Bps;
+use systems::view::{ContractView, OrderView};
+use workspace::hooks::system::{AvailableAction, HomeColumn, HomeNote, PendingAction};
+
+/// The action of offering a contract on an order, while one can still be concluded.
+pub(crate) fn order_actions(view: &OrderView, us: &Party, has_set_2: bool) -> Vec<AvailableAction> {
+    let sides = [&view.buyer, &view.seller];
+    let bound = sides.contains(&&PartyRef::Party(*us)) && sides.iter().all(|side| matches!(side, PartyRef::Party(_)));
+    let is_open = matches!(view.stage, OrderStage::Ordered | OrderStage::Agreed);
+    let in_time = is_open && (has_set_2 || view.shipments.is_empty());
+    match bound && in_time && view.contract.is_none() {
+        true => vec![(KindId::ContractOffered, None)],
+        false => Vec::new(),
+    }
+}
+
+/// The actions available to us on a contract.
+pub(crate) fn contract_actions(view: &ContractView, us: &Party, has_set_2: bool) -> Vec<AvailableAction> {
+    let named = |clause: &ClauseView| clause.clause.when == Condition::Failed { inspector: *us };
+    let inspects = view.stage == ContractStage::Binding && view.clauses.iter().any(named);
+    let mut actions: Vec<AvailableAction> = Vec::from_iter(inspects.then_some((KindId::Inspected, None)));
+    let us = us.to_string();
+    if us != view.buyer && us != view.seller {
+        return actions;
+    }
+    let too_early = (!has_set_2).then_some("shared.rule-set");
+    if view.stage == ContractStage::Offered {
+        let first = match (view.owner == us, view.outdated) {
+            (true, Some(_)) => (KindId::FactsStated, too_early),
+            (true, None) => (KindId::ContractAccepted, Some("contracts.own-offer")),
+            (false, outdated) => (KindId::ContractAccepted, outdated.map(|_| "contracts.too-late")),
+        };
+        return vec![first, (KindId::ContractDeclined, None)];
+    }
+    if view.third_party.is_some() && binding_clauses(view).any(is_referable) {
+        actions.push((KindId::ClaimReferred, None));
+    }
+    for (kind, refused) in binding_clauses(view).flat_map(|clause| clause_actions(clause, &us)) {
+        match actions.iter_mut().find(|known| known.0 == kind) {
+            // An action is allowed if any clause allows it.
+            Some(known) => known.1 = known.1.and(refused),
+            None => actions.push((kind, refused)),
+        }
+    }
+    if view.stage != ContractStage::Declined {
+        actions.extend(view.amendment.iter().map(|_| (KindId::AmendmentAnswered, None)));
+        actions.push((KindId::AmendmentOffered, too_early));
+    }
+    actions
+}
+
+fn is_referable(clause: &ClauseView) -> bool {
+    let is_disputed = open_claim(clause).is_some_and(|claim| claim.stage == ClaimStage::Disputed);
+    is_disputed && !is_referred(clause)
+}
+
+fn is_referred(clause: &ClauseView) -> bool {
+    clause.referral.as_ref().is_some_and(|referral| referral.pending)
+}
+
+/// The clauses of a contract that binds both, or did until its order was cancelled.
+fn binding_clauses(view: &ContractView) -> impl Iterator<Item = &ClauseView> {
+    let binds = matches!(view.stage, ContractStage::Binding | ContractStage::Cancelled);
+    view.clauses.iter().filter(move |_| binds)
+}
+
+/// The unpaid claim on a clause.
+fn open_claim(clause: &ClauseView) -> Option<&ContractClaimView> {
+    clause.claim.as_ref().filter(|claim| claim.stage != ClaimStage::Met)
+}
+
+/// The claim open to the creditor on a clause now: by all known facts, or else ignoring those that only the debtor
+/// asserts.
+fn claimable_outcome(clause: &ClauseView) -> Option<&ExplainedOutcome> {
+    let mut evaluation = [Some(&clause.now), clause.without.as_ref()].into_iter().flatten();
+    evaluation.find(|evaluation| evaluation.claim_as_of.is_some())
+}
+
+/// The deadline for the certificates or payment that this clause requires, if it has not passed and they are
+/// outstanding.
+fn open_deadline(clause: &ClauseView) -> Option<String> {
+    let steps = &clause.now.outcome.steps;
+    if steps.iter().any(|step| matches!(step, Step::Cancelled { .. })) {
+        return None;
+    }
+    match (&clause.clause.when, steps.last()) {
+        (Condition::Uncertified { .. } | Condition::Due { .. }, Some(Step::By { at })) => Some(at.to_string()),
+        _ => None,
+    }
+}
+
+fn clause_actions(clause: &ClauseView, us: &str) -> Vec<AvailableAction> {
+    let (owes, open) = (clause.debtor == us, open_claim(clause));
+    let mut actions = Vec::new();
+    if let Some(offer) = open.and_then(|claim| claim.offer.as_ref()) {
+        let own = (offer.by == us).then_some("contracts.own-offer");
+        actions.push((KindId::SettlementAccepted, own));
+    }
+    if owes {
+        match open.map(|claim| (claim.stage, claim.settled)) {
+            Some((ClaimStage::Open, _)) => actions.push((KindId::ClaimDisputed, None)),
+            Some((ClaimStage::Due, false)) => actions.push((KindId::ClaimDisputed, Some("contracts.dispute-late"))),
+            _ => {}
+        }
+        let shown = clause.now.outcome.share == Bps(0) && open_deadline(clause).is_none();
+        if matches!(clause.clause.when, Condition::Uncertified { .. }) && !shown {
+            let late = open_deadline(clause).is_none().then_some("contracts.shown-late");
+            actions.push((KindId::CertificateShown, late));
+        }
+    } else {
+        let nothing = claimable_outcome(clause).is_none().then_some("contracts.nothing-due");
+        actions.push((KindId::ContractClaimed, nothing));
+        let obligation = matches!(clause.clause.when, Condition::Due { .. })
+            && clause.met == Bps(0)
+            && (clause.ended.is_none() || clause.now.outcome.share > Bps(0));
+        if obligation || open.is_some() {
+            actions.push((KindId::ObligationMet, None));
+        }
+    }
+    if open.is_some_and(|claim| !claim.settled) {
+        actions.push((KindId::SettlementOffered, None));
+    }
+    actions
+}
+
+/// The answers that are awaited on a contract.
+pub(crate) fn pending_actions(view: &ContractView) -> Vec<PendingAction> {
+    let answer = |kind, to: &str, until: Option<String>| {
+        let by = if to == view.buyer { &view.seller } else { &view.buyer };
+        PendingAction::between(kind, by, to, until.as_ref())
+    };
+    let offered = (view.stage == ContractStage::Offered).then_some(&view.owner);
+    let conclusion = |owner: &String| match view.outdated {
+        None => answer(KindId::ContractAccepted, owner, None),
+        Some(_) if *owner == view.buyer => answer(KindId::FactsStated, &view.seller, None),
+        Some(_) => answer(KindId::FactsStated, &view.buyer, None),
+    };
+    let amendment = view.amendment.as_ref();
+    let mut pending: Vec<Option<PendingAction>> = vec![
+        offered.and_then(conclusion),
+        amendment.and_then(|offer| answer(KindId::AmendmentAnswered, &offer.by, None)),
+    ];
+    for clause in binding_clauses(view) {
+        if let Some(offer) = open_claim(clause).and_then(|claim| claim.offer.as_ref()) {
+            pending.push(answer(KindId::SettlementAccepted, &offer.by, None));
+        }
+        if let (Condition::Uncertified { .. }, Some(by)) = (&clause.clause.when, open_deadline(clause)) {
+            pending.push(answer(KindId::CertificateShown, &view.buyer, Some(by)));
+        }
+    }
+    pending.into_iter().flatten().collect()
+}
+
+/// The home page entries about money owed under a contract.
+pub(crate) fn home_notes(view: &ContractView, us: &Party) -> Vec<HomeNote> {
+    let us = us.to_string();
+    let other = match us == view.buyer {
+        true => &view.seller,
+        false => &view.buyer,
+    };
+    let is_party = us == view.buyer || us == view.seller;
+    let Some(party) = parse_party(other).filter(|_| is_party) else {
+        return Vec::new();
+    };
+    let note = |clause: &ClauseView| {
+        let (code, column, share, until) = clause_note(clause, clause.debtor == us)?;
+        let share = wording::share_text(share);
+        Some(HomeNote {
+            code,
+            column,
+            party: party.clone(),
+            values: vec![("clause", clause.title.clone()), ("share", share)],
+            until,
+        })
+    };
+    // A referred claim has the entry of its dispute.
+    let clauses = binding_clauses(view).filter(|clause| !is_referred(clause));
+    clauses.filter_map(note).collect()
+}
+
+/// Message code, column, share and deadline.
+type ClauseNote = (&'static str, HomeColumn, Bps, Option<String>);
+
+/// The most urgent note about a clause. A growing amount is only watched, since each new claim has its own waiting
+/// period.
+fn clause_note(clause: &ClauseView, owes: bool) -> Option<ClauseNote> {
+    // Never suggest a claim that would be disputed from the start.
+    let more = Some(&clause.now).filter(|now| now.claim_as_of.is_some());
+    let more = more.map(|now| &now.outcome);
+    if let Some(stopped) = more.filter(|outcome| !owes && !outcome.grows) {
+        return Some(("claim-possible", HomeColumn::Now, stopped.share, None));
+    }
+    if let Some(claim) = open_claim(clause) {
+        let outstanding = Bps(claim.share.0.saturating_sub(clause.met.0));
+        let until = Some(claim.until.clone());
+        return Some(match (claim.stage, owes) {
+            (ClaimStage::Disputed, _) => ("claim-disputed", HomeColumn::Watch, outstanding, None),
+            (ClaimStage::Open, true) => ("claim-received", HomeColumn::Now, outstanding, until),
+            (ClaimStage::Open, false) => ("claim-made", HomeColumn::Waiting, outstanding, until),
+            (_, true) => ("claim-due", HomeColumn::Now, outstanding, None),
+            (_, false) => ("claim-unmet", HomeColumn::Waiting, outstanding, None),
+        });
+    }
+    match (&clause.clause.owes, open_deadline(clause), more) {
+        (ClauseAmount::Once { share }, Some(by), _) if matches!(clause.clause.when, Condition::Due { .. }) => {
+            Some(match owes {
+                true => ("claim-due", HomeColumn::Now, *share, Some(by)),
+                false => ("claim-unmet", HomeColumn::Waiting, *share, Some(by)),
+            })
+        }
+        (.., Some(outcome)) if outcome.grows => Some(("claim-growing", HomeColumn::Watch, outcome.share, None)),
+        (.., Some(outcome)) => Some(("claim-ahead", HomeColumn::Watch, outcome.share, None)),
+        _ => None,
+    }
+}

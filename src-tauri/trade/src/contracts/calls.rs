@@ -1,0 +1,47 @@
+//! The calls of `contracts`.
+
+use super::types::{ContestableEntry, ContractReplay};
+use base::error::Result;
+use systems::contracts::records::Clause;
+use systems::contracts::templates::Template;
+use systems::shared::goods::LocalText;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Clause templates for a contract on an order.
+    fn contract_templates(
+        workspace: &Workspace,
+        /// The order.
+        order: String,
+    ) -> Result<Vec<Template>> {
+        super::clause_templates(workspace, &order)
+    }
+
+    /// Render a clause of a contract on an order as text.
+    fn contract_clause(
+        workspace: &Workspace,
+        /// The order.
+        order: String,
+        /// The clause.
+        clause: Clause,
+    ) -> Result<LocalText> {
+        super::clause_text(workspace, &order, &clause)
+    }
+
+    /// Replay a contract from its records alone.
+    fn contract_replay(
+        workspace: &Workspace,
+        /// The contract.
+        contract: String,
+        /// As of this height; none: the newest.
+        height: Option<u32>,
+    ) -> Result<ContractReplay> {
+        super::replay(workspace, &contract, height)
+    }
+
+    /// The entries of our credit file that count against us and can be contested.
+    fn credit_entries(workspace: &Workspace) -> Result<Vec<ContestableEntry>> {
+        super::contestable_entries(workspace)
+    }
+);

@@ -1,0 +1,89 @@
+//! Contract use cases: drafting clauses, claims and settlements, and replaying a contract for audit.
+
+mod actions;
+mod amendments;
+pub mod calls;
+mod clauses;
+mod disputes;
+mod earlier;
+pub mod pdf;
+pub mod penalties;
+mod replay;
+mod sign_preview;
+mod types;
+mod weights;
+
+use crate::marketplace::unread_amount::unread_amount_error;
+use base::error::{Result, UserError};
+use clauses::{clause_templates, clause_text};
+use disputes::contestable_entries;
+use ledger::{Party, Record};
+use replay::replay;
+use systems::{Payload, RuleSet};
+use workspace::hooks::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::types::SigningEffect;
+
+/// The contracts system.
+pub struct Contracts;
+
+impl BusinessSystem for Contracts {
+    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
+        match view {
+            View::Dispute(view) => disputes::complete_view(workspace, view),
+            _ => Ok(()),
+        }
+    }
+
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        let has_set_2 = || viewer.workspace.node.rule_status().current >= RuleSet::Two;
+        match view {
+            View::Order(view) => actions::order_actions(view, &viewer.us, has_set_2()),
+            View::Contract(view) => actions::contract_actions(view, &viewer.us, has_set_2()),
+            View::Dispute(view) => disputes::actions(view, &viewer.us),
+            _ => Vec::new(),
+        }
+    }
+
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
+        match view {
+            View::Contract(view) => actions::pending_actions(view),
+            _ => Vec::new(),
+        }
+    }
+
+    fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
+        match view {
+            View::Contract(view) => actions::home_notes(view, us),
+            View::Dispute(view) => Vec::from_iter(disputes::home_note(view, us)),
+            _ => Vec::new(),
+        }
+    }
+
+    fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        earlier::complete_payload(workspace, payload)
+    }
+
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+        disputes::forwarded_fields(workspace, payload)
+    }
+
+    fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
+        earlier::check_acceptance(workspace, payload)
+    }
+
+    fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
+        sign_preview::agreed_amount(workspace, payload)?
+            .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        let mut effects = sign_preview::signing_effects(signing)?;
+        effects.extend(amendments::signing_effects(signing)?);
+        effects.extend(earlier::signing_effects(signing)?);
+        effects.extend(disputes::signing_effects(signing)?);
+        Ok(effects)
+    }
+}

@@ -1,0 +1,106 @@
+//! Collects the data for a contract's statement of penalties.
+
+use super::penalties::{Claim, ClaimStatus, Penalties};
+use crate::papers::consignment;
+use crate::papers::consignment::order::OrderHistory;
+use crate::papers::report_data::PdfData;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use systems::contracts::view::{ClaimStage, ClauseView, ContractClaimView, ContractStage, ExplainedOutcome};
+use systems::shared::money::{Bps, Money};
+use systems::view::ContractView;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::timeline;
+use workspace::records::private::PRINTED_NOTE_FIELDS;
+
+/// The statement of penalties as of now.
+pub fn penalties_pdf(workspace: &Workspace, view: &ContractView) -> Result<PdfData<Penalties>> {
+    let bound = matches!(view.stage, ContractStage::Binding | ContractStage::Cancelled);
+    let claims: Vec<Claim> = view.clauses.iter().enumerate().flat_map(clause_claims).collect();
+    if !bound || claims.is_empty() {
+        return Err(ErrorCode::PaperTooEarly.into());
+    }
+    let pending = PendingView::new(workspace);
+    let order = OrderHistory::read(&pending, &parse_subject(&view.order)?)?;
+    let deal = consignment::of_order(&pending, &order, order.issued())?;
+    let mut sources = deal.sources;
+    for (_, fields) in &mut sources {
+        fields.retain(|field| !PRINTED_NOTE_FIELDS.contains(field));
+    }
+    // The records of conclusion, claims, disputes, settlements and payments.
+    let history = timeline::history(workspace, &parse_subject(&view.subject)?)?;
+    let contract_records = history.iter().map(|history| &history.stored.record);
+    let contract_records = contract_records.filter(|record| record.kind().without_form().starts_with("contracts."));
+    let contract_records = contract_records.map(|record| record.id());
+    for record in claims
+        .iter()
+        .flat_map(|claim| claim.records.clone())
+        .chain(contract_records)
+    {
+        if sources.iter().all(|(known, _)| *known != record) {
+            sources.push((record, Vec::new()));
+        }
+    }
+    Ok(PdfData {
+        content: Penalties {
+            contract: view.number.clone(),
+            order: order.view.number,
+            seller: deal.seller,
+            buyer: deal.buyer,
+            value: deal.charges.map(|charges| Money {
+                amount: charges.total,
+                currency: charges.currency,
+            }),
+            claims,
+        },
+        record: None,
+        source_records: sources,
+    })
+}
+
+/// The entries for a clause: its claim, and what has accrued since or without one.
+fn clause_claims((place, clause): (usize, &ClauseView)) -> Vec<Claim> {
+    let line = |evaluation: &ExplainedOutcome, share: Bps, status| Claim {
+        clause: u8::try_from(place + 1).unwrap_or(u8::MAX),
+        text: clause.text.clone(),
+        debtor: clause.clause.debtor(),
+        steps: evaluation.lines.clone(),
+        claimed_before: Bps(0),
+        share,
+        outstanding: Bps(share.0.saturating_sub(clause.met.0)),
+        status,
+        until: None,
+        records: evaluation.outcome.records.clone(),
+    };
+    let now = &clause.now;
+    let mut lines = match &clause.claim {
+        None => vec![line(now, now.outcome.share, ClaimStatus::Running)],
+        Some(claim) => vec![claim_entry(claim, line)],
+    };
+    if let (Some(claim), Some(_)) = (&clause.claim, &now.claim_as_of) {
+        let before = claim.share.max(clause.met);
+        let more = Bps(now.outcome.share.0.saturating_sub(before.0));
+        lines.push(Claim {
+            claimed_before: before,
+            outstanding: more,
+            ..line(now, more, ClaimStatus::Running)
+        });
+    }
+    lines.retain(|line| line.share > Bps(0));
+    lines
+}
+
+fn claim_entry(claim: &ContractClaimView, line: impl Fn(&ExplainedOutcome, Bps, ClaimStatus) -> Claim) -> Claim {
+    let status = match claim.stage {
+        ClaimStage::Open => ClaimStatus::Open,
+        ClaimStage::Due => ClaimStatus::Due,
+        ClaimStage::Disputed => ClaimStatus::Disputed,
+        ClaimStage::Met => ClaimStatus::Met,
+    };
+    let until = (status == ClaimStatus::Open).then_some(&claim.until);
+    Claim {
+        until: until.and_then(|until| until.parse().ok()),
+        ..line(&claim.reckoned, claim.share, status)
+    }
+}

@@ -1,0 +1,333 @@
+//! The available and pending actions on listings, certificates, reviews, orders and invoices. Actions that a side can
+//! never take are omitted.
+
+use crate::packing;
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::{Party, Subject};
+use systems::marketplace::state::OrderStage;
+use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::supply_chain::view::ProductView;
+use systems::view::{CertificateView, InvoiceView, ListingView, OrderView, ReviewView};
+use systems::{KindId, RuleSet};
+use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::rows::{MAX_ROWS_SCANNED, newest_rows};
+use workspace::reads::Lookups;
+
+/// Whether `us` acts for `side`: it is that side, or it is the other side and `side` is a partner without a key.
+fn acts_for(us: &Party, side: &PartyRef, other: &PartyRef) -> bool {
+    let we = PartyRef::Party(*us);
+    *side == we || (matches!(side, PartyRef::Partner(_)) && *other == we)
+}
+
+const fn is_keyless(side: &PartyRef) -> bool {
+    matches!(side, PartyRef::Partner(_))
+}
+
+/// The action that quotes to a partner or to another firm.
+pub(crate) fn quotation_action(workspace: &Workspace) -> AvailableAction {
+    let is_early = workspace.node.rule_status().current < RuleSet::Two;
+    (KindId::QuotationIssued, is_early.then_some("shared.rule-set"))
+}
+
+/// The actions available to `us` on an order.
+pub(crate) fn order_actions(view: &OrderView, us: &Party) -> Vec<AvailableAction> {
+    let buys = acts_for(us, &view.buyer, &view.seller);
+    let sells = acts_for(us, &view.seller, &view.buyer);
+    if !buys && !sells {
+        return Vec::new();
+    }
+    match view.stage {
+        OrderStage::Declined => Vec::new(),
+        OrderStage::Agreed | OrderStage::Cancelled => agreed_order_actions(view, us, buys, sells),
+        _ => negotiation_actions(view, buys, sells),
+    }
+}
+
+/// The actions available before the order is binding.
+fn negotiation_actions(view: &OrderView, buys: bool, sells: bool) -> Vec<AvailableAction> {
+    let in_time = view.over.then_some("marketplace.offer-over");
+    let mut actions = Vec::new();
+    match view.stage {
+        OrderStage::Quoted if is_keyless(&view.buyer) => actions.push((KindId::OrderEntered, None)),
+        OrderStage::Quoted if buys => actions.push((KindId::Ordered, in_time)),
+        OrderStage::Ordered if sells => actions.push((KindId::OrderAccepted, in_time)),
+        _ => {}
+    }
+    if sells {
+        actions.push((KindId::Quoted, None));
+    }
+    actions.push((KindId::OrderDeclined, None));
+    actions
+}
+
+fn millionths(quantity: &Quantity) -> i64 {
+    quantity.millionths().unwrap_or_default()
+}
+
+fn is_open(status: ReturnStatus) -> bool {
+    matches!(status, ReturnStatus::Asked | ReturnStatus::Agreed)
+}
+
+/// The actions available on an agreed or cancelled order: goods in transit still arrive after a cancellation.
+fn agreed_order_actions(view: &OrderView, us: &Party, buys: bool, sells: bool) -> Vec<AvailableAction> {
+    let agreed = view.stage == OrderStage::Agreed;
+    let has_open_return = view.returns.iter().any(|goods_return| is_open(goods_return.standing));
+    let return_requested = view
+        .returns
+        .iter()
+        .any(|goods_return| goods_return.standing == ReturnStatus::Asked);
+    let mut actions = Vec::new();
+    if agreed && view.change.is_some() {
+        actions.push((KindId::ChangeAnswered, None));
+    }
+    if buys {
+        let sent = view.shipments.is_empty().then_some("marketplace.not-delivered");
+        actions.push((KindId::GoodsReceived, sent));
+        let mut lines = view.lines.iter();
+        if lines.any(|line| millionths(&line.received) > millionths(&line.returned)) {
+            actions.push((KindId::ReturnAsked, None));
+        }
+    }
+    if has_open_return && (buys || return_requested) {
+        actions.push((KindId::ReturnAnswered, None));
+    }
+    if has_open_return && sells {
+        actions.push((KindId::ReturnClosed, None));
+    }
+    let we_buy = view.buyer == PartyRef::Party(*us);
+    let refunded = |status| matches!(status, ReturnStatus::Reported | ReturnStatus::Unpaid);
+    if we_buy && view.returns.iter().any(|goods_return| refunded(goods_return.standing)) {
+        actions.push((KindId::RefundAnswered, None));
+    }
+    if view.seller == PartyRef::Party(*us) {
+        actions.push((KindId::Invoiced, None));
+    }
+    if (agreed && !view.complete) || has_open_return {
+        actions.push((KindId::ShipmentPlanned, None));
+    }
+    if agreed {
+        actions.push((KindId::ChangeOffered, None));
+        let has_uncounted_arrival = view
+            .shipments
+            .iter()
+            .any(|sent| sent.arrived.is_some() && !sent.counted);
+        let bound = (!view.in_vain).then_some("marketplace.bound");
+        let uncounted = (we_buy && has_uncounted_arrival).then_some("marketplace.uncounted");
+        actions.push((KindId::OrderDeclined, bound.or(uncounted)));
+    }
+    actions
+}
+
+/// The actions available to `us` on an invoice.
+pub(crate) fn invoice_actions(view: &InvoiceView, us: &Party) -> Vec<AvailableAction> {
+    let (text, we) = (us.to_string(), PartyRef::Party(*us));
+    let settled = view.standing == InvoiceStatus::Settled;
+    let mut actions = Vec::new();
+    if view.buyer == we && !settled {
+        let already_acknowledged = (view.owed == Some(true)).then_some("marketplace.owed");
+        actions.push((KindId::InvoiceAnswered, already_acknowledged));
+        actions.push((KindId::InvoicePaid, None));
+    }
+    if *view.lender.as_ref().unwrap_or(&view.seller) == text && !settled {
+        actions.push((KindId::PaymentConfirmed, None));
+    }
+    actions
+}
+
+/// The seller's credit note on an invoice.
+pub(crate) fn credit_action(workspace: &Workspace, view: &InvoiceView, us: &Party) -> Option<AvailableAction> {
+    let is_early = workspace.node.rule_status().current < RuleSet::Two;
+    let is_pledged = view.lender.is_some() && view.standing != InvoiceStatus::Settled;
+    let refusal = (is_early.then_some("shared.rule-set")).or(is_pledged.then_some("marketplace.credit-pledged"));
+    (view.seller == us.to_string()).then_some((KindId::Credited, refusal))
+}
+
+/// Invoicing a shipment, if it carries goods that we sell.
+pub(crate) fn shipment_action(viewer: &Viewer<'_>, shipment: &str) -> Option<AvailableAction> {
+    let Viewer {
+        workspace, us, lookups, ..
+    } = viewer;
+    let orders = lookups.value(packing::query::orders_of(workspace, &shipment.parse().ok()?).map(Some))?;
+    let pending = PendingView::new(workspace);
+    let sells = orders.iter().any(|order| {
+        let state = lookups.value(pending.try_state(order));
+        let facts = state.as_ref().and_then(|state| state.order());
+        facts.is_some_and(|facts| *facts.seller == PartyRef::Party(*us))
+    });
+    sells.then_some((KindId::Invoiced, None))
+}
+
+/// Builds a pending action. If `by` is a partner without a key, the other side acts for it.
+fn pending_action(kind: KindId, by: &PartyRef, to: &PartyRef, until: Option<&String>) -> PendingAction {
+    let (by, to) = if matches!(by, PartyRef::Partner(_)) {
+        (to, by)
+    } else {
+        (by, to)
+    };
+    PendingAction {
+        kind,
+        by: by.clone(),
+        to: to.clone(),
+        until: until.cloned(),
+    }
+}
+
+/// The pending actions on an order.
+pub(crate) fn order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
+    let (buyer, seller, until) = (&view.buyer, &view.seller, view.until.as_ref());
+    match view.stage {
+        OrderStage::Enquired => vec![pending_action(KindId::Quoted, seller, buyer, None)],
+        // The order of a partner without a key arrives by other means.
+        OrderStage::Quoted if !view.over && is_keyless(buyer) => vec![PendingAction {
+            kind: KindId::Ordered,
+            by: buyer.clone(),
+            to: seller.clone(),
+            until: view.until.clone(),
+        }],
+        OrderStage::Quoted if !view.over => vec![pending_action(KindId::Ordered, buyer, seller, until)],
+        OrderStage::Ordered if !view.over => vec![pending_action(KindId::OrderAccepted, seller, buyer, until)],
+        OrderStage::Agreed | OrderStage::Cancelled => agreed_order_pending_actions(view),
+        _ => Vec::new(),
+    }
+}
+
+fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
+    let (buyer, seller) = (&view.buyer, &view.seller);
+    let mut pending = Vec::new();
+    let agreed = view.stage == OrderStage::Agreed;
+    if let Some(change) = view.change.as_ref().filter(|_| agreed) {
+        let buyers = matches!(buyer, PartyRef::Party(party) if party.to_string() == change.by);
+        let (by, to) = if buyers { (seller, buyer) } else { (buyer, seller) };
+        pending.push(pending_action(KindId::ChangeAnswered, by, to, None));
+    }
+    if agreed && view.shipments.is_empty() {
+        pending.push(pending_action(KindId::ShipmentPlanned, seller, buyer, Some(&view.by)));
+    }
+    if view.shipments.iter().any(|sent| sent.to_count) && matches!(buyer, PartyRef::Party(_)) {
+        pending.push(pending_action(KindId::GoodsReceived, buyer, seller, None));
+    }
+    if is_unbilled(view) {
+        pending.push(pending_action(KindId::Invoiced, seller, buyer, None));
+    }
+    for goods_return in &view.returns {
+        match goods_return.standing {
+            ReturnStatus::Asked => pending.push(pending_action(KindId::ReturnAnswered, seller, buyer, None)),
+            ReturnStatus::Agreed => pending.push(pending_action(KindId::ReturnClosed, seller, buyer, None)),
+            ReturnStatus::Reported if matches!(buyer, PartyRef::Party(_)) => {
+                pending.push(pending_action(KindId::RefundAnswered, buyer, seller, None));
+            }
+            ReturnStatus::Reported | ReturnStatus::Unpaid | ReturnStatus::Ended | ReturnStatus::Refunded => {}
+        }
+    }
+    pending
+}
+
+/// Whether the buyer has received and retained goods but no invoice exists. Any invoice clears this, whatever it
+/// covers.
+fn is_unbilled(view: &OrderView) -> bool {
+    let retains_goods = view.lines.iter().any(|line| {
+        // Rejected goods are usually also returned, so do not count them twice.
+        let gone = millionths(&line.rejected).max(millionths(&line.returned));
+        millionths(&line.received) > gone
+    });
+    retains_goods && view.invoices.is_empty() && matches!(view.seller, PartyRef::Party(_))
+}
+
+/// The pending actions on an invoice. A disputed invoice has none: the parties must settle it between them.
+pub(crate) fn invoice_pending_actions(view: &InvoiceView) -> Vec<PendingAction> {
+    let payee = view.lender.as_ref().unwrap_or(&view.seller);
+    let (Ok(seller), Ok(payee)) = (view.seller.parse::<Party>(), payee.parse::<Party>()) else {
+        return Vec::new();
+    };
+    let (buyer, seller, payee, due) = (
+        &view.buyer,
+        PartyRef::Party(seller),
+        PartyRef::Party(payee),
+        Some(&view.due),
+    );
+    match view.standing {
+        // A buyer without a key cannot acknowledge a debt, and the seller must not do so for it.
+        InvoiceStatus::Open if matches!(buyer, PartyRef::Partner(_)) => Vec::new(),
+        InvoiceStatus::Open => vec![pending_action(KindId::InvoiceAnswered, buyer, &seller, due)],
+        InvoiceStatus::Owed => vec![pending_action(KindId::InvoicePaid, buyer, &payee, due)],
+        InvoiceStatus::Reported => vec![pending_action(KindId::PaymentConfirmed, &payee, buyer, None)],
+        InvoiceStatus::Disputed | InvoiceStatus::Settled => Vec::new(),
+    }
+}
+
+/// The actions available to `us` on a listing.
+pub(crate) fn listing_actions(viewer: &Viewer<'_>, view: &ListingView) -> Vec<AvailableAction> {
+    let Viewer {
+        workspace, us, lookups, ..
+    } = viewer;
+    if view.seller == us.to_string() {
+        let ended = !view.on_offer && !view.recalled;
+        return vec![
+            (KindId::ListingChanged, None),
+            (KindId::ListingEnded, ended.then_some("marketplace.already-ended")),
+        ];
+    }
+    let mut actions = Vec::new();
+    if view.on_offer {
+        actions.extend([(KindId::Ordered, None), (KindId::Enquired, None)]);
+    }
+    if lookups.value(has_received_product(workspace, view, us).map(Some)) == Some(true) {
+        actions.push((KindId::Reviewed, None));
+    }
+    actions.push((KindId::Certified, None));
+    actions
+}
+
+/// Whether `us` has confirmed receipt of the listed product.
+fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool> {
+    for row in newest_rows(workspace, &["order"], "all", MAX_ROWS_SCANNED)? {
+        let entry = workspace.node.entry(&parse_subject(&row.subject)?)?;
+        let state = Lookups::run(|lookups| {
+            let lookup = |part: &Subject| lookups.value(workspace.try_state(part));
+            systems::parts::whole_state(&entry?.state, &lookup)
+        })?;
+        let received = state.as_ref().and_then(|state| state.order()).is_some_and(|order| {
+            let mut lines = order.lines.iter().zip(order.received_amounts);
+            *order.buyer == PartyRef::Party(*us)
+                && lines.any(|(line, received)| *received > 0 && line.product.as_str() == view.product)
+        });
+        if received {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The actions available to `us` on a certificate.
+pub(crate) fn certificate_actions(view: &CertificateView, us: &Party) -> Vec<AvailableAction> {
+    let revoked = view.revoked.as_ref().map(|_| "marketplace.already-ended");
+    match view.issuer == us.to_string() {
+        true => vec![(KindId::CertificateRevoked, revoked)],
+        false => Vec::new(),
+    }
+}
+
+/// The actions available to `us` on a review.
+pub(crate) fn review_actions(view: &ReviewView, us: &Party) -> Vec<AvailableAction> {
+    let seller = view.listing.parse::<Subject>().ok().and_then(|listing| listing.owner());
+    match seller == Some(*us) {
+        true => vec![(
+            KindId::ReviewAnswered,
+            view.reply.as_ref().map(|_| "marketplace.review-reply"),
+        )],
+        false => Vec::new(),
+    }
+}
+
+/// The marketplace action on a product: its owner may list it, others may certify it.
+pub(crate) fn product_action(view: &ProductView, ours: bool) -> Option<AvailableAction> {
+    match (ours, &view.listing) {
+        (true, None) => Some((KindId::Listed, None)),
+        (true, Some(_)) => None,
+        (false, _) => Some((KindId::Certified, None)),
+    }
+}

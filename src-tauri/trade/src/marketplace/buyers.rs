@@ -1,0 +1,43 @@
+//! The actions on a tender, and what signing an opinion, a tender or a pledge makes public.
+
+use base::error::Result;
+use ledger::{Party, Subject};
+use systems::marketplace::records::OpinionStance;
+use systems::shared::goods::PartyRef;
+use systems::view::TenderView;
+use systems::{KindId, Payload};
+use workspace::hooks::effects::{effect_message, party_effect};
+use workspace::hooks::system::{AvailableAction, SigningContext};
+use workspace::signing::types::SigningEffect;
+
+/// The actions available to `us` on a tender. Pledging and pricing are steps of `tender-review`.
+pub(super) fn tender_actions(view: &TenderView, us: &Party) -> Vec<AvailableAction> {
+    let us = us.to_string();
+    let takes_part = view.buyer == us || view.seller.as_ref() == Some(&us);
+    match takes_part {
+        true if !view.closed => vec![(KindId::TenderClosed, None)],
+        false if view.open && view.seller.is_none() => vec![(KindId::QuotationIssued, None)],
+        _ => Vec::new(),
+    }
+}
+
+/// Says who learns what, since these records tell others of a trade.
+pub(super) fn publicity(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
+    let (code, seller) = match signing.payload {
+        Payload::OpinionStated(record) => match record.stance {
+            OpinionStance::Flag | OpinionStance::Endorse => ("consequence.opinion-public", record.about.owner()),
+            OpinionStance::Reply => ("consequence.reply-public", None),
+            OpinionStance::Withdraw => return Ok(None),
+        },
+        Payload::TenderOpened(record) => match record.listing.as_ref().and_then(Subject::owner) {
+            None => ("consequence.tender-public", None),
+            seller => ("consequence.group-public", seller),
+        },
+        Payload::Enquired(record) if record.group.is_some() => ("consequence.pledge-counted", Some(record.seller)),
+        _ => return Ok(None),
+    };
+    Ok(Some(match seller {
+        Some(seller) => party_effect(signing.workspace, code, &PartyRef::Party(seller))?,
+        None => effect_message(code, []),
+    }))
+}

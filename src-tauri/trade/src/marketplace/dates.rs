@@ -1,0 +1,47 @@
+//! The dates of invoices and quotations that count by the signer's clock rather than by the witnessed time.
+
+use base::error::{Result, UserError};
+use ledger::Time;
+use systems::marketplace::records::PaymentPeriod;
+use systems::{Payload, RuleSet, State};
+use workspace::open_ledger::Workspace;
+
+/// The rule against an expired offer.
+pub const OFFER_OVER: &str = "marketplace.offer-over";
+
+/// Whether the rules count an invoice's payment period from its own date.
+pub fn invoices_are_dated(workspace: &Workspace) -> bool {
+    workspace.node.rule_status().current >= RuleSet::Three
+}
+
+/// An order's payment period from `start`.
+pub fn payment_period(order: Option<&State>, start: Time) -> Option<PaymentPeriod> {
+    let State::Order(order) = order? else { return None };
+    let days = order.periods.map_or(0, |periods| periods.payment);
+    Some(PaymentPeriod { start, days })
+}
+
+/// Gives today's date to an invoice that states none.
+pub(super) fn date_invoice(workspace: &Workspace, payload: &mut Payload) -> Result<()> {
+    if let Payload::Invoiced(invoice) = payload
+        && invoice.payment_period.is_none()
+        && invoices_are_dated(workspace)
+    {
+        let order = workspace.pending_state(&invoice.order)?;
+        invoice.payment_period = payment_period(order.as_deref(), workspace.clock.now());
+    }
+    Ok(())
+}
+
+/// The rules take an expired quotation to a partner, but one that has expired before it is signed is mistyped.
+pub(super) fn expired_quotation_error(workspace: &Workspace, payload: &Payload) -> Option<UserError> {
+    let until = match payload {
+        Payload::QuotationIssued(quotation) => quotation.until,
+        Payload::Quoted(quotation) => quotation.until,
+        _ => return None,
+    };
+    (until <= workspace.clock.now()).then(|| UserError {
+        field: Some("until".to_owned()),
+        ..UserError::relayed(OFFER_OVER)
+    })
+}

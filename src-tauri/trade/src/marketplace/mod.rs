@@ -1,0 +1,119 @@
+//! Marketplace use cases: listings, certificates and reviews, orders and invoices.
+
+mod actions;
+mod bank_warnings;
+mod buyers;
+pub mod calls;
+mod cargo;
+pub mod dates;
+pub mod home;
+mod pictures;
+mod rejected_billing;
+mod sign_preview;
+mod types;
+pub mod unread_amount;
+
+use crate::billing::query::bank::attach_account;
+use crate::sales::types::CustomerTerms;
+use base::error::{Result, UserError};
+use ledger::{Hash, Record, Subject};
+use systems::Payload;
+use unread_amount::{incomplete_balance_warning, unread_amount_error};
+use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{Details as _, DetailsReader};
+use workspace::signing::types::SigningEffect;
+
+/// The marketplace system.
+pub struct Marketplace;
+
+impl BusinessSystem for Marketplace {
+    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
+        match view {
+            View::Order(order) => cargo::fill_packed_quantities(workspace, order),
+            _ => Ok(()),
+        }
+    }
+
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        let us = &viewer.us;
+        match view {
+            View::Product(view) => Vec::from_iter(actions::product_action(view, viewer.is_owner)),
+            View::Partner(_) if viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
+            View::Party(_) if !viewer.is_owner => vec![actions::quotation_action(viewer.workspace)],
+            View::Listing(view) => actions::listing_actions(viewer, view),
+            View::Certificate(view) => actions::certificate_actions(view, us),
+            View::Review(view) => actions::review_actions(view, us),
+            View::Tender(view) => buyers::tender_actions(view, us),
+            View::Order(view) => actions::order_actions(view, us),
+            View::Invoice(view) => {
+                let credit = actions::credit_action(viewer.workspace, view, us);
+                actions::invoice_actions(view, us).into_iter().chain(credit).collect()
+            }
+            View::Shipment(view) => Vec::from_iter(actions::shipment_action(viewer, &view.subject)),
+            _ => Vec::new(),
+        }
+    }
+
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
+        match view {
+            View::Order(view) => actions::order_pending_actions(view),
+            View::Invoice(view) => actions::invoice_pending_actions(view),
+            _ => Vec::new(),
+        }
+    }
+
+    fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        dates::date_invoice(workspace, payload).map(|()| None)
+    }
+
+    fn check(&self, workspace: &Workspace, payload: &Payload, _earlier: &[Record]) -> Result<Option<UserError>> {
+        Ok(dates::expired_quotation_error(workspace, payload))
+    }
+
+    fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
+        sign_preview::agreed_amount(workspace, payload)?
+            .map_or(Ok(None), |theirs| unread_amount_error(workspace, &theirs))
+    }
+
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        match payload {
+            Payload::GoodsReceived(_) => Some("consequence.permanent"),
+            Payload::Listed(_) | Payload::ListingChanged(_) | Payload::ListingEnded(_) => {
+                Some("consequence.page-replaced")
+            }
+            Payload::Certified(_) | Payload::TenderOpened(_) => Some("consequence.ended"),
+            Payload::OpinionStated(_) => Some("consequence.opinion-replaced"),
+            _ => None,
+        }
+    }
+
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        let mut effects = bank_warnings::bank_warnings(signing)?;
+        effects.extend(sign_preview::signing_effects(signing)?);
+        effects.extend(rejected_billing::warning(signing)?);
+        effects.extend(buyers::publicity(signing)?);
+        effects.extend(incomplete_balance_warning(signing.workspace, signing.payload)?);
+        Ok(effects)
+    }
+
+    fn complete_private_fields(
+        &self,
+        workspace: &Workspace,
+        payload: &Payload,
+        private: &mut PrivateValues,
+    ) -> Result<()> {
+        attach_account(workspace, payload, private)
+    }
+
+    fn personal_fields(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(Hash, &'static str)>> {
+        // A customer's terms hold its delivery addresses.
+        let versions = DetailsReader::new(workspace)?.versions::<CustomerTerms>(partner)?;
+        Ok(versions
+            .into_iter()
+            .map(|record| (record, CustomerTerms::NAME))
+            .collect())
+    }
+}

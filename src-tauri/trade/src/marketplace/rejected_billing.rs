@@ -1,0 +1,35 @@
+//! Warns before an invoice or payment is signed that may repeat a rejected one.
+
+use crate::billing::query::invoice::TRANSFER_FIELD;
+use crate::billing::query::rejected;
+use base::error::Result;
+use std::collections::BTreeSet;
+use systems::Payload;
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::signing::types::SigningEffect;
+
+pub(super) fn warning(signing: &SigningContext<'_>) -> Result<Option<SigningEffect>> {
+    let is_transfer = signing
+        .private
+        .is_some_and(|fields| fields.contains_key(TRANSFER_FIELD));
+    let about = match signing.payload {
+        Payload::Invoiced(record) => &record.order,
+        Payload::InvoicePaid(record) => &record.invoice,
+        Payload::PaymentConfirmed(record) => &record.invoice,
+        Payload::Credited(record) => &record.invoice,
+        Payload::MarketplaceAnnotated(record) if is_transfer => &record.about,
+        _ => return Ok(None),
+    };
+    let mut subjects = BTreeSet::from([about.to_string()]);
+    // The same money may have been entered as the order's deposit.
+    if about.type_name() == "invoice"
+        && let Some(View::Invoice(invoice)) = PendingView::new(signing.workspace).view(about)?
+    {
+        subjects.insert(invoice.order);
+    }
+    let count = rejected::count(signing.workspace, subjects, None)?;
+    Ok(count.map(|_| effect_message("consequence.billing-rejected", [])))
+}

@@ -1,0 +1,122 @@
+//! Previews the effects of signing a record about listings, certificates, orders or invoices.
+
+use super::unread_amount::prices_record;
+use base::convert::parse_party;
+use base::error::Result;
+use ledger::{Party, Record, Subject, Time};
+use print::values;
+use systems::Payload;
+use systems::marketplace::records::{Change, InvoiceAnswered, Ordered};
+use systems::shared::goods::PartyRef;
+use workspace::hooks::effects::{
+    effect_message, entered_prices, invoice_amount, load_order, order_total, order_total_by_subject,
+    past_delivery_warning, prices_total,
+};
+use workspace::hooks::system::SigningContext;
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::query::{names, views};
+use workspace::records::compose::PrivateValues;
+use workspace::records::private::find_record;
+use workspace::records::subjects::creating_record;
+use workspace::signing::types::SigningEffect;
+
+/// The record with the private amount that one of our kinds binds its author to.
+pub(super) fn agreed_amount(workspace: &Workspace, payload: &Payload) -> Result<Option<Record>> {
+    Ok(match payload {
+        Payload::Ordered(record) => record.quotation.map_or(Ok(None), |id| find_record(workspace, &id))?,
+        Payload::OrderAccepted(record) => prices_record(workspace, &record.order)?,
+        Payload::OrderConfirmed(record) => prices_record(workspace, &record.order)?,
+        Payload::ChangeAnswered(record) if matches!(record.agreed, Some(Change::Lines(_))) => {
+            find_record(workspace, &record.offer)?
+        }
+        Payload::InvoiceAnswered(record) if record.owed => creating_record(workspace, &record.invoice)?,
+        _ => None,
+    })
+}
+
+/// The effects of signing one of our kinds.
+pub(super) fn signing_effects(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let SigningContext {
+        workspace,
+        us,
+        payload,
+        private,
+    } = *signing;
+    match payload {
+        Payload::CertificateRevoked(_) => Ok(vec![effect_message("consequence.backing-ends", [])]),
+        Payload::Quoted(record) => Ok(Vec::from_iter(past_delivery_warning(workspace, record.delivery.by))),
+        Payload::QuotationIssued(record) => Ok(Vec::from_iter(past_delivery_warning(workspace, record.delivery.by))),
+        Payload::Ordered(record) => preview_order(workspace, us, record, private),
+        Payload::OrderAccepted(record) => preview_acceptance(workspace, &record.order),
+        Payload::Invoiced(record) => preview_further_invoice(workspace, &record.order),
+        Payload::InvoiceAnswered(record) if record.owed => preview_invoice_acknowledgement(workspace, record),
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// Uses the prices being entered, or else those of the accepted quotation.
+fn preview_order(
+    workspace: &Workspace,
+    us: &Party,
+    record: &Ordered,
+    private: Option<&PrivateValues>,
+) -> Result<Vec<SigningEffect>> {
+    let amount = match (entered_prices(private), record.subject(us)) {
+        (Some(prices), _) => Some(prices_total(prices)),
+        (None, Ok(subject)) => order_total_by_subject(workspace, &subject)?,
+        _ => None,
+    };
+    let party = names::display_name(workspace, &PartyRef::Party(record.seller))?;
+    let binds = amount.map(|amount| {
+        let amount = values::money(&amount);
+        effect_message("consequence.order-binds", [("party", party), ("amount", amount)])
+    });
+    let late = past_delivery_warning(workspace, record.delivery.by);
+    Ok(binds.into_iter().chain(late).collect())
+}
+
+fn preview_acceptance(workspace: &Workspace, subject: &Subject) -> Result<Vec<SigningEffect>> {
+    let Some(order) = load_order(workspace, subject)? else {
+        return Ok(Vec::new());
+    };
+    let delivers = order.delivery.as_ref().map(|delivery| {
+        let place = values::place(&delivery.place);
+        effect_message("consequence.order-delivers", [("place", place)]).with_value("by", delivery.by)
+    });
+    let party = names::display_name(workspace, &order.buyer)?;
+    let earns = order_total(workspace, &order)?.map(|amount| {
+        let amount = values::money(&amount);
+        effect_message("consequence.order-earns", [("party", party), ("amount", amount)])
+    });
+    let late = order
+        .delivery
+        .and_then(|delivery| past_delivery_warning(workspace, delivery.by));
+    Ok(delivers.into_iter().chain(earns).chain(late).collect())
+}
+
+/// Names the order's earlier invoices, so that nothing is invoiced twice unnoticed.
+fn preview_further_invoice(workspace: &Workspace, order: &Subject) -> Result<Vec<SigningEffect>> {
+    let invoices = load_order(workspace, order)?.map(|order| order.invoices);
+    let numbers: Vec<String> = invoices.into_iter().flatten().map(|one| one.number).collect();
+    let effect = effect_message("consequence.invoiced-before", []).with_value("numbers", numbers.join(", "));
+    Ok(Vec::from_iter((!numbers.is_empty()).then_some(effect)))
+}
+
+fn preview_invoice_acknowledgement(workspace: &Workspace, record: &InvoiceAnswered) -> Result<Vec<SigningEffect>> {
+    let Some(View::Invoice(invoice)) = views::view_with_pending(workspace, &record.invoice)? else {
+        return Ok(Vec::new());
+    };
+    let amount = invoice_amount(workspace, &invoice)?;
+    let payee = parse_party(invoice.lender.as_ref().unwrap_or(&invoice.seller));
+    let (Some(amount), Some(payee), Ok(by)) = (amount, payee, invoice.due.parse::<Time>()) else {
+        return Ok(Vec::new());
+    };
+    let arguments = [
+        ("party", names::display_name(workspace, &payee)?),
+        ("amount", values::money(&amount)),
+    ];
+    Ok(vec![
+        effect_message("consequence.invoice-owed", arguments).with_value("by", by),
+    ])
+}

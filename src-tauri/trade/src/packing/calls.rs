@@ -1,0 +1,74 @@
+//! The calls of `packing`.
+
+use super::types::{PackingDraft, PackingInput, PackingList, PackingPreview, PackingReview, Shipped, UsualPacking};
+use base::error::Result;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SignResult;
+
+calls!(
+    /// Prefill the shipment of an order, or the correction of a shipment's packing.
+    fn packing_draft(
+        workspace: &Workspace,
+        /// The order or shipment.
+        subject: String,
+    ) -> Result<PackingDraft> {
+        super::draft(workspace, &subject)
+    }
+
+    /// The packing list that an input would give, and its problems.
+    fn packing_preview(
+        workspace: &Workspace,
+        /// The input.
+        input: Box<PackingInput>,
+    ) -> Result<PackingPreview> {
+        super::preview(workspace, &input)
+    }
+
+    /// Review the records that plan and pack a shipment, or correct it.
+    fn packing_review(
+        workspace: &Workspace,
+        /// The input.
+        input: Box<PackingInput>,
+    ) -> Result<PackingReview> {
+        super::review(workspace, &input)
+    }
+
+    /// The packing list of a shipment.
+    fn packing_list(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+    ) -> Result<PackingList> {
+        super::list(workspace, &shipment)
+    }
+
+    /// How much of each line of an order is shipped and open.
+    fn shipped(
+        workspace: &Workspace,
+        /// The order.
+        order: String,
+    ) -> Result<Shipped> {
+        super::shipped(workspace, &order)
+    }
+
+    /// How we usually pack a product.
+    fn usual_packing(
+        workspace: &Workspace,
+        /// The product.
+        product: String,
+    ) -> Result<Option<UsualPacking>> {
+        super::usual(workspace, &product)
+    }
+
+    /// Replace and sign a product's usual packing.
+    fn set_usual_packing(
+        workspace: &Workspace,
+        /// The product.
+        product: String,
+        /// Its packing.
+        packing: UsualPacking,
+    ) -> Result<SignResult> {
+        super::set_usual(workspace, &product, &packing)
+    }
+);

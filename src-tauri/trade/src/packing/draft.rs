@@ -1,0 +1,308 @@
+//! Prefills a packing: from the order, the usual packing of its products and the last shipment, or from what is packed.
+
+use super::query::details::{PackingDetails, read_packing};
+use super::query::{build_list, current_containers, orders_of};
+use super::stated;
+use super::target::{Existing, Target};
+use super::types::{GoodsToShip, PackingDraft, PackingInput, PackingRow, Pallets, UsualPacking};
+use crate::sales;
+use base::convert::{any_language, parse_subject};
+use base::error::Result;
+use formats::gazetteer::is_same_place;
+use formats::incoterms::names_origin;
+use ledger::Subject;
+use node::RowQuery;
+use systems::customs::trade_documents::Decimal;
+use systems::logistics::records::Leg;
+use systems::marketplace::records::Delivery;
+use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
+use systems::shared::order_terms::Incoterm;
+use systems::view::ShipmentView;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::{self, number_of};
+use workspace::query::numbering;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
+use workspace::reads::if_here;
+use workspace::records::details::DetailsReader;
+
+/// Our newest shipments that are searched for the last one to a customer.
+const MAX_SEARCHED: u32 = 2_000;
+
+fn decimal(quantity: &Quantity) -> Decimal {
+    Decimal::from_minor(quantity.millionths().unwrap_or_default(), 6)
+}
+
+/// A row for each product that is open, with its usual packing.
+fn open_rows(workspace: &Workspace, goods: &[GoodsToShip]) -> Result<Vec<PackingRow>> {
+    let pending = PendingView::new(workspace);
+    let (reader, mut rows) = (DetailsReader::new(workspace)?, Vec::new());
+    for one in goods {
+        let Some(open) = one.open.as_ref().filter(|open| open.value > 0) else {
+            continue;
+        };
+        let usual = match if_here(reader.read::<UsualPacking>(&one.product))?.flatten() {
+            None => stated::carton(&pending, &one.product)?,
+            usual => usual,
+        };
+        let usual = usual.as_ref().filter(|usual| usual.per_carton.unit == one.unit);
+        // Less than one usual carton goes into a box of its own, whose mass and size are not known.
+        let is_small = usual.is_some_and(|usual| open.millionths() < usual.per_carton.millionths());
+        let per_carton = usual.map(|usual| decimal(if is_small { open } else { &usual.per_carton }));
+        let usual = usual.filter(|_| !is_small);
+        rows.push(PackingRow {
+            from: None,
+            to: None,
+            cartons: None,
+            product: one.product.clone(),
+            quantity: Some(decimal(open)),
+            per_carton,
+            net_grams: usual.and_then(|usual| usual.net_grams),
+            gross_grams: usual.and_then(|usual| usual.gross_grams),
+            size: usual.and_then(|usual| usual.size),
+            pallet: None,
+            container: None,
+            lot: None,
+        });
+    }
+    Ok(rows)
+}
+
+/// The rows of what is packed. They name a pallet or container only where the sheet did.
+fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
+    let cartons = PackingDetails {
+        cartons: details.cartons.clone(),
+        ..PackingDetails::default()
+    };
+    let list = build_list(target.packages(), &cartons, &target.catalogue, None);
+    let is_numbered = list.ranges.iter().all(|range| range.first.parse::<u32>().is_ok());
+    let (mut rows, mut next) = (Vec::new(), 1);
+    for range in &list.ranges {
+        let from = range.first.parse().ok().filter(|_| is_numbered).unwrap_or(next);
+        next = range.totals.packages.saturating_add(from);
+        for (at, content) in range.contents.iter().enumerate() {
+            let product = &list.lines[content.line].product;
+            let derived = target.catalogue.net_grams(product, &content.per_carton);
+            rows.push(PackingRow {
+                from: Some(from),
+                to: Some(next - 1),
+                cartons: None,
+                product: product.clone(),
+                quantity: None,
+                per_carton: Some(decimal(&content.per_carton)),
+                net_grams: content.net_grams.filter(|net| Some(*net) != derived),
+                gross_grams: range.each.gross_grams.filter(|_| at == 0),
+                size: range.size.filter(|_| at == 0),
+                pallet: range.pallet,
+                container: range.container.map(|position| position.to_string()),
+                lot: None,
+            });
+        }
+    }
+    rows
+}
+
+/// Our last shipment to this consignee, or else to anybody.
+fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subject, ShipmentView)>> {
+    let query = RowQuery {
+        type_filter: vec!["shipment".to_owned()],
+        by: workspace.party().to_string(),
+        chip: "active".to_owned(),
+        descending: true,
+        limit: MAX_SEARCHED,
+        ..RowQuery::default()
+    };
+    let (us, mut found) = (PartyRef::Party(workspace.party()), None);
+    for row in workspace.node.rows(&query)?.rows {
+        let shipment = parse_subject(&row.subject)?;
+        let state = workspace.try_state(&shipment)?.filter(|_| shipment != target.subject);
+        let facts = state.as_ref().and_then(|state| state.shipment());
+        match facts.filter(|facts| *facts.consignor == us) {
+            Some(facts) if *facts.consignee == target.consignee => {
+                found = Some(shipment);
+                break;
+            }
+            Some(_) => found = found.or(Some(shipment)),
+            None => {}
+        }
+    }
+    let load = |shipment: Subject| {
+        Ok((
+            shipment.clone(),
+            shipment_view(&PendingView::new(workspace), &shipment)?,
+        ))
+    };
+    found.map(load).transpose()
+}
+
+/// The last route if it fits the order; else one leg between the order's place and the last route's other end.
+fn propose_route(delivery: Option<&Delivery>, last: &[Leg], is_same_customer: bool, draft: &mut PackingDraft) {
+    draft.from = last.first().map(|leg| leg.from.clone());
+    draft.to = last.last().filter(|_| is_same_customer).map(|leg| leg.to.clone());
+    let mut mode = last.first().map_or(Mode::Vessel, |leg| leg.mode);
+    let mut fits = is_same_customer;
+    if let Some(Delivery { incoterm, place, .. }) = delivery {
+        let starts = names_origin(*incoterm);
+        fits &= (last.iter()).any(|leg| is_same_place(if starts { &leg.from } else { &leg.to }, place));
+        let end = if starts { &mut draft.from } else { &mut draft.to };
+        if !fits {
+            *end = Some(place.clone());
+        }
+        if matches!(incoterm, Incoterm::FAS | Incoterm::FOB | Incoterm::CFR | Incoterm::CIF) {
+            mode = Mode::Vessel;
+        }
+    }
+    let undated = |from: &Place, to: &Place, mode| Leg {
+        from: from.clone(),
+        to: to.clone(),
+        mode,
+        departs: None,
+        arrives: None,
+    };
+    draft.input.legs = match (fits, &draft.from, &draft.to) {
+        (true, ..) => last.iter().map(|leg| undated(&leg.from, &leg.to, leg.mode)).collect(),
+        (false, Some(from), Some(to)) => vec![undated(from, to, mode)],
+        _ => Vec::new(),
+    };
+}
+
+/// The customer's reference of an order, or else its number; then its number.
+fn order_references(workspace: &Workspace, order: &Subject) -> Result<[String; 2]> {
+    let sheet = if_here(sales::query::order_sheet(workspace, order))?;
+    let reference = sheet.and_then(|sheet| sheet.terms.reference);
+    Ok([reference.unwrap_or_else(|| number_of(order)), number_of(order)])
+}
+
+/// Replaces a word or words, but not a part of a longer one: order `7` is not in `C/NO. 1-70`.
+fn replace_word(text: &str, old: &str, new: &str) -> String {
+    let is_edge = |next: Option<char>| next.is_none_or(|next| !next.is_ascii_alphanumeric() && next != '-');
+    let (mut replaced, mut done) = (String::new(), 0);
+    for (at, _) in text.match_indices(old).filter(|_| !old.is_empty()) {
+        let end = at + old.len();
+        if is_edge(text[..at].chars().next_back()) && is_edge(text[end..].chars().next()) {
+            replaced.extend([&text[done..at], new]);
+            done = end;
+        }
+    }
+    replaced + &text[done..]
+}
+
+/// Marks in the order of UN/ECE Recommendation 15: buyer, reference, destination, package number.
+fn standard_marks(consignee: &LocalText, reference: Option<&String>, to: Option<&Place>) -> String {
+    let buyer = Some(any_language(consignee).to_uppercase());
+    let destination = to.map(|place| {
+        let known = place.locode.as_deref().and_then(systems::shared::places::trade_place);
+        known.map_or(place.name.as_str(), |known| known.names[0]).to_uppercase()
+    });
+    let lines = [buyer, reference.cloned(), destination, Some("C/NO. 1-UP".to_owned())];
+    lines.into_iter().flatten().collect::<Vec<_>>().join("\n")
+}
+
+/// Proposes what the last shipment suggests: the route of a new shipment, the type of pallet and the marks.
+fn continue_from_last(workspace: &Workspace, target: &Target, draft: &mut PackingDraft) -> Result<()> {
+    let last = last_shipment(workspace, target)?;
+    let to_customer = last.as_ref().filter(|(_, view)| view.consignee == target.consignee);
+    let order = target.orders.first();
+    if target.existing.is_none() {
+        let legs = last.as_ref().map_or(&[][..], |(_, view)| &view.legs);
+        let delivery = order.and_then(|order| order.delivery.as_ref());
+        propose_route(delivery, legs, to_customer.is_some(), draft);
+    }
+    let order = order.map(|order| parse_subject(&order.subject)).transpose()?;
+    let references = order.map(|order| order_references(workspace, &order)).transpose()?;
+    let reference = references.as_ref().map(|[reference, _]| reference);
+    draft.input.marks = Some(standard_marks(&draft.consignee, reference, draft.to.as_ref()));
+    let Some((shipment, view)) = to_customer else {
+        return Ok(());
+    };
+    let details = if_here(read_packing(workspace, shipment, view))?.unwrap_or_default();
+    draft.input.pallets = details.pallets.map(|pallets| Pallets { count: 0, ..pallets });
+    let Some(mut marks) = details.marks_text() else {
+        return Ok(());
+    };
+    if let (Some(first), Some(last)) = (details.cartons.first(), details.cartons.last()) {
+        marks = replace_word(&marks, &format!("{}-{}", first.from, last.to), "1-UP");
+    }
+    if let (Some(earlier), Some(references)) = (orders_of(workspace, shipment)?.first(), &references) {
+        for (old, new) in order_references(workspace, earlier)?.iter().zip(references) {
+            marks = replace_word(&marks, old, new);
+        }
+    }
+    draft.input.marks = Some(marks);
+    Ok(())
+}
+
+fn fill_from_shipment(
+    workspace: &Workspace,
+    target: &Target,
+    existing: &Existing,
+    draft: &mut PackingDraft,
+) -> Result<()> {
+    let (plan, input) = (&existing.amendment.details, &mut draft.input);
+    let details = read_packing(workspace, &target.subject, &existing.view)?;
+    input.number.clone_from(&plan.number);
+    input.legs.clone_from(&plan.legs);
+    input.conveyance.clone_from(&plan.conveyance);
+    input.bill_of_lading.clone_from(&plan.bill_of_lading);
+    input.eta = plan.eta;
+    input.rows = packed_rows(target, &details);
+    (input.pallets, input.marks) = (details.pallets, details.marks_text());
+    input.containers = current_containers(&existing.view, details.containers);
+    // The count follows from the rows if they name their pallets.
+    if let Some(pallets) = &mut input.pallets
+        && input.rows.iter().any(|row| row.pallet.is_some())
+    {
+        pallets.count = 0;
+    }
+    draft.from = plan.legs.first().map(|leg| leg.from.clone());
+    draft.to = plan.legs.last().map(|leg| leg.to.clone());
+    Ok(())
+}
+
+pub(super) fn prefill(workspace: &Workspace, subject: &Subject) -> Result<PackingDraft> {
+    let mut target = Target::load(workspace, subject)?;
+    let mut draft = PackingDraft {
+        input: PackingInput {
+            subject: subject.clone(),
+            number: String::new(),
+            legs: Vec::new(),
+            conveyance: None,
+            bill_of_lading: None,
+            eta: None,
+            containers: Vec::new(),
+            rows: Vec::new(),
+            pallets: None,
+            marks: None,
+            origin: None,
+            at: None,
+        },
+        from: None,
+        to: None,
+        consignee: names::display_name(workspace, &target.consignee)?,
+        orders: target.orders.iter().map(|order| order.number.clone()).collect(),
+        goods: target.goods(workspace)?,
+    };
+    match &target.existing {
+        Some(existing) => fill_from_shipment(workspace, &target, existing, &mut draft)?,
+        None => draft.input.number = numbering::next_number(workspace, "shipment", "SH")?,
+    }
+    if target.packages().is_empty() && target.cargo().is_none() {
+        draft.input.rows = open_rows(workspace, &draft.goods)?;
+        if draft.input.marks.is_none() {
+            continue_from_last(workspace, &target, &mut draft)?;
+        }
+    }
+    Ok(draft)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::replace_word;
+
+    #[test]
+    fn only_whole_references_are_replaced() {
+        let marks = "汉莎 PO 7\nC/NO. 1-70\n7-A 17 7";
+        assert_eq!(replace_word(marks, "7", "8"), "汉莎 PO 8\nC/NO. 1-70\n7-A 17 8");
+        assert_eq!(replace_word(marks, "", "8"), marks);
+    }
+}

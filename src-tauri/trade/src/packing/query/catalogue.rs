@@ -1,0 +1,113 @@
+//! Looks up the products and origins of packed goods, each once.
+
+use base::error::Result;
+use formats::gazetteer::known_country;
+use ledger::Subject;
+use std::collections::BTreeMap;
+use systems::State;
+use systems::logistics::records::Package;
+use systems::shared::facts::GoodsFacts;
+use systems::shared::goods::{LocalText, Quantity, Unit};
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+
+/// What packing needs to know of a product.
+#[derive(Clone, Debug)]
+pub struct Article {
+    pub name: LocalText,
+    pub unit: Unit,
+    /// Net mass of one unit.
+    pub net_grams: Option<i64>,
+    pub is_recalled: bool,
+}
+
+/// Products, and the product and origin of lots and items.
+#[derive(Debug, Default)]
+pub struct Catalogue {
+    articles: BTreeMap<Subject, Article>,
+    goods: BTreeMap<Subject, (Subject, Option<String>)>,
+}
+
+/// A lot's country of origin. The state of a processed one has it only if its place has a code.
+pub(crate) fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State) -> Result<Option<String>> {
+    Ok(match state.goods() {
+        Some(GoodsFacts::Lot {
+            origin: Some(origin), ..
+        }) => Some(origin.to_owned()),
+        Some(GoodsFacts::Lot { .. }) => match pending.view_with_outbox(lot)? {
+            Some(View::Lot(lot)) => known_country(&lot.place),
+            _ => None,
+        },
+        _ => None,
+    })
+}
+
+impl Catalogue {
+    /// Adds a product, if we can read it.
+    pub(crate) fn add_product(&mut self, pending: &PendingView<'_>, product: &Subject) -> Result<()> {
+        if self.articles.contains_key(product) {
+            return Ok(());
+        }
+        let state = pending.try_state(product)?;
+        if let Some(facts) = state.as_ref().and_then(|state| state.product()) {
+            let article = Article {
+                name: facts.name.clone(),
+                unit: facts.unit,
+                net_grams: facts.net_grams,
+                is_recalled: facts.recalled,
+            };
+            self.articles.insert(product.clone(), article);
+        }
+        Ok(())
+    }
+
+    /// Adds the contents of packages with their products.
+    pub(crate) fn add_packages(&mut self, pending: &PendingView<'_>, packages: &[Package]) -> Result<()> {
+        for content in packages.iter().flat_map(|package| &package.contents) {
+            if self.goods.contains_key(&content.subject) {
+                continue;
+            }
+            let state = pending.try_state(&content.subject)?;
+            let mut links = state.iter().flat_map(|state| state.links());
+            let product = links.find(|link| link.as_str().starts_with("product:"));
+            let origin = state
+                .as_ref()
+                .map_or(Ok(None), |state| lot_origin(pending, &content.subject, state))?;
+            let product = product.unwrap_or_else(|| content.subject.clone());
+            self.add_product(pending, &product)?;
+            self.add_goods(content.subject.clone(), product, origin);
+        }
+        Ok(())
+    }
+
+    /// Adds a lot or item, which need not be on the ledger yet.
+    pub(crate) fn add_goods(&mut self, goods: Subject, product: Subject, origin: Option<String>) {
+        self.goods.insert(goods, (product, origin));
+    }
+
+    pub fn article(&self, product: &Subject) -> Option<&Article> {
+        self.articles.get(product)
+    }
+
+    /// The product of a lot or item; the goods themselves if it is unknown.
+    pub fn product_of<'a>(&'a self, goods: &'a Subject) -> &'a Subject {
+        self.goods.get(goods).map_or(goods, |(product, _)| product)
+    }
+
+    pub(crate) fn origin_of(&self, goods: &Subject) -> Option<&String> {
+        self.goods.get(goods)?.1.as_ref()
+    }
+
+    /// The net mass of a quantity, from its unit or the product's unit mass, to the nearest gram.
+    pub fn net_grams(&self, product: &Subject, quantity: &Quantity) -> Option<i64> {
+        let each = quantity.unit.grams().or_else(|| self.article(product)?.net_grams)?;
+        let micrograms = i128::from(quantity.millionths()?) * i128::from(each);
+        i64::try_from((micrograms + 500_000) / 1_000_000).ok()
+    }
+}
+
+/// The sum of two quantities in the unit of the first.
+pub fn plus(first: &Quantity, second: &Quantity) -> Quantity {
+    let [one, other] = [first, second].map(|quantity| quantity.millionths_in(first.unit));
+    Quantity::from_millionths(one.saturating_add(other), first.unit)
+}

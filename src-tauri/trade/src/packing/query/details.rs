@@ -1,0 +1,118 @@
+//! The sealed details of packing: of a shipment, of a product and of a customer.
+
+use crate::packing::types::{Container, Dimensions, Pallets, UsualPacking};
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::PartyRef;
+use systems::view::ShipmentView;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{Details, DetailsReader};
+
+/// Maximum mass of a carton or pallet: 100 tonnes.
+pub(crate) const MAX_GRAMS: i64 = 100_000_000;
+/// Maximum side of a carton or pallet: 20 metres.
+pub(crate) const MAX_SIDE_MM: u32 = 20_000;
+pub(crate) const MAX_PALLETS: u32 = 2_000;
+pub(crate) const MAX_CONTAINERS: usize = 20;
+
+/// What the ledger does not hold of a shipment's packing. Its other parties read it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PackingDetails {
+    pub cartons: Vec<CartonDetails>,
+    pub pallets: Option<Pallets>,
+    pub containers: Vec<Container>,
+    /// The lines of the shipping marks, since a signed text has no line breaks.
+    pub marks: Vec<String>,
+}
+
+/// The measures of each carton from `from` to `to`, as [`super::ranges::first_numbers`] numbers them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CartonDetails {
+    pub from: u32,
+    pub to: u32,
+    /// By product.
+    pub net_grams: Vec<(Subject, i64)>,
+    pub gross_grams: Option<i64>,
+    pub size: Option<Dimensions>,
+    pub pallet: Option<u32>,
+    /// Position in the list of containers, from 1.
+    pub container: Option<u32>,
+}
+
+impl Details for PackingDetails {
+    const NAME: &'static str = "packing";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+    const IS_SHARED: bool = true;
+}
+
+impl Details for UsualPacking {
+    const NAME: &'static str = "usual_packing";
+    const KIND: fn(Annotation) -> Payload = Payload::LogisticsAnnotated;
+}
+
+pub(crate) fn is_mass(grams: i64) -> bool {
+    (1..=MAX_GRAMS).contains(&grams)
+}
+
+pub(crate) fn is_size(size: Dimensions) -> bool {
+    let sides = [size.length_mm, size.width_mm, size.height_mm];
+    sides.iter().all(|side| (1..=MAX_SIDE_MM).contains(side))
+}
+
+impl PackingDetails {
+    pub(crate) fn marks_text(&self) -> Option<String> {
+        (!self.marks.is_empty()).then(|| self.marks.join("\n"))
+    }
+
+    /// Whether it is sound, no carton weighs less than its contents and no container is listed twice.
+    pub fn is_consistent(&self) -> bool {
+        let holds_contents = |carton: &CartonDetails| {
+            let net: i64 = carton.net_grams.iter().map(|(_, grams)| grams).sum();
+            carton.gross_grams.is_none_or(|gross| gross >= net)
+        };
+        let mut seen = BTreeSet::new();
+        let mut numbers = self.containers.iter().filter_map(|container| container.number.as_ref());
+        self.is_sound() && self.cartons.iter().all(holds_contents) && numbers.all(|number| seen.insert(number))
+    }
+
+    /// Whether its numbers are within the limits; another firm's program need not have checked them.
+    fn is_sound(&self) -> bool {
+        let pallets = self.pallets.map_or(0, |pallets| pallets.count);
+        let is_sound_carton = |carton: &CartonDetails| {
+            let nets = carton.net_grams.iter().map(|(_, grams)| *grams);
+            let is_container = |position: u32| (1..=self.containers.len()).contains(&(position as usize));
+            nets.chain(carton.gross_grams).all(is_mass)
+                && carton.size.is_none_or(is_size)
+                && carton.pallet.is_none_or(|pallet| (1..=pallets).contains(&pallet))
+                && carton.container.is_none_or(is_container)
+        };
+        let is_sound_pallet = |one: Pallets| one.tare_grams.is_none_or(is_mass) && one.size.is_none_or(is_size);
+        pallets <= MAX_PALLETS
+            && self.containers.len() <= MAX_CONTAINERS
+            && self.pallets.is_none_or(is_sound_pallet)
+            && self.cartons.iter().all(is_sound_carton)
+    }
+}
+
+/// The consignor's details of a shipment, or else its planner's; empty if there are none for us.
+pub(crate) fn read_packing(workspace: &Workspace, shipment: &Subject, view: &ShipmentView) -> Result<PackingDetails> {
+    let consignor = match &view.consignor {
+        PartyRef::Party(party) => Some(*party),
+        PartyRef::Partner(_) => None,
+    };
+    let is_side = [&view.consignor, &view.consignee].contains(&&PartyRef::Party(workspace.party()));
+    let reader = DetailsReader::new(workspace)?;
+    for author in consignor.into_iter().chain(shipment.owner()) {
+        match reader.read_of::<PackingDetails>(&author, shipment) {
+            Ok(Some(details)) if details.is_sound() => return Ok(details),
+            // A carrier that took over later is no reader, so it need not wait for them.
+            Err(error) if is_side || error.code != ErrorCode::DetailsNotHere => return Err(error),
+            _ => {}
+        }
+    }
+    Ok(PackingDetails::default())
+}

@@ -1,0 +1,77 @@
+//! Reads what a shipment holds and how it is packed, and how much of an order has been shipped.
+
+pub mod catalogue;
+pub mod details;
+pub(crate) mod ranges;
+pub mod shipped;
+mod totals;
+
+pub(super) use shipped::shipped;
+pub(crate) use shipped::shipped_of;
+
+use super::types::{Container, PackingList};
+use base::error::Result;
+use catalogue::Catalogue;
+use details::PackingDetails;
+use ledger::Subject;
+use systems::logistics::records::{Cargo, Package};
+use systems::view::ShipmentView;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::shipment_view;
+
+/// The packing list of a shipment, unconfirmed records included. It is empty if nothing is packed.
+pub fn packing_list(workspace: &Workspace, shipment: &Subject) -> Result<PackingList> {
+    let pending = PendingView::new(workspace);
+    let view = shipment_view(&pending, shipment)?;
+    let mut details = details::read_packing(workspace, shipment, &view)?;
+    details.containers = current_containers(&view, details.containers);
+    let mut catalogue = Catalogue::default();
+    catalogue.add_packages(&pending, &view.packages)?;
+    let cargo = view.plan.as_ref().and_then(|plan| plan.cargo.clone());
+    Ok(build_list(&view.packages, &details, &catalogue, cargo))
+}
+
+/// The packing list of packages that need not be on the ledger yet.
+pub fn build_list(
+    packages: &[Package],
+    details: &PackingDetails,
+    catalogue: &Catalogue,
+    cargo: Option<Cargo>,
+) -> PackingList {
+    let mut list = ranges::list_ranges(packages, details, catalogue);
+    list.marks = details.marks_text();
+    list.cargo = cargo;
+    totals::add_totals(&mut list, details);
+    list
+}
+
+/// The orders whose goods a shipment carries.
+pub(crate) fn orders_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Subject>> {
+    let state = workspace.pending_state(shipment)?;
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    let orders = subscribers.filter(|subject| subject.as_str().starts_with("order:"));
+    Ok(orders.cloned().collect())
+}
+
+/// Gives the sealed containers the numbers of the current plan, which an amendment may have added or corrected.
+pub fn current_containers(view: &ShipmentView, mut containers: Vec<Container>) -> Vec<Container> {
+    let mut numbers: Vec<&String> = match &view.plan {
+        Some(plan) => plan.containers().collect(),
+        None => view.container.iter().collect(),
+    };
+    for container in &mut containers {
+        let known = container.number.take();
+        let at = numbers.iter().position(|number| known.as_ref() == Some(*number));
+        container.number = at.map(|at| numbers.remove(at).clone());
+    }
+    let mut numbers = numbers.into_iter().cloned();
+    for container in containers.iter_mut().filter(|container| container.number.is_none()) {
+        container.number = numbers.next();
+    }
+    containers.extend(numbers.map(|number| Container {
+        number: Some(number),
+        ..Container::default()
+    }));
+    containers
+}

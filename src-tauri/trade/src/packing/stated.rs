@@ -1,0 +1,72 @@
+//! What the import of a product states for its packing: its carton, the gross mass of one unit and the country of origin.
+
+use super::rows::Cartons;
+use super::types::{Dimensions, UsualPacking};
+use base::error::Result;
+use ledger::Subject;
+use serde::de::DeserializeOwned;
+use systems::customs::trade_documents::Decimal;
+use systems::shared::goods::Quantity;
+use workspace::query::amendment::private_fields;
+use workspace::query::pending::PendingView;
+use workspace::reads::Lookups;
+
+fn stated<T: DeserializeOwned>(pending: &PendingView<'_>, product: &Subject, field: &str) -> Result<Option<T>> {
+    let Some(found) = pending.find_with_outbox(product)? else {
+        return Ok(None);
+    };
+    let value = private_fields(pending.workspace, &found.records)?.remove(field);
+    Ok(value.and_then(|value| serde_json::from_value(value).ok()))
+}
+
+/// The country in which a product is usually made.
+pub fn origin(pending: &PendingView<'_>, product: &Subject) -> Result<Option<String>> {
+    stated(pending, product, "origin")
+}
+
+/// The gross mass of one carton, if that of each product in it is known.
+pub(super) fn gross_grams(pending: &PendingView<'_>, cartons: &Cartons) -> Result<Option<i64>> {
+    Lookups::run(|lookups| {
+        cartons.contents.iter().try_fold(0_i64, |sum, (product, quantity)| {
+            let milligrams = lookups
+                .value(stated::<Decimal>(pending, product, "gross_kg"))?
+                .to_minor(6)?;
+            let nanograms = i128::from(quantity.millionths()?) * i128::from(milligrams);
+            let grams = i64::try_from((nanograms + 500_000_000) / 1_000_000_000).ok();
+            sum.checked_add(grams.filter(|grams| *grams > 0)?)
+        })
+    })
+}
+
+/// The product's carton, if the quantity in it is stated.
+pub(super) fn carton(pending: &PendingView<'_>, product: &Subject) -> Result<Option<UsualPacking>> {
+    Lookups::run(|lookups| {
+        let scaled = |field, digits| {
+            lookups
+                .value(stated::<Decimal>(pending, product, field))?
+                .to_minor(digits)
+                .filter(|n| *n > 0)
+        };
+        Some(UsualPacking {
+            per_carton: Quantity::from_millionths(
+                scaled("per_carton", 6)?,
+                lookups.value(pending.try_state(product))?.product()?.unit,
+            ),
+            net_grams: scaled("net_each", 3),
+            gross_grams: scaled("gross_each", 3),
+            size: lookups
+                .value(stated::<String>(pending, product, "size"))
+                .and_then(|text| dimensions(&text)),
+        })
+    })
+}
+
+/// Reads `600 × 400 × 300 mm`.
+fn dimensions(text: &str) -> Option<Dimensions> {
+    let mut sides = text.strip_suffix(" mm")?.split(" × ").map(|side| side.parse().ok());
+    Some(Dimensions {
+        length_mm: sides.next()??,
+        width_mm: sides.next()??,
+        height_mm: sides.next()??,
+    })
+}

@@ -1,0 +1,250 @@
+//! Allocates our lots to cartons, as the rows name them or else oldest first, and makes a lot for what is short.
+
+use super::checks::package;
+use super::query::catalogue::{Catalogue, lot_origin, plus};
+use super::rows::Cartons;
+use super::types::LotToMake;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Subject, Time};
+use node::RowQuery;
+use std::collections::{BTreeMap, VecDeque};
+use systems::State;
+use systems::logistics::records::{Content, Package};
+use systems::shared::goods::{Outcome, Quantity, Unit};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+
+const PAGE_SIZE: u32 = 1_000;
+/// Characters of the shipment's number that begin the number of a new lot, which may have 60.
+const NUMBER_PREFIX: usize = 50;
+
+/// A lot that can be packed.
+#[derive(Clone)]
+struct StockLot {
+    lot: Subject,
+    made: Time,
+    /// The lot's own unit.
+    unit: Unit,
+    /// In millionths of the product's unit.
+    left: i64,
+}
+
+impl StockLot {
+    /// `amount` is in millionths of `unit`.
+    fn content(&self, amount: i64, unit: Unit) -> Content {
+        let in_its_unit = Quantity::from_millionths(amount, unit).millionths_in(self.unit);
+        Content {
+            subject: self.lot.clone(),
+            quantity: Quantity::from_millionths(in_its_unit, self.unit),
+            received_in: None,
+        }
+    }
+}
+
+/// The lots that can be packed.
+pub(super) struct Stock {
+    /// By product, oldest first.
+    free: BTreeMap<Subject, VecDeque<StockLot>>,
+    /// Those that rows name, by number. What the rows take is no longer free.
+    named: BTreeMap<String, StockLot>,
+}
+
+/// Our lots that have something left and are known to be free of recalls, also of their inputs.
+fn lots_in_stock(workspace: &Workspace) -> Result<Vec<Subject>> {
+    let mut query = RowQuery {
+        type_filter: vec!["lot".to_owned()],
+        by: workspace.party().to_string(),
+        sort: "quantity".to_owned(),
+        descending: true,
+        limit: PAGE_SIZE,
+        ..RowQuery::default()
+    };
+    let mut lots = Vec::new();
+    loop {
+        let mut rows = workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
+        rows.retain(|row| row.quantity.as_ref().is_some_and(|left| left.value > 0));
+        for row in rows.iter().filter(|row| !row.recalled && row.recall_unknown.is_none()) {
+            lots.push(parse_subject(&row.subject)?);
+        }
+        if rows.len() < PAGE_SIZE as usize {
+            return Ok(lots);
+        }
+        query.offset += PAGE_SIZE;
+    }
+}
+
+/// The contents for which no lot is named.
+fn unnamed(range: &Cartons) -> impl Iterator<Item = &(Subject, Quantity)> {
+    (range.contents.iter()).filter(|(product, _)| !range.lots.contains_key(product))
+}
+
+/// The quantity of each product in these cartons for which no lot is named, in the order of first mention.
+fn demand(cartons: &[Cartons]) -> Vec<(&Subject, Quantity)> {
+    let (mut sums, mut positions): (Vec<(&Subject, Quantity)>, _) = (Vec::new(), BTreeMap::new());
+    for range in cartons {
+        for (product, each) in unnamed(range) {
+            let all = each.millionths_in(each.unit).saturating_mul(range.count().into());
+            let all = Quantity::from_millionths(all, each.unit);
+            let at = *positions.entry(product).or_insert(sums.len());
+            match sums.get_mut(at) {
+                Some((_, sum)) => *sum = plus(sum, &all),
+                None => sums.push((product, all)),
+            }
+        }
+    }
+    sums
+}
+
+impl Stock {
+    /// The lots of the catalogue's products that existed at `time`, except those whose last inspection failed.
+    pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time) -> Result<Self> {
+        let mut stock: BTreeMap<Subject, VecDeque<StockLot>> = BTreeMap::new();
+        let (mut pending, view) = (workspace.node.pending_entries()?, PendingView::new(workspace));
+        for lot in lots_in_stock(workspace)? {
+            let entry = match pending.remove(&lot) {
+                Some(entry) => Some(entry),
+                None => workspace.node.entry(&lot)?,
+            };
+            let Some(whole @ State::Lot(state)) = entry.as_ref().map(|entry| &*entry.state) else {
+                continue;
+            };
+            let last = state.standing.inspections.last.last();
+            let is_fit = !state.void && state.at <= time && last.is_none_or(|one| one.outcome != Outcome::Failed);
+            let known = |link: &Subject| Some((link.clone(), catalogue.article(link)?.unit));
+            let Some((product, unit)) = state.links.iter().find_map(known).filter(|_| is_fit) else {
+                continue;
+            };
+            catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&view, &lot, whole)?);
+            stock.entry(product).or_default().push_back(StockLot {
+                lot,
+                made: state.at,
+                unit: state.unit,
+                left: Quantity::from_millionths(state.left, state.unit).millionths_in(unit),
+            });
+        }
+        for lots in stock.values_mut() {
+            lots.retain(|lot| lot.left > 0);
+            (lots.make_contiguous()).sort_by(|one, other| (one.made, &one.lot).cmp(&(other.made, &other.lot)));
+        }
+        Ok(Self {
+            free: stock,
+            named: BTreeMap::new(),
+        })
+    }
+
+    /// Sets aside what these cartons take from the lots that they name.
+    pub(super) fn reserve(&mut self, cartons: &[Cartons]) -> Result<()> {
+        for range in cartons {
+            for (product, each) in &range.contents {
+                let Some(named) = range.lots.get(product) else { continue };
+                let refusal =
+                    |code: ErrorCode| code.at(&format!("rows.{}.lot", named.row)).with("value", &named.number);
+                let mut lots = self.free.get_mut(product).into_iter().flatten();
+                let lot = lots.find(|lot| number_of(&lot.lot) == named.number);
+                let lot = lot.ok_or_else(|| refusal(ErrorCode::PackingLot))?;
+                let held = self
+                    .named
+                    .entry(named.number.clone())
+                    .or_insert_with(|| lot.clone())
+                    .left;
+                lot.left -= each.millionths_in(each.unit).saturating_mul(range.count().into());
+                if lot.left < 0 {
+                    let held = Quantity::from_millionths(held, each.unit);
+                    return Err(refusal(ErrorCode::PackingLotShort).with("expected", held));
+                }
+            }
+        }
+        for lots in self.free.values_mut() {
+            lots.retain(|lot| lot.left > 0);
+        }
+        Ok(())
+    }
+
+    /// Adds a lot for each product of which these cartons need more than there is.
+    pub(super) fn cover(
+        &mut self,
+        workspace: &Workspace,
+        cartons: &[Cartons],
+        (shipment, origin, time): (&str, &impl Fn(&Subject) -> String, Time),
+    ) -> Result<Vec<(Subject, LotToMake)>> {
+        let (us, prefix): (_, String) = (workspace.party(), shipment.chars().take(NUMBER_PREFIX).collect());
+        let (mut made, mut serial, pending) = (Vec::new(), 0, workspace.node.pending_entries()?);
+        for (product, needed) in demand(cartons) {
+            let lots = self.free.entry(product.clone()).or_default();
+            let held = lots.iter().map(|lot| lot.left).fold(0, i64::saturating_add);
+            let (short, unit) = (needed.millionths_in(needed.unit) - held, needed.unit);
+            if short <= 0 {
+                continue;
+            }
+            if product.owner() != Some(us) {
+                return Err(ErrorCode::PackingNotOurs.at("rows").with("value", number_of(product)));
+            }
+            let (number, lot) = loop {
+                serial += 1;
+                let number = format!("{prefix}-{serial}");
+                let lot = Subject::owned("lot", &us, &number);
+                let lot = lot.map_err(|_| ErrorCode::BadSubject.at("number").with("value", &number))?;
+                if !pending.contains_key(&lot) && workspace.node.entry(&lot)?.is_none() {
+                    break (number, lot);
+                }
+            };
+            lots.push_back(StockLot {
+                lot: lot.clone(),
+                made: time,
+                unit,
+                left: short,
+            });
+            let to_make = LotToMake {
+                number,
+                product: product.clone(),
+                quantity: Quantity::from_millionths(short, unit),
+                origin: origin(product),
+            };
+            made.push((lot, to_make));
+        }
+        Ok(made)
+    }
+
+    /// The package entries of a range. It is split where a lot runs out, and the carton there holds both lots.
+    pub(super) fn pack(&mut self, range: &Cartons) -> Vec<Package> {
+        let (mut packages, mut from) = (Vec::new(), range.details.from);
+        while from <= range.details.to {
+            let fills = unnamed(range).map(|(product, each)| {
+                let oldest = self.free.get(product).and_then(VecDeque::front);
+                let cartons = oldest.and_then(|lot| lot.left.checked_div(each.millionths_in(each.unit)));
+                u32::try_from(cartons.unwrap_or(0)).unwrap_or(u32::MAX)
+            });
+            let count = fills.min().unwrap_or(u32::MAX).clamp(1, range.details.to - from + 1);
+            let mut contents = Vec::new();
+            for (product, each) in &range.contents {
+                match range.lots.get(product).and_then(|named| self.named.get(&named.number)) {
+                    Some(lot) => contents.push(lot.content(each.millionths_in(each.unit), each.unit)),
+                    None => contents.extend(self.take(product, each, count)),
+                }
+            }
+            packages.push(package(from, count, contents));
+            from += count;
+        }
+        packages
+    }
+
+    /// The contents of each of `count` cartons. Several cartons must fit into the oldest lot.
+    fn take(&mut self, product: &Subject, each: &Quantity, count: u32) -> Vec<Content> {
+        let (mut contents, mut needed) = (Vec::new(), each.millionths_in(each.unit));
+        let lots = self.free.entry(product.clone()).or_default();
+        while needed > 0
+            && let Some(oldest) = lots.front_mut()
+        {
+            let taken = needed.min(oldest.left);
+            contents.push(oldest.content(taken, each.unit));
+            needed -= taken;
+            oldest.left -= taken * i64::from(count);
+            if oldest.left <= 0 {
+                lots.pop_front();
+            }
+        }
+        contents
+    }
+}

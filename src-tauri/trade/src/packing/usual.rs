@@ -1,0 +1,76 @@
+//! The usual packing of a product: imported or remembered from its first packing, and edited on the product.
+
+use super::checks::{check_mass, check_size};
+use super::rows::{Cartons, amount};
+use super::stated;
+use super::types::UsualPacking;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use std::collections::BTreeSet;
+use systems::customs::trade_documents::Decimal;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::details::{self, Change, DetailsReader};
+use workspace::signing::review::sign_changes;
+use workspace::signing::types::SignResult;
+
+/// Products that one signature remembers, so that it stays within the records of a review. The next takes the rest.
+const MAX_REMEMBERED: usize = 200;
+
+/// The records that remember the first full, unmixed carton of each product that has no usual packing.
+pub(super) fn remember(workspace: &Workspace, cartons: &[Cartons]) -> Result<Vec<Change>> {
+    let pending = PendingView::new(workspace);
+    let (reader, mut seen, mut changes) = (DetailsReader::new(workspace)?, BTreeSet::new(), Vec::new());
+    for range in cartons.iter().filter(|range| !range.is_remainder) {
+        let [(product, each)] = range.contents.as_slice() else {
+            continue;
+        };
+        // One that has not reached this device is not overwritten.
+        let is_unknown = || matches!(reader.read::<UsualPacking>(product), Ok(None));
+        // A complete imported one stays in force, so that the next import can change it.
+        let is_complete = |usual: UsualPacking| usual.gross_grams.is_some() && usual.size.is_some();
+        let is_imported = || stated::carton(&pending, product).map(|usual| usual.is_some_and(is_complete));
+        if changes.len() < MAX_REMEMBERED && seen.insert(product) && is_unknown() && !is_imported()? {
+            let usual = UsualPacking {
+                per_carton: each.clone(),
+                net_grams: range.details.net_grams.first().map(|(_, grams)| *grams),
+                gross_grams: range.details.gross_grams,
+                size: range.details.size,
+            };
+            changes.push(details::change(workspace, product, &usual)?);
+        }
+    }
+    Ok(changes)
+}
+
+/// The usual packing of a product, if we have one.
+pub(crate) fn usual(workspace: &Workspace, product: &str) -> Result<Option<UsualPacking>> {
+    let product = parse_subject(product)?;
+    match details::read(workspace, &product)? {
+        None => stated::carton(&PendingView::new(workspace), &product),
+        usual => Ok(usual),
+    }
+}
+
+/// Replaces the usual packing of a product.
+pub(crate) fn set_usual(workspace: &Workspace, product: &str, usual: &UsualPacking) -> Result<SignResult> {
+    let product = &parse_subject(product)?;
+    let state = workspace.pending_state(product)?;
+    let unit = state.and_then(|state| Some(state.product()?.unit));
+    let unit = unit.ok_or_else(|| ErrorCode::UnknownSubject.at("product").with("value", product))?;
+    let each = usual.per_carton.millionths().filter(|_| usual.per_carton.unit == unit);
+    if amount(Decimal::from_minor(each.unwrap_or(0), 6), unit, "per_carton")? == 0 {
+        return Err((ErrorCode::PackingQuantity.at("per_carton")).with("value", &usual.per_carton));
+    }
+    check_mass(usual.net_grams, "net_grams")?;
+    check_mass(usual.gross_grams, "gross_grams")?;
+    check_size(usual.size, "size")?;
+    if let Some((net, _)) = usual
+        .net_grams
+        .zip(usual.gross_grams)
+        .filter(|(net, gross)| gross < net)
+    {
+        return Err((ErrorCode::PackingGross.at("gross_grams")).with("expected", Decimal::from_minor(net, 3)));
+    }
+    sign_changes(workspace, vec![details::change(workspace, product, usual)?])
+}

@@ -1,0 +1,253 @@
+//! Gives each type of document its consignment, number and date, and says when it can be made.
+
+use super::consignment::order::OrderHistory;
+use super::render::consignment::Consignment;
+use super::render::{ContractTerms, Printer, TradeDocument, TradeKind};
+use super::types::{PaperChoice, PdfKind};
+use super::{consignment, letterhead};
+use crate::billing;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
+use ledger::Subject;
+use systems::Payload;
+use systems::marketplace::state::OrderStage;
+use systems::shared::goods::PartyRef;
+use systems::view::Row;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{day_of, today};
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{names, views};
+use workspace::records::private::{PRINTED_NOTE_FIELDS, printed_note};
+
+/// A document before it is known who prints it.
+pub(super) struct Content {
+    kind: TradeKind,
+    number: String,
+    date: NaiveDate,
+    consignment: Consignment,
+}
+
+impl Content {
+    pub(super) fn printed_by(self, printer: Printer) -> TradeDocument {
+        TradeDocument {
+            kind: self.kind,
+            number: self.number,
+            date: self.date,
+            consignment: self.consignment,
+            printer,
+        }
+    }
+}
+
+pub(super) fn type_of(subject: &Subject) -> &str {
+    subject.as_str().split(':').next().unwrap_or_default()
+}
+
+/// Fails for a subject that we do not read.
+pub(super) fn require_known(pending: &PendingView<'_>, subject: &Subject) -> Result<()> {
+    let unknown = || ErrorCode::UnknownSubject.at("subject").with("value", subject);
+    pending.try_state(subject)?.map(drop).ok_or_else(unknown)
+}
+
+/// The trade document of this type about a subject.
+pub fn build(workspace: &Workspace, choice: &PaperChoice, subject: &Subject) -> Result<TradeDocument> {
+    use super::types::PdfKind as Kind;
+    let (pending, number) = (PendingView::new(workspace), choice.number.as_deref());
+    require_known(&pending, subject)?;
+    let content = match (type_of(subject), choice.paper) {
+        ("order", kind @ (Kind::Quotation | Kind::ProForma | Kind::OrderConfirmation | Kind::SalesContract)) => {
+            of_order(&pending, kind, subject)?
+        }
+        ("contract", Kind::Contract | Kind::SalesContract) => of_contract(&pending, subject)?,
+        ("invoice", Kind::Invoice) => of_invoice(&pending, subject)?,
+        ("invoice", Kind::CreditNote) => of_credit_note(&pending, subject, number)?,
+        ("shipment", Kind::Invoice) => {
+            let mut invoices = billing::query::invoices_of_shipment(workspace, subject)?.into_iter();
+            let invoice = invoices.find(|one| number.is_none_or(|number| Row::from_subject(one).number == number));
+            of_invoice(&pending, &invoice.ok_or(ErrorCode::PaperTooEarly)?)?
+        }
+        (
+            "shipment",
+            kind @ (Kind::PackingList | Kind::ShippingInstruction | Kind::OriginApplication | Kind::OriginStatement),
+        ) => {
+            let consignment = consignment::of_shipment(workspace, subject)?;
+            let is_ready = shipment_kinds(workspace, &consignment).contains(&kind);
+            let content = is_ready.then(|| of_shipment(workspace, kind, consignment));
+            content.ok_or(ErrorCode::PaperTooEarly)?
+        }
+        _ => return Err(ErrorCode::PaperOfAnother.at("subject")),
+    };
+    let printer = printer(workspace, &content.consignment)?;
+    Ok(content.printed_by(printer))
+}
+
+/// Whether we are the seller.
+pub(super) fn is_ours(workspace: &Workspace, consignment: &Consignment) -> bool {
+    matches!(&consignment.sides, Some([PartyRef::Party(seller), _]) if *seller == workspace.party())
+}
+
+pub(super) fn printer(workspace: &Workspace, consignment: &Consignment) -> Result<Printer> {
+    Ok(match &consignment.sides {
+        _ if is_ours(workspace, consignment) => Printer::Seller(letterhead::stationery(workspace)?),
+        Some([_, PartyRef::Party(buyer)]) if *buyer == workspace.party() => {
+            Printer::Buyer(letterhead::stationery(workspace)?)
+        }
+        _ => Printer::Other(names::party_name(workspace, &workspace.party())?),
+    })
+}
+
+/// The documents that an order has at its stage.
+pub(super) fn order_kinds(order: &OrderHistory) -> Vec<PdfKind> {
+    let stage = order.view.stage;
+    let is_open = matches!(stage, OrderStage::Quoted | OrderStage::Ordered | OrderStage::Agreed);
+    let kinds = [
+        (PdfKind::Quotation, order.is_quoted()),
+        (PdfKind::ProForma, is_open && order.view.prices.is_some()),
+        (PdfKind::OrderConfirmation, stage == OrderStage::Agreed),
+        (PdfKind::SalesContract, is_open && stage != OrderStage::Quoted),
+    ];
+    kinds
+        .into_iter()
+        .filter(|(_, has)| *has)
+        .map(|(kind, _)| kind)
+        .collect()
+}
+
+/// The documents of a shipment beside its invoices. Only the seller can speak for the origin.
+pub(super) fn shipment_kinds(workspace: &Workspace, consignment: &Consignment) -> Vec<PdfKind> {
+    let has_origin = is_ours(workspace, consignment) && !consignment.origins().is_empty();
+    let kinds = [
+        (PdfKind::PackingList, consignment.packing.totals.packages > 0),
+        (PdfKind::ShippingInstruction, true),
+        (PdfKind::OriginApplication, has_origin),
+        (PdfKind::OriginStatement, has_origin),
+    ];
+    kinds
+        .into_iter()
+        .filter(|(_, has)| *has)
+        .map(|(kind, _)| kind)
+        .collect()
+}
+
+/// A quotation and a confirmation show a record, with the names of its time. The other two are made for the present.
+pub(super) fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Result<Content> {
+    let mut order = OrderHistory::read(pending, subject)?;
+    if !order_kinds(&order).contains(&kind) {
+        return Err(ErrorCode::PaperTooEarly.into());
+    }
+    if let (PdfKind::SalesContract, Some(contract)) = (kind, &order.view.contract) {
+        return of_contract(pending, &parse_subject(contract)?);
+    }
+    if kind == PdfKind::Quotation {
+        order = order.into_quoted(pending)?;
+    }
+    let (issued, until) = (
+        order.issued(),
+        order.view.until.as_ref().and_then(|until| until.parse().ok()),
+    );
+    let (kind, is_record) = match kind {
+        PdfKind::Quotation => (TradeKind::Quotation { until }, true),
+        PdfKind::OrderConfirmation => (TradeKind::OrderConfirmation, true),
+        PdfKind::SalesContract => (TradeKind::SalesContract(None), false),
+        _ => {
+            let until = until.filter(|_| order.view.stage == OrderStage::Quoted);
+            (TradeKind::ProForma { until }, false)
+        }
+    };
+    let mut consignment = consignment::of_order(pending, &order, issued.filter(|_| is_record))?;
+    if !is_record {
+        consignment.bank = billing::query::bank_of_order(pending.workspace, subject)?;
+    }
+    Ok(Content {
+        kind,
+        date: order.dated(pending)?.map_or_else(|| today(pending.workspace), day_of),
+        number: order.view.number,
+        consignment,
+    })
+}
+
+fn of_contract(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> {
+    let found = pending.find(subject)?.ok_or(ErrorCode::PaperTooEarly)?;
+    let Some(View::Contract(view)) = views::build_view(pending, subject, &found.entry, &found.records)? else {
+        return Err(ErrorCode::PaperTooEarly.into());
+    };
+    let last = |is_wanted: fn(&Payload) -> bool| found.records.iter().rfind(|one| is_wanted(&one.payload));
+    let offer = last(|payload| matches!(payload, Payload::ContractOffered(_))).ok_or(ErrorCode::PaperTooEarly)?;
+    let acceptance = last(|payload| matches!(payload, Payload::ContractAccepted(_)));
+    let order_subject = parse_subject(&view.order)?;
+    let order = OrderHistory::read(pending, &order_subject)?;
+    let mut consignment = consignment::of_order(pending, &order, order.issued())?;
+    let offer_id = offer.stored.record.id();
+    let notes = [consignment.note.take(), printed_note(pending.workspace, &offer_id)?];
+    consignment.note = notes
+        .into_iter()
+        .flatten()
+        .reduce(|one, other| format!("{one}\n{other}"));
+    consignment.bank = billing::query::bank_of_order(pending.workspace, &order_subject)?;
+    consignment.sources.push((offer_id, PRINTED_NOTE_FIELDS.to_vec()));
+    let third_party = match view.third_party {
+        Some(third) => Some((third, names::party_name(pending.workspace, &third.party)?)),
+        None => None,
+    };
+    let mut amendments = Vec::new();
+    for one in &found.records {
+        if let Payload::AmendmentAnswered(answer) = &one.payload {
+            amendments.extend(answer.agreed.clone().map(|terms| (one.stored.time, terms)));
+        }
+    }
+    Ok(Content {
+        kind: TradeKind::SalesContract(Some(ContractTerms {
+            is_concluded: acceptance.is_some(),
+            clauses: view.clauses.into_iter().map(|clause| clause.text).collect(),
+            dispute_days: view.dispute_days,
+            law: view.law,
+            forum: view.forum,
+            third_party,
+            amendments,
+        })),
+        number: view.number,
+        date: day_of(acceptance.unwrap_or(offer).stored.time),
+        consignment,
+    })
+}
+
+pub(super) fn of_invoice(pending: &PendingView<'_>, subject: &Subject) -> Result<Content> {
+    let sheet = billing::query::invoice_sheet(pending.workspace, subject)?;
+    Ok(Content {
+        kind: TradeKind::Invoice {
+            due: sheet.due.parse().unwrap_or_default(),
+        },
+        date: sheet.day.parse().unwrap_or_default(),
+        consignment: consignment::of_invoice(pending, &sheet)?,
+        number: sheet.number,
+    })
+}
+
+fn of_credit_note(pending: &PendingView<'_>, invoice: &Subject, number: Option<&str>) -> Result<Content> {
+    let (note, invoice) = billing::query::credit_note_sheet(pending.workspace, invoice, number)?;
+    Ok(Content {
+        kind: TradeKind::CreditNote,
+        date: note.credited.day.parse().unwrap_or_default(),
+        consignment: consignment::of_credit_note(pending, &note, &invoice)?,
+        number: note.number,
+    })
+}
+
+/// `kind` is one of [`shipment_kinds`].
+pub(super) fn of_shipment(workspace: &Workspace, kind: PdfKind, consignment: Consignment) -> Content {
+    let transport = consignment.transport.as_ref();
+    let (kind, date) = match kind {
+        PdfKind::PackingList => (TradeKind::PackingList, transport.and_then(|one| one.packed)),
+        PdfKind::OriginApplication => (TradeKind::OriginApplication, None),
+        PdfKind::OriginStatement => (TradeKind::OriginStatement, None),
+        _ => (TradeKind::ShippingInstruction, None),
+    };
+    Content {
+        kind,
+        number: transport.map(|one| one.number.clone()).unwrap_or_default(),
+        date: date.unwrap_or_else(|| today(workspace)),
+        consignment,
+    }
+}

@@ -1,0 +1,46 @@
+//! The calls of `papers`.
+
+use super::letterhead;
+use super::types::{LetterheadSettings, PaperOptions};
+use base::error::Result;
+use base::replies::GeneratedFile;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::signing::types::SignResult;
+
+calls!(
+    /// List the documents of an order, invoice or shipment, and what they lack.
+    fn paper_options(
+        workspace: &Workspace,
+        /// The subject.
+        subject: String,
+    ) -> Result<PaperOptions> {
+        super::options(workspace, &subject)
+    }
+
+    /// Make all documents of a shipment, with its shared attachments, as one ZIP file.
+    fn paper_set(
+        workspace: &Workspace,
+        /// The shipment.
+        shipment: String,
+        /// As for `paper`; none: the language last used for this customer, or else the order's.
+        #[ts(optional)]
+        language: Option<String>,
+    ) -> Result<GeneratedFile> {
+        super::whole_set(workspace, &shipment, language.as_deref())
+    }
+
+    /// Our logo, stamp, signature and standard texts.
+    fn letterhead(workspace: &Workspace) -> Result<LetterheadSettings> {
+        letterhead::read(workspace)
+    }
+
+    /// Sign a new letterhead.
+    fn letterhead_save(
+        workspace: &Workspace,
+        /// All of it.
+        letterhead: LetterheadSettings,
+    ) -> Result<SignResult> {
+        letterhead::save(workspace, &letterhead)
+    }
+);

@@ -1,0 +1,44 @@
+//! Builds the [`Consignment`] of an order, an invoice or a shipment from the ledger and the private fields that we read.
+
+mod goods;
+mod invoice;
+pub(crate) mod order;
+pub mod shipment;
+
+pub(super) use invoice::{of_credit_note, of_invoice};
+pub(crate) use order::of_order;
+pub(super) use order::terms_of;
+pub use shipment::of_shipment;
+
+use base::error::Result;
+use ledger::Time;
+use print::letterhead::Letterhead;
+use systems::shared::goods::PartyRef;
+use systems::view::PartyView;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{amendment, names};
+
+/// A firm's letterhead as of the time a document was issued, or as it is now. An address that was added since is shown.
+pub fn letterhead(workspace: &Workspace, who: &PartyRef, issued: Option<Time>) -> Result<Letterhead> {
+    let subject = names::subject_of(who);
+    let profile = |view: Option<View>| match view {
+        Some(View::Party(PartyView { profile, .. }) | View::Partner(PartyView { profile, .. })) => Some(profile),
+        _ => None,
+    };
+    let Some(current) = profile(PendingView::new(workspace).view_with_outbox(&subject)?) else {
+        return Ok(Letterhead {
+            name: names::display_name(workspace, who)?,
+            ..Letterhead::default()
+        });
+    };
+    let then = issued.map(|_| amendment::view_at(workspace, &subject, issued));
+    let then = profile(then.transpose()?.flatten()).unwrap_or_else(|| current.clone());
+    Ok(Letterhead {
+        name: then.name,
+        address: then.address.or(current.address),
+        country: then.country,
+        identifiers: then.identifiers,
+    })
+}

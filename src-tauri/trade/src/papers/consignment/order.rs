@@ -1,0 +1,191 @@
+//! Builds the consignment of a quotation or order, as it is now or as it was at one of its records.
+
+use super::{goods, letterhead};
+use crate::papers::render::consignment::{Charges, Consignment, ShownFields, TradeLine};
+use crate::sales;
+use crate::sales::query::prices_and_terms;
+use crate::sales::types::OrderSheet;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject, Time};
+use std::sync::Arc;
+use systems::view::{OrderView, Row};
+use systems::{Entry, Payload, State};
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
+use workspace::query::view_types::View;
+use workspace::query::{days, views};
+use workspace::records::private::PRINTED_NOTE_FIELDS;
+
+/// An order with its records, unconfirmed ones included.
+pub(crate) struct OrderHistory {
+    subject: Subject,
+    entry: Entry,
+    pub(crate) view: OrderView,
+    records: Vec<DecodedRecord>,
+}
+
+/// Whether a record offers, accepts or changes the terms of an order.
+fn sets_terms(payload: &Payload) -> bool {
+    match payload {
+        Payload::ChangeAnswered(answer) => answer.agreed.is_some(),
+        Payload::Ordered(_) | Payload::OrderEntered(_) | Payload::OrderAccepted(_) | Payload::OrderConfirmed(_) => true,
+        other => is_quotation(other),
+    }
+}
+
+const fn is_quotation(payload: &Payload) -> bool {
+    matches!(payload, Payload::Quoted(_) | Payload::QuotationIssued(_))
+}
+
+impl OrderHistory {
+    /// `None` if the subject is no order that we read.
+    pub(crate) fn find(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Self>> {
+        let Some(found) = pending.find(order)? else {
+            return Ok(None);
+        };
+        Ok(match views::build_view(pending, order, &found.entry, &found.records)? {
+            Some(View::Order(view)) => Some(Self {
+                subject: order.clone(),
+                entry: found.entry,
+                view,
+                records: found.records,
+            }),
+            _ => None,
+        })
+    }
+
+    pub(crate) fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Self> {
+        Self::find(pending, order)?.ok_or_else(|| ErrorCode::PaperTooEarly.into())
+    }
+
+    pub(crate) fn is_quoted(&self) -> bool {
+        self.records.iter().any(|record| is_quotation(&record.payload))
+    }
+
+    /// The order as it was when the seller last quoted.
+    pub(crate) fn into_quoted(self, pending: &PendingView<'_>) -> Result<Self> {
+        let last = self.records.iter().rposition(|record| is_quotation(&record.payload));
+        self.up_to(pending, last.ok_or(ErrorCode::PaperTooEarly)?)
+    }
+
+    /// The order as it was at one of its records, so that a reprint is identical.
+    pub(super) fn at_record(self, pending: &PendingView<'_>, record: &Hash) -> Result<Self> {
+        match self.records.iter().position(|one| one.stored.record.id() == *record) {
+            Some(last) => self.up_to(pending, last),
+            None => Ok(self),
+        }
+    }
+
+    fn up_to(mut self, pending: &PendingView<'_>, last: usize) -> Result<Self> {
+        let later = self.records.split_off(last + 1);
+        let may_change = |payload: &Payload| sets_terms(payload) || matches!(payload, Payload::ChangeOffered(_));
+        if !later.iter().any(|record| may_change(&record.payload)) {
+            return Ok(self);
+        }
+        let mut state: Option<State> = None;
+        for record in &self.records {
+            state = Some(record.state_after(pending.workspace, &self.subject, state.as_ref())?);
+        }
+        self.entry.state = Arc::new(state.ok_or(ErrorCode::PaperTooEarly)?);
+        let Some(View::Order(then)) = views::build_view(pending, &self.subject, &self.entry, &self.records)? else {
+            return Err(ErrorCode::PaperTooEarly.into());
+        };
+        self.view = OrderView {
+            lines: then.lines,
+            delivery: then.delivery,
+            periods: then.periods,
+            prices: then.prices,
+            until: then.until,
+            ..self.view
+        };
+        Ok(self)
+    }
+
+    pub(crate) fn sheet(&self, pending: &PendingView<'_>) -> Result<OrderSheet> {
+        sales::query::sheet_of(pending.workspace, self.view.clone(), &self.records)
+    }
+
+    /// When its terms were last set.
+    pub(crate) fn issued(&self) -> Option<Time> {
+        let last = self.records.iter().rfind(|record| sets_terms(&record.payload));
+        last.map(|record| record.stored.time)
+    }
+
+    /// The date of its documents: when its terms were first signed as they are now.
+    pub(crate) fn dated(&self, pending: &PendingView<'_>) -> Result<Option<Time>> {
+        let Some(last) = self.records.iter().rfind(|record| sets_terms(&record.payload)) else {
+            return Ok(None);
+        };
+        let (_, terms) = prices_and_terms(pending.workspace, &last.stored.record.id(), self.view.lines.len())?;
+        // An import states the whole day of the customer's order, which is not that of our documents.
+        let first_signed = terms
+            .ordered
+            .filter(|time| days::end_of(days::day_of(*time)) != Ok(*time));
+        Ok(Some(first_signed.unwrap_or(days::signed_at(&last.stored))))
+    }
+
+    /// The records of the current offer or agreement. `priced` holds the prices.
+    fn sources(&self, priced: &Hash) -> ShownFields {
+        let is_offer = |record: &DecodedRecord| {
+            is_quotation(&record.payload) || matches!(record.payload, Payload::Ordered(_) | Payload::OrderEntered(_))
+        };
+        let offer = self.records.iter().rposition(is_offer).unwrap_or_default();
+        let shown = |(index, record): (usize, &DecodedRecord)| {
+            let id = record.stored.record.id();
+            let notes = (index == offer || id == *priced).then_some(PRINTED_NOTE_FIELDS);
+            let fields = notes.into_iter().flatten().chain((id == *priced).then_some("prices"));
+            (id == *priced || (index >= offer && sets_terms(&record.payload))).then(|| (id, fields.collect::<Vec<_>>()))
+        };
+        self.records.iter().enumerate().filter_map(shown).collect()
+    }
+}
+
+/// The parties and terms of an order, without goods or amounts.
+pub(crate) fn terms_of(pending: &PendingView<'_>, sheet: &OrderSheet, issued: Option<Time>) -> Result<Consignment> {
+    let view = &sheet.view;
+    let contract = view.contract.as_deref().map(parse_subject).transpose()?;
+    Ok(Consignment {
+        seller: letterhead(pending.workspace, &view.seller, issued)?,
+        buyer: letterhead(pending.workspace, &view.buyer, issued)?,
+        sides: Some([view.seller.clone(), view.buyer.clone()]),
+        language: sheet.terms.language.clone(),
+        ship_to: sheet.terms.ship_to.clone(),
+        notify: sheet.terms.notify.clone(),
+        orders: vec![view.number.clone()],
+        references: Vec::from_iter(sheet.terms.reference.clone()),
+        contract: contract.map(|contract| Row::from_subject(&contract).number),
+        delivery: view.delivery.clone(),
+        payment_terms: sheet.payment_terms.clone(),
+        return_days: view.periods.map_or(0, |periods| periods.withdrawal),
+        ..Consignment::default()
+    })
+}
+
+/// The consignment of an order, without a bank account. Firms and products are named as at `issued`, or as they are now.
+pub(crate) fn of_order(pending: &PendingView<'_>, order: &OrderHistory, issued: Option<Time>) -> Result<Consignment> {
+    let sheet = order.sheet(pending)?;
+    let mut lines = Vec::with_capacity(sheet.lines.len());
+    for line in &sheet.lines {
+        lines.push(TradeLine {
+            price: line.price,
+            amount: line.amount,
+            ..goods::line(pending, &line.product, &line.quantity, issued)?
+        });
+    }
+    let charges = sheet.total.as_ref().map(|total| Charges {
+        currency: total.currency.clone(),
+        freight: sheet.freight,
+        total: total.amount,
+        payable: total.amount,
+        ..Charges::default()
+    });
+    Ok(Consignment {
+        lines,
+        charges,
+        schedule: sheet.schedule.clone(),
+        note: sheet.note.clone(),
+        sources: order.sources(&sheet.record),
+        ..terms_of(pending, &sheet, issued)?
+    })
+}

@@ -1,0 +1,48 @@
+//! Remembers on this device the language in which each customer's documents were last made.
+
+use super::render::consignment::Consignment;
+use super::render::wording::Languages;
+use base::error::Result;
+use base::logging::warn_on_error;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+const STORE_NAMESPACE: &str = "document-language";
+const DEFAULT: &str = "en";
+
+#[derive(Serialize, Deserialize)]
+struct Choice {
+    language: String,
+    /// The order's own language at the time. An order with another one keeps its own.
+    instead_of: Option<String>,
+}
+
+fn store_key(consignment: &Consignment) -> String {
+    let buyer = consignment.sides.as_ref().map(|[_, buyer]| names::id_of(buyer));
+    buyer.unwrap_or_default()
+}
+
+/// A failure only costs the user a click.
+pub fn remember(workspace: &Workspace, consignment: &Consignment, language: &str) {
+    let choice = json!(Choice {
+        language: language.to_owned(),
+        instead_of: consignment.language.clone(),
+    });
+    let stored = workspace
+        .local_store
+        .put(STORE_NAMESPACE, &store_key(consignment), &choice);
+    warn_on_error("remember document language", stored);
+}
+
+/// The language last chosen for this customer, or that of the order, or English.
+pub(super) fn proposed(workspace: &Workspace, consignment: &Consignment) -> Result<String> {
+    let stored = workspace.local_store.get(STORE_NAMESPACE, &store_key(consignment))?;
+    let stored: Option<Choice> = stored.and_then(|value| serde_json::from_value(value).ok());
+    let agreed = &consignment.language;
+    let stored = stored.filter(|choice| agreed.is_none() || choice.instead_of == *agreed);
+    let language = stored.map(|choice| choice.language).or_else(|| agreed.clone());
+    let language = language.filter(|language| Languages::parse(language).is_ok());
+    Ok(language.unwrap_or_else(|| DEFAULT.to_owned()))
+}

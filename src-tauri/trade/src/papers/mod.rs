@@ -1,0 +1,17 @@
+//! Makes trade documents as PDF or XLSX, one at a time or as the whole set of a shipment.
+
+mod build;
+pub mod calls;
+pub mod consignment;
+pub mod language;
+pub mod letterhead;
+mod options;
+pub mod render;
+pub mod report_data;
+pub mod set;
+pub mod types;
+
+pub use build::build;
+
+use options::options;
+use set::whole_set;

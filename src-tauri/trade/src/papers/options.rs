@@ -1,0 +1,146 @@
+//! Lists the documents of an order, invoice or shipment, and what ours still lack.
+
+use super::build::{is_ours, order_kinds, require_known, shipment_kinds, type_of};
+use super::consignment::order::OrderHistory;
+use super::render::consignment::Consignment;
+use super::types::{PaperChoice, PaperGap, PaperGapCode as Gap, PaperOptions, PdfKind};
+use super::{consignment, language, letterhead};
+use crate::billing::types::InvoiceSheet;
+use crate::{billing, packing};
+use base::convert::{in_language, parse_subject};
+use base::error::{ErrorCode, Result};
+use base::i18n::Language;
+use formats::spelling::is_han;
+use ledger::Subject;
+use systems::shared::goods::LocalText;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+
+/// The choices of a subject with its terms, and the gaps that only its type has.
+type Found = (Vec<PaperChoice>, Consignment, Vec<PaperGap>);
+
+fn choice(paper: PdfKind, number: Option<&String>) -> PaperChoice {
+    let number = number.cloned();
+    PaperChoice { paper, number }
+}
+
+fn gaps_at(subject: &Subject, checks: impl IntoIterator<Item = (Gap, bool)>) -> Vec<PaperGap> {
+    let found = checks.into_iter().filter(|(_, is_missing)| *is_missing);
+    let gap = |(code, _)| PaperGap {
+        code,
+        subject: subject.to_string(),
+    };
+    found.map(gap).collect()
+}
+
+/// Whether an English or German document would print a name in Chinese.
+fn is_only_chinese(name: &LocalText) -> bool {
+    let printed = in_language(name, Language::En);
+    let is_translated = name.en.is_some() || name.de.is_some();
+    printed.contains(is_han) && !(is_translated && printed.contains(|one: char| one.is_ascii_alphabetic()))
+}
+
+/// The documents of a subject.
+pub(crate) fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
+    let (pending, subject) = (PendingView::new(workspace), parse_subject(subject)?);
+    require_known(&pending, &subject)?;
+    let mut shipment = None;
+    let (papers, trade, mut gaps) = match type_of(&subject) {
+        "order" => of_order(&pending, &subject)?,
+        "invoice" => {
+            let sheet = billing::query::invoice_sheet(workspace, &subject)?;
+            shipment = sheet.billed.as_ref().and_then(|billed| billed.shipment.clone());
+            of_invoice(&pending, &subject, &sheet)?
+        }
+        "shipment" => of_shipment(workspace, &subject)?,
+        _ => return Err(ErrorCode::PaperOfAnother.at("subject")),
+    };
+    let ours = is_ours(workspace, &trade);
+    let packed = (trade.packing.totals.packages > 0).then(|| subject.to_string());
+    match &trade.sides {
+        Some([seller, buyer]) if ours && !papers.is_empty() => {
+            let is_away = letterhead::read(workspace).is_err_and(|error| error.code == ErrorCode::DetailsNotHere);
+            let own = [
+                (Gap::OwnAddress, trade.seller.address.is_none()),
+                (Gap::OwnName, is_only_chinese(&trade.seller.name)),
+                (Gap::Letterhead, is_away),
+            ];
+            gaps.extend(gaps_at(&names::subject_of(seller), own));
+            let theirs = [
+                (Gap::BuyerAddress, trade.buyer.address.is_none()),
+                (Gap::BuyerName, is_only_chinese(&trade.buyer.name)),
+            ];
+            gaps.extend(gaps_at(&names::subject_of(buyer), theirs));
+            if let Some(line) = trade.lines.iter().find(|line| is_only_chinese(&line.name)) {
+                gaps.extend(gaps_at(&line.product, [(Gap::ProductName, true)]));
+            }
+        }
+        _ => gaps.clear(),
+    }
+    Ok(PaperOptions {
+        language: language::proposed(workspace, &trade)?,
+        papers,
+        ours,
+        shipment: shipment.or(packed).filter(|_| ours),
+        gaps,
+    })
+}
+
+fn of_order(pending: &PendingView<'_>, subject: &Subject) -> Result<Found> {
+    let order = OrderHistory::read(pending, subject)?;
+    let kinds = order_kinds(&order);
+    let lacks_bank =
+        kinds.contains(&PdfKind::ProForma) && billing::query::bank_of_order(pending.workspace, subject)?.is_none();
+    Ok((
+        kinds.into_iter().map(|kind| choice(kind, None)).collect(),
+        consignment::terms_of(pending, &order.sheet(pending)?, None)?,
+        gaps_at(subject, [(Gap::Bank, lacks_bank)]),
+    ))
+}
+
+fn of_invoice(pending: &PendingView<'_>, subject: &Subject, sheet: &InvoiceSheet) -> Result<Found> {
+    let order = OrderHistory::read(pending, &parse_subject(&sheet.order)?)?;
+    let notes = sheet.credit_notes.iter();
+    let notes = notes.map(|note| choice(PdfKind::CreditNote, Some(&note.number)));
+    Ok((
+        std::iter::once(choice(PdfKind::Invoice, None)).chain(notes).collect(),
+        consignment::terms_of(pending, &order.sheet(pending)?, None)?,
+        gaps_at(
+            subject,
+            [(
+                Gap::Bank,
+                sheet.bank.is_none() && sheet.lender.is_none() && !sheet.cancelled,
+            )],
+        ),
+    ))
+}
+
+fn of_shipment(workspace: &Workspace, subject: &Subject) -> Result<Found> {
+    let trade = consignment::of_shipment(workspace, subject)?;
+    let invoices = trade.invoices.iter();
+    let invoices = invoices.map(|(number, _)| choice(PdfKind::Invoice, Some(number)));
+    let others = shipment_kinds(workspace, &trade).into_iter();
+    let papers = invoices.chain(others.map(|kind| choice(kind, None))).collect();
+    let lacks_bank = match packing::query::orders_of(workspace, subject)?.first() {
+        Some(order) => billing::query::bank_of_order(workspace, order)?.is_none(),
+        None => false,
+    };
+    let (totals, has_goods) = (trade.packing.totals, !trade.lines.is_empty());
+    let checks = [
+        (Gap::Invoice, trade.invoices.is_empty() && !trade.orders.is_empty()),
+        (Gap::InvoiceDiffers, trade.differs_from_invoices),
+        (Gap::Bank, lacks_bank),
+        (
+            Gap::TransportDocument,
+            trade.transport.iter().any(|one| one.document.is_none()),
+        ),
+        (Gap::Weights, totals.net_grams.is_none() || totals.gross_grams.is_none()),
+        (Gap::Origin, trade.origins().is_empty()),
+    ];
+    let mut gaps = gaps_at(subject, checks.into_iter().filter(|_| has_goods));
+    if let Some(line) = trade.lines.iter().find(|line| line.tariff.is_none()) {
+        gaps.extend(gaps_at(&line.product, [(Gap::Tariff, true)]));
+    }
+    Ok((papers, trade, gaps))
+}

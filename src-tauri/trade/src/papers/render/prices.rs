@@ -1,0 +1,175 @@
+//! The table of goods and prices with its totals, the amount in words, and the account to pay into.
+
+use super::TradeKind;
+use super::boxes::Form;
+use super::consignment::{Charges, TradeLine};
+use super::in_words::amount_in_words;
+use super::table::{NUMBER, TEXT, Table, WIDE, strong, text};
+use crate::billing::types::{BankNotice, BankStanding};
+use print::page::{Cell, Section, Style};
+use systems::shared::goods::LocalText;
+
+/// Unit prices are padded with zeros to a common number of decimals, up to this one.
+const MAX_PADDED_SCALE: usize = 4;
+
+impl<'a> Form<'a> {
+    /// A table of the lines with position, article number, name and tariff number.
+    pub(super) fn goods_table(&self) -> Table<'a, TradeLine> {
+        let words = self.words;
+        let mut table = Table::new(words, &self.trade.lines);
+        table.add_positions();
+        table.add_plain(TEXT, "article", |line| text(line.number.as_str()));
+        table.add_plain(WIDE, "description", |line| text(words.local(&line.name)));
+        table.add_plain(TEXT, "hs", |line| text(line.tariff.as_deref().unwrap_or_default()));
+        // A single origin has a box of its own.
+        if self.trade.origins().len() != 1 {
+            table.add_plain(TEXT, "origin", |line| text(line.origins.join(", ")));
+        }
+        table
+    }
+
+    /// Adds the goods with their prices, totals and the total in words. `due` labels what is left after deductions.
+    pub(super) fn add_prices(&mut self, with_mass: bool, due: &str) {
+        let (words, trade, mut table) = (self.words, self.trade, self.goods_table());
+        if with_mass {
+            let mut masses = trade.lines.iter().map(|line| line.measures.net_grams);
+            let total = masses.try_fold(0_i64, |sum, grams| sum.checked_add(grams?));
+            table.add_mass("net-weight", |line| line.measures.net_grams, total);
+        }
+        table.add_quantities(|line| Some(&line.quantity));
+        let Some(charges) = &trade.charges else {
+            self.sheet.add_table(table.finish(words.label("total")));
+            self.add_notice(words.stacked("no-prices"));
+            return;
+        };
+        let currency = charges.currency.as_str();
+        let scales = trade.lines.iter().filter_map(|line| line.unit_price(currency));
+        let padded = scales.map(|(_, scale)| scale).max().unwrap_or_default();
+        let price = |line: &TradeLine| {
+            let (digits, scale) = line.unit_price(currency)?;
+            let zeros = padded.min(MAX_PADDED_SCALE).saturating_sub(scale);
+            Some(words.price(digits * 10_i128.pow(zeros as u32), scale + zeros))
+        };
+        table.add(
+            NUMBER,
+            ["price", currency],
+            |line| price(line).unwrap_or_default(),
+            Cell::default(),
+        );
+        let amount = |amount: Option<i64>| amount.map(|amount| words.amount(amount, currency)).unwrap_or_default();
+        let has_extras = charges.freight != 0 || charges.adjustment != 0 || trade.lines.is_empty();
+        let first_total = if has_extras {
+            trade.goods_total()
+        } else {
+            Some(charges.total)
+        };
+        table.add(
+            NUMBER,
+            ["amount", currency],
+            |line| amount(line.amount),
+            amount(first_total),
+        );
+        let is_credit = matches!(self.document.kind, TradeKind::CreditNote);
+        let terms = if is_credit { String::new() } else { self.incoterm() };
+        let total = format!("{} {terms}", words.label("total"));
+        let total = total.trim_end().to_owned();
+        let mut section = match has_extras {
+            true => table.finish(words.label("goods-value")),
+            false => table.finish(total.clone()),
+        };
+        if trade.lines.is_empty() {
+            let head = vec![strong(text(words.stacked("description"))), strong(text(currency))];
+            section = Section::ruled(vec![WIDE, NUMBER], head, Vec::new());
+        }
+        let extras = if has_extras {
+            self.extra_rows(charges, total)
+        } else {
+            Vec::new()
+        };
+        for (label, amount, is_strong) in extras.into_iter().chain(self.payment_rows(charges, due)) {
+            let [label, amount] = [text(label), words.amount(amount, currency)];
+            let [label, amount] = [label, amount].map(|cell| if is_strong { strong(cell) } else { cell });
+            section.add_total_row(label, vec![amount]);
+        }
+        self.sheet.add_table(section);
+        let spelt = words.join("\n", |f| amount_in_words(charges.total, currency, f.language));
+        let is_reduced = charges.payable < charges.total;
+        let label = if is_reduced { "in-words-before" } else { "in-words" };
+        self.add_boxes(1, [self.fact(label, spelt)]);
+    }
+
+    /// Freight, adjustment and total: label, amount and whether it is emphasised.
+    fn extra_rows(&self, charges: &Charges, total: String) -> Vec<(String, i64, bool)> {
+        let adjustment = match charges.reason.as_str() {
+            "" => self.words.label("adjustment"),
+            reason => reason.to_owned(),
+        };
+        let mut rows = vec![
+            (self.words.label("freight"), charges.freight, false),
+            (adjustment, charges.adjustment, false),
+        ];
+        rows.retain(|(_, amount, _)| *amount != 0);
+        rows.push((total, charges.total, true));
+        rows
+    }
+
+    /// The instalments of an order, or the rows that lead from an invoice's total to what is left to pay.
+    fn payment_rows(&self, charges: &Charges, due: &str) -> Vec<(String, i64, bool)> {
+        let (words, schedule) = (self.words, &self.trade.schedule);
+        let one_line = |name: &LocalText| words.local(name).replace('\n', " / ");
+        if schedule.len() > 1 {
+            let instalments = schedule.iter();
+            return instalments
+                .filter_map(|part| Some((one_line(&part.wording), part.amount?, false)))
+                .collect();
+        }
+        let deductions = charges.deductions.iter();
+        let mut rows: Vec<_> = deductions
+            .map(|(name, amount)| (one_line(name), -amount, false))
+            .collect();
+        let rest = charges.payable - charges.total - rows.iter().map(|(_, amount, _)| amount).sum::<i64>();
+        if rest != 0 {
+            rows.push((words.label(if rest < 0 { "not-charged" } else { "added" }), rest, false));
+        }
+        if !rows.is_empty() {
+            rows.push((words.label(due), charges.payable, true));
+        }
+        rows
+    }
+
+    /// Whom to pay, and into which account.
+    pub(super) fn bank_fact(&self) -> Cell {
+        match (&self.trade.payee, &self.trade.bank) {
+            (Some(payee), _) => {
+                let notice = self.words.stacked("account-of-payee");
+                self.party("payee", payee).with_line(Style::Compact, notice)
+            }
+            (None, Some(notice)) => self.boxed("bank", self.account(notice)),
+            (None, None) => self.fact("bank", self.words.stacked("account")),
+        }
+    }
+
+    fn account(&self, notice: &BankNotice) -> Cell {
+        let (words, account) = (self.words, &notice.account);
+        let number = match account.is_iban() {
+            true => ("IBAN".to_owned(), &account.number),
+            false => (words.label("account-number"), &account.number),
+        };
+        let lines = [
+            (words.label("beneficiary"), &account.holder),
+            (words.label("bank-name"), &account.bank),
+            (words.label("bank-address"), &account.address),
+            number,
+            ("SWIFT/BIC".to_owned(), &account.bic),
+        ];
+        let lines = lines.into_iter().filter(|(_, value)| !value.is_empty());
+        let lines: Vec<String> = lines.map(|(label, value)| format!("{label}: {value}")).collect();
+        let warning = match (notice.standing, &notice.changed_from) {
+            (BankStanding::Withdrawn, _) => words.stacked("account-closed"),
+            (BankStanding::Unsigned, _) => words.stacked("account-unconfirmed"),
+            (BankStanding::Signed, Some(_)) => words.stacked("account-changed"),
+            (BankStanding::Signed, None) => String::new(),
+        };
+        text(lines.join("\n")).with_line(Style::CompactStrong, warning)
+    }
+}

@@ -1,0 +1,134 @@
+//! Types of trade documents: what can be printed, what is missing for it, and the firm's letterhead.
+
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// The file format of a document.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PaperFormat {
+    /// PDF/A-3.
+    #[default]
+    Pdf,
+    /// A workbook; only for trade documents.
+    Xlsx,
+}
+
+/// The documents of an order, invoice or shipment.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PaperOptions {
+    /// The language to propose: `en`, `zh`, `de`, or two of them as in `en+zh`.
+    pub language: String,
+    /// What can be made now.
+    pub papers: Vec<PaperChoice>,
+    /// Whether we are the seller, whose letterhead they carry.
+    pub ours: bool,
+    /// Of our packed shipment, or of our invoice for one: the shipment whose whole set can be made.
+    pub shipment: Option<String>,
+    /// What our documents lack.
+    pub gaps: Vec<PaperGap>,
+}
+
+/// A document that can be made.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct PaperChoice {
+    /// Its type.
+    pub paper: PdfKind,
+    /// The number of a credit note, or of a shipment's invoice.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub number: Option<String>,
+}
+
+/// Something that documents lack.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct PaperGap {
+    /// What it is.
+    pub code: PaperGapCode,
+    /// The subject at which it is put right.
+    pub subject: String,
+}
+
+/// What documents can lack.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PaperGapCode {
+    /// We have no bank account for the currency.
+    Bank,
+    /// Our firm has no address.
+    OwnAddress,
+    /// The buyer has no address.
+    BuyerAddress,
+    /// Our firm has only a Chinese name.
+    OwnName,
+    /// The buyer has only a Chinese name.
+    BuyerName,
+    /// A product has only a Chinese name; the subject is the first such product.
+    ProductName,
+    /// Our letterhead has not reached this device.
+    Letterhead,
+    /// The shipment is not invoiced.
+    Invoice,
+    /// Its invoices bill other quantities than are packed.
+    InvoiceDiffers,
+    /// It has no bill of lading or waybill.
+    TransportDocument,
+    /// A net or gross mass is unknown.
+    Weights,
+    /// A product has no HS code; the subject is the first such product.
+    Tariff,
+    /// A lot has no country of origin, so there are no documents on origin.
+    Origin,
+}
+
+/// What our firm puts on its documents: sealed details about its party. Empty texts are left out.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct LetterheadSettings {
+    /// The logo: a PNG or JPEG of at most 200 KiB and 1,200 pixels a side, base64.
+    pub logo: String,
+    /// The company stamp, like the logo.
+    pub stamp: String,
+    /// The signature, like the logo.
+    pub signature: String,
+    /// The name and position of the person who signs, at most 100 characters.
+    pub signatory: String,
+    /// Lines below the address, such as telephone and e-mail, at most 300 characters in all.
+    pub contact: Vec<String>,
+    /// The general terms of sales contracts, at most 10,000 characters in all; empty for the standard ones.
+    pub contract_terms: Vec<String>,
+}
+
+/// A type of document that can be rendered as PDF.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PdfKind {
+    /// Quotation; of an order.
+    Quotation,
+    /// Order confirmation; of an order.
+    OrderConfirmation,
+    /// Commercial invoice; of an invoice, or of a shipment that has one.
+    Invoice,
+    /// Of a shipment.
+    PackingList,
+    /// Of a contract.
+    Contract,
+    /// Statement of penalties; of a contract.
+    Penalties,
+    /// Of a credit inquiry, or of our own credit file.
+    CreditReport,
+    /// Of a customs filing.
+    CustomsCase,
+    /// Pro forma invoice; of a quotation or order.
+    ProForma,
+    /// Of an order.
+    SalesContract,
+    /// Of an invoice.
+    CreditNote,
+    /// Of a shipment.
+    ShippingInstruction,
+    /// Application for a certificate of non-preferential origin; of a shipment.
+    OriginApplication,
+    /// The exporter's statement of non-preferential origin; of a shipment.
+    OriginStatement,
+}

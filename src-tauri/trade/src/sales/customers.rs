@@ -1,0 +1,184 @@
+//! Prefills documents from a customer's terms, remembers those of its first order, and keeps the price lists.
+
+use super::order::{load_order, number_prefix, order_changes, other_side};
+use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
+use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
+use super::types::{
+    CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, PriceList, PriceLists,
+};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use std::collections::BTreeMap;
+use systems::RuleSet;
+use systems::shared::goods::PartyRef;
+use systems::shared::order_terms::Incoterm;
+use workspace::open_ledger::Workspace;
+use workspace::query::rows::newest_created_by;
+use workspace::query::{names, numbering};
+use workspace::reads::if_here;
+use workspace::records::details::{self, Change};
+use workspace::signing::review::{review_changes, sign_changes};
+use workspace::signing::types::{Review, SignResult};
+
+/// What a new document for this party starts from.
+pub(crate) fn order_draft(
+    workspace: &Workspace,
+    purpose: OrderPurpose,
+    party: Option<&PartyRef>,
+) -> Result<OrderDraft> {
+    // Terms that have not reached this device only leave the form empty.
+    let known = if_here(party.map_or(Ok(None), |party| customer_terms(workspace, party)))?.flatten();
+    let usual = match known {
+        _ if !is_sale(purpose) => CustomerTerms::default(),
+        Some(terms) => terms,
+        None => last_terms(workspace)?,
+    };
+    let lists = usual
+        .price_list
+        .as_ref()
+        .map_or(Ok(None), |_| if_here(price_lists(workspace)))?;
+    let mut lists = lists.unwrap_or_default().lists.into_iter();
+    Ok(OrderDraft {
+        number: numbering::next_number(workspace, "order", number_prefix(purpose))?,
+        price_list: lists.find(|list| Some(&list.name) == usual.price_list.as_ref()),
+        usual,
+    })
+}
+
+const fn is_sale(purpose: OrderPurpose) -> bool {
+    !matches!(purpose, OrderPurpose::Enquiry | OrderPurpose::Purchase)
+}
+
+/// The currency of our last sale, and its Incoterm if that names a place at our end.
+fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
+    let us = workspace.party();
+    let mut terms = CustomerTerms::default();
+    let Some(row) = newest_created_by(workspace, "order", &us)?.into_iter().next() else {
+        return Ok(terms);
+    };
+    let order = load_order(workspace, &parse_subject(&row.subject)?)?;
+    if order.seller != PartyRef::Party(us) {
+        return Ok(terms);
+    }
+    if let Some(record) = order.prices.and_then(|record| record.parse().ok()) {
+        let (prices, _) = prices_and_terms(workspace, &record, order.lines.len())?;
+        terms.currency = prices.map(|prices| prices.currency);
+    }
+    let at_our_end = [Incoterm::EXW, Incoterm::FCA, Incoterm::FAS, Incoterm::FOB];
+    if let Some(delivery) = order.delivery.filter(|one| at_our_end.contains(&one.incoterm)) {
+        (terms.incoterm, terms.place) = (Some(delivery.incoterm), Some(delivery.place));
+    }
+    Ok(terms)
+}
+
+/// Reviews a document with its new products and with the terms that the customer did not have yet.
+pub(crate) fn review_order(workspace: &Workspace, input: OrderInput) -> Result<Review> {
+    let remembered = remembered_terms(workspace, &input).ok().flatten();
+    let changes = order_changes(workspace, input)?;
+    if let Some(remembered) = remembered {
+        let review = review_changes(workspace, changes.iter().cloned().chain([remembered]).collect())?;
+        // A key that may sign orders but no annotations still signs the order.
+        if review.problems.is_empty() {
+            return Ok(review);
+        }
+    }
+    review_changes(workspace, changes)
+}
+
+fn remembered_terms(workspace: &Workspace, input: &OrderInput) -> Result<Option<Change>> {
+    let party = match &input.order {
+        Some(order) => Some(other_side(workspace, &load_order(workspace, order)?)),
+        None => input.party.clone(),
+    };
+    let sells = matches!(input.purpose, OrderPurpose::Sale | OrderPurpose::Quotation);
+    let Some(party) = party.filter(|_| sells && has_details(workspace)) else {
+        return Ok(None);
+    };
+    let known = customer_terms(workspace, &party)?.unwrap_or_default();
+    let (old, new) = (known.clone(), input.terms.clone().unwrap_or_default());
+    let delivery = input.delivery.clone().filter(|_| old.incoterm.is_none());
+    let is_priced = input
+        .lines
+        .iter()
+        .any(|line| line.price.is_some() || line.amount.is_some());
+    let terms = CustomerTerms {
+        currency: old.currency.or(input.currency.clone().filter(|_| is_priced)),
+        incoterm: old.incoterm.or(delivery.as_ref().map(|delivery| delivery.incoterm)),
+        place: old.place.or(delivery.map(|delivery| delivery.place)),
+        schedule: old.schedule.or(new.schedule),
+        language: old.language.or(new.language),
+        price_list: old.price_list,
+        bank_account: old.bank_account.or(new.bank_account),
+        ship_to: with_address(old.ship_to, new.ship_to),
+        notify: with_address(old.notify, new.notify),
+    };
+    let change = (terms != known).then(|| terms_change(workspace, &names::subject_of(&party), &terms));
+    change.transpose()
+}
+
+fn with_address(known: Option<Vec<NamedAddress>>, used: Option<NamedAddress>) -> Option<Vec<NamedAddress>> {
+    let mut addresses = known.unwrap_or_default();
+    let new = used.filter(|used| !addresses.contains(used) && addresses.len() < MAX_ADDRESSES);
+    addresses.extend(new);
+    Some(addresses).filter(|addresses| !addresses.is_empty())
+}
+
+/// Sealed details need rule set 2.
+fn has_details(workspace: &Workspace) -> bool {
+    workspace.node.rule_status().current >= RuleSet::Two
+}
+
+/// Replaces our terms for a party or partner.
+pub(crate) fn save_terms(workspace: &Workspace, customer: &PartyRef, terms: &CustomerTerms) -> Result<SignResult> {
+    let customer = names::subject_of(customer);
+    if workspace.pending_state(&customer)?.is_none() {
+        return Err(ErrorCode::UnknownSubject.at("customer").with("value", customer));
+    }
+    sign_changes(workspace, vec![terms_change(workspace, &customer, terms)?])
+}
+
+/// Our price lists.
+pub(crate) fn price_lists(workspace: &Workspace) -> Result<PriceLists> {
+    Ok(details::read(workspace, &Subject::party(&workspace.party()))?.unwrap_or_default())
+}
+
+/// Removes the list named `replaces` and adds `list`.
+pub(crate) fn save_price_list(
+    workspace: &Workspace,
+    replaces: Option<&str>,
+    list: Option<PriceList>,
+) -> Result<SignResult> {
+    let mut all = price_lists(workspace)?;
+    all.lists.retain(|known| Some(known.name.as_str()) != replaces);
+    if let Some(list) = list {
+        check_price_list(&list)?;
+        if all.lists.iter().any(|known| known.name == list.name) {
+            return Err(ErrorCode::SalesListTaken.at("name").with("value", list.name));
+        }
+        all.lists.push(list);
+        all.lists.sort_by(|a, b| a.name.cmp(&b.name));
+    }
+    let us = Subject::party(&workspace.party());
+    sign_changes(workspace, vec![details::change(workspace, &us, &all)?])
+}
+
+fn check_price_list(list: &PriceList) -> Result<()> {
+    check_text(Some(&list.name), 60, "name")?;
+    check_currency(&list.currency)?;
+    if list.prices.len() > MAX_LIST_PRICES {
+        return Err(out_of_bounds("shared.list-length", "prices", 0, MAX_LIST_PRICES));
+    }
+    let mut seen = BTreeMap::new();
+    for (index, entry) in list.prices.iter().enumerate() {
+        check_text(Some(&entry.number), 60, &format!("prices.{index}.number"))?;
+        if !(0..=MAX_AMOUNT).contains(&entry.price.0) {
+            return Err(ErrorCode::SalesAmount.at(&format!("prices.{index}.price")));
+        }
+        if let Some(first) = seen.insert((&entry.number, entry.from), index + 1) {
+            let error = ErrorCode::SalesPriceTwice.at(&format!("prices.{index}.number"));
+            return Err(error.with("line", first));
+        }
+    }
+    Ok(())
+}

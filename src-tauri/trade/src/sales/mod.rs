@@ -1,0 +1,10 @@
+//! Sales up to the order: customers' terms, price lists, quotations and orders.
+
+pub mod calls;
+mod customers;
+pub mod order;
+pub mod query;
+pub mod terms;
+pub mod types;
+
+use customers::{order_draft, price_lists, review_order, save_price_list, save_terms};

@@ -1,0 +1,312 @@
+//! Builds the records of an enquiry, quotation, order or change, with the products that it introduces.
+
+use super::query::{MAX_LINES, TERMS_FIELD};
+use super::terms::{check_currency, check_order_terms, out_of_bounds};
+use super::types::{Instalment, LineProduct, MAX_AMOUNT, OrderInput, OrderPurpose, OrderTerms, UnitPrice};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::Subject;
+use serde_json::json;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::contracts::records::ClauseAmount;
+use systems::marketplace::records::{
+    self, ChangeOffered, Enquired, Line, OrderEntered, Ordered, Periods, QuotationIssued, Quoted,
+};
+use systems::shared::goods::PartyRef;
+use systems::shared::money::{Bps, Prices};
+use systems::supply_chain::records::ProductDefined;
+use systems::view::OrderView;
+use workspace::open_ledger::Workspace;
+use workspace::query::view_types::View;
+use workspace::query::{numbering, views};
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::records::private::{INTERNAL_NOTE, PARTNER_NOTE};
+
+/// The records of an input: its new products, and last the document itself. Errors name the input's fields.
+pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Change>> {
+    if !(1..=MAX_LINES).contains(&input.lines.len()) {
+        return Err(out_of_bounds("shared.list-length", "lines", 1, MAX_LINES));
+    }
+    let order = input.order.as_ref().map(|order| load_order(workspace, order));
+    let order = order.transpose()?;
+    let (mut lines, mut changes) = lines_and_products(workspace, &input)?;
+    let priced = prices_of(&input)?;
+    if let (Some((prices, _)), Some(order)) = (&priced, &order)
+        && is_weighed_by_value(workspace, order)?
+    {
+        for (line, share) in lines.iter_mut().zip(value_shares(&prices.lines)) {
+            line.share = Some(share);
+        }
+    }
+    let payload = document(workspace, &input, order.as_ref(), lines)?;
+    changes.push((payload, private_fields(input, priced)?));
+    Ok(changes)
+}
+
+pub(super) fn load_order(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
+    match views::view_with_pending(workspace, order)? {
+        Some(View::Order(view)) => Ok(view),
+        _ => Err(ErrorCode::UnknownSubject.at("order").with("value", order)),
+    }
+}
+
+/// The side of an order that is not ours.
+pub(super) fn other_side(workspace: &Workspace, order: &OrderView) -> PartyRef {
+    match order.seller == PartyRef::Party(workspace.party()) {
+        true => order.buyer.clone(),
+        false => order.seller.clone(),
+    }
+}
+
+/// The first letters of the numbers that are proposed for a purpose.
+pub(super) const fn number_prefix(purpose: OrderPurpose) -> &'static str {
+    match purpose {
+        OrderPurpose::Quotation => "QT",
+        OrderPurpose::Sale | OrderPurpose::Change => "SO",
+        OrderPurpose::Enquiry | OrderPurpose::Purchase => "PO",
+    }
+}
+
+fn missing(field: &str) -> UserError {
+    ErrorCode::SalesMissing.at(field)
+}
+
+fn lines_and_products(workspace: &Workspace, input: &OrderInput) -> Result<(Vec<Line>, Vec<Change>)> {
+    let (mut lines, mut products, mut seen) = (Vec::new(), Vec::new(), BTreeMap::new());
+    for (index, line) in input.lines.iter().enumerate() {
+        let field = format!("lines.{index}.product");
+        let product = match &line.product {
+            LineProduct::Known(product) => product.clone(),
+            LineProduct::New { number, name } => {
+                let defined = Payload::ProductDefined(ProductDefined {
+                    number: number.clone(),
+                    gtin: None,
+                    name: name.clone(),
+                    description: None,
+                    unit: line.quantity.unit,
+                    net_grams: None,
+                    hs: None,
+                    tariff: None,
+                    brought: None,
+                });
+                let access = defined.access_set(&workspace.party());
+                let written = access.map_err(|error| UserError::from(error).at(&field))?.subjects();
+                let product = written.into_iter().next().ok_or(ErrorCode::BadRecord)?;
+                if workspace.pending_state(&product)?.is_some() {
+                    return Err(ErrorCode::SalesNumberTaken.at(&field).with("value", number));
+                }
+                products.push((defined, PrivateValues::new()));
+                product
+            }
+        };
+        if let Some(first) = seen.insert(product.clone(), index + 1) {
+            return Err(ErrorCode::SalesLineTwice.at(&field).with("line", first));
+        }
+        lines.push(Line {
+            product,
+            quantity: line.quantity.clone(),
+            share: None,
+        });
+    }
+    Ok((lines, products))
+}
+
+/// The amounts and unit prices of the lines; `None` if no line has either.
+fn prices_of(input: &OrderInput) -> Result<Option<(Prices, Vec<UnitPrice>)>> {
+    let freight = input.freight.unwrap_or_default();
+    let mut lines = input.lines.iter();
+    let has_price = lines.any(|line| line.price.is_some() || line.amount.is_some());
+    if input.purpose == OrderPurpose::Enquiry
+        || !(has_price || freight != 0 || input.purpose == OrderPurpose::Quotation)
+    {
+        return Ok(None);
+    }
+    let currency = input.currency.clone().ok_or_else(|| missing("currency"))?;
+    check_currency(&currency)?;
+    let (mut amounts, mut unit_prices) = (Vec::new(), Vec::new());
+    for (index, line) in input.lines.iter().enumerate() {
+        let field = format!("lines.{index}.price");
+        let amount = match (line.price, line.amount) {
+            (Some(price), _) => price.times(&line.quantity, &currency).filter(|_| price.0 <= MAX_AMOUNT),
+            (None, Some(amount)) => Some(amount).filter(|amount| (0..=MAX_AMOUNT).contains(amount)),
+            (None, None) => return Err(ErrorCode::SalesPriceMissing.at(&field).with("line", index + 1)),
+        };
+        let amount = amount.ok_or_else(|| ErrorCode::SalesAmount.at(&field))?;
+        let derived = || UnitPrice::from_amount(amount, &line.quantity, &currency);
+        unit_prices.push(line.price.or_else(derived).unwrap_or_default());
+        amounts.push(amount);
+    }
+    let prices = Prices {
+        currency,
+        freight,
+        lines: amounts,
+    };
+    if freight < 0 || prices.total() > MAX_AMOUNT {
+        return Err(ErrorCode::SalesAmount.at("freight"));
+    }
+    Ok(Some((prices, unit_prices)))
+}
+
+/// Whether the order's contract values a shortage by the lines' shares, which new lines must then carry.
+fn is_weighed_by_value(workspace: &Workspace, order: &OrderView) -> Result<bool> {
+    let Some(contract) = &order.contract else {
+        return Ok(false);
+    };
+    let Some(View::Contract(contract)) = views::view_with_pending(workspace, &parse_subject(contract)?)? else {
+        return Ok(false);
+    };
+    let mut clauses = contract.clauses.iter();
+    Ok(clauses.any(|clause| matches!(clause.clause.owes, ClauseAmount::InProportion { .. })))
+}
+
+/// Each line's share of the value: at least 1 each and 10,000 in all, the rest going to the most expensive line. None
+/// for a single line or goods without value.
+fn value_shares(amounts: &[i64]) -> Vec<Bps> {
+    let goods: i128 = amounts.iter().copied().map(i128::from).sum();
+    let Some(largest) = (0..amounts.len()).max_by_key(|index| amounts[*index]) else {
+        return Vec::new();
+    };
+    if amounts.len() < 2 || goods == 0 {
+        return Vec::new();
+    }
+    let share = |amount: &i64| u32::try_from(i128::from(*amount) * 10_000 / goods).unwrap_or_default();
+    let mut shares: Vec<u32> = amounts.iter().map(|amount| share(amount).max(1)).collect();
+    // Lines raised to 1 may exceed the whole; the largest shares then give way.
+    for _ in Bps::WHOLE.0..shares.iter().sum() {
+        shares.iter_mut().max().into_iter().for_each(|share| *share -= 1);
+    }
+    let rest = Bps::WHOLE.0.saturating_sub(shares.iter().sum());
+    shares[largest] += rest;
+    shares.into_iter().map(Bps).collect()
+}
+
+/// An invoice is due when its last instalment is.
+fn periods_of(input: &OrderInput) -> Option<Periods> {
+    let schedule = input.terms.as_ref().and_then(|terms| terms.schedule.as_deref());
+    let on_invoice = |part: &&Instalment| !part.due.is_advance();
+    let days = schedule.into_iter().flatten().filter(on_invoice).map(|part| part.days);
+    let payment = u8::try_from(days.max().unwrap_or_default()).unwrap_or(u8::MAX);
+    (schedule.is_some() || input.withdrawal.is_some()).then(|| Periods {
+        payment,
+        withdrawal: input.withdrawal.unwrap_or_default(),
+    })
+}
+
+/// The number of a new document, which must be free.
+fn new_number(workspace: &Workspace, input: &OrderInput) -> Result<String> {
+    let Some(number) = &input.number else {
+        return numbering::next_number(workspace, "order", number_prefix(input.purpose));
+    };
+    match Subject::owned("order", &workspace.party(), number) {
+        Ok(order) if workspace.pending_state(&order)?.is_some() => {
+            Err(ErrorCode::SalesNumberTaken.at("number").with("value", number))
+        }
+        _ => Ok(number.clone()),
+    }
+}
+
+fn document(workspace: &Workspace, input: &OrderInput, order: Option<&OrderView>, lines: Vec<Line>) -> Result<Payload> {
+    if input.purpose == OrderPurpose::Change {
+        return Ok(Payload::ChangeOffered(ChangeOffered {
+            order: input.order.clone().ok_or_else(|| missing("order"))?,
+            change: records::Change::Lines(lines),
+            parts: None,
+        }));
+    }
+    let delivery = input.delivery.clone().ok_or_else(|| missing("delivery"))?;
+    let (number, party) = match order {
+        Some(order) => (order.number.clone(), Some(other_side(workspace, order))),
+        None => (new_number(workspace, input)?, input.party.clone()),
+    };
+    let (party, periods) = (party.ok_or_else(|| missing("party"))?, periods_of(input));
+    let us = PartyRef::Party(workspace.party());
+    let until = || input.until.ok_or_else(|| missing("until"));
+    Ok(match (input.purpose, party, input.order.clone()) {
+        (OrderPurpose::Quotation, _, Some(order)) => Payload::Quoted(Quoted {
+            order,
+            lines,
+            delivery,
+            periods,
+            until: until()?,
+            parts: None,
+        }),
+        (OrderPurpose::Quotation, buyer, None) => Payload::QuotationIssued(QuotationIssued {
+            number,
+            buyer,
+            lines,
+            delivery,
+            periods,
+            until: until()?,
+            parts: None,
+        }),
+        (OrderPurpose::Enquiry, PartyRef::Party(seller), _) => Payload::Enquired(Enquired {
+            number,
+            seller,
+            lines,
+            delivery,
+            group: None,
+            parts: None,
+        }),
+        (OrderPurpose::Enquiry, ..) => return Err(ErrorCode::SalesNeedsKey.at("party")),
+        (OrderPurpose::Purchase, PartyRef::Party(seller), _) => Payload::Ordered(Ordered {
+            number,
+            seller,
+            lines,
+            delivery,
+            periods,
+            quotation: None,
+            until: input.until,
+            order: None,
+            parts: None,
+        }),
+        (_, PartyRef::Party(_), _) => return Err(ErrorCode::SalesHasKey.at("party")),
+        (purpose, partner, _) => {
+            let is_sale = purpose == OrderPurpose::Sale;
+            let (buyer, seller) = if is_sale { (partner, us) } else { (us, partner) };
+            Payload::OrderEntered(OrderEntered {
+                number,
+                buyer,
+                seller,
+                lines,
+                delivery,
+                periods,
+                quotation: order.and_then(|order| order.offer.as_ref()?.parse().ok()),
+                parts: None,
+            })
+        }
+    })
+}
+
+fn private_fields(input: OrderInput, priced: Option<(Prices, Vec<UnitPrice>)>) -> Result<PrivateValues> {
+    let mut terms = input.terms.unwrap_or_default();
+    check_order_terms(&terms)?;
+    let (prices, unit_prices) = priced.unzip();
+    terms.unit_prices = unit_prices;
+    let has_terms = terms != OrderTerms::default();
+    let fields = [
+        ("prices", prices.map(|prices| json!(prices))),
+        (TERMS_FIELD, has_terms.then(|| json!(terms))),
+        (PARTNER_NOTE, input.note.map(|note| json!(note))),
+        (INTERNAL_NOTE, input.internal_note.map(|note| json!(note))),
+    ];
+    let given = |(name, value): (&str, Option<serde_json::Value>)| Some((name.to_owned(), value?));
+    Ok(fields.into_iter().filter_map(given).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn value_shares_are_positive_and_whole() {
+        assert_eq!(value_shares(&[406_120, 174_800]), [Bps(6_991), Bps(3_009)]);
+        let mut amounts = vec![0; 400];
+        amounts.extend([1_000; 100]);
+        let shares = value_shares(&amounts);
+        assert_eq!((shares[0], shares[499]), (Bps(1), Bps(96)));
+        assert_eq!(shares.iter().map(|share| share.0).sum::<u32>(), 10_000);
+        assert!(value_shares(&[0, 0]).is_empty());
+    }
+}

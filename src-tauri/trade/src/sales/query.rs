@@ -1,0 +1,216 @@
+//! Reads a quotation or order with its prices and terms, customers' terms and price lists.
+
+use super::types::{
+    CustomerTerms, Instalment, MAX_AMOUNT, OrderSheet, OrderSheetLine, OrderTerms, PaymentTrigger, PriceLists,
+    ScheduledPayment, UnitPrice,
+};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use base::i18n::{Language, translate};
+use ledger::{Hash, Subject};
+use serde::Deserialize as _;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::shared::money::{Bps, Money, Prices};
+use systems::view::OrderView;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::signed_at;
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
+use workspace::query::view_types::View;
+use workspace::query::{names, parties, views};
+use workspace::records::details::{self, Details};
+use workspace::records::private::{printed_note, readable_fields};
+
+/// The private field of a quotation, order or change that holds its [`OrderTerms`].
+pub const TERMS_FIELD: &str = "terms";
+/// Lines of one quotation or order.
+pub const MAX_LINES: usize = 500;
+/// Entries of one price list.
+pub const MAX_LIST_PRICES: usize = 5_000;
+/// Instalments of a schedule.
+pub(crate) const MAX_INSTALMENTS: usize = 6;
+/// The longest payment period that the rules allow.
+pub(crate) const MAX_PAYMENT_DAYS: u16 = 180;
+
+impl Details for CustomerTerms {
+    const NAME: &'static str = "customer_terms";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+impl Details for PriceLists {
+    const NAME: &'static str = "price_lists";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+/// Our terms for a customer, if it has any. A member without terms has those of a partner that we linked to it.
+pub fn customer_terms(workspace: &Workspace, customer: &PartyRef) -> Result<Option<CustomerTerms>> {
+    let own: Option<CustomerTerms> = details::read(workspace, &names::subject_of(customer))?;
+    if let (None, PartyRef::Party(member)) = (&own, customer) {
+        for partner in parties::our_partners_linked_to(workspace, member)? {
+            if let Some(terms) = details::read(workspace, &partner)? {
+                return Ok(Some(terms));
+            }
+        }
+    }
+    Ok(own)
+}
+
+/// The current sheet of a quotation or order, with its unconfirmed records.
+pub fn order_sheet(workspace: &Workspace, order: &Subject) -> Result<OrderSheet> {
+    let unknown = || ErrorCode::UnknownSubject.at("order").with("value", order);
+    let pending = PendingView::new(workspace);
+    let found = pending.find(order)?.ok_or_else(unknown)?;
+    match views::build_view(&pending, order, &found.entry, &found.records)? {
+        Some(View::Order(view)) => sheet_of(workspace, view, &found.records),
+        _ => Err(unknown()),
+    }
+}
+
+/// The sheet of a view and of the records that it was built from, which may be those up to an earlier time.
+pub fn sheet_of(workspace: &Workspace, view: OrderView, records: &[DecodedRecord]) -> Result<OrderSheet> {
+    let mut newest_first = records.iter().rev();
+    let dated = newest_first.find(|record| {
+        matches!(
+            record.payload,
+            Payload::Enquired(_)
+                | Payload::Quoted(_)
+                | Payload::QuotationIssued(_)
+                | Payload::Ordered(_)
+                | Payload::OrderEntered(_)
+        )
+    });
+    let dated = &dated.ok_or(ErrorCode::PaperTooEarly)?.stored;
+    let priced = view.prices.as_ref().and_then(|record| record.parse().ok());
+    let record = priced.unwrap_or(dated.record.id());
+    let (prices, mut terms) = prices_and_terms(workspace, &record, view.lines.len())?;
+    let lines = sheet_lines(workspace, &view, prices.as_ref(), terms.unit_prices.take())?;
+    let total = prices.as_ref().map(|prices| Money {
+        amount: prices.total(),
+        currency: prices.currency.clone(),
+    });
+    let instalments = terms.schedule.clone().unwrap_or_default();
+    let period = view.periods.map(|periods| Instalment {
+        share: Bps::WHOLE,
+        due: PaymentTrigger::Net,
+        days: periods.payment.into(),
+    });
+    let worded = terms.schedule.clone().or(period.map(|period| vec![period]));
+    let note = match printed_note(workspace, &record)? {
+        None => printed_note(workspace, &dated.record.id())?,
+        note => note,
+    };
+    Ok(OrderSheet {
+        view,
+        date: terms.ordered.unwrap_or(signed_at(dated)),
+        record,
+        freight: prices.as_ref().map_or(0, |prices| prices.freight),
+        currency: prices.map(|prices| prices.currency),
+        lines,
+        schedule: scheduled_payments(&instalments, total.as_ref().map(|total| total.amount)),
+        total,
+        payment_terms: worded.as_deref().map(schedule_wording),
+        terms,
+        note,
+    })
+}
+
+/// The prices and terms of a record with `lines` lines, without a query per line. No validator has checked them, so
+/// what is malformed is left out.
+pub fn prices_and_terms(workspace: &Workspace, record: &Hash, lines: usize) -> Result<(Option<Prices>, OrderTerms)> {
+    let fields = readable_fields(workspace, record)?;
+    let prices = fields.get("prices").and_then(|value| Prices::deserialize(value).ok());
+    let prices = prices.filter(|prices| {
+        let is_positive = prices.freight >= 0 && prices.lines.iter().all(|amount| *amount >= 0);
+        prices.lines.len() == lines && is_currency(&prices.currency) && is_positive && prices.total() <= MAX_AMOUNT
+    });
+    let terms = fields.get(TERMS_FIELD);
+    let terms = terms.and_then(|value| OrderTerms::deserialize(value).ok());
+    let mut terms = terms.unwrap_or_default();
+    terms.schedule = terms.schedule.filter(|schedule| is_valid_schedule(schedule));
+    Ok((prices, terms))
+}
+
+/// Whether a code has the form of ISO 4217.
+pub fn is_currency(code: &str) -> bool {
+    code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_uppercase())
+}
+
+/// Whether a schedule is within its limits and covers the whole price.
+pub fn is_valid_schedule(schedule: &[Instalment]) -> bool {
+    let shares: u64 = schedule.iter().map(|part| u64::from(part.share.0)).sum();
+    let is_valid = |part: &Instalment| part.share.0 > 0 && part.days <= MAX_PAYMENT_DAYS;
+    schedule.len() <= MAX_INSTALMENTS && shares == u64::from(Bps::WHOLE.0) && schedule.iter().all(is_valid)
+}
+
+fn sheet_lines(
+    workspace: &Workspace,
+    view: &OrderView,
+    prices: Option<&Prices>,
+    unit_prices: Option<Vec<UnitPrice>>,
+) -> Result<Vec<OrderSheetLine>> {
+    let unit_prices = unit_prices.unwrap_or_default();
+    let mut lines = Vec::with_capacity(view.lines.len());
+    for (index, line) in view.lines.iter().enumerate() {
+        let product = parse_subject(&line.product)?;
+        let row = names::row(workspace, &product)?;
+        let amount = prices.and_then(|prices| prices.lines.get(index).copied());
+        let price = prices.zip(amount).and_then(|(prices, amount)| {
+            let stated = unit_prices.get(index).copied();
+            let stated = stated.filter(|price| price.times(&line.ordered, &prices.currency) == Some(amount));
+            stated.or_else(|| UnitPrice::from_amount(amount, &line.ordered, &prices.currency))
+        });
+        lines.push(OrderSheetLine {
+            product,
+            number: row.number,
+            name: row.name,
+            quantity: line.ordered.clone(),
+            price,
+            amount,
+        });
+    }
+    Ok(lines)
+}
+
+/// Divides a total among instalments. Each is the difference of two rounded running sums, so they add up exactly.
+pub(crate) fn scheduled_payments(schedule: &[Instalment], total: Option<i64>) -> Vec<ScheduledPayment> {
+    let mut before = Bps(0);
+    let payment = |instalment: &Instalment| {
+        let after = Bps(before.0.saturating_add(instalment.share.0));
+        let amount = total.map(|total| after.of(total) - before.of(total));
+        before = after;
+        ScheduledPayment {
+            instalment: *instalment,
+            amount,
+            wording: schedule_wording(std::slice::from_ref(instalment)),
+        }
+    };
+    schedule.iter().map(payment).collect()
+}
+
+/// A schedule as one sentence in all languages.
+pub fn schedule_wording(schedule: &[Instalment]) -> LocalText {
+    let [en, zh, de] = [(Language::En, ", "), (Language::Zh, "，"), (Language::De, ", ")].map(|(language, comma)| {
+        let parts: Vec<String> = schedule.iter().map(|part| instalment_wording(part, language)).collect();
+        Some(parts.join(comma))
+    });
+    LocalText { en, zh, de }
+}
+
+fn instalment_wording(instalment: &Instalment, language: Language) -> String {
+    let due = match instalment.due {
+        PaymentTrigger::Deposit => "deposit",
+        PaymentTrigger::BeforeShipment => "before-shipment",
+        PaymentTrigger::BlCopy => "bl-copy",
+        PaymentTrigger::LetterOfCredit => "letter-of-credit",
+        PaymentTrigger::Net => "net",
+    };
+    let suffix = if instalment.days == 0 { "" } else { "-days" };
+    let mark = if language == Language::De { ',' } else { '.' };
+    let share = format!("{}{mark}{:02}", instalment.share.0 / 100, instalment.share.0 % 100);
+    let share = share.trim_end_matches('0').trim_end_matches(mark);
+    let days = instalment.days.to_string();
+    let values = [("share", share), ("days", days.as_str())];
+    translate(language, &format!("sales.wording.{due}{suffix}"), &values)
+}

@@ -1,0 +1,91 @@
+//! Validates the terms of orders and customers, which no rule checks.
+
+use super::query::{MAX_INSTALMENTS, MAX_PAYMENT_DAYS, is_currency, is_valid_schedule};
+use super::types::{CustomerTerms, Instalment, NamedAddress, OrderTerms};
+use base::error::{ErrorCode, Result, UserError};
+use ledger::Subject;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Change};
+
+/// Delivery addresses of a customer, and its notify parties.
+pub(super) const MAX_ADDRESSES: usize = 20;
+const LANGUAGES: [&str; 3] = ["en", "zh", "de"];
+
+/// The record that replaces our terms for a party or partner.
+pub fn terms_change(workspace: &Workspace, customer: &Subject, terms: &CustomerTerms) -> Result<Change> {
+    if let Some(currency) = &terms.currency {
+        check_currency(currency)?;
+    }
+    check_schedule(terms.schedule.as_deref())?;
+    check_language(terms.language.as_deref())?;
+    check_text(terms.place.as_ref().map(|place| place.name.as_str()), 100, "place")?;
+    check_text(terms.price_list.as_deref(), 60, "price_list")?;
+    check_text(terms.bank_account.as_deref(), 100, "bank_account")?;
+    for (field, addresses) in [("ship_to", &terms.ship_to), ("notify", &terms.notify)] {
+        let addresses = addresses.as_deref().unwrap_or_default();
+        if addresses.len() > MAX_ADDRESSES {
+            return Err(out_of_bounds("shared.list-length", field, 0, MAX_ADDRESSES));
+        }
+        for (index, address) in addresses.iter().enumerate() {
+            check_address(Some(address), &format!("{field}.{index}"))?;
+        }
+    }
+    details::change(workspace, customer, terms)
+}
+
+pub(super) fn check_order_terms(terms: &OrderTerms) -> Result<()> {
+    check_schedule(terms.schedule.as_deref())?;
+    check_language(terms.language.as_deref())?;
+    check_text(terms.reference.as_deref(), 60, "reference")?;
+    check_text(terms.bank_account.as_deref(), 100, "bank_account")?;
+    check_address(terms.ship_to.as_ref(), "ship_to")?;
+    check_address(terms.notify.as_ref(), "notify")
+}
+
+pub(super) fn check_currency(currency: &str) -> Result<()> {
+    match is_currency(currency) {
+        true => Ok(()),
+        false => Err(ErrorCode::SalesCurrency.at("currency").with("value", currency)),
+    }
+}
+
+fn check_schedule(schedule: Option<&[Instalment]>) -> Result<()> {
+    if schedule.is_none_or(is_valid_schedule) {
+        return Ok(());
+    }
+    let error = ErrorCode::SalesSchedule.at("schedule");
+    Err(error.with("most", MAX_INSTALMENTS).with("days", MAX_PAYMENT_DAYS))
+}
+
+fn check_language(language: Option<&str>) -> Result<()> {
+    let Some(language) = language else { return Ok(()) };
+    if language.splitn(2, '+').all(|tag| LANGUAGES.contains(&tag)) {
+        return Ok(());
+    }
+    let error = ErrorCode::UnknownChoice.at("language").with("value", language);
+    Err(error.with("expected", "en, zh, de, en+zh"))
+}
+
+fn check_address(address: Option<&NamedAddress>, field: &str) -> Result<()> {
+    let Some(address) = address else { return Ok(()) };
+    check_text(Some(&address.name), 200, &format!("{field}.name"))?;
+    check_text(Some(&address.address), 300, &format!("{field}.address"))
+}
+
+pub(super) fn check_text(text: Option<&str>, most: usize, field: &str) -> Result<()> {
+    match text {
+        Some(text) if text.trim().is_empty() || text.chars().count() > most => {
+            Err(out_of_bounds("shared.text-length", field, 1, most))
+        }
+        Some(text) if ledger::canonical::to_bytes(&text).is_err() => {
+            Err(UserError::relayed("shared.text-characters").at(field))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The error that the rules give for the same fault in a body.
+pub(super) fn out_of_bounds(rule: &str, field: &str, least: usize, most: usize) -> UserError {
+    let error = UserError::relayed(rule).at(field);
+    error.with("least", least).with("most", most)
+}

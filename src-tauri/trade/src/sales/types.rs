@@ -1,0 +1,452 @@
+//! Types of quotations and orders: unit prices, payment schedules, customers' terms and price lists.
+
+use goods::supply_chain::catalog::CatalogProduct;
+use ledger::{Hash, Subject, Time};
+use serde::{Deserialize, Serialize};
+use systems::marketplace::records::Delivery;
+use systems::shared::goods::{LocalText, PartyRef, Place, Quantity};
+use systems::shared::money::{Bps, Money, minor_digits};
+use systems::shared::order_terms::Incoterm;
+use systems::view::OrderView;
+use ts_rs::TS;
+
+/// The largest amount that JSON holds exactly: 2^53 − 1.
+pub(crate) const MAX_AMOUNT: i64 = 9_007_199_254_740_991;
+
+/// The price of one unit in ten-thousandths of the currency: 12,500 is 1.25.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(transparent)]
+pub struct UnitPrice(#[ts(type = "number")] pub i64);
+
+impl UnitPrice {
+    /// Its decimal places.
+    pub const SCALE: u8 = 4;
+
+    /// The price of a quantity in minor units, rounded half up; `None` if either is negative or too large.
+    #[must_use]
+    pub fn times(self, quantity: &Quantity, currency: &str) -> Option<i64> {
+        let product = i128::from(self.0) * i128::from(quantity.millionths()?);
+        divide_half_up(product, Self::divisor(currency)).filter(|_| self.0 >= 0)
+    }
+
+    /// The nearest unit price of a line that costs `amount` minor units.
+    #[must_use]
+    pub fn from_amount(amount: i64, quantity: &Quantity, currency: &str) -> Option<Self> {
+        let scaled = i128::from(amount) * Self::divisor(currency);
+        divide_half_up(scaled, quantity.millionths()?.into()).map(Self)
+    }
+
+    /// As text with a point and at least the currency's decimals: `1.25`, `0.0385`.
+    #[must_use]
+    pub fn to_text(self, currency: &str) -> String {
+        let (digits, scale) = self.digits(currency);
+        let digits = format!("{digits:0>width$}", width = usize::from(scale) + 1);
+        match digits.split_at(digits.len() - usize::from(scale)) {
+            (whole, "") => whole.to_owned(),
+            (whole, part) => format!("{whole}.{part}"),
+        }
+    }
+
+    /// Its digits and decimal places, without zeros beyond the currency's decimals.
+    #[must_use]
+    pub fn digits(self, currency: &str) -> (i64, u8) {
+        let (mut digits, mut scale) = (self.0, Self::SCALE);
+        while scale > minor_digits(currency) && digits % 10 == 0 {
+            (digits, scale) = (digits / 10, scale - 1);
+        }
+        (digits, scale)
+    }
+
+    /// Ten-thousandths times millionths in one minor unit.
+    fn divisor(currency: &str) -> i128 {
+        10_i128.pow(u32::from(Self::SCALE + 6 - minor_digits(currency)))
+    }
+}
+
+fn divide_half_up(dividend: i128, divisor: i128) -> Option<i64> {
+    let quotient = i64::try_from((dividend + divisor / 2).checked_div(divisor)?).ok()?;
+    (dividend >= 0 && quotient <= MAX_AMOUNT).then_some(quotient)
+}
+
+/// The event from which an instalment's days are counted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PaymentTrigger {
+    /// After the order.
+    Deposit,
+    /// Before the goods leave; the days count backwards.
+    BeforeShipment,
+    /// After the buyer has a copy of the bill of lading.
+    BlCopy,
+    /// After sight of the documents under a letter of credit.
+    LetterOfCredit,
+    /// After the date of the invoice.
+    Net,
+}
+
+impl PaymentTrigger {
+    /// Whether it is paid before there is an invoice.
+    #[must_use]
+    pub const fn is_advance(self) -> bool {
+        matches!(self, Self::Deposit | Self::BeforeShipment)
+    }
+}
+
+/// One part of a payment schedule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct Instalment {
+    /// Its share of the total. The shares of a schedule add up to 10,000.
+    pub share: Bps,
+    /// When it is due.
+    pub due: PaymentTrigger,
+    /// Days from that event, 0–180.
+    #[serde(default)]
+    pub days: u16,
+}
+
+/// A firm and its address, as a document prints them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct NamedAddress {
+    /// The firm or site, 1–200 characters.
+    pub name: String,
+    /// Its address, 1–300 characters.
+    pub address: String,
+}
+
+/// The terms of a quotation or order that no rule reads: its private field `terms`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+#[ts(optional_fields)]
+pub struct OrderTerms {
+    /// The payment schedule, 1–6 instalments.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub schedule: Option<Vec<Instalment>>,
+    /// The other side's number for the order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// When it was ordered, if it is imported or signed again later.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub ordered: Option<Time>,
+    /// The id of the seller's bank account; without it, its first in the currency.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bank_account: Option<String>,
+    /// Where the goods go, if not to the buyer's address.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ship_to: Option<NamedAddress>,
+    /// The notify party of the transport document.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub notify: Option<NamedAddress>,
+    /// The language of its documents: `en`, `zh`, `de`, or two of them as in `en+zh`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The unit price of each line. One counts only if it gives the line's amount in `prices`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unit_prices: Option<Vec<UnitPrice>>,
+}
+
+/// What prefills a customer's quotations and orders: sealed details about its party or partner.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+#[ts(optional_fields)]
+pub struct CustomerTerms {
+    /// ISO 4217 code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
+    /// The usual Incoterm.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub incoterm: Option<Incoterm>,
+    /// The place that it names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub place: Option<Place>,
+    /// The payment schedule, 1–6 instalments.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub schedule: Option<Vec<Instalment>>,
+    /// The language of its documents, as in [`OrderTerms`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub language: Option<String>,
+    /// The name of its price list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub price_list: Option<String>,
+    /// The id of our bank account to which it pays.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bank_account: Option<String>,
+    /// Its delivery addresses, at most 20; the first is proposed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ship_to: Option<Vec<NamedAddress>>,
+    /// Its notify parties, at most 20; the first is proposed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub notify: Option<Vec<NamedAddress>>,
+}
+
+/// A quotation or order with its prices and terms, as far as they are disclosed to us.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct OrderSheet {
+    /// Its view: number, sides, stage, delivery terms, shipments.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub view: OrderView,
+    /// When it was ordered, or else last quoted.
+    #[ts(type = "string")]
+    pub date: Time,
+    /// The record that holds `prices` and `terms`.
+    #[ts(type = "string")]
+    pub record: Hash,
+    /// ISO 4217 code; none without prices.
+    pub currency: Option<String>,
+    /// In the order of the view's lines.
+    pub lines: Vec<OrderSheetLine>,
+    /// Freight and insurance on top of the goods, in minor units.
+    pub freight: i64,
+    /// Goods and freight; none without prices.
+    pub total: Option<Money>,
+    /// The instalments, whose amounts add up to the total. Empty if no schedule was agreed.
+    pub schedule: Vec<ScheduledPayment>,
+    /// The schedule, or else the payment period, as a sentence in all languages.
+    pub payment_terms: Option<LocalText>,
+    /// Reference, bank account, addresses and language.
+    pub terms: OrderTerms,
+    /// The note to print for the other side.
+    pub note: Option<String>,
+}
+
+/// A line of an [`OrderSheet`].
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct OrderSheetLine {
+    /// The product.
+    #[ts(type = "string")]
+    pub product: Subject,
+    /// Its article number.
+    pub number: String,
+    /// Its current name.
+    pub name: LocalText,
+    /// The ordered quantity.
+    pub quantity: Quantity,
+    /// The price of a unit; rounded if only the amount was agreed.
+    pub price: Option<UnitPrice>,
+    /// The price of the line in minor units.
+    pub amount: Option<i64>,
+}
+
+impl OrderSheetLine {
+    /// The price of a part of the line in minor units: by the unit price if that gives the line's amount, else pro rata.
+    #[must_use]
+    pub fn amount_of(&self, part: &Quantity, currency: &str) -> Option<i64> {
+        let (price, amount, unit) = (self.price?, self.amount?, self.quantity.unit);
+        let part = part.millionths_in(unit);
+        if price.times(&self.quantity, currency) == Some(amount) {
+            return price.times(&Quantity::from_millionths(part, unit), currency);
+        }
+        divide_half_up(
+            i128::from(amount) * i128::from(part),
+            self.quantity.millionths()?.into(),
+        )
+    }
+}
+
+/// An instalment of an order.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ScheduledPayment {
+    /// Its share and when it is due.
+    pub instalment: Instalment,
+    /// In minor units; none without prices.
+    pub amount: Option<i64>,
+    /// Its wording in all languages: `30% deposit with the order`.
+    pub wording: LocalText,
+}
+
+/// What an [`OrderInput`] is signed as.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum OrderPurpose {
+    /// A buyer asks a firm for prices.
+    Enquiry,
+    /// A seller's quotation: a new one, or the answer within `order`.
+    Quotation,
+    /// The order of a customer without a key: a new one, or on the quotation `order`.
+    Sale,
+    /// Our order with a firm or a supplier without a key.
+    Purchase,
+    /// New lines, prices and terms for the binding `order`.
+    Change,
+}
+
+/// A quotation, order or change to be signed.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct OrderInput {
+    /// What it is.
+    pub purpose: OrderPurpose,
+    /// The enquiry, quotation or order that it continues, which gives `number` and `party`.
+    #[ts(optional, type = "string")]
+    pub order: Option<Subject>,
+    /// Our number; without it, the next in sequence.
+    pub number: Option<String>,
+    /// The other side.
+    pub party: Option<PartyRef>,
+    /// The goods.
+    pub lines: Vec<OrderLineInput>,
+    /// ISO 4217 code; needed with prices.
+    pub currency: Option<String>,
+    /// Freight and insurance on top of the goods, in minor units.
+    pub freight: Option<i64>,
+    /// Incoterm, place and date. Only a change may omit them.
+    pub delivery: Option<Delivery>,
+    /// Until when a quotation, or an order with a firm, is open.
+    #[ts(optional, type = "string")]
+    pub until: Option<Time>,
+    /// Days in which the buyer may return the goods without a reason.
+    pub withdrawal: Option<u8>,
+    /// The further terms; their `unit_prices` are taken from the lines.
+    pub terms: Option<OrderTerms>,
+    /// A note for the other side, printed on the documents.
+    pub note: Option<String>,
+    /// A note for our own firm.
+    pub internal_note: Option<String>,
+}
+
+/// A line of an [`OrderInput`].
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct OrderLineInput {
+    /// The product.
+    pub product: LineProduct,
+    /// How much.
+    pub quantity: Quantity,
+    /// The price of a unit. Either all lines have a price or an amount, or none has.
+    pub price: Option<UnitPrice>,
+    /// The price of the line in minor units, if it has no unit price.
+    pub amount: Option<i64>,
+}
+
+/// The product of a line.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum LineProduct {
+    /// One that exists, or that an earlier record of the same batch defines.
+    Known(#[ts(type = "string")] Subject),
+    /// One of ours that is defined with the order, in the unit of the line.
+    New {
+        /// Its article number.
+        number: String,
+        /// Its name.
+        name: LocalText,
+    },
+}
+
+/// Our price lists: sealed details about our own party.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct PriceLists {
+    /// Sorted by name.
+    pub lists: Vec<PriceList>,
+}
+
+/// Unit prices of our products in one currency.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct PriceList {
+    /// Its name, 1–60 characters, by which customers' terms refer to it.
+    pub name: String,
+    /// ISO 4217 code.
+    pub currency: String,
+    /// Its prices.
+    pub prices: Vec<ListPrice>,
+}
+
+/// An entry of a price list. Of a product's entries, the one with the largest quantity that a line reaches applies.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ListPrice {
+    /// Our article number.
+    pub number: String,
+    /// The least quantity, in whole units of the product.
+    #[serde(default)]
+    pub from: u32,
+    /// The price of a unit.
+    pub price: UnitPrice,
+}
+
+/// What prefills a new quotation or order.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct OrderDraft {
+    /// The next free number.
+    pub number: String,
+    /// The customer's terms; for a new one, the currency and port of our last order.
+    pub usual: CustomerTerms,
+    /// The customer's price list.
+    pub price_list: Option<PriceList>,
+}
+
+/// What a column of pasted lines holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum LineColumn {
+    /// Article number or GTIN.
+    Number,
+    /// The product's name.
+    Name,
+    /// How much.
+    Quantity,
+    /// The unit of the quantity.
+    Unit,
+    /// The price of a unit.
+    Price,
+    /// The price of the line.
+    Amount,
+    /// Anything else.
+    Ignored,
+}
+
+/// A block of lines to be read: a pasted text or a file.
+#[derive(Clone, Debug, Default, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct LinesSource {
+    /// Text from a spreadsheet or a mail.
+    pub text: Option<String>,
+    /// An XLSX, XLS, ODS, CSV or HTML file, base64.
+    pub file: Option<String>,
+    /// The firm whose products are meant; without it, ours.
+    #[ts(optional, type = "string")]
+    pub seller: Option<ledger::Party>,
+    /// What each column holds; without it, that is detected.
+    pub columns: Option<Vec<LineColumn>>,
+    /// It is a price list, whose lines need no quantity.
+    pub price_list: Option<bool>,
+}
+
+/// The lines of a pasted text or a file.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct PastedLines {
+    /// In their order.
+    pub lines: Vec<PastedLine>,
+    /// Each column's header or first value, and what it was read as. Empty for running text.
+    pub columns: Vec<(String, LineColumn)>,
+    /// The rows that were not read as lines, other than header and totals.
+    pub skipped: Vec<String>,
+    /// The currencies that the block names.
+    pub currencies: Vec<String>,
+    /// The amount in its last row of totals.
+    pub total: Option<String>,
+}
+
+/// A pasted line. A number has a decimal point and no grouping; one that is unreadable or ambiguous stays as written.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct PastedLine {
+    /// The product that its number, GTIN or, lacking both, its name identifies.
+    pub product: Option<CatalogProduct>,
+    /// The product of that name, if the line has a number that is not known.
+    pub suggestion: Option<CatalogProduct>,
+    /// The number as written.
+    pub number: String,
+    /// The name as written.
+    pub name: String,
+    /// How much.
+    pub quantity: String,
+    /// The code of the unit that it states, or the word if that is no unit.
+    pub unit: String,
+    /// The price of a unit.
+    pub price: String,
+    /// The price of the line, unless it is quantity times price.
+    pub amount: String,
+}

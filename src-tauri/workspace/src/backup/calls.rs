@@ -1,0 +1,23 @@
+//! The calls of `backup`.
+
+use super::daily;
+use super::types::DailyBackup;
+use crate::calls;
+use crate::open_ledger::Workspace;
+use base::error::Result;
+
+calls!(
+    /// The folder and the last outcome of the daily backups.
+    fn daily_backup(workspace: &Workspace) -> Result<DailyBackup> {
+        daily::status(workspace)
+    }
+
+    /// Choose the folder of the daily backups, and write today's.
+    fn set_daily_backup(
+        workspace: &Workspace,
+        /// An absolute path; null stops them.
+        folder: Option<String>,
+    ) -> Result<DailyBackup> {
+        daily::choose(workspace, folder.as_deref())
+    }
+);

@@ -1,0 +1,152 @@
+//! Writes a backup each day, and on closing, into a folder that the user has chosen.
+
+use super::rotation::Rotation;
+use super::types::DailyBackup;
+use super::{losses, passphrase_file};
+use crate::open_ledger::Workspace;
+use base::background::BackgroundTask;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::warn_on_error;
+use ledger::Time;
+use node::LocalStore;
+use parking_lot::Mutex;
+use serde_json::json;
+use std::path::Path;
+use std::sync::Weak;
+use std::sync::mpsc::RecvTimeoutError;
+use std::time::Duration;
+
+const NAMESPACE: &str = "settings";
+const KEY: &str = "daily-backup";
+/// Key of the [`revision`] that the newest backup holds.
+const REVISION_KEY: &str = "daily-backup-revision";
+/// How often the thread looks whether today's backup exists. A terminal command ends before the first look.
+const CHECK_INTERVAL: Duration = Duration::from_secs(120);
+/// The pause after finding the drive full, since each attempt reads all data.
+const FULL_DRIVE_INTERVAL: Duration = Duration::from_secs(3_600);
+
+/// Held while a backup is written or its folder changes.
+#[derive(Default)]
+struct BackupLock(Mutex<()>);
+
+/// The stored state. If it cannot be read, that is its failure, and the folder can be chosen again.
+pub fn load(store: &LocalStore) -> DailyBackup {
+    let damaged = |_| ErrorCode::NodeDamaged.with("file", "desk.db").with("reason", KEY);
+    let stored = match store.get(NAMESPACE, KEY) {
+        Ok(Some(value)) => serde_json::from_value(value).map_err(damaged),
+        Ok(None) => Ok(DailyBackup::default()),
+        Err(error) => Err(error.into()),
+    };
+    stored.unwrap_or_else(|error| DailyBackup {
+        failed: Some(error),
+        ..DailyBackup::default()
+    })
+}
+
+/// The chosen folder and the outcome of the last attempt.
+pub fn status(workspace: &Workspace) -> Result<DailyBackup> {
+    Ok(DailyBackup {
+        losses: losses::load(&workspace.local_store)?,
+        passphrase_file: passphrase_file(workspace),
+        ..load(&workspace.local_store)
+    })
+}
+
+fn save(workspace: &Workspace, state: &DailyBackup) -> Result<DailyBackup> {
+    workspace.local_store.put(NAMESPACE, KEY, &json!(state))?;
+    workspace.listeners.emit_session_changed();
+    status(workspace)
+}
+
+/// Chooses the folder, or none to stop. It counts only once today's backup is in it.
+pub fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<DailyBackup> {
+    let lock = workspace.extension::<BackupLock>();
+    let _guard = lock.0.lock();
+    let Some(folder) = folder.map(str::trim).filter(|folder| !folder.is_empty()) else {
+        return save(workspace, &DailyBackup::default());
+    };
+    let path = Path::new(folder);
+    if !path.is_absolute() {
+        return Err(ErrorCode::KeysPathRelative.at("folder").with("value", folder));
+    }
+    std::fs::create_dir_all(path).map_err(|error| UserError::file(path, &error))?;
+    let now = workspace.clock.now();
+    write_if_due(workspace, path, now, true)?;
+    let chosen = DailyBackup {
+        folder: Some(folder.to_owned()),
+        written: Some(now.to_string()),
+        ..DailyBackup::default()
+    };
+    save(workspace, &chosen)
+}
+
+/// Writes the backup of the day of `now` unless it exists, and records the outcome.
+pub fn run_if_due(workspace: &Workspace, now: Time) -> Result<()> {
+    run(workspace, now, false)
+}
+
+/// Like [`run_if_due`], and also if anything has changed since the newest backup.
+pub fn run_on_closing(workspace: &Workspace, now: Time) -> Result<()> {
+    run(workspace, now, true)
+}
+
+fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
+    let lock = workspace.extension::<BackupLock>();
+    let _guard = lock.0.lock();
+    let mut status = load(&workspace.local_store);
+    let Some(folder) = status.folder.clone() else {
+        return Ok(());
+    };
+    // A backup that failed on closing is made up for.
+    let must_be_current = must_be_current || status.failed.is_some();
+    match write_if_due(workspace, Path::new(&folder), now, must_be_current) {
+        Ok(false) if status.failed.is_none() => return Ok(()),
+        Ok(false) => status.failed = None,
+        Ok(true) => (status.written, status.failed) = (Some(now.to_string()), None),
+        Err(error) => status.failed = Some(error),
+    }
+    save(workspace, &status).map(drop)
+}
+
+/// Differs once a record, a draft or other local data has changed.
+fn revision(workspace: &Workspace) -> Result<serde_json::Value> {
+    let last_pending = workspace.node.outbox()?.last().map(ledger::Record::id);
+    Ok(json!([
+        workspace.height(),
+        last_pending,
+        workspace.local_store.revision(NAMESPACE)?
+    ]))
+}
+
+/// Returns whether it wrote one.
+fn write_if_due(workspace: &Workspace, folder: &Path, now: Time, must_be_current: bool) -> Result<bool> {
+    let (rotation, store) = (Rotation::new(workspace, folder), &workspace.local_store);
+    let mut to = rotation.first_of_day(now);
+    if to.exists() {
+        if !must_be_current || store.get(NAMESPACE, REVISION_KEY)? == Some(revision(workspace)?) {
+            return Ok(false);
+        }
+        to = rotation.on_closing(now);
+    }
+    let saved = revision(workspace)?;
+    let lacking = rotation.write(&to)?;
+    losses::announce(workspace, &lacking);
+    store.put(NAMESPACE, REVISION_KEY, &saved)?;
+    rotation.prune(&to, &lacking)?;
+    Ok(true)
+}
+
+/// Starts the thread.
+pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
+    BackgroundTask::spawn("backup", move |shutdown| {
+        let mut pause = CHECK_INTERVAL;
+        while shutdown.recv_timeout(pause) == Err(RecvTimeoutError::Timeout) {
+            let Some(workspace) = workspace.upgrade() else { return };
+            warn_on_error("record the daily backup", run_if_due(&workspace, workspace.clock.now()));
+            pause = match load(&workspace.local_store).failed {
+                Some(error) if error.code == ErrorCode::BackupDriveFull => FULL_DRIVE_INTERVAL,
+                _ => CHECK_INTERVAL,
+            };
+        }
+    })
+}

@@ -1,0 +1,89 @@
+//! Writes backups of the open ledger.
+
+pub mod calls;
+pub mod daily;
+pub mod losses;
+pub mod rotation;
+pub mod types;
+
+pub use node::BACKUP_FOLDER;
+
+use crate::open_ledger::Workspace;
+use base::error::{ErrorCode, Result, UserError};
+use base::logging::run_logged;
+use base::replies::GeneratedFile;
+use std::fs::Metadata;
+use std::path::Path;
+use types::WrittenBackup;
+
+/// The end of a backup's name.
+pub const EXTENSION: &str = ".sealroad-backup";
+/// The passphrase of a ledger that the command line created. It is in no backup, which could otherwise sign.
+pub const PASSPHRASE_FILE: &str = "terminal-passphrase";
+
+/// Writes a backup into `backups` of a data folder. The node verifies it by reading it back.
+pub fn write(workspace: &Workspace, data: &Path) -> Result<WrittenBackup> {
+    let folder = data.join(BACKUP_FOLDER);
+    std::fs::create_dir_all(&folder).map_err(|error| UserError::file(&folder, &error))?;
+    let stamp: String = workspace
+        .clock
+        .now()
+        .to_string()
+        .chars()
+        .filter(char::is_ascii_alphanumeric)
+        .collect();
+    let kind = if workspace.is_sample() { "sample" } else { "ledger" };
+    let path = folder.join(format!("{kind}-{stamp}{EXTENSION}"));
+    let lacking = run_logged("backup", || Ok(workspace.node.backup(&path)?))?;
+    Ok(WrittenBackup {
+        file: GeneratedFile::saved(&path, stored_bytes(&path)?),
+        losses: losses::announce(workspace, &lacking),
+        passphrase_file: passphrase_file(workspace),
+    })
+}
+
+/// Checks a backup before it is restored.
+///
+/// # Errors
+/// If it lacks anything.
+pub fn require_whole(backup: &Path) -> Result<()> {
+    let lacking = losses::summary(&node::check_backup(backup)?);
+    if lacking.count == 0 {
+        return Ok(());
+    }
+    let names: Vec<String> = lacking.first.into_iter().map(|item| item.name).collect();
+    Err(ErrorCode::BackupIncomplete
+        .with("total", lacking.count)
+        .with("names", names.join("; ")))
+}
+
+pub(crate) fn passphrase_file(workspace: &Workspace) -> Option<String> {
+    let file = workspace.path.join(PASSPHRASE_FILE);
+    file.exists().then(|| file.display().to_string())
+}
+
+/// The size of a file or of all in a folder; 0 if there is none.
+pub(crate) fn stored_bytes(path: &Path) -> Result<u64> {
+    match std::fs::metadata(path) {
+        Ok(data) if data.is_dir() => list_folder(path)?
+            .iter()
+            .map(|(name, _)| stored_bytes(&path.join(name)))
+            .sum(),
+        Ok(data) => Ok(data.len()),
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(0),
+        Err(error) => Err(UserError::file(path, &error)),
+    }
+}
+
+pub fn list_folder(folder: &Path) -> Result<Vec<(String, Metadata)>> {
+    let failed = |error: std::io::Error| UserError::file(folder, &error);
+    let mut entries = Vec::new();
+    for entry in std::fs::read_dir(folder).map_err(failed)? {
+        let entry = entry.map_err(failed)?;
+        entries.push((
+            entry.file_name().to_string_lossy().into_owned(),
+            entry.metadata().map_err(failed)?,
+        ));
+    }
+    Ok(entries)
+}

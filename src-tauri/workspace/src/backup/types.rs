@@ -1,0 +1,64 @@
+//! Types of backups and of what they lack.
+
+use base::error::UserError;
+use base::replies::GeneratedFile;
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// The state of the daily backups.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
+pub struct DailyBackup {
+    /// The folder that they go to; null if they are off.
+    pub folder: Option<String>,
+    /// When the newest was written.
+    pub written: Option<String>,
+    /// Why the last attempt failed.
+    pub failed: Option<UserError>,
+    /// What the last backup, check or restore found damaged or missing, also while daily backups are off.
+    #[serde(default)]
+    pub losses: Losses,
+    /// The file with the passphrase of the keys, which is in no backup.
+    pub passphrase_file: Option<String>,
+}
+
+/// Local data that is damaged or missing.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct Losses {
+    /// How many items.
+    pub count: u32,
+    /// The first 20.
+    pub first: Vec<LostItem>,
+}
+
+/// One damaged or missing item.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct LostItem {
+    /// What it is.
+    pub kind: LossKind,
+    /// A file name; of values, their record's number or kind, its day, and the fields.
+    pub name: String,
+}
+
+/// The kinds of local data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum LossKind {
+    /// A file of the data folder.
+    File,
+    /// Private values of a record.
+    Value,
+    /// An attached document or a picture.
+    Document,
+}
+
+/// A backup that was written.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct WrittenBackup {
+    /// Its folder and size.
+    #[serde(flatten)]
+    pub file: GeneratedFile,
+    /// What it lacks.
+    pub losses: Losses,
+    /// The file with the passphrase of its keys, which is in no backup.
+    pub passphrase_file: Option<String>,
+}

@@ -1,0 +1,134 @@
+//! Asks every business system, so that the general pages need not know which one a view or payload belongs to.
+
+pub mod effects;
+pub mod home_entries;
+pub mod home_types;
+pub mod system;
+
+use crate::open_ledger::Workspace;
+use crate::query::names;
+use crate::query::view_types::View;
+use crate::records::compose::PrivateValues;
+use crate::records::parts;
+use crate::signing::types::SigningEffect;
+use base::error::{Result, UserError};
+use effects::{effect_message, party_effect};
+use ledger::{Party, Record};
+use system::{AvailableAction, HomeNote, PendingAction, SigningContext, Viewer};
+use systems::Payload;
+
+/// Lets the systems prepare for a ledger that has just been opened.
+pub fn on_open(workspace: &Workspace) {
+    for system in workspace.systems {
+        system.on_open(workspace);
+    }
+}
+
+/// Completes the view of a detail page.
+pub fn complete_view(workspace: &Workspace, view: &mut View) -> Result<()> {
+    workspace
+        .systems
+        .iter()
+        .try_for_each(|system| system.complete_view(workspace, view))
+}
+
+/// The actions available on a subject.
+pub fn available_actions(view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+    viewer
+        .workspace
+        .systems
+        .iter()
+        .flat_map(|system| system.actions(view, viewer))
+        .collect()
+}
+
+/// The answers awaited on a subject.
+pub fn pending_actions(workspace: &Workspace, view: &View) -> Vec<PendingAction> {
+    workspace
+        .systems
+        .iter()
+        .flat_map(|system| system.pending_actions(view))
+        .collect()
+}
+
+/// Our party's other home page entries for a subject.
+pub fn home_notes(workspace: &Workspace, view: &View, us: &Party) -> Vec<HomeNote> {
+    workspace
+        .systems
+        .iter()
+        .flat_map(|system| system.home_notes(view, us))
+        .collect()
+}
+
+/// The payloads with their derived members, and after them the records that they need.
+pub(crate) fn complete_payloads(workspace: &Workspace, mut payloads: Vec<Payload>) -> Result<Vec<Payload>> {
+    let mut following = Vec::new();
+    for payload in &mut payloads {
+        for system in workspace.systems {
+            following.extend(system.complete_payload(workspace, payload)?);
+        }
+    }
+    payloads.extend(following);
+    Ok(payloads)
+}
+
+/// Private fields that are derived rather than entered by the user.
+pub fn derived_private_fields(workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+    let mut fields = PrivateValues::new();
+    for system in workspace.systems {
+        fields.extend(system.derived_private_fields(workspace, payload)?);
+    }
+    Ok(fields)
+}
+
+/// Fails if a system refuses to review this payload.
+pub fn check_before_review(workspace: &Workspace, payload: &Payload) -> Result<()> {
+    workspace
+        .systems
+        .iter()
+        .try_for_each(|system| system.check_before_review(workspace, payload))
+}
+
+/// The first problem of a record that has passed the rules. `earlier` are the records signed together with it.
+pub fn check(workspace: &Workspace, record: &Record, earlier: &[Record]) -> Result<Option<UserError>> {
+    let payload = parts::join(workspace, Payload::parse(record.kind(), record.body_json())?, earlier)?;
+    for system in workspace.systems {
+        if let Some(problem) = system.check(workspace, &payload, earlier)? {
+            return Ok(Some(problem));
+        }
+        if let Some(problem) = system.unread_amount(workspace, &payload)? {
+            return Ok(Some(problem));
+        }
+    }
+    Ok(None)
+}
+
+/// The effects of signing a payload: how it can be corrected, who has yet to confirm it, and what the systems add.
+pub(crate) fn sign_preview(
+    workspace: &Workspace,
+    us: &Party,
+    payload: &Payload,
+    private: Option<&PrivateValues>,
+) -> Result<Vec<SigningEffect>> {
+    let hint = workspace
+        .systems
+        .iter()
+        .find_map(|system| system.correction_hint(payload));
+    let mut effects = vec![effect_message(hint.unwrap_or("consequence.final"), [])];
+    for who in names::represented_parties(us, payload) {
+        effects.push(party_effect(workspace, "consequence.single-sourced", &who)?);
+    }
+    let signing = SigningContext {
+        workspace,
+        us,
+        payload,
+        private,
+    };
+    for system in workspace.systems {
+        effects.extend(system.sign_warnings(&signing)?);
+    }
+    for system in workspace.systems {
+        effects.extend(system.sign_preview(&signing)?);
+    }
+    Ok(effects)
+}

@@ -1,0 +1,192 @@
+//! The interface between a business system and the general features.
+
+use crate::open_ledger::Workspace;
+use crate::query::view_types::{AwaitedAnswer, View};
+use crate::reads::Lookups;
+use crate::records::compose::PrivateValues;
+use crate::signing::types::SigningEffect;
+use base::convert::parse_party;
+use base::error::{Result, UserError};
+use ledger::{Hash, Party, Record, Subject};
+use systems::shared::goods::{LocalText, PartyRef};
+use systems::{KindId, Payload};
+
+/// The hooks of a business system into the general pages and the signing flow. Every method is called on every system,
+/// so each handles its own views and payloads only; the defaults add nothing.
+#[expect(unused_variables, reason = "the defaults name their parameters for the reader")]
+pub trait BusinessSystem: Sync {
+    /// Runs once when a ledger has been opened.
+    fn on_open(&self, workspace: &Workspace) {}
+
+    /// Adds to the view of a detail page what its own records do not tell.
+    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
+        Ok(())
+    }
+
+    /// The actions that the state allows; the rules decide when the form is validated.
+    fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
+        Vec::new()
+    }
+
+    /// The answers awaited on a subject.
+    fn pending_actions(&self, view: &View) -> Vec<PendingAction> {
+        Vec::new()
+    }
+
+    /// Our party's other home page entries for an open subject.
+    fn home_notes(&self, view: &View, us: &Party) -> Vec<HomeNote> {
+        Vec::new()
+    }
+
+    /// Fills in the members of a payload that are derived, and returns a record that must follow it.
+    fn complete_payload(&self, workspace: &Workspace, payload: &mut Payload) -> Result<Option<Payload>> {
+        Ok(None)
+    }
+
+    /// Private fields that are derived rather than entered by the user.
+    fn derived_private_fields(&self, workspace: &Workspace, payload: &Payload) -> Result<PrivateValues> {
+        Ok(PrivateValues::new())
+    }
+
+    /// Adds the defaults of private fields that the user has left out.
+    fn complete_private_fields(
+        &self,
+        workspace: &Workspace,
+        payload: &Payload,
+        private: &mut PrivateValues,
+    ) -> Result<()> {
+        Ok(())
+    }
+
+    /// Refuses to review a payload that the rules allow but that would do harm here.
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
+        Ok(())
+    }
+
+    /// Finds a problem that the rules cannot see. `earlier` are the records signed together with this one.
+    fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
+        Ok(None)
+    }
+
+    /// The problem, if a payload binds its author to a private amount that cannot be read here.
+    fn unread_amount(&self, workspace: &Workspace, payload: &Payload) -> Result<Option<UserError>> {
+        Ok(None)
+    }
+
+    /// The message key that explains how a mistake can be fixed after signing; `None` if the record is final.
+    fn correction_hint(&self, payload: &Payload) -> Option<&'static str> {
+        None
+    }
+
+    /// The effects of signing: costs, proceeds and deadlines.
+    fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        Ok(Vec::new())
+    }
+
+    /// Warnings that a review shows before the effects of any system.
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        Ok(Vec::new())
+    }
+
+    /// Runs when records have been signed and stored, so it cannot fail them.
+    fn on_signed(&self, workspace: &Workspace, records: &[Record]) {}
+
+    /// The namespaces of the local store that an erasure must search for a person.
+    fn personal_namespaces(&self) -> Vec<&'static str> {
+        Vec::new()
+    }
+
+    /// The private fields beside a partner's profile that are erased with it, by record and name.
+    fn personal_fields(&self, workspace: &Workspace, partner: &Subject) -> Result<Vec<(Hash, &'static str)>> {
+        Ok(Vec::new())
+    }
+}
+
+/// The party that looks at a subject.
+pub struct Viewer<'a> {
+    pub workspace: &'a Workspace,
+    pub us: Party,
+    /// Whether it owns the subject.
+    pub is_owner: bool,
+    /// Keeps a failed read from silently taking an action away.
+    pub lookups: &'a Lookups,
+}
+
+impl Viewer<'_> {
+    /// The rule that blocks an action reserved to the owner, if any.
+    pub fn non_owner_refusal(&self) -> Option<&'static str> {
+        (!self.is_owner).then_some("shared.not-yours")
+    }
+}
+
+/// A payload that is about to be signed.
+#[derive(Clone, Copy)]
+pub struct SigningContext<'a> {
+    pub workspace: &'a Workspace,
+    /// Its author.
+    pub us: &'a Party,
+    pub payload: &'a Payload,
+    /// The private fields that it discloses.
+    pub private: Option<&'a PrivateValues>,
+}
+
+/// A record kind that can be submitted next, with the rule that blocks it, if any.
+pub type AvailableAction = (KindId, Option<&'static str>);
+
+/// An answer that one party awaits from another. Home lists it under the actions required or awaited.
+pub struct PendingAction {
+    /// The record kind of the answer.
+    pub kind: KindId,
+    /// The party that must answer.
+    pub by: PartyRef,
+    /// The waiting party.
+    pub to: PartyRef,
+    /// The deadline, RFC 3339.
+    pub until: Option<String>,
+}
+
+impl PendingAction {
+    /// An answer awaited between two parties, named as views name them; `None` if a name is not a party's.
+    pub fn between(kind: KindId, by: &str, to: &str, until: Option<&String>) -> Option<Self> {
+        Some(Self {
+            kind,
+            by: parse_party(by)?,
+            to: parse_party(to)?,
+            until: until.cloned(),
+        })
+    }
+
+    /// Converts it to the reply type of the detail page.
+    pub fn into_reply(self) -> AwaitedAnswer {
+        AwaitedAnswer {
+            kind: self.kind.name().to_owned(),
+            by: self.by,
+            to: self.to,
+            until: self.until,
+        }
+    }
+}
+
+/// A home page entry that is not an awaited answer.
+pub struct HomeNote {
+    /// Its message code, under `home.entries`.
+    pub code: &'static str,
+    /// The column it appears in.
+    pub column: HomeColumn,
+    /// The counterparty: `party` in the message.
+    pub party: PartyRef,
+    /// The message's other placeholder values.
+    pub values: Vec<(&'static str, LocalText)>,
+    /// The deadline, RFC 3339.
+    pub until: Option<String>,
+}
+
+/// A column of Home.
+pub enum HomeColumn {
+    /// Action required from us.
+    Now,
+    /// Waiting for others.
+    Waiting,
+    /// To be watched.
+    Watch,
+}

@@ -1,0 +1,28 @@
+//! The open ledger, and what all capabilities do with it: read subjects, review and sign records, keep local data.
+
+#![allow(
+    missing_docs,
+    reason = "the crate is internal: `pub` only opens an item to the crates above"
+)]
+
+#[cfg(not(any(test, feature = "bindings")))]
+extern crate no_bindings as ts_rs;
+
+pub mod attachments;
+pub mod backup;
+pub mod call;
+pub mod destination;
+pub mod device;
+pub mod follow_up;
+pub mod hooks;
+pub mod keys;
+pub mod listeners;
+pub mod local;
+pub mod notes;
+pub mod open_ledger;
+pub mod query;
+pub mod reads;
+pub mod records;
+pub mod reference_calls;
+mod shifted_clock;
+pub mod signing;

@@ -1,0 +1,215 @@
+//! Notes and files on any subject, each internal or shared (protocol section 29).
+
+pub mod calls;
+mod types;
+
+use crate::attachments::{self, attach};
+use crate::open_ledger::Workspace;
+use crate::query::pending::PendingView;
+use crate::query::view_types::View;
+use crate::query::{names, timeline};
+use crate::records::compose::PrivateValues;
+use crate::records::details::{self, Change};
+use crate::records::private::read_private_field;
+use crate::signing::review;
+use crate::signing::types::SignResult;
+use base::convert::{encode_base64, parse_subject};
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Party, Record, Subject};
+use serde_json::json;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::annotation::notes_subject;
+use systems::shared::context::type_of;
+use types::{NoteLine, NotesPage};
+
+/// The private field that makes an annotation a note.
+const TEXT_FIELD: &str = "text";
+/// The private field with the id of a note that its author takes back.
+const REMOVES_FIELD: &str = "removes";
+/// Maximum code points of a note.
+const MAX_TEXT_CHARS: usize = 4_000;
+
+/// An annotation in the system of its subject, so that the clerks who work on the subject read it.
+fn annotate(workspace: &Workspace, about: &Subject, is_shared: bool, fields: PrivateValues) -> Result<Change> {
+    let kind = match type_of(about) {
+        "party" | "partner" => Payload::PartiesAnnotated,
+        "product" | "lot" | "item" | "event" | "certificate" => Payload::SupplyChainAnnotated,
+        "shipment" => Payload::LogisticsAnnotated,
+        "filing" => Payload::CustomsAnnotated,
+        _ => Payload::MarketplaceAnnotated,
+    };
+    Ok((kind(details::annotation(workspace, about, is_shared)?), fields))
+}
+
+/// The record of a note. Files are attached to it if it is the last of a review.
+pub fn note_change(workspace: &Workspace, about: &Subject, text: &str, is_shared: bool) -> Result<Change> {
+    if text.chars().count() > MAX_TEXT_CHARS {
+        return Err(ErrorCode::NoteTooLong.at("text").with("most", MAX_TEXT_CHARS));
+    }
+    // Signed text has no control characters, so a note is a list of lines.
+    let text: Vec<String> = text.trim().lines().map(|line| line.replace('\t', " ")).collect();
+    annotate(
+        workspace,
+        about,
+        is_shared,
+        [(TEXT_FIELD.to_owned(), json!(text))].into(),
+    )
+}
+
+fn read_text(workspace: &Workspace, note: &Hash) -> Result<Option<String>> {
+    let lines: Option<Vec<String>> = read_private_field(workspace, note, TEXT_FIELD)?;
+    Ok(lines.map(|lines| lines.join("\n")))
+}
+
+fn removal(workspace: &Workspace, about: &Subject, note: &Hash, is_shared: bool) -> Result<Change> {
+    annotate(
+        workspace,
+        about,
+        is_shared,
+        [(REMOVES_FIELD.to_owned(), json!(note))].into(),
+    )
+}
+
+fn sign_with_files(workspace: &Workspace, changes: Vec<Change>, attached: Vec<String>) -> Result<SignResult> {
+    let (payloads, private): (Vec<_>, Vec<_>) = changes.into_iter().unzip();
+    let prepared = review::review(workspace, &payloads, attached, &private)?;
+    review::sign(workspace, &prepared.review, None)
+}
+
+/// Signs a note with the files of `attached`.
+pub(crate) fn add(
+    workspace: &Workspace,
+    subject: &str,
+    text: &str,
+    attached: Vec<String>,
+    is_shared: bool,
+) -> Result<SignResult> {
+    let about = parse_subject(subject)?;
+    if workspace.pending_state(&about)?.is_none() && workspace.try_state(&about)?.is_none() {
+        return Err(ErrorCode::UnknownSubject.with("value", subject));
+    }
+    if text.trim().is_empty() && attached.is_empty() {
+        return Err(ErrorCode::NoteEmpty.at("text"));
+    }
+    sign_with_files(
+        workspace,
+        vec![note_change(workspace, &about, text, is_shared)?],
+        attached,
+    )
+}
+
+/// One author's notes that it has not taken back, oldest first.
+fn notes_of(pending: &PendingView<'_>, author: &Party, about: &Subject, is_shared: bool) -> Result<Vec<Record>> {
+    let (workspace, subject) = (pending.workspace, notes_subject(author, about, is_shared));
+    // In this order, or a record that is confirmed in between would be in neither.
+    let unconfirmed = timeline::pending_records(workspace, pending.outbox()?, &subject)?;
+    let (mut notes, mut seen) = (Vec::<Record>::new(), BTreeSet::new());
+    for decoded in timeline::history(workspace, &subject)?.into_iter().chain(unconfirmed) {
+        let record = decoded.stored.record;
+        let has_field = |name: &str| record.commits().iter().any(|commitment| commitment.name == name);
+        let readers = decoded.payload.annotation().and_then(|body| body.shared_with.as_ref());
+        let is_for_us = *author == workspace.party() || readers.is_some_and(|all| all.contains(&workspace.party()));
+        if has_field(REMOVES_FIELD) {
+            let removed: Option<Hash> = read_private_field(workspace, &record.id(), REMOVES_FIELD)?;
+            notes.retain(|note| Some(note.id()) != removed);
+        } else if has_field(TEXT_FIELD) && is_for_us && seen.insert(record.id()) {
+            notes.push(record);
+        }
+    }
+    Ok(notes)
+}
+
+/// Our notes on a subject, and those that its other parties have shared with us.
+pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
+    let (about, us, pending) = (parse_subject(subject)?, workspace.party(), PendingView::new(workspace));
+    let others = details::other_parties(workspace, &about)?;
+    let shared = std::iter::once(&us).chain(&others).map(|author| (author, true));
+    let mut notes = Vec::new();
+    for (author, is_shared) in std::iter::once((&us, false)).chain(shared) {
+        for record in notes_of(&pending, author, &about, is_shared)? {
+            notes.push(NoteLine {
+                id: record.id().to_string(),
+                author: names::party_name(workspace, author)?,
+                mine: *author == us,
+                at: record.claimed().to_string(),
+                text: read_text(workspace, &record.id())?,
+                shared: is_shared,
+                documents: attachments::for_record(workspace, &record.id())?,
+            });
+        }
+    }
+    notes.sort_by(|one, other| one.at.cmp(&other.at));
+    let readers = others.iter().map(|party| names::party_name(workspace, party));
+    Ok(NotesPage {
+        notes,
+        readers: readers.collect::<Result<_>>()?,
+    })
+}
+
+/// One of our notes on a subject, and whether it is shared.
+fn own_note(workspace: &Workspace, about: &Subject, note: &str) -> Result<(Hash, bool)> {
+    let pending = PendingView::new(workspace);
+    for is_shared in [false, true] {
+        let notes = notes_of(&pending, &workspace.party(), about, is_shared)?;
+        if let Some(id) = notes.iter().map(Record::id).find(|id| id.to_string() == note) {
+            return Ok((id, is_shared));
+        }
+    }
+    Err(ErrorCode::NoteGone.into())
+}
+
+/// Takes one of our notes off its subject. Those who have read it keep it.
+pub(crate) fn remove(workspace: &Workspace, subject: &str, note: &str) -> Result<SignResult> {
+    let about = parse_subject(subject)?;
+    let (id, is_shared) = own_note(workspace, &about, note)?;
+    review::sign_changes(workspace, vec![removal(workspace, &about, &id, is_shared)?])
+}
+
+/// Replaces one of our notes by a copy for the subject's present parties, since readers cannot be added to a record.
+pub(crate) fn share(workspace: &Workspace, subject: &str, note: &str) -> Result<SignResult> {
+    let about = parse_subject(subject)?;
+    let (id, is_shared) = own_note(workspace, &about, note)?;
+    let text = read_text(workspace, &id)?.ok_or(ErrorCode::DetailsNotHere)?;
+    let mut attached = Vec::new();
+    for (file, content) in attachments::contents(workspace, &id)? {
+        attached.push(attach::attach(workspace, &file.name, &file.media_type, &encode_base64(&content))?.id);
+    }
+    let changes = vec![
+        removal(workspace, &about, &id, is_shared)?,
+        note_change(workspace, &about, &text, true)?,
+    ];
+    sign_with_files(workspace, changes, attached)
+}
+
+/// The names and contents of our shared files on a shipment, its orders, its lots and their products.
+pub fn shared_files(workspace: &Workspace, shipment: &Subject) -> Result<Vec<(String, Vec<u8>)>> {
+    let pending = PendingView::new(workspace);
+    let mut subjects = BTreeSet::from([shipment.clone()]);
+    if let Some(View::Shipment(view)) = pending.view_with_outbox(shipment)? {
+        subjects.extend(view.plan.iter().flat_map(|plan| plan.orders.iter().flatten()).cloned());
+        let contents = view.packages.iter().flat_map(|package| &package.contents);
+        for goods in contents.map(|content| &content.subject).collect::<BTreeSet<_>>() {
+            let links = pending.try_state(goods)?.map(|state| state.links()).unwrap_or_default();
+            subjects.extend(links.into_iter().filter(|link| type_of(link) == "product"));
+            subjects.insert(goods.clone());
+        }
+    }
+    if let Some(state) = pending.try_state(shipment)? {
+        subjects.extend(
+            state
+                .subscribers()
+                .iter()
+                .filter(|one| type_of(one) == "order")
+                .cloned(),
+        );
+    }
+    let mut files = Vec::new();
+    for subject in &subjects {
+        for note in notes_of(&pending, &workspace.party(), subject, true)? {
+            let contents = attachments::contents(workspace, &note.id())?;
+            files.extend(contents.into_iter().map(|(file, content)| (file.name, content)));
+        }
+    }
+    Ok(files)
+}

@@ -1,0 +1,34 @@
+//! Types of notes and attachments on a subject, and of a lot that is entered with its materials.
+
+use crate::attachments::types::DocumentLine;
+use serde::Serialize;
+use systems::shared::goods::LocalText;
+use ts_rs::TS;
+
+/// The notes on a subject.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct NotesPage {
+    /// Ours and those shared with us, oldest first.
+    pub notes: Vec<NoteLine>,
+    /// The firms with a key that a shared note reaches.
+    pub readers: Vec<LocalText>,
+}
+
+/// A note with its files.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct NoteLine {
+    /// RecordId.
+    pub id: String,
+    /// The firm that wrote it.
+    pub author: LocalText,
+    /// Whether that is ours.
+    pub mine: bool,
+    /// When, by the author's clock.
+    pub at: String,
+    /// Its text; null if that has not reached this device or was erased.
+    pub text: Option<String>,
+    /// Whether it is for the subject's other parties too.
+    pub shared: bool,
+    /// Its files.
+    pub documents: Vec<DocumentLine>,
+}

@@ -1,0 +1,227 @@
+//! A view of the confirmed state with the unconfirmed records of the outbox applied on top.
+
+use super::timeline::{self, DecodedRecord};
+use super::view_types::View;
+use super::{disclosed, views};
+use crate::open_ledger::Workspace;
+use base::error::Result;
+use ledger::{Record, Subject};
+use node::NodeError;
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use systems::{Entry, State};
+
+/// Subject types that two firms can agree on by direct exchange, without a validator. They are shown with their pending
+/// records applied.
+const BILATERAL_TYPES: [&str; 7] = [
+    "order",
+    "invoice",
+    "contract",
+    "inquiry",
+    "guarantee",
+    "finance",
+    "loan",
+];
+
+fn is_bilateral(subject: &Subject) -> bool {
+    let type_name = subject.as_str().split(':').next();
+    type_name.is_some_and(|type_name| BILATERAL_TYPES.contains(&type_name))
+}
+
+/// The confirmed state plus the outbox. The outbox may hold thousands of records, so it is read and validated lazily
+/// and at most once.
+pub struct PendingView<'a> {
+    pub workspace: &'a Workspace,
+    outbox: OnceCell<Vec<Record>>,
+    pending_entries: OnceCell<BTreeMap<Subject, Entry>>,
+}
+
+/// A subject with its pending records applied.
+pub struct PendingSubject {
+    pub entry: Entry,
+    /// The records from which its view is built, confirmed ones first.
+    pub records: Vec<DecodedRecord>,
+    /// How many of `records` are confirmed.
+    pub confirmed: usize,
+}
+
+/// Returns the value of a cell, computing it on first use.
+fn get_or_try_init<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> Result<&T> {
+    if let Some(known) = cell.get() {
+        return Ok(known);
+    }
+    let found = find()?;
+    Ok(cell.get_or_init(|| found))
+}
+
+/// Leaves out what was confirmed since the outbox was read, which would count twice.
+fn append_pending(records: &mut Vec<DecodedRecord>, mut waiting: Vec<DecodedRecord>) {
+    waiting.retain(|new| {
+        records
+            .iter()
+            .all(|old| old.stored.record.id() != new.stored.record.id())
+    });
+    records.extend(waiting);
+}
+
+impl<'a> PendingView<'a> {
+    pub fn new(workspace: &'a Workspace) -> Self {
+        Self {
+            workspace,
+            outbox: OnceCell::new(),
+            pending_entries: OnceCell::new(),
+        }
+    }
+
+    /// Unconfirmed records, signed here or received from peers, oldest first.
+    pub fn outbox(&self) -> Result<&[Record]> {
+        get_or_try_init(&self.outbox, || self.workspace.node.outbox()).map(Vec::as_slice)
+    }
+
+    fn pending_entries(&self) -> Result<&BTreeMap<Subject, Entry>> {
+        get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
+    }
+
+    /// The confirmed state of a subject, or its pending state if it has no confirmed one.
+    pub fn try_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+        if let Some(state) = self.workspace.try_state(subject)? {
+            return Ok(Some(state));
+        }
+        let entry = match self.pending_entries() {
+            // A node that has stopped validates nothing, and still shows what is confirmed.
+            Err(_) if self.workspace.node.halt_reason().is_some() => None,
+            entries => entries?.get(subject),
+        };
+        entry
+            .map(|entry| self.workspace.named_state(subject, Arc::clone(&entry.state)))
+            .transpose()
+    }
+
+    /// The entry of a subject with pending records applied.
+    pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
+        // In this order, or a record that is confirmed in between would be in neither.
+        let pending = self.pending_entries()?.get(subject).cloned();
+        let known = self.workspace.node.entry(subject)?;
+        // An entry proved by evidence may be older than the one we have reached since.
+        Ok(known.into_iter().chain(pending).max_by_key(|entry| entry.count))
+    }
+
+    /// Looks up a subject, with pending records applied if its type is one of `BILATERAL_TYPES`.
+    pub fn find(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
+        match is_bilateral(subject) {
+            true => self.find_with_outbox(subject),
+            false => self.find_with_pending(subject, Vec::new()),
+        }
+    }
+
+    /// Like [`PendingView::find`], but applies pending records to any type of subject.
+    pub fn find_with_outbox(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
+        self.find_with_pending(
+            subject,
+            timeline::pending_records(self.workspace, self.outbox()?, subject)?,
+        )
+    }
+
+    /// Like [`PendingView::find_with_outbox`] for many shipments, with their records as they were signed: the packages
+    /// of reservations are not joined. Unknown subjects are left out.
+    pub fn find_shipments(&self, subjects: &[Subject]) -> Result<BTreeMap<Subject, PendingSubject>> {
+        let is_shipment = |subject: &&Subject| subject.as_str().starts_with("shipment:");
+        let subjects: Vec<Subject> = subjects.iter().filter(is_shipment).cloned().collect();
+        // The outbox first, or a record that is confirmed in between would be in neither.
+        let outbox = self.outbox()?;
+        let (mut histories, mut found) = (self.workspace.node.histories(&subjects)?, BTreeMap::new());
+        for subject in subjects {
+            let (entry, stored) = histories.remove(&subject).unzip();
+            let records = stored.into_iter().flatten().map(timeline::decode);
+            let mut records = records.collect::<Result<Vec<DecodedRecord>>>()?;
+            let mut waiting = timeline::pending_records(self.workspace, outbox, &subject)?;
+            waiting.retain(|new| {
+                records
+                    .iter()
+                    .all(|old| old.stored.record.id() != new.stored.record.id())
+            });
+            let entry = if waiting.is_empty() {
+                entry
+            } else {
+                self.entry(&subject)?
+            };
+            let Some(entry) = entry else { continue };
+            let confirmed = records.len();
+            records.extend(waiting);
+            found.insert(
+                subject,
+                PendingSubject {
+                    entry,
+                    records,
+                    confirmed,
+                },
+            );
+        }
+        Ok(found)
+    }
+
+    fn find_with_pending(
+        &self,
+        subject: &Subject,
+        pending_records: Vec<DecodedRecord>,
+    ) -> Result<Option<PendingSubject>> {
+        let entry = match pending_records.is_empty() {
+            true => self.workspace.node.entry(subject)?,
+            false => self.entry(subject)?,
+        };
+        let Some(entry) = entry else { return Ok(None) };
+        let mut records = views::view_records(self.workspace, subject, &entry)?;
+        let confirmed = records.len();
+        append_pending(&mut records, pending_records);
+        if records.len() > confirmed {
+            timeline::open_profiles(self.workspace, &mut records)?;
+        }
+        Ok(Some(PendingSubject {
+            entry,
+            records,
+            confirmed,
+        }))
+    }
+
+    /// The view of a subject as [`PendingView::find`] returns it.
+    pub fn view(&self, subject: &Subject) -> Result<Option<View>> {
+        self.build_view(subject, self.find(subject)?)
+    }
+
+    /// Like [`PendingView::view`], but applies pending records to any type of subject.
+    pub fn view_with_outbox(&self, subject: &Subject) -> Result<Option<View>> {
+        self.build_view(subject, self.find_with_outbox(subject)?)
+    }
+
+    /// Like [`PendingView::view_with_outbox`], but of withheld goods what was disclosed to us.
+    pub fn signed_view(&self, subject: &Subject) -> Result<Option<View>> {
+        match disclosed::view(self.workspace, subject)? {
+            Some(goods) => Ok(Some(View::Disclosed(Box::new(goods)))),
+            None => self.view_with_outbox(subject),
+        }
+    }
+
+    /// The state of a subject with its pending records applied. The outbox is replayed only if it has any.
+    pub fn signed_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
+        match self.outbox()?.iter().any(|record| record.subjects().contains(subject)) {
+            true => Ok(self.entry(subject)?.map(|entry| entry.state)),
+            false => self.workspace.try_state(subject),
+        }
+    }
+
+    /// The confirmed and pending records of a subject, oldest first.
+    pub fn history(&self, subject: &Subject) -> Result<Vec<DecodedRecord>> {
+        let waiting = timeline::pending_records(self.workspace, self.outbox()?, subject)?;
+        let mut records = timeline::history(self.workspace, subject)?;
+        append_pending(&mut records, waiting);
+        Ok(records)
+    }
+
+    fn build_view(&self, subject: &Subject, found: Option<PendingSubject>) -> Result<Option<View>> {
+        match found {
+            Some(found) => views::build_view(self, subject, &found.entry, &found.records),
+            None => Ok(None),
+        }
+    }
+}

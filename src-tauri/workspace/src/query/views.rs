@@ -1,0 +1,140 @@
+//! Loads the view of a subject from its state and records.
+
+use super::disclosed;
+use super::pending::PendingView;
+use super::timeline::{self, DecodedRecord};
+use super::view_types::View;
+use crate::open_ledger::Workspace;
+use crate::reads::Lookups;
+use base::error::Result;
+use ledger::Subject;
+use systems::marketplace::state::ListingState;
+use systems::parties::view::PartyView;
+use systems::{Entry, State, view};
+
+/// The view of a subject with its pending records applied.
+pub fn view_with_pending(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
+    PendingView::new(workspace).view(subject)
+}
+
+/// The records from which a subject's view is built.
+pub(crate) fn view_records(workspace: &Workspace, subject: &Subject, entry: &Entry) -> Result<Vec<DecodedRecord>> {
+    match &*entry.state {
+        State::Listing(listing) => listing_history(workspace, subject, entry, listing),
+        _ => {
+            let mut records = timeline::history(workspace, subject)?;
+            timeline::open_profiles(workspace, &mut records)?;
+            Ok(records)
+        }
+    }
+}
+
+/// Builds the view of a subject from its entry and records.
+pub fn build_view(
+    pending: &PendingView<'_>,
+    subject: &Subject,
+    entry: &Entry,
+    records: &[DecodedRecord],
+) -> Result<Option<View>> {
+    let now = pending.workspace.clock.now();
+    Lookups::run(|lookups| {
+        view_of(subject, entry, records, now, |other| {
+            lookups.value(pending.try_state(other))
+        })
+    })
+}
+
+fn view_of(
+    subject: &Subject,
+    entry: &Entry,
+    records: &[DecodedRecord],
+    now: ledger::Time,
+    lookup: impl Fn(&Subject) -> Option<std::sync::Arc<State>>,
+) -> Option<View> {
+    let committed: Vec<_> = records.iter().map(DecodedRecord::as_committed).collect();
+    // A large document is shown whole or not at all.
+    let state = systems::parts::whole_state(&entry.state, &lookup)?;
+    let entry = &Entry { state, ..*entry };
+    match &*entry.state {
+        State::Product(_) => view::product_view(subject, entry, &committed).map(View::Product),
+        State::Lot(_) => view::lot_view(subject, entry, &committed).map(View::Lot),
+        State::Serial(_) => view::serial_view(subject, entry, &committed, &lookup).map(View::Item),
+        State::Shipment(_) => view::shipment_view(subject, entry, &committed).map(View::Shipment),
+        State::Party(_) => view::party_view(subject, entry, &committed).map(View::Party),
+        State::Partner(_) => view::party_view(subject, entry, &committed).map(View::Partner),
+        State::Event(_) => view::event_view(subject, entry, &committed).map(View::Event),
+        State::Listing(_) => view::listing_view(subject, entry, &committed, now, &lookup)
+            .map(Box::new)
+            .map(View::Listing),
+        State::Certificate(_) => view::certificate_view(subject, entry, &committed, now).map(View::Certificate),
+        State::Review(_) => view::review_views(&committed).pop().map(View::Review),
+        State::Tender(_) => view::tender_view(subject, entry, &committed, now)
+            .map(Box::new)
+            .map(View::Tender),
+        State::Order(_) => view::order_view(subject, entry, &committed, now).map(View::Order),
+        State::Invoice(_) => view::invoice_view(subject, &committed, now).map(View::Invoice),
+        State::Contract(_) => view::contract_view(subject, entry, &committed, now, &lookup).map(View::Contract),
+        State::Dispute(dispute) => view::dispute_view(subject, dispute, &committed, now, &lookup)
+            .map(Box::new)
+            .map(View::Dispute),
+        State::Filing(_) => view::filing_view(subject, entry, &committed, now)
+            .map(Box::new)
+            .map(View::Filing),
+        State::Credit(_) => view::credit_file_view(subject, entry, &committed, now).map(View::Credit),
+        State::Inquiry(_) => view::inquiry_view(&committed, now).map(View::Inquiry),
+        State::Guarantee(_) => view::guarantee_view(subject, entry, now, &lookup).map(View::Guarantee),
+        State::Finance(_) => view::finance_view(subject, entry, now, &lookup).map(View::Finance),
+        State::Loan(_) => view::loan_view(subject, entry, now).map(View::Loan),
+        State::Grant(_) => view::grants_view(subject, &committed, now).map(View::Grant),
+        State::Code(_)
+        | State::OrderPart(_)
+        | State::DeclarationPart(_)
+        | State::Stock(_)
+        | State::Reservation(_)
+        | State::Notes(_)
+        | State::Opinion(_)
+        | State::Pledges(_)
+        | State::Member(_)
+        | State::Validators(_)
+        | State::Validator(_) => None,
+    }
+}
+
+/// The view of one subject.
+pub fn load_view(workspace: &Workspace, subject: &Subject) -> Result<Option<View>> {
+    if let Some(goods) = disclosed::view(workspace, subject)? {
+        return Ok(Some(View::Disclosed(Box::new(goods))));
+    }
+    let Some(entry) = workspace.node.entry(subject)? else {
+        return Ok(None);
+    };
+    let records = view_records(workspace, subject, &entry)?;
+    build_view(&PendingView::new(workspace), subject, &entry, &records)
+}
+
+/// A party or partner as the screens show it.
+pub fn party_view(workspace: &Workspace, subject: &Subject) -> Result<Option<PartyView>> {
+    Ok(match load_view(workspace, subject)? {
+        Some(View::Party(view) | View::Partner(view)) => Some(view),
+        _ => None,
+    })
+}
+
+/// Maximum number of a listing's newest records that are read: it may have a hundred thousand reviews.
+const MAX_LISTING_RECORDS: u32 = 500;
+
+/// The record with a listing's page and the listing's newest records, oldest first.
+fn listing_history(
+    workspace: &Workspace,
+    subject: &Subject,
+    entry: &Entry,
+    listing: &ListingState,
+) -> Result<Vec<DecodedRecord>> {
+    let first = entry.count.saturating_sub(u64::from(MAX_LISTING_RECORDS));
+    let newest = workspace.node.history(subject, first, MAX_LISTING_RECORDS)?;
+    let page = match newest.iter().any(|stored| stored.record.id() == listing.page) {
+        true => None,
+        false => workspace.node.record(&listing.page)?,
+    };
+    page.into_iter().chain(newest).map(timeline::decode).collect()
+}

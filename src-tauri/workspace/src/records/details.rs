@@ -1,0 +1,133 @@
+//! Sealed details: typed values about a subject that no rule needs, such as a customer's terms or a product's packing.
+//!
+//! Each is a private field of an annotation (protocol section 29), so it is signed, backed up and reaches the firm's
+//! other devices. The newest version counts.
+
+use super::compose::PrivateValues;
+use super::private::read_private_field;
+use crate::open_ledger::Workspace;
+use crate::reads::Lookups;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Party, Record, Subject};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
+use systems::Payload;
+use systems::shared::annotation::{Annotation, notes_subject};
+
+/// Records read per query, newest first.
+const PAGE_SIZE: u32 = 32;
+
+/// A type of sealed details. Its JSON has no floats, at most 7 levels and about 1 MB. Stored values must keep parsing.
+pub trait Details: Serialize + DeserializeOwned {
+    /// The private field that holds it: `[a-z_]`, unique among all details.
+    const NAME: &'static str;
+    /// The kind that writes it, such as `Payload::MarketplaceAnnotated`. Its system decides which devices read it.
+    const KIND: fn(Annotation) -> Payload;
+    /// Whether the subject's other parties read it too.
+    const IS_SHARED: bool = false;
+}
+
+/// A payload with its private fields.
+pub type Change = (Payload, PrivateValues);
+
+/// The record that replaces our details about a subject. Shared ones reach the firms that are its parties already.
+pub fn change<T: Details>(workspace: &Workspace, about: &Subject, details: &T) -> Result<Change> {
+    let annotation = annotation(workspace, about, T::IS_SHARED)?;
+    Ok((T::KIND(annotation), [(T::NAME.to_owned(), json!(details))].into()))
+}
+
+/// The body of an annotation that is internal, or shared with the subject's other parties.
+pub fn annotation(workspace: &Workspace, about: &Subject, is_shared: bool) -> Result<Annotation> {
+    Ok(Annotation {
+        about: about.clone(),
+        shared_with: is_shared.then(|| other_parties(workspace, about)).transpose()?,
+    })
+}
+
+/// The other firms with a key that are parties to a subject, sorted.
+pub fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Vec<Party>> {
+    let Some(state) = workspace.pending_state(about)? else {
+        return Ok(Vec::new());
+    };
+    let mut parties = Lookups::run(|lookups| {
+        systems::access::parties(about, &state, &|subject: &Subject| {
+            lookups.value(workspace.try_state(subject))
+        })
+    })?;
+    parties.remove(&workspace.party());
+    Ok(parties.into_iter().collect())
+}
+
+/// Reads details, unconfirmed ones included. One reader serves many subjects.
+pub struct DetailsReader<'a> {
+    workspace: &'a Workspace,
+    pub outbox: Vec<Record>,
+}
+
+impl<'a> DetailsReader<'a> {
+    pub fn new(workspace: &'a Workspace) -> Result<Self> {
+        let outbox = workspace.node.outbox()?;
+        Ok(Self { workspace, outbox })
+    }
+
+    /// Our newest details about a subject; `None` if there are none, or they were erased.
+    pub fn read<T: Details>(&self, about: &Subject) -> Result<Option<T>> {
+        self.read_of(&self.workspace.party(), about)
+    }
+
+    /// Like [`Self::read`], for ours or those that another firm has shared. It is an error if they have not reached
+    /// this device, so that nobody prints or overwrites them unseen.
+    pub fn read_of<T: Details>(&self, author: &Party, about: &Subject) -> Result<Option<T>> {
+        let notes = notes_subject(author, about, T::IS_SHARED);
+        let Some(record) = self.newest_with(&notes, T::NAME)? else {
+            return Ok(None);
+        };
+        match read_private_field(self.workspace, &record.id(), T::NAME)? {
+            None if !self.workspace.private.is_erased(&record.id(), T::NAME)? => Err(ErrorCode::DetailsNotHere.into()),
+            details => Ok(details),
+        }
+    }
+
+    /// The records of all versions of our details about a subject.
+    pub fn versions<T: Details>(&self, about: &Subject) -> Result<Vec<Hash>> {
+        let (notes, node) = (
+            notes_subject(&self.workspace.party(), about, T::IS_SHARED),
+            &self.workspace.node,
+        );
+        let mut records = self.outbox.clone();
+        records.retain(|record| record.subjects().contains(&notes));
+        let count = node.entry(&notes)?.map_or(0, |entry| entry.count);
+        for start in (0..count).step_by(PAGE_SIZE as usize) {
+            records.extend(
+                node.history(&notes, start, PAGE_SIZE)?
+                    .into_iter()
+                    .map(|stored| stored.record),
+            );
+        }
+        records.retain(|record| record.commits().iter().any(|commitment| commitment.name == T::NAME));
+        Ok(records.iter().map(Record::id).collect())
+    }
+
+    pub(super) fn newest_with(&self, notes: &Subject, name: &str) -> Result<Option<Record>> {
+        let has_field = |record: &Record| record.commits().iter().any(|commitment| commitment.name == name);
+        let mut pending = self.outbox.iter().rev();
+        if let Some(record) = pending.find(|record| record.subjects().contains(notes) && has_field(record)) {
+            return Ok(Some(record.clone()));
+        }
+        let mut end = self.workspace.node.entry(notes)?.map_or(0, |entry| entry.count);
+        while end > 0 {
+            end = end.saturating_sub(PAGE_SIZE.into());
+            let page = self.workspace.node.history(notes, end, PAGE_SIZE)?;
+            if let Some(stored) = page.into_iter().rev().find(|stored| has_field(&stored.record)) {
+                return Ok(Some(stored.record));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// Our newest details about one subject.
+pub fn read<T: Details>(workspace: &Workspace, about: &Subject) -> Result<Option<T>> {
+    DetailsReader::new(workspace)?.read(about)
+}

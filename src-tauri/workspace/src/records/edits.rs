@@ -1,0 +1,205 @@
+//! Notes on which version each of this computer's edits builds, until it is known that no colleague's came in between.
+
+use super::details::DetailsReader;
+use crate::open_ledger::Workspace;
+use base::error::{Result, UserError};
+use ledger::{Hash, Record, Subject, Time};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::amendment::amended_subject;
+use systems::shared::context::type_of;
+use systems::{KindId, Payload};
+
+/// The local store's namespace for the edits, by record.
+const NAMESPACE: &str = "unsettled-edits";
+/// The namespace for the edits that were rejected, whose copies build on the same version.
+const REJECTED_NAMESPACE: &str = "rejected-edits";
+
+/// The sealed details of which a version replaces the one before. Of the others every version counts, or they are
+/// counters or proposals, or go with a record of their own.
+const EDITED_DETAILS: [&str; 20] = [
+    "base_url",
+    "conformity_choices",
+    "conformity_pack",
+    "customer_terms",
+    "customs_acceptance",
+    "lending_limits",
+    "letterhead",
+    "packing",
+    "passport_shipments",
+    "price_lists",
+    "recall_progress",
+    "repacking",
+    "serials",
+    "service_ticket",
+    "ssccs",
+    "status_log",
+    "supplier_claims",
+    "temperature_limits",
+    "temperature_log",
+    "usual_packing",
+];
+
+/// The publications that people edit. The others derive from sealed details or from an old ledger.
+const EDITED_TOPICS: [&str; 3] = ["certificate", "passport", "serial-warnings"];
+
+/// What an edit replaces.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Target {
+    /// The subject whose history holds its versions.
+    pub subject: Subject,
+    /// The name of the sealed details or the topic of the publication; `None` for an amendment.
+    pub details: Option<String>,
+}
+
+impl Target {
+    pub fn of(record: &Record) -> Option<Self> {
+        if record.kind().as_str() == KindId::Published.text()
+            && let Ok(Payload::Published(published)) = Payload::parse(record.kind(), record.body_json())
+        {
+            let target = Self {
+                subject: published.about,
+                details: Some(published.topic),
+            };
+            return EDITED_TOPICS.contains(&target.name()?).then_some(target);
+        }
+        let (subject, details) = match record.subjects() {
+            [notes] if type_of(notes) == "notes" => {
+                let mut names = record.commits().iter().map(|commitment| &commitment.name);
+                (
+                    notes,
+                    Some(names.find(|name| EDITED_DETAILS.contains(&name.as_str()))?.clone()),
+                )
+            }
+            _ => (amended_subject(record)?, None),
+        };
+        Some(Self {
+            subject: subject.clone(),
+            details,
+        })
+    }
+
+    /// The name of the sealed details, or the topic without its key.
+    pub fn name(&self) -> Option<&str> {
+        self.details.as_deref()?.split('/').next()
+    }
+
+    pub fn is_publication(&self) -> bool {
+        self.details.is_some() && type_of(&self.subject) != "notes"
+    }
+}
+
+/// An amendment, or a version of sealed details or of a publication, that was signed here.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Edit {
+    pub record: Hash,
+    target: Target,
+    /// The version that it was made from; `None` for the original record, or if there were no details.
+    pub base: Option<Hash>,
+    pub signed: Time,
+    /// Its position among the records that were signed together.
+    position: usize,
+}
+
+/// Notes the edits among records that are about to be submitted.
+pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
+    let with_target = |record: &Record| Some((Target::of(record)?, record.id()));
+    let new: Vec<(Target, Hash)> = records.iter().filter_map(with_target).collect();
+    if new.is_empty() || !workspace.is_alliance() {
+        return Ok(());
+    }
+    let (reader, signed) = (DetailsReader::new(workspace)?, workspace.clock.now());
+    let mut newest = BTreeMap::new();
+    newest.extend(reader.outbox.iter().filter_map(with_target));
+    let mut edits = Vec::new();
+    for (position, (target, record)) in new.into_iter().enumerate() {
+        let base = match (newest.insert(target.clone(), record), &target.details) {
+            (Some(pending), _) => Some(pending),
+            (None, _) if target.is_publication() => {
+                let published = workspace.node.history_of_kinds(&target.subject, &[KindId::Published])?;
+                let mut versions = published.iter().rev().filter_map(|stored| with_target(&stored.record));
+                versions.find(|(other, _)| *other == target).map(|(_, version)| version)
+            }
+            (None, Some(name)) => reader.newest_with(&target.subject, name)?.map(|version| version.id()),
+            (None, None) => {
+                (workspace.node.entry(&target.subject)?).and_then(|entry| Some(entry.state.version()?.record))
+            }
+        };
+        let edit = Edit {
+            record,
+            target,
+            base,
+            signed,
+            position,
+        };
+        edits.push((record.to_string(), json!(edit)));
+    }
+    Ok(workspace.local_store.put_all(NAMESPACE, edits.into_iter())?)
+}
+
+/// Like [`note`], for pairs of a rejected record and its replacement. That was made from its original's base, and not
+/// from the version that is now the newest.
+pub fn note_replacements(workspace: &Workspace, replaced: &[(&Record, &Record)]) -> Result<()> {
+    let store = &workspace.local_store;
+    let find = |id: Hash| -> Result<Option<Edit>> {
+        let noted = store.get_as::<Edit>(NAMESPACE, &id.to_string())?;
+        Ok(noted.or(store.get_as::<Edit>(REJECTED_NAMESPACE, &id.to_string())?))
+    };
+    let copies: BTreeMap<Hash, Hash> = replaced.iter().map(|(old, new)| (old.id(), new.id())).collect();
+    let (mut inherited, mut others) = (Vec::new(), Vec::new());
+    for (old, new) in replaced {
+        let Some(target) = Target::of(new) else { continue };
+        let Some(mut edit) = find(old.id())?.filter(|edit| edit.target == target && target.details.is_some()) else {
+            others.push((*new).clone());
+            continue;
+        };
+        // An edit holds the changes of a base that does not count.
+        while let Some(base) = edit.base
+            && !copies.contains_key(&base)
+            && workspace.node.known_record(&base)?.is_none()
+            && let Some(skipped) = find(base)?
+        {
+            edit.base = skipped.base;
+        }
+        edit.base = edit.base.map(|base| copies.get(&base).copied().unwrap_or(base));
+        (edit.record, edit.signed, edit.position) = (new.id(), workspace.clock.now(), inherited.len());
+        inherited.push((new.id().to_string(), json!(edit)));
+    }
+    note(workspace, &others)?;
+    Ok(store.put_all(NAMESPACE, inherited.into_iter())?)
+}
+
+/// The noted edits, in signing order.
+pub fn noted(workspace: &Workspace) -> Result<BTreeMap<Target, Vec<Edit>>> {
+    let mut all: BTreeMap<Target, Vec<Edit>> = BTreeMap::new();
+    for (_, stored, _) in workspace.local_store.list(NAMESPACE)? {
+        let edit: Edit = serde_json::from_value(stored).map_err(UserError::bad_reply)?;
+        all.entry(edit.target.clone()).or_default().push(edit);
+    }
+    for edits in all.values_mut() {
+        edits.sort_by_key(|edit| (edit.signed, edit.position));
+    }
+    Ok(all)
+}
+
+pub fn forget(workspace: &Workspace, edits: &[Edit]) -> Result<()> {
+    if edits.is_empty() {
+        return Ok(());
+    }
+    let rejected: BTreeSet<Hash> = workspace
+        .node
+        .rejected_records()?
+        .iter()
+        .map(|rejected| rejected.record.id())
+        .collect();
+    if !rejected.is_empty() {
+        let kept = edits.iter().filter(|edit| rejected.contains(&edit.record));
+        workspace.local_store.put_all(
+            REJECTED_NAMESPACE,
+            kept.map(|edit| (edit.record.to_string(), json!(edit))),
+        )?;
+    }
+    let keys = edits.iter().map(|edit| edit.record.to_string());
+    Ok(workspace.local_store.delete_all(NAMESPACE, keys)?)
+}

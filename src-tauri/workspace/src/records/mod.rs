@@ -1,0 +1,14 @@
+//! Writes to the ledger: composes records, commits to their private fields and submits them.
+
+pub mod captured;
+pub mod compose;
+pub mod details;
+pub mod documents;
+pub mod edits;
+pub mod parts;
+pub mod pieces;
+pub mod private;
+pub mod profiles;
+mod reservations;
+pub mod subjects;
+pub mod submit;

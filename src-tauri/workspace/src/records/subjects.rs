@@ -1,0 +1,65 @@
+//! Finds the subjects that a record is about, and the record that created a subject.
+
+use crate::open_ledger::Workspace;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Record, Subject};
+use systems::{Access, Payload};
+
+/// The subjects that a payload creates when `party` submits it.
+pub fn created_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
+    let access_set = payload.access_set(party).unwrap_or_default();
+    let creates = access_set
+        .writes
+        .into_iter()
+        .filter(|write| write.access == Access::Create);
+    creates.map(|write| write.subject).collect()
+}
+
+/// The subjects that a payload writes when `party` submits it.
+pub fn written_subjects(payload: &Payload, party: &ledger::Party) -> Vec<Subject> {
+    payload
+        .access_set(party)
+        .map(|access_set| access_set.subjects())
+        .unwrap_or_default()
+}
+
+/// The main subject that a record creates or changes, as opposed to those it only notifies.
+pub fn main_subject(record: &Record) -> Result<Subject> {
+    let access_set = parse_payload(record).and_then(|payload| payload.access_set(record.party()).ok());
+    let writes = access_set.into_iter().flat_map(|access_set| access_set.writes);
+    let own = writes.filter(|write| write.access != Access::Upsert && write.subject.owner().is_some());
+    let first = own.min_by_key(|write| match write.access {
+        Access::Create => 0,
+        Access::Exclusive => 1,
+        _ => 2,
+    });
+    let about = first.map(|write| write.subject);
+    let about = about.or_else(|| record.subjects().first().cloned());
+    about.ok_or_else(|| UserError::new(ErrorCode::BadRecord))
+}
+
+/// Like [`main_subject`], but of an annotation the subject that it is about.
+pub fn topic(record: &Record) -> Result<Subject> {
+    let about = parse_payload(record).and_then(|payload| Some(payload.annotation()?.about.clone()));
+    about.map_or_else(|| main_subject(record), Ok)
+}
+
+pub fn parse_payload(record: &Record) -> Option<Payload> {
+    Payload::parse(record.kind(), record.body_json()).ok()
+}
+
+/// The subject that a record is shown with. It is never a credit file, which covers all of a firm's trade and is held
+/// locally only if it is ours.
+pub fn display_subject(record: &Record) -> Option<&Subject> {
+    let mut subjects = record.subjects().iter();
+    subjects.find(|subject| !systems::is_sink(subject))
+}
+
+/// The record that created a subject, confirmed or pending.
+pub fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Option<Record>> {
+    if let Some(first) = workspace.node.history(subject, 0, 1)?.into_iter().next() {
+        return Ok(Some(first.record));
+    }
+    let mut waiting = workspace.node.outbox()?.into_iter();
+    Ok(waiting.find(|record| record.subjects().contains(subject)))
+}

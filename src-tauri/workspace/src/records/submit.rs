@@ -1,0 +1,109 @@
+//! Signs drafts, submits them to the node and reads its receipts.
+
+use super::compose::Signer;
+use super::edits;
+use crate::open_ledger::{Identity, Workspace};
+use crate::signing::types::SignResult;
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Record, RecordDraft};
+use node::{NodeError, Outcome, Receipt};
+use std::cell::Cell;
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+pub fn sign_all(workspace: &Workspace, identity: &Identity, drafts: &[RecordDraft]) -> Result<Vec<Record>> {
+    let signer = Signer::new(workspace, identity);
+    drafts.iter().map(|draft| signer.sign(draft.clone())).collect()
+}
+
+thread_local! {
+    /// How many records this thread has had stored. A call, like an import, runs on one thread.
+    static STORED_RECORDS: Cell<usize> = const { Cell::new(0) };
+}
+
+/// Runs a use case. If storage fails after it has stored records, the error says that these count, so that nobody
+/// enters them again.
+pub fn reporting_stored_records<T>(use_case: impl FnOnce() -> Result<T>) -> Result<T> {
+    let before = STORED_RECORDS.get();
+    use_case().map_err(|error| {
+        let stored = STORED_RECORDS.get() - before;
+        match stored > 0 && error.is_storage_failure() && error.code != ErrorCode::SigningUncertain {
+            true => ErrorCode::PartlySigned
+                .with("records", stored)
+                .with("cause", error.code),
+            false => error,
+        }
+    })
+}
+
+/// Every answer of the node to a submission passes through here, to be counted.
+pub fn take_receipts(answer: Result<Vec<Receipt>, NodeError>) -> Result<Vec<Receipt>> {
+    let receipts = answer.map_err(|error| match error {
+        // After a failed write or sync, only the next start shows what reached the disk.
+        NodeError::Database(_) | NodeError::Io { .. } => ErrorCode::SigningUncertain.with("what", error),
+        other => other.into(),
+    })?;
+    let mut is_cut_short = false;
+    for receipt in &receipts {
+        match &receipt.outcome {
+            Outcome::Confirmed { .. } | Outcome::Signed => STORED_RECORDS.set(STORED_RECORDS.get() + 1),
+            Outcome::Refused(violation) => is_cut_short |= violation.rule == NodeError::DiskFull.code(),
+        }
+    }
+    match is_cut_short {
+        true => Err(NodeError::DiskFull.into()),
+        false => Ok(receipts),
+    }
+}
+
+/// How long to wait for a BFT decision; a later one shows in the record's status.
+const DECISION_TIMEOUT: Duration = Duration::from_millis(300);
+
+/// Interval for polling whether the outbox holds the records.
+pub const POLL_INTERVAL: Duration = Duration::from_millis(20);
+
+/// Submits records. On a solo ledger the receipts are final. In an alliance they may be *Signed* after 300 ms: the
+/// records are then stored in the outbox and pending.
+pub fn submit_with_timeout(workspace: &Workspace, records: Vec<Record>) -> Result<Vec<Receipt>> {
+    let Some(network) = workspace.network() else {
+        return take_receipts(workspace.node.submit(records));
+    };
+    let ids: Vec<Hash> = records.iter().map(Record::id).collect();
+    edits::note(workspace, &records)?;
+    let batch = workspace.node.submit_batch(records)?;
+    let mut waited = Duration::ZERO;
+    let mut saved = false;
+    loop {
+        if let Some(receipts) = batch.wait_for(POLL_INTERVAL).transpose() {
+            return take_receipts(receipts);
+        }
+        waited += POLL_INTERVAL;
+        if !saved {
+            let waiting: BTreeSet<Hash> = workspace.node.outbox()?.iter().map(Record::id).collect();
+            saved = ids.iter().all(|id| waiting.contains(id));
+            if saved {
+                network.notify_outbox();
+            }
+        }
+        if saved && waited >= DECISION_TIMEOUT {
+            let signed = |id| Receipt {
+                id,
+                outcome: Outcome::Signed,
+            };
+            return take_receipts(Ok(ids.into_iter().map(signed).collect()));
+        }
+    }
+}
+
+pub fn signed_from_receipts(receipts: Vec<Receipt>) -> Result<SignResult> {
+    let mut records = Vec::with_capacity(receipts.len());
+    for receipt in receipts {
+        let status = match receipt.outcome {
+            Outcome::Confirmed { .. } => "confirmed",
+            Outcome::Signed => "signed",
+            Outcome::Refused(violation) => return Err(violation.into()),
+        };
+        records.push((receipt.id.to_string(), status.to_owned()));
+    }
+    Ok(SignResult { records })
+}

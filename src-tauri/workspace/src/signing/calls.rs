@@ -1,0 +1,40 @@
+//! The calls of `signing`.
+
+use super::review;
+use super::types::{CheckResult, Review};
+use crate::calls;
+use crate::open_ledger::Workspace;
+use base::error::Result;
+use serde_json::Value;
+use std::collections::BTreeMap;
+use systems::Payload;
+
+calls!(
+    /// Validate a payload without signing it.
+    fn check(
+        workspace: &Workspace,
+        /// The payload to validate.
+        payload: Box<Payload>,
+        /// Its private fields: name → value.
+        #[ts(optional, type = "Record<string, unknown>")]
+        private: Option<BTreeMap<String, Value>>,
+    ) -> Result<CheckResult> {
+        review::check(workspace, *payload, private.unwrap_or_default())
+    }
+
+    /// Build the bytes to be signed and return them for review.
+    fn review(
+        workspace: &Workspace,
+        /// The payloads, in order; 1–1,000.
+        payloads: Vec<Payload>,
+        /// Ids of attached files, at most 8; only for a single bilateral record, or if the last is an annotation.
+        #[ts(optional)]
+        attached: Option<Vec<String>>,
+        /// The private fields of each payload: name → value. The payload determines their readers.
+        #[ts(optional, type = "Array<Record<string, unknown>>")]
+        private: Option<Vec<BTreeMap<String, Value>>>,
+    ) -> Result<Review> {
+        let (attached, private) = (attached.unwrap_or_default(), private.unwrap_or_default());
+        review::review(workspace, &payloads, attached, &private)
+    }
+);

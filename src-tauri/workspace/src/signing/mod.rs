@@ -1,0 +1,6 @@
+//! Checks, reviews and signs what a user has entered.
+
+pub mod calls;
+pub mod review;
+pub mod sign;
+pub mod types;

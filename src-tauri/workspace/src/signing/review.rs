@@ -1,0 +1,323 @@
+//! The check, review and sign calls. They sign exactly the bytes that the review showed.
+
+use super::sign::{compose_all, find_problems};
+use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult};
+use crate::attachments::attach::{self, ReviewAttachments};
+use crate::local::{contacts, drafts};
+use crate::open_ledger::{Identity, Workspace};
+use crate::query::names;
+use crate::reads::Lookups;
+use crate::records::compose::{self, PrivateValues, SaltedFields};
+use crate::records::details::Change;
+use crate::records::private::{self, find_record, is_internal, values_of};
+use crate::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
+use crate::records::{parts, profiles};
+use crate::{follow_up, hooks};
+use base::convert::short_hash;
+use base::error::{ErrorCode, Result};
+use ledger::{Party, Record, RecordDraft, SecretKey};
+use node::PrivateValue;
+use parking_lot::Mutex;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::parties::sealed;
+
+/// Maximum open reviews; older ones are no longer on screen and are evicted.
+const MAX_OPEN_REVIEWS: usize = 16;
+
+/// Open reviews by id, oldest first.
+type OpenReviews = Mutex<Vec<(String, PreparedReview)>>;
+
+/// Reviewed drafts and the identity that will sign them.
+struct PreparedReview {
+    drafts: Vec<RecordDraft>,
+    identity: Identity,
+    /// A recovery kit key entered for this review only; if `None`, a keystore key signs.
+    kit: Option<SecretKey>,
+    /// The attachments of the review's last record.
+    attachments: Option<ReviewAttachments>,
+    /// The salted private fields of each draft.
+    salted: Vec<SaltedFields>,
+}
+
+impl PreparedReview {
+    fn sign(&self, workspace: &Workspace) -> Result<Vec<Record>> {
+        let Some(kit) = &self.kit else {
+            return sign_all(workspace, &self.identity, &self.drafts);
+        };
+        let signed = self.drafts.iter().map(|draft| draft.clone().sign(kit));
+        let bad = |error| ErrorCode::BadRecord.with("what", error);
+        signed.map(|record| record.map_err(bad)).collect()
+    }
+}
+
+/// Validates a payload without submitting it.
+pub fn check(workspace: &Workspace, payload: Payload, private: PrivateValues) -> Result<CheckResult> {
+    let identity = workspace.identity();
+    let mut payloads = hooks::complete_payloads(workspace, vec![payload])?;
+    payloads.truncate(1);
+    // An incomplete form is reported as a field problem, not as a failed call.
+    let (drafts, salted) = match compose_all(workspace, &identity, &payloads, &[private]) {
+        Ok(composed) => composed,
+        Err(error) => {
+            return Ok(CheckResult {
+                problems: vec![error],
+                private: None,
+            });
+        }
+    };
+    let records = sign_all(workspace, &identity, &drafts)?;
+    let private = match (records.last(), salted.last()) {
+        (Some(record), Some(salted)) => review_fields(workspace, record, salted)?,
+        _ => None,
+    };
+    Ok(CheckResult {
+        problems: find_problems(workspace, &records)?,
+        private,
+    })
+}
+
+/// Builds the bytes to be signed and returns them for review.
+pub fn review(
+    workspace: &Workspace,
+    payloads: &[Payload],
+    attached: Vec<String>,
+    private: &[PrivateValues],
+) -> Result<Review> {
+    for payload in payloads {
+        hooks::check_before_review(workspace, payload)?;
+    }
+    let payloads = hooks::complete_payloads(workspace, payloads.to_vec())?;
+    prepare(workspace, None, &payloads, attached, private)
+}
+
+/// Like [`review`], for payloads that a use case has built.
+pub fn review_changes(workspace: &Workspace, changes: Vec<Change>) -> Result<Review> {
+    let (payloads, private): (Vec<Payload>, Vec<PrivateValues>) = changes.into_iter().unzip();
+    review(workspace, &payloads, Vec::new(), &private)
+}
+
+/// Signs routine records in one step. The first broken rule is the error.
+pub fn sign_changes(workspace: &Workspace, changes: Vec<Change>) -> Result<SignResult> {
+    sign(workspace, &review_changes(workspace, changes)?.review, None)
+}
+
+/// Like [`review`], for a record signed with a recovery kit key.
+pub fn review_by_kit(workspace: &Workspace, kit: SecretKey, payload: &Payload) -> Result<Review> {
+    prepare(workspace, Some(kit), std::slice::from_ref(payload), Vec::new(), &[])
+}
+
+fn prepare(
+    workspace: &Workspace,
+    kit: Option<SecretKey>,
+    payloads: &[Payload],
+    attached: Vec<String>,
+    private: &[PrivateValues],
+) -> Result<Review> {
+    let identity = workspace.identity();
+    let (mut drafts, salted) = compose_all(workspace, &identity, payloads, private)?;
+    let attachments = attach::prepare_for_review(workspace, payloads, &mut drafts, attached)?;
+    let prepared = PreparedReview {
+        drafts,
+        identity,
+        kit,
+        attachments,
+        salted,
+    };
+    // Ed25519 is deterministic, so these validation signatures are discarded and `sign` recreates the same ones.
+    let records = prepared.sign(workspace)?;
+    let problems = find_problems(workspace, &records)?;
+    let ids: Vec<u8> = records
+        .iter()
+        .flat_map(|record| record.id().as_bytes().to_vec())
+        .collect();
+    let (mut shown, mut end) = (Vec::new(), 0);
+    for document in parts::documents(&records) {
+        end += document.len();
+        let attachments = prepared.attachments.as_ref().filter(|_| end == records.len());
+        shown.push(review_record(
+            workspace,
+            document,
+            attachments,
+            &prepared.salted[end - 1],
+        )?);
+    }
+    let review = hex::encode(node::random::<8>()?);
+    let reviews = workspace.extension::<OpenReviews>();
+    let mut reviews = reviews.lock();
+    if reviews.len() >= MAX_OPEN_REVIEWS {
+        reviews.remove(0);
+    }
+    reviews.push((review.clone(), prepared));
+    Ok(Review {
+        review,
+        records: shown,
+        fingerprint: short_hash(&ids),
+        problems,
+    })
+}
+
+/// The canonical bytes of a record without its proof.
+fn unsigned_text(record: &Record) -> Option<String> {
+    let mut value: serde_json::Value = serde_json::from_str(record.text()).ok()?;
+    value.as_object_mut()?.remove("proof");
+    String::from_utf8(ledger::canonical::to_bytes(&value).ok()?).ok()
+}
+
+/// A record as the review shows it, parsed back from its bytes and those of its parts.
+fn review_record(
+    workspace: &Workspace,
+    document: &[Record],
+    attachments: Option<&ReviewAttachments>,
+    salted: &SaltedFields,
+) -> Result<ReviewRecord> {
+    let (record, its_parts) = document.split_last().ok_or(ErrorCode::BadRecord)?;
+    let mut payload = parts::join(workspace, Payload::parse(record.kind(), record.body_json())?, its_parts)?;
+    let mut subjects = Vec::new();
+    for subject in record.subjects() {
+        subjects.push(names::row(workspace, subject)?);
+    }
+    let unsigned: Option<Vec<String>> = document.iter().map(unsigned_text).collect();
+    let unsigned = unsigned.ok_or(ErrorCode::BadRecord)?.join("\n");
+    let mut private_fields = review_fields(workspace, record, salted)?;
+    if let Some(private) = private_fields
+        .as_mut()
+        .filter(|_| sealed::profile_of(&payload).is_some())
+    {
+        // A profile is reviewed as it was entered; the effects say which parts are sealed.
+        sealed::open(&mut payload, record.party(), &private.fields);
+        private.fields.retain(|name, _| !sealed::is_sealed_field(name));
+    }
+    if let (Payload::PartnerNamed(partner), [row]) = (&payload, subjects.as_mut_slice())
+        && partner.id.is_some()
+    {
+        (row.name, row.number, row.generated_number) = (partner.profile.name.clone(), partner.number.clone(), None);
+    }
+    let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
+    let consequences = hooks::sign_preview(workspace, record.party(), &payload, fields)?;
+    Ok(ReviewRecord {
+        payload,
+        text: unsigned,
+        subjects,
+        consequences,
+        documents: attachments.map_or_else(
+            || Ok(Vec::new()),
+            |attachments| attachments.summaries(workspace, record.party()),
+        )?,
+        private: private_fields,
+    })
+}
+
+/// Signs what was reviewed and submits it as one ordered batch.
+pub fn sign(workspace: &Workspace, review: &str, draft: Option<&str>) -> Result<SignResult> {
+    let prepared = {
+        let reviews = workspace.extension::<OpenReviews>();
+        let mut reviews = reviews.lock();
+        let index = reviews.iter().position(|(id, _)| id == review);
+        reviews.remove(index.ok_or(ErrorCode::ReviewGone)?).1
+    };
+    let signed = submit_reviewed(workspace, &prepared, draft);
+    if signed.as_ref().is_err_and(|error| error.retry) {
+        // Another attempt signs the same bytes, which can count only once.
+        workspace
+            .extension::<OpenReviews>()
+            .lock()
+            .push((review.to_owned(), prepared));
+    }
+    signed
+}
+
+/// Takes back the sealed names that were shown in advance for records that were then not stored.
+fn restore_names(workspace: &Workspace, records: &[Record]) {
+    let subjects: BTreeSet<_> = records.iter().filter_map(profiles::sealed_subject).cloned().collect();
+    follow_up::run(workspace, "restore names", move |workspace| {
+        profiles::refresh_names(workspace, &subjects, &[])
+    });
+}
+
+fn submit_reviewed(workspace: &Workspace, prepared: &PreparedReview, draft: Option<&str>) -> Result<SignResult> {
+    let records = prepared.sign(workspace)?;
+    let problems = find_problems(workspace, &records)?;
+    if let Some(first) = problems.into_iter().next() {
+        return Err(first);
+    }
+    if let Some((draft, record)) = draft.zip(records.last()) {
+        drafts::note_signing(workspace, draft, record.id())?;
+    }
+    let attachments = match (prepared.attachments.clone(), records.last()) {
+        (Some(attachments), Some(record)) => Some(attachments.persist(workspace, record)?),
+        _ => None,
+    };
+    // After an error other than a rule violation the records may still be pending, so their private fields stay stored.
+    let submitted = private::store_openings(workspace, &records, prepared.salted.clone())
+        .and_then(|()| submit_with_timeout(workspace, records.clone()))
+        .inspect_err(|_| restore_names(workspace, &records))?;
+    private::discard_refused(workspace, &submitted)?;
+    let mut signed = match (signed_from_receipts(submitted), attachments) {
+        (Ok(signed), None) => signed,
+        (Ok(signed), Some(attachments)) => {
+            follow_up::run(workspace, "delete copies of attachments", move |workspace| {
+                attachments.on_accepted(workspace)
+            });
+            signed
+        }
+        (Err(error), None) => return Err(error),
+        (Err(error), Some(attachments)) => return attachments.on_refused(workspace).and(Err(error)),
+    };
+    // As in the review, a document in parts is its closing record.
+    let mut is_part = records.iter().map(|record| systems::parts::is_part_kind(record.kind()));
+    signed.records.retain(|_| is_part.next() != Some(true));
+    for system in workspace.systems {
+        system.on_signed(workspace, &records);
+    }
+    // Wait for the views, so that the next query sees the signed records.
+    workspace.node.wait_for_views();
+    if let Some(draft) = draft.map(str::to_owned) {
+        follow_up::run(workspace, "discard a signed draft", move |workspace| {
+            attach::discard_draft(workspace, &draft).map(drop)
+        });
+    }
+    Ok(signed)
+}
+
+/// A record's private fields and their readers, for its review.
+fn review_fields(workspace: &Workspace, record: &Record, salted: &SaltedFields) -> Result<Option<ReviewPrivateFields>> {
+    let openings = compose::record_openings(record.id(), salted.clone());
+    if openings.is_empty() {
+        return Ok(None);
+    }
+    let shared = openings.iter().filter_map(PrivateValue::from_opening);
+    let shared: BTreeSet<Party> = shared.flat_map(|private_value| private_value.readers).collect();
+    let internal = openings.iter().filter(|opening| is_internal(opening));
+    let internal: Vec<String> = internal.map(|opening| opening.name.clone()).collect();
+    let cards = contacts::contact_cards(workspace)?;
+    let (mut readers, mut unknown) = (Vec::new(), Vec::new());
+    for party in shared.iter().filter(|party| *party != record.party()) {
+        let name = names::contact_name(workspace, &cards, party)?;
+        if is_out_of_reach(workspace, party, record)? && cards.iter().all(|card| card.party != *party) {
+            unknown.push(name.clone());
+        }
+        readers.push(name);
+    }
+    Ok(Some(ReviewPrivateFields {
+        fields: Lookups::run(|lookups| {
+            values_of(&openings, |id| {
+                let this = (*id == record.id()).then(|| record.clone());
+                this.or_else(|| lookups.value(find_record(workspace, id)))
+            })
+        })?,
+        readers,
+        unknown,
+        internal: (!internal.is_empty()).then_some(internal),
+    }))
+}
+
+/// Whether the mailbox knows no device of a party that may read this record's fields.
+fn is_out_of_reach(workspace: &Workspace, party: &Party, record: &Record) -> Result<bool> {
+    let Some(network) = workspace.network() else {
+        return Ok(false);
+    };
+    // Under rule set 1 the validators may have no mailbox, and so never answer.
+    let expects_answer = workspace.node.rule_status().current >= systems::RuleSet::Two;
+    Ok(!(network.has_reading_device(party, record.kind().system())?).unwrap_or(expects_answer))
+}

@@ -1,0 +1,3 @@
+//! Tests `workspace::backup`.
+
+mod daily;

@@ -1,0 +1,3 @@
+//! Tests `workspace` through the application. `app` compiles this folder with its own tests.
+
+mod backup;
