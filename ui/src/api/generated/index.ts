@@ -1134,7 +1134,104 @@ time: string,
  */
 status: VoiceStatus, };
 
-export type Call = { "call": "session", } | { "call": "set-up", 
+export type Call =
+| { "call": "edit-conflict-seen", 
+/**
+ * The `id` of its entry.
+ */
+id: string, }
+| { "call": "open", 
+/**
+ * The subject.
+ */
+subject: string, }
+| { "call": "export", 
+/**
+ * The subject to export.
+ */
+subject: string | null, 
+/**
+ * Or one record.
+ */
+record: string | null, 
+/**
+ * `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
+ * migrated) and `vc` (the record itself).
+ */
+as: string, 
+/**
+ * The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
+ * name; none: `full`, or our own party if that is withheld.
+ */
+for?: string, }
+| { "call": "audiences", 
+/**
+ * The subject.
+ */
+subject: string, }
+| { "call": "paper", 
+/**
+ * The type of document.
+ */
+paper: PdfKind, 
+/**
+ * The subject it describes.
+ */
+subject: string, 
+/**
+ * Its language: `en`, `zh`, `de`; for a trade document also two of them, as in `en+zh`.
+ */
+language: string, 
+/**
+ * Embed the evidence for the document's addressee in the PDF.
+ */
+evidence?: boolean, 
+/**
+ * The file format; none: PDF.
+ */
+format?: PaperFormat, 
+/**
+ * Which credit note of an invoice (none: the newest), or which invoice of a shipment (none: the first).
+ */
+number?: string, }
+| { "call": "home", }
+| { "call": "record", 
+/**
+ * RecordId.
+ */
+id: string, }
+| { "call": "blocks", 
+/**
+ * Below this height; none: from the top.
+ */
+below: number | null, 
+/**
+ * 1–200.
+ */
+limit: number, }
+| { "call": "records", 
+/**
+ * RFC 3339, inclusive.
+ */
+from: string | null, 
+/**
+ * RFC 3339, exclusive.
+ */
+to: string | null, 
+/**
+ * In this block only.
+ */
+height: number | null, 
+/**
+ * How many to skip.
+ */
+offset: number, 
+/**
+ * 1–500.
+ */
+limit: number, }
+| { "call": "session", }
+| { "call": "set-up", 
 /**
  * The firm.
  */
@@ -1155,7 +1252,8 @@ contact?: string,
 /**
  * With an invitation: also offer to run a validator here, which others reach at this `host:port`.
  */
-validator?: string, } | { "call": "found-network", 
+validator?: string, }
+| { "call": "found-network", 
 /**
  * The network's name, 1–100 characters; none: the firm's.
  */
@@ -1179,7 +1277,8 @@ open?: boolean,
 /**
  * Of an open network: the first difficulty of its stamps, 8–24; none: 18.
  */
-difficulty?: number, } | { "call": "join-firm", 
+difficulty?: number, }
+| { "call": "join-firm", 
 /**
  * The network's invitation file, base64.
  */
@@ -1195,7 +1294,8 @@ passphrase: string | null,
 /**
  * The name under which this machine asks the firm for a mandate.
  */
-label?: string, } | { "call": "restore", 
+label?: string, }
+| { "call": "restore", 
 /**
  * The backup's folder, an absolute path.
  */
@@ -1203,31 +1303,104 @@ folder: string,
 /**
  * Refuse a backup that lacks anything.
  */
-only_whole?: boolean, } | { "call": "load-sample", } | { "call": "leave-sample", } | { "call": "step-into", 
+only_whole?: boolean, }
+| { "call": "load-sample", }
+| { "call": "leave-sample", }
+| { "call": "step-into", 
 /**
  * did:key.
  */
-party: string, } | { "call": "unlock", 
+party: string, }
+| { "call": "unlock", 
 /**
  * The passphrase.
  */
-passphrase: string, } | { "call": "home", } | { "call": "search", 
+passphrase: string, }
+| { "call": "settings", }
+| { "call": "change-settings", 
 /**
- * Keywords, codes or scanned labels, including GS1 element strings and Digital Links.
+ * The complete new settings.
  */
-text: string, 
+settings: Settings, }
+| { "call": "backup", }
+| { "call": "updates", }
+| { "call": "set-automatic-updates", 
 /**
- * 1–100.
+ * Whether the source is asked daily.
  */
-limit: number, } | { "call": "tariff", 
+automatic: boolean, }
+| { "call": "check-update", }
+| { "call": "download-update", }
+| { "call": "install-update", }
+| { "call": "fsck", }
+| { "call": "repair", 
 /**
- * Keywords in any supported language, or a tariff code or its prefix.
+ * A further backup or folder of backups to look in, an absolute path.
  */
-text: string, 
+backup?: string, 
 /**
- * 1–100.
+ * Treat the values and documents that no backup holds as erased.
  */
-limit: number, } | { "call": "places" } & PlaceQuery | { "call": "locate" } & PlaceList | { "call": "list", 
+give_up?: boolean, }
+| { "call": "confirm-votes-lost", }
+| { "call": "confirm-clock", }
+| { "call": "set-clock-check", 
+/**
+ * If false, a jump is only reported.
+ */
+enabled: boolean, }
+| { "call": "set-folder-access", 
+/**
+ * If false, it stays as it is and is no longer reported.
+ */
+owner_only: boolean, }
+| { "call": "open-to-others", 
+/**
+ * Where others reach this machine, `host:port`.
+ */
+address: string, }
+| { "call": "seat-make", 
+/**
+ * The validator's display name.
+ */
+name: string, 
+/**
+ * Where others reach this machine, `host:port`.
+ */
+address: string, }
+| { "call": "apply", 
+/**
+ * Whom the operators can call, at most 200 characters; none: as before.
+ */
+contact: string | null, 
+/**
+ * Offer to run a validator here, which others reach at this `host:port`.
+ */
+validator: string | null, }
+| { "call": "trust", 
+/**
+ * The invitation file, base64.
+ */
+invitation: string, }
+| { "call": "recover", 
+/**
+ * The 24 words, or the text of the QR code.
+ */
+words: string, 
+/**
+ * The reason, 1–200 characters; it is public.
+ */
+reason: string, 
+/**
+ * RFC 3339 in the protocol's form; records signed by the old key since then are suspect.
+ */
+suspected_since: string | null, 
+/**
+ * Encrypts the new keystore, if one is created.
+ */
+passphrase: string | null, }
+| { "call": "about", }
+| { "call": "list", 
 /**
  * Which table.
  */
@@ -1251,7 +1424,7 @@ offers?: OfferFilter,
  */
 chip: string, 
 /**
- * Column to sort by (a field of [`Row`] or of [`TradeFacts`](super::TradeFacts)).
+ * Column to sort by (a field of `Row` or of `TradeFacts`).
  */
 sort: string, 
 /**
@@ -1277,31 +1450,8 @@ filter?: ListFilter,
 /**
  * Add each row's date, amounts and references.
  */
-trade?: boolean, } | { "call": "saved-views", 
-/**
- * Which table.
- */
-table: Table, } | { "call": "save-view", 
-/**
- * The view.
- */
-view: SavedView, } | { "call": "reset-damaged", 
-/**
- * Which settings.
- */
-settings: LocalSettings, 
-/**
- * For saved views: their table.
- */
-table?: Table, } | { "call": "delete-view", 
-/**
- * Which table.
- */
-table: Table, 
-/**
- * The name of the view.
- */
-name: string, } | { "call": "edit-rows", 
+trade?: boolean, }
+| { "call": "edit-rows", 
 /**
  * At most 1,000.
  */
@@ -1309,7 +1459,8 @@ subjects: Array<string>,
 /**
  * The change.
  */
-change: RowChange, } | { "call": "export-list", 
+change: RowChange, }
+| { "call": "export-list", 
 /**
  * Which rows, in which order.
  */
@@ -1321,107 +1472,217 @@ format: ListFormat,
 /**
  * The language of its headers: `en`, `zh` or `de`.
  */
-language: string, } | { "call": "open", 
+language: string, }
+| { "call": "bring-look", 
+/**
+ * Absolute path of the source ledger's folder, which must not be open elsewhere.
+ */
+folder: string, }
+| { "call": "bring", 
+/**
+ * As in `bring-look`.
+ */
+folder: string, 
+/**
+ * Subjects of the source ledger; empty: all eligible ones.
+ */
+subjects: Array<string>, 
+/**
+ * The source ledger's passphrase, which opens its lists of serial numbers.
+ */
+passphrase?: string, }
+| { "call": "consequences", 
+/**
+ * RecordId.
+ */
+record: string, }
+| { "call": "search", 
+/**
+ * Keywords, codes or scanned labels, including GS1 element strings and Digital Links.
+ */
+text: string, 
+/**
+ * 1–100.
+ */
+limit: number, }
+| { "call": "sign", 
+/**
+ * From `Review`.
+ */
+review: string, 
+/**
+ * The draft this came from, discarded when signed.
+ */
+draft: string | null, }
+| { "call": "sign-again", 
+/**
+ * Their RecordIds; none: all.
+ */
+ids?: Array<string>, 
+/**
+ * Also those that replace details which were saved since, or build on a discarded record.
+ */
+overwrite?: boolean, 
+/**
+ * Give documents whose numbers are taken the next free ones, with all that builds on them.
+ */
+renumber?: boolean, 
+/**
+ * Only report what would happen.
+ */
+dry_run?: boolean, }
+| { "call": "aside-done", 
+/**
+ * RecordId.
+ */
+id: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, }
+| { "call": "reset-damaged", 
+/**
+ * Which settings.
+ */
+settings: LocalSettings, 
+/**
+ * For saved views: their table.
+ */
+table?: Table, }
+| { "call": "document-attach", 
+/**
+ * Its file name.
+ */
+name: string, 
+/**
+ * Media type, such as `application/pdf`; empty if unknown.
+ */
+media_type: string, 
+/**
+ * The file, base64; at most 47 MiB.
+ */
+file: string, }
+| { "call": "document-detach", 
+/**
+ * From `AttachedFile`.
+ */
+id: string, }
+| { "call": "documents", }
+| { "call": "document-save", 
+/**
+ * RecordId of the record it is attached to.
+ */
+record: string, 
+/**
+ * From `DocumentLine`.
+ */
+place: string, 
+/**
+ * Absolute path of the target folder or file; none: the user's downloads. Never overwrites a file.
+ */
+to: string | null, }
+| { "call": "daily-backup", }
+| { "call": "set-daily-backup", 
+/**
+ * An absolute path; null stops them.
+ */
+folder: string | null, }
+| { "call": "saved-views", 
+/**
+ * Which table.
+ */
+table: Table, }
+| { "call": "save-view", 
+/**
+ * The view.
+ */
+view: SavedView, }
+| { "call": "delete-view", 
+/**
+ * Which table.
+ */
+table: Table, 
+/**
+ * The name of the view.
+ */
+name: string, }
+| { "call": "save-draft", 
+/**
+ * None creates a new draft.
+ */
+id: string | null, 
+/**
+ * The form's contents.
+ */
+form: JsonValue, 
+/**
+ * Which form.
+ */
+kind: string, }
+| { "call": "drafts", }
+| { "call": "discard-draft", 
+/**
+ * The draft's id.
+ */
+id: string, }
+| { "call": "pin-network", 
+/**
+ * Anchor file, base64.
+ */
+anchor: string, }
+| { "call": "unpin-network", 
+/**
+ * Network, hex.
+ */
+network: string, }
+| { "call": "pinned", }
+| { "call": "proxy", }
+| { "call": "notes", 
 /**
  * The subject.
  */
-subject: string, } | { "call": "trace", 
+subject: string, }
+| { "call": "note-add", 
 /**
  * The subject.
  */
 subject: string, 
 /**
- * True for all nodes, however many.
+ * At most 4,000 characters; may be empty if files are attached.
  */
-whole?: boolean, } | { "call": "recall-impact", 
+text: string, 
 /**
- * The faulty goods.
+ * Ids of attached files, at most 8.
  */
-scope: RecallScope, } | { "call": "recall-templates", } | { "call": "recall-preview", 
+attached: Array<string>, 
 /**
- * The faulty goods.
+ * Whether the subject's other parties read it too.
  */
-scope: RecallScope, } | { "call": "recall-list", 
+shared: boolean, }
+| { "call": "note-share", 
 /**
- * The faulty goods.
+ * The subject.
  */
-scope: RecallScope, 
+subject: string, 
 /**
- * `en`, `zh` or `de`.
+ * From `NoteLine`.
  */
-language: string, } | { "call": "recall-review", 
+note: string, }
+| { "call": "note-remove", 
 /**
- * The faulty goods.
+ * The subject.
  */
-scope: RecallScope, 
+subject: string, 
 /**
- * What holders are told.
+ * From `NoteLine`.
  */
-terms: RecallTerms, 
-/**
- * The id of the supplier's notice that it acknowledges and passes on.
- */
-notice?: string, } | { "call": "recall-cases", } | { "call": "recall-case", 
-/**
- * Its id or number.
- */
-id: string, } | { "call": "recall-paper", 
-/**
- * Its id or number.
- */
-id: string, 
-/**
- * Which.
- */
-paper: RecallPaper, 
-/**
- * For letters: only the one to this holder.
- */
-customer?: string, 
-/**
- * `en`, `zh` or `de`; without it, each customer's for letters and otherwise English.
- */
-language?: string, } | { "call": "recall-progress", 
-/**
- * The recall's id or number.
- */
-id: string, 
-/**
- * A customer's id, or our own.
- */
-holder: string, 
-/**
- * Its progress.
- */
-progress: RecallProgress, } | { "call": "recall-end", 
-/**
- * Its id or number.
- */
-id: string, 
-/**
- * The cause and the measures taken, or why it was unfounded; 1–1,000 code points.
- */
-note: string, 
-/**
- * True releases the goods; otherwise they stay recalled.
- */
-withdrawn: boolean, } | { "call": "recall-allow", 
-/**
- * The shipment.
- */
-shipment: string, 
-/**
- * False blocks it again.
- */
-allowed: boolean, } | { "call": "epc", 
-/**
- * The subject of a lot or item, or an EPC URI or GS1 Digital Link.
- */
-id: string, } | { "call": "parties", 
+note: string, }
+| { "call": "parties", 
 /**
  * Leaves out the partners.
  */
-members?: boolean, } | { "call": "party-choices", 
+members?: boolean, }
+| { "call": "party-choices", 
 /**
  * Words of a name or number, a did:key or a subject; empty for the first firms by name.
  */
@@ -1429,7 +1690,447 @@ text: string,
 /**
  * Leaves out the partners that are linked to no member.
  */
-with_key?: boolean, } | { "call": "erase-preview", 
+with_key?: boolean, }
+| { "call": "tariff", 
+/**
+ * Keywords in any supported language, or a tariff code or its prefix.
+ */
+text: string, 
+/**
+ * 1–100.
+ */
+limit: number, }
+| { "call": "places", 
+/**
+ * A name in any supported language, a UN/LOCODE or an IATA code, or a prefix of one.
+ */
+text: string, 
+/**
+ * 1–100.
+ */
+limit: number, }
+| { "call": "locate", 
+/**
+ * Each gets one answer, in the same order.
+ */
+places: Array<Place>, }
+| { "call": "check", 
+/**
+ * The payload to validate.
+ */
+payload: Payload, 
+/**
+ * Its private fields: name → value.
+ */
+private?: Record<string, unknown>, }
+| { "call": "review", 
+/**
+ * The payloads, in order; 1–1,000.
+ */
+payloads: Array<Payload>, 
+/**
+ * Ids of attached files, at most 8; only for a single bilateral record, or if the last is an annotation.
+ */
+attached?: Array<string>, 
+/**
+ * The private fields of each payload: name → value. The payload determines their readers.
+ */
+private?: Array<Record<string, unknown>>, }
+| { "call": "conformity", 
+/**
+ * The goods, market and day.
+ */
+query: ConformityQuery, }
+| { "call": "conformity-rules", }
+| { "call": "conformity-change", 
+/**
+ * The change.
+ */
+input: ConformityChange, }
+| { "call": "supplier-claims", 
+/**
+ * A product, lot or item.
+ */
+subject: string, }
+| { "call": "supplier-claim-save", 
+/**
+ * Our product or lot.
+ */
+subject: string, 
+/**
+ * The claim.
+ */
+input: SupplierClaimInput, }
+| { "call": "supplier-claims-send", 
+/**
+ * The lot.
+ */
+lot: string, 
+/**
+ * The customer's did:key.
+ */
+to: string, }
+| { "call": "supplier-claims-export", 
+/**
+ * A product or lot.
+ */
+subject: string, 
+/**
+ * Which file.
+ */
+format: SupplierClaimsFormat, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "tickets", 
+/**
+ * A product, lot or item; null for all.
+ */
+subject: string | null, }
+| { "call": "ticket-save", 
+/**
+ * The ticket.
+ */
+ticket: ServiceTicket, }
+| { "call": "epc", 
+/**
+ * The subject of a lot or item, or an EPC URI or GS1 Digital Link.
+ */
+id: string, }
+| { "call": "labels", 
+/**
+ * Which, and how.
+ */
+request: LabelRequest, }
+| { "call": "label-preview", 
+/**
+ * Which, and how.
+ */
+request: LabelRequest, 
+/**
+ * A serial number to show instead of the first.
+ */
+sample?: string, }
+| { "call": "passport", 
+/**
+ * The product or lot.
+ */
+subject: string, }
+| { "call": "passport-save", 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * All of it.
+ */
+content: PassportContent, 
+/**
+ * A new picture, base64, or empty to remove it. None: keep it.
+ */
+picture: string | null, }
+| { "call": "passport-journey", 
+/**
+ * The lot.
+ */
+lot: string, 
+/**
+ * Shipments of it.
+ */
+shipments: Array<string>, }
+| { "call": "passport-file", 
+/**
+ * A product, lot or item.
+ */
+subject: string, 
+/**
+ * One serial number of the lot.
+ */
+serial: string | null, }
+| { "call": "passport-publish", 
+/**
+ * A product, a lot, or an item for its lot; also the number of a lot or product.
+ */
+subject?: string, 
+/**
+ * Also write all published passports that are out of date.
+ */
+outdated?: boolean, 
+/**
+ * The address of the site; by default the firm's.
+ */
+base_url?: string, 
+/**
+ * The folder to write into, absolute. Without it the reply holds a ZIP archive.
+ */
+out?: string, }
+| { "call": "serials", 
+/**
+ * The subject, or our lot or article number.
+ */
+subject: string, 
+/**
+ * Also propose the first number of a new range.
+ */
+draft?: boolean, }
+| { "call": "serials-issue", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * The numbers.
+ */
+source: SerialSource, 
+/**
+ * Only check them.
+ */
+dry_run?: boolean, }
+| { "call": "serials-withdraw", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * The record that made it.
+ */
+series: string, 
+/**
+ * Why.
+ */
+reason: string, }
+| { "call": "serial-check", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * The serial number.
+ */
+serial: string, }
+| { "call": "shipment-serials", 
+/**
+ * The shipment.
+ */
+shipment: string, }
+| { "call": "shipment-serials-save", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * On each line a scanned label, a serial number or `FIRST..LAST`; the last two may follow `LOT: `.
+ */
+text: string, }
+| { "call": "sightings", 
+/**
+ * A lot or product.
+ */
+subject: string, }
+| { "call": "sighting-record", 
+/**
+ * The scanned label.
+ */
+code: string, 
+/**
+ * What was done with the unit. Destroying one of ours publishes a warning.
+ */
+act: SightingAct, 
+/**
+ * Where it is, ISO 3166-1 alpha-2.
+ */
+country: string | null, }
+| { "call": "serials-mark", 
+/**
+ * The lot.
+ */
+subject: string, 
+/**
+ * Its serials.
+ */
+serials: Array<string>, 
+/**
+ * The decision.
+ */
+mark: SerialMark, }
+| { "call": "review-lot", 
+/**
+ * The lot.
+ */
+lot: LotMade, 
+/**
+ * Empty if it was bought or harvested.
+ */
+materials: Array<LotMaterial>, 
+/**
+ * Why the masses of materials and lot differ.
+ */
+difference?: string, 
+/**
+ * Ids of attached files, at most 8.
+ */
+attached: Array<string>, }
+| { "call": "order-products", 
+/**
+ * The firm whose products come first; none: ours.
+ */
+seller?: string, }
+| { "call": "trace", 
+/**
+ * The subject.
+ */
+subject: string, 
+/**
+ * True for all nodes, however many.
+ */
+whole?: boolean, }
+| { "call": "verify", 
+/**
+ * The file, base64.
+ */
+file: string, 
+/**
+ * The required anchor, base64; none: any network pinned in this app, including our own.
+ */
+anchor: string | null, 
+/**
+ * Refuse evidence older than this height.
+ */
+not_before: number | null, }
+| { "call": "verify-code", 
+/**
+ * Code or subject.
+ */
+code: string, }
+| { "call": "network", }
+| { "call": "approve-rules", }
+| { "call": "invite", 
+/**
+ * For another device of our own firm, which the invitation then names.
+ */
+device?: boolean, }
+| { "call": "applications", 
+/**
+ * Wait for the validators' answers, instead of showing their last ones.
+ */
+fresh?: boolean, }
+| { "call": "decide", 
+/**
+ * From `PendingDecision`.
+ */
+ids: Array<string>, 
+/**
+ * Our answer to all of them.
+ */
+answer: DecisionAnswer, }
+| { "call": "set-proxy", 
+/**
+ * `host:port`; empty for the system's settings.
+ */
+address: string, 
+/**
+ * The user name; empty if the proxy needs no login.
+ */
+user: string, 
+/**
+ * The password; null keeps the saved one.
+ */
+password: string | null, }
+| { "call": "test-connection", }
+| { "call": "desks", 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, }
+| { "call": "desk-listen", 
+/**
+ * The port; none: outbound connections only.
+ */
+port: number | null, 
+/**
+ * The `host:port` at which others reach that port, such as a router's; it goes on our card.
+ */
+address?: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, }
+| { "call": "desk-meet", 
+/**
+ * Its contact card, in the form in which `DirectExchangeOverview` shows ours.
+ */
+card: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, }
+| { "call": "desk-forget", 
+/**
+ * did:key of its node.
+ */
+node: string, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, }
+| { "call": "desk-choose", 
+/**
+ * RecordId of the peer's record.
+ */
+rival: string, 
+/**
+ * True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
+ * reaches them first.
+ */
+theirs: boolean, 
+/**
+ * Which pending and rejected records the reply lists; none: all.
+ */
+pages?: ExchangePages, }
+| { "call": "grants", }
+| { "call": "mailbox", }
+| { "call": "mailbox-quota", 
+/**
+ * The quota in MiB.
+ */
+mib: number, }
+| { "call": "message-send", 
+/**
+ * The order or shipment.
+ */
+subject: string, 
+/**
+ * did:key of the recipient.
+ */
+to: string, 
+/**
+ * 1–4,000 characters.
+ */
+text: string, }
+| { "call": "messages-read", 
+/**
+ * Their ids.
+ */
+ids: Array<string>, }
+| { "call": "keys", }
+| { "call": "kit-make", 
+/**
+ * Folder to write to, or the file itself, an absolute path; none: the user's downloads.
+ */
+to: string | null, 
+/**
+ * Language of the page: `en`, `zh`, `de`.
+ */
+language: string, }
+| { "call": "kit-try", 
+/**
+ * The 24 words, or the text of the QR code.
+ */
+words: string, }
+| { "call": "kit-forget", }
+| { "call": "next-root", }
+| { "call": "erase-preview", 
 /**
  * Our own party, or one of our partners.
  */
@@ -1441,7 +2142,8 @@ contact?: string,
 /**
  * Which of several contact persons of that name, as the profile has it; none: all of them.
  */
-person?: ContactPerson, } | { "call": "erase", 
+person?: ContactPerson, }
+| { "call": "erase", 
 /**
  * As in `erase-preview`.
  */
@@ -1457,161 +2159,159 @@ person?: ContactPerson,
 /**
  * Those of the preview's mentions that are destroyed too.
  */
-mentions: Array<FieldId>, } | { "call": "erasures", } | { "call": "save-draft", 
-/**
- * None creates a new draft.
- */
-id: string | null, 
-/**
- * The form's contents.
- */
-form: JsonValue, 
-/**
- * Which form.
- */
-kind: string, } | { "call": "drafts", } | { "call": "discard-draft", 
-/**
- * The draft's id.
- */
-id: string, } | { "call": "check", 
-/**
- * The payload to validate.
- */
-payload: Payload, 
-/**
- * Its private fields: name → value.
- */
-private?: Record<string, unknown>, } | { "call": "review", 
-/**
- * The payloads, in order; 1–1,000.
- */
-payloads: Array<Payload>, 
-/**
- * Ids of attached files, at most 8; only for a single bilateral record, or if the last is an annotation.
- */
-attached?: Array<string>, 
-/**
- * The private fields of each payload: name → value. The payload determines their readers.
- */
-private?: Array<Record<string, unknown>>, } | { "call": "sign", 
-/**
- * From [`Review`].
- */
-review: string, 
-/**
- * The draft this came from, discarded when signed.
- */
-draft: string | null, } | { "call": "record", 
-/**
- * RecordId.
- */
-id: string, } | { "call": "consequences", 
-/**
- * RecordId.
- */
-record: string, } | { "call": "blocks", 
-/**
- * Below this height; none: from the top.
- */
-below: number | null, 
-/**
- * 1–200.
- */
-limit: number, } | { "call": "records", 
-/**
- * RFC 3339, inclusive.
- */
-from: string | null, 
-/**
- * RFC 3339, exclusive.
- */
-to: string | null, 
-/**
- * In this block only.
- */
-height: number | null, 
-/**
- * How many to skip.
- */
-offset: number, 
-/**
- * 1–500.
- */
-limit: number, } | { "call": "verify", 
-/**
- * The file, base64.
- */
-file: string, 
-/**
- * The required anchor, base64; none: any network pinned in this app, including our own.
- */
-anchor: string | null, 
-/**
- * Refuse evidence older than this height.
- */
-not_before: number | null, } | { "call": "verify-code", 
-/**
- * Code or subject.
- */
-code: string, } | { "call": "pin-network", 
-/**
- * Anchor file, base64.
- */
-anchor: string, } | { "call": "unpin-network", 
-/**
- * Network, hex.
- */
-network: string, } | { "call": "pinned", } | { "call": "export", 
-/**
- * The subject to export.
- */
-subject: string | null, 
-/**
- * Or one record.
- */
-record: string | null, 
-/**
- * `evidence`, `epcis`, `credential`, `anchor`, `verifier`; for a record also `first-evidence` (if it was
- * migrated) and `vc` (the record itself).
- */
-as: string, 
-/**
- * The audience of evidence, or of a subject's credential: `public`, `full`, or a party or partner by id or
- * name; none: `full`, or our own party if that is withheld.
- */
-for?: string, } | { "call": "audiences", 
+mentions: Array<FieldId>, }
+| { "call": "erasures", }
+| { "call": "billing", 
 /**
  * The subject.
  */
-subject: string, } | { "call": "paper", 
+subject: string, }
+| { "call": "billing-draft", 
 /**
- * The type of document.
+ * What was entered.
  */
-paper: PdfKind, 
+input: BillingInput, }
+| { "call": "billing-review", 
 /**
- * The subject it describes.
+ * What was entered.
+ */
+input: BillingInput, }
+| { "call": "payment-review", 
+/**
+ * What was entered.
+ */
+input: PaymentInput, }
+| { "call": "customer-account", 
+/**
+ * Its party or partner.
+ */
+subject: string, }
+| { "call": "bank-accounts", }
+| { "call": "bank-account-review", 
+/**
+ * The new account.
+ */
+account?: BankAccount, 
+/**
+ * The id of the account to withdraw.
+ */
+withdraws?: string, }
+| { "call": "opinions", 
+/**
+ * A party or a listing.
+ */
+about: string, }
+| { "call": "tender-orders", 
+/**
+ * The tender.
+ */
+subject: string, }
+| { "call": "tender-export", 
+/**
+ * The tender.
  */
 subject: string, 
 /**
- * Its language: `en`, `zh`, `de`; for a trade document also two of them, as in `en+zh`.
+ * `en`, `zh` or `de`.
  */
-language: string, 
+language: string, }
+| { "call": "pledge-totals", 
 /**
- * Embed the evidence for the document's addressee in the PDF.
+ * The tender.
  */
-evidence?: boolean, 
+subject: string, }
+| { "call": "tender-review", 
 /**
- * The file format; none: PDF.
+ * The tender.
  */
-format?: PaperFormat, 
+subject: string, 
 /**
- * Which credit note of an invoice (none: the newest), or which invoice of a shipment (none: the first).
+ * What to do.
  */
-number?: string, } | { "call": "paper-options", 
+step: TenderStep, }
+| { "call": "contract-templates", 
+/**
+ * The order.
+ */
+order: string, }
+| { "call": "contract-clause", 
+/**
+ * The order.
+ */
+order: string, 
+/**
+ * The clause.
+ */
+clause: Clause, }
+| { "call": "contract-replay", 
+/**
+ * The contract.
+ */
+contract: string, 
+/**
+ * As of this height; none: the newest.
+ */
+height: number | null, }
+| { "call": "credit-entries", }
+| { "call": "picture-keep", 
+/**
+ * JPEG, PNG or WebP, base64; at most 1 MiB.
+ */
+file: string, }
+| { "call": "picture", 
+/**
+ * Its SHA-256, as given in the listing.
+ */
+hash: string, 
+/**
+ * did:key of the seller.
+ */
+seller: string, }
+| { "call": "packing-draft", 
+/**
+ * The order or shipment.
+ */
+subject: string, }
+| { "call": "packing-preview", 
+/**
+ * The input.
+ */
+input: PackingInput, }
+| { "call": "packing-review", 
+/**
+ * The input.
+ */
+input: PackingInput, }
+| { "call": "packing-list", 
+/**
+ * The shipment.
+ */
+shipment: string, }
+| { "call": "shipped", 
+/**
+ * The order.
+ */
+order: string, }
+| { "call": "usual-packing", 
+/**
+ * The product.
+ */
+product: string, }
+| { "call": "set-usual-packing", 
+/**
+ * The product.
+ */
+product: string, 
+/**
+ * Its packing.
+ */
+packing: UsualPacking, }
+| { "call": "paper-options", 
 /**
  * The subject.
  */
-subject: string, } | { "call": "paper-set", 
+subject: string, }
+| { "call": "paper-set", 
 /**
  * The shipment.
  */
@@ -1619,75 +2319,224 @@ shipment: string,
 /**
  * As for `paper`; none: the language last used for this customer, or else the order's.
  */
-language?: string, } | { "call": "transport-paper" } & TransportPaperRequest | { "call": "transport-options", 
+language?: string, }
+| { "call": "letterhead", }
+| { "call": "letterhead-save", 
+/**
+ * All of it.
+ */
+letterhead: LetterheadSettings, }
+| { "call": "order-draft", 
+/**
+ * What is being written.
+ */
+purpose: OrderPurpose, 
+/**
+ * The other side, once chosen.
+ */
+party?: PartyRef, }
+| { "call": "order-review", 
+/**
+ * The document.
+ */
+input: OrderInput, }
+| { "call": "order-sheet", 
+/**
+ * The order.
+ */
+order: string, }
+| { "call": "customer-terms", 
+/**
+ * The party or partner.
+ */
+customer: PartyRef, }
+| { "call": "customer-terms-save", 
+/**
+ * The party or partner.
+ */
+customer: PartyRef, 
+/**
+ * All its terms.
+ */
+terms: CustomerTerms, }
+| { "call": "price-lists", }
+| { "call": "price-list-save", 
+/**
+ * The name of the list to remove.
+ */
+replaces?: string, 
+/**
+ * The list to add.
+ */
+list?: PriceList, }
+| { "call": "bulk-draft", 
+/**
+ * The shipments.
+ */
+shipments?: Array<string>, 
+/**
+ * A train or voyage, whose open shipments are added.
+ */
+train?: TrainRun, }
+| { "call": "trains", }
+| { "call": "bulk-preview", 
+/**
+ * The shipments and the action.
+ */
+input: BulkInput, }
+| { "call": "bulk-sign", 
+/**
+ * The shipments and the action.
+ */
+input: BulkInput, 
+/**
+ * That of a preview: nothing is signed if a shipment has changed since.
+ */
+fingerprint?: string, }
+| { "call": "shipment-outlook", 
 /**
  * The shipment.
  */
-shipment: string, } | { "call": "report-customers", } | { "call": "status-report" } & StatusReportRequest | { "call": "serials", 
+shipment: string, }
+| { "call": "shipment-map", 
 /**
- * The subject, or our lot or article number.
+ * Words to filter by; empty for all.
  */
-subject: string, 
+text: string, }
+| { "call": "count", 
 /**
- * Also propose the first number of a new range.
+ * The count.
  */
-draft?: boolean, } | { "call": "serials-issue", 
+of: CountOf, }
+| { "call": "count-scan", 
 /**
- * The lot.
+ * The count.
  */
-subject: string, 
+of: CountOf, 
 /**
- * The numbers.
+ * What the scanner read.
  */
-source: SerialSource, 
+code: string, }
+| { "call": "count-change", 
 /**
- * Only check them.
+ * The count.
  */
-dry_run?: boolean, } | { "call": "serials-withdraw", 
+of: CountOf, 
 /**
- * The lot.
+ * The change.
  */
-subject: string, 
+change: CountChange, }
+| { "call": "count-preview", 
 /**
- * The record that made it.
+ * The count.
  */
-series: string, 
+of: CountOf, 
 /**
- * Why.
+ * What the receipt needs besides the scans.
  */
-reason: string, } | { "call": "serial-check", 
+input: ReceiptInput, }
+| { "call": "count-sign", 
 /**
- * The lot.
+ * The count.
  */
-subject: string, 
+of: CountOf, 
 /**
- * The serial number.
+ * What the receipt needs besides the scans.
  */
-serial: string, } | { "call": "shipment-serials", 
+input: ReceiptInput, 
+/**
+ * Ids of photos and other files, from `document-attach`.
+ */
+attached: Array<string>, }
+| { "call": "receipts", 
 /**
  * The shipment.
  */
-shipment: string, } | { "call": "shipment-serials-save", 
+shipment: string, }
+| { "call": "temperature", 
 /**
  * The shipment.
  */
-shipment: string, 
+subject: string, }
+| { "call": "temperature-preview", 
 /**
- * On each line a scanned label, a serial number or `FIRST..LAST`; the last two may follow `LOT: `.
+ * The change.
  */
-text: string, } | { "call": "labels", 
+input: TemperatureInput, }
+| { "call": "temperature-save", 
 /**
- * Which, and how.
+ * The change.
  */
-request: LabelRequest, } | { "call": "label-preview", 
+input: TemperatureInput, }
+| { "call": "status-problems", }
+| { "call": "status-resolve", 
 /**
- * Which, and how.
+ * The ids of their lines.
  */
-request: LabelRequest, 
+ids: Array<string>, 
 /**
- * A serial number to show instead of the first.
+ * What to do.
  */
-sample?: string, } | { "call": "sscc-settings", } | { "call": "sscc-save", 
+resolution: StatusResolution, }
+| { "call": "status-log", 
+/**
+ * The shipment.
+ */
+shipment: string, }
+| { "call": "transport-paper", 
+/**
+ * The type.
+ */
+paper: TransportPaper, 
+/**
+ * The shipments, by subject or number.
+ */
+shipments: Array<string>, 
+/**
+ * Instead of `shipments`: the open shipments of this train or voyage.
+ */
+conveyance?: string, 
+/**
+ * With `conveyance`: the day of its run, if it has several.
+ */
+run?: string, 
+/**
+ * `en`, `zh`, `de`, or two of them as in `en+zh`.
+ */
+language: string, 
+/**
+ * None: PDF.
+ */
+format?: PaperFormat, 
+/**
+ * For labels; none: A4.
+ */
+stock?: LabelStock, 
+/**
+ * For labels: issue no SSCC. Packages that have none get their mark as a barcode.
+ */
+without_sscc?: boolean, }
+| { "call": "transport-options", 
+/**
+ * The shipment.
+ */
+shipment: string, }
+| { "call": "report-customers", }
+| { "call": "status-report", 
+/**
+ * The customer's name, in any language.
+ */
+customer: string, 
+/**
+ * `en`, `zh`, `de`, or two of them as in `en+zh`.
+ */
+language: string, 
+/**
+ * The file format.
+ */
+format: StatusReportFormat, }
+| { "call": "sscc-settings", }
+| { "call": "sscc-save", 
 /**
  * The new settings.
  */
@@ -1695,43 +2544,479 @@ settings: SsccSettings,
 /**
  * Continue the numbers of an extension digit that another computer has used, which then issues no more.
  */
-take_over?: boolean, } | { "call": "passport", 
+take_over?: boolean, }
+| { "call": "filing-draft", 
 /**
- * The product or lot.
+ * The shipment.
  */
-subject: string, } | { "call": "passport-save", 
+shipment: string, 
 /**
- * The product.
+ * The customs regime; none: the best fit.
  */
-product: string, 
+regime: Regime | null, }
+| { "call": "customs-check", 
 /**
- * All of it.
+ * The draft declaration.
  */
-content: PassportContent, 
+typed: FilingInput | null, 
 /**
- * A new picture, base64, or empty to remove it. None: keep it.
+ * A filing.
  */
-picture: string | null, } | { "call": "passport-journey", 
+filing: string | null, }
+| { "call": "ceb-export", 
 /**
- * The lot.
+ * The filing.
  */
-lot: string, 
+filing: string, 
 /**
- * Shipments of it.
+ * Details that only that client needs; none: the last ones used.
  */
-shipments: Array<string>, } | { "call": "passport-file", 
+particulars: CebParticulars | null, }
+| { "call": "customs-receipts", 
 /**
- * A product, lot or item.
+ * The filing.
+ */
+filing: string, 
+/**
+ * Take its rejections and holds off Home.
+ */
+handled?: boolean, }
+| { "call": "customs-receipts-import", 
+/**
+ * The files.
+ */
+files: Array<CustomsReceiptFile>, }
+| { "call": "customs-rules", }
+| { "call": "declaration-draft", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * What the user has entered.
+ */
+input: DeclarationInput | null, }
+| { "call": "declaration-review", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * What the user has entered.
+ */
+input: DeclarationInput | null, }
+| { "call": "declaration-file", 
+/**
+ * A filing, or a shipment.
  */
 subject: string, 
 /**
- * One serial number of the lot.
+ * For a shipment: what the user has entered. It is remembered.
  */
-serial: string | null, } | { "call": "passport-publish" } & PassportSiteRequest | { "call": "letterhead", } | { "call": "letterhead-save", 
+input: DeclarationInput | null, 
 /**
- * All of it.
+ * The file format.
  */
-letterhead: LetterheadSettings, } | { "call": "import-preview", 
+format: DeclarationFormat, }
+| { "call": "filing-data", 
+/**
+ * A declaration that is being typed.
+ */
+typed?: FilingInput, 
+/**
+ * Or a filing.
+ */
+filing?: string, }
+| { "call": "filing-file", 
+/**
+ * The filing.
+ */
+filing: string, 
+/**
+ * The file format.
+ */
+format: FilingFormat, 
+/**
+ * The language of a sheet: `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "customs-rules-change", 
+/**
+ * Which of them.
+ */
+part: CustomsRulesPart, 
+/**
+ * The file; null restores what is built in.
+ */
+file: string | null, }
+| { "call": "customs-rules-file", 
+/**
+ * Which of them.
+ */
+part: CustomsRulesPart, 
+/**
+ * The language of the headers: `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "sanctions-import", 
+/**
+ * The file's name.
+ */
+file: string, 
+/**
+ * Its content, base64.
+ */
+content: string, 
+/**
+ * The list's name; null for its publisher's, or that of the file.
+ */
+list: string | null, 
+/**
+ * Its day if the file states none, `YYYY-MM-DD`; null for today.
+ */
+date: string | null, }
+| { "call": "sanctions-remove", 
+/**
+ * Its name.
+ */
+list: string, }
+| { "call": "sanctions-screen", 
+/**
+ * Any names.
+ */
+names: Array<string> | null, 
+/**
+ * A party, partner, order, shipment, declaration, loan or financing.
+ */
+subject: string | null, }
+| { "call": "sanctions-clear", 
+/**
+ * The hit's id.
+ */
+hit: string, 
+/**
+ * Why it is somebody else; null opens it again.
+ */
+note: string | null, }
+| { "call": "sanctions-export", 
+/**
+ * The type of file.
+ */
+format: ListFormat, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "worklist", 
+/**
+ * Which cases.
+ */
+query: WorklistQuery, 
+/**
+ * How many, at most 2,000.
+ */
+limit: number, }
+| { "call": "worklist-export", 
+/**
+ * Which cases.
+ */
+query: WorklistQuery, 
+/**
+ * The type of file.
+ */
+format: ListFormat, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "officer-case", 
+/**
+ * A filing, or the key of a declaration from a table.
+ */
+id: string, }
+| { "call": "declarations-open", 
+/**
+ * The file's name.
+ */
+name: string, 
+/**
+ * Its content.
+ */
+file: string, }
+| { "call": "declarations-remove", 
+/**
+ * The file's name.
+ */
+name: string, }
+| { "call": "declaration-decide", 
+/**
+ * Its key.
+ */
+id: string, 
+/**
+ * The outcome.
+ */
+decision: Decision, 
+/**
+ * Whether it was found to be wrong.
+ */
+at_fault: boolean, 
+/**
+ * The officer's note.
+ */
+note: string, }
+| { "call": "filing-mrn", 
+/**
+ * The filing.
+ */
+filing: string, }
+| { "call": "mrn-save", 
+/**
+ * A filing, or the key of a declaration from a table.
+ */
+id: string, 
+/**
+ * The number.
+ */
+mrn: string, }
+| { "call": "risk-model", }
+| { "call": "risk-train", 
+/**
+ * A labelled table or a model's file; null for our closed cases.
+ */
+file: string | null, 
+/**
+ * The header of the labels; null to find it.
+ */
+label: string | null, }
+| { "call": "risk-model-remove", }
+| { "call": "credit", 
+/**
+ * did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
+ */
+about: string, }
+| { "call": "promise", 
+/**
+ * The parameters of the trade.
+ */
+trade: PromisedTrade, 
+/**
+ * The parameter that the curve varies.
+ */
+dragged: CurveParameter, 
+/**
+ * Start of its range.
+ */
+from: number, 
+/**
+ * End of its range.
+ */
+to: number, }
+| { "call": "credit-prove", 
+/**
+ * What it is to say.
+ */
+terms: CreditProofTerms, }
+| { "call": "credit-prove-review", 
+/**
+ * The inquiry.
+ */
+inquiry: string, 
+/**
+ * The threshold, 0 to 1,000.
+ */
+at_least: number, 
+/**
+ * Which score; `overall` by default.
+ */
+role?: "overall" | "seller" | "buyer", }
+| { "call": "credit-proof", 
+/**
+ * The inquiry.
+ */
+inquiry: string, }
+| { "call": "credit-check", 
+/**
+ * The file, base64.
+ */
+file: string, 
+/**
+ * The required anchor, base64; none: any network pinned in this app, including our own.
+ */
+anchor?: string, 
+/**
+ * What we require of it.
+ */
+terms: CreditProofTerms, }
+| { "call": "loan-preview", 
+/**
+ * The principal.
+ */
+amount: Money, 
+/**
+ * Interest and repayment.
+ */
+terms: LoanTerms, }
+| { "call": "loan-review", 
+/**
+ * The loan.
+ */
+input: LoanInput, }
+| { "call": "loan-step-review", 
+/**
+ * The step.
+ */
+input: LoanStepInput, }
+| { "call": "loan", 
+/**
+ * The loan.
+ */
+subject: string, }
+| { "call": "lending-assessment", 
+/**
+ * A request for finance, or a loan.
+ */
+subject: string, }
+| { "call": "lending-book", }
+| { "call": "lending-export", 
+/**
+ * The loan whose schedule is wanted; without one, the book.
+ */
+loan?: string, 
+/**
+ * The type of the file.
+ */
+format: ListFormat, 
+/**
+ * The language of its headers.
+ */
+language: string, }
+| { "call": "lending-limit-save", 
+/**
+ * The firm.
+ */
+firm: PartyRef, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * In minor units; null removes the limit.
+ */
+amount: number | null, }
+| { "call": "recall-templates", }
+| { "call": "recall-preview", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, }
+| { "call": "recall-list", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, 
+/**
+ * `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "recall-review", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, 
+/**
+ * What holders are told.
+ */
+terms: RecallTerms, 
+/**
+ * The id of the supplier's notice that it acknowledges and passes on.
+ */
+notice?: string, }
+| { "call": "recall-cases", }
+| { "call": "recall-case", 
+/**
+ * Its id or number.
+ */
+id: string, }
+| { "call": "recall-paper", 
+/**
+ * Its id or number.
+ */
+id: string, 
+/**
+ * Which.
+ */
+paper: RecallPaper, 
+/**
+ * For letters: only the one to this holder.
+ */
+customer?: string, 
+/**
+ * `en`, `zh` or `de`; without it, each customer's for letters and otherwise English.
+ */
+language?: string, }
+| { "call": "recall-progress", 
+/**
+ * The recall's id or number.
+ */
+id: string, 
+/**
+ * A customer's id, or our own.
+ */
+holder: string, 
+/**
+ * Its progress.
+ */
+progress: RecallProgress, }
+| { "call": "recall-end", 
+/**
+ * Its id or number.
+ */
+id: string, 
+/**
+ * The cause and the measures taken, or why it was unfounded; 1–1,000 code points.
+ */
+note: string, 
+/**
+ * True releases the goods; otherwise they stay recalled.
+ */
+withdrawn: boolean, }
+| { "call": "recall-allow", 
+/**
+ * The shipment.
+ */
+shipment: string, 
+/**
+ * False blocks it again.
+ */
+allowed: boolean, }
+| { "call": "recall-impact", 
+/**
+ * The faulty goods.
+ */
+scope: RecallScope, }
+| { "call": "feeds", }
+| { "call": "feeds-check", }
+| { "call": "feed-folder", 
+/**
+ * An absolute path; null to stop.
+ */
+folder: string | null, }
+| { "call": "feed-save", 
+/**
+ * Its settings.
+ */
+setting: FeedSetting, 
+/**
+ * Its token; null keeps the saved one if the URL is the same, and an empty one removes it.
+ */
+token: string | null, }
+| { "call": "feed-remove", 
+/**
+ * Its name.
+ */
+name: string, }
+| { "call": "import-preview", 
 /**
  * File name.
  */
@@ -1751,7 +3036,8 @@ mapping: Mapping | null,
 /**
  * Overrides for format detection.
  */
-options?: ImportOptions, } | { "call": "import-template", 
+options?: ImportOptions, }
+| { "call": "import-template", 
 /**
  * `shipments` or `products`.
  */
@@ -1759,9 +3045,10 @@ as: string,
 /**
  * `en`, `zh`, `de`.
  */
-language: string, } | { "call": "import-start", 
+language: string, }
+| { "call": "import-start", 
 /**
- * From [`ImportPreview`].
+ * From `ImportPreview`.
  */
 import: string, 
 /**
@@ -1771,980 +3058,22 @@ mapping: Mapping | null,
 /**
  * Cells corrected by hand before signing.
  */
-mended: Array<CorrectedCell>, } | { "call": "import-progress", 
+mended: Array<CorrectedCell>, }
+| { "call": "import-progress", 
 /**
  * The import's id.
  */
-import: string, } | { "call": "import-cancel", 
+import: string, }
+| { "call": "import-cancel", 
 /**
  * The import's id.
  */
-import: string, } | { "call": "settings", } | { "call": "change-settings", 
-/**
- * The complete new settings.
- */
-settings: Settings, } | { "call": "proxy", } | { "call": "set-proxy", 
-/**
- * `host:port`; empty for the system's settings.
- */
-address: string, 
-/**
- * The user name; empty if the proxy needs no login.
- */
-user: string, 
-/**
- * The password; null keeps the saved one.
- */
-password: string | null, } | { "call": "test-connection", } | { "call": "backup", } | { "call": "updates", } | { "call": "set-automatic-updates", 
-/**
- * Whether the source is asked daily.
- */
-automatic: boolean, } | { "call": "check-update", } | { "call": "download-update", } | { "call": "install-update", } | { "call": "daily-backup", } | { "call": "set-daily-backup", 
-/**
- * An absolute path; null stops them.
- */
-folder: string | null, } | { "call": "notes", 
-/**
- * The subject.
- */
-subject: string, } | { "call": "note-add", 
-/**
- * The subject.
- */
-subject: string, 
-/**
- * At most 4,000 characters; may be empty if files are attached.
- */
-text: string, 
-/**
- * Ids of attached files, at most 8.
- */
-attached: Array<string>, 
-/**
- * Whether the subject's other parties read it too.
- */
-shared: boolean, } | { "call": "shipment-map", 
-/**
- * Words to filter by; empty for all.
- */
-text: string, } | { "call": "temperature", 
-/**
- * The shipment.
- */
-subject: string, } | { "call": "temperature-preview", 
-/**
- * The change.
- */
-input: TemperatureInput, } | { "call": "temperature-save", 
-/**
- * The change.
- */
-input: TemperatureInput, } | { "call": "note-share", 
-/**
- * The subject.
- */
-subject: string, 
-/**
- * From [`NoteLine`].
- */
-note: string, } | { "call": "note-remove", 
-/**
- * The subject.
- */
-subject: string, 
-/**
- * From [`NoteLine`].
- */
-note: string, } | { "call": "review-lot", 
-/**
- * The lot.
- */
-lot: LotMade, 
-/**
- * Empty if it was bought or harvested.
- */
-materials: Array<LotMaterial>, 
-/**
- * Why the masses of materials and lot differ.
- */
-difference?: string, 
-/**
- * Ids of attached files, at most 8.
- */
-attached: Array<string>, } | { "call": "fsck", } | { "call": "repair", 
-/**
- * A further backup or folder of backups to look in, an absolute path.
- */
-backup?: string, 
-/**
- * Treat the values and documents that no backup holds as erased.
- */
-give_up?: boolean, } | { "call": "confirm-votes-lost", } | { "call": "confirm-clock", } | { "call": "set-clock-check", 
-/**
- * If false, a jump is only reported.
- */
-enabled: boolean, } | { "call": "set-folder-access", 
-/**
- * If false, it stays as it is and is no longer reported.
- */
-owner_only: boolean, } | { "call": "network", } | { "call": "approve-rules", } | { "call": "open-to-others", 
-/**
- * Where others reach this machine, `host:port`.
- */
-address: string, } | { "call": "seat-make", 
-/**
- * The validator's display name.
- */
-name: string, 
-/**
- * Where others reach this machine, `host:port`.
- */
-address: string, } | { "call": "invite", 
-/**
- * For another device of our own firm, which the invitation then names.
- */
-device?: boolean, } | { "call": "applications", 
-/**
- * Wait for the validators' answers, instead of showing their last ones.
- */
-fresh?: boolean, } | { "call": "apply", 
-/**
- * Whom the operators can call, at most 200 characters; none: as before.
- */
-contact: string | null, 
-/**
- * Offer to run a validator here, which others reach at this `host:port`.
- */
-validator: string | null, } | { "call": "decide", 
-/**
- * From [`PendingDecision`].
- */
-ids: Array<string>, 
-/**
- * Our answer to all of them.
- */
-answer: DecisionAnswer, } | { "call": "trust", 
-/**
- * The invitation file, base64.
- */
-invitation: string, } | { "call": "bring-look", 
-/**
- * Absolute path of the source ledger's folder, which must not be open elsewhere.
- */
-folder: string, } | { "call": "bring", 
-/**
- * As in `bring-look`.
- */
-folder: string, 
-/**
- * Subjects of the source ledger; empty: all eligible ones.
- */
-subjects: Array<string>, 
-/**
- * The source ledger's passphrase, which opens its lists of serial numbers.
- */
-passphrase?: string, } | { "call": "edit-conflict-seen", 
-/**
- * The `id` of its entry.
- */
-id: string, } | { "call": "desks", 
-/**
- * Which pending and rejected records the reply lists; none: all.
- */
-pages?: ExchangePages, } | { "call": "desk-listen", 
-/**
- * The port; none: outbound connections only.
- */
-port: number | null, 
-/**
- * The `host:port` at which others reach that port, such as a router's; it goes on our card.
- */
-address?: string, 
-/**
- * Which pending and rejected records the reply lists; none: all.
- */
-pages?: ExchangePages, } | { "call": "mailbox", } | { "call": "mailbox-quota", 
-/**
- * The quota in MiB.
- */
-mib: number, } | { "call": "message-send", 
-/**
- * The order or shipment.
- */
-subject: string, 
-/**
- * did:key of the recipient.
- */
-to: string, 
-/**
- * 1–4,000 characters.
- */
-text: string, } | { "call": "messages-read", 
-/**
- * Their ids.
- */
-ids: Array<string>, } | { "call": "desk-meet", 
-/**
- * Its contact card, in the form in which [`DirectExchangeOverview`] shows ours.
- */
-card: string, 
-/**
- * Which pending and rejected records the reply lists; none: all.
- */
-pages?: ExchangePages, } | { "call": "desk-forget", 
-/**
- * did:key of its node.
- */
-node: string, 
-/**
- * Which pending and rejected records the reply lists; none: all.
- */
-pages?: ExchangePages, } | { "call": "desk-choose", 
-/**
- * RecordId of the peer's record.
- */
-rival: string, 
-/**
- * True accepts the peer's record and rejects ours. False retains ours, and the validators confirm whichever
- * reaches them first.
- */
-theirs: boolean, 
-/**
- * Which pending and rejected records the reply lists; none: all.
- */
-pages?: ExchangePages, } | { "call": "sign-again", 
-/**
- * Their RecordIds; none: all.
- */
-ids?: Array<string>, 
-/**
- * Also those that replace details which were saved since, or build on a discarded record.
- */
-overwrite?: boolean, 
-/**
- * Give documents whose numbers are taken the next free ones, with all that builds on them.
- */
-renumber?: boolean, 
-/**
- * Only report what would happen.
- */
-dry_run?: boolean, } | { "call": "aside-done", 
-/**
- * RecordId.
- */
-id: string, 
-/**
- * Which pending and rejected records the reply lists; none: all.
- */
-pages?: ExchangePages, } | { "call": "document-attach", 
-/**
- * Its file name.
- */
-name: string, 
-/**
- * Media type, such as `application/pdf`; empty if unknown.
- */
-media_type: string, 
-/**
- * The file, base64; at most 47 MiB.
- */
-file: string, } | { "call": "document-detach", 
-/**
- * From [`AttachedFile`].
- */
-id: string, } | { "call": "picture-keep", 
-/**
- * JPEG, PNG or WebP, base64; at most 1 MiB.
- */
-file: string, } | { "call": "picture", 
-/**
- * Its SHA-256, as given in the listing.
- */
-hash: string, 
-/**
- * did:key of the seller.
- */
-seller: string, } | { "call": "documents", } | { "call": "document-save", 
-/**
- * RecordId of the record it is attached to.
- */
-record: string, 
-/**
- * From [`DocumentLine`].
- */
-place: string, 
-/**
- * Absolute path of the target folder or file; none: the user's downloads. Never overwrites a file.
- */
-to: string | null, } | { "call": "keys", } | { "call": "kit-make", 
-/**
- * Folder to write to, or the file itself, an absolute path; none: the user's downloads.
- */
-to: string | null, 
-/**
- * Language of the page: `en`, `zh`, `de`.
- */
-language: string, } | { "call": "kit-try", 
-/**
- * The 24 words, or the text of the QR code.
- */
-words: string, } | { "call": "kit-forget", } | { "call": "next-root", } | { "call": "recover", 
-/**
- * The 24 words, or the text of the QR code.
- */
-words: string, 
-/**
- * The reason, 1–200 characters; it is public.
- */
-reason: string, 
-/**
- * RFC 3339 in the protocol's form; records signed by the old key since then are suspect.
- */
-suspected_since: string | null, 
-/**
- * Encrypts the new keystore, if one is created.
- */
-passphrase: string | null, } | { "call": "packing-draft", 
-/**
- * The order or shipment.
- */
-subject: string, } | { "call": "bulk-draft", 
-/**
- * The shipments.
- */
-shipments?: Array<string>, 
-/**
- * A train or voyage, whose open shipments are added.
- */
-train?: TrainRun, } | { "call": "trains", } | { "call": "bulk-preview", 
-/**
- * The shipments and the action.
- */
-input: BulkInput, } | { "call": "bulk-sign", 
-/**
- * The shipments and the action.
- */
-input: BulkInput, 
-/**
- * That of a preview: nothing is signed if a shipment has changed since.
- */
-fingerprint?: string, } | { "call": "packing-preview", 
-/**
- * The input.
- */
-input: PackingInput, } | { "call": "packing-review", 
-/**
- * The input.
- */
-input: PackingInput, } | { "call": "packing-list", 
-/**
- * The shipment.
- */
-shipment: string, } | { "call": "shipment-outlook", 
-/**
- * The shipment.
- */
-shipment: string, } | { "call": "count", 
-/**
- * The count.
- */
-of: CountOf, } | { "call": "count-scan", 
-/**
- * The count.
- */
-of: CountOf, 
-/**
- * What the scanner read.
- */
-code: string, } | { "call": "count-change", 
-/**
- * The count.
- */
-of: CountOf, 
-/**
- * The change.
- */
-change: CountChange, } | { "call": "count-preview", 
-/**
- * The count.
- */
-of: CountOf, 
-/**
- * What the receipt needs besides the scans.
- */
-input: ReceiptInput, } | { "call": "count-sign", 
-/**
- * The count.
- */
-of: CountOf, 
-/**
- * What the receipt needs besides the scans.
- */
-input: ReceiptInput, 
-/**
- * Ids of photos and other files, from `document-attach`.
- */
-attached: Array<string>, } | { "call": "receipts", 
-/**
- * The shipment.
- */
-shipment: string, } | { "call": "shipped", 
-/**
- * The order.
- */
-order: string, } | { "call": "usual-packing", 
-/**
- * The product.
- */
-product: string, } | { "call": "set-usual-packing", 
-/**
- * The product.
- */
-product: string, 
-/**
- * Its packing.
- */
-packing: UsualPacking, } | { "call": "order-draft", 
-/**
- * What is being written.
- */
-purpose: OrderPurpose, 
-/**
- * The other side, once chosen.
- */
-party?: PartyRef, } | { "call": "order-products", 
-/**
- * The firm whose products come first; none: ours.
- */
-seller?: string, } | { "call": "order-lines", 
+import: string, }
+| { "call": "order-lines", 
 /**
  * The text or file.
  */
-source: LinesSource, } | { "call": "order-review", 
-/**
- * The document.
- */
-input: OrderInput, } | { "call": "order-sheet", 
-/**
- * The order.
- */
-order: string, } | { "call": "customer-terms", 
-/**
- * The party or partner.
- */
-customer: PartyRef, } | { "call": "customer-terms-save", 
-/**
- * The party or partner.
- */
-customer: PartyRef, 
-/**
- * All its terms.
- */
-terms: CustomerTerms, } | { "call": "price-lists", } | { "call": "price-list-save", 
-/**
- * The name of the list to remove.
- */
-replaces?: string, 
-/**
- * The list to add.
- */
-list?: PriceList, } | { "call": "billing", 
-/**
- * The subject.
- */
-subject: string, } | { "call": "billing-draft", 
-/**
- * What was entered.
- */
-input: BillingInput, } | { "call": "billing-review", 
-/**
- * What was entered.
- */
-input: BillingInput, } | { "call": "payment-review", 
-/**
- * What was entered.
- */
-input: PaymentInput, } | { "call": "customer-account", 
-/**
- * Its party or partner.
- */
-subject: string, } | { "call": "bank-accounts", } | { "call": "bank-account-review", 
-/**
- * The new account.
- */
-account?: BankAccount, 
-/**
- * The id of the account to withdraw.
- */
-withdraws?: string, } | { "call": "contract-templates", 
-/**
- * The order.
- */
-order: string, } | { "call": "contract-clause", 
-/**
- * The order.
- */
-order: string, 
-/**
- * The clause.
- */
-clause: Clause, } | { "call": "contract-replay", 
-/**
- * The contract.
- */
-contract: string, 
-/**
- * As of this height; none: the newest.
- */
-height: number | null, } | { "call": "credit-entries", } | { "call": "grants", } | { "call": "credit-prove", 
-/**
- * What it is to say.
- */
-terms: CreditProofTerms, } | { "call": "credit-prove-review", 
-/**
- * The inquiry.
- */
-inquiry: string, 
-/**
- * The threshold, 0 to 1,000.
- */
-at_least: number, 
-/**
- * Which score; `overall` by default.
- */
-role?: "overall" | "seller" | "buyer", } | { "call": "credit-proof", 
-/**
- * The inquiry.
- */
-inquiry: string, } | { "call": "credit-check", 
-/**
- * The file, base64.
- */
-file: string, 
-/**
- * The required anchor, base64; none: any network pinned in this app, including our own.
- */
-anchor?: string, 
-/**
- * What we require of it.
- */
-terms: CreditProofTerms, } | { "call": "credit", 
-/**
- * did:key of the firm, or an inquiry; for an inquiry the expected report is compared with the one received.
- */
-about: string, } | { "call": "loan-preview", 
-/**
- * The principal.
- */
-amount: Money, 
-/**
- * Interest and repayment.
- */
-terms: LoanTerms, } | { "call": "loan-review", 
-/**
- * The loan.
- */
-input: LoanInput, } | { "call": "loan-step-review", 
-/**
- * The step.
- */
-input: LoanStepInput, } | { "call": "loan", 
-/**
- * The loan.
- */
-subject: string, } | { "call": "lending-assessment", 
-/**
- * A request for finance, or a loan.
- */
-subject: string, } | { "call": "lending-book", } | { "call": "lending-export", 
-/**
- * The loan whose schedule is wanted; without one, the book.
- */
-loan?: string, 
-/**
- * The type of the file.
- */
-format: ListFormat, 
-/**
- * The language of its headers.
- */
-language: string, } | { "call": "lending-limit-save", 
-/**
- * The firm.
- */
-firm: PartyRef, 
-/**
- * ISO 4217 code.
- */
-currency: string, 
-/**
- * In minor units; null removes the limit.
- */
-amount: number | null, } | { "call": "promise", 
-/**
- * The parameters of the trade.
- */
-trade: PromisedTrade, 
-/**
- * The parameter that the curve varies.
- */
-dragged: CurveParameter, 
-/**
- * Start of its range.
- */
-from: number, 
-/**
- * End of its range.
- */
-to: number, } | { "call": "filing-draft", 
-/**
- * The shipment.
- */
-shipment: string, 
-/**
- * The customs regime; none: the best fit.
- */
-regime: Regime | null, } | { "call": "customs-check", 
-/**
- * The draft declaration.
- */
-typed: FilingInput | null, 
-/**
- * A filing.
- */
-filing: string | null, } | { "call": "declaration-draft", 
-/**
- * The shipment.
- */
-shipment: string, 
-/**
- * What the user has entered.
- */
-input: DeclarationInput | null, } | { "call": "declaration-review", 
-/**
- * The shipment.
- */
-shipment: string, 
-/**
- * What the user has entered.
- */
-input: DeclarationInput | null, } | { "call": "declaration-file", 
-/**
- * A filing, or a shipment.
- */
-subject: string, 
-/**
- * For a shipment: what the user has entered. It is remembered.
- */
-input: DeclarationInput | null, 
-/**
- * The file format.
- */
-format: DeclarationFormat, } | { "call": "ceb-export", 
-/**
- * The filing.
- */
-filing: string, 
-/**
- * Details that only that client needs; none: the last ones used.
- */
-particulars: CebParticulars | null, } | { "call": "filing-data", 
-/**
- * A declaration that is being typed.
- */
-typed?: FilingInput, 
-/**
- * Or a filing.
- */
-filing?: string, } | { "call": "filing-file", 
-/**
- * The filing.
- */
-filing: string, 
-/**
- * The file format.
- */
-format: FilingFormat, 
-/**
- * The language of a sheet: `en`, `zh` or `de`.
- */
-language: string, } | { "call": "customs-receipts", 
-/**
- * The filing.
- */
-filing: string, 
-/**
- * Take its rejections and holds off Home.
- */
-handled?: boolean, } | { "call": "customs-receipts-import", 
-/**
- * The files.
- */
-files: Array<CustomsReceiptFile>, } | { "call": "customs-rules", } | { "call": "customs-rules-change", 
-/**
- * Which of them.
- */
-part: CustomsRulesPart, 
-/**
- * The file; null restores what is built in.
- */
-file: string | null, } | { "call": "customs-rules-file", 
-/**
- * Which of them.
- */
-part: CustomsRulesPart, 
-/**
- * The language of the headers: `en`, `zh` or `de`.
- */
-language: string, } | { "call": "conformity", 
-/**
- * The goods, market and day.
- */
-query: ConformityQuery, } | { "call": "conformity-rules", } | { "call": "conformity-change", 
-/**
- * The change.
- */
-input: ConformityChange, } | { "call": "supplier-claims", 
-/**
- * A product, lot or item.
- */
-subject: string, } | { "call": "supplier-claim-save", 
-/**
- * Our product or lot.
- */
-subject: string, 
-/**
- * The claim.
- */
-input: SupplierClaimInput, } | { "call": "supplier-claims-send", 
-/**
- * The lot.
- */
-lot: string, 
-/**
- * The customer's did:key.
- */
-to: string, } | { "call": "supplier-claims-export", 
-/**
- * A product or lot.
- */
-subject: string, 
-/**
- * Which file.
- */
-format: SupplierClaimsFormat, 
-/**
- * `en`, `zh` or `de`.
- */
-language: string, } | { "call": "tickets", 
-/**
- * A product, lot or item; null for all.
- */
-subject: string | null, } | { "call": "ticket-save", 
-/**
- * The ticket.
- */
-ticket: ServiceTicket, } | { "call": "status-problems", } | { "call": "status-resolve", 
-/**
- * The ids of their lines.
- */
-ids: Array<string>, 
-/**
- * What to do.
- */
-resolution: StatusResolution, } | { "call": "status-log", 
-/**
- * The shipment.
- */
-shipment: string, } | { "call": "worklist", 
-/**
- * Which cases.
- */
-query: WorklistQuery, 
-/**
- * How many, at most 2,000.
- */
-limit: number, } | { "call": "worklist-export", 
-/**
- * Which cases.
- */
-query: WorklistQuery, 
-/**
- * The type of file.
- */
-format: ListFormat, 
-/**
- * `en`, `zh` or `de`.
- */
-language: string, } | { "call": "officer-case", 
-/**
- * A filing, or the key of a declaration from a table.
- */
-id: string, } | { "call": "declarations-open", 
-/**
- * The file's name.
- */
-name: string, 
-/**
- * Its content.
- */
-file: string, } | { "call": "declarations-remove", 
-/**
- * The file's name.
- */
-name: string, } | { "call": "declaration-decide", 
-/**
- * Its key.
- */
-id: string, 
-/**
- * The outcome.
- */
-decision: Decision, 
-/**
- * Whether it was found to be wrong.
- */
-at_fault: boolean, 
-/**
- * The officer's note.
- */
-note: string, } | { "call": "filing-mrn", 
-/**
- * The filing.
- */
-filing: string, } | { "call": "mrn-save", 
-/**
- * A filing, or the key of a declaration from a table.
- */
-id: string, 
-/**
- * The number.
- */
-mrn: string, } | { "call": "risk-model", } | { "call": "risk-train", 
-/**
- * A labelled table or a model's file; null for our closed cases.
- */
-file: string | null, 
-/**
- * The header of the labels; null to find it.
- */
-label: string | null, } | { "call": "risk-model-remove", } | { "call": "feeds", } | { "call": "feeds-check", } | { "call": "opinions", 
-/**
- * A party or a listing.
- */
-about: string, } | { "call": "tender-orders", 
-/**
- * The tender.
- */
-subject: string, } | { "call": "tender-export", 
-/**
- * The tender.
- */
-subject: string, 
-/**
- * `en`, `zh` or `de`.
- */
-language: string, } | { "call": "pledge-totals", 
-/**
- * The tender.
- */
-subject: string, } | { "call": "tender-review", 
-/**
- * The tender.
- */
-subject: string, 
-/**
- * What to do.
- */
-step: TenderStep, } | { "call": "sightings", 
-/**
- * A lot or product.
- */
-subject: string, } | { "call": "sighting-record", 
-/**
- * The scanned label.
- */
-code: string, 
-/**
- * What was done with the unit. Destroying one of ours publishes a warning.
- */
-act: SightingAct, 
-/**
- * Where it is, ISO 3166-1 alpha-2.
- */
-country: string | null, } | { "call": "serials-mark", 
-/**
- * The lot.
- */
-subject: string, 
-/**
- * Its serials.
- */
-serials: Array<string>, 
-/**
- * The decision.
- */
-mark: SerialMark, } | { "call": "sanctions-import", 
-/**
- * The file's name.
- */
-file: string, 
-/**
- * Its content, base64.
- */
-content: string, 
-/**
- * The list's name; null for its publisher's, or that of the file.
- */
-list: string | null, 
-/**
- * Its day if the file states none, `YYYY-MM-DD`; null for today.
- */
-date: string | null, } | { "call": "sanctions-remove", 
-/**
- * Its name.
- */
-list: string, } | { "call": "sanctions-screen", 
-/**
- * Any names.
- */
-names: Array<string> | null, 
-/**
- * A party, partner, order, shipment, declaration, loan or financing.
- */
-subject: string | null, } | { "call": "sanctions-clear", 
-/**
- * The hit's id.
- */
-hit: string, 
-/**
- * Why it is somebody else; null opens it again.
- */
-note: string | null, } | { "call": "sanctions-export", 
-/**
- * The type of file.
- */
-format: ListFormat, 
-/**
- * `en`, `zh` or `de`.
- */
-language: string, } | { "call": "feed-folder", 
-/**
- * An absolute path; null to stop.
- */
-folder: string | null, } | { "call": "feed-save", 
-/**
- * Its settings.
- */
-setting: FeedSetting, 
-/**
- * Its token; null keeps the saved one if the URL is the same, and an empty one removes it.
- */
-token: string | null, } | { "call": "feed-remove", 
-/**
- * Its name.
- */
-name: string, } | { "call": "about", };
+source: LinesSource, };
 
 export type CallView = { 
 /**
@@ -11645,7 +11974,7 @@ schedule?: Array<Instalment>,
  */
 reference?: string, 
 /**
- * When it was ordered, if it is imported later.
+ * When it was ordered, if it is imported or signed again later.
  */
 ordered?: string, 
 /**
@@ -13018,24 +13347,6 @@ other_sites?: Array<string>,
  */
 archive: GeneratedFile | null, };
 
-export type PassportSiteRequest = { 
-/**
- * A product, a lot, or an item for its lot; also the number of a lot or product.
- */
-subject?: string, 
-/**
- * Also write all published passports that are out of date.
- */
-outdated?: boolean, 
-/**
- * The address of the site; by default the firm's.
- */
-base_url?: string, 
-/**
- * The folder to write into, absolute. Without it the reply holds a ZIP archive.
- */
-out?: string, };
-
 export type PassportStatus = { 
 /**
  * The product that has the content; null if it is another firm's.
@@ -13507,12 +13818,6 @@ gln?: string,
  */
 point?: Point, };
 
-export type PlaceList = { 
-/**
- * Each gets one answer, in the same order.
- */
-places: Array<Place>, };
-
 export type PlaceLocation = { 
 /**
  * Its own coordinates, or else the gazetteer's.
@@ -13536,16 +13841,6 @@ official_name: string,
  * Its state or province.
  */
 region: string | null, };
-
-export type PlaceQuery = { 
-/**
- * A name in any supported language, a UN/LOCODE or an IATA code, or a prefix of one.
- */
-text: string, 
-/**
- * 1–100.
- */
-limit: number, };
 
 export type PledgeTotals = { 
 /**
@@ -14737,6 +15032,266 @@ time: string,
  * Changes to the state: JSON pointer (RFC 6901) → new value, null if removed.
  */
 changed: Record<string, unknown>, };
+
+export type Replies = {
+"edit-conflict-seen": null,
+"open": Detail,
+"export": ExportReply,
+"audiences": AudienceChoices,
+"paper": ExportReply,
+"home": Home,
+"record": RecordDetail,
+"blocks": Blocks,
+"records": Records,
+"session": Session,
+"set-up": Session,
+"found-network": Session,
+"join-firm": Session,
+"restore": RestoredBackup,
+"load-sample": Session,
+"leave-sample": Session,
+"step-into": Session,
+"unlock": Session,
+"settings": Settings,
+"change-settings": Settings,
+"backup": WrittenBackup,
+"updates": Updates,
+"set-automatic-updates": Updates,
+"check-update": Updates,
+"download-update": Updates,
+"install-update": Updates,
+"fsck": Fsck,
+"repair": RepairResult,
+"confirm-votes-lost": Session,
+"confirm-clock": Session,
+"set-clock-check": Session,
+"set-folder-access": Session,
+"open-to-others": NetworkPage,
+"seat-make": GeneratedFile,
+"apply": ApplicationsPage,
+"trust": NetworkPage,
+"recover": Review,
+"about": About,
+"list": Rows,
+"edit-rows": RowEdits,
+"export-list": GeneratedFile,
+"bring-look": MigrationPreview,
+"bring": MigrationResult,
+"consequences": RecordEffects,
+"search": SearchResults,
+"sign": SignResult,
+"sign-again": SignedAgain,
+"aside-done": DirectExchangeOverview,
+"reset-damaged": null,
+"document-attach": AttachedFile,
+"document-detach": Done,
+"documents": DocumentsPage,
+"document-save": GeneratedFile,
+"daily-backup": DailyBackup,
+"set-daily-backup": DailyBackup,
+"saved-views": Array<SavedView>,
+"save-view": Array<SavedView>,
+"delete-view": Array<SavedView>,
+"save-draft": Draft,
+"drafts": Array<Draft>,
+"discard-draft": Done,
+"pin-network": Array<PinnedNetwork>,
+"unpin-network": Array<PinnedNetwork>,
+"pinned": Array<PinnedNetwork>,
+"proxy": ProxySetting,
+"notes": NotesPage,
+"note-add": SignResult,
+"note-share": SignResult,
+"note-remove": SignResult,
+"parties": Array<PartyView>,
+"party-choices": PartyChoices,
+"tariff": Array<TariffLine>,
+"places": Array<PlaceMatch>,
+"locate": Array<PlaceLocation>,
+"check": CheckResult,
+"review": Review,
+"conformity": ConformityReport,
+"conformity-rules": ConformityRules,
+"conformity-change": SignResult,
+"supplier-claims": SupplierClaims,
+"supplier-claim-save": SignResult,
+"supplier-claims-send": Done,
+"supplier-claims-export": GeneratedFile,
+"tickets": Array<ServiceTicketLine>,
+"ticket-save": SignResult,
+"epc": EpcPage,
+"labels": LabelFile,
+"label-preview": LabelDrawing,
+"passport": PassportStatus,
+"passport-save": SignResult,
+"passport-journey": SignResult,
+"passport-file": GeneratedFile,
+"passport-publish": PassportSite,
+"serials": SerialsPage,
+"serials-issue": SeriesLine,
+"serials-withdraw": SignResult,
+"serial-check": SerialCheck,
+"shipment-serials": Array<ShippedSerialsLine>,
+"shipment-serials-save": Array<ShippedSerialsLine>,
+"sightings": SightingsPage,
+"sighting-record": Done,
+"serials-mark": Done,
+"review-lot": Review,
+"order-products": Array<CatalogProduct>,
+"trace": Trace,
+"verify": Verdict,
+"verify-code": Verdict,
+"network": NetworkPage,
+"approve-rules": NetworkPage,
+"invite": InvitationReply,
+"applications": ApplicationsPage,
+"decide": SignResult,
+"set-proxy": ProxySetting,
+"test-connection": Array<ConnectionResult>,
+"desks": DirectExchangeOverview,
+"desk-listen": DirectExchangeOverview,
+"desk-meet": DirectExchangeOverview,
+"desk-forget": DirectExchangeOverview,
+"desk-choose": DirectExchangeOverview,
+"grants": GrantsPage,
+"mailbox": MailboxPage,
+"mailbox-quota": MailboxPage,
+"message-send": Done,
+"messages-read": Done,
+"keys": KeysPage,
+"kit-make": CreatedKit,
+"kit-try": KitTestResult,
+"kit-forget": KeysPage,
+"next-root": NextKey,
+"erase-preview": ErasurePreview,
+"erase": Array<ErasureLine>,
+"erasures": Array<ErasureLine>,
+"billing": BillingPage,
+"billing-draft": BillingDraft,
+"billing-review": Review,
+"payment-review": Review,
+"customer-account": CustomerAccount,
+"bank-accounts": Array<OwnBankAccount>,
+"bank-account-review": Review,
+"opinions": OpinionsPage | null,
+"tender-orders": Array<TenderOrder>,
+"tender-export": GeneratedFile,
+"pledge-totals": PledgeTotals | null,
+"tender-review": Review,
+"contract-templates": Array<ClauseTemplate>,
+"contract-clause": LocalText,
+"contract-replay": ContractReplay,
+"credit-entries": Array<ContestableEntry>,
+"picture-keep": StoredPicture,
+"picture": PictureReply,
+"packing-draft": PackingDraft,
+"packing-preview": PackingPreview,
+"packing-review": PackingReview,
+"packing-list": PackingList,
+"shipped": Shipped,
+"usual-packing": UsualPacking | null,
+"set-usual-packing": SignResult,
+"paper-options": PaperOptions,
+"paper-set": GeneratedFile,
+"letterhead": LetterheadSettings,
+"letterhead-save": SignResult,
+"order-draft": OrderDraft,
+"order-review": Review,
+"order-sheet": OrderSheet,
+"customer-terms": CustomerTerms,
+"customer-terms-save": SignResult,
+"price-lists": PriceLists,
+"price-list-save": SignResult,
+"bulk-draft": BulkDraft,
+"trains": Array<Train>,
+"bulk-preview": BulkPreview,
+"bulk-sign": BulkResult,
+"shipment-outlook": ShipmentOutlook,
+"shipment-map": ShipmentMap,
+"count": CountSheet,
+"count-scan": ScanAnswer,
+"count-change": CountSheet,
+"count-preview": ReceiptPreview,
+"count-sign": SignResult,
+"receipts": ReceivingPage,
+"temperature": TemperaturePage,
+"temperature-preview": TemperaturePage,
+"temperature-save": SignResult | null,
+"status-problems": StatusProblems,
+"status-resolve": StatusProblems,
+"status-log": Array<ShipmentStatus>,
+"transport-paper": TransportFile,
+"transport-options": TransportOptions,
+"report-customers": Array<string>,
+"status-report": GeneratedFile,
+"sscc-settings": SsccSettings,
+"sscc-save": SsccSettings,
+"filing-draft": FilingDraft,
+"customs-check": Array<CustomsCase>,
+"ceb-export": CebExport,
+"customs-receipts": FilingReceipts,
+"customs-receipts-import": CustomsReceiptsRead,
+"customs-rules": CustomsRules,
+"declaration-draft": DeclarationDraft,
+"declaration-review": DeclarationReview,
+"declaration-file": GeneratedFile,
+"filing-data": FilingData,
+"filing-file": GeneratedFile,
+"customs-rules-change": CustomsRules,
+"customs-rules-file": GeneratedFile,
+"sanctions-import": SanctionsList,
+"sanctions-remove": Array<SanctionsList>,
+"sanctions-screen": SanctionsScreening,
+"sanctions-clear": Done,
+"sanctions-export": GeneratedFile,
+"worklist": WorklistPage,
+"worklist-export": GeneratedFile,
+"officer-case": OfficerCase | null,
+"declarations-open": OpenedDeclarations,
+"declarations-remove": RemovedDeclarations,
+"declaration-decide": Done,
+"filing-mrn": string | null,
+"mrn-save": Done,
+"risk-model": RiskModelSummary | null,
+"risk-train": RiskModelSummary,
+"risk-model-remove": Done,
+"credit": CreditPage,
+"promise": DepositModelPage,
+"credit-prove": CreditProofFile,
+"credit-prove-review": Review,
+"credit-proof": CreditProofCheck | null,
+"credit-check": CreditProofCheck,
+"loan-preview": LoanSchedule,
+"loan-review": Review,
+"loan-step-review": Review,
+"loan": LoanSheet,
+"lending-assessment": LendingAssessment,
+"lending-book": LendingBook,
+"lending-export": GeneratedFile,
+"lending-limit-save": SignResult,
+"recall-templates": Array<RecallTemplate>,
+"recall-preview": RecallHoldings,
+"recall-list": GeneratedFile,
+"recall-review": RecallReview,
+"recall-cases": Array<RecallSummary>,
+"recall-case": RecallPage,
+"recall-paper": GeneratedFile,
+"recall-progress": SignResult,
+"recall-end": Review,
+"recall-allow": SignResult,
+"recall-impact": RecallImpact,
+"feeds": FeedsPage,
+"feeds-check": FeedsPage,
+"feed-folder": FeedsPage,
+"feed-save": FeedsPage,
+"feed-remove": FeedsPage,
+"import-preview": ImportPreview,
+"import-template": GeneratedFile,
+"import-start": ImportProgress,
+"import-progress": ImportProgress,
+"import-cancel": ImportProgress,
+"order-lines": PastedLines,
+};
 
 export type ReplyView = { 
 /**
@@ -16853,20 +17408,6 @@ lines: Array<StatusLine>, };
 
 export type StatusReportFormat = "pdf" | "xlsx" | "html";
 
-export type StatusReportRequest = { 
-/**
- * The customer's name, in any language.
- */
-customer: string, 
-/**
- * `en`, `zh`, `de`, or two of them as in `en+zh`.
- */
-language: string, 
-/**
- * The file format.
- */
-format: StatusReportFormat, };
-
 export type StatusResolution = { "action": "retry", } | { "action": "overwrite", } | { "action": "dismiss", } | { "action": "assign", 
 /**
  * Its subject.
@@ -17612,40 +18153,6 @@ papers: Array<TransportPaper>,
 customers: Array<string>, };
 
 export type TransportPaper = "cmr" | "cim-smgs" | "manifest" | "pallet-list" | "labels" | "pallet-labels" | "proof-of-delivery";
-
-export type TransportPaperRequest = { 
-/**
- * The type.
- */
-paper: TransportPaper, 
-/**
- * The shipments, by subject or number.
- */
-shipments: Array<string>, 
-/**
- * Instead of `shipments`: the open shipments of this train or voyage.
- */
-conveyance?: string, 
-/**
- * With `conveyance`: the day of its run, if it has several.
- */
-run?: string, 
-/**
- * `en`, `zh`, `de`, or two of them as in `en+zh`.
- */
-language: string, 
-/**
- * None: PDF.
- */
-format?: PaperFormat, 
-/**
- * For labels; none: A4.
- */
-stock?: LabelStock, 
-/**
- * For labels: issue no SSCC. Packages that have none get their mark as a barcode.
- */
-without_sscc?: boolean, };
 
 export type Unit = "KGM" | "GRM" | "TNE" | "H87" | "MTR" | "MTK" | "MTQ" | "LTR" | "PR" | "SET";
 
