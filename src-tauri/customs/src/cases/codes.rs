@@ -1,6 +1,6 @@
 //! The code tables of the export declaration, and the Chinese texts that the form prints for them.
 //!
-//! Source: 进出口货物报关单填制规范 (GACC Announcement No. 18 of 2019) and its tables, as far as docs/limits.md says.
+//! Source: 进出口货物报关单填制规范 (GACC Announcement No. 18 of 2019) and its tables, as far as docs/standards.md says.
 
 use systems::customs::formats::ceb::known_units;
 use systems::customs::trade_documents::{DeclaredLine, Measure};

@@ -18,7 +18,7 @@ calls!(
         name: String,
         /// The file, base64.
         file: String,
-        /// `epcis`, `shipments`, `products`; none: guess.
+        /// `epcis`, `events`, or a type of sheet that `import-template` takes; none: guess.
         r#as: Option<String>,
         /// Column → field; none: remembered or guessed.
         mapping: Option<Mapping>,
@@ -40,7 +40,7 @@ calls!(
     /// An empty workbook for `shipments` or `products`, with headers in `language`.
     fn import_template(
         _host: &dyn Host,
-        /// `shipments` or `products`.
+        /// `shipments`, `products`, `partners`, `lots`, `orders` or `packing`.
         r#as: String,
         /// `en`, `zh`, `de`.
         language: String,

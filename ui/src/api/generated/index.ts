@@ -3026,7 +3026,7 @@ name: string,
  */
 file: string, 
 /**
- * `epcis`, `shipments`, `products`; none: guess.
+ * `epcis`, `events`, or a type of sheet that `import-template` takes; none: guess.
  */
 as: string | null, 
 /**
@@ -3039,7 +3039,7 @@ mapping: Mapping | null,
 options?: ImportOptions, }
 | { "call": "import-template", 
 /**
- * `shipments` or `products`.
+ * `shipments`, `products`, `partners`, `lots`, `orders` or `packing`.
  */
 as: string, 
 /**
