@@ -128,8 +128,11 @@ fn take_handler(request: &mut Value) -> Result<(&'static String, &'static Handle
     let Some(Value::String(name)) = request.as_object_mut().and_then(|members| members.remove("call")) else {
         return Err(ErrorCode::BadCall.with("what", "missing field `call`"));
     };
-    let unknown = || ErrorCode::BadCall.with("what", format!("unknown variant `{name}`"));
-    HANDLERS.get_key_value(&name).ok_or_else(unknown)
+    HANDLERS.get_key_value(&name).ok_or_else(|| {
+        // Scripts learn from this which calls a program has.
+        let known = Vec::from_iter(HANDLERS.keys().map(String::as_str)).join("`, `");
+        ErrorCode::BadCall.with("what", format!("unknown variant `{name}`, expected one of `{known}`"))
+    })
 }
 
 impl Host for App {
