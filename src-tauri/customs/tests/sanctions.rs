@@ -87,8 +87,8 @@ fn every_format_is_read() {
     );
     assert_eq!(summary("Name;Vorname\nSubrilow;Juri\n"), ["|Juri Subrilow||"]);
     assert_eq!(
-        summary("Name,Alias 1,Alias 2,别名3\nVolga,Kama,Oka,伏尔加\n"),
-        ["|Volga/Kama/Oka/伏尔加||"]
+        summary("Name,Alias 1,Alias 2,别名3,Other name\nVolga,Kama,Oka,伏尔加,Don\n"),
+        ["|Volga/Kama/Oka/伏尔加/Don||"]
     );
 }
 

@@ -27,7 +27,8 @@ const NAME_HEADINGS: &str = "name names fullname wholename namealiaswholename sd
 const NAME_PART_HEADINGS: &str = "firstname givenname middlename lastname surname familyname vorname nachname \
     name1 name2 name3 name4 name5 name6";
 const ALIAS_HEADINGS: &str = "alias aliases aka altnames alternatenames othernames namenonlatinscript aliasname \
-    aliasnamen 别名 曾用名";
+    aliasnamen 别名 曾用名 altname alternatename alternativename alternativenames othername formername formernames \
+    alsoknownas fka tradename tradingname weiterenamen weiterername 其他名称 又名";
 const REFERENCE_HEADINGS: &str = "id uid uniqueid groupid entitylogicalid entitynumber reference referencenumber \
     referenz aktenzeichen 编号";
 const PROGRAMME_HEADINGS: &str = "program programs programme programmes programm regime regimename sanctions \
