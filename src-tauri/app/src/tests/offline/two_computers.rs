@@ -20,12 +20,15 @@ fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> 
         product_payload("P-0")["body"].take(),
         json!({}),
     );
-    first.sign(
-        "parties.partner-named.1",
-        json!({ "number": "C-1", "profile": test_profile() }),
-        json!({}),
-    );
-    for subject in [first.subject("product", "P-0"), first.subject("partner", "C-1")] {
+    for number in ["C-1", "C-2"] {
+        first.sign(
+            "parties.partner-named.1",
+            json!({ "number": number, "profile": test_profile() }),
+            json!({}),
+        );
+    }
+    for (subject_type, number) in [("product", "P-0"), ("partner", "C-1"), ("partner", "C-2")] {
+        let subject = first.subject(subject_type, number);
         second.wait_until(&json!({ "call": "open", "subject": subject }), &subject, |_| true);
     }
     second.stop();
@@ -38,8 +41,8 @@ fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> 
 }
 
 fn sell_apart() -> (Machine, Machine) {
-    let sell = |clerk: &Machine| sell(clerk, &json!({ "partner": clerk.subject("partner", "C-1") }));
-    work_apart(sell, sell)
+    let sell_to = |clerk: &Machine, number| sell(clerk, &json!({ "partner": clerk.subject("partner", number) }));
+    work_apart(|clerk| sell_to(clerk, "C-1"), |clerk| sell_to(clerk, "C-2"))
 }
 
 fn open_amount(clerk: &Machine, number: &str) -> Value {
@@ -72,6 +75,12 @@ fn work_whose_numbers_were_taken_is_signed_under_new_ones() {
         let open = json!({ "call": "open", "subject": second.subject(subject.0, subject.1) });
         second.wait_until(&open, "the namesake", |_| true);
     }
+    let account =
+        |number| second.call(json!({ "call": "customer-account", "subject": second.subject("partner", number) }));
+    assert_eq!(
+        ["C-1", "C-2"].map(|number| account(number)["rejected"].is_number()),
+        [false, true]
+    );
     let lines = second.call(json!({ "call": "sign-again", "renumber": true }))["records"].take();
     assert!(column(&lines, "/problem").iter().all(Value::is_null), "{lines}");
     let numbers = column(&lines, "/new_number").into_iter().filter(Value::is_string);

@@ -17,6 +17,8 @@ pub(crate) fn count(
     buyer: Option<&PartyRef>,
 ) -> Result<Option<u32>> {
     let (buyer, mut count) = (buyer.map(|buyer| resolve(workspace, buyer)).transpose()?, 0_u32);
+    // Other customers' orders and invoices, which may have lost their numbers to ones of `buyer`.
+    let mut of_others = BTreeSet::new();
     for RejectedRecord { record, .. } in workspace.node.rejected_records()? {
         if *record.party() != workspace.party() || !record.kind().as_str().starts_with("marketplace.") {
             continue;
@@ -27,10 +29,16 @@ pub(crate) fn count(
             Payload::QuotationIssued(quotation) => Some(&quotation.buyer),
             _ => None,
         };
-        if let Some((ordered_by, buyer)) = ordered_by.zip(buyer.as_ref())
-            && resolve(workspace, ordered_by)? == *buyer
-        {
-            subjects.insert(topic(&record)?.to_string());
+        if let Some((ordered_by, buyer)) = ordered_by.zip(buyer.as_ref()) {
+            if resolve(workspace, ordered_by)? == *buyer {
+                subjects.insert(topic(&record)?.to_string());
+            } else {
+                of_others.insert(topic(&record)?);
+            }
+        }
+        if of_others.contains(&topic(&record)?) || record.subjects().iter().any(|subject| of_others.contains(subject)) {
+            of_others.extend(created_subjects(&payload, record.party()));
+            continue;
         }
         let is_counted = match &payload {
             Payload::Invoiced(_) | Payload::Credited(_) | Payload::InvoicePaid(_) | Payload::PaymentConfirmed(_) => {
