@@ -19,6 +19,7 @@ mod folder;
 mod folder_format;
 mod folder_link;
 pub mod fs;
+mod inputs;
 mod keystore;
 mod light;
 mod maintenance;
@@ -45,6 +46,7 @@ pub use failpoint::{Failpoint, SaveCountdown, SavePoint};
 pub use folder::DataFolder;
 pub use folder_format::{observe_update_backups, skip_update_backup};
 pub use folder_link::{FolderGuest, FolderLink, LinkPeer};
+pub use inputs::{Input, record_inputs};
 pub use keystore::{KeyLock, KeyState, Keystore};
 pub use maintenance::backup::{altered_files, check_backup, restore};
 pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
@@ -84,7 +86,8 @@ pub use store::local_store::{FRESH_VOTE_MARKER, LocalStore};
 pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
 pub use transport;
 pub use types::{CommitEvent, Head, Outcome};
-pub use views::{NumberKind, OpenedName, RowPage, RowQuery, Run, Tables};
+pub use views::model;
+pub use views::{DOCUMENT_TYPES, NumberKind, OpenedName, Participation, RowPage, RowQuery, Run, Tables};
 
 /// The driver without threads or I/O: one event at a time, with time passed in. Simulations run the same code as a real
 /// network.

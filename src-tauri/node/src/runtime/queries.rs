@@ -3,11 +3,13 @@
 use crate::chain::AwaitedConfirmation;
 use crate::chain::evidence::EvidenceDraft;
 use crate::chain::execute::Candidate;
-use crate::error::{NodeError, Result};
+use crate::error::{NodeError, Result, warn_on_error};
+use crate::inputs::{self, Input};
 use crate::runtime::node::Node;
 use crate::stamp::StampTerms;
 use crate::store::{Store, StoredBlock, StoredRecord};
-use crate::views::Tables;
+use crate::views::model::ReadModel;
+use crate::views::{RowPage, RowQuery, Tables};
 use ledger::{CommitCertificate, Hash, Header, InclusionProof, Opening, Record, Subject, Time, ValidatorSet};
 use std::collections::BTreeMap;
 use systems::{Entry, Violation};
@@ -70,6 +72,7 @@ impl Node {
         if self.outbox()?.is_empty() {
             return self.entry(subject);
         }
+        inputs::note(|| Input::subject(subject));
         let subject = subject.clone();
         self.with_driver(move |driver| driver.pending_entry(&subject))
     }
@@ -104,6 +107,30 @@ impl Node {
         self.read(|ledger| self.views.with_outbox(ledger, &outbox, &after, query))
     }
 
+    /// Queries the views without the outbox.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn with_confirmed<T>(&self, query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
+        self.views.with_confirmed(query)
+    }
+
+    /// A page of a table with the outbox applied, in a time that does not grow with the table.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn page(&self, query: &RowQuery) -> Result<RowPage> {
+        // On a full disk the page is only slower.
+        warn_on_error("index a sort order", self.views.index_order(query));
+        self.with_outbox(|tables| tables.rows(query))
+    }
+
+    /// The read model, which may be out of date; `workspace::read_model` keeps it current.
+    #[must_use]
+    pub fn read_model(&self) -> ReadModel<'_> {
+        ReadModel(&self.views)
+    }
+
     /// Outbox records made on behalf of a party that can confirm them and has not yet.
     ///
     /// # Errors
@@ -124,10 +151,11 @@ impl Node {
     /// On storage errors.
     pub fn record(&self, id: &Hash) -> Result<Option<StoredRecord>> {
         self.read(|store| {
-            store
-                .record_number(id)?
-                .map(|number| store.stored_record(number))
-                .transpose()
+            let number = store.record_number(id)?;
+            if number.is_none() {
+                inputs::note(|| Input::ANY_SUBJECT);
+            }
+            number.map(|number| store.stored_record(number)).transpose()
         })
     }
 

@@ -4,6 +4,8 @@ use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
 use crate::failpoint::SaveCountdown;
 use crate::folder::DataFolder;
+use crate::inputs::{self, Input};
+use crate::store::journal::{self, JournalPosition};
 use crate::store::{Sql, open_database};
 use ledger::Time;
 use parking_lot::{Mutex, MutexGuard};
@@ -92,6 +94,17 @@ impl LocalStore {
         self.0.lock()
     }
 
+    /// The connection, for reading many values of a namespace.
+    fn reader_of(&self, space: &str) -> MutexGuard<'_, Connection> {
+        inputs::note(|| Input::namespace(space));
+        self.connection()
+    }
+
+    /// The end of the journal, and what was written since `known`; `None` if that cannot be told.
+    pub(crate) fn written_since(&self, known: JournalPosition) -> Result<(JournalPosition, Option<Vec<Input>>)> {
+        journal::since(&self.connection(), known)
+    }
+
     /// The connection, after a save point.
     fn writer(&self) -> Result<MutexGuard<'_, Connection>> {
         let connection = self.connection();
@@ -136,6 +149,10 @@ impl LocalStore {
                 params![space, key, value, now],
             )?;
         }
+        journal::append(
+            &transaction,
+            changes.iter().map(|change| (&*change.space, &*change.key)),
+        )?;
         Ok(transaction.commit()?)
     }
 
@@ -152,6 +169,7 @@ impl LocalStore {
     /// # Errors
     /// If the read fails, or the value has another form.
     pub fn get_as<T: DeserializeOwned>(&self, space: &str, key: &str) -> Result<Option<T>> {
+        inputs::note(|| Input::local_value(space, key));
         let text: Option<String> = self
             .connection()
             .query_optional("SELECT value FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
@@ -181,6 +199,7 @@ impl LocalStore {
         let mut connection = self.connection();
         let transaction = connection.transaction()?;
         transaction.execute("DELETE FROM desk", [])?;
+        journal::append_replacement(&transaction)?;
         let mut statement = source.prepare("SELECT space, key, value, changed FROM desk")?;
         let mut rows = statement.query([])?;
         while let Some(row) = rows.next()? {
@@ -219,9 +238,7 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn delete(&self, space: &str, key: &str) -> Result<()> {
-        self.writer()?
-            .execute("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key])?;
-        Ok(())
+        self.delete_all(space, [key.to_owned()].into_iter())
     }
 
     /// Deletes several keys atomically.
@@ -231,9 +248,14 @@ impl LocalStore {
     pub fn delete_all(&self, space: &str, keys: impl Iterator<Item = String>) -> Result<()> {
         let mut connection = self.writer()?;
         let transaction = connection.transaction()?;
+        let mut deleted = Vec::new();
         for key in keys {
-            transaction.execute_cached("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key.as_str()])?;
+            if transaction.execute_cached("DELETE FROM desk WHERE space = ?1 AND key = ?2", [space, key.as_str()])? > 0
+            {
+                deleted.push(key);
+            }
         }
+        journal::append(&transaction, deleted.iter().map(|key| (space, key.as_str())))?;
         Ok(transaction.commit()?)
     }
 
@@ -250,8 +272,11 @@ impl LocalStore {
     /// # Errors
     /// If the write fails.
     pub fn clear(&self, space: &str) -> Result<()> {
-        self.writer()?.execute("DELETE FROM desk WHERE space = ?1", [space])?;
-        Ok(())
+        let mut connection = self.writer()?;
+        let transaction = connection.transaction()?;
+        let keys: Vec<String> = transaction.query_column("DELETE FROM desk WHERE space = ?1 RETURNING key", [space])?;
+        journal::append(&transaction, keys.iter().map(|key| (space, key.as_str())))?;
+        Ok(transaction.commit()?)
     }
 
     /// Up to `limit` entries of a namespace with keys greater than `after`, in key order.
@@ -267,7 +292,7 @@ impl LocalStore {
     /// # Errors
     /// If the read fails, or a value has another form.
     pub fn page_as<T: DeserializeOwned>(&self, space: &str, after: &str, limit: u32) -> Result<Vec<(String, T)>> {
-        self.connection().query_all(
+        self.reader_of(space).query_all(
             "SELECT key, value FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3",
             params![space, after, limit],
             |row| {
@@ -286,7 +311,7 @@ impl LocalStore {
         limit: u32,
     ) -> Result<Vec<(String, Option<T>)>> {
         let sql = "SELECT key, CAST(value AS BLOB) FROM desk WHERE space = ?1 AND key > ?2 ORDER BY key LIMIT ?3";
-        self.connection()
+        self.reader_of(space)
             .query_all(sql, params![space, after, limit], entry_or_damaged)
     }
 
@@ -296,7 +321,7 @@ impl LocalStore {
     /// If the read fails.
     pub fn list_with_damaged<T: DeserializeOwned>(&self, space: &str) -> Result<Vec<(String, Option<T>)>> {
         let sql = "SELECT key, CAST(value AS BLOB) FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
-        self.connection().query_all(sql, [space], entry_or_damaged)
+        self.reader_of(space).query_all(sql, [space], entry_or_damaged)
     }
 
     /// Up to `limit` most recently written keys of a namespace, newest first.
@@ -305,7 +330,7 @@ impl LocalStore {
     /// If the read fails.
     pub fn newest_keys(&self, space: &str, limit: u32) -> Result<Vec<String>> {
         let sql = "SELECT key FROM desk WHERE space = ?1 ORDER BY changed DESC, key LIMIT ?2";
-        self.connection().query_column(sql, params![space, limit])
+        self.reader_of(space).query_column(sql, params![space, limit])
     }
 
     /// All entries of a namespace with their modification times, newest first.
@@ -322,7 +347,7 @@ impl LocalStore {
     /// If the read fails, or a value has another form.
     pub fn list_as<T: DeserializeOwned>(&self, space: &str) -> Result<Vec<(String, T, Time)>> {
         let sql = "SELECT key, value, changed FROM desk WHERE space = ?1 ORDER BY changed DESC, key";
-        self.connection().query_all(sql, [space], |row| {
+        self.reader_of(space).query_all(sql, [space], |row| {
             let (key, text): (String, String) = (row.get(0)?, row.get(1)?);
             let changed = Time::from_millis(row.get(2)?).unwrap_or(Time::MIN);
             Ok((key, parse(&text)?, changed))

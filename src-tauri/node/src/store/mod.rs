@@ -6,6 +6,7 @@ mod bloom;
 mod exchange;
 mod hash_index;
 mod history;
+pub mod journal;
 mod kinds;
 mod light;
 pub mod local_store;

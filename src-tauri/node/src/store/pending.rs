@@ -2,6 +2,7 @@
 
 use super::{LEDGER_FILE, Sql, Store};
 use crate::error::{NodeError, Result};
+use crate::inputs::{self, Input};
 use ledger::{Hash, Record};
 use rusqlite::params;
 
@@ -46,7 +47,10 @@ impl Store {
                     return Ok(Some(record));
                 }
             }
-            self.unconfirmed_record("SELECT record FROM pending WHERE id = ?1", id)
+            let pending = self.unconfirmed_record("SELECT record FROM pending WHERE id = ?1", id)?;
+            let subject = pending.as_ref().and_then(|record| record.subjects().first());
+            inputs::note(|| subject.map_or(Input::ANY_SUBJECT, Input::subject));
+            Ok(pending)
         })
     }
 

@@ -2,6 +2,7 @@
 
 use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
+use crate::inputs::{self, Input};
 use ledger::history::Frontier;
 use ledger::{Hash, IndexValue, Subject};
 use rusqlite::types::FromSql;
@@ -53,6 +54,7 @@ impl SubjectRow {
 impl Store {
     /// The sequence number of the subject with this index key.
     pub(crate) fn subject_number(&self, key: &Hash) -> Result<Option<u64>> {
+        inputs::note(|| Input::hashed(key));
         self.keys.refresh(&self.connection)?;
         let mut key_of = self
             .connection

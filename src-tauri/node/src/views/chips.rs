@@ -67,8 +67,11 @@ fn is_in_transit(row: &Row) -> bool {
 pub fn flags(row: &Row, recall: &str) -> u32 {
     let bits = FLAGS.iter().enumerate();
     let chips: u32 = bits.map(|(bit, (_, test))| u32::from(test(row, recall)) << bit).sum();
-    let is_conditional =
-        row.r#type == "shipment" || late_after(row).or(expired_after(row)).is_some() || row.transport.is_some();
+    let transport = row.transport.as_deref();
+    let is_conditional = is_open_shipment(row)
+        || is_at_destination(row)
+        || late_after(row).or(expired_after(row)).is_some()
+        || transport.is_some_and(|transport| transport.keeper.is_some() || transport.recipient.is_some());
     chips | if is_conditional { CONDITIONAL } else { 0 }
 }
 

@@ -4,9 +4,10 @@
 use super::rows::RowWriter;
 use super::{VIEWS_FILE, Views, recalls};
 use crate::error::{NodeError, Result};
+use crate::inputs::{self, Input};
 use crate::store::{Sql, Store};
 use ledger::Subject;
-use rusqlite::{Connection, TransactionBehavior};
+use rusqlite::Connection;
 use std::collections::BTreeSet;
 use systems::projection::DisclosedGoods;
 
@@ -54,6 +55,7 @@ fn store(views: &Connection, goods: &DisclosedGoods) -> Result<bool> {
 impl Views {
     /// What a disclosure says of a lot or item.
     pub fn disclosed_goods(&self, subject: &Subject) -> Result<Option<DisclosedGoods>> {
+        inputs::note(|| Input::subject(subject));
         self.read_unindexed(|views| disclosed_goods(views, subject))
     }
 
@@ -80,23 +82,21 @@ impl Views {
         goods: &[DisclosedGoods],
         readable: &[Subject],
     ) -> Result<BTreeSet<Subject>> {
-        let _writing = self.write_lock.lock();
-        let mut views = self.patient_writer()?;
-        let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let mut changed = BTreeSet::from_iter(readable.iter().cloned());
-        for subject in readable {
-            transaction.execute_cached("DELETE FROM disclosed WHERE subject = ?1", [subject.as_str()])?;
-            if let Some(stored) = ledger.subject(subject)? {
-                recalls::link_sources(&transaction, subject, &stored.entry.state)?;
+        self.write(|views| {
+            let mut changed = BTreeSet::from_iter(readable.iter().cloned());
+            for subject in readable {
+                views.execute_cached("DELETE FROM disclosed WHERE subject = ?1", [subject.as_str()])?;
+                if let Some(stored) = ledger.subject(subject)? {
+                    recalls::link_sources(views, subject, &stored.entry.state)?;
+                }
             }
-        }
-        for one in goods {
-            if store(&transaction, one)? {
-                changed.insert(one.subject.clone());
+            for one in goods {
+                if store(views, one)? {
+                    changed.insert(one.subject.clone());
+                }
             }
-        }
-        RowWriter::new(&transaction, ledger).rewrite_goods(&changed)?;
-        transaction.commit()?;
-        Ok(changed)
+            RowWriter::new(views, ledger).rewrite_goods(&changed)?;
+            Ok(changed)
+        })
     }
 }

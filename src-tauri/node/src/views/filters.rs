@@ -7,20 +7,42 @@ use super::text_search::TextQuery;
 use super::{offers, shipments};
 use crate::error::Result;
 use crate::store::Sql;
-use ledger::Time;
+use ledger::{Party, Subject, Time};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params, params_from_iter};
 use systems::marketplace::view::OfferFilter;
 
 /// Matches rows that are finished or lapsed but could be reopened by a return, claim or appeal. They leave the open
 /// list after a time.
-const DORMANT_CONDITION: &str = "at < ? AND due < ?
-    AND (type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order cancelled', 'contract binding',
+const DORMANT_CONDITION: &str = "(type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order cancelled', 'contract binding',
     'contract cancelled', 'filing released', 'filing refused', 'filing withdrawn', 'inquiry asked', 'inquiry consented',
     'inquiry proved', 'opinion flag', 'tender seeking', 'tender gathering', 'guarantee offered', 'guarantee standing',
     'loan proposed', 'finance declined'))";
 /// Time after its last record and its due date at which a row is dormant: half a year, in milliseconds.
 const DORMANT_AFTER_MILLIS: i64 = 182 * 24 * 60 * 60 * 1000;
+
+/// What a subject is to a party.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Participation {
+    /// It is closed, or the business of others.
+    None,
+    /// Open business.
+    Open,
+    /// Finished or lapsed business, which is dormant after this time.
+    Until(Time),
+}
+
+pub fn participation(views: &Connection, subject: &Subject, party: &Party) -> Result<Participation> {
+    let sql = format!(
+        "SELECT iif({DORMANT_CONDITION}, max(at, due), '') FROM rows CROSS JOIN parts USING(id) WHERE subject = ?1 AND party = ?2"
+    );
+    let last: Option<String> = views.query_optional(&sql, params![subject.as_str(), party.to_string()])?;
+    Ok(match last.map(|last| last.parse::<Time>()) {
+        None => Participation::None,
+        Some(Ok(last)) => Participation::Until(last.plus_millis(DORMANT_AFTER_MILLIS)),
+        Some(Err(_)) => Participation::Open,
+    })
+}
 
 /// The rows that have passed the filters so far; `None` for all. Some may be of other types than those requested.
 struct Selection<'a> {
@@ -52,6 +74,14 @@ pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec
         .chain(filter.party.as_deref().map(shipments::party_key))
     {
         selection.keep_where("keys", "key = ?", vec![Value::from(key)])?;
+    }
+    for ids in query.documents.matches(views, &query.type_filter)? {
+        selection.keep(ids);
+    }
+    if let Some(times) = query.changed {
+        let (of_types, mut values) = query.type_condition();
+        values.extend(times.map(|time| Value::from(time.to_string())));
+        selection.keep_where("rows", &format!("{of_types} AND at BETWEEN ? AND ?"), values)?;
     }
     if let Some(text) = TextQuery::parse(&query.text) {
         selection.ids = Some(text.matches(views, &query.types(), selection.ids.as_ref())?);
@@ -105,7 +135,7 @@ impl Selection<'_> {
         let since = Value::from(now.plus_millis(-DORMANT_AFTER_MILLIS).to_string());
         let open = self.ids.take().unwrap_or_default();
         let (select, ids) = open.select("rows_type_at");
-        let sql = format!("{select} AND {of_types} AND {DORMANT_CONDITION}");
+        let sql = format!("{select} AND {of_types} AND at < ? AND due < ? AND {DORMANT_CONDITION}");
         let values = [ids].into_iter().chain(types).chain([since.clone(), since]);
         self.ids = Some(open.without(&IdSet::query(self.views, &sql, params_from_iter(values))?));
         Ok(())

@@ -97,10 +97,24 @@ impl IdSet {
                 self.as_list(),
             );
         }
-        let mut mask = vec![0_u8; self.0.len() * 64];
-        self.iter().for_each(|id| mask[id as usize] = 1);
         let sql = format!("SELECT id FROM rows INDEXED BY {index} WHERE substr(?, id + 1, 1) = x'01'");
-        (sql, Value::Blob(mask))
+        (sql, self.as_mask())
+    }
+
+    /// A byte for each id: 1 if it is in the set.
+    pub fn as_mask(&self) -> Value {
+        let mut mask = vec![0_u8; self.0.len() * 64];
+        for (bytes, word) in mask.chunks_mut(64).zip(&self.0).filter(|(_, word)| **word != 0) {
+            (0..)
+                .zip(bytes)
+                .for_each(|(bit, byte)| *byte = u8::from((word >> bit) & 1 == 1));
+        }
+        Value::Blob(mask)
+    }
+
+    /// All ids up to `last`, and some more.
+    pub fn covering(last: u32) -> Self {
+        Self(vec![u64::MAX; last as usize / 64 + 1])
     }
 }
 

@@ -6,8 +6,10 @@ mod disclosed;
 mod filters;
 mod id_set;
 mod journey;
+pub mod model;
 pub mod names;
 mod offers;
+mod order;
 mod outbox;
 mod query;
 #[cfg(test)]
@@ -21,15 +23,19 @@ mod short;
 mod snapshots;
 mod terms;
 mod text_search;
+mod writer;
 
+pub use filters::Participation;
 pub use names::OpenedName;
 pub use offers::complete_row;
+pub use order::DOCUMENT_TYPES;
 pub use outbox::Tables;
 pub use query::{RowPage, RowQuery};
 pub use shipments::{NumberKind, Run};
 
 use crate::chain::execute::BlockChanges;
 use crate::error::{NodeError, Result, warn_on_error};
+use crate::inputs::{self, Input};
 use crate::store::{Store, from_sql_int, open_database, open_reader, to_sql_int};
 use crate::types::CommitEvent;
 use ledger::{Hash, Record, Subject, Time};
@@ -46,7 +52,7 @@ use tracing::{error, info};
 const VIEWS_FILE: &str = "views.db";
 /// Marker file written next to a views.db that could not be read.
 const DAMAGED_MARKER: &str = "views.damaged";
-const SCHEMA: &str = include_str!("views.sql");
+const SCHEMA: &str = concat!(include_str!("views.sql"), include_str!("model/model.sql"));
 /// Approximate number of records per transaction when blocks are re-read from the ledger.
 const RECORDS_PER_BATCH: u64 = 4096;
 /// A batch that changes more subjects than this counts as a burst.
@@ -93,7 +99,7 @@ pub struct Views {
     listeners: RwLock<Vec<CommitListener>>,
     readers: Mutex<Vec<Connection>>,
     /// Held while rows are written, so that the indexer never times out behind an outbox query.
-    write_lock: Mutex<()>,
+    writer: Mutex<writer::Writer>,
 }
 
 /// The hash of the source code that builds the views. Views built by other code are discarded.
@@ -103,6 +109,7 @@ pub fn code_hash() -> String {
             include_str!("../../../../assets/reference/trade-places.tsv"),
             env!("CARGO_PKG_VERSION"),
             include_str!("views.sql"),
+            include_str!("model/model.sql"),
             include_str!("mod.rs"),
             include_str!("chips.rs"),
             include_str!("disclosed.rs"),
@@ -154,7 +161,7 @@ impl Views {
             progress_changed: Condvar::new(),
             listeners: RwLock::new(Vec::new()),
             readers: Mutex::new(Vec::new()),
-            write_lock: Mutex::new(()),
+            writer: Mutex::default(),
         })
     }
 
@@ -180,6 +187,7 @@ impl Views {
     pub fn stop(&self) {
         self.progress().stopped = true;
         self.progress_changed.notify_all();
+        self.lock_for_writing().connection = None;
     }
 
     pub fn height(&self) -> u64 {
@@ -296,7 +304,10 @@ impl Views {
     fn index_batch(&self, connections: &mut Option<Connections>, batch: IndexBatch) -> Result<CommitEvent> {
         let connections = match connections {
             Some(connections) => connections,
-            None => connections.insert(Connections::open(&self.folder)?),
+            None => {
+                let _writing = self.lock_for_writing();
+                connections.insert(Connections::open(&self.folder)?)
+            }
         };
         let ChangeSet {
             height,
@@ -308,7 +319,7 @@ impl Views {
             true if connections.ledger.light => read_synced(&connections.ledger, batch.indexed_height)?,
             true => read_blocks(&connections.ledger, batch.indexed_height, batch.target_height)?,
         };
-        let _writing = self.write_lock.lock();
+        let _writing = self.lock_for_writing();
         // Other threads write snapshots, so a transaction that began as a read could not be upgraded to a write.
         let transaction = connections
             .views
@@ -339,11 +350,13 @@ impl Views {
         let reader = open_reader(&self.folder.join(VIEWS_FILE), VIEWS_FILE, 1)?;
         // Every keystroke in a table scans the same indexes.
         reader.pragma_update(None, "cache_size", -16384)?;
+        reader.set_prepared_statement_cache_capacity(128);
         Ok(reader)
     }
 
     /// Queries what the indexer derives.
     fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
+        inputs::note(|| Input::ANY_SUBJECT);
         self.require_current()?;
         self.read_unindexed(run_query)
     }
@@ -363,7 +376,9 @@ impl Views {
 
     /// The row of a subject.
     pub fn row(&self, subject: &Subject) -> Result<Option<Row>> {
-        self.read(|views| query::row_by_subject(views, subject.as_str()))
+        inputs::note(|| Input::subject(subject));
+        self.require_current()?;
+        self.read_unindexed(|views| query::row_by_subject(views, subject.as_str()))
     }
 
     pub fn rows(&self, query: &RowQuery) -> Result<RowPage> {

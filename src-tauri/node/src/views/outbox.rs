@@ -1,22 +1,17 @@
 //! Queries the tables as they will be once the outbox is confirmed, by writing its rows in a transaction that is rolled
-//! back.
+//! back before the next write.
 
 use super::rows::{RowWriter, TouchedSubjects};
-use super::{NumberKind, RowPage, RowQuery, Run, VIEWS_FILE, Views, query, recalls, shipments};
+use super::{NumberKind, Participation, RowPage, RowQuery, Run, Views, filters, query, recalls, shipments};
 use crate::error::Result;
-use crate::store::{Store, open_writer};
-use ledger::{Party, Record, Subject};
-use rusqlite::{Connection, TransactionBehavior};
+use crate::inputs::{self, Input};
+use crate::store::Store;
+use ledger::{Hash, Party, Record, Subject};
+use rusqlite::Connection;
 use std::collections::BTreeMap;
-use std::time::Duration;
 use systems::Entry;
 use systems::logistics::summary::counts_packages;
 use systems::view::Row;
-
-/// Only the subjects of this many newest records are shown, because every query rewrites their rows.
-const MAX_RECORDS: usize = 2_000;
-/// How long to wait for another writer's short transaction.
-const BUSY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// One consistent state of the tables.
 pub struct Tables<'a>(&'a Connection);
@@ -54,6 +49,14 @@ impl Tables<'_> {
         query::row_by_subject(self.0, subject.as_str())
     }
 
+    /// Whether a subject is among a party's open business.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn participation(&self, subject: &Subject, party: &Party) -> Result<Participation> {
+        filters::participation(self.0, subject, party)
+    }
+
     /// The shipments that have this number, container, bill of lading, tracking number or reference, as `reader` sees them.
     ///
     /// # Errors
@@ -89,7 +92,7 @@ fn touched_subjects(ledger: &Store, outbox: &[Record], after: &BTreeMap<Subject,
         *waiting.entry(subject).or_default() += 1;
     }
     let mut touched = TouchedSubjects::new();
-    for record in outbox.iter().rev().take(MAX_RECORDS) {
+    for record in outbox.iter().rev() {
         for subject in record.subjects() {
             let (Some(waiting), Some(entry)) = (waiting.remove(subject), after.get(subject)) else {
                 continue;
@@ -113,21 +116,35 @@ impl Views {
         after: &BTreeMap<Subject, Entry>,
         run_query: impl FnOnce(&Tables<'_>) -> Result<T>,
     ) -> Result<T> {
-        let touched = touched_subjects(ledger, outbox, after)?;
-        if touched.is_empty() {
-            return self.read(|views| run_query(&Tables(views)));
+        if outbox.is_empty() {
+            return self.with_confirmed(run_query);
         }
+        inputs::note(|| Input::ANY_SUBJECT);
         self.require_current()?;
-        let _writing = self.write_lock.lock();
-        let mut views = open_writer(&self.folder.join(VIEWS_FILE))?;
-        views.busy_timeout(BUSY_TIMEOUT)?;
-        views.set_prepared_statement_cache_capacity(64);
-        let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let rows = RowWriter::new(&transaction, ledger).with_outbox(outbox, after);
-        rows.index_packing(outbox.iter().filter(|record| counts_packages(record)))?;
-        rows.write(&touched)?;
-        let result = run_query(&Tables(&transaction));
-        transaction.rollback()?;
-        result
+        let ids = outbox.iter().flat_map(|record| record.id().0);
+        let counts = after.values().flat_map(|entry| entry.count.to_le_bytes());
+        let fingerprint = Some(Hash::of(&Vec::from_iter(ids.chain(counts))));
+        let mut writer = self.writer.lock();
+        if writer.applied_outbox != fingerprint {
+            writer.undo_outbox();
+            writer.applied_outbox = fingerprint;
+        }
+        self.with_connection(&mut writer, |views| {
+            if views.is_autocommit() {
+                views.execute_batch("BEGIN IMMEDIATE")?;
+                let rows = RowWriter::new(views, ledger).with_outbox(outbox, after);
+                let touched = touched_subjects(ledger, outbox, after)?;
+                if !touched.is_empty() {
+                    rows.index_packing(outbox.iter().filter(|record| counts_packages(record)))?;
+                    rows.write(&touched)?;
+                }
+            }
+            run_query(&Tables(views))
+        })
+    }
+
+    /// Runs a query on the confirmed state.
+    pub fn with_confirmed<T>(&self, run_query: impl FnOnce(&Tables<'_>) -> Result<T>) -> Result<T> {
+        self.read(|views| run_query(&Tables(views)))
     }
 }

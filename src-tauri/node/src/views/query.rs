@@ -1,11 +1,12 @@
 //! Reads table pages, single rows and search results from the views.
 
 use super::chips::Chips;
+use super::model::DocumentFilter;
 use super::text_search::TextQuery;
-use super::{filters, shipments};
+use super::{filters, order, shipments};
 use crate::error::{NodeError, Result};
 use crate::store::Sql;
-use ledger::Party;
+use ledger::{Party, Time};
 use rusqlite::types::Value;
 use rusqlite::{Connection, OptionalExtension, params_from_iter};
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,6 +32,10 @@ pub struct RowQuery {
     pub filter: RowFilter,
     /// Only shipments whose [`date`](systems::view::RowTransport::date) is from the first of these days to the second.
     pub days: Option<[String; 2]>,
+    /// Only rows whose last change is from the first of these times to the second.
+    pub changed: Option<[Time; 2]>,
+    /// Filters by relation, date and cancellation.
+    pub documents: DocumentFilter,
     /// Filters that apply to listings.
     pub offers: OfferFilter,
     /// The filter chip: `all`, a status, `active` (neither archived nor cancelled), `late` (open, and due before `now`
@@ -39,7 +44,8 @@ pub struct RowQuery {
     /// status). A table of shipments alone also has `open`, `departing`, `in-transit`, `arriving`, `in-house` and `held`.
     pub chip: String,
     /// `number`, `name`, `status`, `place`, `at`, `due`, `expected`, `owner`, `other`, `quantity`, `code`, `bill_of_lading`, `reference`, `hs`,
-    /// and for shipments `date`, `conveyance`, `consignor`, `consignee` and `carrier`.
+    /// and for shipments `date`, `conveyance`, `consignor`, `consignee` and `carrier`. Documents also have `date`, `amount`,
+    /// `balance`, `days_late`, `order` and `container`.
     pub sort: String,
     /// Largest first.
     pub descending: bool,
@@ -81,13 +87,6 @@ pub struct RowPage {
     pub not_found: Vec<String>,
 }
 
-/// Shipped goods are where their shipment is. Only sorting by place needs this for rows outside the page.
-const PLACE_SQL: &str =
-    "coalesce((SELECT carrying.place FROM rows AS carrying WHERE carrying.subject = rows.shipment), place)";
-
-/// The reader's counterparty; for a certificate, its holder.
-const COUNTERPARTY_SQL: &str = "iif(type = 'certificate' OR instr(subject, ?) > 0, other, owner)";
-
 pub fn page(views: &Connection, query: &RowQuery) -> Result<RowPage> {
     // Filters, counts and page take several statements, which must see the same rows.
     let _snapshot = views
@@ -114,38 +113,13 @@ pub fn page_ids(views: &Connection, query: &RowQuery) -> Result<(Vec<u32>, RowPa
         chosen: if query.chip.is_empty() { "all" } else { &query.chip },
     };
     let (chips, chosen) = table.count(views, &query.types(), passed.as_ref())?;
-    let (column, reader) = match query.sort.as_str() {
-        "place" => (PLACE_SQL, None),
-        "other" => (COUNTERPARTY_SQL, Some(Value::from(query.reader_did()))),
-        "bill_of_lading" => ("row ->> 'bill_of_lading'", None),
-        "reference" => ("row ->> 'reference'", None),
-        "hs" => ("row ->> 'hs'", None),
-        "date" => ("day", None),
-        "conveyance" => ("row ->> '$.transport.conveyance'", None),
-        "carrier" => ("row ->> '$.transport.carrier'", None),
-        "consignor" => ("row ->> '$.transport.consignor'", None),
-        "consignee" => ("row ->> '$.transport.consignee'", None),
-        column @ ("number" | "name" | "status" | "due" | "expected" | "owner" | "quantity" | "code") => (column, None),
-        _ => ("at", None),
-    };
-    let direction = if query.descending { "DESC" } else { "ASC" };
-    // The first two are in order. The third covers some further columns, and is nearly in the order of the table.
-    let (select, ids) = chosen.select(match column {
-        "at" => "rows_type_at",
-        "number" => "rows_type_number",
-        _ => "rows_chips",
-    });
-    let (of_types, types) = query.type_condition();
-    let sql = format!("{select} AND {of_types} ORDER BY {column} {direction}, id {direction} LIMIT ? OFFSET ?");
-    let range = [query.limit, query.offset].map(|rows| Value::from(i64::from(rows)));
-    let values = [ids].into_iter().chain(types).chain(reader).chain(range);
     let page = RowPage {
         rows: Vec::new(),
         total: chips.get(table.chosen).copied().unwrap_or(0),
         chips,
         not_found,
     };
-    Ok((views.query_column(&sql, params_from_iter(values))?, page))
+    Ok((order::page_ids(views, query, &chosen)?, page))
 }
 
 fn fetch_rows(views: &Connection, sql: &str, values: impl IntoIterator<Item = Value>) -> Result<Vec<Row>> {

@@ -19,6 +19,10 @@ impl Views {
 
     /// Saves a snapshot, replacing the previous one.
     pub fn save_snapshot(&self, subject: &Subject, code: &str, body: &[u8]) -> Result<()> {
+        let _writing = self.writer.try_lock().map(|mut writer| {
+            writer.undo_outbox();
+            writer
+        });
         open_writer(&self.folder.join(VIEWS_FILE))?.execute(
             "INSERT OR REPLACE INTO folded VALUES(?1, ?2, ?3)",
             params![subject.as_str(), code, body],

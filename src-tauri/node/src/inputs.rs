@@ -1,0 +1,50 @@
+//! Records what a calculation reads, so that the read model repeats it only when one of those inputs has changed.
+
+use ledger::{Hash, Subject};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+/// The short hash of something that can be read. A collision only repeats a calculation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Input(pub(crate) i32);
+
+impl Input {
+    /// Stands for a read that any record may affect, such as a query of the tables.
+    pub(crate) const ANY_SUBJECT: Self = Self(0);
+
+    /// A subject's state, records and row.
+    pub(crate) fn subject(subject: &Subject) -> Self {
+        Self::hashed(&subject.index_key())
+    }
+
+    /// One value of the local store.
+    pub(crate) fn local_value(space: &str, key: &str) -> Self {
+        Self::hashed(&Hash::of_parts(&[space.as_bytes(), b"\0", key.as_bytes()]))
+    }
+
+    /// All values of a namespace of the local store.
+    pub(crate) fn namespace(space: &str) -> Self {
+        Self::hashed(&Hash::of(space.as_bytes()))
+    }
+
+    pub(crate) const fn hashed(hash: &Hash) -> Self {
+        let [a, b, c, d, ..] = hash.0;
+        Self(i32::from_le_bytes([a, b, c, d]))
+    }
+}
+
+thread_local! {
+    static RECORDED: RefCell<Option<BTreeSet<Input>>> = const { RefCell::new(None) };
+}
+
+/// Notes a read, if this thread is recording.
+pub(crate) fn note(input: impl FnOnce() -> Input) {
+    RECORDED.with_borrow_mut(|recorded| recorded.as_mut().map(|inputs| inputs.insert(input())));
+}
+
+/// Runs a calculation, and returns what it has read on this thread.
+pub fn record_inputs(calculate: impl FnOnce()) -> BTreeSet<Input> {
+    RECORDED.set(Some(BTreeSet::new()));
+    calculate();
+    RECORDED.take().unwrap_or_default()
+}

@@ -1,0 +1,105 @@
+//! The dates, amounts and references by which lists are sorted and filtered.
+
+use super::{ROW_ID, day_number};
+use crate::error::Result;
+use crate::store::Sql;
+use crate::views::id_set::IdSet;
+use chrono::NaiveDate;
+use rusqlite::{Connection, params};
+use std::ops::RangeInclusive;
+
+/// What a subject's row lacks because it is private or in other subjects. What cannot be read is `None`.
+#[derive(Clone, Debug, Default)]
+pub struct DocumentRow {
+    /// The document's own date.
+    pub day: Option<NaiveDate>,
+    /// The currency of both amounts.
+    pub currency: Option<String>,
+    /// In minor units.
+    pub total: Option<i64>,
+    /// What is left to pay.
+    pub open: Option<i64>,
+    /// The missed due date, while the delay grows by the day.
+    pub late_since: Option<NaiveDate>,
+    /// A delay that does not grow.
+    pub days_late: Option<u32>,
+    /// Whether an invoice is credited in full.
+    pub is_cancelled: bool,
+    /// The numbers of its orders.
+    pub orders: Option<String>,
+    /// The container of an invoice's shipment.
+    pub container: Option<String>,
+    /// The other side's number.
+    pub reference: Option<String>,
+    /// The bill of lading of an invoice's shipment.
+    pub bill_of_lading: Option<String>,
+}
+
+impl DocumentRow {
+    pub(super) fn insert(&self, views: &Connection, id: i64, row_type: &str) -> Result<()> {
+        views.execute_cached(
+            "INSERT INTO documents VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)",
+            params![
+                id,
+                row_type,
+                self.day.map(day_number),
+                self.currency,
+                self.total,
+                self.open,
+                self.late_since.map(day_number),
+                self.days_late,
+                self.is_cancelled,
+                self.orders,
+                self.container,
+                self.reference,
+                self.bill_of_lading
+            ],
+        )?;
+        Ok(())
+    }
+}
+
+/// The filters of a table that the read model answers.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DocumentFilter {
+    /// Only documents of these days. One whose date cannot be read may belong to any.
+    pub days: Option<RangeInclusive<NaiveDate>>,
+    /// Only those that are, or are not, cancelled.
+    pub is_cancelled: Option<bool>,
+    /// Only subjects that have each of these roles, with one of its targets.
+    pub related: Vec<(&'static str, Vec<String>)>,
+}
+
+impl DocumentFilter {
+    /// The rows that pass each filter; some may be of other types.
+    pub(in crate::views) fn matches(&self, views: &Connection, types: &[String]) -> Result<Vec<IdSet>> {
+        let select = format!("SELECT {ROW_ID} FROM documents AS model WHERE type IN (SELECT value FROM json_each(?1))");
+        let (types, mut sets) = (serde_json::json!(types).to_string(), Vec::new());
+        if let Some(days) = &self.days {
+            let sql = format!("{select} AND day BETWEEN ?2 AND ?3 UNION ALL {select} AND day IS NULL");
+            let [first, last] = [*days.start(), *days.end()].map(day_number);
+            sets.push(IdSet::query(views, &sql, params![types, first, last])?);
+        }
+        if let Some(is_cancelled) = self.is_cancelled {
+            let cancelled = IdSet::query(views, &format!("{select} AND is_cancelled"), [&types])?;
+            let last = views.query_value("SELECT coalesce(max(id), 0) FROM rows", [])?;
+            sets.push(if is_cancelled {
+                cancelled
+            } else {
+                IdSet::covering(last).without(&cancelled)
+            });
+        }
+        for (role, targets) in &self.related {
+            let sql = format!(
+                "SELECT {ROW_ID} FROM targets CROSS JOIN relations AS model USING(key)
+                 WHERE role = ?1 AND target IN (SELECT value FROM json_each(?2))"
+            );
+            sets.push(IdSet::query(
+                views,
+                &sql,
+                params![role, serde_json::json!(targets).to_string()],
+            )?);
+        }
+        Ok(sets)
+    }
+}

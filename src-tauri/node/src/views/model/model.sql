@@ -1,0 +1,43 @@
+-- The read model. `id` is always that of the subject from which a row was derived: its id in `rows`, or a negative one
+-- in `unconfirmed`. Days count from the start of the common era; times are Unix milliseconds.
+CREATE TABLE model_progress(
+  context TEXT NOT NULL, last_row INTEGER NOT NULL, sequence INTEGER NOT NULL, nonce INTEGER NOT NULL, latest INTEGER NOT NULL);
+INSERT INTO model_progress VALUES('', 0, 0, 0, 0);
+-- The rows up to `last_row` that were rewritten since, and the outbox as it was last seen.
+CREATE TABLE rewritten(id INTEGER PRIMARY KEY);
+CREATE TABLE seen_outbox(record BLOB PRIMARY KEY, subjects TEXT NOT NULL);
+CREATE TABLE unconfirmed(id INTEGER PRIMARY KEY, subject TEXT NOT NULL UNIQUE);
+CREATE TABLE stale(type TEXT NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(type, id)) WITHOUT ROWID;
+CREATE TABLE inputs(input INTEGER NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(input, id)) WITHOUT ROWID;
+-- Subjects and networks, which the other tables refer to by number.
+CREATE TABLE identifiers(number INTEGER PRIMARY KEY, text TEXT NOT NULL UNIQUE);
+CREATE TABLE derived(id INTEGER PRIMARY KEY, ledger INTEGER NOT NULL, type TEXT NOT NULL, at INTEGER NOT NULL, expires INTEGER);
+CREATE INDEX derived_expires ON derived(expires) WHERE expires IS NOT NULL;
+
+CREATE TABLE targets(key INTEGER PRIMARY KEY, role TEXT NOT NULL, target TEXT NOT NULL, total INTEGER NOT NULL, UNIQUE(role, target));
+CREATE TABLE relations(
+  key INTEGER NOT NULL, rank INTEGER NOT NULL, id INTEGER NOT NULL, position INTEGER NOT NULL, data TEXT,
+  PRIMARY KEY(key, rank, id, position)) WITHOUT ROWID;
+CREATE INDEX relations_id ON relations(id);
+
+CREATE TABLE documents(
+  id INTEGER PRIMARY KEY, type TEXT NOT NULL, day INTEGER, currency TEXT, total INTEGER, open INTEGER,
+  late_since INTEGER, days_late INTEGER, is_cancelled INTEGER NOT NULL,
+  orders TEXT, container TEXT, reference TEXT, bill_of_lading TEXT);
+CREATE INDEX documents_day ON documents(type, day);
+CREATE INDEX documents_cancelled ON documents(type) WHERE is_cancelled;
+
+CREATE TABLE money_entries(
+  id INTEGER NOT NULL, position INTEGER NOT NULL, record BLOB, party INTEGER NOT NULL, account TEXT NOT NULL,
+  kind TEXT NOT NULL, day INTEGER NOT NULL, due INTEGER NOT NULL, currency TEXT NOT NULL, amount INTEGER,
+  PRIMARY KEY(id, position)) WITHOUT ROWID;
+-- The sums of each document's entries, unless they are known to be zero, so that settled business costs no time.
+CREATE TABLE open_items(
+  party INTEGER NOT NULL, account TEXT NOT NULL, currency TEXT NOT NULL, due INTEGER NOT NULL, id INTEGER NOT NULL,
+  amount INTEGER NOT NULL, unreadable INTEGER NOT NULL, PRIMARY KEY(party, account, currency, due, id)) WITHOUT ROWID;
+CREATE INDEX open_items_id ON open_items(id);
+
+CREATE TABLE stock_moves(
+  product INTEGER NOT NULL, lot INTEGER NOT NULL, id INTEGER NOT NULL, position INTEGER NOT NULL, record BLOB NOT NULL,
+  kind TEXT NOT NULL, day INTEGER NOT NULL, millionths INTEGER NOT NULL, PRIMARY KEY(product, lot, id, position)) WITHOUT ROWID;
+CREATE INDEX stock_moves_id ON stock_moves(id);

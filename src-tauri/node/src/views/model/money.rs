@@ -1,0 +1,98 @@
+//! Money as signed entries on the accounts of other firms. A balance is nothing but their sum.
+
+use super::{ReadModel, day_number, intern};
+use crate::error::Result;
+use crate::store::Sql;
+use chrono::NaiveDate;
+use ledger::{Hash, Subject};
+use rusqlite::{Connection, params};
+
+/// What one record adds to the balance of the document that is being derived.
+#[derive(Clone, Debug)]
+pub struct MoneyEntry {
+    /// The invoice, payment or credit note; none for what is calculated from several.
+    pub record: Option<Hash>,
+    /// The other firm.
+    pub party: Subject,
+    /// Which of that firm's balances it counts in.
+    pub account: &'static str,
+    /// What has happened.
+    pub kind: &'static str,
+    /// Its business date.
+    pub day: NaiveDate,
+    /// When the document is due.
+    pub due: Option<NaiveDate>,
+    /// Empty if it cannot be read.
+    pub currency: String,
+    /// In minor units; `None` if it cannot be read.
+    pub amount: Option<i64>,
+}
+
+/// The sum of the entries of one account and currency, for documents that are equally late.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MoneyBalance {
+    /// See [`MoneyEntry::account`].
+    pub account: String,
+    /// See [`MoneyEntry::currency`].
+    pub currency: String,
+    /// The started periods of 30 days since the due date, at most 4. A credit balance is never late.
+    pub periods_late: u32,
+    /// The sum of what can be read.
+    pub amount: i64,
+    /// The number of entries that cannot.
+    pub unreadable: u32,
+}
+
+pub(super) fn insert(views: &Connection, id: i64, entries: &[MoneyEntry]) -> Result<()> {
+    for (position, entry) in (0_u32..).zip(entries) {
+        views.execute_cached(
+            "INSERT INTO money_entries VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10)",
+            params![
+                id,
+                position,
+                entry.record.map(|record| record.0),
+                intern(views, entry.party.as_str())?,
+                entry.account,
+                entry.kind,
+                day_number(entry.day),
+                day_number(entry.due.unwrap_or(NaiveDate::MAX)),
+                entry.currency,
+                entry.amount
+            ],
+        )?;
+    }
+    if !entries.is_empty() {
+        let sql = "INSERT INTO open_items
+                   SELECT party, account, currency, min(due), id, coalesce(sum(amount), 0), count(*) - count(amount)
+                   FROM money_entries WHERE id = ?1 GROUP BY party, account, currency
+                   HAVING sum(amount) <> 0 OR count(*) > count(amount)";
+        views.execute_cached(sql, [id])?;
+    }
+    Ok(())
+}
+
+impl ReadModel<'_> {
+    /// The balances of a firm, which may be known by several subjects. Settled accounts are left out.
+    pub fn balances(self, firm: &[Subject], today: NaiveDate) -> Result<Vec<MoneyBalance>> {
+        let sql = "SELECT account, currency, iif(amount > 0 AND due < ?2, min((?2 - due + 29) / 30, 4), 0),
+                     sum(amount), sum(unreadable)
+                   FROM identifiers CROSS JOIN open_items ON party = number
+                   WHERE text IN (SELECT value FROM json_each(?1)) GROUP BY 1, 2, 3";
+        self.0.read(|views| {
+            views.query_all(
+                sql,
+                params![serde_json::json!(firm).to_string(), day_number(today)],
+                |row| {
+                    let (account, currency, periods_late, amount, unreadable) = row.try_into()?;
+                    Ok(MoneyBalance {
+                        account,
+                        currency,
+                        periods_late,
+                        amount,
+                        unreadable,
+                    })
+                },
+            )
+        })
+    }
+}

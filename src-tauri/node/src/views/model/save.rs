@@ -1,0 +1,86 @@
+//! Replaces the rows that were derived from a subject.
+
+use super::{DocumentRow, MoneyEntry, ReadModel, Relation, StaleSubject, StockMove};
+use super::{intern, money, relations, stock};
+use crate::error::Result;
+use crate::inputs::Input;
+use crate::store::Sql;
+use ledger::{Hash, Time};
+use rusqlite::{Connection, params};
+use std::collections::BTreeSet;
+
+/// The tables with derived rows, apart from the relations.
+pub(super) const TABLES: [&str; 4] = ["documents", "money_entries", "open_items", "stock_moves"];
+
+/// All that is derived from one subject.
+#[derive(Debug, Default)]
+pub struct DerivedRows {
+    /// What it is found by; this includes its tasks.
+    pub relations: Vec<Relation>,
+    /// What its list sorts and filters it by.
+    pub document: Option<DocumentRow>,
+    /// What it adds to the accounts of other firms.
+    pub money: Vec<MoneyEntry>,
+    /// What it adds to the stock of lots.
+    pub stock: Vec<StockMove>,
+    /// What the calculation has read.
+    pub inputs: BTreeSet<Input>,
+    /// The first moment at which the same inputs may give other rows.
+    pub expires: Option<Time>,
+}
+
+impl ReadModel<'_> {
+    /// Saves what was derived up to the time `at` from subjects of the ledger `network`; `None` for one that is gone.
+    pub fn save(self, network: &Hash, at: Time, subjects: &[(StaleSubject, Option<DerivedRows>)]) -> Result<()> {
+        self.0.write(|views| {
+            let ledger = intern(views, &network.to_string())?;
+            for (stale, rows) in subjects {
+                let Some(rows) = rows else {
+                    forget(views, stale)?;
+                    continue;
+                };
+                replace_rows(views, stale, rows)?;
+                let (row_type, expires) = (stale.subject.type_name(), rows.expires.map(Time::millis));
+                let sql = "INSERT INTO derived VALUES(?1, ?2, ?3, ?4, ?5)";
+                views.execute_cached(sql, params![stale.id, ledger, row_type, at.millis(), expires])?;
+            }
+            views.execute_cached("UPDATE model_progress SET latest = max(latest, ?1)", [at.millis()])?;
+            Ok(())
+        })
+    }
+}
+
+fn replace_rows(views: &Connection, stale: &StaleSubject, rows: &DerivedRows) -> Result<()> {
+    let (id, row_type) = (stale.id, stale.subject.type_name());
+    remove_rows(views, id)?;
+    relations::insert(views, id, &rows.relations)?;
+    money::insert(views, id, &rows.money)?;
+    stock::insert(views, id, &rows.stock)?;
+    if let Some(document) = &rows.document {
+        document.insert(views, id, row_type)?;
+    }
+    // A change of the subject itself is found by its id.
+    let own = Input::subject(&stale.subject);
+    for input in rows.inputs.iter().filter(|input| **input != own) {
+        views.execute_cached("INSERT OR IGNORE INTO inputs VALUES(?1, ?2)", params![input.0, id])?;
+    }
+    views.execute_cached("DELETE FROM stale WHERE type = ?1 AND id = ?2", params![row_type, id])?;
+    Ok(())
+}
+
+pub(super) fn remove_rows(views: &Connection, id: i64) -> Result<()> {
+    if views.execute_cached("DELETE FROM derived WHERE id = ?1", [id])? > 0 {
+        relations::remove(views, id)?;
+        for table in TABLES {
+            views.execute_cached(&format!("DELETE FROM {table} WHERE id = ?1"), [id])?;
+        }
+    }
+    Ok(())
+}
+
+/// Removes a subject that was rejected, or that has another id now that it is confirmed.
+pub(super) fn forget(views: &Connection, stale: &StaleSubject) -> Result<()> {
+    replace_rows(views, stale, &DerivedRows::default())?;
+    views.execute_cached("DELETE FROM unconfirmed WHERE id = ?1", [stale.id])?;
+    Ok(())
+}
