@@ -19,4 +19,5 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &credit::Credit,
     &grants::Grants,
     &alliance::Alliance,
+    &crate::home::answers::Answers,
 ];

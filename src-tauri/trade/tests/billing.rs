@@ -499,7 +499,7 @@ fn overdue_invoices_age_and_late_payments_are_counted() {
     let account = || customer_account(&workspace, &subject("partner", "T-R")).unwrap();
     assert_eq!(account().balances[0].ageing, [0, 0, 10_000, 0, 0]);
     let is_ours = |entry: &HomeEntry| entry.subject == Some(subject("invoice", "T-9"));
-    let home = home_page(&workspace).unwrap();
+    let home = home_page(&workspace, None, None).unwrap();
     assert!(
         home.now
             .iter()

@@ -21,6 +21,7 @@ pub mod local;
 pub mod notes;
 pub mod open_ledger;
 pub mod query;
+pub mod read_model;
 pub mod reads;
 pub mod records;
 pub mod reference_calls;

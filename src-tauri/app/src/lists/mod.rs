@@ -15,17 +15,20 @@ use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
 use chrono::{Datelike as _, NaiveDate};
 use finance::lending::query::figures::mark_answered;
-use node::{RowPage, RowQuery};
+use ledger::Time;
+use node::{DOCUMENT_TYPES, RowPage, RowQuery};
 use shipping::tracking::positions::show_reported_places;
 use std::ops::RangeInclusive;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
 use workspace::open_ledger::Workspace;
+use workspace::query::days;
 use workspace::query::list_file::sheet_file;
 use workspace::query::list_types::{ListFormat, ListPeriod, ListQuery, Rows, Table, TradeFacts};
 use workspace::query::namesakes::mark_rows;
 use workspace::query::parties::include_linked_partners;
 use workspace::query::pending::PendingView;
+use workspace::read_model;
 
 /// Rows of one page.
 const MAX_PAGE_ROWS: u32 = 500;
@@ -75,11 +78,9 @@ fn check_filter(list: &ListQuery) -> Result<()> {
     }
 }
 
-/// A range of the rows that a query selects. Amounts, and all dates but those of shipments, are sealed or in records,
-/// so filtering or sorting by them reads every row.
+/// A range of the rows that a query selects.
 fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) -> Result<RowPage> {
     let workspace = pending.workspace;
-    let run = |query: &RowQuery| workspace.node.with_outbox(|tables| tables.rows(query));
     let mut query = RowQuery {
         type_filter: subject_types(list.table),
         text: list.text.clone(),
@@ -88,7 +89,8 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
         filter: list.filter.as_deref().cloned().unwrap_or_default(),
         sort: list.sort.clone(),
         descending: list.descending,
-        limit: u32::MAX,
+        offset,
+        limit,
         now: workspace.clock.now().to_string(),
         reader: Some(workspace.party()),
         ..RowQuery::default()
@@ -106,30 +108,22 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
             }
         };
         query.days = Some([days.start(), days.end()].map(text));
+    } else if DOCUMENT_TYPES.contains(&query.type_filter[0].as_str()) {
+        query.documents.days = days;
     } else if let Some(days) = days {
-        let mut rows = run(&query)?.rows;
-        // A row whose date cannot be read may belong to any period.
-        rows.retain(|row| facts::date_of(pending, row).is_none_or(|day| days.contains(&day)));
-        query.among = Some(rows.into_iter().map(|row| row.subject).collect());
+        // An open end is no valid time.
+        let first = days::start_of(*days.start()).map_or(Time::MIN, |start| start.time);
+        query.changed = Some([
+            first,
+            days::end_of(*days.end()).unwrap_or(first.plus_millis(i64::MAX / 2)),
+        ]);
     }
     if list.table == Table::Invoices && matches!(list.chip.as_str(), "active" | "cancelled") {
-        let mut rows = run(&query)?.rows;
-        rows.iter_mut().for_each(|row| mark_cancelled(pending, row));
-        rows.retain(|row| (row.status == "cancelled") == (list.chip == "cancelled"));
-        query.among = Some(rows.into_iter().map(|row| row.subject).collect());
+        query.documents.is_cancelled = Some(list.chip == "cancelled");
     } else {
         query.chip.clone_from(&list.chip);
     }
-    if !facts::sorts(list.table, &list.sort) {
-        return Ok(run(&RowQuery { offset, limit, ..query })?);
-    }
-    let mut page = run(&query)?;
-    let key = |row: Row| (facts::sort_key(&list.sort, &row, facts::read(pending, &row)), row);
-    let mut keyed: Vec<_> = page.rows.into_iter().map(key).collect();
-    keyed.sort_by(|(a, _), (b, _)| if list.descending { b.cmp(a) } else { a.cmp(b) });
-    let range = keyed.into_iter().skip(offset as usize).take(limit as usize);
-    page.rows = range.map(|(_, row)| row).collect();
-    Ok(page)
+    read_model::rows(workspace, &query)
 }
 
 /// One page of a list; `trade` adds each row's date, amounts and references.

@@ -3,6 +3,7 @@
 pub(crate) mod network;
 pub(crate) mod pdf;
 pub(crate) mod proxy;
+pub(crate) mod read_model;
 pub(crate) mod trade;
 pub(crate) mod volumes;
 

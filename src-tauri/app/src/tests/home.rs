@@ -1,25 +1,28 @@
 //! Tests Home on a ledger that also holds other firms' trade.
 
-use crate::home::add_answers;
 use crate::testing::trade::TradeFixture;
 use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
 use serde_json::{Value, json};
-use workspace::hooks::home_types::Home;
 
-/// Builds Home for a party with a budget of `max_subjects`. Returns the subjects awaiting its answer and the count of
-/// those not examined.
-fn pending_on_home(trade: &TradeFixture, who: &Value, max_subjects: u32) -> (Vec<String>, Option<String>) {
+/// The inquiry that awaits a party's answer at this place on Home, and how many do.
+fn pending_on_home(trade: &TradeFixture, who: &Value, offset: u32) -> (Value, Value) {
     call_ok(&trade.app, json!({ "call": "step-into", "party": who }));
-    let mut home = Home {
-        now: Vec::new(),
-        waiting: Vec::new(),
-        watch: Vec::new(),
-        thread: None,
+    let page = json!({ "key": "now answer-owed credit.answered", "offset": offset, "limit": 1 });
+    let home = call_ok(&trade.app, json!({ "call": "home", "limit": 5, "expanded": page }));
+    let find = |list: &str, member: &str, value: &Value| {
+        let mut found = home[list]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|entry| entry[member] == *value);
+        let first = found.next().cloned().unwrap_or_default();
+        assert_eq!(found.next(), None);
+        first
     };
-    add_answers(&trade.app.workspace().unwrap(), max_subjects, &mut home).unwrap();
-    let owed = home.now.iter().filter_map(|entry| entry.subject.clone());
-    let further = home.watch.iter().find(|entry| entry.code == "further");
-    (owed.collect(), further.map(|entry| entry.values["count"].clone()))
+    (
+        find("now", "code", &json!("answer-owed"))["subject"].take(),
+        find("groups", "key", &page["key"])["total"].take(),
+    )
 }
 
 #[test]
@@ -33,26 +36,19 @@ fn other_firms_actions_do_not_crowd_out_ours() {
         trade.submit(by, "credit.inquired", body, json!({}));
         TradeFixture::subject("inquiry", by, number)
     };
-    let (all, _) = pending_on_home(&trade, us, 100);
-    assert!(all.is_empty(), "{all:?}");
+    assert_eq!(pending_on_home(&trade, us, 0), (Value::Null, Value::Null));
     let first = inquire(&trade.buyer, us, "H-1");
     inquire(&trade.buyer, &identities[1]["party"], "H-2");
-    let (owed, _) = pending_on_home(&trade, us, 1);
-    assert_eq!(owed, std::slice::from_ref(&first));
-    // Subjects beyond the budget are counted, and finished ones use none of it.
+    assert_eq!(pending_on_home(&trade, us, 0), (json!(first), json!(1)));
     let second = inquire(&trade.seller, us, "H-3");
-    let (owed, before) = pending_on_home(&trade, us, 1);
-    assert_eq!(owed, std::slice::from_ref(&second));
+    assert_eq!(pending_on_home(&trade, us, 1), (json!(second), json!(2)));
     trade.submit(
         us,
         "credit.answered",
         json!({ "inquiry": second, "consent": false }),
         json!({}),
     );
-    let (owed, after) = pending_on_home(&trade, us, 1);
-    assert_eq!(owed, [first]);
-    let count = |further: Option<String>| further.map_or(0, |count| count.parse::<u32>().unwrap());
-    assert_eq!(count(before), count(after) + 1);
+    assert_eq!(pending_on_home(&trade, us, 1), (json!(first), json!(1)));
 }
 
 #[test]

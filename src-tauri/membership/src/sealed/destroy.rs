@@ -173,7 +173,7 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
         return Ok(());
     }
     store.scrub()?;
-    workspace.node.scrub_views()?;
+    workspace::read_model::remove_erased(workspace)?;
     for (id, unfinished, retained) in done {
         acknowledge(workspace, unfinished, retained)?;
         store.delete(UNFINISHED_NAMESPACE, &id)?;

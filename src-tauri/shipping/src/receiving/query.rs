@@ -49,7 +49,7 @@ pub(crate) fn receipts(workspace: &Workspace, shipment: &Subject) -> Result<Vec<
     for author in &authors {
         let notes = notes_subject(author, shipment, true);
         // In this order, or a record that is confirmed in between would be in neither.
-        let unconfirmed = timeline::pending_records(workspace, pending.outbox()?, &notes)?;
+        let unconfirmed = pending.unconfirmed(&notes)?;
         for decoded in timeline::history(workspace, &notes)?.into_iter().chain(unconfirmed) {
             let record = decoded.stored.record;
             let is_receipt = record.commits().iter().any(|one| one.name == GoodsReceipt::NAME);

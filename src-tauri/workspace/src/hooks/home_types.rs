@@ -1,11 +1,12 @@
 //! Reply types of the home page.
 
+use super::system::HomeColumn;
 use serde::Serialize;
 use systems::view::Row;
 use ts_rs::TS;
 
 /// Home: three columns by urgency.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct Home {
     /// Action required.
     pub now: Vec<HomeEntry>,
@@ -15,6 +16,34 @@ pub struct Home {
     pub watch: Vec<HomeEntry>,
     /// The next step of the sample's guided tour; null outside the sample or at its end.
     pub thread: Option<HomeEntry>,
+    /// The groups of like entries, in the order of the columns' entries.
+    #[ts(optional)]
+    pub groups: Option<Vec<HomeGroup>>,
+}
+
+impl Home {
+    pub const fn column(&mut self, column: HomeColumn) -> &mut Vec<HomeEntry> {
+        match column {
+            HomeColumn::Now => &mut self.now,
+            HomeColumn::Waiting => &mut self.waiting,
+            HomeColumn::Watch => &mut self.watch,
+        }
+    }
+}
+
+/// The entries of a column that have the same code and await the same kind of record.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct HomeGroup {
+    /// Names it in a request.
+    pub key: String,
+    /// Where it is listed.
+    pub column: HomeColumn,
+    /// How many entries it has in all.
+    pub total: u32,
+    /// The first one in this reply, from 0.
+    pub offset: u32,
+    /// How many are in this reply.
+    pub shown: u32,
 }
 
 /// An entry on the home page.
@@ -35,4 +64,14 @@ pub struct HomeEntry {
     pub values: std::collections::BTreeMap<String, String>,
     /// Localised placeholder values.
     pub names: std::collections::BTreeMap<String, systems::shared::goods::LocalText>,
+}
+
+impl HomeEntry {
+    /// The name of its group within a column.
+    pub fn group(&self) -> String {
+        match self.values.get("kind") {
+            Some(kind) if self.draft.is_none() => format!("{} {kind}", self.code),
+            _ => self.code.clone(),
+        }
+    }
 }

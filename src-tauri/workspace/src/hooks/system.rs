@@ -1,7 +1,10 @@
 //! The interface between a business system and the general features.
 
 use crate::open_ledger::Workspace;
+use crate::query::list_types::TradeFacts;
+use crate::query::pending::PendingView;
 use crate::query::view_types::{AwaitedAnswer, View};
+use crate::read_model::Derivation;
 use crate::reads::Lookups;
 use crate::records::compose::PrivateValues;
 use crate::signing::types::SigningEffect;
@@ -9,6 +12,7 @@ use base::convert::parse_party;
 use base::error::{Result, UserError};
 use ledger::{Hash, Party, Record, Subject};
 use systems::shared::goods::{LocalText, PartyRef};
+use systems::view::Row;
 use systems::{KindId, Payload};
 
 /// The hooks of a business system into the general pages and the signing flow. Every method is called on every system,
@@ -17,6 +21,26 @@ use systems::{KindId, Payload};
 pub trait BusinessSystem: Sync {
     /// Runs once when a ledger has been opened.
     fn on_open(&self, workspace: &Workspace) {}
+
+    /// The types of the subjects for which [`Self::derive`] is called.
+    fn derived_types(&self) -> &'static [&'static str] {
+        &[]
+    }
+
+    /// Adds a subject's relations, tasks, facts, money entries and stock moves to the read model.
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        Ok(())
+    }
+
+    /// A text that changes with the code behind any derivation. Only `app` sees all of that.
+    fn code_version(&self) -> &'static str {
+        ""
+    }
+
+    /// What a list shows beside a row of one of this system's types.
+    fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
+        Ok(None)
+    }
 
     /// Adds to the view of a detail page what its own records do not tell.
     fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
@@ -182,6 +206,8 @@ pub struct HomeNote {
 }
 
 /// A column of Home.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, ts_rs::TS)]
+#[serde(rename_all = "kebab-case")]
 pub enum HomeColumn {
     /// Action required from us.
     Now,
@@ -189,4 +215,14 @@ pub enum HomeColumn {
     Waiting,
     /// To be watched.
     Watch,
+}
+
+impl HomeColumn {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Now => "now",
+            Self::Waiting => "waiting",
+            Self::Watch => "watch",
+        }
+    }
 }

@@ -103,7 +103,7 @@ pub(crate) fn add(
 fn notes_of(pending: &PendingView<'_>, author: &Party, about: &Subject, is_shared: bool) -> Result<Vec<Record>> {
     let (workspace, subject) = (pending.workspace, notes_subject(author, about, is_shared));
     // In this order, or a record that is confirmed in between would be in neither.
-    let unconfirmed = timeline::pending_records(workspace, pending.outbox()?, &subject)?;
+    let unconfirmed = pending.unconfirmed(&subject)?;
     let (mut notes, mut seen) = (Vec::<Record>::new(), BTreeSet::new());
     for decoded in timeline::history(workspace, &subject)?.into_iter().chain(unconfirmed) {
         let record = decoded.stored.record;

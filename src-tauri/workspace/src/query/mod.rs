@@ -13,6 +13,7 @@ pub mod names;
 pub mod namesakes;
 pub mod numbering;
 pub mod origins;
+pub(crate) mod outbox;
 pub mod parties;
 pub mod party_types;
 pub mod pending;

@@ -1,13 +1,12 @@
 //! A view of the confirmed state with the unconfirmed records of the outbox applied on top.
 
+use super::outbox::OutboxSnapshot;
 use super::timeline::{self, DecodedRecord};
 use super::view_types::View;
 use super::{disclosed, views};
 use crate::open_ledger::Workspace;
 use base::error::Result;
 use ledger::{Record, Subject};
-use node::NodeError;
-use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use systems::{Entry, State};
@@ -29,12 +28,10 @@ fn is_bilateral(subject: &Subject) -> bool {
     type_name.is_some_and(|type_name| BILATERAL_TYPES.contains(&type_name))
 }
 
-/// The confirmed state plus the outbox. The outbox may hold thousands of records, so it is read and validated lazily
-/// and at most once.
+/// The confirmed state plus the outbox.
 pub struct PendingView<'a> {
     pub workspace: &'a Workspace,
-    outbox: OnceCell<Vec<Record>>,
-    pending_entries: OnceCell<BTreeMap<Subject, Entry>>,
+    outbox: Arc<OutboxSnapshot>,
 }
 
 /// A subject with its pending records applied.
@@ -44,15 +41,6 @@ pub struct PendingSubject {
     pub records: Vec<DecodedRecord>,
     /// How many of `records` are confirmed.
     pub confirmed: usize,
-}
-
-/// Returns the value of a cell, computing it on first use.
-fn get_or_try_init<T>(cell: &OnceCell<T>, find: impl FnOnce() -> Result<T, NodeError>) -> Result<&T> {
-    if let Some(known) = cell.get() {
-        return Ok(known);
-    }
-    let found = find()?;
-    Ok(cell.get_or_init(|| found))
 }
 
 /// Leaves out what was confirmed since the outbox was read, which would count twice.
@@ -69,18 +57,26 @@ impl<'a> PendingView<'a> {
     pub fn new(workspace: &'a Workspace) -> Self {
         Self {
             workspace,
-            outbox: OnceCell::new(),
-            pending_entries: OnceCell::new(),
+            outbox: OutboxSnapshot::pinned().unwrap_or_default(),
         }
     }
 
     /// Unconfirmed records, signed here or received from peers, oldest first.
     pub fn outbox(&self) -> Result<&[Record]> {
-        get_or_try_init(&self.outbox, || self.workspace.node.outbox()).map(Vec::as_slice)
+        self.outbox.records(&self.workspace.node)
+    }
+
+    /// The unconfirmed records of a subject, oldest first.
+    pub fn unconfirmed(&self, subject: &Subject) -> Result<Vec<DecodedRecord>> {
+        timeline::pending_records(
+            self.workspace,
+            self.outbox.records_of(&self.workspace.node, subject)?,
+            subject,
+        )
     }
 
     fn pending_entries(&self) -> Result<&BTreeMap<Subject, Entry>> {
-        get_or_try_init(&self.pending_entries, || self.workspace.node.pending_entries())
+        self.outbox.entries(&self.workspace.node)
     }
 
     /// The confirmed state of a subject, or its pending state if it has no confirmed one.
@@ -117,10 +113,7 @@ impl<'a> PendingView<'a> {
 
     /// Like [`PendingView::find`], but applies pending records to any type of subject.
     pub fn find_with_outbox(&self, subject: &Subject) -> Result<Option<PendingSubject>> {
-        self.find_with_pending(
-            subject,
-            timeline::pending_records(self.workspace, self.outbox()?, subject)?,
-        )
+        self.find_with_pending(subject, self.unconfirmed(subject)?)
     }
 
     /// Like [`PendingView::find_with_outbox`] for many shipments, with their records as they were signed: the packages
@@ -129,13 +122,13 @@ impl<'a> PendingView<'a> {
         let is_shipment = |subject: &&Subject| subject.as_str().starts_with("shipment:");
         let subjects: Vec<Subject> = subjects.iter().filter(is_shipment).cloned().collect();
         // The outbox first, or a record that is confirmed in between would be in neither.
-        let outbox = self.outbox()?;
+        self.outbox()?;
         let (mut histories, mut found) = (self.workspace.node.histories(&subjects)?, BTreeMap::new());
         for subject in subjects {
             let (entry, stored) = histories.remove(&subject).unzip();
             let records = stored.into_iter().flatten().map(timeline::decode);
             let mut records = records.collect::<Result<Vec<DecodedRecord>>>()?;
-            let mut waiting = timeline::pending_records(self.workspace, outbox, &subject)?;
+            let mut waiting = self.unconfirmed(&subject)?;
             waiting.retain(|new| {
                 records
                     .iter()
@@ -204,15 +197,15 @@ impl<'a> PendingView<'a> {
 
     /// The state of a subject with its pending records applied. The outbox is replayed only if it has any.
     pub fn signed_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
-        match self.outbox()?.iter().any(|record| record.subjects().contains(subject)) {
-            true => Ok(self.entry(subject)?.map(|entry| entry.state)),
-            false => self.workspace.try_state(subject),
+        if self.outbox.records_of(&self.workspace.node, subject)?.is_empty() {
+            return self.workspace.try_state(subject);
         }
+        Ok(self.entry(subject)?.map(|entry| entry.state))
     }
 
     /// The confirmed and pending records of a subject, oldest first.
     pub fn history(&self, subject: &Subject) -> Result<Vec<DecodedRecord>> {
-        let waiting = timeline::pending_records(self.workspace, self.outbox()?, subject)?;
+        let waiting = self.unconfirmed(subject)?;
         let mut records = timeline::history(self.workspace, subject)?;
         append_pending(&mut records, waiting);
         Ok(records)

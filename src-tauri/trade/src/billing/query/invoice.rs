@@ -104,7 +104,7 @@ pub(super) fn annotated_payments(
     currency: &str,
 ) -> Result<AnnotatedPayments> {
     let (workspace, notes) = (pending.workspace, notes_subject(seller, about, true));
-    let unconfirmed = timeline::pending_records(workspace, pending.outbox()?, &notes)?;
+    let unconfirmed = pending.unconfirmed(&notes)?;
     let mut found = AnnotatedPayments::default();
     for decoded in timeline::history(workspace, &notes)?.into_iter().chain(unconfirmed) {
         let (record, time) = (&decoded.stored.record, decoded.stored.time);

@@ -1,0 +1,63 @@
+//! Derives the answers that we owe or await on a subject, and the systems' other notes on it.
+
+use base::error::Result;
+use systems::shared::goods::PartyRef;
+use workspace::hooks;
+use workspace::hooks::home_entries::entry_with_party;
+use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::query::names::display_name;
+use workspace::read_model::Derivation;
+
+/// Asks all systems. Each declares in its own derivation when the time changes what it answers.
+pub(crate) struct Answers;
+
+impl BusinessSystem for Answers {
+    fn code_version(&self) -> &'static str {
+        env!("SOURCE_HASH")
+    }
+
+    fn derived_types(&self) -> &'static [&'static str] {
+        &[
+            "order",
+            "invoice",
+            "contract",
+            "dispute",
+            "filing",
+            "inquiry",
+            "guarantee",
+            "finance",
+        ]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        let Derivation { workspace, row, .. } = *derivation;
+        // An invoice that was never written, or a penalty that was never paid, stays due.
+        let can_lapse = !matches!(&*row.r#type, "order" | "contract");
+        if !derivation.is_open() || (can_lapse && derivation.is_dormant()) {
+            return Ok(());
+        }
+        let Some(view) = derivation.view()? else { return Ok(()) };
+        let us = PartyRef::Party(workspace.party());
+        for owed in hooks::pending_actions(workspace, view) {
+            derivation.expire_after_each(&owed.until);
+            let (code, other, column) = match (owed.by == us, owed.to == us) {
+                (true, _) => ("answer-owed", &owed.to, HomeColumn::Now),
+                (_, true) => ("answer-awaited", &owed.by, HomeColumn::Waiting),
+                // We are involved, but the answer is owed between other parties.
+                _ => continue,
+            };
+            let mut entry = entry_with_party(code, row, owed.until, display_name(workspace, other)?);
+            entry.values.insert("kind".to_owned(), owed.kind.name().to_owned());
+            derivation.add_task(column, entry);
+        }
+        for note in hooks::home_notes(workspace, view, &workspace.party()) {
+            derivation.expire_after_each(&note.until);
+            let mut entry = entry_with_party(note.code, row, note.until, display_name(workspace, &note.party)?);
+            entry
+                .names
+                .extend(note.values.into_iter().map(|(name, text)| (name.to_owned(), text)));
+            derivation.add_task(note.column, entry);
+        }
+        Ok(())
+    }
+}

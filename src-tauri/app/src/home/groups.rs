@@ -1,0 +1,111 @@
+//! Merges the stored tasks into the columns of Home, and pages each group of like entries.
+
+use base::convert::{parse_subject, saturating_u32};
+use base::error::Result;
+use serde::Deserialize;
+use ts_rs::TS;
+use workspace::hooks::home_types::{Home, HomeEntry, HomeGroup};
+use workspace::hooks::system::HomeColumn;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::read_model::tasks;
+
+/// The starts of the codes that head a column, the most urgent first. Other tasks follow, and then all else.
+const FIRST_CODES: [&str; 8] = [
+    "indexing",
+    "sanctions-",
+    "recall",
+    "offer-",
+    "dwell",
+    "contract-at-risk",
+    "run-likely-late",
+    "likely-late",
+];
+
+/// The page of one group of Home.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct GroupPage {
+    /// The group's `key`.
+    pub key: String,
+    /// First entry, from 0. Beyond the end, the last page is given.
+    pub offset: u32,
+    /// 1–500.
+    pub limit: u32,
+}
+
+struct Group {
+    name: String,
+    /// How many tasks the read model has. They follow the entries of the sections.
+    stored: u32,
+    entries: Vec<HomeEntry>,
+}
+
+fn groups_of(stored: Vec<(String, u32)>, entries: Vec<HomeEntry>) -> Vec<Group> {
+    let new_group = |(name, stored)| Group {
+        name,
+        stored,
+        entries: Vec::new(),
+    };
+    let mut groups: Vec<Group> = stored.into_iter().map(new_group).collect();
+    for entry in entries {
+        let name = entry.group();
+        let index = groups.iter().position(|group| group.name == name).unwrap_or_else(|| {
+            groups.push(new_group((name, 0)));
+            groups.len() - 1
+        });
+        groups[index].entries.push(entry);
+    }
+    groups.sort_by_key(|group| {
+        FIRST_CODES
+            .iter()
+            .take_while(|code| !group.name.starts_with(**code))
+            .count()
+    });
+    groups
+}
+
+/// Completes Home with at most `limit` entries of each group but the `expanded` one.
+pub(super) fn arrange(workspace: &Workspace, home: &mut Home, limit: u32, expanded: Option<&GroupPage>) -> Result<()> {
+    let (model, mut groups) = (workspace.node.read_model(), Vec::new());
+    let mut pages = Vec::new();
+    for column in [HomeColumn::Now, HomeColumn::Waiting, HomeColumn::Watch] {
+        for group in groups_of(model.targets(column.name(), "")?, std::mem::take(home.column(column))) {
+            let (key, given) = (
+                format!("{} {}", column.name(), group.name),
+                saturating_u32(group.entries.len() as u64),
+            );
+            let total = given + group.stored;
+            let (offset, limit) = match expanded.filter(|page| page.key == key) {
+                Some(page) if page.offset < total => (page.offset, page.limit),
+                Some(page) => (total.saturating_sub(1) / page.limit * page.limit, page.limit),
+                None => (0, limit),
+            };
+            let entries = Vec::from_iter(group.entries.into_iter().skip(offset as usize).take(limit as usize));
+            let room = limit - saturating_u32(entries.len() as u64);
+            let stored = tasks::page(model, column, &group.name, offset.saturating_sub(given), room)?;
+            let shown = saturating_u32((entries.len() + stored.len()) as u64);
+            groups.push(HomeGroup {
+                key,
+                column,
+                total,
+                offset,
+                shown,
+            });
+            pages.push((column, entries, stored));
+        }
+    }
+    let mut rows = Vec::new();
+    for task in pages.iter_mut().flat_map(|(.., stored)| stored) {
+        let subject = parse_subject(task.subject.as_deref().unwrap_or_default())?;
+        rows.push(task.row.insert(names::row(workspace, &subject)?));
+    }
+    workspace
+        .node
+        .with_outbox(|tables| names::refresh_rows(workspace, tables, rows))?;
+    for (column, entries, stored) in pages {
+        home.column(column).extend(entries.into_iter().chain(stored));
+    }
+    home.groups = Some(groups);
+    Ok(())
+}

@@ -1,0 +1,70 @@
+//! Keeps the read model current, and queries it.
+//!
+//! Each business system fills a [`Derivation`] for one subject at a time, with the calculations that its pages use.
+//! What it reads is recorded, so it declares no dependencies other than on the time. A query first derives the stale
+//! subjects of the types that it needs; signing and importing therefore never wait for the model.
+
+mod derivation;
+mod refresh;
+pub mod tasks;
+
+pub use derivation::Derivation;
+pub use refresh::{current, current_or_backlog, remove_erased};
+
+use crate::open_ledger::Workspace;
+use base::error::Result;
+use ledger::Subject;
+use node::model::RelatedPage;
+use node::{RowPage, RowQuery};
+
+/// What a target is to the subjects that are listed under it. Declare it beside the code that derives it.
+#[derive(Clone, Copy, Debug)]
+pub struct Role {
+    pub name: &'static str,
+    /// The types of the subjects that have it.
+    pub types: &'static [&'static str],
+}
+
+impl Role {
+    pub const fn new(name: &'static str, types: &'static [&'static str]) -> Self {
+        Self { name, types }
+    }
+
+    /// All subjects of a target, by rank.
+    pub fn subjects(self, workspace: &Workspace, target: &str) -> Result<Vec<Subject>> {
+        let page = self.page(workspace, target, 0, u32::MAX)?;
+        Ok(page.rows.into_iter().map(|related| related.subject).collect())
+    }
+
+    /// The subject of a target that has the lowest rank.
+    pub fn first(self, workspace: &Workspace, target: &str) -> Result<Option<Subject>> {
+        Ok(self
+            .page(workspace, target, 0, 1)?
+            .rows
+            .pop()
+            .map(|related| related.subject))
+    }
+
+    pub fn page(self, workspace: &Workspace, target: &str, offset: u32, limit: u32) -> Result<RelatedPage> {
+        Ok(current(workspace, self.types)?.related(self.name, target, offset, limit)?)
+    }
+
+    /// The targets that start with `prefix`, each with the number of its relations.
+    pub fn targets(self, workspace: &Workspace, prefix: &str) -> Result<Vec<(String, u32)>> {
+        Ok(current(workspace, self.types)?.targets(self.name, prefix)?)
+    }
+}
+
+/// A page of a table with the outbox applied. The query may use relations and documents.
+pub fn rows(workspace: &Workspace, query: &RowQuery) -> Result<RowPage> {
+    if query.needs_model() {
+        current(workspace, &Vec::from_iter(query.type_filter.iter().map(String::as_str)))?;
+    }
+    Ok(workspace.node.page(query)?)
+}
+
+/// The types of all subjects that have rows.
+pub fn derived_types(workspace: &Workspace) -> Vec<&'static str> {
+    let types = workspace.systems.iter().flat_map(|system| system.derived_types());
+    Vec::from_iter(types.copied().collect::<std::collections::BTreeSet<_>>())
+}

@@ -1,0 +1,185 @@
+//! Derives the stale subjects, on the thread that needs them or in the background.
+
+use super::{derivation, derived_types};
+use crate::open_ledger::Workspace;
+use crate::query::outbox::OutboxSnapshot;
+use crate::query::pending::PendingView;
+use base::background::BackgroundTask;
+use base::error::{Result, UserError};
+use chrono::{DateTime, Local};
+use ledger::{Party, Record, Subject};
+use node::model::{ModelScope, ReadModel};
+use node::{NodeError, Participation, Tables};
+use parking_lot::Mutex;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::TryRecvError;
+use systems::view::Row;
+
+/// Subjects that are saved together; other queries get their turn in between.
+const BATCH_SUBJECTS: u32 = 256;
+/// More stale subjects than this take over a second, so Home does not wait for them.
+const MAX_AWAITED: u64 = 2_000;
+/// Batches between two reports of progress.
+const BATCHES_PER_EVENT: u32 = 32;
+/// A day in January and one in July, in Unix seconds. Their offsets tell time zones apart, whatever the season.
+const SEASONS: [i64; 2] = [1_768_435_200, 1_784_073_600];
+
+type SubjectRows = BTreeMap<Subject, (Row, Participation)>;
+
+#[derive(Default)]
+struct Refresher {
+    /// Held from reading a batch until it is saved, so that no change of its inputs is collected in between.
+    collected: Mutex<Collected>,
+    is_in_background: AtomicBool,
+    /// What has stopped the background thread, until it is reported.
+    failure: Mutex<Option<UserError>>,
+}
+
+/// The state of which the stale subjects are known.
+#[derive(Default)]
+struct Collected {
+    party: Option<Party>,
+    outbox: Arc<OutboxSnapshot>,
+    /// The rows of the outbox's subjects, which are costly to write for each batch.
+    pending_rows: Option<SubjectRows>,
+}
+
+fn read_rows<'a>(
+    tables: &Tables<'_>,
+    us: &Party,
+    subjects: impl IntoIterator<Item = &'a Subject>,
+) -> Result<SubjectRows, NodeError> {
+    let mut rows = SubjectRows::new();
+    for subject in subjects {
+        if let Some(row) = tables.row(subject)? {
+            rows.insert(
+                subject.clone(),
+                (row.for_reader(us), tables.participation(subject, us)?),
+            );
+        }
+    }
+    Ok(rows)
+}
+
+impl Collected {
+    fn collect(&mut self, workspace: &Workspace) -> Result<()> {
+        // The outbox first, or a record that is confirmed in between would be in neither.
+        let (us, snapshot) = (workspace.party(), Arc::new(OutboxSnapshot::default()));
+        let outbox = snapshot.records(&workspace.node)?;
+        workspace.node.wait_for_views();
+        let code: String = workspace.systems.iter().map(|system| system.code_version()).collect();
+        let zone = SEASONS.map(|day| DateTime::from_timestamp(day, 0).map(|day| *day.with_timezone(&Local).offset()));
+        let scope = ModelScope {
+            context: &format!("{code} {us} {zone:?}"),
+            types: &derived_types(workspace),
+            outbox,
+            now: workspace.clock.now(),
+        };
+        workspace
+            .node
+            .read_model()
+            .collect_changes(&scope, &workspace.local_store)?;
+        *self = Self {
+            party: Some(us),
+            outbox: snapshot,
+            pending_rows: None,
+        };
+        Ok(())
+    }
+
+    /// Derives some stale subjects of these types; false if there are none.
+    fn derive_batch(&mut self, workspace: &Workspace, types: &[&str]) -> Result<bool> {
+        let (node, us) = (&workspace.node, workspace.party());
+        let batch = node.read_model().stale(types, BATCH_SUBJECTS)?;
+        if batch.is_empty() {
+            return Ok(false);
+        }
+        if self.pending_rows.is_none() {
+            let subjects: BTreeSet<_> = self.outbox.records(node)?.iter().flat_map(Record::subjects).collect();
+            self.pending_rows = Some(node.with_outbox(|tables| read_rows(tables, &us, subjects))?);
+        }
+        let confirmed =
+            node.with_confirmed(|tables| read_rows(tables, &us, batch.iter().map(|stale| &stale.subject)))?;
+        let _pinned = self.outbox.pin();
+        let (pending, mut derived) = (PendingView::new(workspace), Vec::new());
+        for stale in batch {
+            let row = self
+                .pending_rows
+                .iter()
+                .chain([&confirmed])
+                .find_map(|rows| rows.get(&stale.subject));
+            let rows =
+                row.map(|(row, participation)| derivation::derive(&pending, &stale.subject, row, *participation));
+            derived.push((stale, rows.transpose()?));
+        }
+        // The sample may have switched to another firm.
+        if self.party == Some(us) && us == workspace.party() {
+            node.read_model()
+                .save(&node.network(), workspace.clock.now(), &derived)?;
+        } else {
+            self.collect(workspace)?;
+        }
+        Ok(true)
+    }
+}
+
+/// The read model, current for the subjects of these types.
+pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel<'a>> {
+    if OutboxSnapshot::pinned().is_some() {
+        return Err(UserError::bad_reply("a derivation must not query the read model"));
+    }
+    let refresher = workspace.extension::<Refresher>();
+    refresher.collected.lock().collect(workspace)?;
+    while refresher.collected.lock().derive_batch(workspace, types)? {}
+    Ok(workspace.node.read_model())
+}
+
+/// Makes the whole read model current and returns 0, or returns how many subjects a background thread has yet to derive.
+pub fn current_or_backlog(workspace: &Arc<Workspace>) -> Result<u64> {
+    let (refresher, types) = (workspace.extension::<Refresher>(), derived_types(workspace));
+    refresher.collected.lock().collect(workspace)?;
+    refresher.failure.lock().take().map_or(Ok(()), Err)?;
+    let backlog = workspace.node.read_model().backlog()?;
+    if backlog <= MAX_AWAITED {
+        while refresher.collected.lock().derive_batch(workspace, &types)? {}
+        return Ok(0);
+    }
+    if !refresher.is_in_background.swap(true, Ordering::SeqCst) {
+        let task = start_background(workspace, types);
+        workspace.add_background(task.inspect_err(|_| refresher.is_in_background.store(false, Ordering::SeqCst))?);
+    }
+    Ok(backlog)
+}
+
+fn start_background(workspace: &Arc<Workspace>, types: Vec<&'static str>) -> Result<BackgroundTask> {
+    let (refresher, listeners) = (workspace.extension::<Refresher>(), workspace.listeners.clone());
+    let workspace = Arc::downgrade(workspace);
+    BackgroundTask::spawn("read-model", move |shutdown| {
+        for batch in 1_u32.. {
+            let (Err(TryRecvError::Empty), Some(workspace)) = (shutdown.try_recv(), workspace.upgrade()) else {
+                return;
+            };
+            let has_more = refresher.collected.lock().derive_batch(&workspace, &types);
+            if has_more != Ok(true) {
+                *refresher.failure.lock() = has_more.err();
+                break;
+            }
+            if batch.is_multiple_of(BATCHES_PER_EVENT) {
+                listeners.emit_session_changed();
+            }
+        }
+        refresher.is_in_background.store(false, Ordering::SeqCst);
+        listeners.emit_session_changed();
+    })
+}
+
+/// Removes from the views all traces of names and private fields that have been erased.
+pub fn remove_erased(workspace: &Workspace) -> Result<()> {
+    let refresher = workspace.extension::<Refresher>();
+    let mut collected = refresher.collected.lock();
+    collected.collect(workspace)?;
+    workspace.node.read_model().remove_stale()?;
+    Ok(workspace.node.scrub_views()?)
+}
