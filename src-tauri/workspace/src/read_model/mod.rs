@@ -6,6 +6,7 @@
 
 mod derivation;
 mod refresh;
+pub mod roles;
 pub mod tasks;
 
 pub use derivation::Derivation;
