@@ -73,7 +73,7 @@ pub fn rewrite_plots(text: &str) -> Vec<String> {
 pub fn parse_customs_file(bytes: &[u8]) -> Vec<String> {
     use customs::filings::data_sets::{CustomsFiles, receipts};
     if let Ok(files) = CustomsFiles::read(&[("file", bytes)]) {
-        let _gaps = files.gaps(systems::customs::packs::Packs::bundled());
+        let _gaps = files.gaps(customs::packs::Packs::bundled());
     }
     let _receipts = receipts::read(bytes);
     let _pack = filings::read_pack(bytes);

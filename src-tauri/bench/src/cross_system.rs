@@ -8,15 +8,15 @@ use super::solo::{create_ledger, ensure_confirmed, scratch_path, set_up_firms};
 use super::traffic::{FIRM_COUNT, Traffic};
 use super::workload::Workload;
 use app::{App, ErrorCode, Options, UserError};
+use customs::checks;
+use customs::messages::{self, eu};
+use customs::trade_documents::TradeDocuments;
 use ledger::{Party, Record};
 use node::Node;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::sync::mpsc::{Receiver, channel};
 use std::time::Instant;
-use systems::customs::checks;
-use systems::customs::formats::{self, eu};
-use systems::customs::trade_documents::TradeDocuments;
 
 /// Number of ledgers on which arrivals are measured.
 const LEDGER_COUNT: usize = 3;
@@ -277,7 +277,7 @@ fn measure_customs_check() -> Result<CheckTimings, UserError> {
     for _ in 0..REPETITIONS {
         let mut compared = documents.clone();
         let start = Instant::now();
-        let mut reading = formats::read(&[("declaration.json", file.as_slice())])?;
+        let mut reading = messages::read(&[("declaration.json", file.as_slice())])?;
         let read = reading
             .consignments
             .pop()

@@ -6,10 +6,10 @@ use crate::output::outln;
 use app::Result;
 use base::convert::{decode_base64, encode_base64, in_language};
 use clap::{Args, Subcommand};
+use formats::day::Day;
 use goods::conformity::types::{ConformityReport, ConformityStatus};
 use serde_json::json;
 use std::path::PathBuf;
-use systems::customs::trade_documents::Day;
 
 /// Arguments of `conformity`.
 #[derive(Debug, Args)]

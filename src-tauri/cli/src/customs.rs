@@ -10,14 +10,14 @@ use clap::{Args, Subcommand};
 use customs::filings::data_sets::CustomsFiles;
 use customs::filings::types::{DataElement, FilingData};
 use customs::filings::{element_label, read_pack};
+use customs::messages::FormatError;
+use customs::packs::Packs;
+use customs::trade_documents::TradeDocuments;
+use customs::{checks, checks::Finding};
 use formats::tariff;
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
-use systems::customs::formats::FormatError;
-use systems::customs::packs::Packs;
-use systems::customs::trade_documents::TradeDocuments;
-use systems::customs::{checks, checks::Finding};
 
 /// Maximum number of tariff lines shown.
 const MAX_TARIFF_LINES: usize = 20;

@@ -1,4 +1,4 @@
-//! Declarations, the officer's worklist and risk model, and sanctions screening.
+//! Declarations with their checks, duty and files, the officer's worklist and risk model, and sanctions screening.
 
 #![allow(
     missing_docs,
@@ -9,8 +9,14 @@
 extern crate no_bindings as ts_rs;
 
 pub mod cases;
+pub mod checks;
+pub mod duty;
 pub mod export_declaration;
 pub mod filings;
+pub mod messages;
+pub mod packs;
 pub mod risk;
 pub mod sanctions;
+pub mod trade_documents;
+pub mod valuation;
 pub mod worklist;

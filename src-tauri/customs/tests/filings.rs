@@ -4,11 +4,11 @@ use crate::lifecycle::app::App;
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role, trade};
 use base::convert::{decode_base64, encode_base64};
 use base::i18n::{Language, catalog};
+use customs::checks;
 use customs::filings::data_sets::{CustomsFiles, elements, receipts};
 use customs::filings::duty_rates;
+use customs::packs::Packs;
 use serde_json::{Value, json};
-use systems::customs::checks;
-use systems::customs::packs::Packs;
 
 struct Border {
     app: App,

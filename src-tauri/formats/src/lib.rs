@@ -12,6 +12,8 @@ pub mod cell_value;
 pub mod countries;
 pub mod currencies;
 pub mod dates;
+pub mod day;
+pub mod decimal;
 pub mod epcis;
 pub mod fields;
 pub mod gazetteer;

@@ -5,7 +5,7 @@ use formats::epcis::whole::WholeEvent;
 use formats::epcis::xml_write::{Schema, write as write_xml};
 use formats::epcis::{is_document, read};
 use std::path::{Path, PathBuf};
-use systems::supply_chain::formats::epcis::Json;
+use systems::supply_chain::epcis::Json;
 
 /// Three events in XML 1.2, with master data.
 pub(crate) const XML: &str = include_str!("../../../tests/fixtures/import/files/epcis-1.2.xml");

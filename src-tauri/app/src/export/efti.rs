@@ -4,12 +4,12 @@
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
 use chrono::{DateTime, FixedOffset};
+use customs::packs::Packs;
 use formats::gazetteer::days::day_ending_at;
 use ledger::Time;
 use print::letterhead::Letterhead;
 use quick_xml::escape::escape;
 use shipping::waybills::render::model::Waybill;
-use systems::customs::packs::Packs;
 use systems::logistics::records::Leg;
 use systems::logistics::view::MovementView;
 use systems::shared::goods::{Mode, Place};

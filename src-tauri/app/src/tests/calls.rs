@@ -361,7 +361,7 @@ fn exports_are_read_back_by_their_own_readers() {
             .decode(exported["content"].as_str().unwrap())
             .unwrap()
     };
-    let document = systems::supply_chain::formats::epcis::parse(&bytes("epcis"), 1 << 24).unwrap();
+    let document = systems::supply_chain::epcis::parse(&bytes("epcis"), 1 << 24).unwrap();
     assert!(document.events().len() > 5);
     let credential: Value = serde_json::from_slice(&bytes("vc")).unwrap();
     assert_eq!(credential["proof"]["cryptosuite"], "eddsa-jcs-2022");

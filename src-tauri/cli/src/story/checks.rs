@@ -1,6 +1,9 @@
 //! The final checks of the story: on every validator, in the evidence, and in the files on disk.
 
 use app::{ErrorCode, Result, UserError};
+use customs::checks::{FindingLevel, check};
+use customs::trade_documents::{DeclarationDocument, TradeDocuments, Waybill};
+use formats::decimal::Decimal;
 use goods::verify::subject_state;
 use ledger::{Evidence, Subject, Time, Trust, Verdict};
 use node::Node;
@@ -10,8 +13,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use systems::contracts::evaluate::clause_outcome;
 use systems::credit::deposit_model::{Trade, propose_deposit};
-use systems::customs::checks::{FindingLevel, check};
-use systems::customs::trade_documents::{Decimal, DeclarationDocument, TradeDocuments, Waybill};
 use systems::{Alliance, BlockContext, Payload, State, apply};
 
 /// The results of the final checks.

@@ -4,9 +4,10 @@ use super::case::filing_case;
 use super::filings::{closed_filings, undecided_filings};
 use super::trade_documents::declaration_document;
 use super::types::CustomsCase;
+use crate::trade_documents::DeclarationDocument;
 use base::error::Result;
+use formats::decimal::Decimal;
 use systems::customs::records::Decision;
-use systems::customs::trade_documents::{Decimal, DeclarationDocument};
 use systems::customs::view::FilingView;
 use workspace::open_ledger::Workspace;
 

@@ -3,8 +3,8 @@
 use super::types::{CebExport, CustomsCase, FilingDraft, FilingInput};
 use super::{receipts, rule_files};
 use crate::filings::types::{CustomsReceiptFile, CustomsReceiptsRead, CustomsRules, FilingReceipts};
+use crate::messages::ceb::Particulars;
 use base::error::Result;
-use systems::customs::formats::ceb::Particulars;
 use systems::customs::records::Regime;
 use workspace::calls;
 use workspace::open_ledger::Workspace;

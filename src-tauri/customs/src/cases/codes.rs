@@ -2,8 +2,8 @@
 //!
 //! Source: 进出口货物报关单填制规范 (GACC Announcement No. 18 of 2019) and its tables, as far as docs/standards.md says.
 
-use systems::customs::formats::ceb::known_units;
-use systems::customs::trade_documents::{DeclaredLine, Measure};
+use crate::messages::ceb::known_units;
+use crate::trade_documents::{DeclaredLine, Measure};
 use systems::shared::goods::{Mode, Unit};
 use systems::shared::order_terms::Incoterm;
 use systems::shared::places;

@@ -7,17 +7,19 @@ use super::goods::{Goods, creating_record_id};
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
 use super::types::{ExportModes, FilingDraft, PrefilledCell};
 use super::{import_form, rule_files, source};
+use crate::duty::modes::{Sale, choose_export_modes};
+use crate::messages;
+use crate::packs::{Buyer, Packs};
+use crate::trade_documents::{Certificate, NamedParty, Persons};
+use crate::valuation::Basis;
 use base::convert::{in_language, parse_subject};
 use base::error::{Result, UserError};
+use formats::day::Day;
+use formats::decimal::Decimal;
 use ledger::{Hash, Party, Subject};
 use node::RowQuery;
 use serde_json::{Value, json};
-use systems::customs::duty::modes::{Sale, choose_export_modes};
-use systems::customs::formats;
-use systems::customs::packs::{Buyer, Packs};
 use systems::customs::records::Regime;
-use systems::customs::trade_documents::{Certificate, Day, Decimal, NamedParty, Persons};
-use systems::customs::valuation::Basis;
 use systems::customs::view::FilingView;
 use systems::marketplace::records::Identifiers;
 use systems::parties::records::Role;
@@ -209,7 +211,7 @@ impl DraftBuilder<'_> {
             return;
         }
         self.cells.push(PrefilledCell {
-            code: formats::element_name(self.regime, cell).map(str::to_owned),
+            code: messages::element_name(self.regime, cell).map(str::to_owned),
             cell: path,
             record: record.map(|record| record.to_string()),
         });
@@ -308,7 +310,7 @@ impl DraftBuilder<'_> {
             prorated_value(total, &line.quantity, ordered.map(|other| &other.ordered)).to_minor(digits)
         };
         let lines = self.cargo.goods.iter().map(value).collect::<Option<Vec<i64>>>()?;
-        let all = |pick: fn(&systems::customs::trade_documents::Order) -> Option<Decimal>| {
+        let all = |pick: fn(&crate::trade_documents::Order) -> Option<Decimal>| {
             orders.iter().map(pick).sum::<Option<Decimal>>()
         };
         let part = Decimal::from_minor(lines.iter().fold(0_i64, |sum, line| sum.saturating_add(*line)), digits);

@@ -1,12 +1,12 @@
 //! Queries filings: those that await an authority, and those that a declaration is compared with.
 
 use super::trade_documents::{BorderSide, declaration_document};
+use crate::trade_documents::{DeclarationDocument, EarlierDeclaration};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Party, Subject};
 use node::RowQuery;
 use systems::State;
-use systems::customs::trade_documents::{DeclarationDocument, EarlierDeclaration};
 use systems::customs::view::{FilingStatus, FilingView};
 use trade::papers::report_data::subject_number;
 use workspace::open_ledger::Workspace;

@@ -1,8 +1,9 @@
 //! Converts an order and declaration to FOB values, as China's customs messages require.
 
+use crate::trade_documents::{DeclarationDocument, DeclaredLine, Order, TradeDocuments};
+use crate::valuation::{Cost, Valuation};
 use base::error::{ErrorCode, UserError};
-use systems::customs::trade_documents::{Decimal, DeclarationDocument, DeclaredLine, Order, TradeDocuments};
-use systems::customs::valuation::{Cost, Valuation};
+use formats::decimal::Decimal;
 use systems::shared::money::minor_digits;
 
 /// Replaces the invoice prices; returns what is missing for that.

@@ -2,9 +2,10 @@
 
 use super::codes::{POST, mode_of, unit_code, unit_name};
 use crate::export_declaration::types::{DeclarationBox as B, DeclarationCell as C, DeclarationDetails};
+use crate::messages::ceb::{BondedZone, Particulars, StatutoryUnit, StatutoryUnits};
+use crate::trade_documents::{DeclaredLine, NamedParty};
+use formats::decimal::Decimal;
 use std::collections::BTreeMap;
-use systems::customs::formats::ceb::{BondedZone, Particulars, StatutoryUnit, StatutoryUnits};
-use systems::customs::trade_documents::{Decimal, DeclaredLine, NamedParty};
 
 pub(crate) type Boxes = BTreeMap<B, String>;
 pub(crate) type Cells = BTreeMap<C, String>;

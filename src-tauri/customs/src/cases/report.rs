@@ -1,13 +1,13 @@
 //! Lays out the PDF of a customs case: the declaration, the goods' origins, the findings, and every step with its
 //! reason.
 
+use crate::trade_documents::{NamedParty, Persons};
 use ledger::{Hash, Subject, Time};
 use print::format::LocaleFormat;
 use print::letterhead::Letterhead;
 use print::page::{Cell, Section, Sheet, Style, left_column, right_column};
 use print::report::{DocumentSource, SourceRecord};
 use systems::customs::records::FilingLine;
-use systems::customs::trade_documents::{NamedParty, Persons};
 use systems::customs::view::{FilingDecisionView, FilingView};
 use systems::shared::goods::{LocalText, Place};
 use systems::shared::money::Prices;

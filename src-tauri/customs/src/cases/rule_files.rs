@@ -1,7 +1,10 @@
 //! The rule pack and the duty rates in use on this computer: the user's own, or else the built-in pack and no rates.
 
+use crate::duty::Goods;
 use crate::filings::types::{CustomsRules, DutyRatesInfo};
+use crate::packs::{Basis, EuRules, ExportMode, KeywordRules, Packs};
 use base::error::{Result, UserError};
+use formats::day::Day;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -9,9 +12,6 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::LazyLock;
-use systems::customs::duty::Goods;
-use systems::customs::packs::{Basis, EuRules, ExportMode, KeywordRules, Packs};
-use systems::customs::trade_documents::Day;
 use systems::shared::money::Bps;
 use workspace::open_ledger::Workspace;
 

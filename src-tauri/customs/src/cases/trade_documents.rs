@@ -4,20 +4,21 @@
 use super::enclosed::EnclosedFields;
 use super::goods::{self, Goods, creating_record_id};
 use crate::export_declaration::types::DeclarationDetails;
+use crate::trade_documents::{
+    Certificate, DeclarationDocument, NamedParty, Order, OrderLine, PackedGoods, Payment, TradeDocuments, Waybill,
+};
 use ::goods::conformity::types::CertificateTerms;
 use ::goods::publications;
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
+use formats::day::Day;
+use formats::decimal::Decimal;
 use formats::gazetteer::known_country;
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
 use systems::Payload;
 use systems::customs::records::Regime;
-use systems::customs::trade_documents::{
-    Certificate, Day, Decimal, DeclarationDocument, NamedParty, Order, OrderLine, PackedGoods, Payment, TradeDocuments,
-    Waybill,
-};
 use systems::customs::view::FilingView;
 use systems::logistics::records::{Package, count_packages};
 use systems::logistics::view::ShipmentView;

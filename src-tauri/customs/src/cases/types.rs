@@ -1,5 +1,12 @@
 //! Reply types of the customs calls.
 
+use crate::checks::Finding;
+use crate::duty::LandedCost;
+use crate::duty::modes::{ExportChoice, Sale};
+use crate::messages::ceb::{KnownUnit, Particulars};
+use crate::packs::Basis;
+use crate::trade_documents::{Measure, TradeDocuments};
+use crate::valuation::Valuation;
 use base::error::UserError;
 use base::replies::GeneratedFile;
 use goods::sightings::types::LotWarnings;
@@ -7,14 +14,7 @@ use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use systems::customs::checks::Finding;
-use systems::customs::duty::LandedCost;
-use systems::customs::duty::modes::{ExportChoice, Sale};
-use systems::customs::formats::ceb::{KnownUnit, Particulars};
-use systems::customs::packs::Basis;
 use systems::customs::records::{Decision, Regime};
-use systems::customs::trade_documents::{Measure, TradeDocuments};
-use systems::customs::valuation::Valuation;
 use systems::customs::view::FilingClockView;
 use systems::marketplace::state::Validity;
 use systems::shared::goods::{EventTime, LocalText, Place};

@@ -1,9 +1,9 @@
 //! Saves the statutory units of products in the local store, so the user enters them only once.
 
+use crate::messages::ceb::StatutoryUnits;
+use crate::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
 use base::error::{Result, UserError};
 use serde_json::json;
-use systems::customs::formats::ceb::StatutoryUnits;
-use systems::customs::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
 use workspace::open_ledger::Workspace;
 
 const STORE_NAMESPACE: &str = "customs-units";

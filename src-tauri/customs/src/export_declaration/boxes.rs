@@ -7,8 +7,8 @@ use super::types::DeclarationBox as B;
 use crate::cases::codes::{is_digits, named_transport, tidy};
 use crate::cases::form_details::{Boxes, text_of};
 use base::error::{ErrorCode, UserError};
+use formats::decimal::Decimal;
 use systems::customs::records::Regime;
-use systems::customs::trade_documents::Decimal;
 use systems::shared::codes::Uscc;
 
 /// Characters of a box.

@@ -5,10 +5,11 @@ use super::types::{
 };
 use crate::cases::codes;
 use crate::cases::form_details::{Boxes, Cells, statutory_units, text_of};
+use crate::trade_documents::{DeclarationDocument, DeclaredLine, Measure};
+use crate::valuation::{Cost, Valuation};
+use formats::decimal::{Decimal, apportion};
 use std::collections::BTreeMap;
 use systems::customs::records::Regime;
-use systems::customs::trade_documents::{Decimal, DeclarationDocument, DeclaredLine, Measure};
-use systems::customs::valuation::{Cost, Valuation, apportion};
 use systems::shared::money::minor_digits;
 use systems::shared::order_terms::Incoterm;
 use trade::papers::report_data::subject_number;

@@ -6,13 +6,14 @@ use super::remembered::{ProductDeclaration, wire_name};
 use super::types::{DeclarationBox, DeclarationCell as C, DeclarationRow};
 use crate::cases::codes::{is_digits, tidy, unit_code, unit_name};
 use crate::cases::form_details::{Boxes, Cells, UNITS, statutory_units, text_of};
+use crate::trade_documents::DeclaredLine;
 use base::convert::in_language;
 use base::error::{ErrorCode, UserError};
 use base::i18n::Language;
+use formats::decimal::Decimal;
 use formats::spelling::is_han;
 use std::collections::BTreeMap;
 use systems::customs::records::Regime;
-use systems::customs::trade_documents::{Decimal, DeclaredLine};
 use systems::shared::places;
 use systems::view::ProductView;
 

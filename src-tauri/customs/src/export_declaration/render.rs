@@ -5,10 +5,10 @@
 use super::types::{DeclarationBox as B, DeclarationForm, DeclarationFormat, DeclarationItem, DeclaredAmount};
 use base::error::Result;
 use base::i18n::Language;
+use formats::decimal::Decimal;
 use ledger::Time;
 use print::page::{Cell, Column, Paper, Section, SectionKind, Sheet, Style, fitted_column, left_column, right_column};
 use print::{form, xlsx};
-use systems::customs::trade_documents::Decimal;
 use systems::shared::money::minor_digits;
 
 /// The form's name in the footer and on its tab.

@@ -1,15 +1,15 @@
 //! Types of the calls that draft, sign and print an export declaration to China's customs (出口货物报关单).
 
 use crate::cases::types::CaseFinding;
+use crate::messages::ceb::KnownUnit;
+use crate::packs::ExportMode;
+use crate::valuation::{Cost, Valuation};
 use base::error::UserError;
+use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use systems::customs::formats::ceb::KnownUnit;
-use systems::customs::packs::ExportMode;
 use systems::customs::records::Regime;
-use systems::customs::trade_documents::Decimal;
-use systems::customs::valuation::{Cost, Valuation};
 use systems::shared::goods::{LocalText, Quantity};
 use ts_rs::TS;
 use workspace::signing::types::Review;

@@ -2,11 +2,12 @@
 
 use crate::cases::rule_files::DutyRate;
 use base::error::{ErrorCode, Result};
+use formats::day::Day;
+use formats::decimal::Decimal;
 use formats::table::{Cell, raw};
 use formats::values::to_half_width;
 use formats::{countries, dates};
 use std::collections::BTreeMap;
-use systems::customs::trade_documents::{Day, Decimal};
 use systems::shared::money::Bps;
 
 const MAX_FILE_BYTES: usize = 16 << 20;

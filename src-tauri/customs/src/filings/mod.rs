@@ -17,9 +17,10 @@ use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use data_sets::elements::Column;
 use data_sets::review::review;
+use formats::day::Day;
+use formats::decimal::Decimal;
 use formats::list_file::{Cell, Sheet, xlsx};
 use serde_json::{Value, json};
-use systems::customs::trade_documents::{Day, Decimal};
 use types::{CustomsRules, CustomsRulesPart, DataElement, FilingData, FilingFormat};
 use workspace::open_ledger::Workspace;
 

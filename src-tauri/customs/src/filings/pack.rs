@@ -1,9 +1,9 @@
 //! Reads a user's customs rule pack, refusing one that would give wrong totals unnoticed.
 
 use crate::cases::rule_files::PackFile;
+use crate::packs::{DutyCalculation, Packs, RuleInfo};
 use base::error::{ErrorCode, Result, UserError};
 use serde_json::{Value, json};
-use systems::customs::packs::{DutyCalculation, Packs, RuleInfo};
 use systems::shared::money::Bps;
 use systems::shared::places::country_name;
 

@@ -1,10 +1,10 @@
 //! Types of the calls about a declaration's data elements, China's receipts, and the user's customs rules.
 
+use crate::messages::eu::DataSet;
 use base::error::UserError;
+use formats::day::Day;
 use ledger::Time;
 use serde::{Deserialize, Serialize};
-use systems::customs::formats::eu::DataSet;
-use systems::customs::trade_documents::Day;
 use ts_rs::TS;
 
 /// A declaration to the EU, compared with what its data sets require. Of the items only faulty elements are listed.

@@ -4,9 +4,9 @@ use super::prices::Median;
 use super::table::{Column, Declarations, Field};
 use crate::worklist::types::RiskModelSummary;
 use base::error::{ErrorCode, Result, UserError};
+use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use systems::customs::trade_documents::Decimal;
 
 pub(super) const FORMAT: &str = "sealroad-risk-model.1";
 /// Joins the two values of a pair.

@@ -2,9 +2,9 @@
 
 use super::table::{Declarations, Field};
 use crate::worklist::types::PriceComparison;
+use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use systems::customs::trade_documents::Decimal;
 
 /// Among more lines than this, a declaration's own are not taken out: they cannot move the median.
 const MAX_FILTERED: usize = 2_000;

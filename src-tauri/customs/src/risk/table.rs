@@ -1,10 +1,10 @@
 //! A table of declarations in any authority's layout, with the meaning of the columns that have a known header.
 
 use base::error::{ErrorCode, Result};
+use formats::decimal::Decimal;
 use formats::spelling::{spelling_key, tokenize};
 use formats::text_table;
 use serde::{Deserialize, Serialize};
-use systems::customs::trade_documents::Decimal;
 
 /// The meaning of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

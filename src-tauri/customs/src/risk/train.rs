@@ -6,9 +6,9 @@ use super::prices::Prices;
 use super::table::{Declarations, Field};
 use crate::worklist::types::{RiskModelSummary, RiskTrial};
 use base::error::{ErrorCode, Result};
+use formats::decimal::Decimal;
 use formats::spelling::{spelling_key, tokenize};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::customs::trade_documents::Decimal;
 
 const MIN_ROWS: usize = 30;
 /// Rows needed with an offence, and without.

@@ -8,9 +8,9 @@ use crate::risk::model::{Model, Pattern};
 use crate::risk::prices::Prices;
 use crate::risk::table::{Declarations, Field};
 use base::i18n::{Language, catalog, translate};
+use formats::decimal::Decimal;
 use formats::spelling::spelling_key;
 use std::collections::{BTreeMap, BTreeSet};
-use systems::customs::trade_documents::Decimal;
 
 /// A price below this percentage of the median is a reason.
 const LOW_PERCENT: i64 = 70;

@@ -1,8 +1,8 @@
 //! Lays a later table's lines of a declaration over the earlier ones, so that nothing said before is blanked.
 
 use crate::risk::table::{Column, Declarations, Field};
+use formats::decimal::Decimal;
 use formats::text_table::{day, says_nothing};
-use systems::customs::trade_documents::Decimal;
 
 /// A cell that a later table states differently.
 pub(super) struct ChangedCell {

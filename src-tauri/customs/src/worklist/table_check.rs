@@ -3,8 +3,8 @@
 use crate::risk::table::{Column, Declarations, Field};
 use base::error::{ErrorCode, Result};
 use base::i18n::{Language, translate};
+use formats::decimal::Decimal;
 use formats::text_table;
-use systems::customs::trade_documents::Decimal;
 
 /// Problems that one refusal names.
 const NAMED_PROBLEMS: usize = 10;

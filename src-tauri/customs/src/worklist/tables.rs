@@ -6,7 +6,9 @@ use super::types::{NotedDecision, OpenedDeclarations, RemovedDeclarations, RiskR
 use super::wording::{cell_text, worded};
 use super::{cases, sanctions, table_check};
 use crate::cases::case::risk_points;
+use crate::checks::{self, Finding, FindingLevel};
 use crate::risk::table::{Declarations, Field};
+use crate::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
 use base::convert::decode_base64;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;
@@ -16,9 +18,7 @@ use formats::text_table;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeMap;
-use systems::customs::checks::{self, Finding, FindingLevel};
 use systems::customs::records::{Decision, Regime};
-use systems::customs::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 

@@ -1,8 +1,8 @@
 //! Types of the officer's worklist and of the risk model.
 
+use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
 use systems::customs::records::Decision;
-use systems::customs::trade_documents::Decimal;
 use systems::shared::goods::LocalText;
 use systems::shared::money::Money;
 use systems::view::Row;

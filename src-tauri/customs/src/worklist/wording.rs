@@ -3,7 +3,7 @@
 use super::types::{RiskReason, RiskSource};
 use crate::risk::table::{Column, Field};
 use base::i18n::{Language, translate};
-use systems::customs::trade_documents::Decimal;
+use formats::decimal::Decimal;
 use systems::shared::goods::LocalText;
 
 /// A reason whose text `words` gives for each language.

@@ -4,8 +4,8 @@ use super::BorderFixture;
 use crate::testing::trade::{TradeFixture, create_goods, pieces, place};
 use crate::testing::{call_ok, party_with_role};
 use base::convert::decode_base64;
+use customs::{checks, messages};
 use serde_json::{Value, json};
-use systems::customs::{checks, formats};
 
 /// Findings as `check field`.
 fn finding_names(case: &Value) -> Vec<String> {
@@ -194,7 +194,7 @@ fn messages_have_statutory_units_and_fob_values() {
         assert!(elements.split(' ').all(|element| text.contains(element)), "{text}");
     }
     let named: Vec<(&str, &[u8])> = files.iter().map(|file| ("", file.as_slice())).collect();
-    let read = formats::read(&named).unwrap();
+    let read = messages::read(&named).unwrap();
     assert_eq!(
         (read.deviations, checks::check(&read.consignments[0])),
         (vec![], vec![])
@@ -236,7 +236,7 @@ fn duty_and_data_elements_use_value_at_border() {
     assert_eq!(charges[0]["amount"], 73_200);
     // 19 % of the value, the duty and the transport inside the EU.
     assert_eq!(charges[1]["amount"], 131_624);
-    let elements = formats::eu::write(&serde_json::from_value(file["papers"].clone()).unwrap()).unwrap();
+    let elements = messages::eu::write(&serde_json::from_value(file["papers"].clone()).unwrap()).unwrap();
     let element = |name: &str| {
         elements
             .elements

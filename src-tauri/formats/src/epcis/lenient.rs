@@ -3,7 +3,7 @@
 use super::Finding;
 use super::members::{element_of, is_typed, object, to_text};
 use std::collections::BTreeSet;
-use systems::supply_chain::formats::epcis::{Context, EventType, Json, canonical_decimal};
+use systems::supply_chain::epcis::{Context, EventType, Json, canonical_decimal};
 
 /// A number or a truth value in quotes.
 pub(super) const QUOTED: &str = "import.epcis.quoted";

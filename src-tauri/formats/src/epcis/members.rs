@@ -1,6 +1,6 @@
 //! What the readers and the writer need to know about the standard's members, and helpers that build JSON.
 
-use systems::supply_chain::formats::epcis::{Json, Vocabulary};
+use systems::supply_chain::epcis::{Json, Vocabulary};
 
 /// Each list, with the name that XML gives its elements.
 const LISTS: [(&str, &str); 13] = [

@@ -14,7 +14,7 @@ pub use whole::WholeEvent;
 pub use xml_write::{Schema, write as write_xml};
 
 use std::collections::BTreeSet;
-use systems::supply_chain::formats::epcis::{EpcisError, Expected, Json, LenientParse, parse_lenient};
+use systems::supply_chain::epcis::{EpcisError, Expected, Json, LenientParse, parse_lenient};
 use unicode_normalization::UnicodeNormalization as _;
 
 /// The JSON-LD context of the standard.

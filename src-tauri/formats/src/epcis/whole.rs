@@ -2,7 +2,7 @@
 
 use super::members::{to_text, values};
 use ledger::Hash;
-use systems::supply_chain::formats::epcis::{Context, Event, EventSummary, Json, event_hash, prehash, summarise};
+use systems::supply_chain::epcis::{Context, Event, EventSummary, Json, event_hash, prehash, summarise};
 
 /// A valid event with all that it names.
 #[derive(Clone, Debug, PartialEq, Eq)]

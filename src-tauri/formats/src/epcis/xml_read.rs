@@ -4,7 +4,7 @@ use super::members::{element_of, is_typed, object, text, vocabulary_of};
 use super::xml_tree::{self, Node};
 use super::{Finding, STANDARD_CONTEXT, event_number};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::supply_chain::formats::epcis::{Context, Json};
+use systems::supply_chain::epcis::{Context, Json};
 
 /// The root elements of documents with events.
 pub(super) const ROOTS: [&str; 2] = ["EPCISDocument", "EPCISQueryDocument"];

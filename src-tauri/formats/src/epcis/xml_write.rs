@@ -3,7 +3,7 @@
 use super::members::{element_of, is_typed, to_text, values, vocabulary_of};
 use super::xml_read::TEXT_MEMBER;
 use quick_xml::escape::escape;
-use systems::supply_chain::formats::epcis::{Context, Json, canonical_decimal};
+use systems::supply_chain::epcis::{Context, Json, canonical_decimal};
 
 /// The schema of a document.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,8 @@
 //! Types of the claims that EU buyers must collect from suppliers: plots of land, embedded emissions and packaging.
 
+use formats::day::Day;
+use formats::decimal::Decimal;
 use serde::{Deserialize, Serialize};
-use systems::customs::trade_documents::{Day, Decimal};
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 

@@ -7,8 +7,8 @@ use base::convert::{in_language, parse_language};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
+use formats::decimal::Decimal;
 use rust_xlsxwriter::{Format, Workbook, XlsxError};
-use systems::customs::trade_documents::Decimal;
 use systems::view::Row;
 use workspace::open_ledger::Workspace;
 

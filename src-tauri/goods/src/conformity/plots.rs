@@ -4,10 +4,10 @@ use super::claim_types::LandPlot;
 use super::one_line;
 use super::outline::is_simple;
 use base::error::{ErrorCode, Result, UserError};
+use formats::decimal::Decimal;
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
-use systems::customs::trade_documents::Decimal;
 use unicode_normalization::UnicodeNormalization as _;
 
 const MAX_TEXT_BYTES: usize = 16 * 1024 * 1024;

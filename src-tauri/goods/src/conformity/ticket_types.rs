@@ -1,7 +1,7 @@
 //! Types of warranty claims and service tickets.
 
+use formats::day::Day;
 use serde::{Deserialize, Serialize};
-use systems::customs::trade_documents::Day;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;
 

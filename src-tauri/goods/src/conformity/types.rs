@@ -1,9 +1,9 @@
 //! Types of conformity: rule packs, certificates, and whether goods have those that a market requires.
 
 use super::claim_types::SupplierClaimKind;
+use formats::day::Day;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use systems::customs::trade_documents::Day;
 use systems::marketplace::state::Validity;
 use systems::shared::goods::LocalText;
 use ts_rs::TS;

@@ -7,7 +7,7 @@ use ledger::{Hash, Subject};
 use serde_json::Value;
 use std::sync::Arc;
 use systems::shared::goods::{EventTime, Quantity, Unit};
-use systems::supply_chain::formats::epcis::{self, EpcRef, EventSummary, EventType};
+use systems::supply_chain::epcis::{self, EpcRef, EventSummary, EventType};
 use systems::view::Row;
 
 /// The namespace of our extensions, and of goods that have no GS1 key.

@@ -11,7 +11,7 @@ use systems::State;
 use systems::parties::records::IdentifierScheme;
 use systems::shared::goods::{EventTime, PartyRef, Quantity};
 use systems::shared::reservation::expand;
-use systems::supply_chain::formats::epcis::EventType;
+use systems::supply_chain::epcis::EventType;
 use workspace::open_ledger::Workspace;
 use workspace::query::parties;
 

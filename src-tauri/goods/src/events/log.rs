@@ -7,7 +7,7 @@ use base::error::Result;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
-use systems::supply_chain::formats::epcis::EventType;
+use systems::supply_chain::epcis::EventType;
 use workspace::open_ledger::Workspace;
 
 /// Events, oldest first, and the state after them.

@@ -5,7 +5,7 @@
 use super::event::{Event, Goods, combine};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Quantity;
-use systems::supply_chain::formats::epcis::EventType;
+use systems::supply_chain::epcis::EventType;
 
 /// A destination; none if the shipping event names none.
 pub type Destination = Option<String>;

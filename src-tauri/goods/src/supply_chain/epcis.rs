@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use systems::logistics::records::{Package, Packed};
 use systems::shared::codes::normalise;
 use systems::shared::goods::{EventTime, Place, Quantity, Unit};
-use systems::supply_chain::formats::epcis::parse;
+use systems::supply_chain::epcis::parse;
 use systems::supply_chain::records::{Inspected, SerialMade, SeriesMade};
 use systems::view::Row;
 use systems::{Payload, State};

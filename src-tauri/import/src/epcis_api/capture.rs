@@ -13,7 +13,7 @@ use parking_lot::Mutex;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 use std::sync::Arc;
-use systems::supply_chain::formats::epcis::Json;
+use systems::supply_chain::epcis::Json;
 use workspace::open_ledger::Workspace;
 
 /// The jobs that are remembered until the ledger is closed.

@@ -14,7 +14,7 @@ use ledger::Time;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use systems::supply_chain::formats::epcis::{Context, Json};
+use systems::supply_chain::epcis::{Context, Json};
 use workspace::open_ledger::Workspace;
 
 /// The standard's default.

@@ -10,7 +10,7 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 use systems::shared::codes::DigitalLink;
-use systems::supply_chain::formats::epcis::{
+use systems::supply_chain::epcis::{
     Context, EpcRef, EventSummary, Instant, Json, Quantity, Vocabulary, canonical_decimal,
 };
 

@@ -6,7 +6,7 @@ use goods::events::event::{NAME_ATTRIBUTES, OWN_NAMESPACE, gln_of, local_name, n
 use std::collections::BTreeMap;
 use systems::shared::codes::Gln;
 use systems::shared::goods::Place;
-use systems::supply_chain::formats::epcis::Json;
+use systems::supply_chain::epcis::Json;
 
 /// Simple attributes by identifier and local name.
 pub(super) struct MasterData(BTreeMap<(String, String), String>);

@@ -20,7 +20,7 @@ use plan::Planner;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use steps::GoodsPlan;
-use systems::supply_chain::formats::epcis::{EventSummary, Json};
+use systems::supply_chain::epcis::{EventSummary, Json};
 use workspace::open_ledger::Workspace;
 
 /// What the events of a document come to, each given with the subject that it has once it is stored.

@@ -9,7 +9,7 @@ use goods::events::log::EventLog;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{Quantity, Unit};
-use systems::supply_chain::formats::epcis::EventType;
+use systems::supply_chain::epcis::EventType;
 use systems::supply_chain::records::{LotOutput, LotUse, Processed};
 
 /// One record for the new lots that the same transformations made, oldest first. Lots that get none are recorded as

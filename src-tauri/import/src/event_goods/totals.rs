@@ -6,7 +6,7 @@ use goods::events::replay::{Mention, Named, Role};
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{Quantity, Unit};
-use systems::supply_chain::formats::epcis::EventType;
+use systems::supply_chain::epcis::EventType;
 
 /// A mention of a lot or of one of its units.
 type Entry<'a> = (&'a Goods, &'a Mention, &'a Event);

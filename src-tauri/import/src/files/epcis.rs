@@ -15,7 +15,7 @@ use formats::epcis::{self, Finding};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::supply_chain::captured;
-use systems::supply_chain::formats::epcis::Json;
+use systems::supply_chain::epcis::Json;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records;

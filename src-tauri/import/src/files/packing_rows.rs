@@ -5,10 +5,10 @@ use super::field_values::{self, FieldValues};
 use super::questions::WEIGHTS;
 use super::rows::RowParser;
 use formats::cell_value::{self, ImportValue};
+use formats::decimal::Decimal as Exact;
 use formats::spelling::tokenize;
 use formats::values::{self, Decimal, DecimalMark};
 use formats::vocabulary::GRAM;
-use systems::customs::trade_documents::Decimal as Exact;
 use systems::shared::goods::Quantity;
 use trade::packing::types::{Dimensions, PackingRow};
 

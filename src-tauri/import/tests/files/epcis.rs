@@ -9,7 +9,7 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use systems::supply_chain::formats::epcis::{event_hash, parse};
+use systems::supply_chain::epcis::{event_hash, parse};
 
 const MAX_DOCUMENT_BYTES: usize = 1 << 20;
 

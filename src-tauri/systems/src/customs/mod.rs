@@ -1,5 +1,4 @@
-//! Customs: declarations by firms, decisions by authorities, consistency checks, duty calculation and official file
-//! formats.
+//! Customs: declarations by firms and decisions by authorities.
 //!
 //! A *filing* is one declaration about a shipment, made by its shipper, consignee, planner or current holder. It names
 //! the deciding authority. Shipment and filing then subscribe to each other, so decisions also propagate to the orders,
@@ -35,16 +34,10 @@
 //! People's Republic of China (2021), Articles 24 to 29; Administrative Reconsideration Law (2023), Article 20;
 //! UN/CEFACT Buy-Ship-Pay; requirements R45 to R47.
 
-pub mod checks;
-pub mod duty;
-pub mod formats;
-pub mod packs;
 pub mod parts;
 pub mod records;
 pub mod rules;
 pub mod state;
 #[cfg(test)]
 pub(crate) mod tests;
-pub mod trade_documents;
-pub mod valuation;
 pub mod view;

@@ -27,7 +27,7 @@ pub struct Violation {
 
 impl Violation {
     /// A violation of `rule` by `field`.
-    pub(crate) fn new(rule: &'static str, field: impl Into<String>) -> Self {
+    pub fn new(rule: &'static str, field: impl Into<String>) -> Self {
         Self {
             rule,
             field: field.into(),
@@ -41,7 +41,7 @@ impl Violation {
     }
 
     /// Adds a message argument.
-    pub(crate) fn with(mut self, name: &str, value: impl ToString) -> Self {
+    pub fn with(mut self, name: &str, value: impl ToString) -> Self {
         self.values.insert(name.to_owned(), value.to_string());
         self
     }

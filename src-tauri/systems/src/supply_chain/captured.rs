@@ -5,7 +5,7 @@
 //!
 //! Sources: EPCIS 2.0 and CBV 2.0 (GS1, June 2022), event hash in CBV 2.0, section 8.9.
 
-use super::formats::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summarise};
+use super::epcis::{EpcRef, EventSummary, Json, event_hash, parse, summarise};
 use super::records::EventCaptured;
 use crate::shared::context::{CommittedRecord, Context, Entry, RecordMeta, Result, Violation, require};
 use crate::shared::goods::{EventTime, LocalText};
@@ -41,7 +41,7 @@ pub fn record_from_text(text: &str) -> Option<EventCaptured> {
     let document = parse(text.as_bytes(), text.len()).ok()?;
     let event = match document.events() {
         // A single event parses as a document without an envelope.
-        [event] if document.kind() == super::formats::epcis::DocumentKind::SingleEvent => event,
+        [event] if document.kind() == super::epcis::DocumentKind::SingleEvent => event,
         _ => return None,
     };
     let summary = summarise(event, document.context());

@@ -25,7 +25,7 @@
 //! requirements R31 to R39.
 
 pub mod captured;
-pub mod formats;
+pub mod epcis;
 pub mod records;
 pub mod rules;
 pub mod state;

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use systems::supply_chain::formats::epcis::{
+use systems::supply_chain::epcis::{
     EpcisDocument, EpcisError, check_query, event_hash, parse, prehash, summarise, write,
 };
 

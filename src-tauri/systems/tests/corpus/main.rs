@@ -1,6 +1,5 @@
 //! Tests against the third-party data in `SEALROAD_CORPUS`.
 
-mod ceb;
 mod codes;
 mod epcis;
 mod trust;

@@ -8,11 +8,11 @@ use super::types::{GoodsToShip, PackingDraft, PackingInput, PackingRow, Pallets,
 use crate::sales;
 use base::convert::{any_language, parse_subject};
 use base::error::Result;
+use formats::decimal::Decimal;
 use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
 use ledger::Subject;
 use node::RowQuery;
-use systems::customs::trade_documents::Decimal;
 use systems::logistics::records::Leg;
 use systems::marketplace::records::Delivery;
 use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};

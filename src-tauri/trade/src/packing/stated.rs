@@ -3,9 +3,9 @@
 use super::rows::Cartons;
 use super::types::{Dimensions, UsualPacking};
 use base::error::Result;
+use formats::decimal::Decimal;
 use ledger::Subject;
 use serde::de::DeserializeOwned;
-use systems::customs::trade_documents::Decimal;
 use systems::shared::goods::Quantity;
 use workspace::query::amendment::private_fields;
 use workspace::query::pending::PendingView;

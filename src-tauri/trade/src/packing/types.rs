@@ -1,9 +1,9 @@
 //! Types for shipping an order: the packing as it is entered, and the packing list that results.
 
 use base::error::UserError;
+use formats::decimal::Decimal;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
-use systems::customs::trade_documents::Decimal;
 use systems::logistics::records::{Cargo, Leg};
 use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use ts_rs::TS;

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::io::Read;
 use systems::supply_chain::captured::record_from_text;
-use systems::supply_chain::formats::epcis::{Context, Json, canonical_decimal};
+use systems::supply_chain::epcis::{Context, Json, canonical_decimal};
 use systems::supply_chain::records::EventCaptured;
 
 /// The private field with the whole event.

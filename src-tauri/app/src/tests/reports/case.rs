@@ -2,9 +2,9 @@
 
 use super::samples::{buyer, local_text, order_subject, parse_time, pieces, place, record_id, seller};
 use customs::cases::report::{CustomsCase, Origin};
+use customs::trade_documents::{NamedParty, Persons};
 use print::letterhead::Letterhead;
 use systems::customs::records::{Decision, Declaration, FilingLine, Regime};
-use systems::customs::trade_documents::{NamedParty, Persons};
 use systems::customs::view::{
     FilingAppealView, FilingClockView, FilingDecisionView, FilingRequestView, FilingStatus, FilingVersionView,
     FilingView,

@@ -2,10 +2,10 @@
 //!
 //! They follow Annex B of Delegated Regulation (EU) 2015/2446 as we know it; its text was not available for a check.
 
+use crate::messages::eu::{DataSet, Declaration, Element};
 use Form::{Any, Codes, Country, Digits, Eori, Mask, Text};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use systems::customs::formats::eu::{DataSet, Declaration, Element};
 
 /// A data set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

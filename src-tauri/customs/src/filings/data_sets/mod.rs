@@ -8,11 +8,11 @@ pub(crate) mod review;
 pub(crate) mod wco;
 
 use super::types::DataElement;
+use crate::messages::eu::Declaration;
+use crate::messages::{self, Format, ParsedFiles};
+use crate::packs::Packs;
 use base::error::{Result, UserError};
 use std::borrow::Cow;
-use systems::customs::formats::eu::Declaration;
-use systems::customs::formats::{self, Format, ParsedFiles};
-use systems::customs::packs::Packs;
 
 /// Customs files, read for checking.
 pub struct CustomsFiles {
@@ -41,7 +41,7 @@ impl CustomsFiles {
             declarations.extend(declaration.map(|declaration| (name.to_owned(), declaration)));
         }
         let named = files.iter().zip(&plain).map(|(file, bytes)| (file.0, &**bytes));
-        let parsed = formats::read(&named.collect::<Vec<_>>())?;
+        let parsed = messages::read(&named.collect::<Vec<_>>())?;
         Ok(Self { parsed, declarations })
     }
 
@@ -60,7 +60,7 @@ impl CustomsFiles {
 
 /// The EU declaration in a file. Other files, and damaged JSON, are left to the readers that report them.
 fn parse_declaration(bytes: &[u8]) -> Result<Option<Declaration>> {
-    if bytes.len() > formats::MAX_FILE_BYTES {
+    if bytes.len() > messages::MAX_FILE_BYTES {
         return Ok(None);
     }
     let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
@@ -68,6 +68,6 @@ fn parse_declaration(bytes: &[u8]) -> Result<Option<Declaration>> {
         let text = std::str::from_utf8(bytes).map_err(|_| UserError::relayed("format.encoding"))?;
         return wco::read(text).map(Some);
     }
-    let is_json = formats::detect_format(bytes) == Some(Format::Eu);
+    let is_json = messages::detect_format(bytes) == Some(Format::Eu);
     Ok(is_json.then(|| serde_json::from_slice(bytes).ok()).flatten())
 }

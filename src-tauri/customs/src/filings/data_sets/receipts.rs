@@ -1,13 +1,13 @@
 //! Reads the receipts (回执) of China's cross-border e-commerce system, edition 202205. Signatures are not checked.
 
 use crate::filings::types::{AnsweredMessage, CustomsOutcome, CustomsReceipt};
+use crate::messages::MAX_FILE_BYTES;
+use crate::messages::xml::{self, Element};
 use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDateTime;
 use encoding_rs::{GB18030, UTF_8};
 use ledger::Time;
 use std::collections::BTreeSet;
-use systems::customs::formats::MAX_FILE_BYTES;
-use systems::customs::formats::xml::{self, Element};
 
 const BEIJING_OFFSET_MILLIS: i64 = 8 * 3_600_000;
 /// Characters kept of a remark, and of a number or status.

@@ -1,11 +1,11 @@
 //! Compares a declaration with a data set: which elements it lacks, and which have a wrong form.
 
 use super::elements::{self, Column, Form, Row, Values};
+use crate::checks::are_vague;
 use crate::filings::types::DataElement;
+use crate::messages::eu::Declaration;
+use crate::packs::Packs;
 use base::error::{ErrorCode, UserError};
-use systems::customs::checks::are_vague;
-use systems::customs::formats::eu::Declaration;
-use systems::customs::packs::Packs;
 use systems::shared::codes::is_eori;
 use systems::shared::places::country_name;
 

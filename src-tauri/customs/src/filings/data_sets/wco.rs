@@ -3,12 +3,12 @@
 //! Names and order of the elements are those of HMRC's profile. Codes are the EU's.
 
 use super::elements::{Values, element};
+use crate::messages::eu::{DataSet, Declaration, Element};
+use crate::messages::xml::{self, Element as Node};
 use base::error::{Result, UserError};
+use formats::decimal::Decimal;
 use quick_xml::escape::escape;
 use serde_json::{Value, json};
-use systems::customs::formats::eu::{DataSet, Declaration, Element};
-use systems::customs::formats::xml::{self, Element as Node};
-use systems::customs::trade_documents::Decimal;
 
 const NAMESPACE: &str = "urn:wco:datamodel:WCO:DEC-DMS:2";
 

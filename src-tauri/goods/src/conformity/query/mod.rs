@@ -10,12 +10,12 @@ use super::types::{
 };
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use formats::day::Day;
 use goods::Goods;
 use ledger::{Subject, Time};
 use node::RowQuery;
 use rules::Choices;
 use std::collections::BTreeSet;
-use systems::customs::trade_documents::Day;
 use systems::marketplace::state::Validity;
 use systems::shared::context::type_of;
 use systems::shared::places::country_name;

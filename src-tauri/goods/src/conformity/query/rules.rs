@@ -2,12 +2,12 @@
 
 use crate::conformity::types::{ConformityPack, ConformityRule, ConformityRules};
 use base::error::{ErrorCode, Result};
+use formats::day::Day;
 use formats::spelling::{is_han, tokenize};
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::Payload;
-use systems::customs::trade_documents::Day;
 use systems::shared::annotation::Annotation;
 use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;

@@ -1,0 +1,191 @@
+//! Classifies goods descriptions with the keyword lists of the rule packs: vague terms, kinds of goods and materials.
+
+use super::text::{SEPARATORS, contains_phrase, head_matches, head_phrase, tokenize};
+use crate::packs::{KeywordRules, MaterialCodes, RuleInfo};
+use std::collections::BTreeSet;
+use systems::marketplace::records::Material;
+
+type Phrases = Vec<Vec<String>>;
+
+/// Keywords for a kind of goods, with its tariff prefixes.
+struct KeywordRule<'a> {
+    rule: &'a RuleInfo,
+    keywords: Phrases,
+    unless: Phrases,
+    /// Whether the keyword must be the description's head noun, rather than any word in it.
+    head_only: bool,
+    never: &'a [String],
+    except: &'a [String],
+    tariff: &'a [String],
+}
+
+/// The keywords of the rule packs, normalised once for all lines.
+pub(super) struct Lexicon<'a> {
+    vague: BTreeSet<String>,
+    fillers: BTreeSet<String>,
+    keyword_rules: Vec<KeywordRule<'a>>,
+    materials: Vec<(Phrases, &'a MaterialCodes)>,
+    mixed: Phrases,
+}
+
+/// A tariff code that is for a different material than the goods.
+pub(super) struct MaterialMismatch<'a> {
+    /// The goods' main material.
+    pub(super) found: &'a MaterialCodes,
+    /// The material that the code is for; `None` if it is for any material but this one.
+    pub(super) wanted: Option<&'a MaterialCodes>,
+    /// Whether the material is known from production records, rather than from the description.
+    pub(super) known: bool,
+}
+
+fn tokenize_phrases(texts: &[String]) -> Phrases {
+    texts.iter().map(|text| singular_tokens(text)).collect()
+}
+
+/// The normalised words of a text.
+fn singular_tokens(text: &str) -> Vec<String> {
+    strip_plurals(tokenize(text))
+}
+
+fn has_prefix(code: &str, prefixes: &[String]) -> bool {
+    prefixes.iter().any(|prefix| code.starts_with(prefix.as_str()))
+}
+
+/// Strips the English plural `s`, so that lists need only one form.
+fn strip_plurals(mut words: Vec<String>) -> Vec<String> {
+    for word in words.iter_mut().filter(|word| word.len() > 2 && word.ends_with('s')) {
+        word.pop();
+    }
+    words
+}
+
+impl<'a> Lexicon<'a> {
+    pub(super) fn from_rules(rules: &'a KeywordRules) -> Self {
+        let folded = |texts: &[String]| {
+            texts
+                .iter()
+                .map(|text| singular_tokens(text).join(" "))
+                .collect::<Vec<_>>()
+        };
+        let goods = rules.goods.iter().map(|rule| KeywordRule {
+            rule: &rule.rule,
+            keywords: tokenize_phrases(&rule.words),
+            unless: tokenize_phrases(&rule.unless),
+            head_only: true,
+            never: &[],
+            except: &[],
+            tariff: &rule.tariff,
+        });
+        let kinds = rules.kinds.iter().map(|rule| KeywordRule {
+            rule: &rule.rule,
+            keywords: tokenize_phrases(&rule.words),
+            unless: tokenize_phrases(&rule.unless),
+            head_only: false,
+            never: &rule.never,
+            except: &rule.except,
+            tariff: &rule.tariff,
+        });
+        Self {
+            vague: rules.vague.iter().flat_map(|rule| folded(&rule.words)).collect(),
+            fillers: rules.vague.iter().flat_map(|rule| folded(&rule.fillers)).collect(),
+            keyword_rules: goods.chain(kinds).collect(),
+            materials: rules
+                .materials
+                .iter()
+                .map(|rule| (tokenize_phrases(&rule.words), rule))
+                .collect(),
+            mixed: tokenize_phrases(&rules.mixed),
+        }
+    }
+
+    /// Whether no part of a description identifies the goods.
+    pub(super) fn is_vague(&self, text: &str) -> bool {
+        let whole = singular_tokens(text);
+        if whole.concat().len() < 2 || self.vague.contains(&whole.join(" ")) {
+            return true;
+        }
+        let number = |word: &String| word.bytes().all(|byte| byte.is_ascii_digit());
+        text.split(SEPARATORS).all(|part| {
+            let words = singular_tokens(part);
+            let parts = words.split(|word| number(word) || self.fillers.contains(word));
+            parts
+                .into_iter()
+                .all(|part| part.is_empty() || self.vague.contains(&part.join(" ")))
+        })
+    }
+
+    /// The expected tariff prefixes and their rule, if `code` does not fit the described goods.
+    pub(super) fn tariff_mismatch(&self, text: &str, code: &str) -> Option<(&'a [String], &'a RuleInfo)> {
+        let (all, head_noun) = (singular_tokens(text), strip_plurals(head_phrase(text)));
+        let named = |names: &KeywordRule<'_>| {
+            let mentioned = |phrase: &Vec<String>| {
+                if names.head_only {
+                    head_matches(&head_noun, phrase)
+                } else {
+                    contains_phrase(&all, phrase)
+                }
+            };
+            names.keywords.iter().any(mentioned) && !names.unless.iter().any(|phrase| contains_phrase(&all, phrase))
+        };
+        let wrong = |names: &&KeywordRule<'_>| {
+            let excluded = names.head_only || has_prefix(code, names.never) && !has_prefix(code, names.except);
+            excluded && !has_prefix(code, names.tariff) && named(names)
+        };
+        self.keyword_rules
+            .iter()
+            .find(wrong)
+            .map(|names| (names.tariff, names.rule))
+    }
+
+    /// The mismatch, if `code` is for a different material than the goods.
+    pub(super) fn material_mismatch(
+        &self,
+        code: &str,
+        made_of: &[Material],
+        text: &str,
+    ) -> Option<MaterialMismatch<'a>> {
+        let wanted = self
+            .materials
+            .iter()
+            .map(|(_, rule)| *rule)
+            .find(|rule| has_prefix(code, &rule.tariff));
+        let known = self.main_material(made_of);
+        let found = known.or_else(|| self.sole_named_material(text))?;
+        let wrong = match wanted {
+            Some(wanted) => wanted.rule.id != found.rule.id,
+            None => has_prefix(code, &found.others),
+        };
+        wrong.then_some(MaterialMismatch {
+            found,
+            wanted,
+            known: known.is_some(),
+        })
+    }
+
+    /// The material that makes up more than half of the mass.
+    fn main_material(&self, made_of: &[Material]) -> Option<&'a MaterialCodes> {
+        let share = |phrases: &Phrases| -> u32 {
+            let of_it = |part: &&Material| {
+                part.name.texts().any(|name| {
+                    phrases
+                        .iter()
+                        .any(|phrase| contains_phrase(&singular_tokens(name), phrase))
+                })
+            };
+            made_of.iter().filter(of_it).map(|part| u32::from(part.percent)).sum()
+        };
+        self.materials
+            .iter()
+            .find(|(phrases, _)| share(phrases) > 50)
+            .map(|(_, rule)| *rule)
+    }
+
+    /// The only material that a description names.
+    fn sole_named_material(&self, text: &str) -> Option<&'a MaterialCodes> {
+        let words = singular_tokens(text);
+        let mentioned = |phrases: &Phrases| phrases.iter().any(|phrase| contains_phrase(&words, phrase));
+        let mut named = self.materials.iter().filter(|(phrases, _)| mentioned(phrases));
+        let (_, found) = named.next()?;
+        (named.next().is_none() && !mentioned(&self.mixed)).then_some(*found)
+    }
+}

@@ -1,0 +1,325 @@
+//! Calculates the landed cost of an import into the EU: duty, VAT and fees, each with its legal basis.
+//!
+//! Only charges in the rule packs are calculated. The user must look up the ordinary duty rate; until then the total is
+//! marked incomplete rather than guessed.
+
+pub mod modes;
+#[cfg(test)]
+mod tests;
+
+use crate::packs::{Confidence, Duty, DutyCalculation, Fee, FeeUnit, Packs, RuleInfo, VatRate, VatScheme};
+use crate::trade_documents::TradeDocuments;
+use crate::valuation::Cost;
+use formats::day::Day;
+use formats::decimal::Decimal;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::LocalText;
+use systems::shared::money::Bps;
+use ts_rs::TS;
+
+/// Goods on their way into the European Union. All amounts are euro cents.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct Consignment {
+    /// Country of destination, ISO 3166-1 alpha-2.
+    pub destination: String,
+    /// A consumer bought them at a distance.
+    pub consumer: bool,
+    /// How value added tax is paid, by its procedure code: `F48` with the purchase (IOSS), `F49` to the carrier, `F53` at the border.
+    pub vat: String,
+    /// Freight and insurance.
+    pub freight: i64,
+    /// The part of the freight incurred inside the EU; it bears VAT but no duty.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub inland: Option<i64>,
+    /// Packages.
+    pub packages: u32,
+    /// The goods.
+    pub goods: Vec<Goods>,
+}
+
+/// A line of goods.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(rename = "GoodsToLand", optional_fields)]
+pub struct Goods {
+    /// Tariff code, digits only.
+    pub tariff: String,
+    /// The description in the declaration.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// Country of origin, where it is declared.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub origin: Option<String>,
+    /// The value of the line without freight.
+    pub value: i64,
+    /// The ordinary rate of duty, if the user knows it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rate: Option<Bps>,
+}
+
+/// One duty, tax or fee, with its rule.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+#[ts(optional_fields)]
+pub struct Charge {
+    /// Its display name.
+    pub what: LocalText,
+    /// Euro cents; `None` as long as a rate is not known.
+    #[ts(type = "number | null")]
+    pub amount: Option<i64>,
+    /// For how many items or packages, where it is counted.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub count: Option<usize>,
+    /// At which rate, where it is a share.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rate: Option<Bps>,
+    /// Paid with the purchase, not at the border.
+    pub at_sale: bool,
+    /// The id of the rule in the rule packs.
+    pub rule: String,
+    /// The rule's legal source.
+    pub source: String,
+    /// The day the rule took effect.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub since: Option<Day>,
+    /// The day the source was last reviewed.
+    pub read: Day,
+    /// The confidence in the rule.
+    pub confidence: Confidence,
+}
+
+/// The landed cost of a consignment. All amounts are euro cents.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct LandedCost {
+    /// The goods.
+    pub goods: i64,
+    /// Freight and insurance.
+    pub freight: i64,
+    /// Duty, tax, fees.
+    pub charges: Vec<Charge>,
+    /// The sum of all known amounts.
+    pub total: i64,
+    /// Whether every amount is known; otherwise the total is a lower bound.
+    pub complete: bool,
+    /// Fees that may be due but are switched off in the rule packs, if there are any. The total lacks them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub unconfirmed: Option<Vec<Charge>>,
+}
+
+/// Calculates the landed cost of a consignment that arrives on `day`.
+#[must_use]
+pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> LandedCost {
+    let goods = saturating_sum(consignment.goods.iter().map(|line| line.value));
+    let small = packs
+        .eu
+        .low_value
+        .iter()
+        .any(|limit| limit.rule.is_in_force(day) && goods <= limit.cents);
+    let mut charges = duty_charges(consignment, goods, day, packs);
+    let before_tax = saturating_sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges)));
+    let open =
+        |scheme: &&VatScheme| scheme.rule.is_in_force(day) && (!scheme.low_value || small && consignment.consumer);
+    let mut schemes = packs.eu.vat_schemes.iter().filter(open).rev();
+    // If the requested VAT scheme does not apply, use the ordinary one, which is listed last.
+    let ordinary = schemes.next();
+    let scheme = schemes.find(|scheme| scheme.code == consignment.vat).or(ordinary);
+    charges.extend(scheme.map(|scheme| vat_charge(scheme, consignment, before_tax, day, packs)));
+    let mut unconfirmed = Vec::new();
+    if small {
+        charges.extend(fee_charges(consignment, true, day, packs));
+        unconfirmed = fee_charges(consignment, false, day, packs);
+    }
+    LandedCost {
+        goods,
+        freight: consignment.freight,
+        total: saturating_sum([goods, consignment.freight].into_iter().chain(known_amounts(&charges))),
+        complete: charges.iter().all(|charge| charge.amount.is_some()),
+        charges,
+        unconfirmed: (!unconfirmed.is_empty()).then_some(unconfirmed),
+    }
+}
+
+fn saturating_sum(cents: impl Iterator<Item = i64>) -> i64 {
+    cents.fold(0, i64::saturating_add)
+}
+
+fn known_amounts(charges: &[Charge]) -> impl Iterator<Item = i64> {
+    charges.iter().filter_map(|charge| charge.amount)
+}
+
+impl Charge {
+    fn from_rule(rule: &RuleInfo, what: &LocalText, amount: Option<i64>) -> Self {
+        Self {
+            what: what.clone(),
+            amount,
+            count: None,
+            rate: None,
+            at_sale: false,
+            rule: rule.id.clone(),
+            source: rule.source.clone(),
+            since: rule.from,
+            read: rule.read,
+            confidence: rule.confidence,
+        }
+    }
+}
+
+/// The key under which lines count as one item: tariff code, and description and origin if declared. Under IOSS only
+/// six digits of the code count.
+fn item_key(consignment: &Consignment, line: &Goods) -> (String, String, Option<String>) {
+    let digits = if consignment.vat == "F48" { 6 } else { 10 };
+    let description = line.description.as_deref().unwrap_or_default().to_lowercase();
+    let description = description.split_whitespace().collect::<Vec<_>>().join(" ");
+    (
+        line.tariff.chars().take(digits).collect(),
+        description,
+        line.origin.clone(),
+    )
+}
+
+fn count_items<'a>(consignment: &Consignment, lines: impl Iterator<Item = &'a Goods>) -> usize {
+    lines
+        .map(|line| item_key(consignment, line))
+        .collect::<BTreeSet<_>>()
+        .len()
+}
+
+/// Each line takes the first duty that applies; lines with the same duty are calculated together.
+fn duty_charges(consignment: &Consignment, goods: i64, day: Day, packs: &Packs) -> Vec<Charge> {
+    let mut lines: BTreeMap<usize, Vec<&Goods>> = BTreeMap::new();
+    for line in &consignment.goods {
+        let fits = |duty: &Duty| {
+            duty.rule.is_in_force(day)
+                && duty.up_to.is_none_or(|limit| goods <= limit)
+                && (consignment.consumer || !duty.consumers)
+                && !duty
+                    .except
+                    .iter()
+                    .any(|prefix| line.tariff.starts_with(prefix.as_str()))
+        };
+        if let Some(which) = packs.eu.duties.iter().position(fits) {
+            lines.entry(which).or_default().push(line);
+        }
+    }
+    let dutiable = consignment
+        .freight
+        .saturating_sub(consignment.inland.unwrap_or_default());
+    let charge = |(which, lines): (usize, Vec<&Goods>)| {
+        let duty = &packs.eu.duties[which];
+        let count = count_items(consignment, lines.iter().copied());
+        let amount = match duty.reckoning {
+            DutyCalculation::Free => Some(0),
+            DutyCalculation::PerItem(cents) => Some(per_unit_total(cents, count)),
+            DutyCalculation::ByTariff => lines.iter().try_fold(0_i64, |sum, line| {
+                Some(sum.saturating_add(ad_valorem_duty(line, dutiable, goods)?))
+            }),
+        };
+        let counted = matches!(duty.reckoning, DutyCalculation::PerItem(_)).then_some(count);
+        Charge {
+            count: counted,
+            ..Charge::from_rule(&duty.rule, &duty.name, amount)
+        }
+    };
+    lines.into_iter().map(charge).collect()
+}
+
+/// Ad valorem duty on a line. The customs value includes its share of the freight (Regulation (EU) No 952/2013, Article
+/// 71).
+fn ad_valorem_duty(line: &Goods, freight: i64, goods: i64) -> Option<i64> {
+    let freight =
+        Decimal::from_minor(freight, 0).pro_rata(Decimal::from_minor(line.value, 0), Decimal::from_minor(goods, 0));
+    Some(line.rate?.of(line.value.saturating_add(freight.to_minor(0)?)))
+}
+
+fn vat_charge(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Day, packs: &Packs) -> Charge {
+    let known = |rate: &&VatRate| rate.rule.is_in_force(day) && rate.country == consignment.destination;
+    let rate = packs.eu.vat_rates.iter().find(known).map(|rate| rate.rate);
+    Charge {
+        rate,
+        at_sale: scheme.at_sale,
+        ..Charge::from_rule(&scheme.rule, &scheme.name, rate.map(|rate| rate.of(taxed)))
+    }
+}
+
+/// The fees that are switched on, or those that are switched off.
+fn fee_charges(consignment: &Consignment, on: bool, day: Day, packs: &Packs) -> Vec<Charge> {
+    let here = |fee: &Fee| {
+        fee.country
+            .as_ref()
+            .is_none_or(|country| *country == consignment.destination)
+    };
+    let raised: Vec<&Fee> = packs
+        .eu
+        .fees
+        .iter()
+        .filter(|fee| fee.on == on && fee.rule.is_in_force(day) && here(fee))
+        .collect();
+    let replaced = |fee: &Fee| raised.iter().any(|other| fee.unless.as_ref() == Some(&other.rule.id));
+    let charge = |fee: &&Fee| {
+        let count = match fee.per {
+            FeeUnit::Item => count_items(consignment, consignment.goods.iter()),
+            FeeUnit::Package => usize::try_from(consignment.packages).unwrap_or(usize::MAX),
+            FeeUnit::Consignment => 1,
+        };
+        Charge {
+            count: Some(count),
+            ..Charge::from_rule(&fee.rule, &fee.name, Some(per_unit_total(fee.cents, count)))
+        }
+    };
+    raised.iter().filter(|fee| !replaced(fee)).map(charge).collect()
+}
+
+fn per_unit_total(cents: i64, count: usize) -> i64 {
+    cents.saturating_mul(i64::try_from(count).unwrap_or(i64::MAX))
+}
+
+impl Consignment {
+    /// Whether the destination is an EU member state; the rule packs cover no other duties.
+    #[must_use]
+    pub fn enters_eu(&self, packs: &Packs) -> bool {
+        packs.eu.vat_rates.iter().any(|rate| rate.country == self.destination)
+    }
+
+    /// Builds a consignment from a declaration in euros. The duty rates must still be supplied.
+    #[must_use]
+    pub fn from_documents(documents: &TradeDocuments) -> Option<Self> {
+        let declaration = documents.declaration.as_ref()?;
+        let all = || {
+            declaration
+                .lines
+                .iter()
+                .flat_map(|line| &line.procedures)
+                .chain(&declaration.procedures)
+        };
+        let vat = all().find(|code| matches!(code.as_str(), "F48" | "F49" | "F53"));
+        let euros = declaration.currency.as_deref() == Some("EUR");
+        let goods = declaration.lines.iter().filter(|_| euros).map(|line| {
+            Some(Goods {
+                tariff: line.tariff.clone()?,
+                description: line.description.clone(),
+                origin: line.origin.clone(),
+                value: line.total?.to_minor(2)?,
+                rate: None,
+            })
+        });
+        let inland = declaration.adjustments.iter().flatten();
+        let inland = inland.filter(|step| matches!(step.cost, Cost::OnCarriage | Cost::Unloading));
+        let inland = Decimal::ZERO - inland.map(|step| step.amount).sum();
+        let freight = match declaration.customs_value.zip(declaration.goods) {
+            Some((value, goods)) => value - goods + inland,
+            None => declaration.freight.unwrap_or_default() + declaration.insurance.unwrap_or_default(),
+        };
+        Some(Self {
+            destination: declaration.destination.clone()?,
+            consumer: declaration.is_for_consumer(),
+            vat: vat.map_or("F53", String::as_str).to_owned(),
+            freight: freight.to_minor(2)?,
+            inland: inland.to_minor(2).filter(|inland| *inland != 0),
+            packages: declaration.packages.unwrap_or(1),
+            goods: goods.collect::<Option<Vec<_>>>().filter(|goods| !goods.is_empty())?,
+        })
+    }
+}

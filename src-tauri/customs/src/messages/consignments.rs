@@ -1,0 +1,113 @@
+//! Groups imported documents into consignments by their reference numbers.
+
+use crate::trade_documents::{DeclarationDocument, Order, Payment, TradeDocuments, Waybill};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The documents read so far, of any number of consignments.
+#[derive(Default)]
+pub(super) struct CollectedDocuments {
+    pub(super) declarations: Vec<DeclarationDocument>,
+    pub(super) orders: Vec<Order>,
+    /// Each with its transaction number at the payment provider.
+    pub(super) payments: Vec<(Option<String>, Payment)>,
+    pub(super) waybills: Vec<Waybill>,
+}
+
+impl CollectedDocuments {
+    /// Makes one consignment per declaration, and one per document that no declaration refers to. Of referenced
+    /// documents with the same number the last counts, as with corrected messages.
+    pub(super) fn into_consignments(self) -> Vec<TradeDocuments> {
+        // At most one of each means a single consignment: differing numbers should become findings, not split it.
+        let counts = [
+            self.declarations.len(),
+            self.orders.len(),
+            self.waybills.len(),
+            self.payments_by_order().len(),
+        ];
+        if counts.iter().all(|count| *count <= 1) {
+            return self.into_single_consignment().into_iter().collect();
+        }
+        let orders = index_by(&self.orders, |order| order.number.as_deref());
+        let waybills = index_by(&self.waybills, |waybill| waybill.number.as_deref());
+        let carried = index_by(&self.waybills, |waybill| waybill.order.as_deref());
+        let mut payments = self.payments_by_order();
+
+        let ordered =
+            |declared: &DeclarationDocument| declared.order.as_deref().and_then(|number| orders.get(number).copied());
+        let declared = self
+            .declarations
+            .iter()
+            .map(|document| (Some(document), ordered(document)));
+        let named: BTreeSet<Option<&str>> = self
+            .declarations
+            .iter()
+            .map(|document| document.order.as_deref())
+            .collect();
+        let loose = |order: &&Order| order.number.is_none() || !named.contains(&order.number.as_deref());
+        let loose = self.orders.iter().filter(loose).map(|order| (None, Some(order)));
+
+        let (mut all, mut used, mut settled) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+        for (declaration, order) in declared.chain(loose) {
+            let number = declaration.map_or(order.and_then(|order| order.number.as_deref()), |document| {
+                document.order.as_deref()
+            });
+            let document = declaration.and_then(|document| document.transport_document.as_deref());
+            let waybill = document.and_then(|document| waybills.get(document));
+            let waybill = waybill.or_else(|| carried.get(number?)).copied();
+            used.extend(waybill.and_then(|waybill| waybill.number.as_deref()));
+            settled.extend(number);
+            all.push(TradeDocuments {
+                declaration: declaration.cloned(),
+                orders: order.cloned().into_iter().collect(),
+                waybill: waybill.cloned(),
+                payments: number
+                    .and_then(|number| payments.get(number).cloned())
+                    .unwrap_or_default(),
+                ..TradeDocuments::default()
+            });
+        }
+        let unused = |waybill: &&Waybill| waybill.number.as_deref().is_none_or(|number| !used.contains(number));
+        all.extend(self.waybills.iter().filter(unused).map(|waybill| TradeDocuments {
+            waybill: Some(waybill.clone()),
+            ..TradeDocuments::default()
+        }));
+        payments.retain(|order, _| !settled.contains(order));
+        all.extend(payments.into_values().map(|payments| TradeDocuments {
+            payments,
+            ..TradeDocuments::default()
+        }));
+        all
+    }
+
+    fn into_single_consignment(self) -> Option<TradeDocuments> {
+        let payments = self.payments_by_order().into_values().flatten().collect();
+        let documents = TradeDocuments {
+            payments,
+            declaration: self.declarations.into_iter().next(),
+            orders: self.orders,
+            waybill: self.waybills.into_iter().next(),
+            ..TradeDocuments::default()
+        };
+        (documents != TradeDocuments::default()).then_some(documents)
+    }
+
+    /// Payments grouped by order, deduplicated by transaction number.
+    fn payments_by_order(&self) -> BTreeMap<&str, Vec<Payment>> {
+        let (mut numbers, mut orders) = (BTreeSet::new(), BTreeMap::<&str, Vec<Payment>>::new());
+        for (number, payment) in &self.payments {
+            if number.as_ref().is_none_or(|number| numbers.insert(number)) {
+                let order = payment.order.as_deref().unwrap_or_default();
+                orders.entry(order).or_default().push(payment.clone());
+            }
+        }
+        orders
+    }
+}
+
+/// Indexes documents by a number; the last duplicate wins.
+fn index_by<'a, T>(documents: &'a [T], number: impl Fn(&'a T) -> Option<&'a str>) -> BTreeMap<&'a str, &'a T> {
+    documents
+        .iter()
+        .filter_map(|document| Some((number(document)?, document)))
+        .collect()
+}

@@ -1,0 +1,236 @@
+//! Reads and writes EU import declarations, H7 and H1, as data elements: legal number, value and source record.
+//!
+//! No published format is accepted by all member states, so this is our own, described in docs/customs.md; the
+//! declarant copies from it into the national system. Elements are numbered as in Annex B of Delegated Regulation (EU)
+//! 2015/2446. Fields without a data element are included unnumbered, because the checks need them.
+
+use super::consignments::CollectedDocuments;
+use super::field_paths::{field_at, set_field};
+use super::{FormatError, excerpt};
+use crate::trade_documents::{DeclarationDocument, DeclaredLine, TradeDocuments};
+use ledger::Hash;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use systems::customs::records::Regime;
+use ts_rs::TS;
+
+/// The maximum file size in bytes, enough for a thousand lines of goods.
+const MAX_FILE_BYTES: usize = 4 << 20;
+
+/// A declaration, element by element.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(rename = "EuDeclaration")]
+pub struct Declaration {
+    /// Which elements it has.
+    pub data_set: DataSet,
+    /// The header elements.
+    pub elements: Vec<Element>,
+    /// Elements of each line of goods.
+    pub items: Vec<Vec<Element>>,
+}
+
+/// A column of Annex B.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[ts(rename = "EuDataSet")]
+pub enum DataSet {
+    /// Consignments of low value.
+    H7,
+    /// Release for free circulation.
+    H1,
+}
+
+/// A data element.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(rename = "EuElement")]
+pub struct Element {
+    /// Its number: `18 05`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub element: Option<String>,
+    /// The name of the document field: `description`.
+    pub name: String,
+    /// Its value.
+    pub value: Value,
+    /// The record that the value comes from.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional, type = "string")]
+    pub record: Option<Hash>,
+}
+
+/// Field, its element number in H7 and in H1 (empty if none), and the field of another document that it repeats.
+pub(super) type ElementMapping = (&'static str, &'static str, &'static str, &'static str);
+
+#[rustfmt::skip]
+pub(super) const HEADER_ELEMENTS: &[ElementMapping] = &[
+    ("number", "12 09", "12 09", ""),
+    ("date", "", "", ""),
+    ("order", "12 08", "12 08", "orders.0.number"),
+    ("transport_document", "12 05", "12 05", "waybill.number"),
+    ("exporter.name", "13 01 016", "13 01 016", "orders.0.seller.name"),
+    ("exporter.number", "13 01 017", "13 01 017", "orders.0.seller.number"),
+    ("exporter.address", "13 01 018", "13 01 018", "orders.0.seller.address"),
+    ("consignee.name", "13 04 016", "13 04 016", "orders.0.consignee.name"),
+    ("consignee.number", "13 04 017", "13 04 017", "orders.0.consignee.number"),
+    ("consignee.address", "13 04 018", "13 04 018", "orders.0.consignee.address"),
+    ("consumer", "", "", ""),
+    ("ioss", "13 16 034", "13 16 034", ""),
+    ("procedures", "11 10", "11 10", ""),
+    ("destination", "", "16 03", ""),
+    ("currency", "14 14", "14 05", "orders.0.currency"),
+    ("rate", "", "14 09", ""),
+    ("goods", "14 14", "14 06", "orders.0.goods"),
+    ("freight", "14 15", "14 04", "waybill.freight"),
+    ("insurance", "14 15", "14 04", "waybill.insurance"),
+    ("incoterm", "", "14 01", "orders.0.incoterm"),
+    ("adjustments", "", "14 04", ""),
+    ("customs_value", "", "", ""),
+    ("gross", "18 04", "18 04", "waybill.gross"),
+    ("net", "", "18 01", ""),
+    ("packages", "18 06 004", "18 06 004", "waybill.packages"),
+    ("package_kind", "", "18 06 003", "waybill.package_kind"),
+];
+
+pub(super) const LINE_ELEMENTS: &[ElementMapping] = &[
+    ("number", "11 03", "11 03", ""),
+    ("item", "", "", ""),
+    ("tariff", "18 09", "18 09", ""),
+    ("description", "18 05", "18 05", ""),
+    ("origin", "16 08", "16 08", ""),
+    ("quantity", "", "", ""),
+    ("unit", "", "", ""),
+    ("measures", "18 02", "18 02", ""),
+    ("price", "", "", ""),
+    ("total", "14 14", "14 08", ""),
+    ("customs_value", "", "", ""),
+    ("currency", "14 14", "14 05", ""),
+    ("net", "", "18 01", ""),
+    ("gross", "18 04", "18 04", ""),
+    ("procedures", "11 10", "11 10", ""),
+    ("certificates", "12 03", "12 03", ""),
+    ("merchant", "12 03 C127", "12 03 C127", ""),
+    ("manufacturer", "12 03 C128", "12 03 C128", ""),
+    ("standard", "12 03 C129", "12 03 C129", ""),
+    ("no_standard", "12 04 Y081", "12 04 Y081", ""),
+];
+
+/// The element number for a field of the declaration or of one of its lines.
+pub(super) fn element_number(regime: Regime, is_line: bool, name: &str) -> Option<&'static str> {
+    let mut rows = if is_line { LINE_ELEMENTS } else { HEADER_ELEMENTS }.iter();
+    let (_, h7, h1, _) = rows.find(|row| row.0 == name)?;
+    let number = if regime == Regime::EuH7 { h7 } else { h1 };
+    (!number.is_empty()).then_some(*number)
+}
+
+/// The declaration of a consignment, element by element.
+///
+/// # Errors
+/// If there is none for the EU.
+pub fn write(documents: &TradeDocuments) -> Result<Declaration, FormatError> {
+    let declared = documents.declaration.as_ref();
+    let data_set = match declared.and_then(|document| document.regime) {
+        Some(Regime::EuH7) => DataSet::H7,
+        Some(Regime::EuH1) => DataSet::H1,
+        _ => return Err(FormatError::new("format.regime", "declaration.regime")),
+    };
+    let cells = serde_json::to_value(documents).unwrap_or_default();
+    let elements = |rows: &[ElementMapping], path: &str, related: &[String]| {
+        let element = |(name, h7, h1, other): &ElementMapping| {
+            let value = field_at(&cells, &format!("{path}.{name}")).filter(|value| **value != json!([]))?;
+            let code = if data_set == DataSet::H7 { h7 } else { h1 };
+            // A value that another document also has is attributed to that document's record.
+            let others = related
+                .iter()
+                .map(|twin| format!("{twin}.{name}"))
+                .chain([(*other).to_owned()]);
+            let mut first = others.filter(|other| field_at(&cells, other) == Some(value));
+            let record = first.find_map(|other| documents.source_record(&other));
+            Some(Element {
+                element: (!code.is_empty()).then(|| (*code).to_owned()),
+                name: (*name).to_owned(),
+                value: value.clone(),
+                record: record.or_else(|| documents.source_record(path)),
+            })
+        };
+        rows.iter().filter_map(element).collect()
+    };
+    let lines = declared.map_or(&[][..], |document| &document.lines);
+    let item = |(at, line)| {
+        elements(
+            LINE_ELEMENTS,
+            &format!("declaration.lines.{at}"),
+            &related_paths(documents, line),
+        )
+    };
+    Ok(Declaration {
+        data_set,
+        elements: elements(HEADER_ELEMENTS, "declaration", &[]),
+        items: lines.iter().enumerate().map(item).collect(),
+    })
+}
+
+/// The paths of a line's goods in other documents: production records first, then orders.
+fn related_paths(documents: &TradeDocuments, line: &DeclaredLine) -> Vec<String> {
+    let same = |item: &Option<String>| item.is_some() && *item == line.item;
+    let packed = documents.packed.iter().enumerate().filter(|(_, lot)| same(&lot.item));
+    let packed = packed.map(|(at, _)| format!("packed.{at}"));
+    let orders = documents.orders.iter().enumerate().flat_map(|(order, document)| {
+        let lines = document.lines.iter().enumerate().filter(|(_, line)| same(&line.item));
+        lines.map(move |(at, _)| format!("orders.{order}.lines.{at}"))
+    });
+    packed.chain(orders).collect()
+}
+
+/// Collects the declaration in a file; returns the elements that were skipped.
+pub(super) fn read(text: &str, collected: &mut CollectedDocuments) -> Result<Vec<FormatError>, FormatError> {
+    if text.len() > MAX_FILE_BYTES {
+        return Err(FormatError::new("format.large", ""));
+    }
+    let broken = |error: serde_json::Error| FormatError::new("format.broken", "").with("line", error.line());
+    let declaration: Declaration = serde_json::from_str(text).map_err(broken)?;
+    let mut deviations = Vec::new();
+    let lines = (0..).zip(&declaration.items);
+    let lines = lines.map(|(at, item)| read_fields(item, LINE_ELEMENTS, &format!("items.{at}"), &mut deviations));
+    let lines: Vec<DeclaredLine> = lines.collect();
+    collected.declarations.push(DeclarationDocument {
+        regime: Some(match declaration.data_set {
+            DataSet::H7 => Regime::EuH7,
+            DataSet::H1 => Regime::EuH1,
+        }),
+        lines,
+        ..read_fields(&declaration.elements, HEADER_ELEMENTS, "elements", &mut deviations)
+    });
+    Ok(deviations)
+}
+
+/// Builds a document from these elements. Unknown or invalid ones are skipped and reported.
+fn read_fields<T: DeserializeOwned + Default>(
+    elements: &[Element],
+    rows: &[ElementMapping],
+    path: &str,
+    deviations: &mut Vec<FormatError>,
+) -> T {
+    let mut document = json!({});
+    for element in elements {
+        let known = rows.iter().any(|(name, h7, h1, _)| {
+            let codes = element.element.as_deref().is_none_or(|code| code == *h7 || code == *h1);
+            *name == element.name && codes
+        });
+        let mut alone = json!({});
+        if known {
+            set_field(&mut alone, &element.name, element.value.clone());
+        }
+        let field = || format!("{path}.{}", excerpt(&element.name));
+        if !known {
+            deviations.push(FormatError::new("format.unexpected", field()));
+        } else if serde_json::from_value::<T>(alone).is_err() {
+            let error = FormatError::new("format.value", field());
+            deviations.push(error.with("found", excerpt(&element.value.to_string())));
+        } else {
+            set_field(&mut document, &element.name, element.value.clone());
+        }
+    }
+    serde_json::from_value(document).unwrap_or_default()
+}

@@ -1,0 +1,280 @@
+//! Converts an invoice price to the customs value: FOB in China, the value at the border in the EU.
+//!
+//! The Incoterm determines which costs the invoice includes. Dutiable costs that the invoice lacks are added;
+//! non-dutiable costs that it includes are subtracted. A cost that the Incoterm implies is never assumed to be zero
+//! when it was not entered.
+//!
+//! Sources: Incoterms 2020, articles A9 and B9; Regulation (EU) No 952/2013, Articles 70 to 72; CEB 202205, `goodsValue` and `price`.
+
+#[cfg(test)]
+mod tests;
+
+use crate::trade_documents::DeclarationDocument;
+use formats::decimal::{Decimal, apportion};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::customs::records::Regime;
+use systems::shared::money::minor_digits;
+use systems::shared::order_terms::Incoterm;
+use ts_rs::TS;
+
+/// A cost incurred between the seller's premises and the buyer's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+#[ts(rename = "ValuationCost")]
+pub enum Cost {
+    /// Freight and insurance that the invoice lists beside the goods. It is never entered as a cost.
+    InvoicedFreight,
+    /// Transport to the place of export, and export clearance.
+    PreCarriage,
+    /// Loading and handling at the place of export.
+    Loading,
+    /// Freight from there to the border of the EU.
+    Freight,
+    /// Transport insurance.
+    Insurance,
+    /// Transport after entry into the EU (Article 72(a)).
+    OnCarriage,
+    /// Unloading at the destination.
+    Unloading,
+    /// Import duties and taxes (Article 72(f)).
+    Duties,
+    /// Selling commissions, packing, assists and royalties that the price lacks (Article 71(1)(a) to (d)).
+    Additions,
+    /// Assembly after import, interest and buying commissions in the price (Article 72(b) to (e) and (g)).
+    Deductions,
+}
+
+/// The costs that a user enters, in the order of the journey.
+const ENTERED_COSTS: [Cost; 9] = [
+    Cost::PreCarriage,
+    Cost::Loading,
+    Cost::Freight,
+    Cost::Insurance,
+    Cost::OnCarriage,
+    Cost::Unloading,
+    Cost::Duties,
+    Cost::Additions,
+    Cost::Deductions,
+];
+
+/// Amounts by cost, in the currency of the declared values.
+pub type Costs = BTreeMap<Cost, Decimal>;
+
+/// The private field `valuation` of a declaration.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Terms {
+    /// Without it the Incoterm of the orders applies.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub incoterm: Option<Incoterm>,
+    /// The costs that were entered.
+    pub costs: Costs,
+}
+
+/// The valuation basis that a customs regime requires.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+#[ts(rename = "ValuationBasis")]
+pub enum Basis {
+    /// Free on board at the place of export.
+    Fob,
+    /// At the place where the goods enter the EU.
+    EuBorder,
+}
+
+/// A cost that is added to the invoice or subtracted from it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+#[ts(rename = "ValuationStep")]
+pub struct Step {
+    /// The kind of cost.
+    pub cost: Cost,
+    /// Whether the cost is subtracted rather than added.
+    pub subtract: bool,
+    /// Null if it was not entered or is not a valid amount in this currency.
+    pub amount: Option<Decimal>,
+    /// The value cannot be calculated without it.
+    pub required: bool,
+}
+
+/// A signed step, as listed in the declaration's data elements.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(rename = "ValueAdjustment")]
+pub struct Adjustment {
+    /// The kind of cost.
+    pub cost: Cost,
+    /// Negative if it is subtracted.
+    pub amount: Decimal,
+}
+
+/// The calculation: goods plus invoiced freight, then the steps.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct Valuation {
+    /// The valuation basis.
+    pub basis: Basis,
+    /// The Incoterm of the invoice.
+    pub incoterm: Incoterm,
+    /// ISO 4217 code of all amounts.
+    pub currency: String,
+    /// The invoice price of the goods.
+    pub goods: Decimal,
+    /// Freight and insurance that the invoice lists beside them.
+    pub invoiced_freight: Decimal,
+    /// Every cost that can change the value under this Incoterm.
+    pub steps: Vec<Step>,
+    /// Null while a required cost is missing, or if the deductions leave nothing.
+    pub value: Option<Decimal>,
+    /// The value of each line, in proportion to its price. They add up to the value exactly.
+    pub lines: Vec<Decimal>,
+}
+
+impl Basis {
+    /// None for H7, which declares the intrinsic value (Delegated Regulation (EU) 2015/2446, Article 1(48)).
+    #[must_use]
+    pub const fn for_regime(regime: Regime) -> Option<Self> {
+        match regime {
+            Regime::EuH7 => None,
+            Regime::EuH1 => Some(Self::EuBorder),
+            Regime::Cn9610 | Regime::Cn9710 | Regime::Cn9810 | Regime::Cn0110 | Regime::Cn1210 => Some(Self::Fob),
+        }
+    }
+
+    fn includes(self, cost: Cost) -> bool {
+        match cost {
+            Cost::PreCarriage | Cost::Loading => true,
+            Cost::Freight | Cost::Insurance | Cost::Additions => self == Self::EuBorder,
+            Cost::Deductions => self == Self::Fob,
+            Cost::InvoicedFreight | Cost::OnCarriage | Cost::Unloading | Cost::Duties => false,
+        }
+    }
+}
+
+/// Whether the seller bears a cost, so that the invoice includes it.
+const fn seller_pays(incoterm: Incoterm, cost: Cost) -> bool {
+    use Incoterm::{CIF, CIP, DAP, DDP, DPU, EXW, FAS, FCA, FOB};
+    match cost {
+        Cost::PreCarriage => !matches!(incoterm, EXW | FCA),
+        Cost::Loading => !matches!(incoterm, EXW | FCA | FAS),
+        Cost::Freight | Cost::OnCarriage => !matches!(incoterm, EXW | FCA | FAS | FOB),
+        Cost::Insurance => matches!(incoterm, CIF | CIP | DAP | DPU | DDP),
+        Cost::Unloading => matches!(incoterm, DPU),
+        Cost::Duties => matches!(incoterm, DDP),
+        Cost::InvoicedFreight | Cost::Deductions => true,
+        Cost::Additions => false,
+    }
+}
+
+fn valuation_steps(basis: Basis, incoterm: Incoterm, invoiced: Decimal, costs: &Costs, digits: u32) -> Vec<Step> {
+    let carriage = [Cost::Freight, Cost::Insurance, Cost::OnCarriage];
+    // An invoice that itemises freight and insurance gives the amount to subtract for FOB, unless the actual costs are
+    // entered.
+    let itemised =
+        basis == Basis::Fob && invoiced > Decimal::ZERO && !carriage.iter().any(|cost| costs.contains_key(cost));
+    // Under the E and F terms freight is the buyer's, also where the seller advances it.
+    let advanced = invoiced > Decimal::ZERO && !seller_pays(incoterm, Cost::Freight);
+    let invoiced = (itemised || advanced).then_some(Step {
+        cost: Cost::InvoicedFreight,
+        subtract: true,
+        amount: Some(invoiced),
+        required: true,
+    });
+    let step = |cost: Cost| {
+        let implied = match cost {
+            Cost::Additions | Cost::Deductions => false,
+            Cost::Freight | Cost::Insurance => !itemised,
+            // FOB needs no split at the border, and the port of CFR and CIF is usually the place of entry.
+            Cost::OnCarriage => basis == Basis::EuBorder && !matches!(incoterm, Incoterm::CFR | Incoterm::CIF),
+            _ => true,
+        };
+        let entered = costs.get(&cost).copied();
+        Step {
+            cost,
+            subtract: seller_pays(incoterm, cost),
+            amount: entered.filter(|amount| *amount >= Decimal::ZERO && amount.rounded(digits) == *amount),
+            required: implied || entered.is_some(),
+        }
+    };
+    let differ = ENTERED_COSTS
+        .into_iter()
+        .filter(|cost| seller_pays(incoterm, *cost) != basis.includes(*cost));
+    invoiced.into_iter().chain(differ.map(step)).collect()
+}
+
+impl Valuation {
+    /// None where the regime needs no conversion, or the Incoterm or the price of a line is not known.
+    #[must_use]
+    pub fn from_declared(declared: &DeclarationDocument) -> Option<Self> {
+        let (basis, incoterm) = (Basis::for_regime(declared.regime?)?, declared.incoterm?);
+        let currency = declared.currency.clone()?;
+        let digits = u32::from(minor_digits(&currency));
+        let prices: Vec<Decimal> = declared.lines.iter().map(|line| line.total).collect::<Option<_>>()?;
+        let invoiced_freight = declared.freight.unwrap_or_default();
+        let costs = declared.costs.clone().unwrap_or_default();
+        let mut valuation = Self {
+            basis,
+            incoterm,
+            currency,
+            goods: prices.iter().copied().sum(),
+            invoiced_freight,
+            steps: valuation_steps(basis, incoterm, invoiced_freight, &costs, digits),
+            value: None,
+            lines: Vec::new(),
+        };
+        let adjusted: Decimal = valuation.adjustments().iter().map(|step| step.amount).sum();
+        let value = valuation.goods + invoiced_freight + adjusted;
+        if valuation.missing_costs().next().is_none() && (value > Decimal::ZERO || value == valuation.goods) {
+            valuation.value = Some(value);
+            valuation.lines = apportion(value, &prices, digits);
+        }
+        Some(valuation)
+    }
+
+    /// The required costs that have no amount.
+    pub fn missing_costs(&self) -> impl Iterator<Item = Cost> {
+        let missing = self.steps.iter().filter(|step| step.required && step.amount.is_none());
+        missing.map(|step| step.cost)
+    }
+
+    /// The sum of the steps for these costs; none if none of them has an amount.
+    #[must_use]
+    pub fn sum_of(&self, costs: &[Cost]) -> Option<Decimal> {
+        let steps = self.steps.iter().filter(|step| costs.contains(&step.cost));
+        steps.filter_map(|step| step.amount).reduce(|sum, amount| sum + amount)
+    }
+
+    fn adjustments(&self) -> Vec<Adjustment> {
+        let signed = |step: &Step| {
+            let amount = step.amount.filter(|amount| *amount != Decimal::ZERO)?;
+            Some(Adjustment {
+                cost: step.cost,
+                amount: if step.subtract { Decimal::ZERO - amount } else { amount },
+            })
+        };
+        self.steps.iter().filter_map(signed).collect()
+    }
+}
+
+impl DeclarationDocument {
+    /// Fills in the customs value, if it can be calculated.
+    #[must_use]
+    pub fn with_customs_value(mut self) -> Self {
+        if let Some(valuation) = Valuation::from_declared(&self).filter(|valuation| valuation.value.is_some()) {
+            self.customs_value = valuation.value;
+            self.adjustments = Some(valuation.adjustments());
+            for (line, value) in self.lines.iter_mut().zip(valuation.lines) {
+                line.customs_value = Some(value);
+            }
+        }
+        self
+    }
+}
+
+impl Cost {
+    /// The cost's field path in the trade documents: `declaration.costs.on-carriage`.
+    #[must_use]
+    pub fn field_path(self) -> String {
+        let name = serde_json::json!(self);
+        format!("declaration.costs.{}", name.as_str().unwrap_or_default())
+    }
+}

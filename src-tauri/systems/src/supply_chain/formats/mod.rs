@@ -1,3 +1,0 @@
-//! Readers and writers of external supply-chain document formats.
-
-pub mod epcis;
