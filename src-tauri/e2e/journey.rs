@@ -78,7 +78,7 @@ async fn run_journey(language: Language) -> TestResult {
     desktop.click("nav-home").await?;
     desktop.wait_for("home-now").await?;
     // The goods are delivered, and the trade goes on.
-    let next = translation("home", language, "home.entries.thread.count")?;
+    let next = translation("app/home", language, "home.entries.thread.count")?;
     desktop.wait_for_text("thread", &next).await?;
     assert_evidence_accepted(&desktop, folder.path(), &evidence, language).await?;
     desktop.screenshot(&format!("journey-{}", language.tag())).await?;
@@ -114,7 +114,7 @@ pub async fn act_as(desktop: &Desktop, party_index: usize) -> TestResult {
 async fn perform_step(desktop: &Desktop, step: &TourStep, language: Language) -> TestResult {
     act_as(desktop, step.party_index).await?;
     desktop.click("nav-home").await?;
-    let prompt = translation("home", language, &format!("home.entries.thread.{}", step.code))?;
+    let prompt = translation("app/home", language, &format!("home.entries.thread.{}", step.code))?;
     desktop.wait_for_text("thread", &prompt).await?;
     desktop.click("thread-go").await?;
     desktop.wait_for(&format!("form-{}", step.kind)).await?;
@@ -143,7 +143,7 @@ pub async fn export_evidence(desktop: &Desktop) -> Result<Vec<u8>, Box<dyn Error
 
 async fn assert_evidence_accepted(desktop: &Desktop, folder: &Path, evidence: &[u8], language: Language) -> TestResult {
     let verdict_text = verify_file(desktop, folder, "evidence.json", evidence, "accepted").await?;
-    let accepted = translation("verify", language, "check.verdict.accepted")?;
+    let accepted = translation("goods/verify", language, "check.verdict.accepted")?;
     assert!(
         verdict_text.starts_with(&accepted),
         "{verdict_text:?} does not begin with {accepted:?}"
@@ -166,7 +166,7 @@ async fn assert_tampered_evidence_refused(
     let digit = at.ok_or("the evidence names no packages")? + three.len() - 1;
     evidence[digit] ^= 1;
     let verdict_text = verify_file(desktop, folder, "flipped.json", &evidence, "refused").await?;
-    let accepted = translation("verify", language, "check.verdict.accepted")?;
+    let accepted = translation("goods/verify", language, "check.verdict.accepted")?;
     assert!(!verdict_text.contains(&accepted), "{verdict_text:?}");
     assert_eq!(desktop.count(FAILED_CHECKS).await?, 1, "one check says what is wrong");
     Ok(())

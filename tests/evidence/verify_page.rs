@@ -38,7 +38,7 @@ const TIMED_RUNS: usize = 7;
 
 /// The page's messages in one language.
 fn load_messages(language: &str) -> BTreeMap<String, String> {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../locales/{language}/verifier.json"));
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../locales/{language}/goods/verifier.json"));
     serde_json::from_slice(&fs::read(file).unwrap()).unwrap()
 }
 

@@ -394,7 +394,7 @@ pub mod state_variants_stay_private {
     /// Computes a record's effects.
     const EFFECTS_FILE: &str = "src-tauri/app/src/record_effects.rs";
     /// Renders them.
-    const EFFECTS_UI_FILE: &str = "ui/src/features/ledger/RecordEffects.tsx";
+    const EFFECTS_UI_FILE: &str = "ui/src/features/app/ledger/RecordEffects.tsx";
     const STATES_EXAMPLE: (&str, &str) = (
         STATES_FILE,
         "use crate::logistics::state::ShipmentState;\nstates! {\n    Shipment(ShipmentState, Box<ShipmentState>) = 1,\n}\n",

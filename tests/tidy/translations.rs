@@ -67,9 +67,9 @@ pub mod unique_keys {
 
     /// Files that are read alone.
     const STANDALONE_FILES: [&str; 3] = [
-        "locales/en/customs-checks.json",
-        "locales/en/passport-page.json",
-        "locales/en/verifier.json",
+        "locales/en/customs/checks.json",
+        "locales/en/goods/passport-page.json",
+        "locales/en/goods/verifier.json",
     ];
 
     pub const BAD: Example = &[

@@ -16,15 +16,18 @@ use crate::{
 
 /// Each business system and its folders in `ui/src/features`.
 const SYSTEMS: [(&str, &[&str]); 9] = [
-    ("supply-chain", &["supply-chain"]),
-    ("logistics", &["logistics"]),
-    ("marketplace", &["marketplace", "orders"]),
-    ("contracts", &["contracts"]),
+    ("supply-chain", &["goods", "recall"]),
+    ("logistics", &["shipping", "trade/packing"]),
+    (
+        "marketplace",
+        &["trade/marketplace", "trade/buyers", "trade/sales", "trade/billing"],
+    ),
+    ("contracts", &["trade/contracts"]),
     ("customs", &["customs"]),
-    ("credit", &["credit"]),
-    ("grants", &["grants"]),
-    ("parties", &["parties", "keys"]),
-    ("alliance", &["alliance", "network"]),
+    ("credit", &["finance"]),
+    ("grants", &["membership/grants"]),
+    ("parties", &["membership/parties", "membership/sealed"]),
+    ("alliance", &["membership/alliance", "membership/direct-exchange"]),
 ];
 
 /// Suites that run at the same time. The second fills the cores while the first waits for its last tests.
@@ -305,7 +308,7 @@ mod tests {
     fn a_system_selects_its_rust_module_and_ui_folders() {
         let selection = Selection::parse(&["--system", "supply-chain"]).unwrap();
         assert_eq!(selection.filter.as_deref(), Some("supply_chain::"));
-        assert_eq!(selection.system, Some(&["supply-chain"][..]));
+        assert_eq!(selection.system, Some(&["goods", "recall"][..]));
     }
 
     #[test]

@@ -10,16 +10,16 @@ import "./import-scan.css";
 import "./reflow.css";
 import "../components/components.css";
 import "../shared/shared.css";
-import "../features/keys/keys.css";
-import "../features/contracts/contracts.css";
-import "../features/marketplace/market.css";
-import "../features/credit/credit.css";
-import "../features/orders/orders.css";
+import "../features/membership/parties/keys/keys.css";
+import "../features/trade/contracts/contracts.css";
+import "../features/trade/marketplace/market.css";
+import "../features/finance/credit/credit.css";
+import "../features/trade/sales/orders.css";
 import "../shared/conversation.css";
-import "../features/customs/customs.css";
+import "../features/customs/cases/customs.css";
 import "../components/drawings.css";
-import "../features/network/direct-exchange.css";
-import "../features/network/network.css";
+import "../features/membership/direct-exchange/direct-exchange.css";
+import "../features/membership/alliance/network.css";
 import { MantineProvider, useMantineColorScheme } from "@mantine/core";
 import { type QueryClient, QueryClientProvider, useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, Suspense, useEffect } from "react";
@@ -38,7 +38,7 @@ import { Pages } from "./Pages";
 import { cssVariablesResolver, theme } from "./theme";
 
 // Loaded lazily, since a firm sees it only once.
-const FirstRun = lazyComponent(async () => (await import("../features/first-run/Page")).FirstRun);
+const FirstRun = lazyComponent(async () => (await import("../features/app/first-run/Page")).FirstRun);
 
 const wholeWindow = (content: ReactNode) => (
   <main className="sr-first">

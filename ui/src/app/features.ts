@@ -1,24 +1,26 @@
 // The feature registry: lists all features and merges their declarations. No other module imports them all.
 
 import type { ComponentType } from "react";
-import { contracts } from "../features/contracts";
-import { credit } from "../features/credit";
-import { customs } from "../features/customs";
-import { feeds } from "../features/feeds";
-import { grants } from "../features/grants";
-import { home } from "../features/home";
-import { fileImport } from "../features/import";
-import { keys } from "../features/keys";
-import { ledger } from "../features/ledger";
-import { logistics } from "../features/logistics";
-import { marketplace } from "../features/marketplace";
-import { network } from "../features/network";
-import { orders } from "../features/orders";
-import { parties } from "../features/parties";
-import { scan } from "../features/scan";
-import { settings } from "../features/settings";
-import { supplyChain } from "../features/supply-chain";
-import { verify } from "../features/verify";
+import { home } from "../features/app/home";
+import { ledger } from "../features/app/ledger";
+import { settings } from "../features/app/settings";
+import { customs } from "../features/customs/cases";
+import { sanctions } from "../features/customs/sanctions";
+import { credit } from "../features/finance/credit";
+import { supplyChain } from "../features/goods/supply-chain";
+import { verify } from "../features/goods/verify";
+import { feeds } from "../features/import/feeds";
+import { fileImport } from "../features/import/files";
+import { network } from "../features/membership/alliance";
+import { grants } from "../features/membership/grants";
+import { parties } from "../features/membership/parties";
+import { keys } from "../features/membership/parties/keys";
+import { recall } from "../features/recall";
+import { logistics } from "../features/shipping/logistics";
+import { scan } from "../features/shipping/receiving";
+import { contracts } from "../features/trade/contracts";
+import { marketplace } from "../features/trade/marketplace";
+import { orders } from "../features/trade/sales";
 import type { Feature } from "../shared/feature";
 import { withInternalNote } from "../shared/form/notes";
 import type { DetailProps } from "../shared/SubjectLoader";
@@ -27,6 +29,7 @@ import type { DetailProps } from "../shared/SubjectLoader";
 const DECLARATIONS = [
   home,
   supplyChain,
+  recall,
   marketplace,
   contracts,
   orders,
@@ -34,6 +37,7 @@ const DECLARATIONS = [
   customs,
   credit,
   parties,
+  sanctions,
   grants,
   fileImport,
   feeds,

@@ -5,8 +5,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import citations from "../features/customs/citations.json";
-import { translateCitation } from "../features/customs/names";
+import citations from "../features/customs/cases/citations.json";
+import { translateCitation } from "../features/customs/cases/names";
 import { FORMS } from "./features";
 import { i18next, loadLanguage, loadMessages } from "./i18n";
 

@@ -12,8 +12,8 @@ export type Language = keyof typeof LANGUAGES;
 /** The catalogue's files, without those that only the core or the standalone pages read. */
 const CATALOGUE_FILES = import.meta.glob<Messages>(
   [
-    "../../../locales/*/*.json",
-    "!../../../locales/*/{cli,customs-checks,import-report,passport-page,pdf,verifier}.json",
+    "../../../locales/*/*/*.json",
+    "!../../../locales/*/{cli/terminal,customs/checks,import/report,goods/passport-page,goods/verifier,print/pdf}.json",
   ],
   { import: "default" },
 );

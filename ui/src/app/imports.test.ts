@@ -1,5 +1,5 @@
-// Enforces the UI's import rules of ARCHITECTURE.md: a layer imports only those below it, a feature never imports a
-// feature, and the product never imports test code. Only api/tauri.ts imports @tauri-apps.
+// Enforces the UI's import rules of ARCHITECTURE.md: a layer imports only those below it, features are independent,
+// and the product never imports test code. Only api/tauri.ts imports @tauri-apps.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -17,6 +17,9 @@ const ALLOWED_IMPORTS: Record<string, string[]> = {
   app: ["app", "features", "shared", "components", "api"],
 };
 
+/** The one other feature that a feature may import, as its crate does. */
+const BUILDS_ON: Record<string, string> = { shipping: "trade", recall: "goods" };
+
 const isTestCode = (path: string) => /^test\/|\.test(\.tsx?)?$|[./]fixtures(\.ts)?$/.test(path);
 
 function findViolations(path: string, text: string): string[] {
@@ -31,11 +34,13 @@ function findViolations(path: string, text: string): string[] {
     if (path.startsWith("components/map/") && target.startsWith("../../assets/reference/")) continue;
     // The verifier page uses the same place names as the app; that list imports no code.
     if (path.startsWith("verify/page/") && target === "shared/places") continue;
-    if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/(verifier|passport-page)\.json$/.test(target)) continue;
+    if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/goods\/(verifier|passport-page)\.json$/.test(target))
+      continue;
     // Tests render the whole app and share fixtures, but those of the verifier stand alone as it does.
     if (isTestCode(path) && layer !== "verify" && (layer === "test" || to === "app" || isTestCode(target))) continue;
     if (isTestCode(target) || !ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);
-    else if (layer === "features" && to === "features" && other !== feature) found.push(`${path}: ${from}`);
+    else if (layer === "features" && to === "features" && other !== feature && other !== BUILDS_ON[feature ?? ""])
+      found.push(`${path}: ${from}`);
   }
   return found;
 }
@@ -58,13 +63,13 @@ describe("imports", () => {
   });
 
   it("that break the rules are detected", () => {
-    expect(findViolations("features/home/Page.tsx", 'import { x } from "../ledger/Page";')).toHaveLength(1);
+    expect(findViolations("features/goods/Page.tsx", 'import { x } from "../recall/Page";')).toHaveLength(1);
     expect(findViolations("components/Chip.tsx", 'import { x } from "../api/host";')).toHaveLength(1);
     expect(findViolations("shared/route.ts", 'import { invoke } from "@tauri-apps/api/core";')).toHaveLength(1);
-    expect(findViolations("features/home/Page.tsx", "import { x } from '../../app/Pages';")).toHaveLength(1);
-    expect(findViolations("features/home/Page.tsx", 'import { x } from "./fixtures";')).toHaveLength(1);
-    expect(findViolations("features/home/a.test.tsx", 'import { x } from "../ledger/Page";')).toHaveLength(1);
-    expect(findViolations("features/home/a.test.tsx", 'import { x } from "../../test/render";')).toHaveLength(0);
-    expect(findViolations("app/App.tsx", 'const m = import("../features/home/Page");')).toHaveLength(0);
+    expect(findViolations("features/goods/Page.tsx", "import { x } from '../../app/Pages';")).toHaveLength(1);
+    expect(findViolations("features/goods/Page.tsx", 'import { x } from "./fixtures";')).toHaveLength(1);
+    expect(findViolations("features/goods/a.test.tsx", 'import { x } from "../recall/Page";')).toHaveLength(1);
+    expect(findViolations("features/goods/a.test.tsx", 'import { x } from "../../test/render";')).toHaveLength(0);
+    expect(findViolations("app/App.tsx", 'const m = import("../features/goods/Page");')).toHaveLength(0);
   });
 });

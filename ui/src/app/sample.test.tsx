@@ -4,7 +4,7 @@ import { act, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { HomeEntry, PartyView, Session } from "../api/generated";
-import * as M from "../features/orders/fixtures";
+import * as M from "../features/trade/sales/fixtures";
 import { navigate, parseRoute } from "../shared/route";
 import { READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";

@@ -4,8 +4,8 @@ import { cleanup, fireEvent, screen, waitFor, within } from "@testing-library/re
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { i18next } from "../app/i18n";
-import * as M from "../features/network/direct-exchange.fixtures";
-import { OPERATORS, SOLO_PAGE } from "../features/network/fixtures";
+import { OPERATORS, SOLO_PAGE } from "../features/membership/alliance/fixtures";
+import * as M from "../features/membership/direct-exchange/direct-exchange.fixtures";
 import { ENTRY, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 

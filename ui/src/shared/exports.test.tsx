@@ -4,7 +4,7 @@ import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Disclosure } from "../api/generated";
-import * as M from "../features/orders/fixtures";
+import * as M from "../features/trade/sales/fixtures";
 import { lotRow, READY_SESSION } from "../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../test/render";
 

@@ -1,4 +1,4 @@
-// The interface between a feature and the app. Each `features/<name>/index.ts` declares its pages, forms, navigation and
+// The interface between a feature and the app. Each `index.ts` in `features` declares its pages, forms, navigation and
 // commands in this form.
 
 import type { Icon } from "@tabler/icons-react";

@@ -1,7 +1,7 @@
 // Tests the quorum margin, sync status and membership status.
 
 import { describe, expect, it } from "vitest";
-import { ALLIANCE_PAGE, SOLO_PAGE } from "../features/network/fixtures";
+import { ALLIANCE_PAGE, SOLO_PAGE } from "../features/membership/alliance/fixtures";
 import { READY_SESSION } from "../test/mock-core";
 import { membershipStatus, quorumMargin, STALE_AFTER_MS, syncStatus } from "./network";
 

@@ -4,7 +4,7 @@ import { screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { PaperOptions } from "../api/generated";
-import * as M from "../features/orders/fixtures";
+import * as M from "../features/trade/sales/fixtures";
 import { READY_SESSION } from "../test/mock-core";
 import { renderApp, requestsOf } from "../test/render";
 import { subjectUrl } from "./route";

@@ -12,9 +12,9 @@ import type {
   Verdict,
 } from "../api/generated";
 import type { CoreEvent, Transport } from "../api/host";
-import { CLERK_KEY, KEYS_PAGE, RECOVERY_KIT } from "../features/keys/fixtures";
-import { EXCHANGE_PAGE } from "../features/network/direct-exchange.fixtures";
-import { ALLIANCE_PAGE, INVITATION, MIGRATION_PAGE } from "../features/network/fixtures";
+import { ALLIANCE_PAGE, INVITATION, MIGRATION_PAGE } from "../features/membership/alliance/fixtures";
+import { EXCHANGE_PAGE } from "../features/membership/direct-exchange/direct-exchange.fixtures";
+import { CLERK_KEY, KEYS_PAGE, RECOVERY_KIT } from "../features/membership/parties/keys/fixtures";
 
 export const ME = "did:key:z6MkmeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMeMe";
 const PROFILE = {

@@ -1,16 +1,16 @@
 // Test fixtures: one body for every record kind. Adding a kind without a fixture is a compile error.
 
 import type { Payload } from "../api/generated";
-import { CONTRACTS_BODIES } from "../features/contracts/records.fixtures";
-import { CREDIT_BODIES } from "../features/credit/records.fixtures";
-import { CUSTOMS_BODIES } from "../features/customs/records.fixtures";
-import { GRANTS_BODIES } from "../features/grants/records.fixtures";
-import { LOGISTICS_BODIES } from "../features/logistics/records.fixtures";
-import { MARKETPLACE_BODIES } from "../features/marketplace/records.fixtures";
-import { NETWORK_BODIES } from "../features/network/records.fixtures";
-import { ORDERS_BODIES } from "../features/orders/records.fixtures";
-import { PARTIES_BODIES } from "../features/parties/records.fixtures";
-import { SUPPLY_CHAIN_BODIES } from "../features/supply-chain/records.fixtures";
+import { CUSTOMS_BODIES } from "../features/customs/cases/records.fixtures";
+import { CREDIT_BODIES } from "../features/finance/credit/records.fixtures";
+import { SUPPLY_CHAIN_BODIES } from "../features/goods/supply-chain/records.fixtures";
+import { NETWORK_BODIES } from "../features/membership/alliance/records.fixtures";
+import { GRANTS_BODIES } from "../features/membership/grants/records.fixtures";
+import { PARTIES_BODIES } from "../features/membership/parties/records.fixtures";
+import { LOGISTICS_BODIES } from "../features/shipping/logistics/records.fixtures";
+import { CONTRACTS_BODIES } from "../features/trade/contracts/records.fixtures";
+import { MARKETPLACE_BODIES } from "../features/trade/marketplace/records.fixtures";
+import { ORDERS_BODIES } from "../features/trade/sales/records.fixtures";
 import { ANNOTATION_BODIES } from "./annotations";
 import { PART_BODIES } from "./parts";
 import type { Bodies } from "./record-values";

@@ -73,7 +73,7 @@ pub struct Finding {
     pub rule: Option<String>,
 }
 
-/// The names of all checks. Their messages are in `locales/*/customs-checks.json`, under `check.what`.
+/// The names of all checks. Their messages are in `locales/*/customs/checks.json`, under `check.what`.
 pub const CHECK_NAMES: &[&str] = &[
     "amount",
     "arithmetic",
@@ -314,7 +314,7 @@ type MessageCatalog = BTreeMap<String, String>;
 
 macro_rules! sentences {
     ($($language:literal),*) => {
-        [$(include_str!(concat!("../../../../locales/", $language, "/customs-checks.json"))),*]
+        [$(include_str!(concat!("../../../../locales/", $language, "/customs/checks.json"))),*]
     };
 }
 

@@ -1,8 +1,8 @@
 // Translations for the standalone verifier page in English, Chinese and German.
 
-import de from "../../../../locales/de/verifier.json";
-import en from "../../../../locales/en/verifier.json";
-import zh from "../../../../locales/zh/verifier.json";
+import de from "../../../../locales/de/goods/verifier.json";
+import en from "../../../../locales/en/goods/verifier.json";
+import zh from "../../../../locales/zh/goods/verifier.json";
 
 /** The page's languages with their native names. */
 export const LANGUAGES = { en: "English", zh: "简体中文", de: "Deutsch" } as const;

@@ -1,8 +1,8 @@
 // The passport page's messages and formats in the reader's language.
 
-import de from "../../../../locales/de/passport-page.json";
-import en from "../../../../locales/en/passport-page.json";
-import zh from "../../../../locales/zh/passport-page.json";
+import de from "../../../../locales/de/goods/passport-page.json";
+import en from "../../../../locales/en/goods/passport-page.json";
+import zh from "../../../../locales/zh/goods/passport-page.json";
 import type { Language } from "../page/i18n";
 import type { LocalText } from "../page/values";
 

@@ -3,7 +3,7 @@
 // @vitest-environment node
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import en from "../../../../locales/en/verifier.json";
+import en from "../../../../locales/en/goods/verifier.json";
 import { CHECKS, DISCLOSURE_CHECKS } from "../checks";
 import { FIRST_CHECK } from "../evidence";
 import { preferredLanguage, Translator } from "../page/i18n";

@@ -165,9 +165,9 @@ fn customs_clock_starts_only_once() {
 #[test]
 fn regime_names_match_ui_translations() {
     let locale = [
-        include_str!("../../../../../locales/en/customs.json"),
-        include_str!("../../../../../locales/zh/customs.json"),
-        include_str!("../../../../../locales/de/customs.json"),
+        include_str!("../../../../../locales/en/customs/cases.json"),
+        include_str!("../../../../../locales/zh/customs/cases.json"),
+        include_str!("../../../../../locales/de/customs/cases.json"),
     ];
     let [en, zh, de] = locale.map(|locale| serde_json::from_str::<serde_json::Value>(locale).unwrap());
     for regime in [

@@ -1,0 +1,151 @@
+// The part of Home that follows the firm's roles: its usual tasks, its newest work, and its first steps.
+
+import { Button } from "@mantine/core";
+import { errorMessage } from "../../../api/errors";
+import { useCall } from "../../../api/hooks";
+import { Banner, Link, PlainList, Section, Soft, SoftParagraph } from "../../../components/Blocks";
+import { useMainPages } from "../../../shared/authority";
+import { joinParts, useLocale } from "../../../shared/format";
+import { LossesBanner } from "../../../shared/Losses";
+import { RepairButton } from "../../../shared/Repair";
+import { routeUrl, subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import { useSession } from "../../../shared/session";
+
+const RECENT_ROWS = 8;
+/** The first steps are hidden from this height on. */
+const ONBOARDING_END_HEIGHT = 6;
+
+const formUrl = (kind: string) => routeUrl(["form", kind]);
+const ORDER = { why: "order", label: "home.new-order", href: formUrl("marketplace.order-entered") };
+const SHIPMENT = {
+  why: "shipment",
+  label: "actions.logistics.shipment-planned",
+  href: formUrl("logistics.shipment-planned"),
+};
+const PRODUCT = {
+  why: "product",
+  label: "actions.supply-chain.product-defined",
+  href: formUrl("supply-chain.product-defined"),
+};
+const LOT = { why: "lot", label: "actions.supply-chain.lot-made", href: formUrl("supply-chain.lot-made") };
+const RECALL = { why: "recall", label: "actions.supply-chain.recalled", href: formUrl("supply-chain.recalled") };
+const PARTNER = { why: "partner", label: "actions.parties.partner-named", href: formUrl("parties.partner-named") };
+const LETTERHEAD = { why: "letterhead", label: "home.letterhead", href: routeUrl(["settings"]) };
+const LOAN = { why: "loan", label: "actions.credit.loan-proposed", href: formUrl("credit.loan-proposed") };
+const LIMIT = { why: "limit", label: "lending.set-limit", href: routeUrl(["credit", "book"]) };
+const BORROWER = { ...PARTNER, why: "borrower" };
+
+const WORK = {
+  orders: { tasks: [ORDER, LOT, RECALL], firstSteps: [PRODUCT, LETTERHEAD, ORDER, LOT] },
+  shipments: { tasks: [SHIPMENT], firstSteps: [PARTNER, SHIPMENT] },
+  loans: { tasks: [LOAN], firstSteps: [BORROWER, LIMIT, LOAN] },
+};
+
+/** The list that the firm works on; none for roles that only answer others. */
+function useMainTable(): keyof typeof WORK | null {
+  const [first] = useMainPages();
+  if (first === "credit") return "loans";
+  return first === "orders" || first === "shipments" ? first : null;
+}
+
+/** The buttons of the firm's most frequent tasks. */
+export function UsualTasks() {
+  const { t } = useLocale();
+  const table = useMainTable();
+  return (table ? WORK[table].tasks : []).map(({ why, label, href }, n) => (
+    <Button key={why} component="a" href={href} variant={n ? "default" : "filled"} data-testid={`home-new-${why}`}>
+      {t(label)}
+    </Button>
+  ));
+}
+
+function useRecentRows(table: keyof typeof WORK | null) {
+  const page = { text: "", chip: "active", sort: "at", descending: true, offset: 0, limit: RECENT_ROWS };
+  return useCall({ call: "list", table: table ?? "orders", ...page }, { enabled: table !== null }).data;
+}
+
+export function FirstSteps() {
+  const { t } = useLocale();
+  const session = useSession();
+  const table = useMainTable();
+  // One import can fill the list within a block or two.
+  const hasWork = (useRecentRows(table)?.total ?? 0) > 1;
+  if (!table || hasWork || session.sample || session.locked || session.height >= ONBOARDING_END_HEIGHT) return null;
+  return (
+    <section className="sr-begin" aria-label={t("home.begin")} data-testid="home-begin">
+      <h2>{t("home.begin")}</h2>
+      <ol>
+        {WORK[table].firstSteps.map(({ why, label, href }) => (
+          <li key={why}>
+            <Link href={href} data-testid={`begin-${why}`}>
+              {t(label)}
+            </Link>
+            <Soft>{t(`home.begin-${why}`)}</Soft>
+          </li>
+        ))}
+      </ol>
+      <SoftParagraph>
+        {t("home.begin-import")}{" "}
+        <Link href={routeUrl(["import"])} data-testid="begin-import">
+          {t("import.title")}
+        </Link>
+      </SoftParagraph>
+    </section>
+  );
+}
+
+export function RecentWork() {
+  const { t, f } = useLocale();
+  const table = useMainTable();
+  const data = useRecentRows(table);
+  if (!table || !data?.rows.length) return null;
+  return (
+    <Section title={t(`home.recent-${table}`)} id="home-recent">
+      <PlainList>
+        {data.rows.map((row, at) => (
+          <li key={row.subject} className="sr-recent">
+            <Link href={subjectUrl(row.subject)}>{row.number}</Link>
+            <span>{joinParts(f.local(row.other ?? row.name), data.marks?.[at]?.other)}</span>
+            <Soft>{joinParts(row.code, row.due && f.day(row.due))}</Soft>
+            <StateChip state={row.status} subjectType={row.type} />
+          </li>
+        ))}
+      </PlainList>
+    </Section>
+  );
+}
+
+/** Names what the last backup, check or restore found damaged or missing. */
+export function LossesNotice() {
+  const { sample } = useSession();
+  const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
+  if (sample || !data) return null;
+  return (
+    <LossesBanner losses={data.losses}>
+      <RepairButton />
+    </LossesBanner>
+  );
+}
+
+/** Warns of a failed daily backup, and asks for a folder once there is something to lose. */
+export function BackupNotice() {
+  const { t } = useLocale();
+  const { sample, height } = useSession();
+  const { data } = useCall({ call: "daily-backup" }, { enabled: !sample });
+  if (sample || !data) return null;
+  const link = <Link href={routeUrl(["settings"])}>{t("backups.set-up")}</Link>;
+  if (data.failed) {
+    return (
+      <Banner tone="refused" title={t("backups.failed")} id="home-backup">
+        {errorMessage(t, data.failed)} {link}
+      </Banner>
+    );
+  }
+  if (data.folder || height < ONBOARDING_END_HEIGHT) return null;
+  return (
+    <SoftParagraph style={{ marginBottom: 16 }}>
+      {t("backups.off")} {link}
+    </SoftParagraph>
+  );
+}

@@ -1,0 +1,74 @@
+// Tests the entries of Home.
+
+import { screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import { lotRow, READY_SESSION } from "../../../test/mock-core";
+import { renderApp } from "../../../test/render";
+
+it("dates a hidden recall by its day, which is all that is disclosed", async () => {
+  const time = "2026-03-05T00:00:00.000Z";
+  const entry = { code: "recall-hidden", row: lotRow(0), time, values: {}, names: {}, draft: null };
+  renderApp(READY_SESSION, "#/", { home: () => ({ now: [], waiting: [], watch: [entry], thread: null }) });
+  expect(await screen.findByTitle(time)).toHaveTextContent(/^5 Mar/);
+});
+
+it("names the place of a hold, and has no first steps once the list is filled", async () => {
+  const values = { exception: "held", note: "Inspection", place: "Alashankou" };
+  const entry = { code: "exception", row: lotRow(0), time: null, values, names: {}, draft: null };
+  renderApp({ ...READY_SESSION, height: 2 }, "#/", {
+    home: () => ({ now: [], waiting: [], watch: [entry], thread: null }),
+    list: () => ({ rows: [lotRow(0)], total: 60, chips: { all: 60 } }),
+  });
+  expect(await screen.findByTestId("home-exception")).toHaveTextContent(/^Held.*Inspection.*Alashankou$/);
+  await screen.findByTestId("home-recent");
+  expect(screen.queryByTestId("home-begin")).toBeNull();
+});
+
+it("leads to the worklist instead of listing many cases, but keeps an appeal", async () => {
+  const owed = (kind: string) => {
+    return { code: "answer-owed", row: lotRow(0), time: null, values: { kind }, names: {}, draft: null };
+  };
+  const now = [...Array.from({ length: 100 }, () => owed("customs.decided.1")), owed("customs.appeal-answered.1")];
+  renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
+  const link = await screen.findByRole("link", { name: /^100 declarations await your decision/ });
+  expect(link).toHaveAttribute("href", "#/customs/desk");
+  expect(screen.getByTestId("home-answer-owed")).toHaveTextContent("Answer the appeal");
+});
+
+it("offers an admitted authority no exporter's tasks, whatever role it chose", async () => {
+  const members = [{ party: READY_SESSION.party, standing: "authority" }];
+  renderApp({ ...READY_SESSION, shared: true }, "#/", { network: () => ({ members }) });
+  await screen.findByTestId("home-now");
+  await waitFor(() => expect(document.querySelector("[aria-keyshortcuts='2']")).toHaveTextContent("Customs"));
+  expect(screen.queryByTestId("home-new-order")).toBeNull();
+});
+
+it.each(["entries", "mail"])("discards damaged %s", async (settings) => {
+  const now = [{ code: `${settings}-damaged`, row: null, values: { total: "1" }, names: {} }];
+  renderApp(READY_SESSION, "#/", {
+    home: () => ({ now: [...now], waiting: [], watch: [], thread: null }),
+    "reset-damaged": (call) => call.settings === settings && now.pop() && null,
+  });
+  await userEvent.click(await screen.findByRole("button", { name: "Discard damaged items" }));
+  await waitFor(() => expect(screen.queryByTestId(`home-${settings}-damaged`)).toBeNull());
+});
+
+it("names the draft of a form that has no record kind of its own", async () => {
+  const entry = { code: "draft", row: null, time: null, values: { kind: "customs.export" }, names: {}, draft: "d1" };
+  renderApp(READY_SESSION, "#/", { home: () => ({ now: [entry], waiting: [], watch: [], thread: null }) });
+  expect(await screen.findByTestId("home-draft")).toHaveTextContent("Draft: Export declaration");
+});
+
+it("shows both values of a field that two computers changed", async () => {
+  const fields = JSON.stringify([{ name: "packages", rows: [], kept: 111, dropped: 222 }]);
+  const entry = { code: "edit-conflict", row: lotRow(0), values: { id: "7", fields, names: "{}" }, names: {} };
+  const now = [entry];
+  renderApp(READY_SESSION, "#/", {
+    home: () => ({ now: [...now], waiting: [], watch: [], thread: null }),
+    "edit-conflict-seen": () => now.pop() && null,
+  });
+  expect(await screen.findByTestId("home-edit-conflict")).toHaveTextContent(/Packages.*Kept.*111.*Not saved.*222/);
+  await userEvent.click(screen.getByTestId("edit-conflict-seen"));
+  await waitFor(() => expect(screen.queryByTestId("home-edit-conflict")).toBeNull());
+});

@@ -1,0 +1,13 @@
+// Declares the feature for blocks and single records.
+
+import { IconLink } from "@tabler/icons-react";
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../../shared/feature";
+
+const LedgerPage = lazyComponent(async () => (await import("./Page")).LedgerPage);
+const RecordPage = lazyComponent(async () => (await import("./RecordPage")).RecordPage);
+
+export const ledger = {
+  pages: { ledger: () => createElement(LedgerPage), record: ({ id }) => createElement(RecordPage, { key: id, id }) },
+  nav: { name: "ledger", path: ["ledger"], icon: IconLink },
+} satisfies Feature;

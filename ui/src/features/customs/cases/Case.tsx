@@ -1,0 +1,195 @@
+// Sections of a customs case: declared lines, amendments, status, certificates and the origin of the goods.
+
+import type { CaseCertificate, CaseFile, FilingVersionView, FilingView, Prices } from "../../../api/generated";
+import { Facts, Link, PlainList, Section, Soft, Subline, TableHead } from "../../../components/Blocks";
+import { joinParts, useLocale } from "../../../shared/format";
+import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
+import { recordUrl } from "../../../shared/route";
+import { SerialWarnings } from "../../../shared/SerialWarnings";
+import { formatTariffCode, TariffCode } from "../../../shared/Tariff";
+import { translateCitation, useCellName, useFormatHours } from "./names";
+
+/** The goods as currently declared. */
+export function DeclaredLines({
+  values,
+  names,
+  view,
+}: {
+  view: FilingView;
+  values: Prices | undefined;
+  names: SubjectNames;
+}) {
+  const { t, f } = useLocale();
+  const { lines } = view.declaration;
+  return (
+    <div className="sr-trade-scroll">
+      <table className="sr-trade sr-declared" data-testid="declared-lines">
+        <TableHead
+          columns={["product", "tariff", "origin", "quantity", "net_grams", "gross_grams", "values"].map((name) =>
+            t([`fields.customs.filed.${name}`, `fields.${name}`]),
+          )}
+        />
+        <tbody>
+          {lines.map((line, n) => (
+            <tr key={n}>
+              <th scope="row">
+                <SubjectLink id={line.product} names={names} />
+                <Subline>{joinParts(line.description, ...line.procedures)}</Subline>
+              </th>
+              <td>
+                <TariffCode code={line.tariff} />
+              </td>
+              <td>{f.country(line.origin)}</td>
+              <td>{f.quantity(line.quantity)}</td>
+              <td>{f.mass(line.net_grams)}</td>
+              <td>{f.mass(line.gross_grams)}</td>
+              <td>{values && f.money({ amount: values.lines[n] ?? 0, currency: values.currency })}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function FilingVersion({ version, names }: { version: FilingVersionView; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  const name = useCellName();
+  const text = (path: string, value: string | null) => {
+    if (value === null) return t("common.none");
+    if (value.startsWith("product:")) return <SubjectLink id={value} names={names} />;
+    if (path.endsWith("tariff")) return formatTariffCode(value);
+    return path.endsWith("_grams") ? f.mass(Number(value)) : value;
+  };
+  return (
+    <li data-testid="version">
+      <Link href={recordUrl(version.record)}>{f.stamp(version.at)}</Link> {version.reason}
+      <ul className="sr-plain sr-changes">
+        {version.changes.map((change) => (
+          <li key={change.path}>
+            {name(`declaration.${change.path}`)} <del>{text(change.path, change.before)}</del>{" "}
+            <ins>{text(change.path, change.after)}</ins>
+          </li>
+        ))}
+      </ul>
+    </li>
+  );
+}
+
+export function AmendmentList(props: { view: FilingView; names: SubjectNames }) {
+  const { t } = useLocale();
+  const later = props.view.versions.slice(1).reverse();
+  if (!later.length) return null;
+  return (
+    <Section title={t("customs.versions")} id="versions">
+      <PlainList>
+        {later.map((version) => (
+          <FilingVersion key={version.record} version={version} names={props.names} />
+        ))}
+      </PlainList>
+    </Section>
+  );
+}
+
+/** The authority's open requests and the decision in force. */
+export function CaseStatus({ view }: { view: FilingView }) {
+  const { t, f } = useLocale();
+  const last = view.decisions.at(-1);
+  // A decision may be appealed after it was superseded.
+  const appealed = view.decisions.findLast((one) => one.appeal);
+  const openRequests = view.requests.filter((request) => request.open);
+  const hours = useFormatHours();
+  return (
+    <Facts
+      items={[
+        ...openRequests.map((one): [string, React.ReactNode] => [
+          t("customs.asked"),
+          `${f.local(one.what)} · ${t("turn.until", { time: f.zoned(one.until) })}`,
+        ]),
+        [t("customs.decided"), last && `${t(`values.decision.${last.decision}`)} · ${f.when(last.at)}`],
+        [t("fields.reason"), last && f.local(last.reason)],
+        [t("fields.basis"), last && translateCitation(last.basis, f.language)],
+        [t("customs.fault"), last?.at_fault && t("common.yes")],
+        [
+          t("customs.appeal"),
+          appealed && `${t(`values.decision.${appealed.decision}`)} · ${f.local(appealed.appeal?.grounds)}`,
+        ],
+        [t("customs.answer"), appealed && f.local(appealed.appeal?.reason)],
+        [t("states.withdrawn"), view.withdrawn],
+        [t("customs.waited"), view.clock && hours(view.clock.waited)],
+        [t("customs.held"), view.clock && view.clock.held > 0 && hours(view.clock.held)],
+      ]}
+    />
+  );
+}
+
+function ValidityWhenDeclared({ validity }: { validity: CaseCertificate["declared"] }) {
+  const { t } = useLocale();
+  const text = t("customs.then", { state: t(`customs.validity.${validity}`) });
+  return validity === "valid" ? <span>{text}</span> : <strong>{text}</strong>;
+}
+
+export function Certificates(props: { file: CaseFile }) {
+  const { t, f } = useLocale();
+  const { certificates, names, papers: documents } = props.file;
+  if (!certificates.length) return null;
+  // The file lists all certificates of the goods; only a declared one can contradict the declaration.
+  const named = documents.declaration?.lines.flatMap((line) => line.certificates) ?? [];
+  return (
+    <Section title={t("tables.certificates")} id="case-certificates">
+      <PlainList>
+        {certificates.map((one) => (
+          <li key={one.subject} className="sr-line" data-testid={`certificate-${one.subject}`}>
+            <SubjectLink id={one.subject} names={names} />
+            {f.local(names[one.subject]?.name) !== one.standard && <span>{one.standard}</span>}
+            <Soft>
+              <SubjectLink id={one.issuer} names={names} />
+            </Soft>
+            {!named.includes(one.subject) && <span>{t("customs.not-named")}</span>}
+            <ValidityWhenDeclared validity={one.declared} />
+            {one.today !== one.declared && (
+              <strong>{t("customs.now", { state: t(`customs.validity.${one.today}`) })}</strong>
+            )}
+          </li>
+        ))}
+      </PlainList>
+    </Section>
+  );
+}
+
+/** Each production step back to the raw material, linked to its record. */
+export function OriginSteps(props: { file: CaseFile }) {
+  const { t, f } = useLocale();
+  const { origins, names } = props.file;
+  if (!origins.length) return null;
+  return (
+    <Section title={t("customs.origins")} id="case-origins">
+      <ol className="sr-plain">
+        {origins.map((one) => (
+          <li key={one.lot} className="sr-line">
+            <SubjectLink id={one.lot} names={names} />
+            <span>{f.place(one.place)}</span>
+            {one.origin && <span>{f.country(one.origin)}</span>}
+            {one.record ? <Link href={recordUrl(one.record)}>{f.day(one.at.time)}</Link> : f.day(one.at.time)}
+          </li>
+        ))}
+      </ol>
+    </Section>
+  );
+}
+
+/** The serials that the makers of the packed lots warn of, for the officer to look for. */
+export function CaseSerialWarnings({ file }: { file: CaseFile }) {
+  const { t } = useLocale();
+  if (!file.serial_warnings) return null;
+  return (
+    <Section title={t("sightings.warnings")} id="case-serial-warnings">
+      {file.serial_warnings.map((warnings) => (
+        <div key={warnings.lot}>
+          <SubjectLink id={warnings.lot} names={file.names} />
+          <SerialWarnings warnings={warnings} />
+        </div>
+      ))}
+    </Section>
+  );
+}

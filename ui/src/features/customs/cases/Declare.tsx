@@ -1,0 +1,148 @@
+// Starts a declaration from a shipment. An export from China has a page of its own; for an import into the EU the user
+// chooses the regime, which opens the form prefilled from the ledger.
+
+import { Button } from "@mantine/core";
+import type { FilingDraft, Regime } from "../../../api/generated";
+import { useCall, useCallMutation, useSubject } from "../../../api/hooks";
+import {
+  PageFrame,
+  PageHead,
+  Paragraph,
+  PlainList,
+  QuietButton,
+  Section,
+  SoftParagraph,
+} from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { openPrefilled } from "../../../shared/form/open";
+import { SubjectField } from "../../../shared/form/pickers";
+import type { FormPageProps } from "../../../shared/form/spec";
+import { useLocale } from "../../../shared/format";
+import type { Body } from "../../../shared/payload";
+import { navigate } from "../../../shared/route";
+import { useSession } from "../../../shared/session";
+import { ExportDeclaration } from "../export-declaration/Export";
+import { useCellName } from "./names";
+
+const EU_REGIMES: Regime[] = ["eu-h7", "eu-h1"];
+
+interface RegimeListProps {
+  draft: FilingDraft;
+  choose(regime: Regime): void;
+}
+
+function RegimeOption({ regime, draft, choose }: RegimeListProps & { regime: Regime }) {
+  const { t } = useLocale();
+  const title = t(`values.regime.${regime}`);
+  return (
+    <li className="sr-way" data-testid={`way-${regime}`}>
+      <div>
+        <strong>{title}</strong>
+        <Paragraph>{t(`customs.why.${regime}`)}</Paragraph>
+      </div>
+      <Button
+        size="sm"
+        variant={regime === draft.regime ? "filled" : "default"}
+        onClick={() => choose(regime)}
+        aria-label={`${t("customs.choose")}: ${title}`}
+      >
+        {t("customs.choose")}
+      </Button>
+    </li>
+  );
+}
+
+function EuImportRegimes(props: RegimeListProps) {
+  const { t } = useLocale();
+  return (
+    <Section title={t("customs.into-eu")} id="into-eu">
+      <PlainList>
+        {EU_REGIMES.map((regime) => (
+          <RegimeOption key={regime} regime={regime} {...props} />
+        ))}
+      </PlainList>
+    </Section>
+  );
+}
+
+/** Summarises the prefilled and the still missing fields. */
+function PrefillSummary({ draft }: { draft: FilingDraft }) {
+  const { t, f } = useLocale();
+  const name = useCellName();
+  const missing = [...new Set(draft.missing.map((cell) => name(cell, true)))];
+  return (
+    <SoftParagraph data-testid="drawn">
+      {f.text([
+        t("customs.drawn", { count: draft.cells.length }),
+        missing.length > 0 && t("customs.missing", { what: f.list(missing) }),
+      ])}
+    </SoftParagraph>
+  );
+}
+
+function RegimeChooser({ shipment }: { shipment: string }) {
+  const first = useCall({ call: "filing-draft", shipment, regime: null });
+  const open = ({ body, private: privateFields }: FilingDraft) =>
+    openPrefilled("customs.filed", body as Body, { about: shipment, privateValues: privateFields as Body });
+  const draftMutation = useCallMutation<"filing-draft">(open);
+  if (!first.isSuccess) return <QueryStatus query={first} />;
+  const draft = first.data;
+  const choose = (regime: Regime) => {
+    if (regime === draft.regime) open(draft);
+    else draftMutation.mutate({ call: "filing-draft", shipment, regime });
+  };
+  return (
+    <>
+      <PrefillSummary draft={draft} />
+      <ErrorBanner error={draftMutation.error} />
+      <EuImportRegimes draft={draft} choose={choose} />
+    </>
+  );
+}
+
+/** `side` is `cn` or `eu`; without it, that of our own country. */
+export function StartDeclaration({ shipment, side }: { shipment: string | null; side: string | null }) {
+  const { t } = useLocale();
+  const home = useSession().party_view?.profile.country;
+  const isExport = side ? side === "cn" : home === "CN";
+  const number = useSubject(isExport ? shipment : null).data?.row.number ?? "";
+  const open = (query: Record<string, string | undefined>) =>
+    navigate(["customs", "declare"], { shipment, side, ...query });
+  const otherSide = (
+    <QuietButton size="sm" onClick={() => open({ side: isExport ? "eu" : "cn" })} data-testid="other-side">
+      {t(isExport ? "customs.into-eu" : "customs.out-of-china")}
+    </QuietButton>
+  );
+  if (shipment && isExport)
+    return (
+      <PageFrame layout="wide" data-testid="declare">
+        <PageHead title={`${t("actions.customs.export")} ${number}`}>{otherSide}</PageHead>
+        <ExportDeclaration key={shipment} shipment={shipment} />
+      </PageFrame>
+    );
+  return (
+    <PageFrame layout="narrow" data-testid="declare">
+      <PageHead title={t("actions.customs.filed")} subtitle={t("customs.declare-why")}>
+        {shipment && otherSide}
+      </PageHead>
+      <div className="sr-declare">
+        <SubjectField
+          label={t("types.shipment")}
+          path="shipment"
+          required
+          error={undefined}
+          from={["shipments"]}
+          known={[]}
+          value={shipment}
+          set={(next) => open({ shipment: next as string | undefined })}
+        />
+        {shipment && <RegimeChooser key={shipment} shipment={shipment} />}
+      </div>
+    </PageFrame>
+  );
+}
+
+/** Opens the draft of an export declaration, as from Home. */
+export function ExportDraft({ about, savedDraft }: FormPageProps) {
+  return <StartDeclaration shipment={about ?? (savedDraft as { about?: string } | null)?.about ?? null} side="cn" />;
+}

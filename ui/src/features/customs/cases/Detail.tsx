@@ -1,0 +1,123 @@
+// The customs case page: status, risk findings, document comparison and origin of the goods. Declarant and officer see
+// the same, apart from the officer's assessment.
+
+import { useTranslation } from "react-i18next";
+import type { CaseFile, CustomsCase, Detail, FilingView, Prices } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { DetailPage, DetailTop, PageHead, Section, StateRow } from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { AwaitingAction } from "../../../shared/AwaitingAction";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { viewOf } from "../../../shared/payload";
+import { SubjectLink } from "../../../shared/RecordBody";
+import { SanctionsHits } from "../../../shared/SanctionsHits";
+import { RowStates } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { TimelineSection } from "../../../shared/Timeline";
+import { FilingReceipts } from "../filings/Receipts";
+import { RulesDate } from "../filings/Rules";
+import { FilingAssessment } from "../worklist/Assessment";
+import { FilingNumbers } from "../worklist/Numbers";
+import { AmendmentList, CaseSerialWarnings, CaseStatus, Certificates, DeclaredLines, OriginSteps } from "./Case";
+import { DecisionButtons } from "./Decide";
+import { DocumentComparison } from "./DocumentComparison";
+import { CustomsFiles } from "./Files";
+import { AgreedAspects, RiskFindings } from "./Findings";
+import { LandedCostPanel } from "./Landed";
+import { ValuationSteps } from "./Valuation";
+
+/** The declared values, if they were disclosed to us. */
+function declaredValues(detail: Detail, view: FilingView): Prices | undefined {
+  const newest = view.versions.at(-1)?.record;
+  const entry = detail.timeline.find((one) => one.id === newest);
+  return entry?.private?.values as Prices | undefined;
+}
+
+/** Only China's e-commerce system answers with receipts. */
+const hasReceipts = ({ declaration: { regime } }: FilingView) => regime.startsWith("cn") && regime !== "cn0110";
+
+/** The risk findings and the comparison of the documents behind them. */
+function RiskSections({ customsCase, isAuthority }: { customsCase: CustomsCase; isAuthority: boolean }) {
+  const { t } = useTranslation();
+  const { file, findings } = customsCase;
+  return (
+    <>
+      <Section title={t("customs.reasons")} id="customs-reasons">
+        <RiskFindings customsCase={customsCase} isPart={isAuthority} />
+        <AgreedAspects customsCase={customsCase} />
+        <RulesDate />
+      </Section>
+      {file && <CaseSerialWarnings file={file} />}
+      {file && (
+        <Section title={t("customs.compared")} id="customs-papers">
+          <DocumentComparison file={file} findings={findings} />
+        </Section>
+      )}
+    </>
+  );
+}
+
+/** The goods' certificates, origins and landed cost. */
+function GoodsBackground({ file }: { file: CaseFile }) {
+  return (
+    <>
+      <Certificates file={file} />
+      <OriginSteps file={file} />
+      {file.landed && <LandedCostPanel cost={file.landed} documents={file.papers} choices={{ rates: {} }} />}
+    </>
+  );
+}
+
+export function CustomsDetail({ detail }: DetailProps) {
+  const { t } = useTranslation();
+  const { party, locked } = useSession();
+  const view = viewOf(detail, "filing");
+  const request = { call: "customs-check", typed: null, filing: view?.subject ?? "" } as const;
+  const caseQuery = useCall(request, { enabled: view !== null });
+  if (!view) return null;
+  const { names, row, actions } = detail;
+  const one = caseQuery.data?.[0];
+  const may = (kind: string) => actions.some((action) => action.kind === kind && action.refused === null);
+  const decides = may("customs.decided") && !locked;
+  const isAuthority = view.declaration.authority === party;
+  const eori = view.declaration.regime.startsWith("eu-") ? one?.file?.papers.declaration?.consignee?.number : null;
+  // Decisions have their own buttons, with their legal bases.
+  const others = { ...detail, actions: actions.filter((action) => !decides || action.kind !== "customs.decided") };
+  return (
+    <DetailPage subject={row.subject}>
+      <PageHead
+        title={`${t("types.filing")} ${view.number}`}
+        subtitle={t(`values.regime.${view.declaration.regime}`)}
+      />
+      <StateRow>
+        <RowStates row={row} />
+        <SubjectLink id={view.owner} names={names} />
+        <SubjectLink id={view.shipment} names={names} />
+      </StateRow>
+      <AwaitingAction detail={detail} />
+      {decides && one && <DecisionButtons customsCase={one} filing={view.subject} />}
+      <Actions detail={others} pdfs={["customs-case"]} />
+      <DetailTop>
+        <FilingNumbers id={view.subject} eori={eori} editable={!locked && (isAuthority || view.owner === party)} />
+        <CaseStatus view={view} />
+      </DetailTop>
+      {view.owner === party && <CustomsFiles view={view} amendable={may("customs.amended") && !locked} />}
+      {view.owner === party && hasReceipts(view) && <FilingReceipts key={view.subject} filing={view.subject} />}
+      {isAuthority ? <FilingAssessment filing={view.subject} /> : <SanctionsHits subject={view.subject} />}
+      <QueryStatus query={caseQuery} />
+      {one && <RiskSections customsCase={one} isAuthority={isAuthority} />}
+      <Section title={t("fields.lines")} id="customs-lines">
+        <DeclaredLines view={view} values={declaredValues(detail, view)} names={names} />
+      </Section>
+      {one?.file?.valuation && (
+        <Section title={t("fields.valuation")} id="customs-valuation">
+          <ValuationSteps valuation={one.file.valuation} />
+        </Section>
+      )}
+      <AmendmentList view={view} names={names} />
+      {one?.file && <GoodsBackground file={one.file} />}
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}

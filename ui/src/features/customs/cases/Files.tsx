@@ -1,0 +1,247 @@
+// Exports the files that a declarant submits to customs: EU data elements, China's form, or CEB messages for its
+// customs client. The app does not send them.
+
+import { Button, TextInput } from "@mantine/core";
+import { IconDownload } from "@tabler/icons-react";
+import { useState } from "react";
+import { useTranslation } from "react-i18next";
+import { errorMessage } from "../../../api/errors";
+import type { CebExport, CebParticulars, FilingView, UserError } from "../../../api/generated";
+import { useCallMutation } from "../../../api/hooks";
+import { FormFoot, Hint, QuietButton, SecondaryButton, Section } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { assembleBody } from "../../../shared/form/assemble";
+import { Fields, problemAt } from "../../../shared/form/Fields";
+import { toFormValues } from "../../../shared/form/fill";
+import type { Field } from "../../../shared/form/spec";
+import type { Body } from "../../../shared/payload";
+import { navigate } from "../../../shared/route";
+import { saveFiles } from "../../../shared/saving";
+import { useSession } from "../../../shared/session";
+import { FormFiles } from "../export-declaration/FormFiles";
+import { DataSets } from "../filings/DataSets";
+import { useCellName } from "./names";
+import { formatUnitFactors, parseUnitFactors, StatutoryUnitFields } from "./Units";
+
+const companyField = (path: string): Field => ({
+  path,
+  type: "group",
+  collapsible: true,
+  fields: [
+    { path: "name", type: "text", optional: true },
+    { path: "number", type: "text", optional: true },
+  ],
+});
+const textField = (path: string): Field => ({ path, type: "text", optional: true });
+const FIELDS: Field[] = [
+  textField("exchange"),
+  textField("office"),
+  textField("border"),
+  textField("port"),
+  textField("leaves"),
+  {
+    path: "transport",
+    type: "select",
+    options: ["rail", "truck", "vessel", "barge", "air", "post"],
+    optionPrefix: "values.mode",
+  },
+  { path: "simplified", type: "yes-no", options: ["list", "full"], wide: true },
+  ...["sender", "platform", "carrier", "agent", "producer"].map(companyField),
+];
+
+/** Blank fields are sent as empty strings; the customs rules decide which may be empty. */
+function toParticulars(body: Body, models: string[], particulars: CebParticulars): CebParticulars {
+  const texts = Object.fromEntries(["exchange", "office", "border", "port", "leaves"].map((name) => [name, ""]));
+  // Post is no mode of a shipment, so it has a member of its own.
+  const post = body.transport === "post" && { transport: particulars.transport, by_post: true };
+  return {
+    ...texts,
+    ...body,
+    ...post,
+    models: models.map((model) => model.trim()),
+    at: particulars.at,
+  } as unknown as CebParticulars;
+}
+
+function toFormProblem(problem: UserError): UserError {
+  return { ...problem, field: problem.field?.replace(/^particulars\./, "") ?? null };
+}
+
+/** Marks the initially missing fields as required, rather than showing errors before the user has typed anything. */
+function markRequired(fields: Field[], missed: UserError[], prefix = ""): Field[] {
+  return fields.map((field) => {
+    const path = `${prefix}${field.path}`;
+    if (field.fields) return { ...field, fields: markRequired(field.fields, missed, `${path}.`) };
+    return problemAt(missed, path, true) ? { ...field, optional: false } : field;
+  });
+}
+
+/** One model field per declaration line, labelled with its goods. */
+function ModelFields({
+  view,
+  set,
+  models,
+  problems,
+}: {
+  view: FilingView;
+  models: string[];
+  problems: UserError[];
+  set(models: string[]): void;
+}) {
+  const { t } = useTranslation();
+  const { lines } = view.declaration;
+  const put = (at: number, model: string) => set(lines.map((_, n) => (n === at ? model : (models[n] ?? ""))));
+  return (
+    <fieldset className="sr-list-field sr-above">
+      <legend>{t("fields.ceb.models")}</legend>
+      <div className="sr-fields">
+        {lines.map((line, n) => {
+          const problem = problemAt(problems, `models.${n}`, true);
+          return (
+            <TextInput
+              key={n}
+              className="sr-field sr-wide"
+              label={`${t("customs.line", { number: n + 1 })} · ${line.description}`}
+              placeholder={t("fields.ceb.model")}
+              value={models[n] ?? ""}
+              error={problem && errorMessage(t, problem)}
+              onChange={(e) => put(n, e.currentTarget.value)}
+            />
+          );
+        })}
+      </div>
+    </fieldset>
+  );
+}
+
+/** Whether the form has a field at which to show the problem. */
+function hasField({ field }: UserError): boolean {
+  return /^(models|units)\./.test(field ?? "") || FIELDS.some(({ path }) => field?.split(".")[0] === path);
+}
+
+function saveMessages({ files }: CebExport) {
+  saveFiles(files);
+}
+
+function ParticularsForm({ initial, view }: { view: FilingView; initial: CebExport }) {
+  const { t } = useTranslation();
+  const { party } = useSession();
+  const name = useCellName();
+  const { particulars } = initial;
+  const transport = particulars.by_post ? "post" : particulars.transport;
+  const [values, setValues] = useState(() => toFormValues(FIELDS, { ...particulars, transport } as unknown as Body));
+  const [models, setModels] = useState(particulars.models);
+  const [units, setUnits] = useState(() => formatUnitFactors(particulars.units ?? []));
+  const [parseProblems, setParseProblems] = useState<UserError[]>([]);
+  const exportMutation = useCallMutation<"ceb-export">(saveMessages);
+  const problems = [...parseProblems, ...(exportMutation.data?.problems.map(toFormProblem) ?? [])];
+  const otherProblems = problems.filter((problem) => !hasField(problem));
+  const run = () => {
+    const result = parseUnitFactors(units);
+    setParseProblems(result.problems);
+    if (result.problems.length) return exportMutation.reset();
+    const entered = toParticulars(assembleBody(FIELDS, values).body, models, particulars);
+    exportMutation.mutate({
+      call: "ceb-export",
+      filing: view.subject,
+      particulars: { ...entered, units: result.units, zone: particulars.zone },
+    });
+  };
+  return (
+    <div data-testid="ceb">
+      <Hint>{t("customs.ceb-why")}</Hint>
+      <Fields
+        kind="ceb"
+        fields={markRequired(FIELDS, initial.problems.map(toFormProblem))}
+        values={values}
+        problems={problems}
+        detail={null}
+        me={party ?? ""}
+        set={setValues}
+      />
+      <ModelFields view={view} models={models} problems={problems} set={setModels} />
+      <StatutoryUnitFields
+        view={view}
+        productUnits={units}
+        reply={exportMutation.data ?? initial}
+        problems={problems}
+        set={setUnits}
+      />
+      <ul className="sr-plain sr-above">
+        {otherProblems.map((problem) => (
+          <li key={problem.code + problem.field} className="sr-field-error">
+            {problem.field && <strong>{name(problem.field)} </strong>}
+            {errorMessage(t, problem)}
+          </li>
+        ))}
+      </ul>
+      <ErrorBanner error={exportMutation.error} />
+      <FormFoot>
+        <Button onClick={run} loading={exportMutation.isPending} data-testid="ceb-make">
+          {t("customs.ceb-make")}
+        </Button>
+        {exportMutation.data && (
+          <span role="status" className="sr-soft" data-testid="ceb-made">
+            {exportMutation.data.files.length
+              ? t("customs.ceb-made", { count: exportMutation.data.files.length })
+              : t("customs.ceb-unsaved")}
+          </span>
+        )}
+      </FormFoot>
+    </div>
+  );
+}
+
+/** Saves the messages at once if they are complete, and otherwise asks for what they lack. */
+function CebMessages({ view }: { view: FilingView }) {
+  const { t } = useTranslation();
+  const [initial, setInitial] = useState<CebExport | null>(null);
+  const request = { call: "ceb-export", filing: view.subject, particulars: null } as const;
+  const opening = useCallMutation<"ceb-export">(setInitial);
+  const saving = useCallMutation<"ceb-export">((reply) => (reply.problems.length ? setInitial : saveMessages)(reply));
+  if (initial) return <ParticularsForm view={view} initial={initial} />;
+  return (
+    <>
+      <SecondaryButton
+        size="sm"
+        leftSection={<IconDownload size={14} />}
+        loading={saving.isPending}
+        onClick={() => saving.mutate(request)}
+        data-testid="ceb-save"
+      >
+        {t("customs.ceb")}
+      </SecondaryButton>
+      <QuietButton size="sm" onClick={() => opening.mutate(request)} data-testid="ceb-open">
+        {t("declaration.ceb-edit")}
+      </QuietButton>
+      <span role="status" className="sr-soft" data-testid="ceb-saved">
+        {saving.data && t("customs.ceb-made", { count: saving.data.files.length })}
+      </span>
+      <ErrorBanner error={saving.error ?? opening.error} />
+    </>
+  );
+}
+
+export function CustomsFiles({ view, amendable }: { view: FilingView; amendable: boolean }) {
+  const { t } = useTranslation();
+  const { regime } = view.declaration;
+  const redraft = () => navigate(["customs", "declare"], { shipment: view.shipment, side: "cn" });
+  return (
+    <Section title={t("customs.files")} id="customs-files">
+      {view.status === "declared" && <Hint data-testid="not-submitted">{t("customs.not-submitted")}</Hint>}
+      {regime.startsWith("cn") ? (
+        <div className="sr-customs-files">
+          <FormFiles subject={view.subject} />
+          {regime !== "cn0110" && <CebMessages view={view} />}
+          {amendable && (
+            <QuietButton size="sm" onClick={redraft} data-testid="redraft">
+              {t("declaration.redraft")}
+            </QuietButton>
+          )}
+        </div>
+      ) : (
+        <DataSets subject={view.subject} />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,87 @@
+// The customs page: the firm's declarations and, for an authority, the queue of cases awaiting a decision.
+
+import { Button } from "@mantine/core";
+import { useTranslation } from "react-i18next";
+import { PageFrame, PageHead, QuietButton } from "../../../components/Blocks";
+import { useIsAuthority } from "../../../shared/authority";
+import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../../shared/CustomsReceipts";
+import { type ColumnName, SubjectList } from "../../../shared/List";
+import { PageTabs } from "../../../shared/PageTabs";
+import { navigate, useRoute } from "../../../shared/route";
+import { useSession } from "../../../shared/session";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { RULES_PATH, RulesPage } from "../filings/Rules";
+import { RiskModel } from "../worklist/RiskModel";
+import { TableCase } from "../worklist/TableCase";
+import { Worklist } from "../worklist/Worklist";
+import { StartDeclaration } from "./Declare";
+import { CustomsDetail } from "./Detail";
+
+const TABS = ["filings", "desk", "model"] as const;
+const STATUS_FILTERS = ["all", "waiting", "requested", "inspected", "held", "released", "refused"] as const;
+const COLUMNS: readonly ColumnName[] = ["number", "name", "status", "code", "due", "quantity", "place", "at"];
+const LIST_PATH = ["customs", "filings"];
+
+function NewFilingButton() {
+  const { t } = useTranslation();
+  return (
+    <WhenUnlocked>
+      <Button size="sm" onClick={() => navigate(["customs", "declare"])} data-testid="new">
+        {t("actions.customs.filed")}
+      </Button>
+    </WhenUnlocked>
+  );
+}
+
+function FilingList() {
+  const { t } = useTranslation();
+  const { party } = useSession();
+  return (
+    <SubjectList
+      table="filings"
+      path={LIST_PATH}
+      only={{ by: party ?? undefined }}
+      narrowed={false}
+      chips={STATUS_FILTERS}
+      columns={COLUMNS}
+      empty={t("customs.empty")}
+      emptyAction={<NewFilingButton />}
+      Detail={CustomsDetail}
+    />
+  );
+}
+
+export function CustomsPage(props: { tab: string }) {
+  const { t } = useTranslation();
+  const { query } = useRoute();
+  const { party_view: partyView } = useSession();
+  const authority = useIsAuthority();
+  const reader = useReceiptImport();
+  if (props.tab === "rules") return <RulesPage />;
+  if (props.tab === "declare") return <StartDeclaration shipment={query.get("shipment")} side={query.get("side")} />;
+  if (props.tab === "case") return <TableCase id={query.get("id") ?? ""} />;
+  // An authority starts on its queue.
+  const defaultTab = authority ? "desk" : "filings";
+  const tab = TABS.find((name) => name === props.tab) ?? defaultTab;
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("customs.title")}>
+        <QuietButton size="sm" onClick={() => navigate(["parties", "sanctions"])} data-testid="open-sanctions">
+          {t("sanctions.title")}
+        </QuietButton>
+        <QuietButton size="sm" onClick={() => navigate(RULES_PATH)} data-testid="customs-rules">
+          {t("filings.rules.title")}
+        </QuietButton>
+        {tab === "filings" && partyView?.profile.country === "CN" && <ReceiptsButton reader={reader} />}
+        {tab === "filings" && <NewFilingButton />}
+      </PageHead>
+      <ReceiptsResult reader={reader} />
+      {(authority || tab !== "filings") && (
+        <PageTabs tabs={TABS} tab={tab} labelPrefix="customs.tabs" open={(next) => navigate(["customs", next])} />
+      )}
+      {tab === "filings" && <FilingList />}
+      {tab === "desk" && <Worklist />}
+      {tab === "model" && <RiskModel />}
+    </PageFrame>
+  );
+}

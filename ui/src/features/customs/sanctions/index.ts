@@ -1,0 +1,12 @@
+// Declares the feature for sanctions screening.
+
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../../shared/feature";
+import { routeUrl } from "../../../shared/route";
+
+const SanctionsPage = lazyComponent(async () => (await import("./Sanctions")).SanctionsPage);
+
+export const sanctions = {
+  pages: { "parties/sanctions": () => createElement(SanctionsPage) },
+  tabs: [{ key: "sanctions", labelKey: "sanctions.title", href: routeUrl(["parties", "sanctions"]) }],
+} satisfies Feature;

@@ -1,0 +1,54 @@
+// Our consent to others reading our credit score: a form's option to give it, and the list of those who have it.
+
+import { Checkbox } from "@mantine/core";
+import { useCall } from "../../../api/hooks";
+import { SecondaryButton, Section, SoftParagraph } from "../../../components/Blocks";
+import { openPrefilled } from "../../../shared/form/open";
+import type { CustomFieldProps } from "../../../shared/form/spec";
+import { useLocale } from "../../../shared/format";
+import { GIVE_KIND, GrantLines } from "../../../shared/Grants";
+import { useSession } from "../../../shared/session";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { CONSENT_DAYS } from "./forms";
+
+/** Our grants, if this ledger has grants. */
+export function useGrants() {
+  const { shared } = useSession();
+  const page = useCall({ call: "grants" }, { enabled: shared }).data;
+  return page?.available ? page : undefined;
+}
+
+export function ConsentOption({ label, value, set, path }: CustomFieldProps) {
+  const { t } = useLocale();
+  if (!useGrants()) return null;
+  return (
+    <Checkbox
+      label={label}
+      description={t("credit.consent-why", { days: CONSENT_DAYS })}
+      checked={value === true}
+      onChange={(event) => set(event.currentTarget.checked)}
+      data-testid={`field-${path}`}
+    />
+  );
+}
+
+export function ConsentList({ file }: { file: string }) {
+  const { t } = useLocale();
+  const lines = useGrants()?.given.filter((line) => line.grant.subject === file && line.status !== "ended");
+  if (!lines) return null;
+  const share = (
+    <WhenUnlocked>
+      <SecondaryButton
+        onClick={() => openPrefilled(GIVE_KIND, { subject: file }, { back: window.location.hash })}
+        data-testid="share-score"
+      >
+        {t(`actions.${GIVE_KIND}`)}
+      </SecondaryButton>
+    </WhenUnlocked>
+  );
+  return (
+    <Section title={t("credit.who-reads")} actions={share} id="who-reads">
+      {lines.length > 0 ? <GrantLines lines={lines} /> : <SoftParagraph>{t("credit.nobody-reads")}</SoftParagraph>}
+    </Section>
+  );
+}

@@ -1,0 +1,63 @@
+// Lists the entries that count against our firm, each with the way to contest it.
+
+import type { ContestableEntry } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { ButtonRow, Link, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
+import { openPrefilled } from "../../../shared/form/open";
+import { joinParts, useLocale } from "../../../shared/format";
+import type { Body } from "../../../shared/payload";
+import { subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import { WhenUnlocked } from "../../../shared/Unlock";
+
+function ContestButtons({ line }: { line: ContestableEntry }) {
+  const { t } = useLocale();
+  const { about, against, fault, records } = line.entry;
+  const contest = (more: Body) =>
+    openPrefilled("contracts.contested", { about, against, fault, records, ...more }, { about });
+  const { contract, arbitrator } = line;
+  return (
+    <WhenUnlocked>
+      <ButtonRow>
+        {!line.entry.stage && (
+          <SecondaryButton onClick={() => contest({})} data-testid="contest">
+            {t("disputes.contest")}
+          </SecondaryButton>
+        )}
+        {arbitrator && line.entry.stage !== "dismissed" && (
+          <SecondaryButton onClick={() => contest({ contract, third_party: arbitrator })} data-testid="contest-refer">
+            {t("disputes.contest-arbitrator")}
+          </SecondaryButton>
+        )}
+      </ButtonRow>
+    </WhenUnlocked>
+  );
+}
+
+export function AdverseEntries() {
+  const { t, f } = useLocale();
+  const lines = useCall({ call: "credit-entries" }).data;
+  if (!lines?.length) return null;
+  return (
+    <Section title={t("disputes.entries")} id="entries">
+      <PlainList>
+        {lines.map((line) => {
+          const { about, fault, time, records, dispute, stage } = line.entry;
+          return (
+            <li key={`${about} ${fault} ${records[0]}`} className="sr-line sr-entry-line" data-testid="credit-entry">
+              <strong>{t(`values.fault.${fault}`)}</strong>
+              <Link href={subjectUrl(about)}>{`${t("types.order")} ${line.number}`}</Link>
+              <Soft>{joinParts(f.local(line.other), f.day(time))}</Soft>
+              {dispute && stage && (
+                <Link href={subjectUrl(dispute)}>
+                  <StateChip state={stage} subjectType="dispute" />
+                </Link>
+              )}
+              <ContestButtons line={line} />
+            </li>
+          );
+        })}
+      </PlainList>
+    </Section>
+  );
+}

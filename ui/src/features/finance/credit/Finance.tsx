@@ -1,0 +1,150 @@
+// The invoice financing detail: the invoice's eligibility, a lender's assessment, the lenders'
+// offers and the loan's status.
+
+import { IconCircleCheck, IconCircleDashed } from "@tabler/icons-react";
+import type { Detail, FinanceOfferView, FinanceView } from "../../../api/generated";
+import {
+  Banner,
+  DetailTop,
+  Facts,
+  PageHead,
+  PlainList,
+  Section,
+  SoftParagraph,
+  StateRow,
+} from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { idOf, nameOf, useLocale } from "../../../shared/format";
+import { kindOf } from "../../../shared/payload";
+import { SubjectLink, SubjectLinks } from "../../../shared/RecordBody";
+import { StateChip } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { Assessment } from "../lending/Assessment";
+import { invoiceAmountOf, useInvoiceShareFormatter } from "./amounts";
+
+/** The checks that make an invoice eligible for a loan, based on the buyer's own records. */
+function InvoiceEligibility({ view }: { view: FinanceView }) {
+  const { t } = useLocale();
+  const facts: Array<[string, boolean]> = [
+    ["owed", view.obstacle !== "credit.invoice-not-owed"],
+    ["received", view.received],
+    ["free", view.obstacle !== "credit.invoice-pledged"],
+  ];
+  return (
+    <Section title={t("credit.standing")} id="standing">
+      <PlainList className="sr-plain sr-lending-checks">
+        {facts.map(([name, holds]) => {
+          const StatusIcon = holds ? IconCircleCheck : IconCircleDashed;
+          return (
+            <li key={name} className="sr-line" data-testid={`${name}-${holds}`}>
+              <StatusIcon size={16} aria-hidden="true" className={holds ? "sr-mark-ok" : "sr-soft"} />
+              {t(`credit.is.${name}-${holds ? "yes" : "no"}`)}
+            </li>
+          );
+        })}
+      </PlainList>
+    </Section>
+  );
+}
+
+function OfferCard({ offer, detail, taken }: { offer: FinanceOfferView; detail: Detail; taken: boolean }) {
+  const { t, f } = useLocale();
+  const worth = useInvoiceShareFormatter(detail);
+  return (
+    <li className="sr-card" data-testid={`offer-${offer.lender}`}>
+      <Facts
+        items={[
+          [t("fields.lender"), <SubjectLink key="l" id={offer.lender} names={detail.names} />],
+          [t("fields.advance"), worth(offer.advance)],
+          [t("fields.fee"), worth(offer.fee)],
+          [t("credit.rest"), worth(10_000 - offer.advance - offer.fee)],
+          [
+            t("credit.offer-until"),
+            !taken && (offer.over ? <StateChip key="o" state="expired" /> : f.zoned(offer.until)),
+          ],
+        ]}
+      />
+    </li>
+  );
+}
+
+/** The reasons that lenders gave for declining. */
+function DeclineReasons({ detail }: { detail: Detail }) {
+  const { t, f } = useLocale();
+  const declines = detail.timeline.filter((entry) => kindOf(entry.payload) === "credit.finance-declined");
+  return declines.map(
+    ({ id, party_name, private: fields }) =>
+      typeof fields?.note === "string" && (
+        <Banner key={id} tone="late" title={t("credit.declined-by", { name: f.local(party_name) })} id="decline-reason">
+          {fields.note}
+        </Banner>
+      ),
+  );
+}
+
+export function FinanceDetail({ detail, view }: DetailProps & { view: FinanceView }) {
+  const { t, f } = useLocale();
+  const amount = invoiceAmountOf(detail);
+  const requested = view.stage === "asked";
+  const { party } = useSession();
+  const hasDeclined = view.declined.includes(party ?? "");
+  const isDeclined = hasDeclined || (requested && view.declined.length === view.lenders.length);
+  const isSeller = view.seller === party;
+  const isOffered = requested && view.offers.some((offer) => !offer.over && (isSeller || offer.lender === party));
+  const closed = requested && view.obstacle !== null && !hasDeclined;
+  // The assessment would add the invoice to an exposure that may hold it already.
+  const isPledgedElsewhere = view.obstacle === "credit.invoice-pledged";
+  const lendersOf = (ids: string[]) => requested && ids.length > 0 && <SubjectLinks ids={ids} names={detail.names} />;
+  const asked = view.lenders.filter((lender) => !view.declined.includes(lender));
+  return (
+    <>
+      <PageHead
+        title={`${t("types.finance")} ${view.number}`}
+        subtitle={view.payer && t("credit.owed-by", { name: nameOf(idOf(view.payer), detail.names, f.language) })}
+      />
+      <StateRow>
+        <StateChip state={isDeclined ? "declined" : isOffered ? "offered" : view.stage} subjectType="finance" />
+        {view.arrears > 0 && <StateChip state="late" subjectType="finance" />}
+      </StateRow>
+      <Actions detail={detail} later={isOffered ? ["credit.finance-declined"] : []} />
+      <DetailTop>
+        {view.arrears > 0 && (
+          <Banner tone="late" title={t("credit.arrears", { count: view.arrears })} id="arrears">
+            {t("credit.arrears-why")}
+          </Banner>
+        )}
+        {closed && <Banner tone="late" title={t(`rules.${view.obstacle}`)} id="obstacle" />}
+        {isOffered && !isSeller && !closed && <p data-testid="offer-made">{t("credit.offer-made")}</p>}
+        {requested && isSeller && <DeclineReasons detail={detail} />}
+        <Facts
+          items={[
+            [t("fields.amount"), amount ? f.money(amount) : t("credit.amount-closed")],
+            [t("fields.invoice"), <SubjectLink key="i" id={view.invoice} names={detail.names} />],
+            [t("fields.seller"), <SubjectLink key="s" id={view.seller} names={detail.names} />],
+            [t("credit.due"), f.zoned(view.due)],
+            [t("credit.paid"), view.paid && t("common.yes")],
+            [t("fields.lenders"), lendersOf(asked)],
+            [t("lending.declined-by"), lendersOf(view.declined)],
+          ]}
+        />
+      </DetailTop>
+      {hasDeclined && <SoftParagraph data-testid="declined">{t("lending.we-declined")}</SoftParagraph>}
+      {(requested || view.stage === "pledged") && !hasDeclined && <InvoiceEligibility view={view} />}
+      {!["repaid", "ended"].includes(view.stage) && !hasDeclined && !isPledgedElsewhere && (
+        <Assessment subject={view.subject} />
+      )}
+      <Section title={t(requested ? "credit.offers" : "credit.loan")} id="offers">
+        {view.offers.length > 0 ? (
+          <PlainList>
+            {view.offers.map((offer) => (
+              <OfferCard key={offer.record} offer={offer} detail={detail} taken={!requested} />
+            ))}
+          </PlainList>
+        ) : (
+          <SoftParagraph>{t("credit.no-offers")}</SoftParagraph>
+        )}
+      </Section>
+    </>
+  );
+}

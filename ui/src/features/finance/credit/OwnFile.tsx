@@ -1,0 +1,121 @@
+// The firm's own credit file: its scores and their reasons, advice for raising them, and the inquiries received.
+
+import type { CreditFileView, CreditPage, CreditReport, Detail } from "../../../api/generated";
+import { useCall, useSubject } from "../../../api/hooks";
+import { Link, Section, SoftParagraph, Warning } from "../../../components/Blocks";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { CreditReportView } from "../../../shared/CreditReport";
+import { Attestation } from "../../../shared/CreditScore";
+import { useLocale } from "../../../shared/format";
+import { PdfMenu } from "../../../shared/PdfMenu";
+import { viewOf } from "../../../shared/payload";
+import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
+import { subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import { useSession } from "../../../shared/session";
+import { ProveButton } from "../credit-proof/Proof";
+import { ConsentList } from "./Consent";
+import { AdverseEntries } from "./Entries";
+
+/** Each partner counts for at most four obligations, so fewer partners than this limit the score. */
+const RECOMMENDED_PARTNERS = 5;
+
+/** Advice for raising the score, most urgent first. */
+function adviceOf({ merchant, buyer }: CreditReport): Array<[string, number]> {
+  const { facts: sells } = merchant;
+  const { facts: buys } = buyer;
+  const all: Array<[string, number]> = [
+    ["settle", sells.disputed + buys.disputed],
+    ["deliver", sells.open],
+    ["pay", buys.open],
+    ["wait", merchant.score.faults + buyer.score.faults],
+  ];
+  const partners = Math.max(sells.partners, buys.partners);
+  return [
+    ...all.filter(([, count]) => count > 0),
+    ...(partners < RECOMMENDED_PARTNERS ? [["trade", partners] as [string, number]] : []),
+  ];
+}
+
+function Advice(props: { report: CreditReport }) {
+  const { t } = useLocale();
+  const advice = adviceOf(props.report);
+  if (!advice.length) return null;
+  return (
+    <Section title={t("credit.raise")} id="advice">
+      <ul className="sr-value-list">
+        {advice.map(([name, count]) => (
+          <li key={name}>{t(`credit.advice.${name}`, { count })}</li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+/** Lists the inquiries about a firm with requester, purpose, date and status, newest first. */
+export function InquiryList(props: { file: CreditFileView; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  const inquiries = [...props.file.inquiries].reverse();
+  if (!inquiries.length) return <SoftParagraph>{t("credit.nobody-asked")}</SoftParagraph>;
+  return (
+    <ul className="sr-plain sr-asked" data-testid="asked">
+      {inquiries.map((one) => (
+        <li key={one.subject}>
+          <SubjectLink id={one.by} names={props.names} />
+          <span>{t(`values.purpose.${one.purpose}`)}</span>
+          <time dateTime={one.asked}>{f.day(one.asked)}</time>
+          <Link href={subjectUrl(one.subject)}>
+            <StateChip state={one.over ? "expired" : one.stage} subjectType="inquiry" />
+          </Link>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const creditViewOf = (detail: Detail | undefined) => viewOf(detail, "credit");
+
+function OwnScore({ page, file }: { page: CreditPage; file: CreditFileView | null }) {
+  const { t } = useLocale();
+  return (
+    <>
+      {page.missing > 0 && (
+        <Warning role="status" data-testid="missing">
+          {t("credit.missing", { count: page.missing })}
+        </Warning>
+      )}
+      <CreditReportView report={page.report} own />
+      <Attestation page={page} />
+      <div className="sr-actions sr-above">
+        {file && <PdfMenu subject={file.subject} kinds={["credit-report"]} />}
+        <ProveButton />
+      </div>
+      <Advice report={page.report} />
+    </>
+  );
+}
+
+export function OwnCreditFile() {
+  const { t } = useLocale();
+  const me = useSession().party ?? "";
+  const credit = useCall({ call: "credit", about: me }, { keepPrevious: true });
+  // The file does not exist before the first order or inquiry.
+  const detail = useSubject(`credit:${me}:self`);
+  const file = creditViewOf(detail.data);
+  if (credit.isPending) return <QueryStatus query={credit} lines={8} />;
+  return (
+    <div data-testid="own-file">
+      <p className="sr-soft sr-lead">{t("credit.lead")}</p>
+      {credit.isSuccess ? <OwnScore page={credit.data} file={file} /> : <QueryStatus query={credit} />}
+      <AdverseEntries />
+      <ConsentList file={`credit:${me}:self`} />
+      <Section title={t("credit.who-asked")} id="who-asked">
+        {file ? (
+          <InquiryList file={file} names={detail.data?.names ?? {}} />
+        ) : (
+          <SoftParagraph>{t("credit.nobody-asked")}</SoftParagraph>
+        )}
+      </Section>
+    </div>
+  );
+}

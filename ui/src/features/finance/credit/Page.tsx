@@ -1,0 +1,82 @@
+// The credit page, with tabs for the own credit file, inquiries, guarantees, invoice financing, loans, the
+// lender's book and the deposit calculator.
+
+import { useTranslation } from "react-i18next";
+import { PageHead } from "../../../components/Blocks";
+import { CreateButton } from "../../../shared/CreateButton";
+import { type ColumnName, SubjectList } from "../../../shared/List";
+import { PageTabs } from "../../../shared/PageTabs";
+import { mainPages } from "../../../shared/roles";
+import { navigate } from "../../../shared/route";
+import { useSession } from "../../../shared/session";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { LendingBookPage } from "../lending/Book";
+import { DepositCalculator } from "./DepositCalculator";
+import { CreditDetail } from "./Detail";
+import { OwnCreditFile } from "./OwnFile";
+
+const LIST_TABS = ["inquiries", "guarantees", "finance", "loans"] as const;
+type ListName = (typeof LIST_TABS)[number];
+const TABS = ["file", ...LIST_TABS, "book", "promise"] as const;
+
+const STATUS_FILTERS: Record<ListName, readonly string[]> = {
+  inquiries: ["all", "asked", "consented"],
+  guarantees: ["all", "offered", "standing"],
+  finance: ["all", "asked", "drawn"],
+  loans: ["all", "proposed", "running", "late"],
+};
+const COLUMNS: readonly ColumnName[] = ["number", "other", "status", "due", "owner", "at"];
+const MONEY_COLUMNS: readonly ColumnName[] = ["number", "other", "status", "amount", "balance", "due", "owner", "at"];
+
+/** The record kind that creates an entry of each list. A guarantee is created from its contract. */
+const CREATE_KINDS: Partial<Record<ListName, string>> = {
+  inquiries: "credit.inquired",
+  finance: "credit.finance-asked",
+  loans: "credit.loan-proposed",
+};
+
+function NewButton({ list }: { list: ListName | undefined }) {
+  const kind = list && CREATE_KINDS[list];
+  if (!kind) return null;
+  return (
+    <WhenUnlocked>
+      <CreateButton kind={kind} />
+    </WhenUnlocked>
+  );
+}
+
+function CreditList({ list }: { list: ListName }) {
+  const { t } = useTranslation();
+  const path = ["credit", list];
+  return (
+    <SubjectList
+      table={list}
+      path={path}
+      chips={STATUS_FILTERS[list]}
+      columns={list === "inquiries" ? COLUMNS : MONEY_COLUMNS}
+      empty={t(`credit.empty-${list}`)}
+      Detail={CreditDetail}
+    />
+  );
+}
+
+export function CreditPage(props: { tab: string }) {
+  const { t } = useTranslation();
+  // A lender comes here for its portfolio, not for its own score.
+  const first = mainPages(useSession())[0] === "credit" ? "book" : "file";
+  const tab = TABS.find((name) => name === props.tab) ?? first;
+  const list = LIST_TABS.find((name) => name === tab);
+  const open = (next: string) => navigate(next === first ? ["credit"] : ["credit", next]);
+  return (
+    <div className={list ? "sr-page sr-page-list" : "sr-page"}>
+      <PageHead title={t("nav.credit")}>
+        <NewButton list={list} />
+      </PageHead>
+      <PageTabs tabs={TABS} tab={tab} labelPrefix="credit.tabs" open={open} />
+      {tab === "file" && <OwnCreditFile />}
+      {list && <CreditList key={list} list={list} />}
+      {tab === "book" && <LendingBookPage />}
+      {tab === "promise" && <DepositCalculator />}
+    </div>
+  );
+}

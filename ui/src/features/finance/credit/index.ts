@@ -1,0 +1,32 @@
+// Declares the feature for credit files, inquiries, guarantees, invoice financing and loans.
+
+import { IconScale } from "@tabler/icons-react";
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../../shared/feature";
+import { routeUrl } from "../../../shared/route";
+import { loanForms } from "../lending/forms";
+import { forms } from "./forms";
+
+const CreditPage = lazyComponent(async () => (await import("./Page")).CreditPage);
+const CreditDetail = lazyComponent(async () => (await import("./Detail")).CreditDetail);
+
+export const credit = {
+  pages: { credit: ({ id }) => createElement(CreditPage, { tab: id }) },
+  details: {
+    credit: CreditDetail,
+    inquiry: CreditDetail,
+    guarantee: CreditDetail,
+    finance: CreditDetail,
+    loan: CreditDetail,
+  },
+  forms: [...forms, ...loanForms],
+  nav: { name: "credit", path: ["credit"], icon: IconScale },
+  tabs: [
+    { key: "inquiries", labelKey: "tables.inquiries", href: routeUrl(["credit", "inquiries"]) },
+    { key: "guarantees", labelKey: "tables.guarantees", href: routeUrl(["credit", "guarantees"]) },
+    { key: "finance", labelKey: "tables.finance", href: routeUrl(["credit", "finance"]) },
+    { key: "loans", labelKey: "tables.loans", href: routeUrl(["credit", "loans"]) },
+    { key: "book", labelKey: "credit.tabs.book", href: routeUrl(["credit", "book"]) },
+    { key: "promise", labelKey: "credit.tabs.promise", href: routeUrl(["credit", "promise"]) },
+  ],
+} satisfies Feature;

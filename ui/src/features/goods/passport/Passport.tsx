@@ -1,0 +1,119 @@
+// The passport section of our products, lots and items: edit it, save it as a file, publish it, and see if it is current.
+
+import { Checkbox } from "@mantine/core";
+import { useState } from "react";
+import type { LocalText, PassportShipment } from "../../../api/generated";
+import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton, Section, Soft, Warning } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { ChineseNames } from "../../../shared/ChineseNames";
+import { Dialog } from "../../../shared/controls";
+import { useLocale } from "../../../shared/format";
+import { PublishPassport } from "../../../shared/PublishPassport";
+import { saveFiles, useIsSaved } from "../../../shared/saving";
+import { useSession } from "../../../shared/session";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { PassportEditor } from "./PassportEditor";
+
+function JourneyChoice({ lot, shipments }: { lot: string; shipments: PassportShipment[] }) {
+  const { t, f } = useLocale();
+  const choose = useRefreshingMutation<"passport-journey">();
+  const shown = shipments.filter((one) => one.is_shown).map((one) => one.subject);
+  return (
+    <details data-testid="passport-journey">
+      <summary>
+        {t("passport.journey")} ({f.number(shown.length)}/{f.number(shipments.length)})
+      </summary>
+      <Checkbox.Group
+        aria-label={t("passport.journey")}
+        description={t("passport.journey-why")}
+        value={shown}
+        onChange={(chosen) => choose.mutate({ call: "passport-journey", lot, shipments: chosen })}
+      >
+        {shipments.map(({ subject, number, from, to }) => (
+          <Checkbox
+            key={subject}
+            mt={6}
+            value={subject}
+            disabled={choose.isPending}
+            label={`${number} · ${f.local(from)} → ${f.local(to)}`}
+          />
+        ))}
+      </Checkbox.Group>
+      <ErrorBanner error={choose.error} />
+    </details>
+  );
+}
+
+interface PassportProps {
+  subject: string;
+  owner: string;
+  /** The names that the passport shows: of the goods and their materials. */
+  goods: Array<LocalText | undefined>;
+}
+
+export function PassportSection({ subject, owner, goods }: PassportProps) {
+  const { t, f } = useLocale();
+  const isOurs = useSession().party === owner;
+  const [dialog, setDialog] = useState<"edit" | "publish" | null>(null);
+  const status = useCall({ call: "passport", subject }, { enabled: isOurs }).data;
+  const file = useCallMutation<"passport-file">((made) => saveFiles([made]));
+  const isSaved = useIsSaved(file.data);
+  if (!isOurs || !status) return null;
+  const { published, product, shipments } = status;
+  const close = () => setDialog(null);
+  return (
+    <Section title={t("passport.title")} id="passport">
+      <div className="sr-stack">
+        {published?.outdated && <Warning role="status">{t(`passport.outdated.${published.outdated}`)}</Warning>}
+        {published ? (
+          <Paragraph>
+            {published.url} <Soft>· {f.pair(t("passport.written"), f.stamp(published.time))}</Soft>
+          </Paragraph>
+        ) : (
+          <Hint>{t("passport.why")}</Hint>
+        )}
+        <WhenUnlocked>
+          {subject.startsWith("lot:") && shipments.length > 0 && <JourneyChoice lot={subject} shipments={shipments} />}
+          <ButtonRow>
+            <SecondaryButton
+              variant={published?.outdated ? "filled" : "default"}
+              onClick={() => setDialog("publish")}
+              data-testid="passport-publish-open"
+            >
+              {t(published ? "passport.update-open" : "passport.publish-open")}
+            </SecondaryButton>
+            <SecondaryButton
+              loading={file.isPending}
+              onClick={() => file.mutate({ call: "passport-file", subject, serial: null })}
+              data-testid="passport-file"
+            >
+              {t("passport.save-file")}
+            </SecondaryButton>
+            {product && (
+              <SecondaryButton onClick={() => setDialog("edit")} data-testid="passport-edit">
+                {t("passport.edit")}
+              </SecondaryButton>
+            )}
+          </ButtonRow>
+        </WhenUnlocked>
+        {isSaved && <Hint role="status">{t("passport.file-use")}</Hint>}
+        {file.data && <ChineseNames goods={goods} />}
+        <ErrorBanner error={file.error} />
+      </div>
+      <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
+        <ChineseNames goods={goods} />
+        <PublishPassport subject={subject} />
+      </Dialog>
+      <Dialog
+        opened={dialog === "edit"}
+        onClose={close}
+        title={t("passport.edit-title")}
+        size="xl"
+        closeOnClickOutside={false}
+      >
+        {product && <PassportEditor product={product} status={status} close={close} />}
+      </Dialog>
+    </Section>
+  );
+}

@@ -1,0 +1,187 @@
+// The detail view of a product, lot or serialised item: its data, inspections, trace and history.
+
+import type { Detail, InspectionView, LotView, ProductView, Row, SerialView } from "../../../api/generated";
+import {
+  DetailPage,
+  DetailTop,
+  Facts,
+  Hint,
+  Link,
+  PageHead,
+  Paragraph,
+  PlainList,
+  Section,
+  StateRow,
+  Warning,
+} from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { useLocale } from "../../../shared/format";
+import { LocalTime } from "../../../shared/LocalTime";
+import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
+import { PartyLink, SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
+import { recordUrl } from "../../../shared/route";
+import { RowStates, StateChip } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { TariffCode } from "../../../shared/Tariff";
+import { TimelineSection } from "../../../shared/Timeline";
+import { UsualPackingSection } from "../../../shared/UsualPacking";
+import { ConformitySections } from "../conformity/Sections";
+import { GoodsEvents } from "../events/Events";
+import { LabelsButton } from "../labels/Dialog";
+import { SeriesSection } from "../labels/Series";
+import { PassportSection } from "../passport/Passport";
+import { SerialAlarms, SightingsSection } from "../sightings/Sightings";
+import { TraceView } from "../trace/Trace";
+import { DisclosedDetail } from "./DisclosedDetail";
+
+function Inspections({ inspections, names }: { inspections: InspectionView[]; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  if (!inspections.length) return null;
+  return (
+    <Section title={t("goods.inspections")}>
+      <PlainList>
+        {inspections.map((one) => (
+          <li key={one.record} className="sr-inspection">
+            <StateChip state={one.outcome} />
+            <div>
+              <Link href={recordUrl(one.record)}>
+                {one.certificate
+                  ? `${one.certificate.standard} ${one.certificate.number}`
+                  : t("kinds.supply-chain.inspected")}
+              </Link>
+              <div className="sr-soft">
+                {f.when(one.at)} {one.inspector && <PartyLink who={one.inspector} names={names} />}{" "}
+                {one.certificate?.issuer}
+                {one.certificate && ` · ${t("goods.valid-until", { day: f.day(one.certificate.valid_until) })}`}
+              </div>
+              {one.note && <Paragraph>{one.note}</Paragraph>}
+            </div>
+          </li>
+        ))}
+      </PlainList>
+    </Section>
+  );
+}
+
+function ProductFacts({ view, names }: { view: ProductView; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  return (
+    <Facts
+      items={[
+        [t("fields.number"), view.number],
+        [t("fields.gtin"), view.gtin],
+        [t("fields.unit"), t(`units.${view.unit}`)],
+        [t("fields.net_grams"), view.net_grams === null ? null : f.mass(view.net_grams)],
+        [t("fields.hs"), view.hs && <TariffCode key="h" code={view.hs} />],
+        [t("fields.tariff"), view.tariff],
+        [t("fields.description"), f.local(view.description)],
+        [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={names} />],
+        [t("types.listing"), view.listing && <SubjectLink key="p" id={view.listing} names={names} />],
+      ]}
+    />
+  );
+}
+
+/** The current place of goods that are in a shipment. */
+function useCurrentPlace(row: Row): string | null {
+  const { f } = useLocale();
+  return row.shipment && f.localPart(f.local(row.place));
+}
+
+function LotFacts({ view, row, names }: { view: LotView; row: Row; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  const currentPlace = useCurrentPlace(row);
+  return (
+    <Facts
+      items={[
+        [t("goods.left"), <strong key="l">{f.quantity(view.left)}</strong>],
+        [t("goods.made"), f.quantity(view.made)],
+        [t("fields.product"), <SubjectLink key="p" id={view.product} names={names} />],
+        [t("fields.origin"), view.origin && `${f.country(view.origin)} (${view.origin})`],
+        [t("goods.now"), currentPlace],
+        [t("goods.went-with"), row.shipment && <SubjectLink key="s" id={row.shipment} names={names} />],
+        [t("goods.made-at"), f.localPart(f.place(view.place))],
+        [
+          t("goods.made-on"),
+          <time key="t" title={view.at.time}>
+            <LocalTime time={view.at} place={view.place} />
+          </time>,
+        ],
+        [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={names} />],
+        [t("goods.maker"), view.maker && <PartyLink who={view.maker} names={names} />],
+        [t("goods.pieces"), view.items > 0 && f.number(view.items)],
+        [t("fields.difference"), view.difference],
+      ]}
+    />
+  );
+}
+
+function ItemFacts({ view, row, names }: { view: SerialView; row: Row; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  const currentPlace = useCurrentPlace(row);
+  return (
+    <Facts
+      items={[
+        [t("fields.serial"), view.serial],
+        [t("columns.code"), view.code],
+        [t("fields.product"), <SubjectLink key="p" id={view.product} names={names} />],
+        [t("fields.lot"), <SubjectLink key="l" id={view.lot} names={names} />],
+        [t("goods.now"), currentPlace],
+        [t("fields.shipment"), view.shipment && <SubjectLink key="s" id={view.shipment} names={names} />],
+        [t("goods.made-at"), f.localPart(f.place(view.place))],
+        [t("goods.made-on"), <LocalTime key="at" time={view.at} place={view.place} />],
+        [t("columns.owner"), <SubjectLink key="o" id={view.owner} names={names} />],
+      ]}
+    />
+  );
+}
+
+function GoodsFacts(props: { detail: Detail }) {
+  const { view, row, names } = props.detail;
+  if (view.type === "product") return <ProductFacts view={view} names={names} />;
+  if (view.type === "lot") return <LotFacts view={view} row={row} names={names} />;
+  if (view.type === "item") return <ItemFacts view={view} row={row} names={names} />;
+  return null;
+}
+
+/** Actions that must not be suggested first for recalled goods. */
+const DOWNSTREAM_ACTIONS = ["supply-chain.processed", "supply-chain.serial-made", "logistics.shipment-planned"];
+
+export function GoodsDetail({ detail, full }: DetailProps) {
+  const { t, f } = useLocale();
+  const { view, names, row } = detail;
+  if (view.type === "disclosed") return <DisclosedDetail detail={detail} full={full} />;
+  if (view.type !== "product" && view.type !== "lot" && view.type !== "item") return null;
+  const materials = view.type === "lot" ? view.inputs.map((input) => names[input.subject]?.name) : [];
+  const isDuplicated = view.type === "item" && view.claims > 1;
+  return (
+    <DetailPage subject={row.subject}>
+      <PageHead title={f.local(row.name) || row.number} subtitle={`${t(`types.${view.type}`)} ${row.number}`} />
+      <StateRow>
+        <RowStates row={row} />
+      </StateRow>
+      <Actions
+        detail={detail}
+        after={<LabelsButton subject={row.subject} owner={view.owner} />}
+        later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined}
+      />
+      <DetailTop>
+        <RecallBanners own={view.recalls} inherited={detail.inherited_recalls} names={names} />
+        {row.recall_unknown && <RecallUnknown />}
+        {view.type !== "item" && <SerialAlarms subject={row.subject} />}
+        {isDuplicated && <Warning role="status">{t("goods.copied", { count: view.claims })}</Warning>}
+        {view.type === "lot" && view.single_sourced && <Hint>{t("goods.single-sourced-why")}</Hint>}
+        <GoodsFacts detail={detail} />
+      </DetailTop>
+      <SeriesSection subject={row.subject} owner={view.owner} />
+      {view.type === "product" && <UsualPackingSection view={view} />}
+      <PassportSection subject={row.subject} owner={view.owner} goods={[row.name, ...materials]} />
+      {view.type !== "item" && <SightingsSection subject={row.subject} />}
+      <ConformitySections detail={detail} />
+      <Inspections inspections={view.inspections} names={names} />
+      {view.type !== "product" && <TraceView subject={row.subject} full={full} />}
+      {view.type !== "product" && <GoodsEvents subject={row.subject} />}
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}

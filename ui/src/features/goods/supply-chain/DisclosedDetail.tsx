@@ -1,0 +1,54 @@
+// The detail view of another firm's lot or item, of which only its disclosure may be read.
+
+import { DetailPage, DetailTop, Hint, PageHead, StateRow } from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { DisclosedFacts, Notices } from "../../../shared/DisclosedGoods";
+import { useLocale } from "../../../shared/format";
+import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
+import { SubjectLink } from "../../../shared/RecordBody";
+import { RowStates } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { ConformitySections } from "../conformity/Sections";
+import { SightingsSection } from "../sightings/Sightings";
+import { TraceView } from "../trace/Trace";
+
+export function DisclosedDetail({ detail, full }: DetailProps) {
+  const { t, f } = useLocale();
+  const { view, names, row, inherited_recalls: recalls } = detail;
+  if (view.type !== "disclosed") return null;
+  const link = (id: string | null | undefined) => id && <SubjectLink key={id} id={id} names={names} />;
+  const owner = Object.values(names).find((one) => one?.type === "party" && row.subject.includes(one.number));
+  return (
+    <DetailPage subject={row.subject}>
+      <PageHead title={f.local(row.name) || row.number} subtitle={`${t(`types.${row.type}`)} ${row.number}`} />
+      <StateRow>
+        <RowStates row={row} />
+      </StateRow>
+      <Actions detail={detail} later={row.recalled ? detail.actions.map(({ kind }) => kind) : undefined} />
+      <DetailTop>
+        <RecallBanners
+          own={recalls.flatMap(([source, recall]) => (source === row.subject ? [recall] : []))}
+          inherited={recalls.filter(([source]) => source !== row.subject)}
+          names={names}
+        />
+        {!view.current && <RecallUnknown />}
+        {view.current && recalls.length === 0 && (
+          <Hint data-testid="no-recall">{t("disclosed.no-recall", { time: f.time(view.as_of) })}</Hint>
+        )}
+        <Notices notices={view.notices} />
+        <DisclosedFacts
+          goods={view}
+          maker={link(owner?.subject)}
+          more={[
+            [t("fields.product"), link(view.facts?.product)],
+            [t("fields.lot"), link(view.facts?.lot)],
+            [t("fields.shipment"), link(row.shipment)],
+          ]}
+        />
+      </DetailTop>
+      <SightingsSection subject={row.subject} />
+      <ConformitySections detail={detail} />
+      <TraceView subject={row.subject} full={full} />
+    </DetailPage>
+  );
+}

@@ -1,0 +1,80 @@
+// The goods page, with tabs for products, lots, serialised items, recalls, conformity and service.
+
+import { useTranslation } from "react-i18next";
+import type { Table } from "../../../api/generated";
+import { PageFrame, PageHead } from "../../../components/Blocks";
+import { CreateButton, CreateFirstButton, CreateMenu } from "../../../shared/CreateButton";
+import { ImportButton } from "../../../shared/ImportButton";
+import { type ColumnName, SubjectList } from "../../../shared/List";
+import { PageTabs } from "../../../shared/PageTabs";
+import { navigate } from "../../../shared/route";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { ConformityOverview } from "../conformity/Overview";
+import { Tickets } from "../conformity/Tickets";
+import { GoodsDetail } from "./Detail";
+
+const TABS = ["products", "lots", "items"] as const;
+const STATUS_FILTERS = ["all", "recalled", "single-sourced"];
+const PRODUCT_FILTERS = ["active", "recalled", "single-sourced", "archived"];
+const COLUMNS: Record<(typeof TABS)[number], readonly ColumnName[]> = {
+  products: ["number", "name", "hs", "code", "status", "at", "owner"],
+  lots: ["number", "name", "status", "quantity", "date", "place", "at", "owner"],
+  items: ["number", "name", "status", "place", "at", "code", "owner"],
+};
+const CREATE_KINDS: Record<(typeof TABS)[number], string> = {
+  products: "supply-chain.product-defined",
+  lots: "supply-chain.lot-made",
+  items: "supply-chain.serial-made",
+};
+
+export function GoodsTabs({ tab }: { tab: string }) {
+  return (
+    <PageTabs
+      tabs={[...TABS, "recalls", "conformity", "service"]}
+      tab={tab}
+      labelPrefix="tables"
+      open={(next) => navigate(["goods", next])}
+    />
+  );
+}
+
+function SectionsPage({ tab }: { tab: "conformity" | "service" }) {
+  const { t } = useTranslation();
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("goods.title")} />
+      <GoodsTabs tab={tab} />
+      <div className="sr-conformity-page">{tab === "conformity" ? <ConformityOverview /> : <Tickets />}</div>
+    </PageFrame>
+  );
+}
+
+export function GoodsPage(props: { tab: string }) {
+  const { t } = useTranslation();
+  if (props.tab === "conformity" || props.tab === "service") return <SectionsPage tab={props.tab} />;
+  const tab = TABS.find((name) => name === props.tab) ?? "lots";
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("goods.title")}>
+        <WhenUnlocked>
+          <ImportButton label={t("goods.import")} />
+          <CreateButton kind={CREATE_KINDS[tab]} />
+          <CreateMenu kinds={["supply-chain.processed", "supply-chain.inspected", "supply-chain.recalled"]} />
+        </WhenUnlocked>
+      </PageHead>
+      <GoodsTabs tab={tab} />
+      <SubjectList
+        key={tab}
+        table={tab satisfies Table}
+        path={["goods", tab]}
+        chips={tab === "products" ? PRODUCT_FILTERS : STATUS_FILTERS}
+        columns={COLUMNS[tab]}
+        // Sorted by number so that an edit does not move the row under the pointer.
+        sort={tab === "products" ? "number" : undefined}
+        empty={t(`goods.empty-${tab}`)}
+        emptyAction={<CreateFirstButton kind={CREATE_KINDS[tab]} />}
+        Detail={GoodsDetail}
+      />
+    </PageFrame>
+  );
+}

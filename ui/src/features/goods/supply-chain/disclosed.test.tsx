@@ -1,0 +1,97 @@
+// Tests the page of another firm's lot, and the Verify screen, when only a disclosure may be read.
+
+import { screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import type { Detail, DisclosedGoods, RecallView } from "../../../api/generated";
+import { lotDetail, lotRow, READY_SESSION, VERDICT } from "../../../test/mock-core";
+import { axeViolations, renderApp } from "../../../test/render";
+
+const { subject } = lotRow(0);
+const GOODS: DisclosedGoods = {
+  subject,
+  number: "L-1",
+  facts: {
+    subject,
+    name: { en: "Desk lamp" },
+    unit: "H87",
+    void: false,
+    origin: "CN",
+    locode: "CNNBO",
+    materials: [{ name: { en: "Copper wire" }, origin: "CL", tier: 1 }],
+    certificates: [],
+    inspections: [],
+  },
+  maker: { en: "Minghui" },
+  notices: [],
+  as_of: "2026-10-02T08:00:00.000Z",
+  current: true,
+};
+const HIDDEN_RECALL: RecallView = {
+  record: "",
+  hazard: "serious",
+  reason: { en: "A material is recalled" },
+  instruction: { en: "Ask your supplier." },
+  since: "2026-10-01T00:00:00.000Z",
+};
+
+function openPage(goods: DisclosedGoods, recalls: Detail["inherited_recalls"] = []) {
+  const view = { type: "disclosed", ...goods } as const;
+  const open = (): Detail => ({ ...lotDetail(subject), view, names: {}, timeline: [], inherited_recalls: recalls });
+  renderApp(READY_SESSION, `#/subject/${encodeURIComponent(subject)}`, { open });
+}
+
+it("shows maker, place and materials, and what is withheld", async () => {
+  openPage(GOODS);
+  await screen.findByTestId("no-recall");
+  for (const text of ["Made byMinghui", "Made inNingbo", "Chile · Copper wire", "WithheldSuppliers"])
+    expect(document.body).toHaveTextContent(text);
+  expect(await axeViolations()).toEqual([]);
+});
+
+it("does not rule out a recall without a current disclosure", async () => {
+  openPage({ ...GOODS, current: false });
+  await screen.findByTestId("recall-unknown");
+  expect(screen.queryByTestId("no-recall")).toBeNull();
+});
+
+it("shows a hidden recall without a link to its record", async () => {
+  openPage(GOODS, [[subject, HIDDEN_RECALL]]);
+  const banner = await screen.findByTestId("recall-banner");
+  expect(banner).toHaveTextContent("A material is recalled");
+  expect([banner.querySelector("a"), screen.queryByTestId("no-recall")]).toEqual([null, null]);
+});
+
+it.each([true, false])("Verify speaks of recalls only if it can read the facts: %s", async (readable) => {
+  const attested = {
+    readable,
+    audience: null,
+    goods: [GOODS],
+    goods_count: 1,
+    notices: [],
+    claimants: null,
+    stage: null,
+  };
+  const verdict = {
+    ...VERDICT,
+    about: subject,
+    report: { ...VERDICT.report, verdict: "accepted", as_of: { height: 7, time: GOODS.as_of } },
+    recalls: [],
+    attested,
+  };
+  renderApp(READY_SESSION, "#/verify?code=L-1", { "verify-code": () => verdict });
+  await userEvent.click(await screen.findByTestId("verify-code-go"));
+  expect((await screen.findByTestId("verify-verdict")).textContent?.includes("No recall known")).toBe(readable);
+  expect(document.body).toHaveTextContent(readable ? "Copper wire" : "cannot tell whether the goods are recalled");
+});
+
+it("warns of a recall that is newer than the verified file", async () => {
+  const report = { ...VERDICT.report, verdict: "accepted", as_of: { height: 7, time: GOODS.as_of } };
+  renderApp(READY_SESSION, "#/verify?code=L-1", {
+    "verify-code": () => ({ ...VERDICT, about: subject, report, recalls: [] }),
+    open: () => ({ ...lotDetail(subject), row: { ...lotRow(0), recalled: true } }),
+  });
+  await userEvent.click(await screen.findByTestId("verify-code-go"));
+  expect(await screen.findByText(/under recall now/)).toBeVisible();
+  expect(screen.getByTestId("verify-verdict")).toHaveClass("sr-tone-refused");
+});

@@ -1,0 +1,216 @@
+// Form definitions for products, lots and items. The fields mirror the record bodies of the supply chain system.
+
+import type { Detail } from "../../../api/generated";
+import { amendmentForm } from "../../../shared/form/amendment";
+import { formatTimeInput, nowInput } from "../../../shared/form/assemble";
+import { AT, NUMBER, PRODUCT_WITH_UNIT, QUANTITY } from "../../../shared/form/commonFields";
+import { decimalToInput } from "../../../shared/form/numbers";
+import { asStandalone, type Field, type Form, type FormContext } from "../../../shared/form/spec";
+import { kindOf, viewOf } from "../../../shared/payload";
+import { MassBalance } from "./MassBalance";
+import { DIFFERENCE_FIELD, lotReviewCall, MATERIALS_FIELD, withBlankRow } from "./materials";
+import { serialNumberField } from "./SerialField";
+
+const PLACE_FIELD: Field = { path: "place", type: "place", site: true };
+const CERTIFICATE_FIELDS: Field[] = [
+  { path: "standard", type: "text" },
+  NUMBER,
+  { path: "issuer", type: "text" },
+  { path: "valid_from", type: "day" },
+  { path: "valid_until", type: "day" },
+];
+const CORRECTION_REASONS = ["incorrect-entry", "did-not-occur", "remeasured"] as const;
+
+const lotOf = (from: FormContext) => viewOf(from.detail, "lot");
+const subjectPlace = (from: FormContext) => {
+  const view = from.detail?.view;
+  return view && "place" in view ? view.place : undefined;
+};
+const toQuantityInput = (value: { value: number; scale: number; unit: string }) => ({
+  text: decimalToInput(value.value, value.scale),
+  unit: value.unit,
+});
+
+/** The signer's own records in the timeline that can still be corrected. */
+function correctableRecords(detail: Detail, me: string) {
+  return detail.timeline
+    .filter((e) => e.party === me && !e.corrected_by && !/corrected|confirmed|recall/.test(e.payload.kind))
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatTimeInput(e.claimed, nowInput().zone) }));
+}
+
+function confirmableRecords(detail: Detail, me: string) {
+  return detail.timeline
+    .filter((e) => e.sources < 2 && (e.on_behalf === me || (e.on_behalf !== null && e.party !== me)))
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatTimeInput(e.claimed, nowInput().zone) }));
+}
+
+const productForm: Form = {
+  kind: "supply-chain.product-defined",
+  home: ["goods", "products"],
+  routine: true,
+  creates: "product",
+  fields: [
+    NUMBER,
+    { path: "name", type: "local" },
+    {
+      path: "unit",
+      type: "select",
+      options: ["H87", "KGM", "GRM", "TNE", "MTR", "MTK", "MTQ", "LTR", "PR", "SET"],
+      optionPrefix: "units",
+    },
+    { path: "net_grams", type: "grams", optional: true },
+    { path: "gtin", type: "text", optional: true },
+    { path: "hs", type: "hs", optional: true, nationalPath: "tariff" },
+    { path: "description", type: "local", optional: true, wide: true },
+  ],
+  start: () => ({ unit: "H87" }),
+};
+
+const amendProductForm = amendmentForm(productForm, "supply-chain.product-amended");
+
+const lotForm: Form = {
+  kind: "supply-chain.lot-made",
+  home: ["goods", "lots"],
+  routine: true,
+  creates: "lot",
+  documents: true,
+  fields: [
+    NUMBER,
+    PRODUCT_WITH_UNIT,
+    QUANTITY,
+    { path: "origin", type: "country" },
+    PLACE_FIELD,
+    AT,
+    { path: "maker", type: "who", optional: true },
+    MATERIALS_FIELD,
+    DIFFERENCE_FIELD,
+  ],
+  start: (from) => {
+    const view = from.detail?.view;
+    const about = view?.type === "product" ? view : null;
+    const quantity = { text: "", unit: about?.unit ?? "KGM" };
+    return withBlankRow({ product: about?.subject, quantity, origin: from.country, at: nowInput() });
+  },
+  deriveValues: (_from, _before, next) => withBlankRow(next),
+  // They belong to other records of the same signature.
+  fixed: () => ({ materials: undefined, difference: undefined }),
+  reviewCall: lotReviewCall,
+};
+
+const serialForm: Form = {
+  kind: "supply-chain.serial-made",
+  home: ["goods", "items"],
+  fields: [
+    { path: "serial", type: "custom", custom: serialNumberField, wide: false },
+    { path: "lot", type: "subject", from: ["lots"] },
+    { path: "product", type: "subject", from: ["products"], addsProduct: true },
+    { path: "gtin", type: "text", optional: true },
+    PLACE_FIELD,
+    AT,
+  ],
+  start: (from) => ({
+    lot: lotOf(from)?.subject,
+    product: lotOf(from)?.product,
+    gtin: from.detail?.names[lotOf(from)?.product ?? ""]?.code?.replace(/^gs1:01\//, "") ?? undefined,
+    place: subjectPlace(from),
+    at: nowInput(),
+  }),
+};
+
+const processingForm: Form = {
+  kind: "supply-chain.processed",
+  home: ["goods", "lots"],
+  fields: [
+    {
+      path: "inputs",
+      type: "list",
+      minEntries: 1,
+      fields: [
+        { path: "lot", type: "subject", from: ["lots"], units: true },
+        QUANTITY,
+        { path: "received_in", type: "subject", from: ["shipments"], optional: true },
+      ],
+    },
+    {
+      path: "outputs",
+      type: "list",
+      minEntries: 1,
+      fields: [NUMBER, PRODUCT_WITH_UNIT, QUANTITY, { path: "net_grams", type: "grams", optional: true }],
+    },
+    PLACE_FIELD,
+    AT,
+    DIFFERENCE_FIELD,
+  ],
+  Extra: MassBalance,
+  start: (from) => {
+    const view = lotOf(from);
+    const received = viewOf(from.detail, "disclosed");
+    const input = received && {
+      lot: received.subject,
+      quantity: { text: "", unit: received.facts?.unit },
+      received_in: from.detail?.row.shipment ?? undefined,
+    };
+    return {
+      inputs: [view ? { lot: view.subject, quantity: toQuantityInput(view.left) } : (input ?? {})],
+      outputs: [{}],
+      place: subjectPlace(from),
+      at: nowInput(),
+    };
+  },
+};
+
+const inspectionForm: Form = {
+  kind: "supply-chain.inspected",
+  home: ["goods", "lots"],
+  fields: [
+    { path: "about", type: "subject", from: ["lots", "items", "products"] },
+    { path: "outcome", type: "select", options: ["passed", "failed", "conditional"] },
+    { ...PLACE_FIELD, optional: true },
+    AT,
+    { path: "inspector", type: "who", optional: true },
+    { path: "contract", type: "subject", from: ["contracts"], optional: true },
+    { path: "note", type: "long", optional: true },
+    { path: "certificate", type: "group", optional: true, fields: CERTIFICATE_FIELDS },
+  ],
+  start: ({ detail }) => ({
+    [detail?.view.type === "contract" ? "contract" : "about"]: detail?.row.subject,
+    at: nowInput(),
+  }),
+};
+
+const correctionForm: Form = {
+  kind: "supply-chain.corrected",
+  home: ["goods", "lots"],
+  fields: [
+    { path: "record", type: "record", candidates: correctableRecords },
+    { path: "reason", type: "select", options: CORRECTION_REASONS },
+    { path: "quantity", type: "quantity", optional: true },
+    { ...PLACE_FIELD, optional: true },
+    { ...AT, optional: true },
+    { path: "note", type: "long" },
+  ],
+  start: (from) => ({
+    record: from.detail ? correctableRecords(from.detail, from.me)[0]?.id : undefined,
+    quantity: { text: "", unit: lotOf(from)?.made.unit ?? "KGM" },
+  }),
+  fixed: (from) => ({ about: from.detail?.row.subject }),
+};
+
+const confirmationForm: Form = {
+  kind: "supply-chain.confirmed",
+  home: ["goods", "lots"],
+  fields: [{ path: "record", type: "record", candidates: confirmableRecords }],
+  start: (from) => ({ record: from.detail ? confirmableRecords(from.detail, from.me)[0]?.id : undefined }),
+  fixed: (from) => ({ about: from.detail?.row.subject }),
+};
+
+export const forms: Form[] = [
+  asStandalone(productForm),
+  amendProductForm,
+  asStandalone(lotForm),
+  asStandalone(serialForm),
+  asStandalone(processingForm),
+  asStandalone(inspectionForm),
+  correctionForm,
+  confirmationForm,
+];

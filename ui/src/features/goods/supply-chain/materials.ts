@@ -1,0 +1,53 @@
+// The materials of a new lot, in rows that add themselves, and the call that reviews the lot with them.
+
+import type { Call, LotMade, LotMaterial } from "../../../api/generated";
+import { assembleBody } from "../../../shared/form/assemble";
+import type { Field, FormValues } from "../../../shared/form/spec";
+import type { Body } from "../../../shared/payload";
+
+/** The core says which fields a row lacks, since that depends on whether its lot exists. */
+export const MATERIALS_FIELD: Field = {
+  path: "materials",
+  label: "materials.title",
+  type: "list",
+  optional: true,
+  fields: [
+    { path: "material", type: "text", optional: true, label: "materials.material", from: ["products"] },
+    { path: "number", type: "text", optional: true, label: "materials.number", from: ["lots"] },
+    { path: "quantity", type: "quantity", optional: true, label: "materials.quantity" },
+    { path: "supplier", type: "text", optional: true, label: "materials.supplier" },
+    { path: "origin", type: "country", optional: true },
+    { path: "received", type: "quantity", optional: true, label: "materials.received" },
+  ],
+};
+export const DIFFERENCE_FIELD: Field = { path: "difference", type: "text", optional: true, wide: true };
+
+const isFilled = (row: FormValues) =>
+  Boolean(row.material || row.number || row.supplier || (row.quantity as { text?: string } | undefined)?.text);
+const rowsOf = (values: FormValues) => (values.materials as FormValues[] | undefined) ?? [];
+
+/** Until it is entered, the quantity received has the unit of the one used. */
+function withReceivedUnit(row: FormValues): FormValues {
+  const [used, received] = [row.quantity, row.received] as Array<{ text?: string; unit?: string } | undefined>;
+  return received?.text ? row : { ...row, received: { text: "", unit: used?.unit } };
+}
+
+/** Keeps one blank row below those that are filled in. A row that the user adds begins like it. */
+export function withBlankRow(values: FormValues): FormValues {
+  const blank = { quantity: { text: "", unit: "H87" }, origin: values.origin };
+  const rows = rowsOf(values).map((row) => (Object.keys(row).length === 0 ? blank : row));
+  return { ...values, materials: (rows.every(isFilled) ? [...rows, blank] : rows).map(withReceivedUnit) };
+}
+
+export function lotReviewCall(lot: Body, values: FormValues, attached: string[]): Call | undefined {
+  const materials = rowsOf(values).filter(isFilled);
+  if (materials.length === 0 && attached.length === 0) return undefined;
+  const { body } = assembleBody([MATERIALS_FIELD, DIFFERENCE_FIELD], { ...values, materials });
+  return {
+    call: "review-lot",
+    lot: lot as unknown as LotMade,
+    materials: (body.materials ?? []) as unknown as LotMaterial[],
+    difference: body.difference as string | undefined,
+    attached,
+  };
+}

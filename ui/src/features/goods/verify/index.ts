@@ -1,0 +1,16 @@
+// Declares the feature for the verification of evidence files and codes.
+
+import { IconShieldCheck } from "@tabler/icons-react";
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../../shared/feature";
+import { routeUrl } from "../../../shared/route";
+
+const VerifyPage = lazyComponent(async () => (await import("./Page")).VerifyPage);
+
+export const verify = {
+  pages: { verify: ({ query }) => createElement(VerifyPage, { code: query.get("code") }) },
+  nav: { name: "verify", path: ["verify"], icon: IconShieldCheck },
+  commands: () => [
+    { key: "verify-file", labelKey: "search.verify", href: routeUrl(["verify"]), synonymKeys: ["search.also.verify"] },
+  ],
+} satisfies Feature;

@@ -1,0 +1,145 @@
+// The page of status feeds: the watched folder, the endpoints, and what last came of each.
+
+import { Button, Stack, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { errorMessage } from "../../../api/errors";
+import type { FeedEndpoint, FeedRun, FeedsPage as Feeds } from "../../../api/generated";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { canPickFolder, pickFolder } from "../../../api/host";
+import {
+  ButtonRow,
+  Hint,
+  Link,
+  PageFrame,
+  PageHead,
+  QuietButton,
+  SecondaryButton,
+  Section,
+  SubmitForm,
+  Warning,
+} from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format";
+import { ResetDamaged } from "../../../shared/ResetDamaged";
+import { routeUrl } from "../../../shared/route";
+import { EndpointDialog } from "./EndpointDialog";
+
+const REFRESH_MS = 5000;
+
+function Outcome({ run, asked }: { run: FeedRun; asked?: number }) {
+  const { t, f } = useLocale();
+  const isEmpty = run.failed !== null && run.new + run.repeats + run.problems === 0;
+  const counts = t("feeds.counts", { new: run.new, repeats: run.repeats, problems: run.problems });
+  const result = asked === 0 ? t("feeds.nothing-asked") : joinParts(!!asked && t("feeds.asked", { n: asked }), counts);
+  return (
+    <div data-testid="feed-outcome">
+      <span className="sr-soft">{joinParts(f.time(run.at), !isEmpty && result)}</span>{" "}
+      {run.problems > 0 && <Link href={routeUrl(["status"])}>{t("feeds.review")}</Link>}
+      {run.failed && <Warning>{errorMessage(t, run.failed)}</Warning>}
+    </div>
+  );
+}
+
+function FolderSection({ page, onChosen }: { page: Feeds; onChosen(): void }) {
+  const { t } = useLocale();
+  const mutation = useRefreshingMutation<"feed-folder">();
+  const [typed, setTyped] = useState<string | null>(null);
+  const choose = (folder: string | null) => {
+    const onSuccess = () => {
+      setTyped(null);
+      if (folder) onChosen();
+    };
+    mutation.mutate({ call: "feed-folder", folder }, { onSuccess });
+  };
+  const folder = typed ?? page.folder ?? "";
+  return (
+    <Section title={t("feeds.folder")} id="feed-folder">
+      <Hint>{t("feeds.folder-why")}</Hint>
+      <SubmitForm onSubmit={() => choose(folder)}>
+        <TextInput
+          my={8}
+          label={t("feeds.path")}
+          value={folder}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+          data-testid="feed-path"
+        />
+        <ButtonRow>
+          {canPickFolder() && (
+            <SecondaryButton size="sm" onClick={() => pickFolder().then((picked) => picked && choose(picked))}>
+              {t("feeds.choose")}
+            </SecondaryButton>
+          )}
+          {folder !== page.folder && (
+            <SecondaryButton size="sm" type="submit" loading={mutation.isPending} data-testid="feed-watch">
+              {t("feeds.watch")}
+            </SecondaryButton>
+          )}
+          {page.folder && <QuietButton onClick={() => choose(null)}>{t("feeds.unwatch")}</QuietButton>}
+        </ButtonRow>
+      </SubmitForm>
+      <ErrorBanner error={mutation.error ?? page.folder_failed} />
+      <Stack gap="xs" mt="sm">
+        {page.folder && !page.folder_failed && page.files.length === 0 && <Hint>{t("feeds.no-files")}</Hint>}
+        {page.files.map(({ name, run }) => (
+          <div key={name}>
+            <strong>{name}</strong>
+            <Outcome run={run} />
+          </div>
+        ))}
+      </Stack>
+    </Section>
+  );
+}
+
+function EndpointsSection({ endpoints, onSaved }: { endpoints: FeedEndpoint[]; onSaved(): void }) {
+  const { t } = useLocale();
+  const [edited, setEdited] = useState<FeedEndpoint | "new" | null>(null);
+  return (
+    <Section title={t("feeds.endpoints")} id="feed-endpoints">
+      <Hint>{t("feeds.endpoints-why")}</Hint>
+      <Stack gap="xs" my="sm">
+        {endpoints.map((one) => (
+          <div key={one.setting.name} style={{ overflowWrap: "anywhere" }}>
+            <strong>{one.setting.name}</strong> <span className="sr-soft">{one.setting.url}</span>{" "}
+            <QuietButton onClick={() => setEdited(one)}>{t("feeds.edit")}</QuietButton>
+            {one.last ? <Outcome run={one.last} asked={one.asked} /> : <Hint>{t("feeds.not-polled")}</Hint>}
+          </div>
+        ))}
+      </Stack>
+      <SecondaryButton size="sm" onClick={() => setEdited("new")} data-testid="feed-add">
+        {t("feeds.add")}
+      </SecondaryButton>
+      {edited && (
+        <EndpointDialog
+          saved={edited === "new" ? null : edited}
+          names={endpoints.map((one) => one.setting.name)}
+          onClose={() => setEdited(null)}
+          onSaved={onSaved}
+        />
+      )}
+    </Section>
+  );
+}
+
+export function FeedsPage() {
+  const { t } = useLocale();
+  const { data: page, error } = useCall({ call: "feeds" }, { pollMs: REFRESH_MS });
+  const checking = useRefreshingMutation<"feeds-check">();
+  const check = () => checking.mutate({ call: "feeds-check" });
+  return (
+    <PageFrame layout="narrow">
+      <PageHead title={t("feeds.title")}>
+        {page && (page.folder !== null || page.endpoints.length > 0) && (
+          <Button size="sm" loading={checking.isPending} onClick={check} data-testid="feeds-check">
+            {t("feeds.check")}
+          </Button>
+        )}
+      </PageHead>
+      <Hint>{t("feeds.why")}</Hint>
+      <ErrorBanner error={error ?? checking.error} />
+      <ResetDamaged error={error} settings="feeds" />
+      {page && <FolderSection page={page} onChosen={check} />}
+      {page && <EndpointsSection endpoints={page.endpoints} onSaved={check} />}
+    </PageFrame>
+  );
+}

@@ -1,0 +1,183 @@
+// The import page: choose a file, preview it and confirm. An import that matches its preview ends on the list page.
+
+import { Button, SegmentedControl } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import { type ComponentProps, useEffect, useRef, useState } from "react";
+import { useTranslation } from "react-i18next";
+import type { ImportProgress } from "../../../api/generated";
+import { useCallMutation } from "../../../api/hooks";
+import { ButtonRow, PageHead } from "../../../components/Blocks";
+import { FileDrop } from "../../../components/FileDrop";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
+import { isReceiptFile, ReceiptsResult, useReceiptImport } from "../../../shared/CustomsReceipts";
+import { clearEndedImport } from "../../../shared/importStore";
+import { navigate, useRoute } from "../../../shared/route";
+import { saveFile } from "../../../shared/saving";
+import { LockedForm, WhenUnlocked } from "../../../shared/Unlock";
+import { hasGoodsToSign } from "./EventGoods";
+import { Preview } from "./Preview";
+import { affectedRows, countUnlisted } from "./Problems";
+import { ImportProgressPanel, resultListFor } from "./ProgressPanel";
+import { ReadOptions } from "./ReadOptions";
+import { StatusPreview } from "./StatusPreview";
+import { useImport } from "./useImport";
+
+const IMPORT_KINDS = ["products", "partners", "lots", "orders", "packing", "shipments", "events", "epcis"] as const;
+const SHEET_KINDS = IMPORT_KINDS.filter((kind) => kind !== "epcis" && kind !== "events");
+/** Errors for a valid file of another type than the selected one. */
+const WRONG_TYPE_ERRORS = ["is-events", "is-products", "is-shipments", "is-table"].map((what) => `import.${what}`);
+
+function TemplateDownloads() {
+  const { t, i18n } = useTranslation();
+  const template = useCallMutation<"import-template">((file) => saveFile(file.name, file.content));
+  return (
+    <>
+      <ButtonRow>
+        {SHEET_KINDS.map((as) => (
+          <Button
+            key={as}
+            mt={16}
+            variant="default"
+            onClick={() => template.mutate({ call: "import-template", as, language: i18n.language })}
+          >
+            {t(`import.templates.${as}`)}
+          </Button>
+        ))}
+      </ButtonRow>
+      <ErrorBanner error={template.error} />
+    </>
+  );
+}
+
+function FilePicker({
+  as,
+  onTypeChange,
+  onFile,
+}: {
+  as: string | null;
+  onTypeChange(as: string | null): void;
+  onFile(file: File): void;
+}) {
+  const { t } = useTranslation();
+  const receipts = useReceiptImport();
+  return (
+    <>
+      <ReceiptsResult reader={receipts} />
+      <SegmentedControl
+        mb={16}
+        aria-label={t("import.kind")}
+        value={as ?? "guess"}
+        onChange={(v) => onTypeChange(v === "guess" ? null : v)}
+        data={["guess", ...IMPORT_KINDS].map((value) => ({ value, label: t(`import.kinds.${value}`) }))}
+      />
+      <FileDrop
+        id="import-drop"
+        title={t("import.drop")}
+        button={t("import.choose")}
+        accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.htm,.html,.json,.jsonld,.xml"
+        onFile={async (file) => ((await isReceiptFile(file)) ? receipts.read([file]) : onFile(file))}
+      >
+        <p className="sr-soft sr-drop-hint">{t(`import.hint.${as ?? "guess"}`)}</p>
+      </FileDrop>
+      <TemplateDownloads />
+    </>
+  );
+}
+
+/** The running import. `confirmed` is true if the user has stayed on this page since confirming it. */
+function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirmed: boolean }) {
+  const client = useQueryClient();
+  const { state, change, reset } = props.controller;
+  const { started } = state;
+  if (!started) return null;
+  const as = state.preview?.as ?? "";
+  const end = (last: ImportProgress) => {
+    if (state.ended) return;
+    client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== "import-progress" });
+    const { accepted, refused, status, goods } = last.report;
+    const isAsPreviewed = accepted >= started.expected && goods?.skipped === state.preview?.report.goods?.skipped;
+    if (props.confirmed && last.state === "done" && isAsPreviewed) {
+      reset();
+      change({
+        finished: { accepted, refused: affectedRows(refused).size + countUnlisted(last.report.unlisted_refused) },
+      });
+      navigate(
+        status?.conflicts || status?.unmatched
+          ? ["status"]
+          : resultListFor(hasGoodsToSign(last.report) ? "lots" : as)[1],
+      );
+    } else {
+      change({ ended: true, started: { ...started, first: last } });
+    }
+  };
+  return (
+    <ImportProgressPanel
+      import={started.import}
+      initialProgress={started.first}
+      importType={as}
+      onChooseAnotherFile={reset}
+      onDone={end}
+    />
+  );
+}
+
+function AnyPreview(props: ComponentProps<typeof Preview>) {
+  const { status } = props.preview.report;
+  return status ? <StatusPreview {...props} status={status} /> : <Preview {...props} />;
+}
+
+export function ImportPage() {
+  const { t } = useTranslation();
+  const wanted = useRoute().query.get("as");
+  const [as, setAs] = useState<string | null>(IMPORT_KINDS.find((kind) => kind === wanted) ?? null);
+  const current = useImport(as);
+  const { state, reading, start, reset } = current;
+  const { file, preview, started, failed } = state;
+  const confirmed = useRef(false);
+  useEffect(() => clearEndedImport, []);
+  return (
+    <div className="sr-page">
+      <PageHead title={t("import.title")} subtitle={file?.name ?? t("import.lead")} />
+      <ActiveImport controller={current} confirmed={confirmed.current} />
+      {(!file || state.ended) && (
+        <WhenUnlocked fallback={<LockedForm />}>
+          <FilePicker as={as} onTypeChange={setAs} onFile={current.openFile} />
+        </WhenUnlocked>
+      )}
+      {file && !started && <ReadOptions state={state} busy={reading} onChange={current.reread} />}
+      {file && !failed && !preview && <LoadingSkeleton label={t("import.reading", { name: file.name })} />}
+      {failed && (
+        <>
+          <ErrorBanner error={failed} />
+          <ButtonRow>
+            {file && WRONG_TYPE_ERRORS.includes(failed.code) && (
+              <Button onClick={current.automatic} loading={reading} data-testid="import-automatic">
+                {t("import.automatic")}
+              </Button>
+            )}
+            <Button variant="default" onClick={reset}>
+              {t("import.other")}
+            </Button>
+          </ButtonRow>
+        </>
+      )}
+      <ErrorBanner error={start.error} />
+      {preview && !started && (
+        <AnyPreview
+          preview={preview}
+          choices={state.choices}
+          corrections={state.corrections}
+          onCorrectionsChange={current.correct}
+          onChoose={current.choose}
+          onMapping={current.map}
+          busy={start.isPending || reading}
+          onChooseAnotherFile={reset}
+          onStart={(count) => {
+            confirmed.current = true;
+            current.begin(count).catch(() => undefined);
+          }}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,108 @@
+// The status reports that contradict what is signed or match no shipment, with the ways to deal with them.
+
+import { Button } from "@mantine/core";
+import { useState } from "react";
+import type { StatusLine, StatusResolution } from "../../../api/generated";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { EmptyState, PageHead, SecondaryButton, SoftParagraph } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { SubjectField } from "../../../shared/form/pickers";
+import { useLocale } from "../../../shared/format";
+import { routeUrl } from "../../../shared/route";
+import { LockedForm, WhenUnlocked } from "../../../shared/Unlock";
+import { StatusLines } from "./StatusLines";
+
+/** Picking a shipment signs nothing yet, since a wrong click in the list could not be taken back. */
+function AssignControl({ onAssign, busy }: { onAssign(shipment: string): void; busy: boolean }) {
+  const { t } = useLocale();
+  const [open, setOpen] = useState(false);
+  const [shipment, setShipment] = useState<unknown>();
+  if (!open) return <SecondaryButton onClick={() => setOpen(true)}>{t("tracking.assign")}</SecondaryButton>;
+  const field = { label: t("types.shipment"), path: "shipment", required: false, error: undefined };
+  return (
+    <>
+      <SubjectField {...field} value={shipment} set={setShipment} from={["shipments"]} known={[]} />
+      <Button size="compact-sm" disabled={!shipment || busy} onClick={() => onAssign(String(shipment))}>
+        {t("tracking.assign-sign")}
+      </Button>
+    </>
+  );
+}
+
+function Problems() {
+  const { t, f } = useLocale();
+  const query = useCall({ call: "status-problems" });
+  const mutation = useRefreshingMutation<"status-resolve">();
+  if (!query.data) return <QueryStatus query={query} />;
+  const lines = query.data.problems.map(({ line, source }) => ({ ...line, source }));
+  const omitted = query.data.total - lines.length;
+  const resolve = (chosen: StatusLine[], resolution: StatusResolution) =>
+    mutation.mutate({ call: "status-resolve", ids: chosen.map((line) => line.id), resolution });
+  const button = (chosen: StatusLine[], action: "retry" | "overwrite" | "dismiss", label: string) => (
+    <SecondaryButton
+      disabled={mutation.isPending}
+      onClick={() => resolve(chosen, { action })}
+      data-testid={`status-${label}`}
+    >
+      {t(`tracking.${label}`)}
+    </SecondaryButton>
+  );
+  const forAll = (label: string) => (chosen: StatusLine[]) => (
+    <div className="sr-status-actions">
+      {button(chosen, "retry", "retry")}
+      {button(chosen, "dismiss", label)}
+    </div>
+  );
+  return (
+    <>
+      <ErrorBanner error={mutation.error} />
+      {lines.length === 0 && <EmptyState>{t("tracking.none")}</EmptyState>}
+      <StatusLines
+        outcome="conflict"
+        lines={lines}
+        actions={forAll("keep-all")}
+        rowActions={(group) => (
+          <div className="sr-status-actions">
+            {group.every((line) => line.can_overwrite) && button(group, "overwrite", "overwrite")}
+            {button(group, "dismiss", group[0]?.signed ? "keep" : "dismiss")}
+          </div>
+        )}
+      />
+      <StatusLines
+        outcome="unmatched"
+        lines={lines}
+        actions={forAll("dismiss-all")}
+        rowActions={(group) => (
+          <div className="sr-status-actions">
+            {group.every((line) => !line.event.error) && (
+              <AssignControl
+                busy={mutation.isPending}
+                onAssign={(shipment) => resolve(group, { action: "assign", shipment })}
+              />
+            )}
+            {button(group, "dismiss", "dismiss")}
+          </div>
+        )}
+      />
+      {omitted > 0 && (
+        <SoftParagraph>{t("import.and-more", { count: omitted, total: f.number(omitted) })}</SoftParagraph>
+      )}
+    </>
+  );
+}
+
+export function StatusPage() {
+  const { t } = useLocale();
+  return (
+    <div className="sr-page">
+      <PageHead title={t("tracking.title")} subtitle={t("tracking.lead")}>
+        <Button component="a" variant="default" href={routeUrl(["shipments"])}>
+          {t("shipments.title")}
+        </Button>
+      </PageHead>
+      <WhenUnlocked fallback={<LockedForm />}>
+        <Problems />
+      </WhenUnlocked>
+    </div>
+  );
+}

@@ -1,0 +1,74 @@
+// Previews a status sheet or document: what is new, what is known, and what will wait for a decision.
+
+import { Button } from "@mantine/core";
+import type { ComponentProps } from "react";
+import type { StatusReport } from "../../../api/generated";
+import { ButtonRow, Soft } from "../../../components/Blocks";
+import { useLocale } from "../../../shared/format";
+import { MappingGrid } from "./Mapping";
+import type { Preview } from "./Preview";
+import { ImportProblems } from "./Problems";
+import { ImportQuestions } from "./Questions";
+import { ImportNotes } from "./ReadOptions";
+import { StatusLines } from "./StatusLines";
+
+const COUNTS = ["new", "repeats", "conflicts", "unmatched"] as const;
+
+export function StatusPreview(props: ComponentProps<typeof Preview> & { status: StatusReport }) {
+  const { t, f } = useLocale();
+  const { preview, status, corrections, onChoose } = props;
+  const { report, questions = [] } = preview;
+  const hasOpenQuestions = questions.some((question) => !question.chosen);
+  const unread = report.refused.filter((problem) => !problem.code.startsWith("status."));
+  const problems = status.conflicts + status.unmatched;
+  return (
+    <>
+      {preview.columns.length > 0 && <MappingGrid preview={preview} onChange={props.onMapping} />}
+      <ImportNotes report={report} onHiddenRows={(hidden_rows) => onChoose({ hidden_rows })} />
+      <ImportQuestions
+        questions={questions}
+        onAnswer={(field, format) => onChoose({ formats: { ...props.choices.formats, [field]: format } })}
+      />
+      <ul className="sr-counts sr-status-counts" data-testid="import-counts">
+        {COUNTS.filter((name) => name === "new" || status[name] > 0).map((name) => (
+          <li key={name}>
+            <strong>{f.number(status[name])}</strong> {t(`tracking.counts.${name}`)}
+          </li>
+        ))}
+      </ul>
+      <ButtonRow>
+        <Button
+          onClick={() => props.onStart(status.new)}
+          disabled={hasOpenQuestions || status.new + problems === 0}
+          loading={props.busy}
+          data-testid="import-start"
+        >
+          {status.new === 0 && problems > 0 ? t("tracking.decide") : t("import.start-events", { count: status.new })}
+        </Button>
+        <Button variant="default" onClick={props.onChooseAnotherFile}>
+          {t("import.other")}
+        </Button>
+        {hasOpenQuestions && <span className="sr-warn">{t("import.answer-first")}</span>}
+        {status.new > 0 && problems > 0 && <Soft>{t("tracking.decide-later")}</Soft>}
+      </ButtonRow>
+      {unread.length > 0 && !hasOpenQuestions && (
+        <ImportProblems
+          title={t("import.to-mend")}
+          problems={unread}
+          importType={preview.as}
+          fields={preview.fields}
+          corrections={[]}
+          onCorrect={(cell) =>
+            props.onCorrectionsChange([
+              ...corrections.filter((c) => c.row !== cell.row || c.field !== cell.field),
+              cell,
+            ])
+          }
+        />
+      )}
+      <StatusLines outcome="conflict" lines={status.lines} total={status.conflicts} />
+      <StatusLines outcome="unmatched" lines={status.lines} total={status.unmatched} />
+      <StatusLines outcome="new" lines={status.lines} total={status.new} />
+    </>
+  );
+}

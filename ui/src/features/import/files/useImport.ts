@@ -1,0 +1,89 @@
+// Hook that previews an import file and starts the import. Its state survives leaving the page.
+
+import { useEffect, useRef } from "react";
+import { useTranslation } from "react-i18next";
+import { asUserError } from "../../../api/errors";
+import type { CorrectedCell, ImportOptions, Mapping } from "../../../api/generated";
+import { useCallMutation } from "../../../api/hooks";
+import { base64Of } from "../../../components/FileDrop";
+import { clearImport, type ImportState, useImportState } from "../../../shared/importStore";
+
+/** Rows listed for each kind of problem; a long sheet can have the same one in every row. */
+const MAX_PROBLEMS = 2000;
+
+/** Sequence number of the latest preview request. Replies to older ones are ignored. */
+let latestRequest = 0;
+
+function usePreview() {
+  const { language } = useTranslation().i18n;
+  const [state, change] = useImportState();
+  const previewMutation = useCallMutation<"import-preview">();
+  // A correction refreshes the values without disabling the button, so that the click which ends the edit counts.
+  const refresh = useCallMutation<"import-preview">();
+  const read = async (next: Partial<ImportState>, mapping: Mapping | null, mutation = previewMutation) => {
+    const { file, as, choices, corrections, preview } = { ...state, ...next };
+    if (!file) return;
+    change({ ...next, choices: { ...choices, language } });
+    // A mapping refers to the columns of the current sheet and header row, so both are sent with it.
+    const table = mapping && { sheet: preview?.sheet, header_row: preview?.header_row };
+    const request = ++latestRequest;
+    try {
+      const result = await mutation.mutateAsync({
+        call: "import-preview",
+        name: file.name,
+        file: file.content,
+        as: mapping && preview ? preview.as : as,
+        mapping,
+        options: { ...choices, ...table, corrections, language, eta_only: true, max_problems: MAX_PROBLEMS },
+      });
+      if (request === latestRequest) change({ preview: result, sheets: result.sheets ?? [], failed: null });
+    } catch (error) {
+      if (request === latestRequest) change({ preview: null, failed: asUserError(error) });
+    }
+  };
+  const mapping = state.preview?.columns.length ? state.preview.mapping : null;
+  const languageChanged = state.preview !== null && !state.started && state.choices.language !== language;
+  const reloadRef = useRef(() => read({}, mapping));
+  reloadRef.current = () => read({}, mapping);
+  useEffect(() => {
+    if (languageChanged) reloadRef.current();
+  }, [languageChanged]);
+  return { state, change, read, mapping, refresh, reading: previewMutation.isPending };
+}
+
+export function useImport(as: string | null) {
+  const { state, change, read, mapping, refresh, reading } = usePreview();
+  const start = useCallMutation<"import-start">();
+  const reset = () => {
+    latestRequest++;
+    clearImport();
+    start.reset();
+  };
+  return {
+    state,
+    change,
+    reading,
+    start,
+    reset,
+    async openFile(chosen: File) {
+      const file = { name: chosen.name, content: await base64Of(chosen) };
+      reset();
+      await read({ file, as, choices: {}, preview: null, corrections: [] }, null);
+    },
+    map: (next: Mapping) => read({}, next),
+    /** Re-reads with another sheet, encoding or header row, which discards all per-row choices. */
+    reread: ({ sheet, encoding, header_row }: ImportOptions) =>
+      read({ choices: { sheet, encoding, header_row }, corrections: [] }, null),
+    choose: (choices: ImportOptions) => read({ choices: { ...state.choices, ...choices } }, mapping),
+    correct: (corrections: CorrectedCell[]) => read({ corrections }, mapping, refresh),
+    automatic: () => read({ as: null }, null),
+    async begin(expected: number) {
+      if (!state.preview) return;
+      latestRequest++;
+      const id = state.preview.import;
+      const { mapping } = state.preview;
+      const first = await start.mutateAsync({ call: "import-start", import: id, mapping, mended: state.corrections });
+      change({ started: { import: id, first, expected } });
+    },
+  };
+}

@@ -1,0 +1,229 @@
+// The network page: validators and their health, sync status, unsent records, members and peers.
+
+import { Button } from "@mantine/core";
+import { IconArrowsExchange, IconMailForward } from "@tabler/icons-react";
+import type { NetworkPage as NetworkReply } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { Banner, Facts, Link, PageFrame, PageHead } from "../../../components/Blocks";
+import { useShortcuts } from "../../../components/shortcuts";
+import { PendingDecisions, useApplications } from "../../../shared/Applications";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { OpenFormButton } from "../../../shared/CreateButton";
+import { useDurationFormat } from "../../../shared/duration";
+import { FIRST_PAGES } from "../../../shared/exchangePages";
+import { openForm } from "../../../shared/form/open";
+import { joinParts, useLocale } from "../../../shared/format";
+import { membershipStatus, quorumMargin, STALE_AFTER_MS } from "../../../shared/network";
+import { navigate, replaceRoute, routeUrl, useRoute } from "../../../shared/route";
+import { useSession } from "../../../shared/session";
+import { MailboxSection } from "../mailbox/Mailbox";
+import { InviteDialog } from "./Invite";
+import { MembersSection } from "./Members";
+import { PeersSection } from "./Peers";
+import { ProposalsSection } from "./Proposals";
+import { RunValidatorSection, SoloLedgerSection } from "./RunValidator";
+import { StampsSection } from "./Stamps";
+import { RestoreTrustBanner } from "./Trust";
+import { RulesUpgradeBanner } from "./Upgrade";
+import { ValidatorsSection } from "./Validators";
+
+/** Polling interval in milliseconds. */
+const POLL_INTERVAL_MS = 3_000;
+const DIRECT_EXCHANGE_PATH = ["network", "desks"];
+const PROPOSE_KIND = "alliance.validators-proposed";
+
+/**
+ * Shows how many more validators may fail. The latest block's signers cannot answer this, because no block follows once
+ * quorum is lost.
+ */
+function FaultMargin({ page }: { page: NetworkReply }) {
+  const { t, f } = useLocale();
+  const duration = useDurationFormat();
+  const margin = quorumMargin(page);
+  const values = { agree: f.number(margin.agree), all: f.number(margin.all), needed: f.number(margin.needed) };
+  const measure = margin.weighed ? "weighed" : "counted";
+  if (page.height === 0) return <Banner tone="signed" title={t("network.margin.no-block")} id="margin" />;
+  if (margin.spare < 0)
+    return (
+      <Banner tone="refused" title={t(`network.margin.lost-${measure}`, values)} id="margin">
+        {t("network.margin.lost-why")}
+      </Banner>
+    );
+  const isStale = page.age !== null && page.age * 1000 > STALE_AFTER_MS;
+  const marginText = () =>
+    margin.spare === 0
+      ? t(`network.margin.none-${measure}`, values)
+      : t(`network.margin.spare-${measure}`, { ...values, count: margin.spare });
+  const message = page.validators.length === 1 ? t("network.margin.alone") : marginText();
+  return (
+    <>
+      {isStale && (
+        <Banner tone="late" title={t("network.old", { span: duration.long(page.age ?? 0) })} id="old">
+          {t("network.old-why")}
+        </Banner>
+      )}
+      {!isStale && (
+        <p className={`sr-net-well${margin.spare > 0 ? "" : " sr-late-text"}`} role="status" data-testid="margin">
+          {message}
+        </p>
+      )}
+    </>
+  );
+}
+
+function SyncFacts({ page }: { page: NetworkReply }) {
+  const { t, f } = useLocale();
+  const duration = useDurationFormat();
+  return (
+    <Facts
+      items={[
+        [
+          t("network.newest-block"),
+          page.height > 0 && (
+            <Link href={routeUrl(["ledger"], { block: String(page.height) })}>{f.number(page.height)}</Link>
+          ),
+        ],
+        [t("network.made"), page.time && <time title={page.time}>{f.stamp(page.time)}</time>],
+        [t("network.age"), page.age !== null && duration.ago(page.age)],
+        [
+          t("network.unsent"),
+          page.unsent > 0 ? (
+            <a key="unsent" className="sr-link" href={routeUrl(["ledger"])} data-testid="network-unsent">
+              {t("status.unsent", { count: page.unsent })}
+            </a>
+          ) : (
+            t("status.all-sent")
+          ),
+        ],
+        [
+          t("network.catching-up"),
+          page.catching_up !== undefined && page.catching_up > page.height && (
+            <span key="catching-up" data-testid="network-catching-up">
+              {t("network.catching-up-at", { at: f.number(page.height), of: f.number(page.catching_up) })}
+            </span>
+          ),
+        ],
+        [
+          t("network.kept"),
+          page.following ? (
+            <span key="kept" data-testid="network-kept">
+              {t("network.kept-some", { count: page.following.subjects })}
+              {page.following.waiting > 0 && `, ${t("network.kept-waiting", { count: page.following.waiting })}`}
+            </span>
+          ) : (
+            t("network.kept-all")
+          ),
+        ],
+        [
+          t("network.good-until"),
+          page.following && <time title={page.following.good_until}>{f.day(page.following.good_until)}</time>,
+        ],
+        [
+          t("network.id"),
+          <span key="id" className="sr-mono" title={page.network}>
+            {page.network.slice(0, 16)}…
+          </span>,
+        ],
+        [
+          t("network.own-party"),
+          <span key="party" className="sr-mono sr-net-party">
+            {page.party}
+          </span>,
+        ],
+      ]}
+    />
+  );
+}
+
+/** Link to the direct exchange page, with the number of items that need the user's attention. */
+function DirectExchangeLink() {
+  const { t } = useLocale();
+  const exchange = useCall({ call: "desks", pages: FIRST_PAGES }).data;
+  const count = exchange
+    ? exchange.waiting.filter((line) => line.to_answer).length +
+      exchange.choices.length +
+      (exchange.totals?.aside ?? exchange.aside.length)
+    : 0;
+  return (
+    <Button
+      component="a"
+      href={routeUrl(DIRECT_EXCHANGE_PATH)}
+      size="sm"
+      variant="default"
+      leftSection={<IconArrowsExchange size={16} />}
+      rightSection={count > 0 && <span className="sr-net-count">{t("desks.to-do", { count })}</span>}
+      data-testid="desks-open"
+    >
+      {t("desks.title")}
+    </Button>
+  );
+}
+
+function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): void }) {
+  const { t } = useLocale();
+  const { locked } = useSession();
+  const isAlliance = page.profile !== "solo" || page.validators.length > 1;
+  const operator = page.operator && isAlliance && !locked;
+  const applications = useApplications(isAlliance);
+  const pending = applications?.pending ?? [];
+  useShortcuts({
+    i: () => isAlliance && onInvite(),
+    d: () => isAlliance && navigate(DIRECT_EXCHANGE_PATH),
+    p: () => operator && openForm(PROPOSE_KIND),
+  });
+  return (
+    <>
+      <PageHead title={t("network.title")} subtitle={joinParts(page.name, t(`open.profile.${page.profile}`))}>
+        {isAlliance && (
+          <Button size="sm" leftSection={<IconMailForward size={16} />} onClick={onInvite} data-testid="invite-open">
+            {t("network.invite")}
+          </Button>
+        )}
+        {isAlliance && <DirectExchangeLink />}
+        {isAlliance && !locked && (
+          <Button
+            component="a"
+            href={routeUrl(["network", "bring"])}
+            size="sm"
+            variant="default"
+            data-testid="bring-open"
+          >
+            {t("bring.open")}
+          </Button>
+        )}
+        {operator && <OpenFormButton kind={PROPOSE_KIND} size="sm" variant="default" data-testid="propose" />}
+      </PageHead>
+      {(page.fork !== null || page.halted === "halt.trust-expired") && <RestoreTrustBanner fork={page.fork} />}
+      {membershipStatus(page) === "suspended" && (
+        <Banner tone="refused" title={t("network.suspended")} id="suspended">
+          {t("network.suspended-why")}
+        </Banner>
+      )}
+      {isAlliance && <FaultMargin page={page} />}
+      <RulesUpgradeBanner page={page} />
+      <PendingDecisions entries={pending.filter((entry) => entry.kind !== "proposal")} />
+      {isAlliance && <ProposalsSection page={page} pending={pending} />}
+      <SyncFacts page={page} />
+      {!isAlliance && <SoloLedgerSection confidential={page.rules.current >= 2} />}
+      {isAlliance && page.stamps && <StampsSection stamps={page.stamps} mayVote={operator} />}
+      <ValidatorsSection page={page} showActions={isAlliance} />
+      {isAlliance && <RunValidatorSection page={page} own={applications?.own ?? null} />}
+      {isAlliance && !locked && <MailboxSection />}
+      {isAlliance && <MembersSection page={page} />}
+      {isAlliance && <PeersSection page={page} />}
+    </>
+  );
+}
+
+export function NetworkPage() {
+  const { query } = useRoute();
+  const page = useCall({ call: "network" }, { pollMs: POLL_INTERVAL_MS });
+  const inviting = query.get("invite") !== null;
+  return (
+    <PageFrame layout="wide" data-testid="network-page">
+      <QueryStatus query={page} />
+      {page.data && <NetworkContent page={page.data} onInvite={() => navigate(["network"], { invite: "1" })} />}
+      <InviteDialog open={inviting} admits={page.data?.profile !== "open"} onClose={() => replaceRoute(["network"])} />
+    </PageFrame>
+  );
+}

@@ -1,0 +1,125 @@
+// The sharing page: all grants that our firm gave, and all that it received.
+
+import { TextInput } from "@mantine/core";
+import { useState } from "react";
+import type { GrantLine } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { DetailPage, EmptyState, Facts, Link, PageFrame, PageHead } from "../../../components/Blocks";
+import { type Column, Table } from "../../../components/Table";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { EndGrantButton, GrantEnd, GrantStatusChip } from "../../../shared/Grants";
+import { PageTabs } from "../../../shared/PageTabs";
+import { viewOf } from "../../../shared/payload";
+import { SubjectLink } from "../../../shared/RecordBody";
+import { navigate, routeUrl } from "../../../shared/route";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { TimelineSection } from "../../../shared/Timeline";
+import { GrantedSubject } from "./GrantedSubject";
+
+const TABS = ["given", "received"] as const;
+type Tab = (typeof TABS)[number];
+
+const keyOf = ({ grant }: GrantLine) => `${grant.subject} ${grant.owner} ${grant.reader}`;
+
+/** A firm's score is on its page. */
+const openLine = ({ grant, row }: GrantLine) =>
+  navigate(["subject", row.type === "credit" ? `party:${grant.owner}:self` : grant.subject]);
+
+function useColumns(tab: Tab): Column<GrantLine>[] {
+  const { t, f } = useLocale();
+  const column = (key: string, width: string, cell: Column<GrantLine>["cell"]) => ({
+    key,
+    width,
+    cell,
+    label: t(`grants.columns.${key}`),
+    always: true,
+  });
+  return [
+    column("subject", "minmax(180px, 2fr)", (line) => <GrantedSubject value={line.grant.subject} />),
+    column(tab, "minmax(160px, 2fr)", (line) => f.local(line.other)),
+    column("status", "minmax(170px, 1fr)", (line) => <GrantStatusChip line={line} />),
+    column("since", "minmax(110px, 1fr)", (line) => f.day(line.grant.given)),
+    column("end", "minmax(170px, 1fr)", (line) => <GrantEnd line={line} />),
+    ...(tab === "given" ? [column("action", "minmax(130px, 1fr)", (line) => <EndGrantButton line={line} />)] : []),
+  ];
+}
+
+function GrantTable({ tab, lines }: { tab: Tab; lines: GrantLine[] }) {
+  const { t, f } = useLocale();
+  const [text, setText] = useState("");
+  const [selected, setSelected] = useState<string | null>(null);
+  const columns = useColumns(tab);
+  const wanted = text.trim().toLowerCase();
+  const shown = lines.filter((line) => `${line.row.number} ${f.local(line.other)}`.toLowerCase().includes(wanted));
+  return (
+    <div className="sr-split">
+      <div className="sr-list">
+        <div className="sr-list-tools">
+          <TextInput
+            aria-label={t("grants.filter")}
+            placeholder={t("grants.filter")}
+            value={text}
+            onChange={(event) => setText(event.currentTarget.value)}
+            size="xs"
+            w={260}
+          />
+        </div>
+        <Table
+          id={`grants-${tab}`}
+          label={t(`grants.tabs.${tab}`)}
+          columnsLabel={t("lists.columns")}
+          columns={columns}
+          count={shown.length}
+          rowAt={(index) => shown[index]}
+          keyOf={keyOf}
+          selected={selected}
+          onSelect={(line) => setSelected(keyOf(line))}
+          onOpen={openLine}
+        />
+      </div>
+    </div>
+  );
+}
+
+export function GrantsPage(props: { tab: string }) {
+  const { t } = useLocale();
+  const tab = TABS.find((name) => name === props.tab) ?? "given";
+  const page = useCall({ call: "grants" });
+  const lines = page.data?.[tab];
+  const open = (next: string) => navigate(next === "given" ? ["sharing"] : ["sharing", next]);
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("grants.title")} subtitle={t("grants.lead")} />
+      <PageTabs tabs={TABS} tab={tab} labelPrefix="grants.tabs" open={open} />
+      {!lines && <QueryStatus query={page} />}
+      {lines?.length === 0 && (
+        <EmptyState>{t(page.data?.available ? `grants.empty-${tab}` : "grants.unavailable")}</EmptyState>
+      )}
+      {lines && lines.length > 0 && <GrantTable key={tab} tab={tab} lines={lines} />}
+    </PageFrame>
+  );
+}
+
+/** The history of one firm's grants to another. */
+export function GrantsDetail({ detail }: DetailProps) {
+  const { t } = useLocale();
+  const { party } = useSession();
+  const view = viewOf(detail, "grant");
+  if (!view) return null;
+  return (
+    <DetailPage subject={view.subject}>
+      <PageHead title={t("types.grant")}>
+        <Link href={routeUrl(view.reader === party ? ["sharing", "received"] : ["sharing"])}>{t("grants.all")}</Link>
+      </PageHead>
+      <Facts
+        items={[
+          [t("grants.columns.received"), <SubjectLink key="owner" id={view.owner} names={detail.names} />],
+          [t("grants.columns.given"), <SubjectLink key="reader" id={view.reader} names={detail.names} />],
+        ]}
+      />
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}

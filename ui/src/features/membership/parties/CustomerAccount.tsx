@@ -1,0 +1,149 @@
+// A customer's account: what it owes by currency and age, how it has paid, and its invoices and orders.
+
+import { useState } from "react";
+import type { CustomerAccount, CustomerBalance, CustomerOrder, PaymentHabit } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { Facts, Hint, Link, Section, TableHead, UnfoldButton, Warning } from "../../../components/Blocks";
+import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
+import { amountText, BillTable, InvoiceTable } from "../../../shared/billing/Tables";
+import { joinParts, useLocale } from "../../../shared/format";
+import { subjectUrl } from "../../../shared/route";
+import { RowStates } from "../../../shared/State";
+
+/** Rows shown before the user asks for all. */
+const FIRST_ROWS = 10;
+/** The days late that each age after the first covers. */
+const AGES = ["1–30", "31–60", "61–90", "> 90"];
+
+function Balances({ balances }: { balances: CustomerBalance[] }) {
+  const { t, f } = useLocale();
+  const ages = [t("billing.not-due"), ...AGES.map((days) => t("billing.age", { days }))];
+  const row = (label: string, amountOf: (balance: CustomerBalance) => number, className?: string) =>
+    balances.some(amountOf) && (
+      <tr key={label}>
+        <th scope="row">{label}</th>
+        {balances.map((balance) => (
+          <td key={balance.currency}>
+            <span className={amountOf(balance) ? className : undefined}>
+              {amountText(f, amountOf(balance), balance.currency)}
+            </span>
+          </td>
+        ))}
+      </tr>
+    );
+  return (
+    <BillTable label={t("billing.balance")} id="customer-balance">
+      <tbody>
+        <tr>
+          <th scope="row">
+            <strong>{t("billing.open")}</strong>
+          </th>
+          {balances.map(({ currency, open }) => (
+            <td key={currency}>
+              <strong>{f.money({ amount: open, currency })}</strong>
+            </td>
+          ))}
+        </tr>
+        {ages.map((label, n) => row(label, (balance) => balance.ageing[n] ?? 0, n > 0 ? "sr-late-text" : undefined))}
+        {row(t("billing.deposits-held"), (balance) => balance.deposits)}
+        {row(t("billing.uninvoiced"), (balance) => balance.uninvoiced)}
+      </tbody>
+    </BillTable>
+  );
+}
+
+function Habit({ habit }: { habit: PaymentHabit }) {
+  const { t, f } = useLocale();
+  if (!habit.paid) return <Hint>{t("billing.never-paid")}</Hint>;
+  const share = f.share(Math.round((habit.on_time * 100) / habit.paid) * 100);
+  return (
+    <Facts
+      items={[
+        [t("billing.on-time"), `${f.number(habit.on_time)} / ${f.number(habit.paid)} (${share})`],
+        [t("billing.mean-late"), t("orders.days", { count: habit.mean_days_late })],
+        [t("billing.most-late"), t("orders.days", { count: habit.most_days_late })],
+      ]}
+    />
+  );
+}
+
+/** Every deposit, part payment, payment and refund, newest first, with the order or invoice that it is for. */
+function receiptsOf({ orders, invoices }: CustomerAccount) {
+  const deposits = orders.flatMap(({ row: { subject, number }, balance }) =>
+    balance ? balance.deposits.map((line) => ({ ...line, subject, number, currency: balance.currency })) : [],
+  );
+  const payments = invoices.flatMap(({ subject, number, balance, payments }) =>
+    balance ? payments.map((line) => ({ ...line, subject, number, currency: balance.currency })) : [],
+  );
+  const received = [...deposits, ...payments].filter((line) => line.confirmed).reverse();
+  return received.sort((one, other) => other.transfer.day.localeCompare(one.transfer.day));
+}
+
+function ReceiptTable({ receipts }: { receipts: ReturnType<typeof receiptsOf> }) {
+  const { t, f } = useLocale();
+  return (
+    <BillTable label={t("orders.payments")} id="customer-payments">
+      <TableHead columns={[t("orders.payments"), t("billing.day"), t("billing.charges"), t("billing.received")]} />
+      <tbody>
+        {receipts.map(({ record, subject, number, transfer, amount, currency }) => (
+          <tr key={record}>
+            <th scope="row">
+              <Link href={subjectUrl(subject)}>{number}</Link>{" "}
+              {joinParts(subject.startsWith("order:") && t("kinds.billing.deposit"), transfer.reference)}
+            </th>
+            <td>{f.date(transfer.day)}</td>
+            <td>{transfer.charges !== 0 && amountText(f, transfer.charges, currency)}</td>
+            <td>{f.money({ amount, currency })}</td>
+          </tr>
+        ))}
+      </tbody>
+    </BillTable>
+  );
+}
+
+function OrderTable({ orders }: { orders: CustomerOrder[] }) {
+  const { t, f } = useLocale();
+  return (
+    <BillTable label={t("tables.orders")} id="customer-orders">
+      <TableHead columns={[t("types.order"), t("billing.total"), t("billing.invoiced")]} />
+      <tbody>
+        {orders.map(({ row, balance }) => (
+          <tr key={row.subject}>
+            <th scope="row">
+              <Link href={subjectUrl(row.subject)}>{row.number}</Link> <RowStates row={row} brief />
+            </th>
+            <td>{balance && f.money({ amount: balance.total, currency: balance.currency })}</td>
+            <td>{balance && amountText(f, balance.invoiced, balance.currency)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </BillTable>
+  );
+}
+
+/** Shown for a party or partner to which we have sold or quoted. */
+export function CustomerAccountSection({ subject }: { subject: string }) {
+  const { t } = useLocale();
+  const account = useCall({ call: "customer-account", subject }).data;
+  const [showsAll, setShowsAll] = useState(false);
+  if (!account?.orders.length) return <RejectedNotice count={account?.rejected} />;
+  const { balances, habit, invoices, orders } = account;
+  const receipts = receiptsOf(account);
+  const end = showsAll ? undefined : FIRST_ROWS;
+  return (
+    <Section title={t("billing.balance")} id="customer-account">
+      <div className="sr-bill-stack">
+        <RejectedNotice count={account.rejected} />
+        {!!account.incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
+        {balances.length > 0 && <Balances balances={balances} />}
+        <Habit habit={habit} />
+        {receipts.length > 0 && <ReceiptTable receipts={receipts.slice(0, end)} />}
+        {invoices.length > 0 && <InvoiceTable invoices={invoices.slice(0, end)} />}
+        <OrderTable orders={orders.slice(0, end)} />
+        {!showsAll && Math.max(invoices.length, orders.length, receipts.length) > FIRST_ROWS && (
+          <UnfoldButton onClick={() => setShowsAll(true)}>{t("billing.show-all")}</UnfoldButton>
+        )}
+      </div>
+    </Section>
+  );
+}

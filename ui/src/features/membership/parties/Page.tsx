@@ -1,0 +1,116 @@
+// The parties page: lists companies and trading partners and shows their details.
+
+import {
+  DetailPage,
+  DetailTop,
+  Facts,
+  Mono,
+  Note,
+  PageFrame,
+  PageHead,
+  SecondaryButton,
+  Section,
+  StateRow,
+} from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { CreateButton } from "../../../shared/CreateButton";
+import { useLocale } from "../../../shared/format";
+import { ImportButton } from "../../../shared/ImportButton";
+import { type ColumnName, SubjectList } from "../../../shared/List";
+import { MandateList } from "../../../shared/Mandates";
+import { navigate } from "../../../shared/route";
+import { SanctionsHits } from "../../../shared/SanctionsHits";
+import { RowStates } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { CustomerTermsSection } from "../../../shared/sales/TermsFacts";
+import { useSession } from "../../../shared/session";
+import { TimelineSection } from "../../../shared/Timeline";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { Persons } from "../sealed/Persons";
+import { CustomerAccountSection } from "./CustomerAccount";
+import { PartyActivity } from "./PartyActivity";
+
+const COLUMNS: readonly ColumnName[] = ["name", "number", "status", "country", "at", "owner"];
+const ADD_PARTNER_KIND = "parties.partner-named";
+
+export function PartiesPage() {
+  const { t } = useLocale();
+  const { shared } = useSession();
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("parties.title")} subtitle={t("parties.lead")}>
+        {shared && (
+          <SecondaryButton size="sm" onClick={() => navigate(["sharing"])} data-testid="open-sharing">
+            {t("grants.title")}
+          </SecondaryButton>
+        )}
+        <SecondaryButton size="sm" onClick={() => navigate(["parties", "sanctions"])} data-testid="open-sanctions">
+          {t("sanctions.title")}
+        </SecondaryButton>
+        <SecondaryButton size="sm" onClick={() => navigate(["parties", "erasures"])} data-testid="open-erasures">
+          {t("erasure.title")}
+        </SecondaryButton>
+        <WhenUnlocked>
+          <ImportButton label={t("import.title")} as="partners" />
+          <CreateButton kind={ADD_PARTNER_KIND} />
+        </WhenUnlocked>
+      </PageHead>
+      <SubjectList
+        table="parties"
+        path={["parties"]}
+        chips={["active", "archived"]}
+        sort="name"
+        columns={COLUMNS}
+        empty={t("parties.empty")}
+        Detail={PartyDetail}
+      />
+    </PageFrame>
+  );
+}
+
+export function PartyDetail({ detail }: DetailProps) {
+  const { t, f } = useLocale();
+  const { view } = detail;
+  if (view.type !== "party" && view.type !== "partner") return null;
+  const { profile } = view;
+  const listed = view.mandates.some((mandate) => mandate.key === view.party);
+  return (
+    <DetailPage subject={detail.row.subject}>
+      <PageHead title={f.local(profile.name)} subtitle={t(`types.${view.type}`)} />
+      {(detail.row.pending || detail.row.status === "archived") && (
+        <StateRow>
+          <RowStates row={detail.row} />
+        </StateRow>
+      )}
+      <Actions detail={detail} />
+      <DetailTop>
+        <Facts
+          items={[
+            [t("fields.country"), profile.country && `${f.country(profile.country)} (${profile.country})`],
+            [t("fields.address"), profile.address],
+            [t("fields.roles"), f.list(profile.roles.map((role) => t(`values.roles.${role}`)))],
+            ...profile.identifiers.map((id): [string, string] => [t(`values.scheme.${id.scheme}`), id.value]),
+            [t("fields.visibility"), profile.visibility && t(`values.visibility.${profile.visibility}`)],
+            [t("fields.key"), !listed && view.party && <Mono>{view.party}</Mono>],
+          ]}
+        />
+        {view.undisclosed && <Note>{t("parties.undisclosed")}</Note>}
+        {!view.party && <Note>{t("parties.no-key")}</Note>}
+      </DetailTop>
+      <SanctionsHits subject={detail.row.subject} />
+      <CustomerAccountSection subject={detail.row.subject} />
+      <CustomerTermsSection
+        customer={view.party ? { party: view.party } : { partner: view.subject }}
+        subject={view.subject}
+      />
+      <Persons detail={detail} view={view} />
+      {view.party && <PartyActivity party={view.party} />}
+      {view.mandates.length > 0 && (
+        <Section title={t("parties.mandates")}>
+          <MandateList mandates={view.mandates} />
+        </Section>
+      )}
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}

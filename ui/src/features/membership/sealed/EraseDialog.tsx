@@ -1,0 +1,101 @@
+// Shows what erasing a person destroys and who holds copies, and erases once the user confirms.
+
+import { Button, Checkbox, Stack } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
+import type { ContactPerson, ErasurePreview, Mention } from "../../../api/generated";
+import { useCallMutation } from "../../../api/hooks";
+import { FormFoot, Hint, Paragraph, PlainList, QuietButton, Warning } from "../../../components/Blocks";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { displayNumber, joinParts, useLocale } from "../../../shared/format";
+import { navigate } from "../../../shared/route";
+
+interface Person {
+  subject: string;
+  /** The name of a contact person; without it the partner itself is erased. */
+  contact?: string;
+  /** Which of several contact persons of that name. */
+  person?: ContactPerson;
+}
+
+function MentionChoice(props: { mention: Mention; checked: boolean; onChange(checked: boolean): void }) {
+  const { t, f } = useLocale();
+  const { row, text, retained, readers } = props.mention;
+  const about = row && `${t(`types.${row.type}`, row.type)} ${displayNumber(row) || f.local(row.name)}`;
+  return (
+    <Checkbox
+      label={joinParts(about, text)}
+      description={joinParts(retained && t("erasure.mention-retained"), f.list(readers.map((name) => f.local(name))))}
+      checked={props.checked}
+      onChange={(event) => props.onChange(event.currentTarget.checked)}
+    />
+  );
+}
+
+function Confirmation({ preview, person, onClose }: { preview: ErasurePreview; person: Person; onClose(): void }) {
+  const { t, f } = useLocale();
+  const client = useQueryClient();
+  const [chosen, setChosen] = useState(preview.mentions.map((mention) => !mention.retained));
+  const erase = useCallMutation<"erase">(() => {
+    navigate(["parties", "erasures"]);
+    // Cached pages hold the person too.
+    client.resetQueries({ predicate: (query) => query.queryKey[0] !== "session" });
+  });
+  const mentions = preview.mentions.filter((_, n) => chosen[n]).map((mention) => mention.field);
+  const holders = f.list(preview.holders.map((name) => f.local(name)));
+  return (
+    <Stack gap={10} data-testid="erase-preview">
+      <Paragraph>{t("erasure.destroyed", { versions: f.number(preview.versions) })}</Paragraph>
+      <PlainList>
+        {preview.values.map((value) => (
+          <li key={value}>
+            <strong>{value}</strong>
+          </li>
+        ))}
+      </PlainList>
+      {preview.mentions.length > 0 && <Paragraph>{t("erasure.mentions")}</Paragraph>}
+      {preview.mentions.map((mention, n) => (
+        <MentionChoice
+          key={mention.field.record + mention.field.name}
+          mention={mention}
+          checked={chosen[n] ?? false}
+          onChange={(checked) => setChosen(chosen.map((was, m) => (m === n ? checked : was)))}
+        />
+      ))}
+      {preview.local_entries > 0 && (
+        <Paragraph>{t("erasure.local", { entries: f.number(preview.local_entries) })}</Paragraph>
+      )}
+      <Paragraph>{holders ? t("erasure.holders", { names: holders }) : t("erasure.no-holders")}</Paragraph>
+      {preview.in_clear && <Warning>{t("erasure.in-clear")}</Warning>}
+      {preview.backups > 0 && <Warning>{t("erasure.backups", { backups: f.number(preview.backups) })}</Warning>}
+      <Hint>{t("erasure.unknowable")}</Hint>
+      <ErrorBanner error={erase.error} />
+      <FormFoot>
+        <Button
+          color="red"
+          loading={erase.isPending}
+          onClick={() => erase.mutate({ call: "erase", ...person, mentions })}
+          data-testid="erase"
+        >
+          {t("erasure.confirm", { name: f.local(preview.name) })}
+        </Button>
+        <QuietButton onClick={onClose}>{t("forms.leave")}</QuietButton>
+      </FormFoot>
+    </Stack>
+  );
+}
+
+export function EraseDialog({ subject, contact, person, onClose }: Person & { onClose(): void }) {
+  const { t } = useLocale();
+  // Not a query: a cached preview would be out of date, and a refetch would reorder what the user is choosing from.
+  const { mutate, data, error, isPending } = useCallMutation<"erase-preview">();
+  useEffect(() => mutate({ call: "erase-preview", subject, contact, person }), [mutate, subject, contact, person]);
+  return (
+    <Dialog opened size="lg" title={t("erasure.dialog")} onClose={onClose}>
+      {isPending && <LoadingSkeleton />}
+      <ErrorBanner error={error} />
+      {data && <Confirmation preview={data} person={{ subject, contact, person }} onClose={onClose} />}
+    </Dialog>
+  );
+}

@@ -1,0 +1,174 @@
+// Shows who has how much of the goods of a recall, and the affected lots.
+
+import { IconCircleCheck, IconClock } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import type { ImpactLot, RecallHolding, RecallHoldings, RecallTotals } from "../../api/generated";
+import { Hint, Link, Section, Subline, Warning } from "../../components/Blocks";
+import { Chip } from "../../components/Chip";
+import { joinParts, useLocale } from "../../shared/format";
+import { subjectUrl } from "../../shared/route";
+import "./recall.css";
+
+/** Rows of a list on the screen; the spreadsheet has all. */
+const MAX_ROWS = 200;
+
+function MoreRows({ count }: { count: number }) {
+  const { t } = useLocale();
+  return count > MAX_ROWS && <Hint>{t("recall.more-rows", { count: count - MAX_ROWS })}</Hint>;
+}
+
+/** A header row; the labels in `figures` are those of numbers. */
+function Head({ labels, figures }: { labels: string[]; figures: string[] }) {
+  const { t } = useLocale();
+  return (
+    <thead>
+      <tr>
+        {labels.map((key) => (
+          <th key={key} scope="col" className={figures.includes(key) ? "sr-recall-figure" : undefined}>
+            {t(key)}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}
+
+function Reported({ totals }: { totals: RecallTotals }) {
+  const { t, f } = useLocale();
+  const [stock, sent, recovered] = [totals.in_stock, totals.sent_on, totals.recovered].map(
+    (quantities) => quantities.map(f.quantity).join(" + ") || "0",
+  );
+  return <Subline data-testid="recall-reported">{t("recall.reported", { ...totals, stock, sent, recovered })}</Subline>;
+}
+
+function Lines({ holder }: { holder: RecallHolding }) {
+  const { t, f } = useLocale();
+  return (
+    <details>
+      <summary className="sr-soft">{t("recall.lines", { count: holder.lines.length })}</summary>
+      {holder.lines.slice(0, MAX_ROWS).map(({ goods, shipment, stage, quantity }) => (
+        <Subline key={`${goods.lot} ${shipment?.subject}`}>
+          {joinParts(goods.number, f.quantity(quantity), t(`impact.stage.${stage}`), f.date(shipment?.day))}{" "}
+          {shipment && <Link href={subjectUrl(shipment.subject)}>{shipment.number}</Link>}
+        </Subline>
+      ))}
+      <MoreRows count={holder.lines.length} />
+    </details>
+  );
+}
+
+interface HolderProps {
+  holder: RecallHolding;
+  isOwn: boolean;
+  /** The buttons of a holder in a recall that has started. */
+  actions?(holder: RecallHolding): ReactNode;
+}
+
+function HolderRows({ holder, isOwn, actions }: HolderProps) {
+  const { t, f } = useLocale();
+  const amounts = holder.amounts.length ? holder.amounts : [null];
+  const awaited = holder.answer === "awaited";
+  const way = t(holder.has_app ? "recall.by-app" : "recall.by-letter", { language: t(`languages.${holder.language}`) });
+  return (
+    <tbody data-testid="recall-holder">
+      {amounts.map((amount, n) => (
+        <tr key={n} className={n < amounts.length - 1 ? "sr-recall-continued" : undefined}>
+          {n === 0 && (
+            <th scope="rowgroup" rowSpan={amounts.length} className="sr-recall-holder">
+              <strong>{isOwn ? t("recall.our-stock") : f.local(holder.name)}</strong>
+              {!isOwn && <Subline>{joinParts(holder.country && f.country(holder.country), way)}</Subline>}
+              <Lines holder={holder} />
+              {holder.reported && <Reported totals={holder.reported} />}
+              {holder.note && <Subline>{holder.note}</Subline>}
+            </th>
+          )}
+          <td>{joinParts(amount?.article, f.local(amount?.name))}</td>
+          <td className="sr-recall-figure">
+            <strong>{f.quantity(amount?.affected)}</strong>
+          </td>
+          {actions && <td className="sr-recall-figure">{f.quantity(amount?.recovered)}</td>}
+          {actions && n === 0 && (
+            <td rowSpan={amounts.length} className="sr-recall-holder">
+              <div className="sr-actions">
+                {!isOwn && (
+                  <Chip tone={awaited ? "late" : "confirmed"} icon={awaited ? IconClock : IconCircleCheck}>
+                    {t(`recall.answer.${holder.answer}`)}
+                  </Chip>
+                )}
+                {actions(holder)}
+              </div>
+            </td>
+          )}
+        </tr>
+      ))}
+    </tbody>
+  );
+}
+
+export function Holders({ holdings, actions }: { holdings: RecallHoldings } & Pick<HolderProps, "actions">) {
+  const { t } = useLocale();
+  const { own, customers, gaps, lots } = holdings;
+  if (lots.length === 0) return <Hint data-testid="recall-nothing">{t("impact.nothing")}</Hint>;
+  const figures = ["recall.affected", "recall.recovered"];
+  const labels = [
+    "recall.held-by",
+    "fields.product",
+    ...(actions ? [...figures, "recall.answer"] : ["recall.affected"]),
+  ];
+  const holders = own.lines.length ? [...customers, own] : customers;
+  return (
+    <>
+      {gaps.map(({ code, subject, number }) => (
+        <Warning key={code + subject}>{t(`impact.gap.${code}`, { number })}</Warning>
+      ))}
+      {customers.length === 0 && <Hint>{t("recall.no-customer")}</Hint>}
+      {holders.length > 0 && (
+        <table className="sr-recall-table" data-testid="recall-holders">
+          <Head labels={labels} figures={figures} />
+          {holders.map((holder) => (
+            <HolderRows key={holder.id} holder={holder} isOwn={holder === own} actions={actions} />
+          ))}
+        </table>
+      )}
+    </>
+  );
+}
+
+const LOT_FIGURES = {
+  "recall.affected": "quantity",
+  "impact.stage.stock": "stock",
+  "recall.used": "used",
+  "impact.stage.packed": "packed",
+  "impact.stage.in-transit": "in_transit",
+  "impact.stage.delivered": "delivered",
+  "impact.stage.returned": "returned",
+} as const;
+
+export function AffectedLots({ lots }: { lots: ImpactLot[] }) {
+  const { t, f } = useLocale();
+  if (lots.length === 0) return null;
+  const figures = Object.entries(LOT_FIGURES).filter(([, name]) => lots.some((lot) => lot[name].value > 0));
+  const labels = figures.map(([label]) => label);
+  return (
+    <Section title={t("recall.lots", { count: lots.length })} id="recall-lots">
+      <table className="sr-recall-table">
+        <Head labels={["fields.lot", ...labels]} figures={labels} />
+        <tbody>
+          {lots.slice(0, MAX_ROWS).map((lot) => (
+            <tr key={lot.goods.lot}>
+              <th scope="row">
+                <Link href={subjectUrl(lot.goods.lot)}>{lot.goods.number}</Link> {f.local(lot.goods.name)}
+              </th>
+              {figures.map(([label, name]) => (
+                <td key={label} className="sr-recall-figure">
+                  {lot[name].value > 0 && f.quantity(lot[name])}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <MoreRows count={lots.length} />
+    </Section>
+  );
+}

@@ -1,0 +1,23 @@
+// The goods page's tab of recalls.
+
+import { useTranslation } from "react-i18next";
+import { PageFrame, PageHead } from "../../components/Blocks";
+import { CreateButton } from "../../shared/CreateButton";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { GoodsTabs } from "../goods/supply-chain/Page";
+import { RecallList } from "./List";
+
+export function RecallsPage() {
+  const { t } = useTranslation();
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("goods.title")}>
+        <WhenUnlocked>
+          <CreateButton kind="supply-chain.recalled" />
+        </WhenUnlocked>
+      </PageHead>
+      <GoodsTabs tab="recalls" />
+      <RecallList />
+    </PageFrame>
+  );
+}

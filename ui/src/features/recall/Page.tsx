@@ -1,0 +1,257 @@
+// The page of a recall, with its holders' progress and its papers, or of a supplier's notice that is to be passed on.
+
+import { Button, Menu } from "@mantine/core";
+import { IconChevronDown } from "@tabler/icons-react";
+import { type ReactNode, useState } from "react";
+import type { RecallHolding, RecallPage, RecallPaper, Review } from "../../api/generated";
+import { useCall, useCallMutation } from "../../api/hooks";
+import {
+  Banner,
+  ButtonRow,
+  Hint,
+  PageFrame,
+  PageHead,
+  Paragraph,
+  SecondaryButton,
+  Section,
+  StateRow,
+} from "../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../shared/CallStatus";
+import { ChineseNames } from "../../shared/ChineseNames";
+import { Dialog } from "../../shared/controls";
+import { openPrefilled } from "../../shared/form/open";
+import { joinParts, useLocale } from "../../shared/format";
+import { LANGUAGES } from "../../shared/PdfMenu";
+import { PublishPassport } from "../../shared/PublishPassport";
+import { ReviewScreen } from "../../shared/ReviewScreen";
+import { saveFile } from "../../shared/saving";
+import { WhenUnlocked } from "../../shared/Unlock";
+import { EndDialog, ProgressDialog } from "./Dialogs";
+import { AffectedLots, Holders } from "./Holdings";
+import { RecallStatusChip } from "./List";
+import { RECALL_KIND, RecallReviewScreen, SpreadsheetButton, TermsFacts } from "./Review";
+
+function MenuButton(props: { label: string; id: string; size?: string; items: Array<[string, string, () => void]> }) {
+  return (
+    <Menu position="bottom-end" shadow="md">
+      <Menu.Target>
+        <SecondaryButton size={props.size ?? "sm"} rightSection={<IconChevronDown size={14} />} data-testid={props.id}>
+          {props.label}
+        </SecondaryButton>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {props.items.map(([key, label, run]) => (
+          <Menu.Item key={key} onClick={run} data-testid={`${props.id}-${key}`}>
+            {label}
+          </Menu.Item>
+        ))}
+      </Menu.Dropdown>
+    </Menu>
+  );
+}
+
+function usePapers(id: string) {
+  const { t } = useLocale();
+  const made = useCallMutation<"recall-paper">((file) => saveFile(file.name, file.content));
+  const save = (paper: RecallPaper, more: { customer?: string; language?: string } = {}) =>
+    made.mutate({ call: "recall-paper", id, paper, ...more });
+  /** The entries of a menu that saves a paper in one of the languages. */
+  const inLanguages = (paper: RecallPaper, customer?: string) =>
+    LANGUAGES.map((language): [string, string, () => void] => [
+      language,
+      t(`languages.own.${language}`),
+      () => save(paper, { customer, language }),
+    ]);
+  return { made, save, inLanguages };
+}
+
+interface FrameProps {
+  page: RecallPage;
+  buttons: ReactNode;
+  status: ReactNode;
+  actions?(holder: RecallHolding): ReactNode;
+}
+
+function Frame({ page: { summary, holdings, closing }, buttons, status, actions }: FrameProps) {
+  const { t, f } = useLocale();
+  const { supplier } = summary;
+  const name = f.local(supplier?.name);
+  const subtitle = joinParts(supplier && t("recall.from-supplier", { name }), f.day(summary.since));
+  return (
+    <PageFrame layout="wide" data-testid="recall-page">
+      <PageHead title={`${t("recall.title")} ${summary.number}`} subtitle={subtitle} />
+      <StateRow>
+        <RecallStatusChip status={summary.status} />
+      </StateRow>
+      <ButtonRow>{buttons}</ButtonRow>
+      <div className="sr-recall-status">
+        {status}
+        {supplier?.status === "withdrawn" && <Banner tone="late" title={t("recall.supplier-withdrew", { name })} />}
+        {closing && <Paragraph>{f.pair(f.day(closing.at), closing.note)}</Paragraph>}
+      </div>
+      <Section title={t("recall.holders")}>
+        <Holders holdings={holdings} actions={actions} />
+      </Section>
+      <Section title={t("recall.why")}>
+        <TermsFacts terms={summary.terms} />
+      </Section>
+      <AffectedLots lots={holdings.lots} />
+    </PageFrame>
+  );
+}
+
+function Notice({ page }: { page: RecallPage }) {
+  const { t, f } = useLocale();
+  const { scope, summary } = page;
+  const templates = useCall({ call: "recall-templates" });
+  const review = useCallMutation<"recall-review">();
+  if (review.data) return <RecallReviewScreen prepared={review.data} draft={null} onBack={review.reset} />;
+  // Our customers are to turn to us, and need not learn who supplies us.
+  const terms = { ...summary.terms, contact: templates.data?.[0]?.terms.contact ?? "" };
+  const passOn = () => review.mutate({ call: "recall-review", scope, terms, notice: summary.id });
+  const reword = () => openPrefilled(RECALL_KIND, { ...terms, about: scope.subjects, notice: summary.id });
+  const isPending = summary.status === "received";
+  const buttons = (
+    <>
+      {isPending && (
+        <WhenUnlocked>
+          <Button size="sm" onClick={passOn} loading={review.isPending} data-testid="recall-pass-on">
+            {t("recall.pass-on")}
+          </Button>
+          <SecondaryButton size="sm" onClick={reword}>
+            {t("recall.reword")}
+          </SecondaryButton>
+        </WhenUnlocked>
+      )}
+      <SpreadsheetButton scope={scope} />
+    </>
+  );
+  const status = isPending && (
+    <>
+      <ErrorBanner error={review.error} />
+      <Banner tone="refused" title={f.local(terms.reason)}>
+        {t("recall.pass-on-why")}
+      </Banner>
+    </>
+  );
+  return <Frame {...{ page, buttons, status }} />;
+}
+
+/** Published pages are files on the firm's own host, and say "no recall" until they are replaced. */
+function OutdatedPassports() {
+  const { t } = useLocale();
+  const entry = useCall({ call: "home" }).data?.now.find((one) => one.code === "passport-recall");
+  const [subject, setSubject] = useState<string | null>(null);
+  const first = entry?.row?.subject;
+  return (
+    <>
+      {first && (
+        <Banner tone="late" title={t("passport.outdated.recall")}>
+          <WhenUnlocked>
+            <SecondaryButton onClick={() => setSubject(first)} data-testid="recall-update-site">
+              {t("passport.update-open")}
+            </SecondaryButton>
+          </WhenUnlocked>
+        </Banner>
+      )}
+      <Dialog opened={subject !== null} onClose={() => setSubject(null)} title={t("passport.publish-title")} size="lg">
+        {subject && <PublishPassport subject={subject} />}
+      </Dialog>
+    </>
+  );
+}
+
+function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Review, withdrawn: boolean): void }) {
+  const { t } = useLocale();
+  const [{ id, status: stage }, { customers, own }] = [page.summary, page.holdings];
+  const { made, save, inLanguages } = usePapers(id);
+  const [chosen, setHolder] = useState<RecallHolding | null>(null);
+  const holder = [own, ...customers].find((current) => current.id === chosen?.id) ?? chosen;
+  const [withdrawn, setWithdrawn] = useState<boolean | null>(null);
+  const isWithdrawn = stage === "withdrawn";
+  const ends: Array<[string, string, () => void]> = [
+    ["close", t("recall.close"), () => setWithdrawn(false)],
+    ["withdraw", t("recall.withdraw"), () => setWithdrawn(true)],
+  ];
+  const buttons = (
+    <>
+      {customers.length > 0 && stage === "open" && (
+        <Button size="sm" onClick={() => save("letters")} loading={made.isPending} data-testid="recall-letters">
+          {t("recall.letters", { count: customers.length })}
+        </Button>
+      )}
+      <SpreadsheetButton scope={page.scope} />
+      {!isWithdrawn && <MenuButton label={t("recall.notice")} id="recall-notice" items={inLanguages("notice")} />}
+      <MenuButton label={t("recall.report")} id="recall-report" items={inLanguages("report")} />
+      {!isWithdrawn && (
+        <WhenUnlocked>
+          <MenuButton label={t("common.more")} id="recall-end" items={ends.slice(stage === "open" ? 0 : 1)} />
+        </WhenUnlocked>
+      )}
+    </>
+  );
+  const actions = (one: RecallHolding) =>
+    !isWithdrawn && (
+      <>
+        <WhenUnlocked>
+          <SecondaryButton onClick={() => setHolder(one)} data-testid="recall-progress">
+            {t("recall.progress")}
+          </SecondaryButton>
+        </WhenUnlocked>
+        {one !== own && (
+          <MenuButton
+            label={t("recall.letter")}
+            id="recall-letter"
+            size="compact-sm"
+            items={inLanguages("letters", one.id)}
+          />
+        )}
+      </>
+    );
+  const status = (
+    <>
+      <OutdatedPassports />
+      {stage === "open" && (
+        <ChineseNames goods={[own, ...customers].flatMap((one) => one.amounts.map(({ name }) => name))} />
+      )}
+      <ErrorBanner error={made.error} />
+      {holder && <ProgressDialog {...{ id, holder }} isOwn={holder.id === own.id} onClose={() => setHolder(null)} />}
+      {withdrawn !== null && (
+        <EndDialog
+          {...{ id, withdrawn }}
+          onReview={(one) => onReview(one, withdrawn)}
+          onClose={() => setWithdrawn(null)}
+        />
+      )}
+    </>
+  );
+  return <Frame {...{ page, buttons, status, actions }} />;
+}
+
+function EndReview(props: { page: RecallPage; review: Review; withdrawn: boolean; onBack(): void }) {
+  const { t } = useLocale();
+  const { id, number } = props.page.summary;
+  const key = props.withdrawn ? "recall.withdraw" : "recall.close";
+  const signed = props.review.records.at(-1)?.private?.fields.recall_case as Pick<RecallPage, "closing"> | undefined;
+  const summary = (
+    <article className="sr-card">
+      <h2>{joinParts(t(key), number)}</h2>
+      <Paragraph>{signed?.closing?.note}</Paragraph>
+      <Hint>{t(`${key}-why`)}</Hint>
+    </article>
+  );
+  const kind = "supply-chain.recall-ended";
+  return <ReviewScreen {...props} {...{ summary, kind }} names={{}} draft={null} after={["recall", id]} />;
+}
+
+export function RecallCasePage({ id }: { id: string }) {
+  const query = useCall({ call: "recall-case", id });
+  const [ending, setEnding] = useState<{ review: Review; withdrawn: boolean; from: string } | null>(null);
+  const page = query.data;
+  if (!page) return <QueryStatus query={query} />;
+  const { status, supplier } = page.summary;
+  // Signing changes the status, and so leaves the review.
+  if (ending?.from === status) return <EndReview {...ending} page={page} onBack={() => setEnding(null)} />;
+  if (supplier && !page.closing && status !== "open") return <Notice page={page} />;
+  return <OwnRecall page={page} onReview={(review, withdrawn) => setEnding({ review, withdrawn, from: status })} />;
+}

@@ -1,0 +1,89 @@
+// The review of a recall before it is signed, and the parts that it shares with the recall's page.
+
+import type { RecallReview, RecallScope, RecallTerms } from "../../api/generated";
+import { useCallMutation } from "../../api/hooks";
+import { Facts, Hint, SecondaryButton, Section, Warning } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
+import { ReviewScreen } from "../../shared/ReviewScreen";
+import { saveFile } from "../../shared/saving";
+import { AffectedLots, Holders } from "./Holdings";
+
+export const RECALL_KIND = "supply-chain.recalled";
+const PASSPORT_EFFECT = /^consequence\.recall-(passports|old-ledger|not-from-here)$/;
+
+/** With `everyLanguage`, all that will be signed; otherwise what the user reads best. */
+export function TermsFacts({ terms, everyLanguage }: { terms: RecallTerms; everyLanguage?: boolean }) {
+  const { t, f } = useLocale();
+  const texts = (text: RecallTerms["reason"]) =>
+    everyLanguage
+      ? Object.entries(text).map(([tag, one]) => (
+          <div key={tag} lang={tag} className={tag === f.language ? undefined : "sr-soft"}>
+            {one}
+          </div>
+        ))
+      : f.local(text);
+  return (
+    <div className="sr-recall-terms" data-testid="recall-terms">
+      <Facts
+        items={[
+          [t("fields.hazard"), <strong key="h">{t(`values.hazard.${terms.hazard}`)}</strong>],
+          [t("fields.reason"), texts(terms.reason)],
+          [t("fields.instruction"), texts(terms.instruction)],
+          [t("recall.remedies"), f.list(terms.remedies.map((one) => t(`recall.remedy.${one}`)))],
+          [t("recall.contact-given"), terms.contact],
+        ]}
+      />
+    </div>
+  );
+}
+
+export function ContactWarning({ terms }: { terms: Partial<RecallTerms> }) {
+  const { t } = useLocale();
+  if (!terms.hazard || terms.hazard === "quality" || terms.contact?.trim()) return null;
+  return <Warning>{t("recall.contact-missing")}</Warning>;
+}
+
+export function SpreadsheetButton({ scope }: { scope: RecallScope }) {
+  const { t, f } = useLocale();
+  const made = useCallMutation<"recall-list">((file) => saveFile(file.name, file.content));
+  const save = () => made.mutate({ call: "recall-list", scope, language: f.language });
+  return (
+    <>
+      <SecondaryButton size="sm" onClick={save} loading={made.isPending} data-testid="recall-list">
+        {t("recall.list")}
+      </SecondaryButton>
+      <ErrorBanner error={made.error} />
+    </>
+  );
+}
+
+/** What it takes for printed labels to show the recall. The records that say so are folded away. */
+function PassportWarnings({ review }: Pick<RecallReview, "review">) {
+  const { t } = useLocale();
+  const texts = review.records
+    .flatMap((record) => record.consequences)
+    .filter(({ code }) => PASSPORT_EFFECT.test(code))
+    .map(({ code, values }) => t(code.replace("consequence.", "consequences."), { lots: values.lots }));
+  return [...new Set(texts)].map((text) => <Warning key={text}>{text}</Warning>);
+}
+
+export function RecallReviewScreen(props: { prepared: RecallReview; draft: string | null; onBack(): void }) {
+  const { t } = useLocale();
+  const { id, review, holdings } = props.prepared;
+  const signed = review.records.at(-1)?.private?.fields.recall_case as { terms: RecallTerms } | undefined;
+  const summary = (
+    <article className="sr-card" data-testid="recall-summary">
+      <h2>{t("recall.title")}</h2>
+      {signed && <TermsFacts terms={signed.terms} everyLanguage />}
+      {signed && <ContactWarning terms={signed.terms} />}
+      <Hint>{t("recall.public")}</Hint>
+      <PassportWarnings review={review} />
+      <Section title={t("recall.holders")}>
+        <Holders holdings={holdings} />
+      </Section>
+      <AffectedLots lots={holdings.lots} />
+    </article>
+  );
+  return <ReviewScreen {...props} {...{ review, summary }} kind={RECALL_KIND} names={{}} after={["recall", id]} />;
+}

@@ -1,0 +1,116 @@
+// Tests the form of a recall under both rule sets, and passing on a supplier's notice.
+
+import { screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import type { RecallHolding, RecallHoldings, RecallPage, RecallTerms } from "../../api/generated";
+import { subjectUrl } from "../../shared/route";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../test/render";
+
+const LOT = lotRow(0).subject;
+const FORM_URL = `#/form/supply-chain.recalled?about=${encodeURIComponent(LOT)}`;
+const terms: RecallTerms = {
+  hazard: "serious",
+  reason: { en: "It burns", de: "Es brennt" },
+  instruction: { en: "Return it" },
+  remedies: ["replacement", "refund"],
+  contact: "0800 1",
+};
+const pieces = (value: number) => ({ value, scale: 0, unit: "H87" }) as const;
+const holding = (id: string, name: string): RecallHolding => ({
+  ...{ id, name: { en: name }, country: "DE", language: "de", has_app: false, lines: [], note: "", reported: null },
+  amounts: [{ product: "p", article: "TL", name: { en: "Lamp" }, affected: pieces(320), recovered: pieces(0) }],
+  answer: "awaited",
+});
+const figures = ["quantity", "stock", "used", "packed", "in_transit", "delivered", "returned"];
+const lot = { goods: { lot: LOT, number: "K-77" }, ...Object.fromEntries(figures.map((name) => [name, pieces(1)])) };
+const holdings = {
+  lots: [lot],
+  gaps: [],
+  own: holding(ME, "We"),
+  customers: [holding("c", "Hansa")],
+} as unknown as RecallHoldings;
+const replies = {
+  "recall-templates": () => [{ risk: "fire", terms }],
+  "recall-preview": () => holdings,
+  "recall-review": () => ({ id: "1", holdings, review: { review: "r", records: [], fingerprint: "", problems: [] } }),
+};
+
+it("shows who has how much, and reviews the standard wording once a risk is chosen", async () => {
+  const transport = renderApp(READY_SESSION, FORM_URL, replies);
+  expect(await screen.findByTestId("recall-holder")).toHaveTextContent(/Hansa.*German.*320 pcs/);
+  expect(await axeViolations()).toEqual([]);
+  await userEvent.click(screen.getByTestId("review"));
+  expect(requestsOf(transport, "recall-review")).toEqual([]);
+  await userEvent.click(screen.getByTestId("field-risk"));
+  await userEvent.click(await screen.findByRole("option", { name: "Fire or overheating", hidden: true }));
+  await userEvent.clear(screen.getByTestId("field-contact"));
+  expect(screen.getByText(/No contact is given/)).toBeVisible();
+  await userEvent.type(screen.getByTestId("field-contact"), terms.contact);
+  expect(screen.queryByText(/No contact is given/)).toBeNull();
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-review")).toMatchObject([{ scope: { subjects: [LOT] }, terms }]);
+});
+
+it("says in the review, without unfolding, that this computer cannot update the labels' pages", async () => {
+  const consequences = [{ code: "consequence.recall-not-from-here", values: {}, names: {}, amounts: {} }];
+  const record = { payload: { kind: "supply-chain.recalled.1", body: {} }, subjects: [], documents: [], consequences };
+  const prepared = replies["recall-review"]();
+  const review = () => ({ ...prepared, review: { ...prepared.review, records: [record, record] } }) as never;
+  renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-review": review });
+  await userEvent.click(await screen.findByTestId("field-risk"));
+  await userEvent.click(await screen.findByRole("option", { name: "Fire or overheating", hidden: true }));
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("recall-summary");
+  expect(screen.getByText(/cannot update their pages/)).toBeVisible();
+});
+
+it("falls back to the record's form under rule set 1", async () => {
+  const refuse = () => Promise.reject({ code: "recall.rule-set", field: null, values: {}, retry: false });
+  renderApp(READY_SESSION, FORM_URL, { "recall-templates": refuse });
+  expect(await screen.findByTestId("field-hazard")).toBeVisible();
+  expect(screen.queryByTestId("recall-impact")).toBeNull();
+});
+
+it("passes a notice on with our contact instead of the supplier's", async () => {
+  const heading = { id: "n", number: "RC-1", since: "2026-11-03T08:00:00.000Z", customers: 0, acknowledged: 0 };
+  const supplier = { name: { en: "Cixi" }, status: "open" } as const;
+  const summary = { ...heading, status: "received", supplier, terms: { ...terms, contact: "cixi.example" } } as const;
+  const page: RecallPage = { summary, scope: { subjects: [LOT] }, holdings, closing: null };
+  const transport = renderApp(READY_SESSION, "#/recall/n", { ...replies, "recall-case": () => page });
+  await userEvent.click(await screen.findByTestId("recall-pass-on"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-review")).toMatchObject([{ notice: "n", terms }]);
+});
+
+it("offers to update published passports that lack the recall", async () => {
+  const heading = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", customers: 1, acknowledged: 0 };
+  const summary = { ...heading, status: "open", supplier: null, terms } as const;
+  const page: RecallPage = { summary, scope: { subjects: [LOT] }, holdings, closing: null };
+  const entry = { code: "passport-recall", row: lotRow(0), values: { count: "1" }, names: {} };
+  const transport = renderApp(READY_SESSION, "#/recall/1", {
+    "recall-case": () => page,
+    home: () => ({ now: [entry], waiting: [], watch: [] }) as never,
+    passport: () => ({ base_url: "https://example.org", folder: "/site" }) as never,
+    "passport-publish": () => ({}) as never,
+  });
+  await userEvent.click(await screen.findByTestId("recall-update-site"));
+  await userEvent.click(await screen.findByTestId("passport-publish"));
+  await expect.poll(() => requestsOf(transport, "passport-publish")).toMatchObject([{ subject: LOT, outdated: true }]);
+});
+
+it("shows a recall once on a lot that it names and that inherits it", async () => {
+  const recall = { ...terms, record: "a".repeat(64), since: "2026-11-03T08:00:00.000Z" };
+  const detail = lotDetail(LOT);
+  const inherited_recalls = [
+    [lotRow(1).subject, { ...recall, record: "b".repeat(64) }],
+    [lotRow(2).subject, { ...recall, reason: { en: "It leaks" } }],
+  ];
+  const open = () => ({ ...detail, view: { ...detail.view, recalls: [recall] }, inherited_recalls }) as never;
+  renderApp(READY_SESSION, subjectUrl(LOT), { open });
+  const banners = await screen.findAllByTestId("recall-banner");
+  expect(banners).toHaveLength(2);
+  expect(banners[0]).toHaveTextContent(/It burns.*L-1/);
+});

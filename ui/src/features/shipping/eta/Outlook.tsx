@@ -1,0 +1,131 @@
+// Shows what lies ahead of a shipment: the forecast of its arrival, a long stay at a border, the deadlines at risk and
+// where risk passes.
+
+import type { ComponentProps } from "react";
+import type {
+  ArrivalEstimate,
+  ContractAtRisk,
+  DwellAlert,
+  Incoterm,
+  Place,
+  RiskTransfer,
+  ShipmentView,
+} from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { Banner, Link, Paragraph, Soft } from "../../../components/Blocks";
+import { joinParts, useLocale } from "../../../shared/format";
+import { useTimeZone } from "../../../shared/LocalTime";
+import { subjectUrl } from "../../../shared/route";
+import { asDateOnly, utcOffset } from "../../../shared/zones";
+
+/** The event with which risk passes under each rule. */
+const RISK_EVENTS: Record<Incoterm, string> = {
+  EXW: "collected",
+  FCA: "carrier",
+  CPT: "carrier",
+  CIP: "carrier",
+  FAS: "alongside",
+  FOB: "on-board",
+  CFR: "on-board",
+  CIF: "on-board",
+  DAP: "arrived",
+  DDP: "arrived",
+  DPU: "unloaded",
+};
+
+const Remark = (props: ComponentProps<"p">) => <p className="sr-soft sr-tight" {...props} />;
+
+/** Formats a time as its day at a place; an hour would claim more than a forecast knows. */
+function useDayAt(place: Place | undefined): (iso: string) => string {
+  const { f } = useLocale();
+  const zone = useTimeZone(place);
+  return (iso) => {
+    const localEpoch = Date.parse(`1970-01-01T00:00:00${utcOffset(new Date(iso), zone)}`);
+    return asDateOnly(iso) ? f.day(iso) : f.date(new Date(Date.parse(iso) - localEpoch).toISOString());
+  };
+}
+
+function Forecast({ estimate, view }: { estimate: ArrivalEstimate; view: ShipmentView }) {
+  const { t, f } = useLocale();
+  const day = useDayAt(view.legs.at(-1)?.to);
+  const latest = view.movements.findLast((move) => move.event !== "packed");
+  const method = t(`outlook.method.${estimate.method}`, {
+    trips: estimate.trips,
+    place: latest ? f.town(latest.place) : "",
+  });
+  if (!estimate.interval) return latest ? <Remark>{method}</Remark> : null;
+  const [from, to] = estimate.interval.map(day);
+  return (
+    <Paragraph data-testid="forecast">
+      <strong>{estimate.overdue ? t("outlook.overdue") : t("outlook.estimate", { day: day(estimate.likely) })}</strong>
+      {!estimate.overdue && ` · ${from === to ? t("outlook.same-day") : t("outlook.interval", { from, to })}`}
+      <br />
+      <Soft>{method}</Soft>
+    </Paragraph>
+  );
+}
+
+function DwellBanner({ dwell }: { dwell: DwellAlert }) {
+  const { t, f } = useLocale();
+  const title = t(dwell.gauge_break ? "outlook.dwell.gauge-break" : "outlook.dwell.border", {
+    place: f.town(dwell.place),
+    hours: f.number(dwell.hours),
+  });
+  return (
+    <Banner tone="late" id="dwell-banner" title={title}>
+      {t(dwell.trips > 0 ? "outlook.dwell.usual" : "outlook.dwell.default", {
+        trips: dwell.trips,
+        hours: f.number(dwell.limit_hours),
+      })}
+    </Banner>
+  );
+}
+
+/** The deadlines that an arrival misses, with their penalties; nothing if there are none. */
+export function ContractsAtRisk({ contracts }: { contracts: ContractAtRisk[] }) {
+  const { t, f } = useLocale();
+  if (contracts.length === 0) return null;
+  return (
+    <Banner tone="late" id="contracts-at-risk" title={t("outlook.at-risk")}>
+      {contracts.map((one) => (
+        <div key={one.subject}>
+          <Link href={subjectUrl(one.subject)}>{one.number}</Link>
+          {" · "}
+          {joinParts(
+            f.local(one.party),
+            t("outlook.deadline", { day: f.day(one.by), count: one.days_late }),
+            one.share > 0 && t("outlook.penalty", { amount: one.penalty ? f.money(one.penalty) : f.share(one.share) }),
+            one.accrued > 0 && t("outlook.accrued", { share: f.share(one.accrued) }),
+          )}
+        </div>
+      ))}
+    </Banner>
+  );
+}
+
+function RiskLine({ risk: { incoterm, place, passed } }: { risk: RiskTransfer }) {
+  const { t, f } = useLocale();
+  const day = useDayAt(place ?? undefined);
+  const sentences = place
+    ? [
+        t(`outlook.risk.${RISK_EVENTS[incoterm]}`, { incoterm, place: f.town(place) }),
+        passed !== null && t("outlook.risk.passed", { day: day(passed) }),
+      ]
+    : [t("outlook.risk.no-port", { incoterm })];
+  return <Remark data-testid="risk-transfer">{f.text(sentences)}</Remark>;
+}
+
+export function ShipmentOutlookLines({ view }: { view: ShipmentView }) {
+  const { data } = useCall({ call: "shipment-outlook", shipment: view.subject });
+  if (!data) return null;
+  return (
+    <>
+      {data.dwell && <DwellBanner dwell={data.dwell} />}
+      <ContractsAtRisk contracts={data.contracts} />
+      {data.estimate && <Forecast estimate={data.estimate} view={view} />}
+      {data.risk.map((risk, n) => (
+        <RiskLine key={n} risk={risk} />
+      ))}
+    </>
+  );
+}

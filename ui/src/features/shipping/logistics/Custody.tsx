@@ -1,0 +1,66 @@
+// Shows a shipment's chain of custody: each handover with both parties' seals. A missing seal names the party that has
+// yet to sign.
+
+import { IconChevronRight } from "@tabler/icons-react";
+import type { PartyRef, ShipmentView } from "../../../api/generated";
+import { SignatureSeal } from "../../../components/Chip";
+import { ProofLink } from "../../../shared/controls";
+import { idOf, nameOf, useLocale } from "../../../shared/format";
+import type { SubjectNames } from "../../../shared/RecordBody";
+import { SourceCount } from "../../../shared/State";
+
+export function CustodyChain({ view, names }: { view: ShipmentView; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  const name = (who: PartyRef) => nameOf(idOf(who), names, f.language);
+  return (
+    <ol className="sr-custody" data-testid="custody-chain">
+      {view.custody.map((link) => (
+        <li key={link.record} className={link.single_sourced ? "sr-unsure" : undefined}>
+          {link.from ? (
+            <span className="sr-custody-seals">
+              <SignatureSeal name={name(link.from)} set title={t("shipments.gave", { name: name(link.from) })} />
+              <IconChevronRight size={14} aria-hidden="true" />
+              <SignatureSeal
+                name={name(link.to)}
+                set={!link.single_sourced}
+                title={t(link.single_sourced ? "shipments.awaited" : "shipments.took", { name: name(link.to) })}
+              />
+            </span>
+          ) : (
+            <SignatureSeal name={name(link.to)} set title={t("shipments.began", { name: name(link.to) })} />
+          )}
+          <span className="sr-soft sr-custody-under">
+            <span>
+              {/* The first link is the plan, which may have been entered long after the departure. */}
+              {link.from ? f.when(link.at) : t("shipments.entered", { time: f.zoned(link.at.time) })}
+              {link.packages > 0 && ` · ${t("shipments.count", { count: link.packages })}`}
+              {link.remark && ` · ${link.remark}`}
+            </span>
+            {link.from && <SourceCount count={link.single_sourced ? 1 : 2} />}
+            <ProofLink record={link.record} />
+          </span>
+        </li>
+      ))}
+      {view.offer && (
+        <li className="sr-unsure" data-testid="offer-open">
+          <span className="sr-custody-seals">
+            <SignatureSeal
+              name={name(view.offer.from)}
+              set
+              title={t("shipments.gave", { name: name(view.offer.from) })}
+            />
+            <IconChevronRight size={14} aria-hidden="true" />
+            <SignatureSeal
+              name={t("shipments.awaits", { name: name(view.offer.to) })}
+              set={false}
+              title={t("shipments.awaited", { name: name(view.offer.to) })}
+            />
+          </span>
+          <span className="sr-soft sr-custody-under">
+            {f.when(view.offer.at)} · {t("shipments.count", { count: view.offer.packages })}
+          </span>
+        </li>
+      )}
+    </ol>
+  );
+}

@@ -1,0 +1,43 @@
+// Lists a shipment's customs declarations, with a button to file one.
+
+import type { ShipmentView } from "../../../api/generated";
+import { PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
+import { idOf, useLocale } from "../../../shared/format";
+import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
+import { navigate } from "../../../shared/route";
+import { RowStates } from "../../../shared/State";
+import { useSession } from "../../../shared/session";
+
+export function ShipmentDeclarations({ view, names }: { view: ShipmentView; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  const { party, locked } = useSession();
+  // The planner, shipper, consignee and current holder may declare the goods.
+  const canDeclare = [view.owner, ...[view.consignor, view.consignee, view.holder].map(idOf)].includes(party ?? "");
+  if (!view.filings.length && !canDeclare) return null;
+  return (
+    <Section title={t("nav.customs")} id="declared">
+      <PlainList>
+        {view.filings.map(({ filing }) => {
+          const row = names[filing];
+          return (
+            <li key={filing} className="sr-line">
+              <SubjectLink id={filing} names={names} />
+              {row && <RowStates row={row} brief />}
+              {row && <Soft>{f.local(row.owner)}</Soft>}
+            </li>
+          );
+        })}
+      </PlainList>
+      {canDeclare && !locked && (
+        <SecondaryButton
+          size="sm"
+          mt={8}
+          onClick={() => navigate(["customs", "declare"], { shipment: view.subject })}
+          data-testid="declare-shipment"
+        >
+          {t("actions.customs.filed")}
+        </SecondaryButton>
+      )}
+    </Section>
+  );
+}

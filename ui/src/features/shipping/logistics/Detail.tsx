@@ -1,0 +1,255 @@
+// The detail view of a shipment: planned and actual route, map, custody, contents and exceptions.
+
+import type { ExceptionView, MovementView, Place, Row, ShipmentView, TimelineEntry } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import {
+  Banner,
+  DetailPage,
+  DetailTop,
+  Facts,
+  PageHead,
+  Paragraph,
+  Section,
+  StateRow,
+} from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { ShipmentInvoices } from "../../../shared/billing/Tables";
+import { ConformityWarning } from "../../../shared/Conformity";
+import { ConversationSection } from "../../../shared/Conversation";
+import { ProofLink } from "../../../shared/controls";
+import { idOf, joinParts, useLocale } from "../../../shared/format";
+import { useTimeZone } from "../../../shared/LocalTime";
+import { bodyOf } from "../../../shared/payload";
+import { RecallBanners, RecallUnknown } from "../../../shared/Recalls";
+import { ReceiveButton, ShipmentReceipts } from "../../../shared/Receipts";
+import { PartyLink, type SubjectNames } from "../../../shared/RecordBody";
+import { SanctionsHits } from "../../../shared/SanctionsHits";
+import { RowStates, StateChip } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { shipmentField } from "../../../shared/shipmentFields";
+import { isSamePlace } from "../../../shared/stops";
+import { TimelineSection } from "../../../shared/Timeline";
+import { asDateOnly } from "../../../shared/zones";
+import { ShipmentOutlookLines } from "../eta/Outlook";
+import { RouteMap } from "../map/RouteMap";
+import { TemperatureSection } from "../temperature/Section";
+import { StatusLog } from "../tracking/StatusLog";
+import { CustodyChain } from "./Custody";
+import { ShipmentDeclarations } from "./Declarations";
+import { PackingSection } from "./PackingSection";
+import { RouteStrip } from "./Route";
+import { ShippedSerials } from "./ShippedSerials";
+
+const INVOICE_KIND = "marketplace.invoiced";
+
+function ExceptionBanner({ exception, place }: { exception: ExceptionView; place: Place | undefined }) {
+  const { t, f } = useLocale();
+  const zone = useTimeZone(place);
+  const marks = exception.packages.length > 0 && t("shipments.marked", { marks: exception.packages.join(", ") });
+  // "Other" says less than the note, as for surplus packages.
+  const isUnnamed = exception.code === "other" && exception.note !== "";
+  return (
+    <Banner tone="late" id="exception-banner" title={isUnnamed ? exception.note : t(`values.code.${exception.code}`)}>
+      {!isUnnamed && exception.note}
+      <div>
+        {joinParts(marks, place && f.town(place), f.when(exception.at, zone))} <ProofLink record={exception.record} />
+      </div>
+    </Banner>
+  );
+}
+
+/** One hour in milliseconds. Deviation from the agreed date is shown in whole days, or whole hours below one day. */
+const HOUR_MS = 3_600_000;
+
+function DeliverySummary({ move, due }: { move: MovementView; due: string | null }) {
+  const { t, f } = useLocale();
+  const hours = due === null ? null : (new Date(due).getTime() - new Date(move.at.time).getTime()) / HOUR_MS;
+  const zone = useTimeZone(move.place);
+  const onTheDay = due !== null && asDateOnly(due) !== null && hours !== null && hours >= 0 && hours < 24;
+  const hoursOff = onTheDay ? 0 : Math.floor(Math.abs(hours ?? 0));
+  const direction = (hours ?? 0) < 0 ? "late" : "early";
+  const [unit, count] = hoursOff < 24 ? ["hours", hoursOff] : ["days", Math.floor(hoursOff / 24)];
+  const punctuality = hoursOff === 0 ? t("shipments.on-time") : t(`shipments.${direction}-${unit}`, { count });
+  return (
+    <Paragraph data-testid="delivered-line">
+      <strong>{t("shipments.delivered", { when: f.when(move.at, zone), place: f.town(move.place) })}</strong>
+      {hours !== null && ` · ${punctuality}`}
+    </Paragraph>
+  );
+}
+
+/** Exceptions still unresolved at delivery, shown as notes rather than warnings. */
+function UnresolvedExceptions(props: { exceptions: ExceptionView[] }) {
+  const { t, f } = useLocale();
+  return props.exceptions.map((one) => (
+    <p key={one.record} className="sr-soft sr-tight" data-testid="exception-unresolved">
+      {t("shipments.unresolved", { what: t(`values.code.${one.code}`) })} · {f.when(one.at)}{" "}
+      <ProofLink record={one.record} />
+    </p>
+  ));
+}
+
+/**
+ * Shows shortages and exceptions. A delay or hold ends with delivery; problems with the goods remain until resolved.
+ */
+function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Row; timeline: TimelineEntry[] }) {
+  const { t, f } = useLocale();
+  const endedByDelivery = (one: ExceptionView) =>
+    view.stage === "delivered" && (one.code === "delay" || one.code === "held");
+  const placeOf = (one: ExceptionView) => {
+    const entry = timeline.find(({ id }) => id === one.record);
+    return entry && (bodyOf(entry.payload).place as Place | undefined);
+  };
+  const missing = row.discrepancy?.missing ?? 0;
+  const sent = row.quantity?.value ?? 0;
+  return (
+    <>
+      {missing > 0 && !view.exceptions.some(({ code }) => code === "shortage") && (
+        <Banner tone="refused" id="shortage-banner" title={t("states.shortage")}>
+          {t("shipments.short", { counted: f.number(sent - missing), sent: f.number(sent) })}
+        </Banner>
+      )}
+      {view.exceptions.map(
+        (one) => !endedByDelivery(one) && <ExceptionBanner key={one.record} exception={one} place={placeOf(one)} />,
+      )}
+      <UnresolvedExceptions exceptions={view.exceptions.filter(endedByDelivery)} />
+    </>
+  );
+}
+
+function ShipmentFacts({
+  view,
+  names,
+  timeline,
+}: {
+  view: ShipmentView;
+  names: SubjectNames;
+  timeline: TimelineEntry[];
+}) {
+  const { t, f } = useLocale();
+  const { plan } = view;
+  const cargo = plan?.cargo;
+  const zone = useTimeZone(view.legs.at(-1)?.to);
+  const imported = (name: string) => shipmentField(timeline, name);
+  return (
+    <Facts
+      items={[
+        [t("shipments.holder"), <PartyLink key="h" who={view.holder} names={names} />],
+        [t("fields.due"), f.zoned(view.due, zone)],
+        [t("fields.eta"), f.zoned(view.expected, zone)],
+        [t("fields.consignor"), <PartyLink key="c" who={view.consignor} names={names} />],
+        [t("fields.consignee"), <PartyLink key="e" who={view.consignee} names={names} />],
+        [t("fields.container"), [view.container, ...(plan?.more_containers ?? [])].filter(Boolean).join(", ")],
+        [t("fields.container_type"), imported("container_type")],
+        [t("fields.seal"), imported("seal")],
+        [t("fields.booking"), imported("booking")],
+        [t("fields.bill_of_lading"), plan?.bill_of_lading],
+        [t("fields.tracking"), view.tracking],
+        [t("fields.reference"), plan?.reference],
+        [t("fields.carrier"), plan?.carrier],
+        [t("fields.conveyance"), plan?.conveyance],
+        [t("fields.voyage"), imported("voyage")],
+        [t("fields.imported.incoterm"), imported("incoterm")],
+        [t("fields.customer"), imported("customer")],
+        [t("fields.from_address"), imported("from_address")],
+        [t("fields.to_address"), imported("to_address")],
+        [t("fields.remarks"), imported("remarks")],
+        [t("fields.cargo.description"), cargo?.description],
+        [t("fields.packages"), cargo && f.number(cargo.packages)],
+        [t("fields.gross_grams"), cargo?.gross_grams !== undefined && f.mass(cargo.gross_grams)],
+      ]}
+    />
+  );
+}
+
+function isAtDestination(view: ShipmentView): boolean {
+  const [last, move] = [view.legs.at(-1)?.to, view.movements.at(-1)];
+  return last !== undefined && move?.event === "arrived" && isSamePlace(last, move.place);
+}
+
+/**
+ * The suggested next record kind. At the last stop it is a handover, or a delivery if the consignee has no app to
+ * accept one.
+ */
+function suggestedAction(view: ShipmentView): string | null {
+  if (view.stage === "packed") return "logistics.departed";
+  if (!isAtDestination(view)) return null;
+  const delivers = "partner" in view.consignee || idOf(view.holder) === idOf(view.consignee);
+  return delivers ? "logistics.delivered" : "logistics.handover-offered";
+}
+
+/** Actions that are allowed but unlikely at this stage. */
+function secondaryActions(view: ShipmentView): string[] {
+  // A party with a key uses a two-sided handover; a one-sided custody statement is for those without.
+  const stated = "party" in view.holder ? ["logistics.custody-stated"] : [];
+  if (view.stage === "packed") stated.push("logistics.packed");
+  const offered = "partner" in view.consignee ? ["logistics.handover-offered"] : [];
+  if (isAtDestination(view)) return [...stated, ...offered, "logistics.departed"];
+  return idOf(view.holder) === idOf(view.consignee) ? stated : [...stated, "logistics.delivered"];
+}
+
+/** Whether we sell the packed goods and have not invoiced them; the other documents follow from the invoice. */
+function useNeedsInvoice({ view, actions, row }: DetailProps["detail"]): boolean {
+  const mayInvoice = actions.some(({ kind, refused }) => kind === INVOICE_KIND && refused === null);
+  const enabled = mayInvoice && view.type === "shipment" && view.packages.length > 0;
+  return useCall({ call: "billing", subject: row.subject }, { enabled }).data?.invoices.length === 0 && enabled;
+}
+
+export function ShipmentDetail({ detail }: DetailProps) {
+  const { t, f } = useLocale();
+  const { view, names, row } = detail;
+  const packing = useCall({ call: "packing-list", shipment: row.subject }, { enabled: view.type === "shipment" });
+  const needsInvoice = useNeedsInvoice(detail);
+  if (view.type !== "shipment") return null;
+  const first = view.legs[0];
+  const last = view.legs[view.legs.length - 1];
+  const delivered = view.movements.find((move) => move.event === "delivered");
+  const recalled = row.recalled || detail.inherited_recalls.length > 0;
+  const unconfirmed = view.custody.filter((link) => link.single_sourced).map((link) => link.record);
+  const awaited = view.offer ? [...unconfirmed, view.offer.record] : unconfirmed;
+  const title = first && last ? `${f.town(first.from)} → ${f.town(last.to)}` : f.local(row.name);
+  return (
+    <DetailPage subject={row.subject}>
+      <PageHead title={title} subtitle={`${t("types.shipment")} ${row.number}`} />
+      <StateRow>
+        <RowStates row={{ ...row, status: view.stage, recalled }} />
+        {view.filings.some((filing) => filing.held) && <StateChip state="held" subjectType="shipment" />}
+      </StateRow>
+      <Actions
+        detail={detail}
+        before={<ReceiveButton view={view} />}
+        next={needsInvoice ? INVOICE_KIND : suggestedAction(view)}
+        later={[...secondaryActions(view), INVOICE_KIND]}
+        pdfs={view.packages.length > 0 ? ["packing-list"] : []}
+      />
+      <DetailTop>
+        <SanctionsHits subject={view.subject} />
+        <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
+        {row.recall_unknown && <RecallUnknown />}
+        {delivered && <DeliverySummary move={delivered} due={view.due} />}
+        <ShipmentProblems view={view} row={row} timeline={detail.timeline} />
+        {view.stage !== "delivered" && view.packages.length > 0 && (
+          <ConformityWarning query={{ subjects: [view.subject] }} />
+        )}
+        <ShipmentOutlookLines view={view} />
+        <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
+      </DetailTop>
+      <ShipmentReceipts shipment={view.subject} />
+      <PackingSection detail={detail} view={view} list={packing.data} />
+      <ShippedSerials shipment={view.subject} />
+      <ShipmentInvoices subject={view.subject} />
+      <ShipmentDeclarations view={view} names={names} />
+      <Section title={t("shipments.route")} id="route">
+        <RouteStrip view={view} />
+        <RouteMap view={view} />
+      </Section>
+      <TemperatureSection detail={detail} />
+      <StatusLog shipment={view.subject} />
+      <Section title={t("shipments.custody")} id="custody">
+        <CustodyChain view={view} names={names} />
+      </Section>
+      <ConversationSection detail={detail} />
+      <TimelineSection detail={detail} awaited={awaited} />
+    </DetailPage>
+  );
+}

@@ -1,0 +1,56 @@
+// The packing of a shipment on its page: the packing list, and below it the packages with their lots.
+
+import { useState } from "react";
+import type { Detail, PackingList, ShipmentView } from "../../../api/generated";
+import { ButtonRow, Link, SecondaryButton, Section, UnfoldButton } from "../../../components/Blocks";
+import { openForm } from "../../../shared/form/open";
+import { idOf, useLocale } from "../../../shared/format";
+import { countPackages } from "../../../shared/packageRanges";
+import { countUrl } from "../../../shared/Receipts";
+import { useSession } from "../../../shared/session";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { PackingListView } from "../../trade/packing/PackingTable";
+import { PackageList } from "./Packages";
+
+/** Whether the list says more than the packages do. */
+const hasDetails = (list: PackingList, view: ShipmentView) =>
+  list.marks !== null ||
+  list.pallets.length > 0 ||
+  list.ranges.some((range) => range.size !== null) ||
+  list.containers.some((container) => container.seal !== null) ||
+  view.packages.some((one) => one.count);
+
+export function PackingSection(props: { detail: Detail; view: ShipmentView; list: PackingList | undefined }) {
+  const { t } = useLocale();
+  const { party } = useSession();
+  const { detail, view, list } = props;
+  const [showsLots, setShowsLots] = useState(false);
+  if (view.packages.length === 0 && view.plan?.cargo) return null;
+  const isDetailed = list !== undefined && hasDetails(list, view);
+  const hasRules = detail.actions.every((action) => action.refused !== "shared.rule-set");
+  const actions = view.packages.length > 0 && (
+    <ButtonRow>
+      {hasRules && idOf(view.consignor) === party && (
+        <WhenUnlocked>
+          <SecondaryButton onClick={() => openForm("logistics.packed", view.subject)} data-testid="edit-packing">
+            {t("packing.edit")}
+          </SecondaryButton>
+        </WhenUnlocked>
+      )}
+      <Link href={countUrl(view.subject, true)} data-testid="repack-packages">
+        {t("receiving.repack")}
+      </Link>
+    </ButtonRow>
+  );
+  return (
+    <Section title={t("shipments.packages", { count: countPackages(view.packages) })} id="packages" actions={actions}>
+      {isDetailed && <PackingListView list={list} />}
+      {isDetailed && (
+        <UnfoldButton aria-expanded={showsLots} onClick={() => setShowsLots(!showsLots)} data-testid="show-lots">
+          {t("packing.show-lots")}
+        </UnfoldButton>
+      )}
+      {(showsLots || !isDetailed) && <PackageList packages={view.packages} names={detail.names} />}
+    </Section>
+  );
+}

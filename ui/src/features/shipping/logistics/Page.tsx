@@ -1,0 +1,81 @@
+// The board: the shipments by where they stand, with a detail panel.
+
+import { useTranslation } from "react-i18next";
+import { PageFrame, PageHead } from "../../../components/Blocks";
+import { CreateButton, CreateFirstButton } from "../../../shared/CreateButton";
+import { ImportButton } from "../../../shared/ImportButton";
+import { type ColumnName, SubjectList } from "../../../shared/List";
+import { mainPages } from "../../../shared/roles";
+import { StatusReportButton } from "../../../shared/StatusReport";
+import { useSession } from "../../../shared/session";
+import { TransportPapers } from "../../../shared/TransportPapers";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { BulkActions } from "../bulk/BulkActions";
+import { Trains } from "../bulk/Trains";
+import { MapLink } from "../map/Link";
+import { ShipmentDetail } from "./Detail";
+
+const CHIPS = ["open", "departing", "in-transit", "arriving", "in-house", "late", "held", "delivered", "all"];
+const OCCASIONAL_CHIPS = ["exception", "discrepancy", "cancelled"];
+const SHARED_COLUMNS: readonly ColumnName[] = [
+  "conveyance",
+  "code",
+  "bill_of_lading",
+  "reference",
+  "date",
+  "expected",
+  "days_late",
+  "order",
+  "place",
+  "due",
+  "quantity",
+  "at",
+  "carrier",
+  "owner",
+];
+const TRADER_COLUMNS: readonly ColumnName[] = ["number", "name", "status", "other", ...SHARED_COLUMNS];
+/** A firm that moves the goods of others is neither of the two sides. */
+const FORWARDER_COLUMNS: readonly ColumnName[] = [
+  "number",
+  "name",
+  "status",
+  "consignor",
+  "consignee",
+  ...SHARED_COLUMNS,
+];
+const PLAN_KIND = "logistics.shipment-planned";
+
+export function ShipmentsPage() {
+  const { t } = useTranslation();
+  const isForwarder = mainPages(useSession())[0] === "shipments";
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("shipments.title")}>
+        <MapLink />
+        <StatusReportButton />
+        <WhenUnlocked>
+          <ImportButton label={t("shipments.import")} />
+          <CreateButton kind={PLAN_KIND} />
+        </WhenUnlocked>
+      </PageHead>
+      <SubjectList
+        table="shipments"
+        path={["shipments"]}
+        chips={CHIPS}
+        occasionalChips={OCCASIONAL_CHIPS}
+        searchesAll
+        columns={isForwarder ? FORWARDER_COLUMNS : TRADER_COLUMNS}
+        empty={t("shipments.empty")}
+        emptyAction={<CreateFirstButton kind={PLAN_KIND} />}
+        tools={<Trains />}
+        selectionBar={({ subjects, clear }) => (
+          <>
+            <BulkActions shipments={subjects} onSigned={clear} />
+            <TransportPapers shipments={subjects} size="xs" />
+          </>
+        )}
+        Detail={ShipmentDetail}
+      />
+    </PageFrame>
+  );
+}

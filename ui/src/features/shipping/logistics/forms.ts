@@ -1,0 +1,345 @@
+// Form definitions for logistics records. The fields mirror the record bodies of the logistics system.
+
+import type { Detail, Place, ShipmentView } from "../../../api/generated";
+import { lazyComponent } from "../../../shared/feature";
+import { amendmentForm, withPrivateTexts } from "../../../shared/form/amendment";
+import { formatTimeInput, nowInput, toTimeInput } from "../../../shared/form/assemble";
+import { AT, NUMBER, QUANTITY, REASON } from "../../../shared/form/commonFields";
+import { decimalToInput, subtractQuantity } from "../../../shared/form/numbers";
+import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../../shared/form/spec";
+import { idOf } from "../../../shared/format";
+import { countPackages } from "../../../shared/packageRanges";
+import { bodyOf, kindOf, viewOf } from "../../../shared/payload";
+import type { RouteTarget } from "../../../shared/route";
+import { EDITABLE_FIELDS, shipmentField } from "../../../shared/shipmentFields";
+
+const ShipPage = lazyComponent(async () => (await import("../../trade/packing/ShipPage")).ShipPage);
+
+const LIST_PATH = ["shipments"];
+const PLACE_FIELD: Field = { path: "place", type: "place" };
+const MODE_FIELD: Field = { path: "mode", type: "select", options: ["rail", "truck", "vessel", "barge", "air"] };
+const PACKAGES_FIELD: Field = { path: "packages", type: "count" };
+
+const shipmentOf = (from: FormContext) => viewOf(from.detail, "shipment");
+const shipmentRef = (from: FormContext) => ({ shipment: shipmentOf(from)?.subject });
+function packageCountText(from: FormContext): string {
+  const view = shipmentOf(from);
+  return view ? String(countPackages(view.packages) + (view.plan?.cargo?.packages ?? 0)) : "";
+}
+
+/** The place of the shipment's last movement, or its origin if it has not moved. */
+function lastPlace(view: ShipmentView | null): Place | undefined {
+  const moves = view?.movements ?? [];
+  return moves[moves.length - 1]?.place ?? view?.legs[0]?.from;
+}
+
+/** The leg that starts at the shipment's current place, otherwise the first leg. */
+function nextLeg(view: ShipmentView | null) {
+  const at = lastPlace(view)?.name;
+  return view?.legs.find((leg) => leg.from.name === at) ?? view?.legs[0];
+}
+
+function formatLocalTime(iso: string): string {
+  return formatTimeInput(iso, nowInput().zone);
+}
+
+function correctableRecords(detail: Detail, me: string) {
+  return detail.timeline
+    .filter((e) => e.party === me && !e.corrected_by && /packed|departed|arrived|delivered/.test(e.payload.kind))
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatLocalTime(e.claimed) }));
+}
+
+/** Custody statements and deliveries that await the counterparty's confirmation. */
+function unconfirmedRecords(detail: Detail, me: string) {
+  const custody = viewOf(detail, "shipment")?.custody ?? [];
+  const open = custody.filter((link) => link.single_sourced).map((link) => link.record);
+  return detail.timeline
+    .filter((e) => open.includes(e.id) && e.party !== me)
+    .map((e) => ({ id: e.id, kind: kindOf(e.payload), note: formatLocalTime(e.claimed) }));
+}
+
+function openExceptions(detail: Detail) {
+  const exceptions = viewOf(detail, "shipment")?.exceptions ?? [];
+  return exceptions.map((e) => ({ id: e.record, kind: "logistics.exception-raised", note: e.note }));
+}
+
+const placeOfLot = (from: FormContext) => viewOf(from.detail, "lot")?.place;
+
+/** A shipment created from a lot continues to the packing form, prefilled with the lot's remaining quantity. */
+function packingFormForLot({ detail }: FormContext, shipment: string): RouteTarget | undefined {
+  if (detail?.view.type !== "lot") return undefined;
+  const packages = [{ kind: "CT", contents: [{ subject: detail.view.subject, quantity: detail.view.left }] }];
+  return { parts: ["form", "logistics.packed"], query: { about: shipment, said: JSON.stringify({ packages }) } };
+}
+
+/** Prefills a shipment from an order. For a return, the buyer ships and the seller receives. */
+function valuesFromOrder(from: FormContext): FormValues {
+  const view = from.detail?.view;
+  if (view?.type !== "order") return {};
+  const [buyer, seller] = [idOf(view.buyer), idOf(view.seller)];
+  const isReturn = buyer === from.me && view.returns.some((one) => one.standing === "agreed");
+  const deliveryPlace = view.delivery?.place;
+  return {
+    orders: [view.subject],
+    consignor: isReturn ? buyer : seller,
+    consignee: isReturn ? seller : buyer,
+    legs: isReturn ? [{ place: deliveryPlace }, { mode: "rail" }] : [{}, { mode: "rail", place: deliveryPlace }],
+    due: isReturn ? undefined : toTimeInput(view.by),
+  };
+}
+
+/** The shipment's order if it has exactly one; with several, it is unknown which is packed first. */
+function onlyOrder(detail: Detail): string | undefined {
+  const plan = detail.timeline.find((e) => kindOf(e.payload) === "logistics.shipment-planned");
+  const orders = (plan && (bodyOf(plan.payload).orders as string[] | undefined)) ?? [];
+  return orders.length === 1 ? orders[0] : undefined;
+}
+
+/** The order quantities not yet shipped. They name products; the packer chooses the lots. */
+function unshippedContents(from: FormContext): FormValues[] {
+  const view = from.related?.view;
+  const sender = shipmentOf(from)?.consignor;
+  if (view?.type !== "order" || !sender || idOf(sender) !== idOf(view.seller)) return [{}];
+  const open = view.shipments.filter((one) => !one.counted);
+  const contents = view.lines.flatMap(({ product, ordered, received }, at) => {
+    const { value, scale, unit } = [received, ...open.flatMap((one) => one.holds[at] ?? [])].reduce(
+      subtractQuantity,
+      ordered,
+    );
+    const name = from.related?.names[product]?.name;
+    return value > 0 ? [{ product: name, quantity: { text: decimalToInput(value, scale), unit } }] : [];
+  });
+  return contents.length ? contents : [{}];
+}
+
+const planForm: Form = {
+  kind: "logistics.shipment-planned",
+  home: LIST_PATH,
+  routine: true,
+  creates: "shipment",
+  nextPage: packingFormForLot,
+  fields: [
+    NUMBER,
+    { path: "orders", type: "subjects", from: ["orders"], optional: true },
+    { path: "due", type: "time", optional: true, endOfDay: true },
+    { path: "consignor", type: "who" },
+    { path: "consignee", type: "who" },
+    { path: "container", type: "text", optional: true },
+    { path: "tracking", type: "text", optional: true },
+    { path: "legs", type: "flow" },
+    { path: "eta", type: "time", optional: true, endOfDay: true },
+    { path: "bill_of_lading", type: "text", optional: true },
+    { path: "reference", type: "text", optional: true },
+    { path: "carrier", type: "text", optional: true },
+    { path: "conveyance", type: "text", optional: true },
+    { path: "more_containers", type: "texts", optional: true, empty: false },
+    {
+      path: "cargo",
+      type: "group",
+      optional: true,
+      fields: [
+        { path: "description", type: "text" },
+        PACKAGES_FIELD,
+        { path: "gross_grams", type: "grams", optional: true },
+      ],
+    },
+  ],
+  start: (from) => ({
+    consignor: from.me,
+    legs: [{ place: placeOfLot(from) }, { mode: "rail" }],
+    ...valuesFromOrder(from),
+  }),
+};
+
+const editForm = withPrivateTexts(
+  amendmentForm(planForm, "logistics.shipment-amended"),
+  EDITABLE_FIELDS,
+  (from, path) => shipmentField(from.detail?.timeline ?? [], path),
+);
+
+const packForm: Form = {
+  kind: "logistics.packed",
+  home: LIST_PATH,
+  fields: [
+    {
+      path: "packages",
+      type: "list",
+      minEntries: 1,
+      fields: [
+        { path: "mark", type: "text" },
+        { path: "kind", type: "select", options: ["CT", "PX", "CR", "BX", "BG", "RO"], optionPrefix: "values.package" },
+        { path: "gross_grams", type: "grams", optional: true },
+        {
+          path: "contents",
+          type: "list",
+          minEntries: 1,
+          fields: [
+            { path: "subject", type: "subject", from: ["lots", "items"], units: true, searchFor: "product" },
+            QUANTITY,
+            { path: "received_in", type: "subject", from: ["shipments"], optional: true },
+          ],
+        },
+      ],
+    },
+    PLACE_FIELD,
+    AT,
+  ],
+  relatedSubject: onlyOrder,
+  start: (from) => ({
+    packages: [{ kind: "CT", contents: unshippedContents(from) }],
+    place: lastPlace(shipmentOf(from)),
+    at: nowInput(),
+  }),
+  fixed: shipmentRef,
+};
+
+const departureForm: Form = {
+  kind: "logistics.departed",
+  home: LIST_PATH,
+  routine: true,
+  fields: [
+    PLACE_FIELD,
+    AT,
+    MODE_FIELD,
+    { path: "conveyance", type: "text", optional: true },
+    { path: "seals", type: "texts", optional: true },
+  ],
+  start: (from) => ({
+    place: from.detail?.reported_place ?? lastPlace(shipmentOf(from)),
+    at: nowInput(),
+    mode: nextLeg(shipmentOf(from))?.mode ?? "rail",
+    conveyance: shipmentOf(from)?.plan?.conveyance,
+    seals: shipmentField(from.detail?.timeline ?? [], "seal"),
+  }),
+  // No arrival precedes a departure from where the carrier has only reported a status.
+  fixed: (from) => ({ ...shipmentRef(from), ...(from.detail?.reported_place && { reported: true }) }),
+};
+
+const arrivalForm: Form = {
+  kind: "logistics.arrived",
+  home: LIST_PATH,
+  routine: true,
+  fields: [PLACE_FIELD, AT, MODE_FIELD],
+  start: (from) => {
+    const leg = nextLeg(shipmentOf(from));
+    return { place: leg?.to, at: nowInput(), mode: leg?.mode ?? "rail" };
+  },
+  fixed: shipmentRef,
+};
+
+const deliveryForm: Form = {
+  kind: "logistics.delivered",
+  home: LIST_PATH,
+  fields: [PLACE_FIELD, AT, PACKAGES_FIELD],
+  start: (from) => ({ place: shipmentOf(from)?.legs.at(-1)?.to, at: nowInput(), packages: packageCountText(from) }),
+  fixed: shipmentRef,
+};
+
+const handoverOfferForm: Form = {
+  kind: "logistics.handover-offered",
+  home: LIST_PATH,
+  documents: true,
+  fields: [
+    { path: "to", type: "who", withKey: true },
+    PACKAGES_FIELD,
+    PLACE_FIELD,
+    AT,
+    { path: "condition", type: "text", optional: true, wide: true },
+  ],
+  start: (from) => ({ place: lastPlace(shipmentOf(from)), at: nowInput(), packages: packageCountText(from) }),
+  fixed: shipmentRef,
+};
+
+const handoverAcceptForm: Form = {
+  kind: "logistics.handover-accepted",
+  home: LIST_PATH,
+  documents: true,
+  fields: [PACKAGES_FIELD, AT, { path: "remark", type: "text", optional: true, wide: true }],
+  start: (from) => ({ at: nowInput(), packages: String(shipmentOf(from)?.offer?.packages ?? "") }),
+  fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
+};
+
+const handoverEndForm: Form = {
+  kind: "logistics.handover-ended",
+  home: LIST_PATH,
+  documents: true,
+  fields: [REASON],
+  fixed: (from) => ({ ...shipmentRef(from), offer: shipmentOf(from)?.offer?.record }),
+};
+
+const custodyForm: Form = {
+  kind: "logistics.custody-stated",
+  home: LIST_PATH,
+  fields: [{ path: "from", type: "who" }, { path: "to", type: "who" }, PLACE_FIELD, AT, PACKAGES_FIELD],
+  start: (from) => {
+    const holder = shipmentOf(from)?.holder;
+    const id = holder && ("party" in holder ? holder.party : holder.partner);
+    return { from: id, place: lastPlace(shipmentOf(from)), at: nowInput(), packages: packageCountText(from) };
+  },
+  fixed: shipmentRef,
+};
+
+const raiseExceptionForm: Form = {
+  kind: "logistics.exception-raised",
+  home: LIST_PATH,
+  fields: [
+    { path: "code", type: "select", options: ["delay", "damage", "shortage", "seal", "temperature", "held", "other"] },
+    { path: "packages", type: "texts", optional: true },
+    PLACE_FIELD,
+    AT,
+    { path: "expected", type: "time", optional: true, endOfDay: true },
+    { path: "note", type: "long" },
+  ],
+  start: (from) => ({ place: lastPlace(shipmentOf(from)), at: nowInput() }),
+  fixed: shipmentRef,
+};
+
+const resolveExceptionForm: Form = {
+  kind: "logistics.exception-resolved",
+  home: LIST_PATH,
+  fields: [
+    { path: "exception", type: "record", candidates: openExceptions },
+    { path: "note", type: "long" },
+  ],
+  start: (from) => ({ exception: from.detail ? openExceptions(from.detail)[0]?.id : undefined }),
+  fixed: shipmentRef,
+};
+
+const correctionForm: Form = {
+  kind: "logistics.corrected",
+  home: LIST_PATH,
+  fields: [
+    { path: "record", type: "record", candidates: correctableRecords },
+    { path: "reason", type: "select", options: ["incorrect-entry", "did-not-occur", "remeasured"] },
+    { ...PLACE_FIELD, optional: true },
+    { ...AT, optional: true },
+    { path: "note", type: "long" },
+  ],
+  start: (from) => ({ record: from.detail ? correctableRecords(from.detail, from.me).at(-1)?.id : undefined }),
+  fixed: shipmentRef,
+};
+
+const confirmationForm: Form = {
+  kind: "logistics.confirmed",
+  home: LIST_PATH,
+  fields: [{ path: "record", type: "record", candidates: unconfirmedRecords }],
+  start: (from) => ({ record: from.detail ? unconfirmedRecords(from.detail, from.me)[0]?.id : undefined }),
+  fixed: shipmentRef,
+};
+
+export const forms: Form[] = [
+  { ...asStandalone(planForm), Page: ShipPage },
+  editForm,
+  { ...packForm, Page: ShipPage },
+  departureForm,
+  arrivalForm,
+  deliveryForm,
+  handoverOfferForm,
+  handoverAcceptForm,
+  handoverEndForm,
+  custodyForm,
+  raiseExceptionForm,
+  resolveExceptionForm,
+  correctionForm,
+  confirmationForm,
+];

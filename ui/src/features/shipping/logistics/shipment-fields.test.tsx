@@ -1,0 +1,85 @@
+// Tests how the imported private fields of a shipment appear on its page and in its forms.
+
+import { screen, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { describe, expect, it } from "vitest";
+import type { Detail, Payload, TimelineEntry } from "../../../api/generated";
+import type { FormContext } from "../../../shared/form/spec";
+import { latenessOf } from "../../../shared/State";
+import { lotDetail, lotRow, ME, READY_SESSION } from "../../../test/mock-core";
+import { renderApp } from "../../../test/render";
+import { forms } from "./forms";
+
+const SUBJECT = `shipment:${ME}:S-1`;
+const ROW = { ...lotRow(0), subject: SUBJECT, type: "shipment", status: "packed", due: null };
+
+function shipmentDetail(): Detail {
+  const lot = lotDetail(SUBJECT);
+  const we = { party: ME };
+  const legs = [{ from: { name: "Ningbo" }, to: { name: "Bremen" }, mode: "vessel" as const }];
+  const plan = { number: "S-1", consignor: we, consignee: we, legs };
+  const version = (revision: number, fields: TimelineEntry["private"]): TimelineEntry => ({
+    ...(lot.timeline[0] as TimelineEntry),
+    id: String(revision).repeat(64),
+    payload: (revision
+      ? {
+          kind: "logistics.shipment-amended.1",
+          body: { revision, details: plan, lifecycle: "active", former_codes: [] },
+        }
+      : { kind: "logistics.shipment-planned.1", body: plan }) as Payload,
+    private: fields,
+  });
+  const empty = { movements: [], custody: [], packages: [], filings: [], exceptions: [], offer: null };
+  const unknown = { container: null, tracking: null, due: null, expected: null };
+  return {
+    ...lot,
+    row: ROW,
+    view: { type: "shipment", subject: SUBJECT, owner: ME, holder: we, stage: "packed", ...plan, ...empty, ...unknown },
+    timeline: [
+      version(0, { seal: "SL123", booking: "BK-7", goods: "Lamps", weight: "4200.5", freight: "1800" }),
+      version(1, { seal: "SL456" }),
+      version(2, {}),
+    ],
+    actions: [],
+  };
+}
+
+describe("an imported shipment", () => {
+  it("shows the latest value of each private field with its unit", async () => {
+    renderApp(READY_SESSION, `#/subject/${encodeURIComponent(SUBJECT)}`, { open: shipmentDetail });
+    const top = (await screen.findByTestId(`detail-${SUBJECT}`)).querySelector(".sr-detail-top");
+    expect(top).toHaveTextContent(/Seal number\s*SL456\s*Booking number\s*BK-7/);
+    expect(screen.getAllByTestId("changes").map((one) => one.textContent)).toEqual(["", "Seal numberSL123SL456"]);
+    const entry = screen.getByTestId("entry-logistics.shipment-planned");
+    await userEvent.click(within(entry).getAllByRole("button")[0] as HTMLElement);
+    expect(await within(entry).findByTestId("confided")).toHaveTextContent(
+      /Goods\s*Lamps\s*Gross weight\s*4,200.5 kg\s*Freight cost\s*1,800/,
+    );
+  });
+
+  it("prefills the departure with its seal number", () => {
+    const form = forms.find((one) => one.kind === "logistics.departed");
+    expect(form?.start?.({ detail: shipmentDetail(), me: ME } as FormContext).seals).toBe("SL456");
+  });
+
+  it("departs from where it was last reported", () => {
+    const form = forms.find((one) => one.kind === "logistics.departed");
+    const from = { detail: { ...shipmentDetail(), reported_place: { name: "Dostyk" } }, me: ME };
+    expect(form?.start?.(from).place).toEqual({ name: "Dostyk" });
+    expect(form?.fixed?.(from, {})).toEqual({ shipment: SUBJECT, reported: true });
+  });
+
+  it("is edited by signing only the private fields that were changed or cleared", () => {
+    const form = forms.find((one) => one.kind === "logistics.shipment-amended");
+    const opened = form?.start?.({ detail: shipmentDetail(), me: ME }) ?? {};
+    expect(opened).toMatchObject({ seal: "SL456", booking: "BK-7" });
+    expect(form?.signedPrivate?.({ seal: "SL456", booking: "BK-7" }, opened)).toEqual({});
+    const edited = { ...opened, seal: " SL9", booking: "" };
+    expect(form?.signedPrivate?.({ seal: "SL9" }, edited)).toEqual({ seal: "SL9", booking: "" });
+  });
+
+  it("is late without an agreed date only once its ETA is past", () => {
+    expect(latenessOf({ ...ROW, expected: "2020-01-01T00:00:00.000Z" })).toBe("late");
+    expect(latenessOf({ ...ROW, expected: "2090-01-01T00:00:00.000Z" })).toBeNull();
+  });
+});

@@ -1,0 +1,29 @@
+// Declares the feature for scan mode, which looks up labels, and receives or repacks the packages of a shipment.
+
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../../shared/feature";
+import { routeUrl } from "../../../shared/route";
+
+const ScanPage = lazyComponent(async () => (await import("./Page")).ScanPage);
+const CountPage = lazyComponent(async () => (await import("./CountPage")).CountPage);
+const ResumeCount = lazyComponent(async () => (await import("./CountPage")).ResumeCount);
+
+export const scan = {
+  pages: {
+    scan({ query, settings: { sounds } }) {
+      const [shipment, initialCode] = [query.get("shipment"), query.get("code")];
+      const key = query.toString();
+      return shipment
+        ? createElement(CountPage, { key, of: { shipment, repack: query.has("repack") }, sounds })
+        : createElement(ScanPage, { key, initialCode, sounds });
+    },
+  },
+  // The core stores counts as drafts of these kinds.
+  forms: ["receipt", "repacking"].map((kind) => ({ kind, fields: [], home: ["shipments"], Page: ResumeCount })),
+  commands(_session, { parts }) {
+    const shipment = parts[0] === "subject" && parts[1]?.startsWith("shipment:") ? parts[1] : null;
+    return [
+      { key: "scan", labelKey: "search.count", href: routeUrl(["scan"], { shipment }), synonymKeys: ["scan.title"] },
+    ];
+  },
+} satisfies Feature;

@@ -1,0 +1,146 @@
+// The detail view of an invoice: amount, debtor, payee, due date and the payments that each side reports.
+
+import type { Detail, InvoiceBalance, InvoiceView, Money, PaymentView } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import {
+  Banner,
+  DetailPage,
+  DetailTop,
+  Digits,
+  Facts,
+  Hint,
+  Link,
+  PageHead,
+  Section,
+  Soft,
+  StateRow,
+  Subline,
+  Warning,
+} from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { AwaitingAction } from "../../../shared/AwaitingAction";
+import { BankWarning } from "../../../shared/billing/BankNotice";
+import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
+import { idOf, joinParts, nameOf, useLocale } from "../../../shared/format";
+import { PartyLink, SubjectLink } from "../../../shared/RecordBody";
+import { subjectUrl } from "../../../shared/route";
+import { SanctionsHits } from "../../../shared/SanctionsHits";
+import { RowStates } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { TimelineSection } from "../../../shared/Timeline";
+import { privateField } from "../sales/prefill";
+import { UnconfirmedNotice, useInvoiceAmount } from "../sales/Terms";
+import { InvoiceMoney } from "./InvoiceMoney";
+
+/** One payment as a lender sees it, who does not read the invoice's balance. */
+function PaymentItem({ payment, detail }: { detail: Detail; payment: PaymentView }) {
+  const { t, f } = useLocale();
+  const amount = privateField<Money>(detail, payment.record, "amount");
+  return (
+    <li>
+      <span>{payment.paid ? t("orders.paid-at", { time: f.when(payment.paid) }) : t("orders.paid-unsaid")}</span>
+      <Soft>{payment.came ? t("orders.came-at", { time: f.when(payment.came) }) : t("orders.not-come")}</Soft>
+      {amount && <Digits>{f.money(amount)}</Digits>}
+    </li>
+  );
+}
+
+function InvoiceAmount({ detail, balance }: { detail: Detail; balance?: InvoiceBalance | null }) {
+  const { t, f } = useLocale();
+  const amount = useInvoiceAmount(detail);
+  if (!amount) return <Hint>{t("orders.amount-closed")}</Hint>;
+  const left = balance ? balance.open - balance.reported : amount.amount;
+  const total = balance?.total ?? amount.amount;
+  const money = f.money({ ...amount, amount: Math.abs(left) });
+  const notes = joinParts(
+    left > 0 && left < total && t("orders.left-to-pay", { amount: money }),
+    balance && balance.open < 0 && t("billing.overpaid", { amount: money }),
+    balance && balance.days_late > 0 && t("billing.days-late", { count: balance.days_late }),
+  );
+  return (
+    <p className="sr-sum" data-testid="invoice-amount">
+      {f.money({ ...amount, amount: total })}
+      {notes && <Subline>{notes}</Subline>}
+    </p>
+  );
+}
+
+export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView }) {
+  const { t, f } = useLocale();
+  const { names, row } = detail;
+  const name = (id: string) => nameOf(id, names, f.language);
+  const { party } = useSession();
+  const isBuyer = idOf(view.buyer) === party;
+  const page = useCall({ call: "billing", subject: view.subject }).data;
+  const [sheet, request] = [page?.invoices[0], !view.lender && page?.financing_request];
+  const money = (amount?: number) =>
+    !!amount && sheet?.balance && f.money({ amount, currency: sheet.balance.currency });
+  const isOpen = view.standing !== "settled";
+  const payee = view.lender ?? view.seller;
+  const pledged = isBuyer ? "orders.pledged" : "orders.pledged-others";
+  return (
+    <DetailPage subject={row.subject}>
+      <PageHead
+        title={`${t("types.invoice")} ${view.number}`}
+        subtitle={t("orders.invoice-between", { seller: name(view.seller), buyer: name(idOf(view.buyer)) })}
+      />
+      <StateRow>
+        <RowStates row={row} />
+      </StateRow>
+      <UnconfirmedNotice detail={detail} />
+      <InvoiceAmount detail={detail} balance={sheet?.balance} />
+      <RejectedNotice count={page?.rejected} />
+      {sheet?.is_incomplete && sheet.balance && <Warning role="status">{t("billing.incomplete")}</Warning>}
+      {isOpen && <BankWarning notice={sheet?.bank} isSeller={view.seller === party} />}
+      <AwaitingAction detail={detail} />
+      <Actions
+        detail={detail}
+        next={"partner" in view.buyer ? "marketplace.payment-confirmed" : undefined}
+        later={["marketplace.credited", ...(request ? ["credit.finance-asked"] : [])]}
+        pdfs={["invoice"]}
+      />
+      <DetailTop>
+        <SanctionsHits subject={view.subject} />
+        {view.lender && view.standing !== "settled" && (
+          <Banner tone="signed" id="pledged" title={t(pledged, { name: name(view.lender) })}>
+            {t("orders.pledged-why")}{" "}
+            {isBuyer
+              ? t("orders.pledged-account")
+              : view.pledged && <Link href={subjectUrl(view.pledged)}>{t("types.finance")}</Link>}
+          </Banner>
+        )}
+        <Facts
+          items={[
+            [t("fields.marketplace.invoiced.due"), !sheet?.cancelled && f.zoned(view.due)],
+            [t("billing.split-deposit"), money(page?.split?.deposit)],
+            [t("billing.split-balance"), money(page?.split?.balance)],
+            [t("billing.deposit-open"), money(page?.split?.deposit_open)],
+            [t("orders.owes"), !isBuyer && <PartyLink key="b" who={view.buyer} names={names} />],
+            [t("orders.payee"), payee !== party && <SubjectLink key="p" id={payee} names={names} />],
+            [t("types.order"), <SubjectLink key="o" id={view.order} names={names} />],
+            [t("types.finance"), request && <Link href={subjectUrl(request)}>{t("orders.financing-asked")}</Link>],
+            [t("orders.made"), f.zoned(view.made)],
+            [t("orders.buyer-says"), view.owed !== null && t(`values.owed.${view.owed ? "yes" : "no"}`)],
+          ]}
+        />
+      </DetailTop>
+      {sheet && <InvoiceMoney sheet={sheet} names={names} />}
+      {!sheet?.balance && view.payments.length > 0 && <Payments detail={detail} view={view} />}
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}
+
+function Payments({ detail, view }: Pick<DetailProps, "detail"> & { view: InvoiceView }) {
+  const { t } = useLocale();
+  return (
+    <Section title={t("orders.payments")} id="payments">
+      <ul className="sr-plain sr-trade-list">
+        {view.payments.map((payment, n) => (
+          <PaymentItem key={payment.record ?? n} detail={detail} payment={payment} />
+        ))}
+      </ul>
+    </Section>
+  );
+}

@@ -1,0 +1,163 @@
+// Tests the forms of invoices and payments, and the warnings about bank accounts.
+
+import { screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { describe, expect, it } from "vitest";
+import type { BankNotice, Billed, BillingDraft, InvoiceSheet, Review } from "../../../api/generated";
+import { subjectUrl } from "../../../shared/route";
+import { ME, READY_SESSION } from "../../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../../test/render";
+import * as M from "../sales/fixtures";
+
+const formUrl = (kind: string, about: string) => `#/form/${kind}?about=${encodeURIComponent(about)}`;
+const ACCOUNT = { holder: "Jilin", bank: "Harbour", address: "", number: "6222000011112222", bic: "", currency: null };
+const BILLED: Billed = {
+  day: "2026-11-03",
+  currency: "EUR",
+  shipment: null,
+  lines: [{ product: M.TOWEL, quantity: M.pieces(10), price: 125_000, amount: 12_500 }],
+  freight: 0,
+  adjustment: 0,
+  deposit: 2_500,
+  reason: "",
+};
+
+function draft(): BillingDraft {
+  const line = { product: M.TOWEL, number: "T", name: { en: "Towel" }, price: 125_000 };
+  return {
+    ...{ target: M.orderDetail().row, customer: { en: "Rhine" }, sources: [], source: null, bank: null },
+    ...{ number: "INV-1", due: "2026-12-03", billed: BILLED, total: 12_500, available: 2_500, earlier: [] },
+    lines: [{ ...line, whole: M.pieces(20), before: M.pieces(0) }],
+    departure: { day: "2026-11-17", basis: "assumed" },
+    deposit_open: 1_250,
+    problems: [],
+  };
+}
+
+function review(fields: Record<string, unknown>): Review {
+  const body = { number: "INV-1", order: M.ORDER, due: M.INVOICE_VIEW.due };
+  const record = { payload: { kind: "marketplace.invoiced.1", body } as const, text: "", subjects: [] };
+  const rest = { consequences: [], documents: [], private: { fields, readers: [], unknown: [] } };
+  return { review: "r1", records: [{ ...record, ...rest }], fingerprint: "", problems: [] };
+}
+
+function invoicePage(overrides: Partial<InvoiceSheet>, bank: BankNotice | null = null) {
+  const sums = { total: 100_000, amount: 100_000, credited: 0, paid: 0, written_off: 0, open: 100_000, reported: 0 };
+  const sheet: InvoiceSheet = {
+    ...M.INVOICE_VIEW,
+    ...{ day: "2026-11-03", due: "2026-12-03", billed: null, payments: [], credit_notes: [], bank },
+    balance: { ...sums, currency: "EUR", paid_on: null, days_late: 0 },
+    cancelled: false,
+    ...overrides,
+  };
+  return () => ({ order: null, invoices: [sheet], bank });
+}
+
+describe("invoice form", () => {
+  it("sends only what was changed, and reviews lines, deposit and account readably", async () => {
+    const user = userEvent.setup();
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.invoiced", M.ORDER), {
+      "billing-draft": draft,
+      "bank-accounts": () => [],
+      "billing-review": () => review({ billed: BILLED, bank: { account: ACCOUNT, proof: null } }),
+    });
+    const quantity = await screen.findByTestId("field-lines.0.quantity");
+    expect(quantity).toHaveValue("10");
+    expect(screen.getByTestId("due-basis")).toHaveTextContent("14 days");
+    expect(screen.getByTestId("deposit-missing")).toHaveTextContent("12.50");
+    expect(await axeViolations()).toEqual([]);
+    await user.clear(quantity);
+    await user.type(quantity, "8");
+    await user.click(screen.getByTestId("review"));
+    const shown = await screen.findByTestId("review-private");
+    expect(shown).toHaveTextContent(/Towel.*12\.50.*Deposit set offEUR.-25\.00.*Amount payableEUR.100\.00/);
+    expect(shown).toHaveTextContent("6222 0000 1111 2222");
+    const lines = [{ product: M.TOWEL, quantity: M.pieces(8) }];
+    expect(requestsOf(transport, "billing-review")[0]?.input).toEqual({ about: M.ORDER, lines });
+  });
+});
+
+it.each([
+  [true, "Cancelled", "sr-step-ahead"],
+  [false, "Settled", "sr-step-done"],
+])("an order is paid only if its settled invoice is not cancelled (%s)", async (cancelled, label, step) => {
+  renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    open: () => M.orderDetail({ stage: "agreed", invoices: [{ ...M.INVOICE_VIEW, standing: "settled" }] }),
+    billing: invoicePage({ standing: "settled", cancelled }),
+  });
+  expect(await screen.findByRole("rowheader", { name: new RegExp(M.INVOICE_VIEW.number) })).toHaveTextContent(label);
+  expect(screen.getByTestId("order-steps").lastElementChild).toHaveClass(step);
+});
+
+it.each([
+  [M.ORDER, M.orderDetail()],
+  [M.INVOICE, M.invoiceDetail({})],
+])("the page of %s says that rejected records are not counted", async (subject, detail) => {
+  renderApp(READY_SESSION, subjectUrl(subject), {
+    open: () => detail,
+    billing: () => ({ ...invoicePage({})(), rejected: 2 }),
+  });
+  expect(await screen.findByText(/not counted here: 2/)).toHaveTextContent("Sign them again");
+});
+
+describe("payment form", () => {
+  it("does not sign in one step what may repeat a rejected payment", async () => {
+    const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
+    const consequences = [{ code: "consequence.billing-rejected", values: {}, names: {} }];
+    const records = review({}).records.map((record) => ({ ...record, consequences }));
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+      open: () => M.invoiceDetail(sides),
+      billing: invoicePage(sides),
+      "payment-review": () => ({ ...review({}), records }),
+    });
+    await userEvent.click(await screen.findByTestId("save"));
+    expect(await screen.findByTestId("review-screen")).toHaveTextContent("listed under Rejected");
+    expect(requestsOf(transport, "sign")).toEqual([]);
+  });
+
+  it("signs a keyless customer's payment in one step, less the bank's charges", async () => {
+    const user = userEvent.setup();
+    const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+      open: () => M.invoiceDetail(sides),
+      billing: invoicePage(sides),
+      "payment-review": () => review({}),
+    });
+    await user.type(await screen.findByTestId("field-charges"), "25");
+    expect(screen.getByTestId("field-amount")).toHaveValue("975.00");
+    await user.click(screen.getByTestId("save"));
+    await waitFor(() => expect(requestsOf(transport, "sign")).toHaveLength(1));
+    expect(requestsOf(transport, "payment-review")[0]?.input).toMatchObject({ amount: 97_500, charges: 2_500 });
+  });
+
+  it("shows the review instead of signing in one step if the customer has a sanctions hit", async () => {
+    const sides = { seller: ME, buyer: { partner: `partner:${ME}:K1` } };
+    const values = { screened: "Lanxiu", listed: "LANXIU", list: "EU" };
+    const consequences = [{ code: "consequence.sanctions-hit", values, names: {} }];
+    const records = review({}).records.flatMap((record) =>
+      ["a", "b"].map((text) => ({ ...record, text, consequences })),
+    );
+    const transport = renderApp(READY_SESSION, formUrl("marketplace.payment-confirmed", M.INVOICE), {
+      open: () => M.invoiceDetail(sides),
+      billing: invoicePage(sides),
+      "payment-review": () => ({ ...review({}), records }),
+    });
+    await userEvent.click(await screen.findByTestId("save"));
+    expect(await screen.findByTestId("review-sanctions")).toHaveTextContent("Lanxiu resembles");
+    expect(requestsOf(transport, "sign")).toEqual([]);
+  });
+
+  it("warns the buyer of an unsigned and changed account up to the review", async () => {
+    const user = userEvent.setup();
+    const bank: BankNotice = { account: ACCOUNT, standing: "unsigned", changed_from: "DE89370400440532013000" };
+    renderApp(READY_SESSION, formUrl("marketplace.paid", M.INVOICE), {
+      open: () => M.invoiceDetail(),
+      billing: invoicePage({}, bank),
+      "payment-review": () => review({}),
+    });
+    await user.click(await screen.findByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(screen.getByTestId("bank-unsigned")).toHaveTextContent("6222 0000 1111 2222");
+    expect(screen.getByTestId("bank-changed")).toHaveTextContent("DE89 3704 0044 0532 0130 00");
+  });
+});

@@ -1,0 +1,90 @@
+// The form field that selects the clause, claim or offer that a record refers to, among those currently eligible.
+
+import { Radio } from "@mantine/core";
+import { errorMessage } from "../../../api/errors";
+import type { ContractView, JsonValue, Money } from "../../../api/generated";
+import { Hint } from "../../../components/Blocks";
+import { assembleBody } from "../../../shared/form/assemble";
+import type { CustomField, CustomFieldProps, Field, FormContext, FormValues } from "../../../shared/form/spec";
+import { joinParts, useLocale } from "../../../shared/format";
+import { applyBasisPoints } from "../../../shared/money";
+import { useOrderValue } from "../../../shared/orderValue";
+import { viewOf } from "../../../shared/payload";
+import { useSession } from "../../../shared/session";
+import { availableActions, type ClauseAction } from "./actions";
+import { useShareFormatter } from "./Claim";
+
+export const contractViewOf = (from: Pick<FormContext, "detail">): ContractView | null =>
+  viewOf(from.detail, "contract");
+
+/** The currently available actions of this record kind. */
+export function actionsOfKind(kind: string, from: FormContext): ClauseAction[] {
+  const view = contractViewOf(from);
+  return view ? availableActions(view, from.me).filter((step) => step.kind === kind) : [];
+}
+
+const SHARE_FIELD: Field = { path: "share", type: "share" };
+
+/** Shows the typed share as money, since people negotiate amounts. */
+export function ShareAmount(props: { values: FormValues; from: FormContext }) {
+  return <ShareOfValue values={props.values} value={useOrderValue(contractViewOf(props.from)?.order ?? "")} />;
+}
+
+export function ShareOfValue({ values, value }: { values: FormValues; value: Money | null }) {
+  const { f } = useLocale();
+  const { share } = assembleBody([SHARE_FIELD], values).body;
+  if (!value || typeof share !== "number") return null;
+  return (
+    <p data-testid="worth">
+      {f.share(share)} = <strong>{f.money(applyBasisPoints(value, share))}</strong>
+    </p>
+  );
+}
+
+function TargetChoices(props: CustomFieldProps & { kind: string }) {
+  const { t, f } = useLocale();
+  const me = useSession().party ?? "";
+  const { detail, path, value } = props;
+  const view = contractViewOf(props);
+  const clauses = view?.clauses ?? [];
+  const amount = useShareFormatter(useOrderValue(view?.order ?? ""));
+  const options = actionsOfKind(props.kind, { detail, me });
+  const problem = props.problems[0];
+  const chosen = options.findIndex((step) => step.target === value);
+  return (
+    <Radio.Group
+      label={props.label}
+      withAsterisk
+      value={chosen < 0 ? null : String(chosen)}
+      onChange={(next) => props.set(options[Number(next)]?.target)}
+      error={problem && errorMessage(t, problem)}
+      data-testid={`field-${path}`}
+    >
+      <div className="sr-stack sr-clause-choice">
+        {options.map(({ clauseIndex: place, share }, n) => {
+          const clause = clauses[place];
+          const title = [`${place + 1}. ${f.local(clause?.title)}`, share !== null && amount(share)];
+          return (
+            <Radio
+              key={place}
+              value={String(n)}
+              label={joinParts(...title)}
+              description={f.local(clause?.text)}
+              data-testid={`choice-${place}`}
+            />
+          );
+        })}
+        {!options.length && <Hint>{t("contracts.nothing")}</Hint>}
+      </div>
+    </Radio.Group>
+  );
+}
+
+/** Builds the field that selects the target of a record of this kind. */
+export function targetField(kind: string): CustomField {
+  return {
+    Input: (props) => <TargetChoices {...props} kind={kind} />,
+    parse: (value) => (value === undefined || value === null ? {} : { value: value as JsonValue }),
+    fill: (value) => value,
+  };
+}

@@ -1,0 +1,129 @@
+// Shows one contract clause: its text, the accrued penalty, any claim and the available actions.
+
+import { Button } from "@mantine/core";
+import type { ClauseView, Money } from "../../../api/generated";
+import { Link, Paragraph } from "../../../components/Blocks";
+import { openPrefilled } from "../../../shared/form/open";
+import { useLocale } from "../../../shared/format";
+import type { SubjectNames } from "../../../shared/RecordBody";
+import { subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { type ClauseAction, isAwaited } from "./actions";
+import { PenaltyCalculation } from "./Calculation";
+import { ClaimPanel, useShareFormatter } from "./Claim";
+
+/** The maximum share that a clause can yield. */
+function maxShareOf({ clause }: ClauseView): number {
+  const owes = clause.owes;
+  if ("once" in owes) return owes.once.share;
+  return "per-day" in owes ? owes["per-day"].cap : owes["in-proportion"].cap;
+}
+
+function clauseState(clause: ClauseView): string | null {
+  if (clause.claim?.stage === "disputed" && clause.referral?.pending) return "referred";
+  if (clause.claim) return clause.claim.stage === "disputed" ? "disputed" : `claim-${clause.claim.stage}`;
+  if (clause.met > 0) return "claim-met";
+  return clause.now.outcome.share > 0 ? "running-up" : null;
+}
+
+function AccrualGauge({ clause, amount }: { clause: ClauseView; amount(share: number): string }) {
+  const { t, f } = useLocale();
+  const cap = maxShareOf(clause);
+  const { share, grows } = clause.now.outcome;
+  const values = { share: amount(share), cap: f.share(cap) };
+  // A deposit is a fixed sum, so no cap is shown.
+  const whole = "due" in clause.clause.when && share === cap;
+  const text = whole ? values.share : t(grows ? "contracts.growing" : "contracts.so-far", values);
+  return (
+    <div className="sr-gauge">
+      <div
+        role="meter"
+        aria-label={f.local(clause.title)}
+        aria-valuemin={0}
+        aria-valuemax={cap}
+        aria-valuenow={share}
+        aria-valuetext={text}
+      >
+        <span style={{ width: `${(100 * share) / cap}%` }} />
+      </div>
+      <span>{text}</span>
+    </div>
+  );
+}
+
+export interface ClauseProps {
+  index: number;
+  clause: ClauseView;
+  /** The contract's subject, and whether it binds both parties. */
+  contract: string;
+  bound: boolean;
+  names: SubjectNames;
+  value: Money | null;
+  /** The actions currently available on this clause. */
+  steps: ClauseAction[];
+}
+
+export function ClauseItem({ clause, index: place, value, contract, bound, names, steps }: ClauseProps) {
+  const { t, f } = useLocale();
+  const amount = useShareFormatter(value);
+  const state = bound ? clauseState(clause) : null;
+  const { now, without } = clause;
+  // An unconditional payment shows no gauge before it is due.
+  const showGauge = now.outcome.share > 0 || !("due" in clause.clause.when);
+  const certified =
+    "uncertified" in clause.clause.when && !clause.ended && !isAwaited(clause) && now.outcome.share === 0;
+  return (
+    <li className="sr-clause" data-testid={`clause-${place}`}>
+      <div className="sr-clause-head">
+        <strong>{`${place + 1}. ${f.local(clause.title)}`}</strong>
+        {state && <StateChip state={state} />}
+        {clause.ended && <StateChip state="clause-ended" />}
+      </div>
+      <p className="sr-clause-text">{f.local(clause.text)}</p>
+      {bound && showGauge && <AccrualGauge clause={clause} amount={amount} />}
+      {bound && certified && <Paragraph>{t("contracts.certified")}</Paragraph>}
+      {without && (
+        <Paragraph data-testid="without">{t("contracts.without", { share: amount(without.outcome.share) })}</Paragraph>
+      )}
+      {clause.claim && <ClaimPanel clause={clause} claim={clause.claim} names={names} value={value} />}
+      {clause.referral && (
+        <Paragraph>
+          <Link href={subjectUrl(clause.referral.dispute)} data-testid="open-dispute">
+            {t("disputes.open-case")}
+          </Link>
+        </Paragraph>
+      )}
+      {!clause.claim && bound && now.lines.length > 0 && (
+        <PenaltyCalculation evaluation={now} share={now.outcome.share} value={value} />
+      )}
+      <WhenUnlocked>
+        {steps.length > 0 && (
+          <div className="sr-line">
+            {steps.map(({ kind, target, share }) => (
+              <Button
+                key={kind}
+                size="xs"
+                variant="default"
+                onClick={() => openPrefilled(kind, { [TARGET_MEMBER[kind] ?? "clause"]: target }, { about: contract })}
+                data-testid={`step-${kind}`}
+              >
+                {kind === "contracts.claimed"
+                  ? t("contracts.claim", { share: f.share(share ?? 0) })
+                  : t(`actions.${kind}`)}
+              </Button>
+            ))}
+          </div>
+        )}
+      </WhenUnlocked>
+    </li>
+  );
+}
+
+/** The body member that references the record being answered, by kind. */
+const TARGET_MEMBER: Record<string, string> = {
+  "contracts.disputed": "claim",
+  "contracts.referred": "claim",
+  "contracts.settlement-offered": "claim",
+  "contracts.settlement-accepted": "offer",
+};

@@ -1,0 +1,69 @@
+// The contract detail page: parties, facts, clauses with their claims, and history.
+
+import { DetailPage, DetailTop, PageHead, Section, StateRow } from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { AwaitingAction } from "../../../shared/AwaitingAction";
+import { nameOf, useLocale } from "../../../shared/format";
+import { useOrderValue } from "../../../shared/orderValue";
+import { viewOf } from "../../../shared/payload";
+import { StateChip } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { TimelineSection } from "../../../shared/Timeline";
+import { AmendmentList, OfferedAmendment } from "./Amendment";
+import { availableActions } from "./actions";
+import { ClauseItem } from "./Clause";
+import { ContractFacts } from "./ContractTerms";
+
+export function ContractsDetail({ detail }: DetailProps) {
+  const { t, f } = useLocale();
+  const me = useSession().party ?? "";
+  const view = viewOf(detail, "contract");
+  const value = useOrderValue(view?.order ?? "");
+  if (!view) return null;
+  const { names, row } = detail;
+  const sides = [view.seller, view.buyer].map((id) => nameOf(id, names, f.language));
+  const steps = availableActions(view, me);
+  const mustAnswer = view.amendment && view.amendment.by !== me;
+  const next = mustAnswer ? "contracts.amendment-answered" : steps[0]?.kind;
+  const bound = view.stage === "binding" || view.stage === "cancelled";
+  const owing = bound && view.clauses.some((clause) => clause.claim || clause.now.outcome.share > 0);
+  return (
+    <DetailPage subject={row.subject}>
+      <PageHead title={`${t("types.contract")} ${view.number}`} subtitle={sides.join(" → ")} />
+      <StateRow>
+        <StateChip state={row.status} />
+        {row.status !== view.stage && <StateChip state={view.stage} />}
+      </StateRow>
+      <AwaitingAction detail={detail} />
+      <Actions
+        detail={detail}
+        next={next}
+        later={["contracts.amendment-offered"]}
+        pdfs={owing ? ["contract", "penalties"] : ["contract"]}
+      />
+      <DetailTop>
+        <ContractFacts view={view} names={names} />
+      </DetailTop>
+      <OfferedAmendment view={view} names={names} />
+      <Section title={t("contracts.clauses")} id="clauses">
+        <ol className="sr-plain">
+          {view.clauses.map((clause, place) => (
+            <ClauseItem
+              key={place}
+              index={place}
+              clause={clause}
+              contract={view.subject}
+              bound={bound}
+              names={names}
+              value={value}
+              steps={steps.filter((step) => step.clauseIndex === place)}
+            />
+          ))}
+        </ol>
+      </Section>
+      <AmendmentList view={view} />
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}

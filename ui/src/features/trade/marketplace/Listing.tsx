@@ -1,0 +1,150 @@
+// The detail view of a listing: product data, claims with their status, and reviews.
+
+import type { ListingView, Material, Operator } from "../../../api/generated";
+import { useSubject } from "../../../api/hooks";
+import {
+  DetailPage,
+  DetailTop,
+  Facts,
+  Hint,
+  PageHead,
+  Section,
+  StateRow,
+  Subline,
+  Warning,
+} from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { joinParts, useLocale } from "../../../shared/format";
+import { useListPrice } from "../../../shared/ListingCells";
+import { JointOpinions, Opinions } from "../../../shared/Opinions";
+import { RecallBanners } from "../../../shared/Recalls";
+import { SubjectLink, type SubjectNames } from "../../../shared/RecordBody";
+import { RowStates } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { TariffCode } from "../../../shared/Tariff";
+import { TimelineSection } from "../../../shared/Timeline";
+import { GroupOrders } from "../buyers/GroupOrders";
+import { Reviews } from "../buyers/Reviews";
+import { ClaimList } from "./Claims";
+import { ListingPicture } from "./Pictures";
+import { AverageRating } from "./Stars";
+
+/** Shows the recalls, which are stored on the product rather than the listing. */
+function ProductRecalls(props: { product: string }) {
+  const product = useSubject(props.product);
+  const view = product.data?.view;
+  if (view?.type !== "product") return null;
+  return <RecallBanners own={view.recalls} inherited={[]} names={product.data?.names ?? {}} />;
+}
+
+function ListingPictures(props: { view: ListingView }) {
+  const { f } = useLocale();
+  const { page, seller } = props.view;
+  if (!page.pictures.length) return null;
+  return (
+    <div className="sr-pictures">
+      {page.pictures.map((picture) => (
+        <ListingPicture key={picture.hash} hash={picture.hash} seller={seller} alt={f.local(picture.shows)} />
+      ))}
+    </div>
+  );
+}
+
+function OperatorText(props: { operator: Operator }) {
+  const { f } = useLocale();
+  const { name, address, country, contact } = props.operator;
+  return (
+    <>
+      {name}
+      <Subline>{`${address}, ${f.country(country)}`}</Subline>
+      <Subline>{contact}</Subline>
+    </>
+  );
+}
+
+function ListingFacts({ view, names }: { view: ListingView; names: SubjectNames }) {
+  const { t, f } = useLocale();
+  const material = (one: Material) => `${f.local(one.name)} ${f.share(one.percent * 100)}`;
+  const { page, identifiers } = view;
+  return (
+    <Facts
+      items={[
+        [t("fields.seller"), <SubjectLink key="s" id={view.seller} names={names} />],
+        [t("fields.origin"), f.country(page.origin)],
+        [t("fields.brand"), page.brand],
+        [t("fields.brand_owner"), page.brand_owner],
+        [t("fields.materials"), page.materials.map(material).join(", ")],
+        [t("fields.net_grams"), view.net_grams === null ? null : f.mass(view.net_grams)],
+        [t("fields.page.gross_grams"), page.gross_grams === undefined ? null : f.mass(page.gross_grams)],
+        [t("fields.hs"), view.hs && <TariffCode key="h" code={view.hs} />],
+        [t("fields.manufacturer"), page.manufacturer && <OperatorText key="m" operator={page.manufacturer} />],
+        [t("fields.responsible"), page.responsible && <OperatorText key="r" operator={page.responsible} />],
+        [t("fields.merchant"), identifiers.merchant],
+        [t("fields.page.identifiers.manufacturer"), identifiers.manufacturer],
+        [t("fields.page.identifiers.standard"), identifiers.standard],
+        [t("fields.product"), <SubjectLink key="p" id={view.product} names={names} />],
+      ]}
+    />
+  );
+}
+
+/** Lists missing information that the law requires for EU customers. Shown to both the seller and buyers. */
+function MissingInformation(props: { view: ListingView }) {
+  const { t } = useLocale();
+  const { missing } = props.view;
+  if (!missing.length) return null;
+  return (
+    <Section title={t("market.missing")} id="missing">
+      <Hint>{t("market.missing-why")}</Hint>
+      <ul className="sr-missing">
+        {missing.map(({ what, law }) => (
+          <li key={what}>
+            {t(`market.gap.${what}`)} <small className="sr-soft">{t(`market.law.${what}`, law)}</small>
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+export function ListingDetail({ detail, view }: DetailProps & { view: ListingView }) {
+  const { t, f } = useLocale();
+  const session = useSession();
+  const { row, names } = detail;
+  const { page } = view;
+  const price = useListPrice()(page.price, page.price_per, view.unit ?? undefined);
+  return (
+    <DetailPage subject={row.subject}>
+      <PageHead title={f.local(view.name) || view.number} subtitle={joinParts(page.brand, view.number)} />
+      <StateRow>
+        <RowStates row={row} />
+        <AverageRating histogram={view.stars} />
+        <JointOpinions about={row.subject} />
+        <JointOpinions about={`party:${view.seller}:self`} ofSeller />
+      </StateRow>
+      <Actions detail={detail} />
+      <DetailTop>
+        {view.recalled && <ProductRecalls product={view.product} />}
+        <RecallBanners own={[]} inherited={detail.inherited_recalls} names={names} />
+        <ListingPictures view={view} />
+        {price && <strong data-testid="list-price">{f.pair(t("fields.price"), price)}</strong>}
+        {page.text && <p className="sr-market-text">{f.local(page.text)}</p>}
+        {page.warnings && (
+          <Warning data-testid="warnings">
+            <strong>{t("fields.warnings") + t("market.colon")}</strong> {f.local(page.warnings)}
+          </Warning>
+        )}
+      </DetailTop>
+      <ClaimList claims={page.claims} assessments={view.claims} names={names} />
+      <Section title={t("market.facts")}>
+        <ListingFacts view={view} names={names} />
+      </Section>
+      <MissingInformation view={view} />
+      <GroupOrders listing={view} />
+      <Opinions about={row.subject} />
+      <Reviews reviews={view.reviews} canReply={view.seller === session.party && !session.locked} names={names} />
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}

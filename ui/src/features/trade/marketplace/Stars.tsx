@@ -1,0 +1,57 @@
+// Star ratings from one to five: the form field and the average of a listing.
+
+import { errorMessage } from "../../../api/errors";
+import { Select } from "../../../components/Select";
+import type { CustomField, CustomFieldProps } from "../../../shared/form/spec";
+import { useLocale } from "../../../shared/format";
+
+const STAR_COUNTS = [5, 4, 3, 2, 1];
+
+/** Rating options from five stars down, each as symbols plus text for screen readers. */
+export function useStarOptions(): Array<{ value: string; label: string }> {
+  const { t } = useLocale();
+  const starsText = (count: number) => t("states-at.stars", { count });
+  return STAR_COUNTS.map((count) => ({ value: String(count), label: `${"★".repeat(count)} ${starsText(count)}` }));
+}
+
+function StarsInput(props: CustomFieldProps) {
+  const { t } = useLocale();
+  const choices = useStarOptions();
+  const [problem] = props.problems;
+  return (
+    <Select
+      label={props.label}
+      withAsterisk
+      error={problem && errorMessage(t, problem)}
+      data={choices}
+      value={(props.value as string) ?? null}
+      allowDeselect={false}
+      onChange={(value) => props.set(value ?? undefined)}
+      data-testid={`field-${props.path}`}
+    />
+  );
+}
+
+export const starsField: CustomField = {
+  Input: StarsInput,
+  parse: (value) => (value ? { value: Number(value) } : {}),
+  fill: (value) => String(value),
+};
+
+/** The average rating with the number of reviews. */
+export function AverageRating({ histogram }: { histogram: number[] }) {
+  const { t, f } = useLocale();
+  const count = histogram.reduce((sum, one) => sum + one, 0);
+  if (!count) return null;
+  const totalStars = histogram.reduce((sum, one, n) => sum + one * (n + 1), 0);
+  // Not rounded up: 3.96 is not 4.
+  const average = Math.floor((totalStars * 10) / count) / 10;
+  return (
+    <span className="sr-rating" data-testid="rating">
+      <span className="sr-stars" aria-hidden="true">
+        ★
+      </span>{" "}
+      {t("market.rating", { average: f.number(average), count })}
+    </span>
+  );
+}

@@ -1,0 +1,130 @@
+// The fulfilment sections of an order: its shipments, contract and returns.
+
+import { Button } from "@mantine/core";
+import type { Detail, OrderShipmentView, OrderView, ReturnView } from "../../../api/generated";
+import { useSubject } from "../../../api/hooks";
+import { Digits, Hint, Section, Soft } from "../../../components/Blocks";
+import { openPrefilled } from "../../../shared/form/open";
+import { joinParts, useLocale } from "../../../shared/format";
+import { applyBasisPoints } from "../../../shared/money";
+import { orderValue } from "../../../shared/orderValue";
+import { SubjectLink } from "../../../shared/RecordBody";
+import { latenessOf, RowStates, StateChip } from "../../../shared/State";
+import { WhenUnlocked } from "../../../shared/Unlock";
+
+const RECEIPT_KIND = "marketplace.received";
+
+function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShipmentView }) {
+  const { t, f } = useLocale();
+  const row = detail.names[shipment.subject];
+  const eta = row?.expected ?? row?.due;
+  // Hide the button when the goods receipt action is refused for this user.
+  const mayCount = detail.actions.some((action) => action.kind === RECEIPT_KIND && action.refused === null);
+  const openReceiptForm = () =>
+    openPrefilled(RECEIPT_KIND, { shipment: shipment.subject }, { about: detail.row.subject });
+  return (
+    <li data-testid={`sent-${row?.number ?? shipment.subject}`}>
+      <SubjectLink id={shipment.subject} names={detail.names} />
+      {row && <RowStates row={row} />}
+      {shipment.late && !(row && latenessOf(row) === "late") && <StateChip state="late" id="shipment-late" />}
+      <Soft>
+        {shipment.arrived
+          ? t("orders.there-since", { time: f.zoned(shipment.arrived) })
+          : eta && t("orders.expected", { time: f.zoned(eta) })}
+      </Soft>
+      {mayCount && (
+        <WhenUnlocked>
+          <Button
+            size="compact-sm"
+            variant={shipment.counted ? "subtle" : "default"}
+            onClick={openReceiptForm}
+            data-testid="count"
+          >
+            {t(shipment.counted ? "orders.count-anew" : `actions.${RECEIPT_KIND}`)}
+          </Button>
+        </WhenUnlocked>
+      )}
+    </li>
+  );
+}
+
+export function OrderShipments({ detail, view }: { detail: Detail; view: OrderView }) {
+  const { t } = useLocale();
+  if (!view.shipments.length) return null;
+  return (
+    <Section title={t("shipments.title")} id="order-shipments">
+      <ul className="sr-plain sr-trade-list">
+        {view.shipments.map((one) => (
+          <ShipmentItem key={one.subject} detail={detail} shipment={one} />
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+/** The order's contract, with the amounts its clauses have accrued so far. */
+export function OrderContract({ detail, view }: { detail: Detail; view: OrderView }) {
+  const { t, f } = useLocale();
+  const contract = useSubject(view.contract);
+  if (!view.contract) return null;
+  const contractView = contract.data?.view;
+  const clauses = contractView?.type === "contract" ? contractView.clauses : [];
+  const accruing = clauses.filter((clause) => clause.met > 0 || clause.now.outcome.share > 0);
+  const value = orderValue(detail);
+  return (
+    <Section title={t("types.contract")} id="order-contract">
+      <ul className="sr-plain sr-trade-list">
+        <li>
+          <SubjectLink id={view.contract} names={detail.names} />
+          {contract.data && <RowStates row={contract.data.row} />}
+        </li>
+        {accruing.map((clause, n) => {
+          const share = clause.now.outcome.share || clause.met;
+          return (
+            <li key={n}>
+              <span>{f.local(clause.title)}</span>
+              <Digits>{joinParts(f.share(share), value && f.money(applyBasisPoints(value, share)))}</Digits>
+            </li>
+          );
+        })}
+      </ul>
+    </Section>
+  );
+}
+
+function ReturnItem({ detail, goodsReturn }: { detail: Detail; goodsReturn: ReturnView }) {
+  const { t, f } = useLocale();
+  return (
+    <li>
+      <span>
+        {goodsReturn.lines.map((line, n) => (
+          <span key={line.product}>
+            {n > 0 && ", "}
+            {f.quantity(line.quantity)} <SubjectLink id={line.product} names={detail.names} />
+          </span>
+        ))}
+      </span>
+      <StateChip state={`return-${goodsReturn.standing}`} />
+      <Soft>
+        {[t(`values.reason.${goodsReturn.reason}`), f.zoned(goodsReturn.asked)].join(" · ")}
+        {goodsReturn.refund !== null && ` · ${t("orders.refunded", { share: f.share(goodsReturn.refund) })}`}
+      </Soft>
+      {goodsReturn.shipment && <SubjectLink id={goodsReturn.shipment} names={detail.names} />}
+    </li>
+  );
+}
+
+export function OrderReturns({ detail, view }: { detail: Detail; view: OrderView }) {
+  const { t, f } = useLocale();
+  if (!view.returns.length && !view.withdrawal_until) return null;
+  return (
+    <Section title={t("orders.returns")} id="order-returns">
+      {view.withdrawal_until && <Hint>{t("orders.withdrawal-until", { time: f.zoned(view.withdrawal_until) })}</Hint>}
+      <ul className="sr-plain sr-trade-list">
+        {view.returns.map((one) => (
+          <ReturnItem key={one.record} detail={detail} goodsReturn={one} />
+        ))}
+      </ul>
+    </Section>
+  );
+}

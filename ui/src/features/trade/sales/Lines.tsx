@@ -1,0 +1,97 @@
+// The table of an order's lines: quantities ordered, in transit, received, rejected and returned, with prices.
+
+import type { Detail, OrderView, Quantity } from "../../../api/generated";
+import { useLocale } from "../../../shared/format";
+import { totalPrice } from "../../../shared/PrivateFields";
+import { SubjectLink } from "../../../shared/RecordBody";
+import { shownPrice } from "../../../shared/sales/terms";
+import { pricesOf, termsOf } from "./prefill";
+
+type LineView = OrderView["lines"][number];
+
+/** The quantity of a line that is packed in shipments not yet counted. */
+export function quantityInTransit(view: OrderView, index: number): Quantity | null {
+  const quantities = view.shipments.filter((one) => !one.counted).flatMap((one) => one.holds[index] ?? []);
+  const [first] = quantities;
+  if (!first) return null;
+  const scale = Math.max(...quantities.map((amount) => amount.scale));
+  const value = quantities.reduce((sum, amount) => sum + amount.value * 10 ** (scale - amount.scale), 0);
+  return { value, scale, unit: first.unit };
+}
+
+interface QuantityColumn {
+  name: string;
+  quantity(line: LineView, index: number): Quantity | null;
+  /** Show the column even when it is empty. */
+  always?: boolean;
+}
+
+export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }) {
+  const { t, f } = useLocale();
+  const prices = pricesOf(detail, view);
+  const isQuotation = view.stage === "enquired" || view.stage === "quoted";
+  const all: QuantityColumn[] = [
+    { name: "ordered", quantity: (line) => line.ordered, always: true },
+    { name: "on-the-way", quantity: (_, index) => quantityInTransit(view, index) },
+    { name: "received", quantity: (line) => line.received, always: view.stage === "agreed" },
+    { name: "rejected", quantity: (line) => line.rejected },
+    { name: "returned", quantity: (line) => line.returned },
+  ];
+  const columns = all.filter(
+    ({ always, quantity: quantityOf }) => always || view.lines.some((line, index) => quantityOf(line, index)?.value),
+  );
+  const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
+  const terms = termsOf(detail, view);
+  const unitPrice = (line: LineView, index: number) => {
+    const price =
+      prices && shownPrice(terms, index, line.ordered, { amount: prices.lines[index] ?? 0, currency: prices.currency });
+    return price && f.digits(price);
+  };
+  const totalRow = (label: string, amount: number) => (
+    <tr>
+      <th scope="row" colSpan={columns.length + 2}>
+        {label}
+      </th>
+      <td>{money(amount)}</td>
+    </tr>
+  );
+  return (
+    <div className="sr-trade-scroll">
+      <table className="sr-trade" data-testid="order-lines">
+        <thead>
+          <tr>
+            <th scope="col">{t("fields.lines")}</th>
+            {columns.map(({ name }) => (
+              <th key={name} scope="col">
+                {t(name === "ordered" && isQuotation ? "fields.quantity" : `orders.amounts.${name}`)}
+              </th>
+            ))}
+            {prices && <th scope="col">{t("forms.price-each")}</th>}
+            {prices && <th scope="col">{t("forms.price-line")}</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {view.lines.map((line, index) => (
+            <tr key={line.product}>
+              <th scope="row">
+                <SubjectLink id={line.product} names={detail.names} />
+              </th>
+              {columns.map(({ name, quantity: quantityOf }) => {
+                const amount = quantityOf(line, index);
+                return <td key={name}>{amount?.value ? f.quantity(amount) : "–"}</td>;
+              })}
+              {prices && <td>{unitPrice(line, index)}</td>}
+              {prices && <td>{money(prices.lines[index] ?? 0)}</td>}
+            </tr>
+          ))}
+        </tbody>
+        {prices && (
+          <tfoot>
+            {prices.freight > 0 && totalRow(t("fields.freight"), prices.freight)}
+            {totalRow(t("forms.prices-sum"), totalPrice(prices))}
+          </tfoot>
+        )}
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,57 @@
+// The seller's steps between order and shipment: the pro forma invoice, then the deposit.
+
+import { Button } from "@mantine/core";
+import { type ReactNode, useReducer } from "react";
+import type { OrderView } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { ExportResult } from "../../../shared/ExportDialog";
+import { openForm } from "../../../shared/form/open";
+import { idOf, useLocale } from "../../../shared/format";
+import { useSession } from "../../../shared/session";
+import { useExport } from "../../../shared/useExport";
+import { DEPOSIT_KIND } from "../billing/kinds";
+import { useAwaitsDeposit } from "../billing/OrderBilling";
+
+/** A pro forma invoice is no record, so only this machine knows of which prices it has made one. */
+const MADE_KEY = "sealroad-pro-forma";
+const MAX_REMEMBERED = 200;
+const madeRecords = (): string[] => localStorage.getItem(MADE_KEY)?.split(" ") ?? [];
+
+/** The buttons of these steps, and whether one of them is the page's main button. */
+export function useFirstSteps(view: OrderView): { before?: ReactNode; hasMain?: boolean; after?: ReactNode } {
+  const { t } = useLocale();
+  const { party, locked } = useSession();
+  const { subject, prices, stage } = view;
+  const isOpen = stage === "quoted" || (stage === "agreed" && !view.shipments.length && !view.change);
+  const applies = isOpen && idOf(view.seller) === party && prices !== null;
+  const language = useCall({ call: "paper-options", subject }, { enabled: applies }).data?.language;
+  const awaitsDeposit = useAwaitsDeposit(view) && !locked;
+  const exporter = useExport();
+  const [, refresh] = useReducer((count: number) => count + 1, 0);
+  if (!applies || !language) return {};
+  const isFirst = stage === "agreed" && !view.invoices.length && !madeRecords().includes(prices);
+  const makeProForma = () => {
+    exporter.request({ call: "paper", paper: "pro-forma", subject, language, evidence: false }, true);
+    localStorage.setItem(MADE_KEY, [prices, ...madeRecords()].slice(0, MAX_REMEMBERED).join(" "));
+    refresh();
+  };
+  const before = (
+    <>
+      <Button
+        size="sm"
+        variant={isFirst ? "filled" : "default"}
+        loading={exporter.pending}
+        onClick={makeProForma}
+        data-testid="pro-forma"
+      >
+        {t("sales.pro-forma")}
+      </Button>
+      {awaitsDeposit && !isFirst && (
+        <Button size="sm" onClick={() => openForm(DEPOSIT_KIND, subject)} data-testid="next-deposit">
+          {t(`actions.${DEPOSIT_KIND}`)}
+        </Button>
+      )}
+    </>
+  );
+  return { before, hasMain: isFirst || awaitsDeposit, after: <ExportResult exporter={exporter} /> };
+}

@@ -1,0 +1,169 @@
+// The detail view of an order: status, the party to act next, lines, shipments, contract, invoices and returns.
+
+import type { OrderView, PartyRef, PdfKind } from "../../../api/generated";
+import { Banner, DetailPage, DetailTop, Facts, PageHead, Section, StateRow } from "../../../components/Blocks";
+import { Actions } from "../../../shared/Actions";
+import { AwaitingAction } from "../../../shared/AwaitingAction";
+import { ConversationSection } from "../../../shared/Conversation";
+import { currentTime } from "../../../shared/clock";
+import { idOf, nameOf, useLocale } from "../../../shared/format";
+import { LocalTime } from "../../../shared/LocalTime";
+import { PartyLink } from "../../../shared/RecordBody";
+import { SanctionsHits } from "../../../shared/SanctionsHits";
+import { RowStates } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { TimelineSection } from "../../../shared/Timeline";
+import { OrderBankNotice, OrderBilling, OrderRejectedNotice } from "../billing/OrderBilling";
+import { OrderContract, OrderReturns, OrderShipments } from "./Fulfilment";
+import { OrderLines, quantityInTransit } from "./Lines";
+import { useFirstSteps } from "./NextStep";
+import { ChangeComparison } from "./OrderChange";
+import { pricesOf, quantityToNumber } from "./prefill";
+import { OrderStepper } from "./Steps";
+import { PricesHiddenBanner, UnconfirmedNotice, useFormatDelivery, useOrderTermsFacts } from "./Terms";
+
+const DAY_MS = 86_400_000;
+const QUOTATION_KINDS = ["marketplace.quoted.1", "marketplace.quotation-issued.1"];
+
+/** Describes the days left until the delivery date, or the days overdue. */
+function useDeliveryCountdown(): (view: OrderView) => string | null {
+  const { t } = useLocale();
+  return (view) => {
+    if (view.stage !== "agreed" || view.complete) return null;
+    const days = (Date.parse(view.by) - currentTime().getTime()) / DAY_MS;
+    const count = Math.floor(Math.abs(days));
+    if (count === 0) return null;
+    return days < 0 ? t("orders.late-by", { count }) : t("orders.in-days", { count });
+  };
+}
+
+/** The PDF documents available at the order's stage. */
+function availablePdfs(view: OrderView, quoted: boolean): PdfKind[] {
+  return [
+    ...(quoted ? ["quotation" as const] : []),
+    ...(view.stage === "agreed" ? ["order-confirmation" as const] : []),
+  ];
+}
+
+/** The suggested next action and the unlikely ones: a fully packed order needs an invoice, not another shipment. */
+function suggestedActions(
+  view: OrderView,
+  detail: DetailProps["detail"],
+  party: string | null,
+): { next?: string; later: string[] } {
+  const sent = (line: OrderView["lines"][number], at: number) =>
+    quantityToNumber(line.received) + quantityToNumber(quantityInTransit(view, at) ?? { ...line.received, value: 0 });
+  const packed =
+    view.stage === "agreed" && view.lines.every((line, at) => sent(line, at) >= quantityToNumber(line.ordered));
+  const awaitsUs = detail.owed?.some((one) => idOf(one.by) === party);
+  const shouldInvoice = packed && !awaitsUs && !view.invoices.length && idOf(view.seller) === party;
+  if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
+  const later = [
+    packed && "logistics.shipment-planned",
+    view.complete && "marketplace.received",
+    view.shipments.length > 0 && "contracts.offered",
+  ];
+  return {
+    next: shouldInvoice ? "marketplace.invoiced" : undefined,
+    later: ["marketplace.change-offered", ...later.filter((kind) => kind !== false)],
+  };
+}
+
+function OrderFacts({ view, detail }: DetailProps & { view: OrderView }) {
+  const { t, f } = useLocale();
+  const terms = useFormatDelivery();
+  const termsFacts = useOrderTermsFacts(detail);
+  const days = useDeliveryCountdown()(view);
+  const { party } = useSession();
+  const other = (who: PartyRef) => idOf(who) !== party && <PartyLink key="w" who={who} names={detail.names} />;
+  return (
+    <Facts
+      items={[
+        [t("fields.buyer"), other(view.buyer)],
+        [t("fields.seller"), other(view.seller)],
+        [t("fields.incoterm"), view.delivery && terms(view.delivery)],
+        [
+          t("fields.by"),
+          <span key="by">
+            <LocalTime time={view.by} place={view.delivery?.place} />
+            {days && <span className={view.late ? "sr-late-text sr-block" : "sr-soft sr-block"}>{days}</span>}
+          </span>,
+        ],
+        [t("sales.until-buyer"), view.stage === "quoted" && view.until && f.zoned(view.until)],
+        ...termsFacts,
+      ]}
+    />
+  );
+}
+
+/** Shows a proposed change beside the current terms. */
+function ProposedChange({ detail, view }: DetailProps & { view: OrderView }) {
+  const { t, f } = useLocale();
+  const { party } = useSession();
+  if (!view.change) return null;
+  const isOwnOffer = view.change.by === party;
+  const name = nameOf(view.change.by, detail.names, f.language);
+  return (
+    <div className="sr-trade-part">
+      <Section title={isOwnOffer ? t("orders.change-ours") : t("orders.change-theirs", { name })} id="order-change">
+        <ChangeComparison detail={detail} view={view} next={view.change.change} />
+      </Section>
+    </div>
+  );
+}
+
+export function OrderPage(props: DetailProps & { view: OrderView }) {
+  const { t, f } = useLocale();
+  const { party } = useSession();
+  const { detail, view } = props;
+  const firstSteps = useFirstSteps(view);
+  const sides = [view.buyer, view.seller].map(idOf);
+  const other = sides.find((id) => id !== party) ?? "";
+  const [buyer = "", seller = ""] = sides.map((id) => nameOf(id, detail.names, f.language));
+  const role = sides[0] === party ? "buying" : sides[1] === party ? "selling" : "between";
+  const quoted = detail.timeline.some((entry) => QUOTATION_KINDS.includes(entry.payload.kind) && entry.height !== null);
+  const pricesHidden = view.prices !== null && !pricesOf(detail, view) && sides.includes(party ?? "");
+  return (
+    <DetailPage subject={detail.row.subject}>
+      <PageHead
+        title={`${t(view.stage === "quoted" ? "papers.quotation" : "types.order")} ${view.number}`}
+        subtitle={t(`orders.${role}`, { name: nameOf(other, detail.names, f.language), buyer, seller })}
+      />
+      <StateRow>
+        <RowStates row={detail.row} />
+      </StateRow>
+      <UnconfirmedNotice detail={detail} />
+      <OrderStepper view={view} />
+      <AwaitingAction detail={detail} />
+      <Actions
+        detail={detail}
+        {...firstSteps}
+        {...suggestedActions(view, detail, party)}
+        pdfs={availablePdfs(view, quoted)}
+      />
+      <DetailTop>
+        <SanctionsHits subject={view.subject} />
+        <OrderRejectedNotice view={view} />
+        <OrderBankNotice view={view} />
+        {pricesHidden && <PricesHiddenBanner by={nameOf(other, detail.names, f.language)} />}
+        {view.in_vain && view.shipments.every((sent) => sent.counted || !sent.arrived) && (
+          <Banner tone="late" id="in-vain" title={t("orders.in-vain")}>
+            {t("orders.in-vain-why")}
+          </Banner>
+        )}
+        <ProposedChange {...props} />
+        <OrderFacts {...props} />
+      </DetailTop>
+      <div className="sr-above">
+        <OrderLines detail={detail} view={view} />
+      </div>
+      <OrderShipments detail={detail} view={view} />
+      <OrderContract detail={detail} view={view} />
+      <OrderBilling view={view} />
+      <OrderReturns detail={detail} view={view} />
+      <ConversationSection detail={detail} />
+      <TimelineSection detail={detail} />
+    </DetailPage>
+  );
+}

@@ -1,0 +1,81 @@
+// The orders page, with tabs that list orders and invoices by status.
+
+import { useTranslation } from "react-i18next";
+import { PageFrame, PageHead } from "../../../components/Blocks";
+import { CreateButton, CreateFirstButton, CreateMenu, OpenFormButton } from "../../../shared/CreateButton";
+import { ImportButton } from "../../../shared/ImportButton";
+import { type ColumnName, SubjectList } from "../../../shared/List";
+import { OrderTabs } from "../../../shared/PageTabs";
+import { useSession } from "../../../shared/session";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { OrdersDetail } from "./Detail";
+
+const STATUS_FILTERS = {
+  orders: ["all", "enquired", "quoted", "ordered", "agreed", "received", "late"],
+  invoices: ["unpaid", "all", "open", "owed", "disputed", "reported", "settled", "late"],
+} as const;
+const COLUMNS: Record<keyof typeof STATUS_FILTERS, readonly ColumnName[]> = {
+  orders: [
+    "number",
+    "other",
+    "status",
+    "reference",
+    "date",
+    "amount",
+    "due",
+    "days_late",
+    "name",
+    "quantity",
+    "place",
+    "at",
+  ],
+  invoices: [
+    "number",
+    "other",
+    "status",
+    "date",
+    "amount",
+    "balance",
+    "due",
+    "days_late",
+    "order",
+    "container",
+    "bill_of_lading",
+    "at",
+    "owner",
+  ],
+};
+const QUOTATION_KIND = "marketplace.quotation-issued";
+const CREATE_KINDS = ["marketplace.order-entered", "marketplace.enquired", "marketplace.ordered"];
+const SELLING_ROLES = ["manufacturer", "exporter"];
+
+export function OrdersPage(props: { tab: string }) {
+  const { t } = useTranslation();
+  const tab = props.tab === "invoices" ? "invoices" : "orders";
+  const path = tab === "orders" ? ["orders"] : ["orders", tab];
+  const sells = useSession().party_view?.profile.roles.some((role) => SELLING_ROLES.includes(role));
+  const primary = sells ? "marketplace.order-entered" : "marketplace.enquired";
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("nav.orders")}>
+        <WhenUnlocked>
+          <ImportButton label={t("import.title")} as="orders" />
+          <CreateButton kind={primary} />
+          <OpenFormButton kind={QUOTATION_KIND} size="sm" variant="default" data-testid="new-quotation" />
+          <CreateMenu kinds={CREATE_KINDS.filter((kind) => kind !== primary)} />
+        </WhenUnlocked>
+      </PageHead>
+      <OrderTabs tab={tab} />
+      <SubjectList
+        key={tab}
+        table={tab}
+        path={path}
+        chips={STATUS_FILTERS[tab]}
+        columns={COLUMNS[tab]}
+        empty={t(`orders.empty-${tab}`)}
+        emptyAction={tab === "orders" && <CreateFirstButton kind={primary} />}
+        Detail={OrdersDetail}
+      />
+    </PageFrame>
+  );
+}

@@ -1,0 +1,46 @@
+// A step indicator for an order: which stages are done, current and still to come.
+
+import { VisuallyHidden } from "@mantine/core";
+import { IconCheck } from "@tabler/icons-react";
+import { useTranslation } from "react-i18next";
+import type { InvoiceSheet, OrderView } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+
+type StepStatus = "done" | "now" | "ahead";
+
+/** Each step with its status. The first unfinished step is the current one. */
+function orderSteps(view: OrderView, sheets: InvoiceSheet[]): Array<[string, StepStatus]> {
+  const { stage, shipments } = view;
+  const cancelled = new Set(sheets.filter((sheet) => sheet.cancelled).map((sheet) => sheet.subject));
+  const invoices = view.invoices.filter((invoice) => !cancelled.has(invoice.subject));
+  const isAgreed = stage === "agreed";
+  const isQuotation = stage === "enquired" || stage === "quoted";
+  const done: Array<[string, boolean]> = [
+    ...(isQuotation ? [["quoted", stage === "quoted"] as [string, boolean]] : []),
+    ["ordered", isAgreed || stage === "ordered"],
+    ["agreed", isAgreed],
+    ["sent", isAgreed && (view.complete || shipments.some((one) => one.arrived))],
+    ["received", isAgreed && view.complete],
+    ["paid", isAgreed && invoices.length > 0 && invoices.every((one) => one.standing === "settled")],
+  ];
+  const currentIndex = done.findIndex(([, isDone]) => !isDone);
+  return done.map(([name, isDone], n) => [name, isDone ? "done" : n === currentIndex ? "now" : "ahead"]);
+}
+
+export function OrderStepper({ view }: { view: OrderView }) {
+  const { t } = useTranslation();
+  const { stage } = view;
+  const sheets = useCall({ call: "billing", subject: view.subject }).data?.invoices ?? [];
+  if (stage === "declined" || stage === "cancelled") return null;
+  return (
+    <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">
+      {orderSteps(view, sheets).map(([name, status]) => (
+        <li key={name} className={`sr-step-${status}`} aria-current={status === "now" ? "step" : undefined}>
+          <i aria-hidden="true">{status === "done" && <IconCheck size={12} stroke={3} />}</i>
+          <span>{t(`orders.step.${name}`)}</span>
+          <VisuallyHidden>{t(`orders.standing.${status}`)}</VisuallyHidden>
+        </li>
+      ))}
+    </ol>
+  );
+}

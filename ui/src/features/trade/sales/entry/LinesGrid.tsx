@@ -1,0 +1,212 @@
+// The grid of lines of enquiries, quotations, orders, changes and price lists. It takes a pasted block or a file.
+
+import { FileButton } from "@mantine/core";
+import { useCallback, useId, useMemo, useState } from "react";
+import { asUserError } from "../../../../api/errors";
+import type { CatalogProduct, LinesSource, PastedLines, UserError } from "../../../../api/generated";
+import { call } from "../../../../api/host";
+import { ButtonRow, Hint, SecondaryButton, Section } from "../../../../components/Blocks";
+import { base64Of } from "../../../../components/FileDrop";
+import { FieldError } from "../../../../shared/controls";
+import { useLocale } from "../../../../shared/format";
+import { Grid, type GridColumn, type GridRow } from "../../../../shared/grid/Grid";
+import { minorDigits } from "../../../../shared/money";
+import {
+  editLine,
+  isBlank,
+  isUnknown,
+  type LineContext,
+  type LineRow,
+  parseLine,
+  pastedRow,
+  priceText,
+  productFinder,
+  UNITS,
+  withProduct,
+} from "./lines";
+import { PasteReport } from "./PasteReport";
+
+/** More suggestions would slow the window; any product can still be typed. */
+const MAX_SUGGESTIONS = 2_000;
+
+export interface LinesGridProps {
+  path: string;
+  /** An enquiry has no prices; a price list has least quantities and no amounts. */
+  layout: "priced" | "unpriced" | "price-list";
+  rows: LineRow[];
+  products: CatalogProduct[];
+  /** The firm whose products are meant, if not ours. Only our own can be created. */
+  seller?: string;
+  /** Must be memoised. */
+  context: LineContext;
+  sum?: number;
+  problems: UserError[];
+  onChange(rows: LineRow[]): void;
+  onCurrency?(currency: string): void;
+}
+
+function useColumns({ layout, context }: LinesGridProps, list: string): GridColumn[] {
+  const { t, f } = useLocale();
+  return useMemo(() => {
+    const { currency } = context;
+    const isList = layout === "price-list";
+    const listPrice = (row: LineRow) => {
+      const price = row.amount ? undefined : context.listPrice?.(row);
+      return price === undefined ? undefined : priceText(price, currency);
+    };
+    const amount = (row: LineRow) => {
+      const value = parseLine(row, "", context).amount;
+      return value === undefined ? undefined : f.digits({ value, scale: minorDigits(currency) });
+    };
+    const units = UNITS.map((value) => ({ value, label: t(`units.${value}`) }));
+    const hint = (row: LineRow) => (isBlank(row) ? t("sales.paste-here") : undefined);
+    const columns: Array<Omit<GridColumn, "label"> | false> = [
+      { key: "product", width: 170, list, placeholder: hint },
+      { key: "name", show: (row) => (row.subject ? (row.name ?? "") : undefined) },
+      { key: "quantity", width: 110, numeric: true },
+      !isList && { key: "unit", width: 84, options: units },
+      layout !== "unpriced" && { key: "price", width: 120, numeric: true, placeholder: listPrice },
+      layout === "priced" && { key: "amount", width: 130, numeric: true, placeholder: amount },
+    ];
+    const label = (key: string) => {
+      const name = t(`sales.columns.${{ product: "number", quantity: isList ? "from" : key }[key] ?? key}`);
+      return key === "price" || key === "amount" ? `${name} (${currency})` : name;
+    };
+    return columns.filter((column) => column !== false).map((column) => ({ ...column, label: label(column.key) }));
+  }, [layout, context, list, t, f]);
+}
+
+/** Reads a block in the core and puts its lines into the rows from `start` on. It can be read again with other columns. */
+function useBlockReader({ layout, seller, onChange }: LinesGridProps) {
+  const { f } = useLocale();
+  const [last, setLast] = useState<{ source: LinesSource; start: number; before: LineRow[]; read: PastedLines }>();
+  const [failed, setFailed] = useState<UserError>();
+  const read = async (source: LinesSource, start: number, before: LineRow[]) => {
+    try {
+      const read = await call({
+        call: "order-lines",
+        source: { ...source, seller, price_list: layout === "price-list" },
+      });
+      const rows = read.lines.map((line) => pastedRow(line, (product) => f.local(product.name)));
+      const shown = rows.map((row) => ({
+        ...row,
+        ...(layout === "unpriced" && { price: "" }),
+        ...(layout !== "priced" && { amount: "" }),
+      }));
+      onChange([...before.slice(0, start), ...shown, ...before.slice(start + rows.length)]);
+      setLast({ source, start, before, read });
+      setFailed(undefined);
+    } catch (problem) {
+      setFailed(asUserError(problem));
+    }
+  };
+  return { last, failed, read };
+}
+
+/** The two ways out for a product that is not known: use the one of that name, or create it. */
+function useUnknownProducts({ products, seller, layout }: LinesGridProps) {
+  const { t, f } = useLocale();
+  const find = useMemo(() => productFinder(products), [products]);
+  const mayCreate = !seller && layout !== "price-list";
+  const suggested = useCallback(
+    (row: LineRow): LineRow => {
+      const product = isUnknown(row) && !row.create && row.suggestion ? find(row.suggestion) : undefined;
+      return product ? withProduct(row, product, f.local(product.name)) : row;
+    },
+    [find, f],
+  );
+  const note = useCallback(
+    (row: LineRow, replace: (row: GridRow) => void) => {
+      if (!isUnknown(row)) return null;
+      if (row.create) return <Hint>{t("sales.will-create")}</Hint>;
+      return (
+        <ButtonRow>
+          {row.suggestion && (
+            <SecondaryButton size="compact-xs" onClick={() => replace(suggested(row))}>
+              {t("sales.use", { what: row.suggestion })}
+            </SecondaryButton>
+          )}
+          {mayCreate && (
+            <SecondaryButton size="compact-xs" onClick={() => replace({ ...row, create: "yes" })}>
+              {t("sales.create")}
+            </SecondaryButton>
+          )}
+        </ButtonRow>
+      );
+    },
+    [t, mayCreate, suggested],
+  );
+  return { find, mayCreate, suggested, note };
+}
+
+/** The web view searches the list itself, so only a catalogue that is too long for it is searched here. */
+function Suggestions({ id, products, typed }: { id: string; products: CatalogProduct[]; typed: string }) {
+  const { f } = useLocale();
+  const text = products.length > MAX_SUGGESTIONS ? typed.trim().toLowerCase() : "";
+  return useMemo(() => {
+    const labelOf = ({ number, name }: CatalogProduct) => `${number} · ${f.local(name)}`;
+    const found = products.filter((product) => labelOf(product).toLowerCase().includes(text));
+    return (
+      <datalist id={id}>
+        {found.slice(0, MAX_SUGGESTIONS).map((product) => (
+          <option key={product.subject} value={product.number} label={labelOf(product)} />
+        ))}
+      </datalist>
+    );
+  }, [id, products, text, f]);
+}
+
+export function LinesGrid(props: LinesGridProps) {
+  const { t, f } = useLocale();
+  const { path, rows, problems, onChange } = props;
+  const list = useId();
+  const columns = useColumns(props, list);
+  const { last, failed, read } = useBlockReader(props);
+  const { find, mayCreate, suggested, note } = useUnknownProducts(props);
+  const [typed, setTyped] = useState("");
+  const edit = (row: GridRow, key: string, text: string) => {
+    if (key === "product") setTyped(text);
+    const product = key === "product" ? find(text) : undefined;
+    return editLine(row, key, text, product, f.local(product?.name));
+  };
+  // A block pasted further right is a column of quantities or prices.
+  const paste = (text: string, row: number, key: string) => key === "product" && Boolean(read({ text }, row, rows));
+  const filled = rows.filter((row) => !isBlank(row));
+  const readFile = async (file: File | null) => file && read({ file: await base64Of(file) }, filled.length, filled);
+  const open = rows.filter((row) => isUnknown(row) && !row.create);
+  const createAll = () => onChange(rows.map((row) => (isUnknown(row) ? { ...row, create: "yes" } : row)));
+  const actions = (
+    <ButtonRow>
+      {open.some((row) => row.suggestion) && (
+        <SecondaryButton onClick={() => onChange(rows.map(suggested))} data-testid="use-suggestions">
+          {t("sales.use-suggestions")}
+        </SecondaryButton>
+      )}
+      {mayCreate && open.length > 0 && (
+        <SecondaryButton onClick={createAll} data-testid="create-products">
+          {t("sales.create-all", { products: open.length })}
+        </SecondaryButton>
+      )}
+      <FileButton key={filled.length} onChange={readFile} inputProps={{ "aria-label": t("sales.from-file") }}>
+        {(button) => <SecondaryButton {...button}>{t("sales.from-file")}</SecondaryButton>}
+      </FileButton>
+    </ButtonRow>
+  );
+  return (
+    <Section title={t("fields.lines")} actions={actions} id="lines">
+      {filled.length === 0 && <Hint>{t("sales.paste-hint")}</Hint>}
+      <Grid {...{ path, columns, rows, problems, onChange, edit, note }} label={t("fields.lines")} onPaste={paste} />
+      <Suggestions id={list} products={props.products} typed={typed} />
+      <FieldError error={failed ?? problems.find(({ field }) => field === path)} />
+      {last && (
+        <PasteReport
+          read={last.read}
+          currency={props.context.currency}
+          sum={props.sum}
+          onColumns={(chosen) => read({ ...last.source, columns: chosen }, last.start, last.before)}
+          onCurrency={props.onCurrency}
+        />
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,73 @@
+// Shows how a pasted block was read, so that nothing is taken on trust: columns, rows left out, currency and total.
+
+import type { LineColumn, PastedLines } from "../../../../api/generated";
+import { Hint, SecondaryButton, Warning } from "../../../../components/Blocks";
+import { useLocale } from "../../../../shared/format";
+import { parseMinorUnits } from "../../../../shared/money";
+
+const ROLES: LineColumn[] = ["number", "name", "quantity", "unit", "price", "amount", "ignored"];
+const MAX_SKIPPED_SHOWN = 12;
+
+interface PasteReportProps {
+  read: PastedLines;
+  currency: string;
+  /** The sum of the grid in minor units, if it has prices. */
+  sum?: number;
+  onColumns(columns: LineColumn[]): void;
+  onCurrency?(currency: string): void;
+}
+
+function ColumnChoices({ read, onColumns }: PasteReportProps) {
+  const { t } = useLocale();
+  const choose = (column: number, role: string) =>
+    onColumns(read.columns.map(([, before], n) => (n === column ? (role as LineColumn) : before)));
+  return (
+    <div className="sr-pasted-columns">
+      {read.columns.map(([label, role], n) => (
+        <label key={n}>
+          <span title={label}>{label || n + 1}</span>
+          <select value={role} onChange={(e) => choose(n, e.currentTarget.value)} data-testid={`pasted-column-${n}`}>
+            {ROLES.map((one) => (
+              <option key={one} value={one}>
+                {t(`sales.columns.${one}`)}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
+    </div>
+  );
+}
+
+export function PasteReport(props: PasteReportProps) {
+  const { t, f } = useLocale();
+  const { read, currency, sum, onCurrency } = props;
+  const total = read.total === null ? undefined : parseMinorUnits(read.total, currency);
+  const skipped = [...read.skipped.slice(0, MAX_SKIPPED_SHOWN), read.skipped.length > MAX_SKIPPED_SHOWN && "…"];
+  const otherCurrencies = onCurrency ? read.currencies.filter((one) => one !== currency) : [];
+  return (
+    <div className="sr-pasted" role="status" data-testid="pasted">
+      <Hint>{t("sales.pasted", { lines: read.lines.length })}</Hint>
+      <ColumnChoices {...props} />
+      {read.skipped.length > 0 && (
+        <Hint data-testid="pasted-skipped">{t("sales.skipped", { rows: skipped.filter(Boolean).join(" | ") })}</Hint>
+      )}
+      {otherCurrencies.map((other) => (
+        <Warning key={other}>
+          {t("sales.other-currency", { other, currency })}{" "}
+          <SecondaryButton onClick={() => onCurrency?.(other)} data-testid="pasted-currency">
+            {t("sales.use", { what: other })}
+          </SecondaryButton>
+        </Warning>
+      ))}
+      {typeof total === "number" && sum !== undefined && total !== sum && (
+        <Warning data-testid="pasted-total">
+          {t("sales.other-total", {
+            stated: f.money({ amount: total, currency }),
+            sum: f.money({ amount: sum, currency }),
+          })}
+        </Warning>
+      )}
+    </div>
+  );
+}

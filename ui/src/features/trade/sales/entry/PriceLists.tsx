@@ -1,0 +1,149 @@
+// The page of our price lists, and the form of one.
+
+import { Button } from "@mantine/core";
+import { useMemo, useState } from "react";
+import type { CatalogProduct, PriceList, UserError } from "../../../../api/generated";
+import { useCall } from "../../../../api/hooks";
+import { EmptyState, Link, PageFrame, PageHead, Soft } from "../../../../components/Blocks";
+import { QueryStatus } from "../../../../shared/CallStatus";
+import { CreateButton } from "../../../../shared/CreateButton";
+import { assembleBody } from "../../../../shared/form/assemble";
+import { ChangedMeanwhile, useConcurrentEdits } from "../../../../shared/form/ConcurrentEdits";
+import { resumeDraft, type StoredDraft } from "../../../../shared/form/draft";
+import { Fields } from "../../../../shared/form/Fields";
+import { parseWholeNumber } from "../../../../shared/form/numbers";
+import { formPageUrl } from "../../../../shared/form/open";
+import type { Field, FormPageProps, FormValues } from "../../../../shared/form/spec";
+import { useCallForm } from "../../../../shared/form/useCallForm";
+import { joinParts, useLocale } from "../../../../shared/format";
+import { preferredCurrency } from "../../../../shared/money";
+import { OrderTabs } from "../../../../shared/PageTabs";
+import { WhenUnlocked } from "../../../../shared/Unlock";
+import { PRICE_LIST_KIND } from "../fields";
+import { LinesGrid } from "./LinesGrid";
+import { isBlank, type LineRow, numberCell, parsePrice, priceText, problem, productFinder, withProduct } from "./lines";
+import { SaveFooter, useSaveAndLeave } from "./SaveFooter";
+import { currencyField } from "./termFields";
+
+const FIELDS: Field[] = [{ path: "name", type: "text" }, currencyField(false)];
+
+interface ListValues extends FormValues {
+  /** The name of the list that is being changed. */
+  replaces?: string;
+  currency: string;
+  rows: LineRow[];
+  /** The list as it was when the form was opened. */
+  opened?: ListValues;
+}
+
+const savedValues = (props: FormPageProps) =>
+  (props.savedDraft as StoredDraft | null)?.values as ListValues | undefined;
+
+export function PriceListsPage() {
+  const { t } = useLocale();
+  const query = useCall({ call: "price-lists" });
+  const lists = query.data?.lists;
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("nav.orders")}>
+        <WhenUnlocked>
+          <CreateButton kind={PRICE_LIST_KIND} />
+        </WhenUnlocked>
+      </PageHead>
+      <OrderTabs tab="price-lists" />
+      {!lists && <QueryStatus query={query} />}
+      {lists?.length === 0 && <EmptyState>{t("sales.no-lists")}</EmptyState>}
+      <ul className="sr-plain sr-trade-list" data-testid="price-lists">
+        {lists?.map(({ name, currency, prices }) => (
+          <li key={name}>
+            <Link href={formPageUrl(PRICE_LIST_KIND, name)}>{name}</Link>
+            <Soft>{joinParts(currency, t("sales.list-size", { prices: prices.length }))}</Soft>
+          </li>
+        ))}
+      </ul>
+    </PageFrame>
+  );
+}
+
+export function PriceListPage(props: FormPageProps) {
+  const [lists, products] = [useCall({ call: "price-lists" }), useCall({ call: "order-products" })];
+  if (!lists.data) return <QueryStatus query={lists} />;
+  if (!products.data) return <QueryStatus query={products} />;
+  const list = lists.data.lists.find(({ name }) => name === (savedValues(props)?.replaces ?? props.about));
+  return <PriceListForm {...props} list={list} products={products.data} />;
+}
+
+function parsePrices(rows: LineRow[], products: CatalogProduct[], problems: UserError[]): PriceList["prices"] {
+  const numbers = new Map(products.map(({ subject, number }) => [subject, number]));
+  return rows.flatMap((row, n) => {
+    if (isBlank(row)) return [];
+    const at = (key: string) => `prices.${n}.${key}`;
+    const [number, from] = [numbers.get(row.subject ?? ""), parseWholeNumber(row.quantity?.trim() || "0")];
+    if (!number) problems.push(problem("sales.unknown-product", at("product")));
+    if (from === null) problems.push(problem("not-a-count", at("quantity")));
+    if (!row.price?.trim()) problems.push(problem("required", at("price")));
+    return {
+      number: number ?? "",
+      from: from ?? 0,
+      price: parsePrice(numberCell(row, "price"), at("price"), problems) ?? 0,
+    };
+  });
+}
+
+function PriceListForm({ list, products, ...props }: FormPageProps & { list?: PriceList; products: CatalogProduct[] }) {
+  const { t, f } = useLocale();
+  const { kind, home } = props.form;
+  const start = (): ListValues => {
+    const [find, currency] = [productFinder(products), list?.currency ?? preferredCurrency("US")];
+    const rows = (list?.prices ?? []).map(({ number, from, price }) => {
+      const row = { product: number, quantity: from ? String(from) : "", price: priceText(price, currency) };
+      const product = find(number);
+      return product ? withProduct(row, product, f.local(product.name)) : row;
+    });
+    return { replaces: list?.name, name: list?.name, currency, rows };
+  };
+  const form = useCallForm(
+    kind,
+    { about: null },
+    props.draft,
+    () => savedValues(props) ?? resumeDraft(undefined, start()),
+  );
+  const { values } = form;
+  // A list that is gone or has another currency now has nothing to merge with.
+  const stored = list && list.currency === values.opened?.currency ? start() : (values.opened ?? {});
+  const conflicts = useConcurrentEdits(stored, form, { rows: ["product", "quantity"] });
+  const isReplaced = list && values.opened && list.currency !== values.opened.currency && !form.busy;
+  const { currency, replaces, rows } = values;
+  const set = (next: FormValues) => form.change((now) => ({ ...now, ...next }));
+  const leave = useSaveAndLeave(form.draft, home);
+  const context = useMemo(() => ({ currency }), [currency]);
+  const { body, problems } = assembleBody(FIELDS, values);
+  const next = { name: String(body.name), currency, prices: parsePrices(rows, products, problems) };
+  const send = async () => (problems.length ? [] : leave({ call: "price-list-save", replaces, list: next }));
+  const [confirming, setConfirming] = useState(false);
+  const remove = () =>
+    confirming ? form.submit(() => leave({ call: "price-list-save", replaces })) : setConfirming(true);
+  const shown = form.shown(problems);
+  return (
+    <div className="sr-form sr-order-form" data-testid={`form-${kind}`}>
+      <PageHead title={replaces ?? t(`actions.${kind}`)} subtitle={t("sales.list-why")} />
+      <Fields {...{ kind, values, set }} fields={FIELDS} problems={shown} detail={null} me="" />
+      <LinesGrid
+        path="prices"
+        layout="price-list"
+        {...{ rows, products, context }}
+        problems={shown}
+        onChange={(changed) => set({ rows: changed })}
+        onCurrency={(other) => set({ currency: other })}
+      />
+      <ChangedMeanwhile conflicts={isReplaced ? [{ name: "currency", rows: [], kept: list.currency }] : conflicts} />
+      <SaveFooter {...form} onSave={() => form.submit(send)} onDiscard={() => form.run(leave)}>
+        {replaces && (
+          <Button variant={confirming ? "light" : "subtle"} color="red" onClick={remove} data-testid="delete-list">
+            {t(confirming ? "sales.delete-list-sure" : "sales.delete-list", { name: replaces })}
+          </Button>
+        )}
+      </SaveFooter>
+    </div>
+  );
+}

@@ -1,0 +1,274 @@
+// Tests the order form: pasted and typed lines, a customer's terms, drafts, and the review of private terms.
+
+import { act, cleanup, fireEvent, screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { describe, expect, it } from "vitest";
+import type { CatalogProduct, OrderInput, PastedLine } from "../../../../api/generated";
+import { splitBlock } from "../../../../shared/grid/block";
+import { ME, type MockTransport, READY_SESSION } from "../../../../test/mock-core";
+import { axeViolations, renderApp, requestsOf } from "../../../../test/render";
+import { PRICE_LIST_KIND } from "../fields";
+import * as M from "../fixtures";
+
+const CUSTOMER = `partner:${ME}:C-1`;
+const LAMP: CatalogProduct = {
+  subject: `product:${ME}:LT-100`,
+  number: "LT-100",
+  gtin: null,
+  name: { en: "Lamp" },
+  unit: "H87",
+};
+const SCHEDULE = [
+  { share: 3_000, due: "deposit", days: 0 },
+  { share: 7_000, due: "bl-copy", days: 0 },
+];
+const USUAL = { currency: "EUR", incoterm: "CIF", place: { name: "Hamburg" }, schedule: SCHEDULE };
+const PRICES = [
+  { number: "LT-100", from: 0, price: 38_500 },
+  { number: "LT-100", from: 1_000, price: 36_000 },
+];
+const REVIEWED = {
+  payload: {
+    kind: "marketplace.order-entered.1",
+    body: { number: "SO-2026-0007", lines: [{ product: LAMP.subject, quantity: M.pieces(333) }] },
+  },
+  text: "",
+  subjects: [],
+  consequences: [],
+  documents: [],
+  private: {
+    fields: {
+      prices: { currency: "USD", freight: 0, lines: [1_282] },
+      terms: { schedule: SCHEDULE, reference: "4500123", unit_prices: [385], notify: 7 },
+      partner_note: "Thanks",
+      internal_note: "Slow",
+    },
+    readers: [{ en: "Nordhaus" }],
+    unknown: [{ en: "Nordhaus" }],
+    internal: ["internal_note"],
+  },
+};
+
+const CORE: MockTransport["overrides"] = {
+  "order-draft": ({ party }) => ({
+    number: "SO-2026-0007",
+    usual: party ? USUAL : {},
+    price_list: party ? { name: "Europe", currency: "EUR", prices: PRICES } : null,
+  }),
+  "order-products": () => [LAMP],
+  "order-review": () => ({ review: "r1", records: [REVIEWED], fingerprint: "1732", problems: [] }),
+};
+const SALE_URL = `#/form/marketplace.order-entered?said=${encodeURIComponent(JSON.stringify({ buyer: { partner: CUSTOMER } }))}`;
+
+const type = (field: string, value: string) =>
+  fireEvent.change(screen.getByTestId(`field-${field}`), { target: { value } });
+
+async function reviewedInput(transport: MockTransport): Promise<OrderInput | undefined> {
+  await userEvent.click(screen.getByTestId("review"));
+  await screen.findByTestId("review-screen");
+  return requestsOf(transport, "order-review").at(-1)?.input;
+}
+
+async function openSale(overrides: MockTransport["overrides"] = {}) {
+  const transport = renderApp(READY_SESSION, SALE_URL, { ...CORE, ...overrides });
+  await waitFor(() => expect(screen.getByTestId("field-currency")).toHaveValue("EUR"), { timeout: 10_000 });
+  type("delivery.by", "2099-01-20");
+  return transport;
+}
+
+describe("a new order", () => {
+  it("takes its number, terms and prices from the customer, and reviews them readably", async () => {
+    const transport = await openSale();
+    type("lines.0.product", "lt-100");
+    type("lines.0.quantity", "1200");
+    expect(screen.getByTestId("field-lines.0.price")).toHaveAttribute("placeholder", "3.60");
+    expect(screen.getByTestId("prices-sum")).toHaveTextContent("EUR 4,320.00");
+    type("partner_note", "Thanks");
+    type("internal_note", "Slow");
+    expect(await axeViolations()).toEqual([]);
+    expect(await reviewedInput(transport)).toMatchObject({
+      purpose: "sale",
+      number: "SO-2026-0007",
+      party: { partner: CUSTOMER },
+      currency: "EUR",
+      lines: [{ product: { known: LAMP.subject }, quantity: M.pieces(1200), price: 36_000 }],
+      delivery: { incoterm: "CIF", place: USUAL.place },
+      terms: { schedule: SCHEDULE },
+      note: "Thanks",
+      internal_note: "Slow",
+    });
+    expect(requestsOf(transport, "save-draft").at(-1)?.form).toMatchObject({ values: { currency: "EUR" } });
+    const shared = screen.getByTestId("review-private");
+    expect(within(shared).getByTestId("prices")).toHaveTextContent(/Lamp.*333 pcs × 0.0385/);
+    expect(shared).toHaveTextContent(/30% deposit with the orderUSD.3.85.*70% against B\/L copyUSD.8.97.*4500123/);
+    expect(within(shared).getByTestId("review-unknown")).toHaveTextContent("No computer of Nordhaus is known yet");
+    expect(shared).not.toHaveTextContent("Slow");
+    expect(screen.getByTestId("review-internal")).toHaveTextContent(/^Only we can read this.*Internal noteSlow$/);
+  });
+
+  it("finds a product at the end of a long catalogue", async () => {
+    const others = Array.from({ length: 2000 }, (_, n) => ({ ...LAMP, subject: `product:${n}`, number: `A-${n}` }));
+    await openSale({ "order-products": () => [...others, LAMP] });
+    type("lines.0.product", "lt-1");
+    expect(document.querySelector("datalist option")).toHaveValue(LAMP.number);
+  });
+
+  it("asks about every pasted cell that is not certain", async () => {
+    const line = (more: Partial<PastedLine>) => ({
+      product: null,
+      suggestion: null,
+      number: "",
+      name: "",
+      unit: "",
+      amount: "",
+      ...more,
+    });
+    const lines = [
+      line({ number: "K-77", name: "Lamp", suggestion: LAMP, quantity: "1,000", price: "3.85" }),
+      line({ number: "NEW-1", name: "壁灯", quantity: "5", price: "0.0385" }),
+    ];
+    const read = { lines, columns: [], skipped: ["Dear Ms Li"], currencies: ["USD"], total: "3850.19" };
+    const transport = await openSale({ "order-lines": () => read });
+    fireEvent.paste(screen.getByTestId("field-lines.0.product"), { clipboardData: { getData: () => "a\tb" } });
+    expect(await screen.findByTestId("pasted-skipped")).toHaveTextContent("Dear Ms Li");
+    expect(screen.getByTestId("note-lines.0")).toHaveTextContent(/No product has this number.*1000/);
+    expect(screen.getByTestId("pasted-total")).toHaveTextContent("3,850.19");
+    await userEvent.click(screen.getByTestId("review"));
+    expect(requestsOf(transport, "order-review")).toEqual([]);
+    for (const id of ["use-suggestions", "create-products", "pasted-currency"]) fireEvent.click(screen.getByTestId(id));
+    type("lines.0.quantity", "1000");
+    expect(screen.queryByTestId("pasted-total")).toBeNull();
+    expect(await reviewedInput(transport)).toMatchObject({
+      currency: "USD",
+      lines: [
+        { product: { known: LAMP.subject }, price: 38_500 },
+        { product: { new: { number: "NEW-1", name: { zh: "壁灯" } } }, price: 385 },
+      ],
+    });
+  });
+
+  it("opens a draft with lines and prices apart, in its own currency", async () => {
+    const values = {
+      buyer: CUSTOMER,
+      number: "SO-1",
+      lines: [{ product: LAMP.subject, quantity: { text: "10", unit: "H87" } }],
+      delivery: { incoterm: "DAP", place: { name: "Wien" }, by: { text: "2099-01-20", zone: "+01:00" } },
+      periods: { payment: "45" },
+      prices: { currency: "CNY", lines: { [LAMP.subject]: { each: "9.99" } } },
+    };
+    const draft = { id: "d1", kind: "marketplace.order-entered", form: { about: null, values }, changed: "" };
+    const transport = renderApp(READY_SESSION, "#/draft/d1", { ...CORE, drafts: () => [draft] });
+    expect(await screen.findByTestId("prices-sum")).toHaveTextContent("CNY 99.90");
+    expect(await reviewedInput(transport)).toMatchObject({
+      number: "SO-1",
+      currency: "CNY",
+      delivery: { incoterm: "DAP" },
+      terms: { schedule: [{ share: 10_000, due: "net", days: 45 }] },
+    });
+  });
+});
+
+describe("an existing order", () => {
+  const url = (kind: string) => `#/form/marketplace.${kind}?about=${encodeURIComponent(M.ORDER)}`;
+
+  it("is quoted from its enquiry, by unit price or by amount", async () => {
+    const sold = { buyer: { party: M.SELLER }, seller: { party: ME } };
+    const asking = M.orderDetail({ ...sold, stage: "enquired", prices: null, periods: null });
+    const transport = renderApp(READY_SESSION, url("quoted"), { ...CORE, open: () => asking });
+    await screen.findByTestId("field-lines.0.amount");
+    type("lines.0.amount", "2100");
+    type("lines.1.price", "5.10");
+    expect(await reviewedInput(transport)).toMatchObject({
+      purpose: "quotation",
+      order: M.ORDER,
+      lines: [
+        { product: { known: M.COVER }, quantity: M.pieces(20), amount: 210_000 },
+        { product: { known: M.TOWEL }, quantity: M.pieces(100), price: 51_000 },
+      ],
+      delivery: M.DELIVERY,
+    });
+  });
+
+  it("takes a colleague's change into the open form of another", async () => {
+    const detail = structuredClone(M.orderDetail());
+    const transport = renderApp(READY_SESSION, url("change-offered"), { ...CORE, open: () => structuredClone(detail) });
+    await screen.findByTestId("field-lines.0.quantity");
+    type("lines.0.quantity", "30");
+    if (detail.view.type === "order") Object.assign(detail.view.lines[1]?.ordered ?? {}, { value: 5, scale: 0 });
+    act(() => transport.emit({ event: "touched", subjects: [M.ORDER] }));
+    await waitFor(() => expect(screen.getByTestId("field-lines.1.quantity")).toHaveValue("5"));
+    expect(screen.getByTestId("field-lines.0.quantity")).toHaveValue("30");
+  });
+
+  it("is changed from its lines, and keeps a unit price when the quantity changes", async () => {
+    const transport = renderApp(READY_SESSION, url("change-offered"), { ...CORE, open: () => M.orderDetail() });
+    await screen.findByTestId("field-lines.0.quantity");
+    type("lines.0.quantity", "30");
+    const input = await reviewedInput(transport);
+    expect(input).toMatchObject({
+      purpose: "change",
+      freight: 8_000,
+      lines: [{ price: 1_000_000 }, { price: 50_000 }],
+    });
+    await userEvent.click(screen.getByTestId("edit"));
+    await userEvent.click(screen.getByTestId("change-cancel"));
+    await screen.findByTestId("field-change");
+    await userEvent.click(screen.getByTestId("review"));
+    await screen.findByTestId("review-screen");
+    expect(requestsOf(transport, "review")[0]?.payloads[0]?.body).toEqual({ order: M.ORDER, change: { cancel: {} } });
+  });
+});
+
+it("splits a block with quoted cells and inch marks", () => {
+  expect(splitBlock('a\t"two\r\nlines"\t5" lamp\r\n\t\t\r\nb\t\t"say ""x"""\r\n')).toEqual([
+    ["a", "two lines", '5" lamp'],
+    ["b", "", 'say "x"'],
+  ]);
+});
+
+it("starts a quotation from the list price of our listing, if that is in its currency", async () => {
+  const offer = { picture: null, price: { amount: 3_850, currency: "USD" }, price_per: 10 };
+  renderApp(READY_SESSION, "#/form/marketplace.quotation-issued", {
+    ...CORE,
+    "order-draft": () => ({ number: "Q-1", usual: { currency: "USD" }, price_list: null }),
+    list: () => ({ rows: [{ subject: LAMP.subject.replace("product", "listing"), offer }], total: 1 }),
+  });
+  await screen.findByText(/our list prices in the marketplace/, {}, { timeout: 10_000 });
+  type("lines.0.product", "LT-100");
+  expect(screen.getByTestId("field-lines.0.price")).toHaveAttribute("placeholder", "3.85");
+  await userEvent.clear(screen.getByTestId("field-currency"));
+  await userEvent.keyboard("eur{Tab}");
+  expect(screen.getByTestId("field-lines.0.price")).not.toHaveAttribute("placeholder", "3.85");
+});
+
+it("keeps later changes of a price list when an old draft of it is resumed", async () => {
+  const lists = (prices: typeof PRICES) => () => ({ lists: [{ name: "Europe", currency: "EUR", prices }] });
+  const first = renderApp(READY_SESSION, `#/form/${PRICE_LIST_KIND}?about=Europe`, {
+    ...CORE,
+    "price-lists": lists(PRICES),
+  });
+  await screen.findByTestId("field-prices.0.price", {}, { timeout: 10_000 });
+  type("prices.0.price", "3.99");
+  cleanup();
+  await waitFor(() => expect(requestsOf(first, "save-draft")).toHaveLength(1));
+  const draft = { ...requestsOf(first, "save-draft")[0], id: "d1", changed: "" };
+  const later = [0, 1_000, 5_000].map((from) => ({ number: "LT-100", from, price: 35_000 - from }));
+  renderApp(READY_SESSION, "#/draft/d1", { ...CORE, "price-lists": lists(later), drafts: () => [draft] });
+  const prices = await screen.findAllByTestId<HTMLInputElement>(/^field-prices\.[012]\.price$/);
+  expect(prices.map((input) => input.value)).toEqual(["3.99", "3.40", "3.00"]);
+  expect(screen.getByTestId("changed-meanwhile")).toHaveTextContent("3.50");
+});
+
+it("reviews no order while a picker holds the earlier choice instead of the typed text", async () => {
+  const transport = await openSale();
+  for (const [cell, text] of Object.entries({ product: "LT-100", quantity: "1", price: "4" }))
+    type(`lines.0.${cell}`, text);
+  await userEvent.clear(screen.getByTestId("field-currency"));
+  await userEvent.keyboard("Taler");
+  await userEvent.click(screen.getByTestId("review"));
+  expect(screen.getByText(/“Taler” was not taken/)).toBeInTheDocument();
+  await userEvent.clear(screen.getByTestId("field-currency"));
+  await userEvent.keyboard("美元");
+  expect(await reviewedInput(transport)).toMatchObject({ currency: "USD" });
+  expect(requestsOf(transport, "order-review")).toHaveLength(1);
+});

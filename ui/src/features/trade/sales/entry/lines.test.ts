@@ -1,0 +1,33 @@
+// Tests how the grid of lines reads a separator of thousands.
+
+import { afterEach, expect, it } from "vitest";
+import type { PastedLine, UserError } from "../../../../api/generated";
+import { i18next, loadLanguage } from "../../../../app/i18n";
+import { lineTotal } from "../../../../shared/form/prices";
+import { type LineRow, parseLine, pastedRow } from "./lines";
+
+afterEach(() => i18next.changeLanguage("en"));
+
+function read(row: LineRow) {
+  const problems: UserError[] = [];
+  const { amount } = parseLine({ ...row, subject: "product:x:1" }, "lines.0", { currency: "EUR" }, problems);
+  return amount ?? problems.map(({ code }) => code);
+}
+
+it.each([
+  ["en", "1,000", "1.000"],
+  ["zh", "1，000", "1.000"],
+  ["de", "1.000", "1,000"],
+] as const)("reads a typed thousand in %s, and asks about the other notation", async (language, own, other) => {
+  await loadLanguage(language);
+  await i18next.changeLanguage(language);
+  expect(read({ quantity: own, price: own })).toBe(1_000_000_00);
+  expect(read({ quantity: "2", price: other })).toEqual(["ambiguous-number"]);
+  const line = { key: "", product: "", quantity: { value: 2, scale: 0, unit: "H87" } } as const;
+  expect([own, other].map((each) => lineTotal({ each }, line, "EUR"))).toEqual([2_000_00, "unclear-sum"]);
+});
+
+it("asks about a pasted price, which may be in another notation", () => {
+  const line = { number: "A", name: "", unit: "", quantity: "2", price: "1,250", amount: "" } as PastedLine;
+  expect(read(pastedRow(line, () => ""))).toEqual(["ambiguous-number"]);
+});

@@ -1,0 +1,167 @@
+// The rows of the grid of lines: what a typed or pasted cell resolves to, and how rows become the lines of a call.
+
+import type { CatalogProduct, OrderLineInput, PastedLine, PriceList, Unit, UserError } from "../../../../api/generated";
+import { ambiguousNumberError, decimalToInput, parseAmount, ungrouped } from "../../../../shared/form/numbers";
+import type { GridRow } from "../../../../shared/grid/Grid";
+import { parseMinorUnits } from "../../../../shared/money";
+import { PRICE_SCALE, priceDigits, priceTimes } from "../../../../shared/sales/terms";
+
+export const UNITS: Unit[] = ["H87", "SET", "PR", "KGM", "GRM", "TNE", "MTR", "MTK", "MTQ", "LTR"];
+
+/**
+ * A line as typed. `subject` is its product once known. An unknown one is defined with the order if `create` is set;
+ * `suggestion` is the number of a product with its name. `pasted` has its numbers as they were pasted, between tabs.
+ */
+export type LineRow = Partial<
+  Record<
+    "product" | "name" | "quantity" | "unit" | "price" | "amount" | "subject" | "create" | "suggestion" | "pasted",
+    string
+  >
+>;
+
+/** What the lines of one form have in common. */
+export interface LineContext {
+  currency: string;
+  /** The price of a line that has none typed. */
+  listPrice?(row: LineRow): number | undefined;
+}
+
+export const problem = (code: string, field: string, values: UserError["values"] = {}): UserError => ({
+  code,
+  field,
+  values,
+  retry: false,
+});
+
+export const isBlank = (row: LineRow): boolean =>
+  ![row.product, row.name, row.quantity, row.price, row.amount].some((text) => text?.trim());
+export const isUnknown = (row: LineRow): boolean => !row.subject && Boolean(row.product?.trim() || row.name?.trim());
+
+/** Finds a product by article number or GTIN. Of two with one number, the earlier counts. */
+export function productFinder(products: CatalogProduct[]): (text: string) => CatalogProduct | undefined {
+  const gtin = (code: string) => code.padStart(14, "0");
+  const latestFirst = [...products].reverse();
+  const index = new Map([
+    ...latestFirst.flatMap((one) => (one.gtin ? [[gtin(one.gtin), one] as const] : [])),
+    ...latestFirst.map((one) => [one.number.toUpperCase(), one] as const),
+    ...latestFirst.map((one) => [one.number, one] as const),
+  ]);
+  return (typed) => {
+    const text = typed.trim();
+    return index.get(text) ?? index.get(text.toUpperCase()) ?? (text.length >= 8 ? index.get(gtin(text)) : undefined);
+  };
+}
+
+export function withProduct(row: LineRow, product: CatalogProduct, name: string): LineRow {
+  const { quantity, price, amount, pasted } = row;
+  return {
+    quantity,
+    price,
+    amount,
+    pasted,
+    name,
+    product: product.number,
+    subject: product.subject,
+    unit: product.unit,
+  };
+}
+
+/** The row after a cell was typed. A line has a unit price or an amount, so typing one clears the other. */
+export function editLine(row: LineRow, key: string, text: string, product?: CatalogProduct, name = ""): GridRow {
+  if (key === "product" && product) return { ...withProduct(row, product, name), product: text };
+  if (key === "product")
+    return { ...row, product: text, subject: undefined, name: row.subject ? "" : row.name, unit: row.unit || "H87" };
+  if (key === "price" || (key === "quantity" && row.price)) return { ...row, [key]: text, amount: "" };
+  return { ...row, [key]: text, ...(key === "amount" && { price: "" }) };
+}
+
+/** A number of the core in the user's notation. What is not a number stays as written. */
+function localNumber(text: string, decimals = 0): string {
+  const number = parseAmount(text);
+  if (!number || number === "ambiguous") return text;
+  const zeros = Math.max(decimals - number.scale, 0);
+  const padded = number.value * 10 ** zeros;
+  return Number.isSafeInteger(padded) ? decimalToInput(padded, number.scale + zeros) : text;
+}
+
+export function priceText(price: number, currency: string): string {
+  const { value, scale } = priceDigits(price, currency);
+  return decimalToInput(value, scale);
+}
+
+export function pastedRow(line: PastedLine, nameOf: (product: CatalogProduct) => string): LineRow {
+  const [quantity, price, amount] = [localNumber(line.quantity), localNumber(line.price, 2), localNumber(line.amount)];
+  const row = { quantity, price, amount, product: line.number, name: line.name, suggestion: line.suggestion?.number };
+  const known = line.product ? withProduct(row, line.product, nameOf(line.product)) : row;
+  return { ...known, pasted: `${quantity}\t${price}`, unit: line.unit || line.product?.unit || "H87" };
+}
+
+/** A cell for parsing. A typed `1,000` is in the user's notation; a pasted one may not be, and stays ambiguous. */
+export function numberCell(row: LineRow, key: "quantity" | "price"): string | undefined {
+  const text = row[key];
+  return !text || row.pasted?.split("\t").includes(text) ? text : ungrouped(text.normalize("NFKC").trim());
+}
+
+/** Parses a cell; an empty one gives `undefined`. Errors are added to `problems`. */
+export function parseNumber(text: string | undefined, field: string, problems: UserError[]) {
+  if (!text?.trim()) return undefined;
+  const number = parseAmount(text.normalize("NFKC"));
+  if (number && number !== "ambiguous") return number;
+  const { problem: code, values } = number ? ambiguousNumberError(text) : { problem: "not-a-number", values: {} };
+  problems.push(problem(code, field, values));
+  return undefined;
+}
+
+/** Parses a unit price into ten-thousandths. */
+export function parsePrice(text: string | undefined, field: string, problems: UserError[]): number | undefined {
+  const number = parseNumber(text, field, problems);
+  if (!number) return undefined;
+  const price = number.scale <= PRICE_SCALE ? number.value * 10 ** (PRICE_SCALE - number.scale) : undefined;
+  if (Number.isSafeInteger(price)) return price;
+  problems.push(problem(price === undefined ? "sales.price-decimals" : "not-money", field));
+  return undefined;
+}
+
+export function parseMoney(text: string | undefined, currency: string, field: string, problems: UserError[]) {
+  const amount = text?.trim() ? parseMinorUnits(text, currency) : undefined;
+  if (typeof amount !== "string") return amount;
+  problems.push(problem(amount, field));
+  return undefined;
+}
+
+function parseProduct(row: LineRow, path: string, problems: UserError[]): OrderLineInput["product"] {
+  if (row.subject) return { known: row.subject };
+  const [number = "", name = ""] = [row.product?.trim(), row.name?.trim()];
+  if (!row.create && isUnknown(row)) problems.push(problem("sales.unknown-product", `${path}.product`));
+  else if (!number) problems.push(problem("required", `${path}.product`));
+  else if (!name) problems.push(problem("required", `${path}.name`));
+  return { new: { number, name: /\p{Script=Han}/u.test(name) ? { zh: name } : { en: name } } };
+}
+
+/** A row as a line with its amount in minor units, as far as it parses. */
+export function parseLine(row: LineRow, path: string, context: LineContext, problems: UserError[] = []) {
+  const product = parseProduct(row, path, problems);
+  const count = parseNumber(numberCell(row, "quantity"), `${path}.quantity`, problems);
+  if (!row.quantity?.trim()) problems.push(problem("required", `${path}.quantity`));
+  const unit = UNITS.find((one) => one === (row.unit || "H87"));
+  if (!unit) problems.push(problem("sales.unit", `${path}.unit`, { value: row.unit ?? "" }));
+  const stated = parseMoney(row.amount, context.currency, `${path}.amount`, problems);
+  const isOpen = !row.price?.trim() && !row.amount?.trim();
+  const price = isOpen ? context.listPrice?.(row) : parsePrice(numberCell(row, "price"), `${path}.price`, problems);
+  const amount = price !== undefined && count ? priceTimes(price, count, context.currency) : stated;
+  if (stated !== undefined && amount !== stated) problems.push(problem("sales.amount-differs", `${path}.amount`));
+  const quantity = { value: 0, scale: 0, ...count, unit: unit ?? "H87" };
+  const line: OrderLineInput = { product, quantity, ...(price === undefined ? { amount: stated } : { price }) };
+  return { line, amount };
+}
+
+/** The price of a row on a list: that of the largest quantity which the row reaches. */
+export function listPrices(list: PriceList, numberOf: (row: LineRow) => string | undefined) {
+  const byNumber = new Map<string, PriceList["prices"]>();
+  for (const entry of [...list.prices].sort((a, b) => b.from - a.from))
+    byNumber.set(entry.number, [...(byNumber.get(entry.number) ?? []), entry]);
+  return (row: LineRow): number | undefined => {
+    const { value, scale } = parseNumber(numberCell(row, "quantity"), "", []) ?? { value: 1, scale: 0 };
+    return byNumber.get(numberOf(row) ?? "")?.find(({ from }) => value >= from * 10 ** scale)?.price;
+  };
+}

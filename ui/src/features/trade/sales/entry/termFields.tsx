@@ -1,0 +1,74 @@
+// The fields that the forms of orders and of a customer's terms have in common.
+
+import { errorMessage } from "../../../../api/errors";
+import { INCOTERMS } from "../../../../shared/form/commonFields";
+import type { CustomField, CustomFieldProps, Field } from "../../../../shared/form/spec";
+import { useLocale } from "../../../../shared/format";
+import { CURRENCY_CHOICES } from "../../../../shared/money";
+import { SearchSelect } from "../../../../shared/SearchSelect";
+import { languageText } from "../../../../shared/sales/terms";
+import { scheduleField } from "./schedule";
+
+const LANGUAGES = ["en", "zh", "de", "en+zh", "en+de", "de+zh"];
+
+export function Choice(
+  props: CustomFieldProps & { options: Array<{ value: string; label: string }>; required?: boolean },
+) {
+  const { t } = useLocale();
+  const { options, required = false } = props;
+  const value = (props.value as string | undefined) || null;
+  const data = value && options.every((one) => one.value !== value) ? [{ value, label: value }, ...options] : options;
+  return (
+    <SearchSelect
+      {...{ data, value }}
+      label={props.label}
+      allowDeselect={!required}
+      clearable={!required}
+      withAsterisk={required}
+      error={props.problems[0] && errorMessage(t, props.problems[0])}
+      onChange={(next) => props.set(next ?? undefined)}
+      data-testid={`field-${props.path}`}
+    />
+  );
+}
+
+/** A narrow field whose value is one text. */
+export function textChoice(path: string, label: string, Input: CustomField["Input"], optional = true): Field {
+  const custom: CustomField = {
+    Input,
+    parse: (value) => (value ? { value: String(value) } : {}),
+    fill: (value) => value,
+  };
+  return { path, label, type: "custom", custom, optional, wide: false };
+}
+
+export const plainOptions = (values: string[]) => values.map((value) => ({ value, label: value }));
+
+export const currencyField = (optional: boolean): Field =>
+  textChoice(
+    "currency",
+    "forms.currency",
+    (props) => <Choice {...props} options={CURRENCY_CHOICES} required={!optional} />,
+    optional,
+  );
+
+export const LANGUAGE_FIELD = textChoice("language", "sales.language", function LanguageChoice(props) {
+  const { t } = useLocale();
+  return <Choice {...props} options={LANGUAGES.map((value) => ({ value, label: languageText(t, value) }))} />;
+});
+
+export const INCOTERM_FIELD: Field = { path: "incoterm", type: "select", options: INCOTERMS };
+export const PLACE_FIELD: Field = { path: "place", type: "place" };
+
+export const SCHEDULE_FIELD: Field = {
+  path: "schedule",
+  label: "sales.schedule",
+  type: "custom",
+  custom: scheduleField,
+  optional: true,
+};
+
+export const ADDRESS_FIELDS: Field[] = [
+  { path: "name", type: "text" },
+  { path: "address", type: "text" },
+];

@@ -1,0 +1,168 @@
+// The state of the order form: its values with the customer's terms applied, its products and its review.
+
+import { useEffect, useMemo, useRef, useState } from "react";
+import type { CatalogProduct, Detail, OrderPurpose, Review, UserError } from "../../../../api/generated";
+import { useCall } from "../../../../api/hooks";
+import { call } from "../../../../api/host";
+import { useConcurrentEdits } from "../../../../shared/form/ConcurrentEdits";
+import type { StoredDraft } from "../../../../shared/form/draft";
+import type { FormPageProps, FormValues } from "../../../../shared/form/spec";
+import { useCallForm } from "../../../../shared/form/useCallForm";
+import { useLocale } from "../../../../shared/format";
+import { rememberCurrency } from "../../../../shared/money";
+import { useSession } from "../../../../shared/session";
+import { sanctionsWarnings } from "../../../../shared/signing";
+import { orderOf } from "../prefill";
+import { isBlank, type LineContext, type LineRow, listPrices } from "./lines";
+import { useListedPrices } from "./listedPrices";
+import {
+  assembleOrder,
+  datesOf,
+  earlierDraftValues,
+  type OrderValues,
+  orderFields,
+  type ProductLabel,
+  PURPOSES,
+  partyRef,
+  recordValues,
+  sideOf,
+  subjectValues,
+  usualValues,
+} from "./values";
+
+export interface OrderFormProps extends FormPageProps {
+  detail: Detail | null;
+  /** Everything but the values of its draft. */
+  origin: Omit<StoredDraft, "values">;
+  /** The proposed number of a new document. */
+  number: string;
+  /** The currency of a customer without terms. */
+  currency: string;
+}
+
+const NO_PRODUCTS: CatalogProduct[] = [];
+
+function parseJson(text: string | null | undefined) {
+  try {
+    return JSON.parse(text ?? "{}") ?? {};
+  } catch {
+    return {};
+  }
+}
+
+function initialValues(props: OrderFormProps, purpose: OrderPurpose, me: string, label: ProductLabel): OrderValues {
+  const saved = (props.savedDraft as StoredDraft | null)?.values;
+  if (saved?.rows) return saved as OrderValues;
+  const given = {
+    ...subjectValues(props.detail, purpose, me, label),
+    ...recordValues(parseJson(props.prefill), parseJson(props.privatePrefill), label),
+    ...(saved && earlierDraftValues(saved, label)),
+  };
+  const number = orderOf(props) ? undefined : props.number;
+  const start = { ...usualValues({}, purpose, props.currency), ...datesOf(purpose), number, rows: [], ...given };
+  return { currency: props.currency, ...start, given: Object.keys(given) };
+}
+
+/** A customer with a key signs its own order, so it gets a quotation; an order in which we buy is a purchase. */
+function purposeOf(kind: string, values: OrderValues, me: string, isNew: boolean): OrderPurpose {
+  const purpose = PURPOSES[kind] ?? "sale";
+  if (purpose !== "sale" || !isNew) return purpose;
+  if (values.buyer === me) return values.seller ? "purchase" : "sale";
+  return values.buyer?.startsWith("did:") ? "quotation" : "sale";
+}
+
+/** Names the form's field for an error about the call or about the record. */
+function atFormField(problem: UserError, side: string): UserError {
+  const field = problem.field?.replace(/^(change|periods)\./, "").replace(/^party$/, side) ?? null;
+  return { ...problem, field };
+}
+
+/** Loads the other side's terms and price list, and applies the terms whenever that side changes. */
+function useUsualTerms(
+  props: OrderFormProps,
+  purpose: OrderPurpose,
+  party: string | undefined,
+  apply: (usual: FormValues) => void,
+) {
+  const request = { call: "order-draft", purpose, party: party ? partyRef(party) : undefined } as const;
+  const query = useCall(request);
+  const draft = query.isFetching ? undefined : query.data;
+  // A draft and a change keep what they have.
+  const appliedFor = useRef(props.savedDraft || purpose === "change" ? (party ?? "") : null);
+  useEffect(() => {
+    if (!draft || appliedFor.current === (party ?? "")) return;
+    appliedFor.current = party ?? "";
+    apply(usualValues(draft.usual, purpose, props.currency));
+  });
+  return query.data;
+}
+
+/** The form's values as a draft. Those of a change follow what others change in the order meanwhile. */
+function useOrderValues(props: OrderFormProps, me: string) {
+  const { f } = useLocale();
+  const purpose = PURPOSES[props.form.kind] ?? "sale";
+  const label: ProductLabel = (subject) => ({
+    product: decodeURIComponent(subject.slice(subject.lastIndexOf(":") + 1)),
+    name: f.local(props.detail?.names[subject]?.name),
+  });
+  const opened = purpose === "change" ? subjectValues(props.detail, purpose, me, label) : undefined;
+  const start = (): OrderValues => ({ ...(opened && { opened }), ...initialValues(props, purpose, me, label) });
+  const form = useCallForm(props.form.kind, props.origin, props.draft, start);
+  // Until the prices of a new version arrive, it has no currency.
+  const stored = opened?.currency ? opened : (form.values.opened ?? {});
+  return { ...form, conflicts: useConcurrentEdits(stored, form, { rows: ["product"] }) };
+}
+
+export function useOrderForm(props: OrderFormProps) {
+  const me = useSession().party ?? "";
+  const { kind } = props.form;
+  const order = orderOf(props);
+  const form = useOrderValues(props, me);
+  const { values } = form;
+  const purpose = purposeOf(kind, values, me, !order);
+  const side = order ? (values.seller === me ? "buyer" : "seller") : sideOf(purpose);
+  const party = values[side];
+  const hasKey = party?.startsWith("did:") === true;
+  const seller = side === "seller" && hasKey ? party : undefined;
+  const products = useCall({ call: "order-products", seller }).data ?? NO_PRODUCTS;
+  const usual = useUsualTerms(props, purpose, party, (terms) =>
+    form.setValues((now) => ({ ...now, ...terms, ...Object.fromEntries(now.given.map((key) => [key, now[key]])) })),
+  );
+  const list = side === "buyer" && usual?.price_list?.currency === values.currency ? usual.price_list : null;
+  const listed = useListedPrices(me, values.currency, purpose === "quotation" && usual?.price_list === null);
+  const context = useMemo<LineContext>(() => {
+    const numbers = new Map(products.map(({ subject, number }) => [subject, number]));
+    const listedPrice = listed.size > 0 ? (row: LineRow) => listed.get(row.subject ?? "") : undefined;
+    const listPrice = list ? listPrices(list, (row) => numbers.get(row.subject ?? "")) : listedPrice;
+    return { currency: values.currency, listPrice };
+  }, [values.currency, list, listed, products]);
+  const fields = useMemo(() => orderFields(purpose, !order, hasKey), [purpose, order, hasKey]);
+  const assembled = assembleOrder(values, purpose, fields, context);
+  const [review, setReview] = useState<Review | null>(null);
+  /** Takes the values of some inputs, and notes those that differ as given by the user. */
+  const set = (next: FormValues) =>
+    form.change((now) => {
+      const changed = Object.keys(next).filter((key) => key !== "given" && next[key] !== values[key]);
+      const taken = Object.fromEntries(changed.map((key) => [key, next[key]]));
+      return { ...now, ...taken, given: [...new Set([...now.given, ...changed])] };
+    });
+  /** Requests the review, and shows it or passes it to `sign`. */
+  const submit = (sign?: (review: Review) => Promise<void>) => {
+    // The core counts lines without the empty rows.
+    form.setValues((now) => ({ ...now, rows: now.rows.filter((row) => !isBlank(row)) }));
+    return form.submit(async () => {
+      if (assembled.problems.length > 0) return [];
+      const reviewed = await call({ call: "order-review", input: { ...assembled.input, order: order?.subject } });
+      if (reviewed.problems.length > 0) return reviewed.problems;
+      if (purpose !== "enquiry") rememberCurrency(values.currency);
+      if (sign && sanctionsWarnings(reviewed).length === 0) await sign(reviewed);
+      else setReview(reviewed);
+      return [];
+    });
+  };
+  const problems = form.shown(assembled.problems).map((problem) => atFormField(problem, side));
+  const state = { purpose, side, seller, products, usual, context, fields, assembled, problems, review };
+  return { ...form, ...state, me, set, submit, setReview };
+}
+
+export type OrderFormState = ReturnType<typeof useOrderForm>;

@@ -1,0 +1,26 @@
+// Declares the feature for orders and invoices.
+
+import { IconFileText } from "@tabler/icons-react";
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../../shared/feature";
+import { routeUrl } from "../../../shared/route";
+import { forms } from "./forms";
+
+const OrdersPage = lazyComponent(async () => (await import("./Page")).OrdersPage);
+const OrdersDetail = lazyComponent(async () => (await import("./Detail")).OrdersDetail);
+
+const PriceListsPage = lazyComponent(async () => (await import("./entry/PriceLists")).PriceListsPage);
+
+export const orders = {
+  pages: {
+    orders: ({ id }) => createElement(OrdersPage, { tab: id }),
+    "orders/price-lists": () => createElement(PriceListsPage),
+  },
+  details: { order: OrdersDetail, invoice: OrdersDetail },
+  forms,
+  nav: { name: "orders", path: ["orders"], icon: IconFileText },
+  tabs: [
+    { key: "invoices", labelKey: "tables.invoices", href: routeUrl(["orders", "invoices"]) },
+    { key: "price-lists", labelKey: "tables.price-lists", href: routeUrl(["orders", "price-lists"]) },
+  ],
+} satisfies Feature;
