@@ -1,5 +1,5 @@
 //! The risk model: trained on an authority's labelled declarations, it gives each declaration a sum of points. Nothing
-//! here needs a ledger (decision 0065).
+//! here needs a ledger.
 
 mod fit;
 pub mod model;

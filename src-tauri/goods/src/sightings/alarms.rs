@@ -1,4 +1,4 @@
-//! Decides from the sightings of one unit whether its label has been copied (decision 0055).
+//! Decides from the sightings of one unit whether its label has been copied.
 
 use super::types::{SerialAlarm, SightingAct as Act};
 use formats::gazetteer::territory::least_distance_km;

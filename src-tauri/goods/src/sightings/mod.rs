@@ -1,4 +1,4 @@
-//! Counterfeits: answers scanned labels, keeps their sightings, and turns alarms into warnings (decision 0055).
+//! Counterfeits: answers scanned labels, keeps their sightings, and turns alarms into warnings.
 
 pub mod alarms;
 pub mod calls;

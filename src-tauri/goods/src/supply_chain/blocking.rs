@@ -1,4 +1,4 @@
-//! Keeps recalled goods, and all that is made from them, from being processed, packed or dispatched (decision 0056).
+//! Keeps recalled goods, and all that is made from them, from being processed, packed or dispatched.
 
 use super::recall_cases;
 use super::recall_types::RecallStatus;

@@ -1,4 +1,4 @@
-//! Creates and tests the printed recovery kit, and deletes its file (docs/decisions/0011-recovery-kit.md).
+//! Creates and tests the printed recovery kit, and deletes its file.
 
 use super::mandates::{self, fingerprint, require_root};
 use super::types::{CreatedKit, KeysPage, KitLine, KitTestResult};

@@ -1,5 +1,5 @@
 //! What lies ahead of a shipment: when it will arrive, whether it stands too long at a border, which contracts a delay
-//! puts at risk, and where risk passes (decision 0050).
+//! puts at risk, and where risk passes.
 
 pub mod calls;
 pub(crate) mod contracts;

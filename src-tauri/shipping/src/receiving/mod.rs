@@ -1,5 +1,5 @@
 //! Receives a shipment: counts its packages by scanner, signs the receipt with the records that follow from it, and
-//! repacks packages into pallets (decision 0049).
+//! repacks packages into pallets.
 
 pub mod calls;
 mod count;

@@ -1,5 +1,5 @@
 //! Turns status events of any source into records: each is matched to its shipments and found to be new, a repeat, a
-//! conflict or unmatched (decision 0047).
+//! conflict or unmatched.
 
 mod batch;
 pub mod calls;

@@ -1,4 +1,4 @@
-//! Issues SSCCs from the firm's GS1 Company Prefix, each once (decision 0051).
+//! Issues SSCCs from the firm's GS1 Company Prefix, each once.
 
 use super::types::SsccSettings;
 use base::error::{ErrorCode, Result};
