@@ -16,7 +16,7 @@ const WITHOUT_UI: &str = "SEALROAD_WITHOUT_UI";
 /// The oldest Node.js that the UI's tools support.
 const MIN_NODE: [u32; 2] = [20, 19];
 /// The folders of the repository that the UI's build reads.
-const SOURCES: [&str; 3] = ["ui", "locales", "assets"];
+const SOURCES: [&str; 4] = ["ui", "locales", "assets", "docs"];
 
 // Paths below `ui`.
 const INDEX: &str = "dist/index.html";

@@ -45,7 +45,7 @@ fn build(dir: &Path, variables: &[(&str, &str)]) -> Result<String, String> {
 fn an_installed_program_gets_its_ui_and_fonts_or_is_not_built() {
     let dir = &paths::repo(format!("target/tmp/build-script-{}", std::process::id()));
     paths::empty_dir(dir).unwrap();
-    for file in ["ui/package.json", "locales/en.json", "assets/places.tsv"] {
+    for file in ["ui/package.json", "locales/en.json", "assets/places.tsv", "docs/a.md"] {
         paths::write(&dir.join("checkout").join(file), b"").unwrap();
     }
     let rustc = Cmd::new("rustc --edition 2024 src-tauri/base/build.rs -o", 10);

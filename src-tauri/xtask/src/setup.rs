@@ -229,7 +229,7 @@ fn build_ui() -> Result {
     let pages = ["index", "verify", "passport"].map(|page| modified(&paths::repo(format!("ui/dist/{page}.html"))));
     let oldest = pages.into_iter().min().flatten();
     let is_output = |name: &str| name == "node_modules" || name.starts_with("dist");
-    let sources = ["ui", "locales"].map(|dir| paths::walk(&paths::repo(dir), is_output));
+    let sources = ["ui", "locales", "docs"].map(|dir| paths::walk(&paths::repo(dir), is_output));
     if sources.iter().flatten().any(|file| modified(file) > oldest) {
         println!("building the UI");
         Cmd::new("npm --prefix ui run build", 10).read()?;
