@@ -15,8 +15,8 @@ type Result<T = ()> = std::result::Result<T, String>;
 const WITHOUT_UI: &str = "SEALROAD_WITHOUT_UI";
 /// The oldest Node.js that the UI's tools support.
 const MIN_NODE: [u32; 2] = [20, 19];
-/// The folders of the repository that the UI's build reads.
-const SOURCES: [&str; 4] = ["ui", "locales", "assets", "docs"];
+/// The folders and files of the repository that the UI's build reads.
+const SOURCES: [&str; 6] = ["ui", "locales", "assets", "docs", "CHANGELOG.md", "SECURITY.md"];
 
 // Paths below `ui`.
 const INDEX: &str = "dist/index.html";
@@ -92,8 +92,12 @@ fn build_ui(root: &Path, out: &Path) -> Result<PathBuf> {
     for folder in [&copy, &result].into_iter().filter(|folder| folder.exists()) {
         fs::remove_dir_all(folder).map_err(io_error(folder))?;
     }
-    for folder in SOURCES {
-        let names = list_files(root, folder)?;
+    for source in SOURCES {
+        let names = if root.join(source).is_file() {
+            vec![source.to_owned()]
+        } else {
+            list_files(root, source)?
+        };
         for name in &names {
             println!("cargo::rerun-if-changed={}", root.join(name).display());
         }

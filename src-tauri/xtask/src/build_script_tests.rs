@@ -45,7 +45,15 @@ fn build(dir: &Path, variables: &[(&str, &str)]) -> Result<String, String> {
 fn an_installed_program_gets_its_ui_and_fonts_or_is_not_built() {
     let dir = &paths::repo(format!("target/tmp/build-script-{}", std::process::id()));
     paths::empty_dir(dir).unwrap();
-    for file in ["ui/package.json", "locales/en.json", "assets/places.tsv", "docs/a.md"] {
+    let sources = [
+        "ui/package.json",
+        "locales/en.json",
+        "assets/places.tsv",
+        "docs/limits.md",
+        "CHANGELOG.md",
+        "SECURITY.md",
+    ];
+    for file in sources {
         paths::write(&dir.join("checkout").join(file), b"").unwrap();
     }
     let rustc = Cmd::new("rustc --edition 2024 src-tauri/base/build.rs -o", 10);
@@ -70,7 +78,7 @@ fn an_installed_program_gets_its_ui_and_fonts_or_is_not_built() {
     assert_eq!(embedded(&[]), 6);
     assert_eq!(
         paths::walk(&dir.join("checkout"), |_| false).len(),
-        3,
+        sources.len(),
         "the checkout is unchanged"
     );
     paths::write(&dir.join("checkout/.cargo-ok"), b"").unwrap();

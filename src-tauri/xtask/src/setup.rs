@@ -230,7 +230,9 @@ fn build_ui() -> Result {
     let oldest = pages.into_iter().min().flatten();
     let is_output = |name: &str| name == "node_modules" || name.starts_with("dist");
     let sources = ["ui", "locales", "docs"].map(|dir| paths::walk(&paths::repo(dir), is_output));
-    if sources.iter().flatten().any(|file| modified(file) > oldest) {
+    let linked = ["CHANGELOG.md", "SECURITY.md"].map(paths::repo);
+    let mut files = sources.iter().flatten().chain(&linked);
+    if files.any(|file| modified(file) > oldest) {
         println!("building the UI");
         Cmd::new("npm --prefix ui run build", 10).read()?;
     }
