@@ -21,8 +21,6 @@ use workspace::records::details::{self, Change, Details};
 
 /// Maximum length of a base URL, which keeps codes small enough to print.
 const MAX_BASE_LENGTH: usize = 100;
-/// Maximum search results examined for one number.
-const MAX_CANDIDATES: u32 = 200;
 
 /// Where the firm's passports are on the web.
 #[derive(Serialize, Deserialize)]
@@ -381,7 +379,10 @@ fn numbered(workspace: &Workspace, kind: &str, number: &str) -> Result<Vec<Subje
     {
         found.push(ours);
     }
-    let rows = workspace.node.search(number, MAX_CANDIDATES)?.into_iter();
+    let rows = workspace
+        .node
+        .with_confirmed(|tables| tables.numbered(number))?
+        .into_iter();
     let rows = rows.filter(|row| row.r#type == kind && row.number == number);
     found.extend(rows.filter_map(|row| row.subject.parse::<Subject>().ok()));
     Ok(found)
@@ -396,7 +397,10 @@ pub(crate) fn products_with(workspace: &Workspace, gtin: &str) -> Result<Vec<Sub
         return Ok(state.claims.iter().map(|claim| claim.subject.clone()).collect());
     }
     // The code of a withheld product is known only from its disclosure.
-    let rows = workspace.node.search(&code, MAX_CANDIDATES)?.into_iter();
+    let rows = workspace
+        .node
+        .with_confirmed(|tables| tables.numbered(&code))?
+        .into_iter();
     let rows = rows.filter(|row| row.r#type == "product" && row.code.as_ref() == Some(&code));
     Ok(rows.filter_map(|row| row.subject.parse().ok()).collect())
 }

@@ -14,8 +14,6 @@ use systems::shared::context::type_of;
 use systems::view::Row;
 use workspace::open_ledger::Workspace;
 
-/// Maximum search results examined for one number.
-const MAX_CANDIDATES: u32 = 100;
 /// More than any serial number has, so that a forged one can be named too.
 const MAX_SERIAL_CHARS: usize = 64;
 
@@ -213,7 +211,7 @@ fn code_claimants(workspace: &Workspace, code: &str) -> Result<Vec<Subject>> {
 
 /// The one shipment that has a package with this mark.
 fn find_shipment(workspace: &Workspace, sscc: &str) -> Result<Option<Subject>> {
-    let mut rows = workspace.node.search(sscc, MAX_CANDIDATES)?;
+    let mut rows = workspace.node.search(sscc, u32::MAX)?;
     rows.retain(|row| row.r#type == "shipment");
     Ok(match rows.as_slice() {
         [row] => row.subject.parse().ok(),
@@ -228,7 +226,10 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
     if first.is_none() {
         // The code of a withheld item is known only from its disclosure.
         let code = ledger::ids::decode(&code);
-        let rows = workspace.node.search(&code, MAX_CANDIDATES)?.into_iter();
+        let rows = workspace
+            .node
+            .with_confirmed(|tables| tables.numbered(&code))?
+            .into_iter();
         let mut items = rows.filter(|row| row.r#type == "item" && row.code.as_ref() == Some(&code));
         first = items.next().and_then(|row| row.subject.parse().ok());
     }
@@ -238,7 +239,7 @@ fn find_item(workspace: &Workspace, gtin: &str, serial: &str) -> Result<Option<S
 /// Finds a lot by number, since lots have no public code: first the product owner's, then any other party's lot of that
 /// product.
 fn find_lot(workspace: &Workspace, products: &[Subject], number: &str) -> Result<Option<Subject>> {
-    let rows = workspace.node.search(number, MAX_CANDIDATES)?;
+    let rows = workspace.node.with_confirmed(|tables| tables.numbered(number))?;
     let numbered = rows.iter().filter(|row| row.r#type == "lot" && row.number == number);
     let others: Vec<Subject> = numbered.filter_map(|row| row.subject.parse().ok()).collect();
     for product in products {

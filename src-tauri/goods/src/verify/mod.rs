@@ -119,7 +119,7 @@ fn readable_evidence(workspace: &Workspace, subject: &Subject) -> Result<Vec<u8>
 /// Returns the item, lot or shipment with this number, if there is exactly one.
 fn find_by_number(workspace: &Workspace, code: &str) -> Result<Option<Subject>> {
     let code = gs1::without_symbology(code.trim());
-    let rows = workspace.node.search(code, 20)?;
+    let rows = workspace.node.with_confirmed(|tables| tables.numbered(code))?;
     let mut same = rows
         .iter()
         .filter(|row| row.r#type != "code" && (row.number == code || row.code.as_deref() == Some(code)));

@@ -33,6 +33,14 @@ impl Tables<'_> {
         query::search(self.0, text, limit)
     }
 
+    /// All rows that have exactly this number or code.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn numbered(&self, text: &str) -> Result<Vec<Row>> {
+        query::numbered(self.0, text)
+    }
+
     /// The parties and partners that have this name in any language.
     ///
     /// # Errors

@@ -169,6 +169,17 @@ fn fill_shipment_places(views: &Connection, rows: &mut [Row]) -> Result<()> {
     Ok(())
 }
 
+/// The rows with the code or number `?1`. An OR would cause a full table scan. Numbers are indexed by type.
+const NUMBERED: &str = "WITH RECURSIVE types(name) AS (SELECT min(type) FROM rows
+      UNION ALL SELECT (SELECT min(type) FROM rows WHERE type > types.name) FROM types WHERE types.name IS NOT NULL)
+    SELECT row FROM rows WHERE code <> '' AND code = ?1
+    UNION SELECT row FROM rows INDEXED BY rows_type_number WHERE type IN types AND number = ?1";
+
+/// All rows that have exactly this number or code.
+pub fn numbered(views: &Connection, text: &str) -> Result<Vec<Row>> {
+    fetch_rows(views, NUMBERED, [Value::from(text.to_owned())])
+}
+
 /// Exact codes and numbers first, then words, newest first.
 pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>> {
     let exact = text.trim().to_owned();
@@ -176,12 +187,10 @@ pub fn search(views: &Connection, text: &str, limit: u32) -> Result<Vec<Row>> {
         return Ok(Vec::new());
     }
     let limit_value = Value::from(i64::from(limit));
-    // Four queries: joined by OR they would cause a full table scan. Numbers are indexed by type.
-    let sql = "WITH RECURSIVE types(name) AS (SELECT min(type) FROM rows
-                 UNION ALL SELECT (SELECT min(type) FROM rows WHERE type > types.name) FROM types WHERE types.name IS NOT NULL)
-               SELECT row FROM rows WHERE subject = ?1 UNION SELECT row FROM rows WHERE code <> '' AND code = ?1
-               UNION SELECT row FROM rows INDEXED BY rows_type_number WHERE type IN types AND number = ?1
-               UNION SELECT row FROM marks JOIN rows ON rows.subject = marks.subject WHERE mark = ?1 LIMIT ?2";
+    let sql = &format!(
+        "{NUMBERED} UNION SELECT row FROM rows WHERE subject = ?1
+         UNION SELECT row FROM marks JOIN rows ON rows.subject = marks.subject WHERE mark = ?1 LIMIT ?2"
+    );
     let mut found = fetch_rows(views, sql, [Value::from(exact.clone()), limit_value])?;
     if let Some(words) = TextQuery::parse(&exact) {
         let by_words = words
