@@ -20,8 +20,6 @@ use workspace::signing::sign;
 
 /// The pause between checks. A reservation is released when two in a row find it abandoned.
 const PAUSE: Duration = Duration::from_secs(15);
-/// Reservations examined by one check.
-const MAX_EXAMINED: u32 = 256;
 
 /// Starts the thread.
 pub(super) fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
@@ -46,7 +44,7 @@ fn release_abandoned(workspace: &Workspace, abandoned: &mut BTreeSet<Subject>) -
         type_filter: vec!["reservation".to_owned()],
         by: workspace.party().to_string(),
         chip: "open".to_owned(),
-        limit: MAX_EXAMINED,
+        limit: u32::MAX,
         ..RowQuery::default()
     };
     let rows = workspace.node.rows(&query)?.rows;

@@ -19,9 +19,9 @@ const ALARMS: &str = "serial-alarms";
 /// Sightings kept for a unit, of each act and source, so that strangers cannot push out the others.
 const MAX_KEPT: usize = 24;
 /// Open alarms of a lot beyond which the page's visitors raise no more.
-const MAX_UNPROVED: u32 = 100;
+const MAX_UNPROVED: usize = 100;
 /// Open alarms that are read at once.
-pub(super) const MAX_LISTED: u32 = 1_000;
+const PAGE_SIZE: u32 = 128;
 
 /// Held while a unit is read and written back.
 #[derive(Default)]
@@ -56,19 +56,22 @@ pub(super) fn totals(workspace: &Workspace, goods: &Subject) -> Result<BTreeMap<
 pub(super) fn open_alarms(
     workspace: &Workspace,
     goods: Option<&Subject>,
-    limit: u32,
 ) -> Result<Vec<(Subject, String, OpenAlarms)>> {
     let prefix = goods.map(|goods| format!("{goods} ")).unwrap_or_default();
-    let page = workspace
-        .local_store
-        .page_as::<OpenAlarms>(ALARMS, &prefix, limit)?
-        .into_iter();
-    let parsed = page
-        .filter(|(key, _)| key.starts_with(&prefix))
-        .filter_map(|(key, alarms)| {
-            let (goods, serial) = key.split_once(' ')?;
-            Some((goods.parse().ok()?, serial.to_owned(), alarms))
-        });
+    let mut stored: Vec<(String, OpenAlarms)> = Vec::new();
+    loop {
+        let after = stored.last().map_or(&prefix, |(key, _)| key);
+        let mut page = workspace.local_store.page_as::<OpenAlarms>(ALARMS, after, PAGE_SIZE)?;
+        page.retain(|(key, _)| key.starts_with(&prefix));
+        if page.is_empty() {
+            break;
+        }
+        stored.extend(page);
+    }
+    let parsed = stored.into_iter().filter_map(|(key, alarms)| {
+        let (goods, serial) = key.split_once(' ')?;
+        Some((goods.parse().ok()?, serial.to_owned(), alarms))
+    });
     Ok(parsed.collect())
 }
 
@@ -139,8 +142,7 @@ impl Unit<'_> {
         if open != before {
             let published = serials::warnings::read(workspace, self.goods)?;
             let is_known = published.copied.contains(self.serial) || published.never_made.contains(self.serial);
-            let listed = open_alarms(workspace, Some(self.goods), MAX_UNPROVED)?.len();
-            let has_room = !is_from_stranger || listed < MAX_UNPROVED as usize;
+            let has_room = !is_from_stranger || open_alarms(workspace, Some(self.goods))?.len() < MAX_UNPROVED;
             if has_room && !is_known {
                 workspace.local_store.put(ALARMS, &self.key(), &json!(open))?;
                 workspace.listeners.emit_session_changed();

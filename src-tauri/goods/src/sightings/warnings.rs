@@ -1,7 +1,7 @@
 //! Shows a lot's alarms to its owner, who publishes them as warnings or dismisses them.
 
 use super::alarms::Source;
-use super::store::{self, MAX_LISTED, Unit};
+use super::store::{self, Unit};
 use super::types::{SerialMark, SightingLine, SightingsPage, SuspectSerial};
 use crate::labels::{self, codes};
 use crate::serials::warnings::SerialWarnings;
@@ -29,7 +29,7 @@ const MAX_SIGHTINGS_SHOWN: usize = 6;
 pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SightingsPage> {
     let goods = &parse_subject(subject)?;
     let mut suspects = Vec::new();
-    for (_, serial, open) in store::open_alarms(workspace, Some(goods), MAX_LISTED)? {
+    for (_, serial, open) in store::open_alarms(workspace, Some(goods))? {
         let unit = Unit {
             workspace,
             goods,
@@ -67,7 +67,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<SightingsPage
 /// Adds an entry for each lot with open alarms.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let mut counts: BTreeMap<Subject, u32> = BTreeMap::new();
-    for (goods, ..) in store::open_alarms(workspace, None, MAX_LISTED)? {
+    for (goods, ..) in store::open_alarms(workspace, None)? {
         *counts.entry(goods).or_default() += 1;
     }
     for (goods, count) in counts {

@@ -42,8 +42,6 @@ pub struct LotMaterial {
     pub origin: Option<String>,
 }
 
-/// Rows searched for a name that was typed.
-const MAX_CANDIDATES: u32 = 200;
 /// Maximum code points of a number.
 const MAX_NUMBER_CHARS: usize = 60;
 
@@ -197,7 +195,7 @@ impl Batch<'_> {
             type_filter: vec![subject_type.to_owned()],
             by: self.workspace.party().to_string(),
             text: name.to_owned(),
-            limit: MAX_CANDIDATES,
+            limit: u32::MAX,
             ..RowQuery::default()
         };
         let mut rows = self.workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;

@@ -21,9 +21,6 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::query::view_types::View;
 
-/// Our products that are offered for a shipment without an order.
-const MAX_PRODUCTS: u32 = 5_000;
-
 /// A shipment that exists.
 pub(super) struct Existing {
     pub(super) view: ShipmentView,
@@ -142,7 +139,7 @@ fn own_products(workspace: &Workspace) -> Result<Vec<Subject>> {
         by: workspace.party().to_string(),
         chip: "active".to_owned(),
         sort: "number".to_owned(),
-        limit: MAX_PRODUCTS,
+        limit: u32::MAX,
         ..RowQuery::default()
     };
     let rows = workspace.node.rows(&query)?.rows;
