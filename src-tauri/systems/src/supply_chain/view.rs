@@ -334,7 +334,13 @@ fn shipped_amounts(subject: &Subject, committed: &[CommittedRecord<'_>]) -> Vec<
 fn recall_views(status: &GoodsStatus, committed: &[CommittedRecord<'_>]) -> Vec<RecallView> {
     let open =
         |committed: &&CommittedRecord<'_>| status.recalls.iter().any(|open| open.record == committed.record.id());
-    let view = |committed: &CommittedRecord<'_>| match committed.payload {
+    committed.iter().filter(open).filter_map(recall_view).collect()
+}
+
+/// The recall that a record makes, if it makes one.
+#[must_use]
+pub fn recall_view(committed: &CommittedRecord<'_>) -> Option<RecallView> {
+    match committed.payload {
         Payload::Recalled(record) => Some(RecallView {
             record: committed.record.id().to_string(),
             hazard: record.hazard,
@@ -343,8 +349,7 @@ fn recall_views(status: &GoodsStatus, committed: &[CommittedRecord<'_>]) -> Vec<
             since: committed.time.to_string(),
         }),
         _ => None,
-    };
-    committed.iter().filter(open).filter_map(view).collect()
+    }
 }
 
 /// Inspections, newest first, with corrections applied and retracted ones omitted.

@@ -1,14 +1,13 @@
 //! Finds the active recalls of goods and of their inputs.
 
 use super::origins::nearest_origins;
-use super::view_types::View;
-use super::{disclosed, views};
+use super::{disclosed, timeline};
 use crate::open_ledger::Workspace;
 use base::error::Result;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::State;
-use systems::supply_chain::view::RecallView;
+use systems::supply_chain::view::{RecallView, recall_view};
 
 /// The recalls that name a product, lot or item itself; of a withheld lot, also those of its hidden inputs.
 pub fn direct_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<RecallView>> {
@@ -17,25 +16,24 @@ pub fn direct_recalls(workspace: &Workspace, subject: &Subject) -> Result<Vec<Re
         let own = all.filter(|(source, _)| source == subject.as_str());
         return Ok(own.map(|(_, recall)| recall).collect());
     }
-    let recalled = workspace.node.entry(subject)?.is_some_and(|entry| match &*entry.state {
-        State::Product(state) => !state.standing.recalls.is_empty(),
-        State::Lot(state) => !state.standing.recalls.is_empty(),
-        State::Serial(state) => !state.standing.recalls.is_empty(),
-        _ => false,
-    });
-    // A view reads the whole history, so it is made only where there is a recall to show.
-    Ok(
-        match recalled
-            .then(|| views::load_view(workspace, subject))
-            .transpose()?
-            .flatten()
-        {
-            Some(View::Product(view)) => view.recalls,
-            Some(View::Lot(view)) => view.recalls,
-            Some(View::Item(view)) => view.recalls,
-            _ => Vec::new(),
-        },
-    )
+    let entry = workspace.node.entry(subject)?;
+    let open = match entry.as_ref().map(|entry| &*entry.state) {
+        Some(State::Product(state)) => &state.standing.recalls,
+        Some(State::Lot(state)) => &state.standing.recalls,
+        Some(State::Serial(state)) => &state.standing.recalls,
+        _ => return Ok(Vec::new()),
+    };
+    // By id, since each of the lots made from a recalled one would otherwise read its whole history.
+    let mut found = Vec::new();
+    for recall in open {
+        let decoded = workspace
+            .node
+            .record(&recall.record)?
+            .map(timeline::decode)
+            .transpose()?;
+        found.extend(decoded.and_then(|decoded| recall_view(&decoded.as_committed())));
+    }
+    Ok(found)
 }
 
 fn with_subjects(workspace: &Workspace, subjects: &[Subject]) -> Result<Vec<(String, RecallView)>> {
