@@ -10,6 +10,7 @@ extern crate no_bindings as ts_rs;
 
 pub mod conformity;
 pub mod events;
+mod history;
 pub mod labels;
 pub mod passport;
 pub mod publications;

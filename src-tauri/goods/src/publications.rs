@@ -10,6 +10,7 @@ use systems::projection::AttestedPublication;
 use systems::supply_chain::records::Published;
 use systems::{KindId, Payload};
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
 /// A type of published values. Its JSON has no floats or line breaks, at most 6 levels and 16 KB. Stored values must
@@ -60,8 +61,8 @@ pub fn read<T: Publication>(workspace: &Workspace, about: &Subject) -> Result<BT
             .collect());
     }
     let confirmed = workspace.node.history_of_kinds(about, &[KindId::Published])?;
-    let mut pending = workspace.node.outbox()?;
-    pending.retain(|record| record.subjects().contains(about));
+    let pending = PendingView::new(workspace).unconfirmed(about)?;
+    let pending = pending.into_iter().map(|decoded| decoded.stored.record);
     let mut current = BTreeMap::new();
     for record in confirmed.into_iter().map(|stored| stored.record).chain(pending) {
         if let Payload::Published(published) = Payload::parse(record.kind(), record.body_json())? {

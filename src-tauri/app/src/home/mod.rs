@@ -69,7 +69,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         billing::add_home_entries(workspace, home),
         buyers::add_home_entries(workspace, home),
         lending::add_home_entries(workspace, home),
-        supply_chain::home::add_entries(workspace, now, home),
+        supply_chain::home::add_entries(workspace, home),
         published::add_home_entries(workspace, home),
         marketplace::home::warning_entries(workspace, now).map(|entries| home.watch.extend(entries)),
         decisions::add_home_entries(workspace, home),

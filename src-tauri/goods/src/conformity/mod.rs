@@ -4,28 +4,28 @@ pub mod calls;
 pub mod claim_types;
 pub mod claims;
 mod export;
+pub(crate) mod home;
 mod outline;
 pub mod plots;
 pub mod query;
 mod ticket_types;
-mod tickets;
+pub(crate) mod tickets;
 pub mod types;
 
+pub use home::add_home_entries;
+
 use crate::publications;
-use base::convert::{decode_base64, parse_subject};
+use base::convert::decode_base64;
 use base::error::{ErrorCode, Result};
 use export::export_claims;
 use formats::spelling::spelling_key;
 use ledger::{Hash, Subject};
 use query::rules::{CustomPack, Exemption};
 use systems::shared::context::type_of;
-use types::{CertificateTerms, ConformityChange, GoodsConformity};
+use types::{CertificateTerms, ConformityChange};
 use unicode_normalization::UnicodeNormalization as _;
-use workspace::hooks::home_entries::home_entry;
-use workspace::hooks::home_types::Home;
 use workspace::notes;
 use workspace::open_ledger::Workspace;
-use workspace::query::names;
 use workspace::records::details::{self, Change};
 use workspace::signing::review;
 use workspace::signing::types::SignResult;
@@ -168,48 +168,4 @@ fn certificate(
         changes.push(notes::note_change(workspace, first, &title, false)?);
     }
     Ok(changes)
-}
-
-/// Adds the products whose certificates have lapsed or soon will, and the open tickets.
-pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    tickets::add_home_entries(workspace, home)?;
-    let mut products = Vec::new();
-    for product in query::own_products(workspace)? {
-        // A product with one record has no certificate.
-        if workspace.node.entry(&product)?.is_some_and(|entry| entry.count > 1) {
-            products.push(product);
-        }
-    }
-    if products.is_empty() {
-        return Ok(());
-    }
-    let report = match query::assess(workspace, &products, None, query::day_of(workspace.clock.now())) {
-        Err(error) if error.code == ErrorCode::DetailsNotHere => return Ok(()),
-        report => report?,
-    };
-    use types::RequirementState::{Expired, Expiring, Revoked, Upcoming};
-    for (code, states, column) in [
-        ("conformity-lost", [Expired, Revoked], &mut home.now),
-        ("conformity-ending", [Expiring, Upcoming], &mut home.watch),
-    ] {
-        let first_day = |goods: &GoodsConformity| {
-            let all = goods.markets.iter().flat_map(|market| &market.requirements);
-            all.filter(|one| states.contains(&one.state)).map(|one| one.day).min()
-        };
-        let found: Vec<_> = report
-            .goods
-            .iter()
-            .filter_map(|one| Some((first_day(one)?, one)))
-            .collect();
-        let Some((day, first)) = found.iter().min_by_key(|(day, _)| *day) else {
-            continue;
-        };
-        let row = (found.len() == 1).then(|| names::row(workspace, &parse_subject(&first.subject)?));
-        let values = [
-            ("count", found.len().to_string()),
-            ("day", day.map(String::from).unwrap_or_default()),
-        ];
-        column.push(home_entry(code, row.transpose()?, None, &values));
-    }
-    Ok(())
 }

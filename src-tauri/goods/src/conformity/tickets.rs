@@ -26,6 +26,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::days::day_of_event;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
+use workspace::read_model::{Derivation, Role};
 use workspace::records::details::{self, Details, DetailsReader};
 use workspace::records::private::read_private_field;
 use workspace::signing::review;
@@ -33,6 +34,8 @@ use workspace::signing::types::SignResult;
 
 const MAX_TEXT_CHARS: usize = 4_000;
 const MAX_MONTHS: u16 = 600;
+/// Our party under the empty target, with the number of open tickets.
+const OPEN_TICKETS: Role = Role::new("open-tickets", &["party"]);
 
 impl Details for ServiceTicket {
     const NAME: &'static str = "service_ticket";
@@ -230,12 +233,28 @@ pub(crate) fn save(workspace: &Workspace, typed: &ServiceTicket) -> Result<SignR
     )
 }
 
-pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let tickets = all(workspace)?.into_values();
+/// Counts the open tickets when our own party is derived, as their register is no subject with a row.
+pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    if *derivation.subject != Subject::party(&derivation.workspace.party()) {
+        return Ok(());
+    }
+    let tickets = all(derivation.workspace)?.into_values();
     let count = tickets.filter(|ticket| ticket.status == TicketStatus::Open).count();
     if count > 0 {
+        derivation.relate_ranked(OPEN_TICKETS, "", 0, Some(count.to_string()));
+    }
+    Ok(())
+}
+
+pub(super) fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    if let Some(count) = OPEN_TICKETS
+        .page(workspace, "", 0, 1)?
+        .rows
+        .pop()
+        .and_then(|related| related.data)
+    {
         home.now
-            .push(home_entry("tickets-open", None, None, &[("count", count.to_string())]));
+            .push(home_entry("tickets-open", None, None, &[("count", count)]));
     }
     Ok(())
 }

@@ -90,6 +90,9 @@ struct SitePage<'a> {
 
 /// Leaves out the addresses that passports of this ledger have taken over, or are about to as `new`.
 fn site_pages<'a>(workspace: &Workspace, pages: &'a Pages, new: &[(Subject, Entry)]) -> Result<Vec<SitePage<'a>>> {
+    if pages.is_empty() {
+        return Ok(Vec::new());
+    }
     let (entries, mut taken, mut found) = (published::all(workspace)?, BTreeMap::new(), Vec::new());
     for (_, entry) in entries.iter().chain(new) {
         taken.extend(entry.directories.iter().map(|path| (path.as_str(), &entry.base_url)));

@@ -2,23 +2,28 @@
 
 use super::types::{PassportChange, PublishedPassport};
 use super::{left_behind, moved, own_product};
+use crate::history;
 use crate::labels::address::Address;
 use base::error::Result;
 use ledger::{Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
-use systems::KindId;
 use systems::shared::context::type_of;
+use systems::{KindId, State};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, recalls};
+use workspace::read_model::{Derivation, Role};
 
 /// The local store's namespace for the entries, by subject.
 const ENTRIES: &str = "passport-pages";
 /// That for the folder that was written last.
 const FOLDER: &str = "passport-folder";
+
+/// The goods whose pages are out of date, by the code of their entry on Home.
+const OUTDATED: Role = Role::new("outdated-passport", &["product", "lot"]);
 
 /// The kinds that change what a passport shows, apart from recalls.
 const SHOWN_KINDS: &[KindId] = &[
@@ -47,8 +52,8 @@ pub(super) struct Entry {
 
 /// The items of a lot.
 pub(super) fn items(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
-    let mut derived = match type_of(goods) {
-        "lot" => workspace.node.derived_from(goods)?,
+    let mut derived = match workspace.try_state(goods)?.as_deref() {
+        Some(State::Lot(lot)) if lot.items > 0 => workspace.node.derived_from(goods)?,
         _ => Vec::new(),
     };
     derived.retain(|one| type_of(one) == "item");
@@ -91,7 +96,7 @@ impl Entry {
                 .entry(subject)?
                 .is_some_and(|entry| entry.changed > self.height)
             {
-                let records = workspace.node.history_of_kinds(subject, SHOWN_KINDS)?;
+                let records = history::of_kinds(workspace, subject, SHOWN_KINDS)?;
                 has_changed |= records.iter().any(|stored| stored.height > self.height);
             }
         }
@@ -174,24 +179,33 @@ pub(super) fn other_outdated_sites(workspace: &Workspace, base_url: &str) -> Res
     Ok(Vec::from_iter(sites))
 }
 
+/// Lists a product or lot of ours if its published page is out of date.
+pub(crate) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation { workspace, subject, .. } = *derivation;
+    if derivation.is_ours()
+        && let Some(entry) = entry(workspace, subject)?
+        && let Some(change) = entry.change(workspace, subject)?
+        && moved::answering_alliance(workspace, subject)?.is_none()
+    {
+        let code = match change {
+            PassportChange::Recall => "passport-recall",
+            PassportChange::Content => "passport-outdated",
+        };
+        derivation.relate(OUTDATED, code);
+    }
+    Ok(())
+}
+
 /// Adds an entry for the pages that lack a recall or its end, and one for the others that are out of date.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let (mut recalled, mut changed) = (Vec::new(), Vec::new());
-    for (goods, entry) in all(workspace)? {
-        match entry.change(workspace, &goods)? {
-            Some(_) if moved::answering_alliance(workspace, &goods)?.is_some() => {}
-            Some(PassportChange::Recall) => recalled.push(goods),
-            Some(PassportChange::Content) => changed.push(goods),
-            None => {}
-        }
-    }
-    recalled.extend(left_behind::outdated(workspace)?.into_iter().map(|(_, goods)| goods));
-    for (code, pages, column) in [
-        ("passport-recall", recalled, &mut home.now),
-        ("passport-outdated", changed, &mut home.watch),
+    for (code, former, column) in [
+        ("passport-recall", left_behind::outdated(workspace)?, &mut home.now),
+        ("passport-outdated", Vec::new(), &mut home.watch),
     ] {
-        if let Some(first) = pages.first() {
-            let count = [("count", pages.len().to_string())];
+        let page = OUTDATED.page(workspace, code, 0, 1)?;
+        let first = page.rows.first().map(|related| &related.subject);
+        if let Some(first) = first.or_else(|| former.first().map(|(_, goods)| goods)) {
+            let count = [("count", (page.total as usize + former.len()).to_string())];
             column.insert(0, home_entry(code, Some(names::row(workspace, first)?), None, &count));
         }
     }

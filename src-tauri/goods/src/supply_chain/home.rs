@@ -1,173 +1,205 @@
 //! Home page entries for goods that we made, carried or bought: recalls and expiring certificates.
 
+use super::lot_records::LotRecords;
+use super::making::maker;
+use super::stock::product_of;
 use base::convert::parse_subject;
 use base::error::Result;
 use ledger::{Subject, Time};
-use std::collections::BTreeSet;
+use node::RowQuery;
+use systems::State;
 use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
-use systems::supply_chain::view::{InspectionView, RecallView};
-use systems::view::Row;
-use systems::{Payload, State};
-use workspace::hooks::home_entries::{MAX_OPEN_SUBJECTS, MAX_ROWS, home_entry};
+use systems::supply_chain::state::LotState;
+use systems::supply_chain::view::RecallView;
+use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::{Home, HomeEntry};
+use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
-use workspace::query::rows::{self, open};
-use workspace::query::view_types::View;
-use workspace::query::{names, recalls, timeline, views};
+use workspace::query::{names, recalls};
+use workspace::read_model::roles::TRADED_PRODUCT;
+use workspace::read_model::{self, Derivation, Role};
 
-/// How long before its expiry a certificate is flagged: 90 days.
+/// How long before its expiry a certificate is flagged, and how long after it unless the lot is in stock: 90 days.
 const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
-/// Maximum recalled goods examined, newest first.
-const MAX_RECALLED: u32 = 500;
 
-/// Adds the entries about goods.
-pub fn add_entries(workspace: &Workspace, now: Time, home: &mut Home) -> Result<()> {
-    let lots = rows::newest_rows(workspace, &["lot"], "all", MAX_ROWS)?;
-    add_recalls(workspace, &lots, home)?;
-    add_unknown_recalls(workspace, home)?;
-    for row in lots {
-        let subject = parse_subject(&row.subject)?;
-        let Some(View::Lot(lot)) = views::load_view(workspace, &subject)? else {
-            continue;
-        };
-        let Some(until) = upcoming_expiry(&lot.inspections, now) else {
-            continue;
-        };
-        if handled_goods(workspace, &subject)? {
-            home.watch.push(home_entry(
-                "certificate-expiring",
-                Some(row),
-                Some(until.to_string()),
-                &[],
-            ));
+/// Other firms' recalled products, all under the empty target.
+const RECALLED_PRODUCT: Role = Role::new("recalled-product", &["product"]);
+/// The recalled lots that we have handled, by product.
+const RECALLED_LOT: Role = Role::new("recalled-lot", &["lot"]);
+/// The lots that we have handled and of which a recall cannot be ruled out, all under the empty target.
+const RECALL_UNKNOWN: Role = Role::new("recall-unknown", &["lot"]);
+
+/// Adds what no single subject decides: other firms' recalled products that we have traded or handled, and the number of
+/// lots and items of which a recall cannot be ruled out.
+pub fn add_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let model = read_model::current(workspace, &["product", "lot", "order"])?;
+    let count = |role: Role, target: &str| model.related(role.name, target, 0, 0).map(|page| page.total);
+    for related in model.related(RECALLED_PRODUCT.name, "", 0, u32::MAX)?.rows {
+        let product = &related.subject;
+        if count(TRADED_PRODUCT, product.as_str())? > 0 || count(RECALLED_LOT, product.as_str())? > 0 {
+            home.watch.push(HomeEntry {
+                row: Some(names::row(workspace, product)?),
+                ..recall_entry("recall", product, &recalls::direct_recalls(workspace, product)?)
+            });
+        }
+    }
+    // Only a light node has such items, and only those that it follows.
+    let items = RowQuery {
+        type_filter: vec!["item".to_owned()],
+        chip: "recall-unknown".to_owned(),
+        ..RowQuery::default()
+    };
+    let unknown = count(RECALL_UNKNOWN, "")? + workspace.node.rows(&items)?.total;
+    if unknown > 0 {
+        home.watch.push(home_entry(
+            "recall-unknown",
+            None,
+            None,
+            &[("count", unknown.to_string())],
+        ));
+    }
+    Ok(())
+}
+
+/// Derives the recall of a product.
+pub(super) fn derive_product(derivation: &Derivation<'_>) -> Result<()> {
+    let open = recalls::direct_recalls(derivation.workspace, derivation.subject)?;
+    match (open.is_empty(), derivation.is_ours()) {
+        (true, _) => {}
+        (false, true) => derivation.add_news(HomeColumn::Watch, recall_entry("recall", derivation.subject, &open)),
+        (false, false) => derivation.relate(RECALLED_PRODUCT, ""),
+    }
+    Ok(())
+}
+
+/// Derives the recalls of a lot and its items, and its expiring certificate. Without any, it reads no other subject.
+pub(super) fn derive_lot(
+    derivation: &Derivation<'_>,
+    lot: Option<&LotState>,
+    records: Option<&LotRecords>,
+) -> Result<()> {
+    let Derivation {
+        workspace,
+        subject,
+        row,
+        ..
+    } = *derivation;
+    let product = lot.and_then(product_of);
+    let candidates = match product {
+        Some(product) => workspace.node.recalled_items(product, subject)?,
+        // The index is by product, which a disclosure may withhold.
+        None => workspace.node.derived_from(subject)?,
+    };
+    for item in candidates.iter().filter(|goods| goods.type_name() == "item") {
+        let open = recalls::direct_recalls(workspace, item)?;
+        if !open.is_empty() && is_handled(workspace, item)? {
+            derivation.add_news(HomeColumn::Watch, recall_entry("recall", item, &open));
+        }
+    }
+    let expiry = lot
+        .zip(records)
+        .and_then(|(lot, records)| flagged_expiry(derivation, lot, records));
+    let is_unknown = row.status == "recall-unknown";
+    if !row.recalled && !is_unknown && expiry.is_none() {
+        return Ok(());
+    }
+    let made_by = maker(subject, records.map(|records| &records.founding.payload));
+    if made_by != Some(PartyRef::Party(workspace.party())) && !is_handled(workspace, subject)? {
+        return Ok(());
+    }
+    if let Some(until) = expiry {
+        let entry = home_entry("certificate-expiring", None, Some(until.to_string()), &[]);
+        derivation.add_task(HomeColumn::Watch, entry);
+    }
+    if is_unknown {
+        derivation.relate(RECALL_UNKNOWN, "");
+    }
+    if row.recalled {
+        if let Some(product) = product {
+            derivation.relate(RECALLED_LOT, product.as_str());
+        }
+        if let Some(entry) = lot_recall(workspace, subject, product)? {
+            derivation.add_news(HomeColumn::Watch, entry);
         }
     }
     Ok(())
 }
 
-/// Adds our recalled goods, and our lots made from recalled goods.
-fn add_recalls(workspace: &Workspace, lots: &[Row], home: &mut Home) -> Result<()> {
-    let direct = rows::newest_rows(workspace, &["product", "lot", "item"], "own-recall", MAX_RECALLED)?;
-    let derived = rows::newest_rows(workspace, &["lot"], "inherited-recall", MAX_RECALLED)?;
-    if direct.len().max(derived.len()) >= MAX_RECALLED as usize {
-        home.watch.push(home_entry("more-recalls", None, None, &[]));
-    }
-    let mut shown = BTreeSet::new();
-    for row in direct {
-        let subject = parse_subject(&row.subject)?;
-        if handled_goods(workspace, &subject)? || handled_product(workspace, &subject, lots)? {
-            shown.insert(row.subject.clone());
-            home.watch.push(recall_entry(
-                "recall",
-                row,
-                &recalls::direct_recalls(workspace, &subject)?,
-            ));
-        }
-    }
-    for row in derived {
-        let subject = parse_subject(&row.subject)?;
-        if !handled_goods(workspace, &subject)? {
-            continue;
-        }
-        let links = workspace
-            .try_state(&subject)?
-            .map(|state| state.links())
-            .unwrap_or_default();
-        let own_product =
-            |source: &str| source.starts_with("product:") && links.iter().any(|link| link.as_str() == source);
-        let mut inherited = recalls::inherited_recalls(workspace, &subject)?;
-        // The entry of a recalled product covers all its lots.
-        inherited.retain(|(source, _)| !(own_product(source) && shown.contains(source)));
-        let (sources, found): (Vec<String>, Vec<RecallView>) = inherited.into_iter().unzip();
-        let Some(source) = sources.first() else {
-            let hidden = recalls::direct_recalls(workspace, &subject)?;
-            home.watch
-                .extend((!hidden.is_empty()).then(|| recall_entry("recall-hidden", row, &hidden)));
-            continue;
-        };
-        let code = if own_product(source) {
-            "recall"
-        } else {
-            "recall-inherited"
-        };
-        let mut line = recall_entry(code, row, &found);
-        let source = names::row(workspace, &parse_subject(source)?)?;
-        line.values.insert("source_number".to_owned(), source.number);
-        line.names.insert("source".to_owned(), source.name);
-        home.watch.push(line);
-    }
-    Ok(())
+/// The expiry of the newest certificate, if Home shows it. Old lots that are gone would otherwise stay there for ever.
+fn flagged_expiry(derivation: &Derivation<'_>, lot: &LotState, records: &LotRecords) -> Option<Time> {
+    let until = records.certified_until().filter(|_| !lot.void)?;
+    let is_in_stock = derivation.is_ours() && lot.left > 0;
+    let has_begun = derivation.is_past(until.plus_millis(-EXPIRY_WARNING_MILLIS - 1));
+    (has_begun && (is_in_stock || !derivation.is_past(until.plus_millis(EXPIRY_WARNING_MILLIS)))).then_some(until)
 }
 
-/// Adds the number of our lots and items of which a recall cannot be ruled out.
-fn add_unknown_recalls(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let mut count = 0_u32;
-    for row in rows::newest_rows(workspace, &["lot", "item"], "recall-unknown", MAX_RECALLED)? {
-        count += u32::from(handled_goods(workspace, &parse_subject(&row.subject)?)?);
+/// The entry of a lot that is recalled, or made from recalled goods.
+fn lot_recall(workspace: &Workspace, lot: &Subject, product: Option<&Subject>) -> Result<Option<HomeEntry>> {
+    let direct = recalls::direct_recalls(workspace, lot)?;
+    let is_named = match workspace.node.disclosed_goods(lot)? {
+        Some(goods) => goods.recalls().any(|recall| recall.names.contains(lot)),
+        None => !direct.is_empty(),
+    };
+    if is_named {
+        return Ok(Some(recall_entry("recall", lot, &direct)));
     }
-    let values = [("count", count.to_string())];
-    home.watch
-        .extend((count > 0).then(|| home_entry("recall-unknown", None, None, &values)));
-    Ok(())
+    let mut inherited = recalls::inherited_recalls(workspace, lot)?;
+    // The entry of a recalled product covers all its lots. A withheld product has none.
+    if let Some(product) = product
+        && !recalls::direct_recalls(workspace, product)?.is_empty()
+    {
+        inherited.retain(|(source, _)| source != product.as_str());
+    }
+    let (sources, found): (Vec<String>, Vec<RecallView>) = inherited.into_iter().unzip();
+    let Some(source) = sources.first() else {
+        return Ok((!direct.is_empty()).then(|| recall_entry("recall-hidden", lot, &direct)));
+    };
+    let source = parse_subject(source)?;
+    let code = if product == Some(&source) {
+        "recall"
+    } else {
+        "recall-inherited"
+    };
+    let (mut entry, source) = (recall_entry(code, lot, &found), names::row(workspace, &source)?);
+    entry.values.insert("source_number".to_owned(), source.number);
+    entry.names.insert("source".to_owned(), source.name);
+    Ok(Some(entry))
 }
 
-fn recall_entry(code: &str, row: Row, recalls: &[RecallView]) -> HomeEntry {
+fn recall_entry(code: &str, goods: &Subject, recalls: &[RecallView]) -> HomeEntry {
     let since = recalls.iter().map(|recall| recall.since.clone()).max();
-    let mut line = home_entry(code, Some(row), since, &[]);
+    let mut entry = home_entry(code, None, since, &[]);
+    entry.subject = Some(goods.to_string());
     if recalls.iter().any(|recall| recall.hazard == Hazard::Serious) {
-        line.values.insert("hazard".to_owned(), "serious".to_owned());
+        entry.values.insert("hazard".to_owned(), "serious".to_owned());
     }
-    line
+    entry
 }
 
-/// Whether we made the goods or were involved in shipping them. Needed because a full node holds every firm's goods.
-fn handled_goods(workspace: &Workspace, goods: &Subject) -> Result<bool> {
-    let us = workspace.party();
-    if goods.owner() == Some(us) {
+/// Whether we own, have used or were involved in shipping a lot or item. A full node holds every firm's goods.
+fn is_handled(workspace: &Workspace, goods: &Subject) -> Result<bool> {
+    if goods.owner() == Some(workspace.party()) {
         return Ok(true);
     }
-    if workspace.node.disclosed_goods(goods)?.is_some() {
-        for derived in workspace.node.derived_from(goods)? {
-            let is_item = derived.as_str().starts_with("item:");
-            if is_involved_in(workspace, &derived)? || (is_item && handled_goods(workspace, &derived)?) {
-                return Ok(true);
-            }
-        }
-        return Ok(false);
-    }
-    let mut shipments = BTreeSet::new();
-    for decoded in timeline::history(workspace, goods)? {
-        match &decoded.payload {
-            Payload::LotMade(made) if made.maker == Some(PartyRef::Party(us)) => return Ok(true),
-            Payload::Packed(packed) => {
-                shipments.insert(packed.shipment.clone());
-            }
-            // A lot is not notified of the shipments of items serialised from it.
-            Payload::SerialMade(_) => {
-                for piece in decoded.stored.record.subjects() {
-                    if let Some(State::Serial(piece)) = workspace.try_state(piece)?.as_deref() {
-                        shipments.extend(piece.shipment().cloned());
-                    }
-                }
-            }
-            _ => {}
-        }
-    }
-    for shipment in &shipments {
-        if is_involved_in(workspace, shipment)? {
+    for user in workspace
+        .node
+        .derived_from(goods)?
+        .iter()
+        .chain(&workspace.node.shipments_of_items(goods)?)
+    {
+        if user.owner() == Some(workspace.party())
+            || (user.type_name() == "shipment" && is_involved_in(workspace, user)?)
+        {
             return Ok(true);
         }
     }
     Ok(false)
 }
 
-/// Whether we planned, send, hold or receive a shipment, or bought or sold what it carries.
+/// Whether we send, hold or receive a shipment, or bought or sold what it carries.
 fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
     let us = workspace.party();
-    if shipment.owner() == Some(us) {
-        return Ok(true);
-    }
     let state = workspace.try_state(shipment)?;
     let Some(shipment) = state.as_deref().and_then(State::shipment) else {
         return Ok(false);
@@ -183,36 +215,4 @@ fn is_involved_in(workspace: &Workspace, shipment: &Subject) -> Result<bool> {
         }
     }
     Ok(false)
-}
-
-/// Whether a product is on one of our orders, or we handled one of these lots of it.
-fn handled_product(workspace: &Workspace, product: &Subject, lots: &[Row]) -> Result<bool> {
-    if !product.as_str().starts_with("product:") {
-        return Ok(false);
-    }
-    for row in open(workspace, &["order"], MAX_OPEN_SUBJECTS)?.rows {
-        let state = workspace.try_state(&parse_subject(&row.subject)?)?;
-        let order = state.as_deref().and_then(State::order);
-        if order.is_some_and(|order| order.lines.iter().any(|line| line.product == *product)) {
-            return Ok(true);
-        }
-    }
-    for row in lots {
-        let lot = parse_subject(&row.subject)?;
-        let is_of_it = workspace
-            .try_state(&lot)?
-            .is_some_and(|state| state.links().contains(product));
-        if is_of_it && handled_goods(workspace, &lot)? {
-            return Ok(true);
-        }
-    }
-    Ok(false)
-}
-
-/// The expiry of the newest certificate, if it is past or within 90 days.
-fn upcoming_expiry(inspections: &[InspectionView], now: Time) -> Option<Time> {
-    let newest = inspections
-        .iter()
-        .find_map(|inspection| inspection.certificate.as_ref())?;
-    (newest.valid_until <= now.plus_millis(EXPIRY_WARNING_MILLIS)).then_some(newest.valid_until)
 }

@@ -4,27 +4,52 @@ mod actions;
 pub mod blocking;
 pub mod calls;
 pub mod catalog;
+mod derive;
 pub mod epcis;
 pub mod home;
+pub mod lot_records;
 pub mod making;
 mod production;
 pub mod recall_cases;
 pub mod recall_types;
 mod sign_preview;
+pub mod stock;
 
 use crate::serials;
+use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::Record;
+use lot_records::LotRecords;
 use systems::Payload;
+use systems::view::Row;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
+use workspace::query::list_types::TradeFacts;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 use workspace::signing::types::SigningEffect;
 
 /// The supply chain system.
 pub struct SupplyChain;
 
 impl BusinessSystem for SupplyChain {
+    fn derived_types(&self) -> &'static [&'static str] {
+        derive::TYPES
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        derive::derive(derivation)
+    }
+
+    fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
+        if row.r#type != "lot" {
+            return Ok(None);
+        }
+        let records = LotRecords::read(pending, &parse_subject(&row.subject)?)?;
+        Ok(Some(derive::lot_facts(records.as_ref())))
+    }
+
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         actions::available_actions(view, viewer)
     }

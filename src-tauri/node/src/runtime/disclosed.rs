@@ -43,6 +43,14 @@ impl Node {
         self.views.shipments_of_items(lot)
     }
 
+    /// The items of a lot that a recall names.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn recalled_items(&self, product: &Subject, lot: &Subject) -> Result<Vec<Subject>> {
+        self.views.recalled_items(product, lot)
+    }
+
     /// Shows `goods` as disclosed, unless newer facts are known, and `readable` from their records again. Returns the
     /// subjects that changed. Like all derived data, the goods may be discarded when the node starts.
     ///

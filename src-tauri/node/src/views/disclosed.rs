@@ -67,12 +67,27 @@ impl Views {
 
     /// The shipments that hold these goods, and the lots and items made directly from them.
     pub fn derived_from(&self, goods: &Subject) -> Result<Vec<Subject>> {
-        self.read(|views| recalls::derived_from(views, goods))
+        self.read_links(goods, |views| recalls::derived_from(views, goods))
     }
 
     /// The shipments that hold items of a lot.
     pub fn shipments_of_items(&self, lot: &Subject) -> Result<Vec<Subject>> {
-        self.read(|views| recalls::shipments_of_items(views, lot))
+        self.read_links(lot, |views| recalls::shipments_of_items(views, lot))
+    }
+
+    /// The items of a lot that a recall names.
+    pub fn recalled_items(&self, product: &Subject, lot: &Subject) -> Result<Vec<Subject>> {
+        self.read_links(lot, |views| recalls::recalled_items(views, product, lot))
+    }
+
+    /// For the read model, a change of these links is one of the lot or item.
+    fn read_links<T>(&self, goods: &Subject, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
+        if goods.type_name() == "product" {
+            return self.read(run_query);
+        }
+        inputs::note(|| Input::subject(goods));
+        self.require_current()?;
+        self.read_unindexed(run_query)
     }
 
     /// Stores `goods`, forgets `readable`, whose rows come from the ledger again, and returns the subjects that changed.

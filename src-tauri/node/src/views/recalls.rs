@@ -3,6 +3,7 @@
 //!
 //! A row is recalled if one of its sources' rows is. When that changes for a row, its dependants are written again.
 
+use super::model::note_rewritten;
 use crate::error::Result;
 use crate::store::Sql;
 use ledger::Subject;
@@ -26,8 +27,19 @@ fn query_subjects(views: &Connection, sql: &str, of: &Subject) -> Result<Vec<Sub
 pub fn insert_link(views: &Connection, derived: &Subject, source: &Subject) -> Result<()> {
     let sql = "INSERT OR IGNORE INTO sources(derived, source) VALUES(?1, ?2)";
     let pair = [derived.as_str(), source.as_str()];
-    views.execute_cached(sql, pair)?;
+    if views.execute_cached(sql, pair)? > 0 && source.type_name() != "product" {
+        note_changed(views, source)?;
+    }
     Ok(())
+}
+
+/// Tells the read model that the links of a lot, or of an item and so of its lot, have changed.
+fn note_changed(views: &Connection, goods: &Subject) -> Result<()> {
+    let sql = "SELECT id FROM rows WHERE subject = ?1
+               UNION ALL SELECT id FROM sources CROSS JOIN rows ON subject = source WHERE derived = ?2";
+    let item = (goods.type_name() == "item").then_some(goods.as_str());
+    let ids: Vec<i64> = views.query_column(sql, [Some(goods.as_str()), item])?;
+    ids.into_iter().try_for_each(|id| note_rewritten(views, id))
 }
 
 /// Notes the sources of a new lot or item. An item reaches its product through its lot; a voided one has no source.
@@ -37,6 +49,7 @@ pub fn link_sources(views: &Connection, subject: &Subject, state: &State) -> Res
             .chain(links_of_type(&lot.links, "product:"))
             .collect(),
         State::Serial(item) if item.void => {
+            note_changed(views, subject)?;
             views.execute_cached("DELETE FROM sources WHERE derived = ?1", [subject.as_str()])?;
             Vec::new()
         }
@@ -125,12 +138,20 @@ pub fn dependants(views: &Connection, subject: &Subject, state: &State, recall: 
         false => "DELETE FROM recalled WHERE product = ?1 AND lot = ?2 AND goods = ?3",
     };
     if views.execute_cached(sql, [product, lot, subject].map(Subject::as_str))? > 0 {
+        note_changed(views, lot)?;
         found.push(product.clone());
         // A listing has the owner and number of its product.
         let listing = product.as_str().replacen("product:", "listing:", 1);
         found.extend(listing.parse::<Subject>().ok());
     }
     Ok(found)
+}
+
+/// The items of a lot that a recall names.
+pub fn recalled_items(views: &Connection, product: &Subject, lot: &Subject) -> Result<Vec<Subject>> {
+    let sql = "SELECT goods FROM recalled WHERE product = ?1 AND lot = ?2 AND goods <> lot ORDER BY goods";
+    let found: Vec<String> = views.query_column(sql, [product.as_str(), lot.as_str()])?;
+    Ok(found.iter().filter_map(|item| item.parse().ok()).collect())
 }
 
 /// The first hundred of a product's recalled lots and individually recalled items.

@@ -27,11 +27,13 @@ pub struct StockState {
 }
 
 /// An amount of a lot or item that a record takes.
-pub(crate) struct Use<'a> {
-    pub(crate) goods: &'a Subject,
+pub struct Use<'a> {
+    /// The lot or item.
+    pub goods: &'a Subject,
     /// Millionths of the unit; negative if the record gives them back.
-    pub(crate) amount: i64,
-    pub(crate) received_in: Option<&'a Subject>,
+    pub amount: i64,
+    /// The delivered shipment that it is taken from; none for the stock of its owner.
+    pub received_in: Option<&'a Subject>,
     /// Whether the record lists `received_in` as a shipment that was packed with reservations.
     pub(crate) has_source: bool,
 }
@@ -57,7 +59,8 @@ pub(crate) fn uses_of<'a>(packages: &'a [Package], inputs: &'a [LotUse]) -> Vec<
 }
 
 /// What a record takes or gives back.
-pub(crate) fn uses(payload: &Payload) -> Vec<Use<'_>> {
+#[must_use]
+pub fn uses(payload: &Payload) -> Vec<Use<'_>> {
     match payload {
         Payload::Processed(record) => uses_of(&[], &record.inputs),
         Payload::Packed(record) => uses_of(&record.packages, &[]),

@@ -25,7 +25,7 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 
 /// How long before an expiry or a new rule the warning begins.
-const WARNING_DAYS: u64 = 90;
+pub(super) const WARNING_DAYS: u64 = 90;
 /// Products or lots in one report.
 const MAX_GOODS: usize = 20_000;
 
@@ -93,9 +93,19 @@ pub(crate) fn assess(
     market: Option<&str>,
     day: Day,
 ) -> Result<ConformityReport> {
-    let (rules, choices) = rules::load(workspace)?;
+    assess_under(workspace, &rules::load(workspace)?, subjects, market, day)
+}
+
+/// Like [`assess`], under rules that are loaded already.
+pub(super) fn assess_under(
+    workspace: &Workspace,
+    (rules, choices): &(ConformityRules, Choices),
+    subjects: &[Subject],
+    market: Option<&str>,
+    day: Day,
+) -> Result<ConformityReport> {
     let markets = match market {
-        Some(name) => markets_named(&rules, name)?,
+        Some(name) => markets_named(rules, name)?,
         None => rules.markets.clone(),
     };
     let mut assessed = Vec::new();
@@ -106,7 +116,7 @@ pub(crate) fn assess(
             let all = rules.pack.rules.iter();
             let due = all.filter(|rule| rule.market == *market && rule.claim.is_none() && rule.is_due(day));
             let covering = due.filter(|rule| rule.covers(goods.hs.as_deref()));
-            let requirements = covering.map(|rule| requirement(rule, &goods, &certificates, &choices, day));
+            let requirements = covering.map(|rule| requirement(rule, &goods, &certificates, choices, day));
             let requirements: Vec<GoodsRequirement> = requirements.collect();
             MarketConformity {
                 market: market.clone(),

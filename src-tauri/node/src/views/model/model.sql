@@ -37,7 +37,21 @@ CREATE TABLE open_items(
   amount INTEGER NOT NULL, unreadable INTEGER NOT NULL, PRIMARY KEY(party, account, currency, due, id)) WITHOUT ROWID;
 CREATE INDEX open_items_id ON open_items(id);
 
+-- `received_in` is 0 for what we have made ourselves.
 CREATE TABLE stock_moves(
-  product INTEGER NOT NULL, lot INTEGER NOT NULL, id INTEGER NOT NULL, position INTEGER NOT NULL, record BLOB NOT NULL,
-  kind TEXT NOT NULL, day INTEGER NOT NULL, millionths INTEGER NOT NULL, PRIMARY KEY(product, lot, id, position)) WITHOUT ROWID;
-CREATE INDEX stock_moves_id ON stock_moves(id);
+  id INTEGER NOT NULL, position INTEGER NOT NULL, lot INTEGER NOT NULL, received_in INTEGER NOT NULL, product INTEGER,
+  record BLOB, kind TEXT NOT NULL, day INTEGER NOT NULL, millionths INTEGER NOT NULL, PRIMARY KEY(id, position)) WITHOUT ROWID;
+-- The running sums of the moves, so that neither spent lots nor earlier packings cost time.
+CREATE TABLE stocks(
+  lot INTEGER NOT NULL, received_in INTEGER NOT NULL, product INTEGER, millionths INTEGER NOT NULL,
+  PRIMARY KEY(lot, received_in)) WITHOUT ROWID;
+CREATE INDEX stocks_on_hand ON stocks(product) WHERE millionths > 0;
+CREATE TRIGGER stock_move_added AFTER INSERT ON stock_moves BEGIN
+  INSERT INTO stocks VALUES(new.lot, new.received_in, new.product, new.millionths) ON CONFLICT(lot, received_in)
+    DO UPDATE SET millionths = millionths + new.millionths, product = coalesce(new.product, product);
+END;
+CREATE TRIGGER stock_move_removed AFTER DELETE ON stock_moves BEGIN
+  INSERT INTO stocks VALUES(old.lot, old.received_in, NULL, -old.millionths) ON CONFLICT(lot, received_in)
+    DO UPDATE SET millionths = millionths - old.millionths, product = iif(old.product IS NULL, product, NULL);
+  DELETE FROM stocks WHERE lot = old.lot AND received_in = old.received_in AND product IS NULL AND millionths = 0;
+END;

@@ -1,0 +1,57 @@
+//! Finds the few records of some kinds among the thousands that have packed a lot, looking at each of those only once.
+
+use base::convert::saturating_u32;
+use base::error::Result;
+use ledger::{Hash, Subject};
+use node::StoredRecord;
+use parking_lot::Mutex;
+use std::collections::BTreeMap;
+use systems::KindId;
+use workspace::open_ledger::Workspace;
+
+/// A history of up to this many records is not worth remembering.
+const SHORT_HISTORY: u64 = 16;
+/// Beyond this many new records, searching all stored text is quicker than parsing them.
+const MAX_RESUMED: u64 = 500;
+
+/// What was found among the first `count` records of a subject.
+struct Search {
+    count: u64,
+    /// Shows whether the history is still the same after a restore.
+    last: Hash,
+    found: Vec<StoredRecord>,
+}
+
+/// By subject and kinds.
+#[derive(Default)]
+struct Searches(Mutex<BTreeMap<(Subject, Vec<KindId>), Search>>);
+
+/// The confirmed records of these kinds, oldest first. It always reads the subject, so a derivation may use it.
+pub(crate) fn of_kinds(workspace: &Workspace, goods: &Subject, kinds: &[KindId]) -> Result<Vec<StoredRecord>> {
+    let node = &workspace.node;
+    let count = node.entry(goods)?.map_or(0, |entry| entry.count);
+    if count <= SHORT_HISTORY {
+        return Ok(node.history_of_kinds(goods, kinds)?);
+    }
+    let (searches, key) = (workspace.extension::<Searches>(), (goods.clone(), kinds.to_vec()));
+    let known = searches.0.lock().remove(&key);
+    let known = known.filter(|known| (known.count..=known.count + MAX_RESUMED).contains(&count));
+    let start = known.as_ref().map_or(count, |known| known.count) - 1;
+    let tail = node.history(goods, start, saturating_u32(count - start))?;
+    let mut found = match known {
+        Some(known) if tail.first().is_some_and(|first| first.record.id() == known.last) => known.found,
+        _ => node.history_of_kinds(goods, kinds)?,
+    };
+    for stored in &tail {
+        let is_wanted = kinds.iter().any(|kind| kind.text() == stored.record.kind().as_str());
+        // A full search may have seen records beyond the count of its time.
+        if is_wanted && found.iter().all(|known| known.record.id() != stored.record.id()) {
+            found.push(stored.clone());
+        }
+    }
+    if let Some(last) = tail.last() {
+        let (last, found) = (last.record.id(), found.clone());
+        searches.0.lock().insert(key, Search { count, last, found });
+    }
+    Ok(found)
+}

@@ -1,0 +1,57 @@
+//! Fills the read model for goods: the dates of lots, their stock, and what Home says of them.
+
+use super::lot_records::LotRecords;
+use super::{home, stock};
+use crate::conformity;
+use crate::passport::published;
+use base::error::Result;
+use systems::State;
+use workspace::query::days::day_of_event;
+use workspace::query::list_types::TradeFacts;
+use workspace::read_model::Derivation;
+
+/// Without items, of which there may be a million. Their lot answers for them.
+pub(super) const TYPES: &[&str] = &["product", "lot", "shipment", "reservation", "party"];
+
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    match derivation.subject.type_name() {
+        "lot" => derive_lot(derivation),
+        "product" => {
+            derivation.or_mark(home::derive_product(derivation))?;
+            derivation.or_mark(conformity::home::derive(derivation))?;
+            published::derive(derivation)
+        }
+        "shipment" => stock::derive_shipment(derivation),
+        "reservation" => stock::derive_reservation(derivation),
+        _ => conformity::tickets::derive(derivation),
+    }
+}
+
+pub(super) fn lot_facts(records: Option<&LotRecords>) -> TradeFacts {
+    TradeFacts {
+        date: records.map(|records| day_of_event(&records.at).to_string()),
+        ..TradeFacts::default()
+    }
+}
+
+fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation { pending, subject, .. } = *derivation;
+    let read = derivation.or_mark(LotRecords::read(pending, subject))?;
+    let records = read.as_ref().and_then(Option::as_ref);
+    if read.is_some() {
+        derivation.set_facts(lot_facts(records), None);
+    }
+    let state = match derivation.is_ours() {
+        true => pending.signed_state(subject)?,
+        false => pending.try_state(subject)?,
+    };
+    let lot = match state.as_deref() {
+        Some(State::Lot(lot)) => Some(lot),
+        _ => None,
+    };
+    if let Some(lot) = lot.filter(|_| derivation.is_ours()) {
+        stock::derive_lot(derivation, lot, records);
+    }
+    derivation.or_mark(home::derive_lot(derivation, lot, records))?;
+    published::derive(derivation)
+}
