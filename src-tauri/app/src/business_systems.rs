@@ -12,6 +12,7 @@ use workspace::hooks::system::BusinessSystem;
 pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &parties::Parties,
     &supply_chain::SupplyChain,
+    &trade::packing::Packings,
     &logistics::Logistics,
     &marketplace::Marketplace,
     &contracts::Contracts,

@@ -15,6 +15,7 @@ use node::RowQuery;
 use std::collections::BTreeSet;
 use systems::logistics::records::Leg;
 use systems::shared::goods::Mode;
+use systems::view::RowFilter;
 use trade::packing;
 use trade::packing::query::packing_list;
 use trade::packing::query::shipped::shipped;
@@ -88,7 +89,7 @@ pub(super) fn read(context: &mut Context<'_>, group: &mut RowGroup<'_>) -> Resul
     document.build = Some(Box::new(move |workspace| {
         let mut input = input.clone();
         if needs_number {
-            input.number = packing::draft(workspace, input.subject.as_str())?.input.number;
+            input.number = packing::next_number(workspace)?;
         }
         packing::packing_changes(workspace, &input)
     }));
@@ -105,7 +106,10 @@ fn find(context: &Context<'_>, subject_type: &str, number: Option<&str>) -> Resu
     }
     let query = RowQuery {
         type_filter: vec![subject_type.to_owned()],
-        text: number.to_owned(),
+        filter: RowFilter {
+            numbers: Some(vec![number.to_owned()]),
+            ..RowFilter::default()
+        },
         reader: Some(context.workspace.party()),
         open: true,
         limit: u32::MAX,

@@ -1,5 +1,6 @@
 //! Prefills a packing: from the order, the usual packing of its products and the last shipment, or from what is packed.
 
+use super::derive::{ANYBODY, SHIPPED_TO};
 use super::query::details::{PackingDetails, read_packing};
 use super::query::{build_list, current_containers, orders_of};
 use super::stated;
@@ -12,10 +13,9 @@ use formats::decimal::Decimal;
 use formats::gazetteer::is_same_place;
 use formats::incoterms::names_origin;
 use ledger::Subject;
-use node::RowQuery;
 use systems::logistics::records::Leg;
 use systems::marketplace::records::Delivery;
-use systems::shared::goods::{LocalText, Mode, PartyRef, Place, Quantity};
+use systems::shared::goods::{LocalText, Mode, Place, Quantity};
 use systems::shared::order_terms::Incoterm;
 use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
@@ -25,9 +25,6 @@ use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 use workspace::reads::if_here;
 use workspace::records::details::DetailsReader;
-
-/// Our newest shipments that are searched for the last one to a customer.
-const MAX_SEARCHED: u32 = 2_000;
 
 fn decimal(quantity: &Quantity) -> Decimal {
     Decimal::from_minor(quantity.millionths().unwrap_or_default(), 6)
@@ -104,35 +101,15 @@ fn packed_rows(target: &Target, details: &PackingDetails) -> Vec<PackingRow> {
 
 /// Our last shipment to this consignee, or else to anybody.
 fn last_shipment(workspace: &Workspace, target: &Target) -> Result<Option<(Subject, ShipmentView)>> {
-    let query = RowQuery {
-        type_filter: vec!["shipment".to_owned()],
-        by: workspace.party().to_string(),
-        chip: "active".to_owned(),
-        descending: true,
-        limit: MAX_SEARCHED,
-        ..RowQuery::default()
-    };
-    let (us, mut found) = (PartyRef::Party(workspace.party()), None);
-    for row in workspace.node.rows(&query)?.rows {
-        let shipment = parse_subject(&row.subject)?;
-        let state = workspace.try_state(&shipment)?.filter(|_| shipment != target.subject);
-        let facts = state.as_ref().and_then(|state| state.shipment());
-        match facts.filter(|facts| *facts.consignor == us) {
-            Some(facts) if *facts.consignee == target.consignee => {
-                found = Some(shipment);
-                break;
-            }
-            Some(_) => found = found.or(Some(shipment)),
-            None => {}
+    for consignee in [names::subject_of(&target.consignee).as_str(), ANYBODY] {
+        // One of the two may be the shipment that is being packed.
+        let mut newest = SHIPPED_TO.page(workspace, consignee, 0, 2)?.rows.into_iter();
+        if let Some(last) = newest.find(|related| related.subject != target.subject) {
+            let view = shipment_view(&PendingView::new(workspace), &last.subject)?;
+            return Ok(Some((last.subject, view)));
         }
     }
-    let load = |shipment: Subject| {
-        Ok((
-            shipment.clone(),
-            shipment_view(&PendingView::new(workspace), &shipment)?,
-        ))
-    };
-    found.map(load).transpose()
+    Ok(None)
 }
 
 /// The last route if it fits the order; else one leg between the order's place and the last route's other end.
@@ -259,6 +236,11 @@ fn fill_from_shipment(
     Ok(())
 }
 
+/// The number that is proposed for a new shipment.
+pub fn next_number(workspace: &Workspace) -> Result<String> {
+    numbering::next_number(workspace, "shipment", "SH")
+}
+
 pub(super) fn prefill(workspace: &Workspace, subject: &Subject) -> Result<PackingDraft> {
     let mut target = Target::load(workspace, subject)?;
     let mut draft = PackingDraft {
@@ -284,7 +266,7 @@ pub(super) fn prefill(workspace: &Workspace, subject: &Subject) -> Result<Packin
     };
     match &target.existing {
         Some(existing) => fill_from_shipment(workspace, &target, existing, &mut draft)?,
-        None => draft.input.number = numbering::next_number(workspace, "shipment", "SH")?,
+        None => draft.input.number = next_number(workspace)?,
     }
     if target.packages().is_empty() && target.cargo().is_none() {
         draft.input.rows = open_rows(workspace, &draft.goods)?;

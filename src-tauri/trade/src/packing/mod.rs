@@ -4,6 +4,7 @@
 pub mod calls;
 mod changes;
 mod checks;
+mod derive;
 mod draft;
 pub mod query;
 mod rows;
@@ -12,6 +13,9 @@ mod stock;
 mod target;
 pub mod types;
 mod usual;
+
+pub use derive::Packings;
+pub use draft::next_number;
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};

@@ -4,10 +4,9 @@ use super::checks::package;
 use super::query::catalogue::{Catalogue, lot_origin, plus};
 use super::rows::Cartons;
 use super::types::LotToMake;
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
-use node::RowQuery;
 use std::collections::{BTreeMap, VecDeque};
 use systems::State;
 use systems::logistics::records::{Content, Package};
@@ -16,7 +15,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
 
-const PAGE_SIZE: u32 = 1_000;
 /// Characters of the shipment's number that begin the number of a new lot, which may have 60.
 const NUMBER_PREFIX: usize = 50;
 
@@ -51,28 +49,22 @@ pub(super) struct Stock {
     named: BTreeMap<String, StockLot>,
 }
 
-/// Our lots that have something left and are known to be free of recalls, also of their inputs.
-fn lots_in_stock(workspace: &Workspace) -> Result<Vec<Subject>> {
-    let mut query = RowQuery {
-        type_filter: vec!["lot".to_owned()],
-        by: workspace.party().to_string(),
-        sort: "quantity".to_owned(),
-        descending: true,
-        limit: PAGE_SIZE,
-        ..RowQuery::default()
-    };
-    let mut lots = Vec::new();
-    loop {
-        let mut rows = workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
-        rows.retain(|row| row.quantity.as_ref().is_some_and(|left| left.value > 0));
-        for row in rows.iter().filter(|row| !row.recalled && row.recall_unknown.is_none()) {
-            lots.push(parse_subject(&row.subject)?);
+/// Our lots of the catalogue's products that have something left and are known to be free of recalls, also of their
+/// inputs.
+fn lots_in_stock(workspace: &Workspace, catalogue: &Catalogue) -> Result<Vec<Subject>> {
+    let stocks = on_hand(workspace, catalogue.products())?;
+    Ok(workspace.node.with_outbox(|tables| {
+        let mut lots = Vec::new();
+        for stock in stocks.iter().filter(|stock| stock.received_in.is_none()) {
+            if tables
+                .row(&stock.lot)?
+                .is_some_and(|row| !row.recalled && row.recall_unknown.is_none())
+            {
+                lots.push(stock.lot.clone());
+            }
         }
-        if rows.len() < PAGE_SIZE as usize {
-            return Ok(lots);
-        }
-        query.offset += PAGE_SIZE;
-    }
+        Ok(lots)
+    })?)
 }
 
 /// The contents for which no lot is named.
@@ -102,7 +94,7 @@ impl Stock {
     pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time) -> Result<Self> {
         let mut stock: BTreeMap<Subject, VecDeque<StockLot>> = BTreeMap::new();
         let (mut pending, view) = (workspace.node.pending_entries()?, PendingView::new(workspace));
-        for lot in lots_in_stock(workspace)? {
+        for lot in lots_in_stock(workspace, catalogue)? {
             let entry = match pending.remove(&lot) {
                 Some(entry) => Some(entry),
                 None => workspace.node.entry(&lot)?,

@@ -4,6 +4,7 @@ mod network;
 mod sheets;
 
 use crate::lifecycle::app::App;
+use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_ok, test_profile};
 use serde_json::{Value, json};
@@ -362,4 +363,20 @@ fn named_lots_are_packed_before_the_oldest() {
     let mut correction = factory.draft("shipment", "S1");
     correction["rows"][0]["lot"] = json!("OLD");
     assert_eq!(factory.refusal(&correction), json!(["packing.fixed", "rows"]));
+}
+
+#[test]
+fn a_packing_outdates_none_of_the_earlier_ones_from_its_lot() {
+    let factory = Factory::new(1);
+    factory.lot("L", "P1", 1_000, 5);
+    let workspace = factory.app.workspace().unwrap();
+    let outdated = ["A", "B", "C", "D", "E"].map(|number| {
+        let mut input = factory.order(number, &[10]);
+        (input["legs"], input["rows"][0]["per_carton"]) = (sea_route(), json!("5"));
+        assert_equals_rebuilt(&factory.app);
+        assert_eq!(factory.ship(&input)["made"], json!([]));
+        let model = workspace::read_model::current(&workspace, &[]).unwrap();
+        model.stale(&["lot", "shipment"], u32::MAX).unwrap().len()
+    });
+    assert_eq!(outdated, [2; 5], "the lot and the new shipment");
 }

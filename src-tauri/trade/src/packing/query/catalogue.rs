@@ -2,6 +2,7 @@
 
 use base::error::Result;
 use formats::gazetteer::known_country;
+use goods::supply_chain::lot_records::LotRecords;
 use ledger::Subject;
 use std::collections::BTreeMap;
 use systems::State;
@@ -9,7 +10,6 @@ use systems::logistics::records::Package;
 use systems::shared::facts::GoodsFacts;
 use systems::shared::goods::{LocalText, Quantity, Unit};
 use workspace::query::pending::PendingView;
-use workspace::query::view_types::View;
 
 /// What packing needs to know of a product.
 #[derive(Clone, Debug)]
@@ -34,10 +34,7 @@ pub(crate) fn lot_origin(pending: &PendingView<'_>, lot: &Subject, state: &State
         Some(GoodsFacts::Lot {
             origin: Some(origin), ..
         }) => Some(origin.to_owned()),
-        Some(GoodsFacts::Lot { .. }) => match pending.view_with_outbox(lot)? {
-            Some(View::Lot(lot)) => known_country(&lot.place),
-            _ => None,
-        },
+        Some(GoodsFacts::Lot { .. }) => LotRecords::read(pending, lot)?.and_then(|made| known_country(&made.place)),
         _ => None,
     })
 }
@@ -83,6 +80,10 @@ impl Catalogue {
     /// Adds a lot or item, which need not be on the ledger yet.
     pub(crate) fn add_goods(&mut self, goods: Subject, product: Subject, origin: Option<String>) {
         self.goods.insert(goods, (product, origin));
+    }
+
+    pub(crate) fn products(&self) -> impl Iterator<Item = &Subject> {
+        self.articles.keys()
     }
 
     pub fn article(&self, product: &Subject) -> Option<&Article> {

@@ -1,0 +1,35 @@
+//! Lists our shipments by consignee, so that a packing continues from the last one without a search.
+
+use base::error::Result;
+use systems::State;
+use systems::shared::goods::PartyRef;
+use workspace::hooks::system::BusinessSystem;
+use workspace::query::names::subject_of;
+use workspace::read_model::{Derivation, Role};
+
+/// The active shipments that we have planned and send, by consignee, and all of them under [`ANYBODY`].
+pub(super) const SHIPPED_TO: Role = Role::new("shipped-to", &["shipment"]);
+pub(super) const ANYBODY: &str = "";
+
+/// Packing's part of the read model.
+pub struct Packings;
+
+impl BusinessSystem for Packings {
+    fn derived_types(&self) -> &'static [&'static str] {
+        SHIPPED_TO.types
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        if !derivation.is_ours() || matches!(&*derivation.row.status, "archived" | "cancelled") {
+            return Ok(());
+        }
+        let state = derivation.pending.signed_state(derivation.subject)?;
+        if let Some(shipment) = state.as_deref().and_then(State::shipment)
+            && *shipment.consignor == PartyRef::Party(derivation.workspace.party())
+        {
+            derivation.relate(SHIPPED_TO, subject_of(shipment.consignee).as_str());
+            derivation.relate(SHIPPED_TO, ANYBODY);
+        }
+        Ok(())
+    }
+}
