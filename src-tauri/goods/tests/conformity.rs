@@ -1,6 +1,7 @@
 //! Tests certificates, suppliers' claims and tickets, for a firm alone and in an alliance.
 
 use crate::testing::network::{Machine, TestNetwork};
+use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, test_profile};
 use base::convert::{decode_base64, encode_base64};
@@ -104,8 +105,24 @@ fn states(report: &Value) -> Value {
 }
 
 fn is_on_home(firm: &Machine, list: &str, code: &str) -> bool {
+    assert_equals_rebuilt(firm.app());
     let codes = column(&firm.call(json!({ "call": "home" }))[list], "/code");
     codes.as_array().unwrap().contains(&json!(code))
+}
+
+#[test]
+fn home_follows_the_days_of_a_certificate() {
+    let mut firm = solo();
+    product(&firm, "Lamp", Some("940529"));
+    certify(&firm, "LVD", None, Some(100));
+    for (day, expected) in [(8, [false, false]), (11, [true, false]), (102, [false, true])] {
+        firm.start_on_day(day);
+        let shown = [
+            is_on_home(&firm, "watch", "conformity-ending"),
+            is_on_home(&firm, "now", "conformity-lost"),
+        ];
+        assert_eq!(shown, expected, "day {day}");
+    }
 }
 
 #[test]

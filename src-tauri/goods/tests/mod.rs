@@ -1,7 +1,9 @@
 //! Tests `goods` through the application. `app` compiles this folder with its own tests.
 
 mod conformity;
+mod crowded;
 mod labels;
 mod passport;
+mod read_model;
 mod sightings;
 mod supply_chain;

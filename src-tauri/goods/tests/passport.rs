@@ -1,6 +1,7 @@
 //! Tests what passports hold and withhold, the static site, and when it is out of date.
 
 use crate::testing::network::{Machine, TestNetwork};
+use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code};
 use base::convert::decode_base64;
@@ -98,6 +99,7 @@ fn site_keeps_other_pages_and_home_tells_when_it_is_out_of_date() {
     assert_eq!(passport_entries(&firm), ["passport-outdated 2"]);
     recall(&firm, &lots[0]);
     assert_eq!(passport_entries(&firm), ["passport-recall 1", "passport-outdated 1"]);
+    assert_equals_rebuilt(firm.app());
     assert!(!read(&format!("{directory}/index.html")).contains("Overheats"));
     assert_eq!(firm.call(publish(Value::Null))["urls"].as_array().unwrap().len(), 2);
     assert!(read(&format!("{directory}/index.html")).contains("Overheats"));

@@ -1,9 +1,13 @@
 //! Compares the impact with a naive model that moves every single piece, over random histories.
 
 use super::{Firm, US};
+use crate::testing::read_model::assert_equals_rebuilt;
+use goods::supply_chain::stock::on_hand;
 use recall::impact::types::ImpactStage;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
+use systems::State;
+use workspace::query::names::number_of;
 
 const FIRMS: [&str; 4] = [US, "A", "B", "C"];
 const STEPS: usize = 90;
@@ -179,6 +183,39 @@ impl Model {
         tiers
     }
 
+    /// The sums of the stock moves are our loose pieces, and what the states say is left.
+    fn compare_stock(&self, seed: u64) {
+        let (machine, mut expected, mut found) = (&self.firm.machine, BTreeMap::new(), BTreeMap::new());
+        for piece in self
+            .pieces
+            .iter()
+            .filter(|piece| !piece.is_used && piece.serial.is_none())
+        {
+            if piece
+                .spot
+                .1
+                .as_ref()
+                .is_none_or(|shipment| self.shipments[shipment] == (US, 3))
+            {
+                *expected.entry(piece.spot.clone()).or_insert(0_i64) += 1_000_000;
+            }
+        }
+        let products = [self.firm.own("product", "P").parse().unwrap()];
+        for stock in on_hand(&machine.app().workspace().unwrap(), &products).unwrap() {
+            let left = match &*machine.state(stock.received_in.as_ref().unwrap_or(&stock.lot).as_str()) {
+                State::Lot(lot) => Some(lot.left),
+                State::Shipment(shipment) => shipment.content_amount(&stock.lot),
+                _ => None,
+            };
+            assert_eq!(left, Some(stock.millionths), "{stock:?}, seed {seed}");
+            found.insert(
+                (number_of(&stock.lot), stock.received_in.as_ref().map(number_of)),
+                stock.millionths,
+            );
+        }
+        assert_eq!(found, expected, "seed {seed}");
+    }
+
     fn compare(&self, faulty: &str, seed: u64) {
         let (tiers, mut lots, mut lines) = (self.tiers(faulty), BTreeMap::new(), BTreeMap::new());
         for piece in self.pieces.iter().filter(|piece| tiers.contains_key(&piece.spot.0)) {
@@ -238,7 +275,11 @@ fn impact_equals_a_model_that_moves_each_piece() {
             shipments: BTreeMap::new(),
             seen: BTreeSet::new(),
         };
-        (0..STEPS).for_each(|step| model.step(step));
+        for step in 0..STEPS {
+            model.step(step);
+            model.compare_stock(seed);
+        }
+        assert_equals_rebuilt(model.firm.machine.app());
         model.inputs.keys().for_each(|lot| model.compare(lot, seed));
         seen.extend(model.seen);
     }
