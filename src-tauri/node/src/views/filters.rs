@@ -14,7 +14,7 @@ use systems::marketplace::view::OfferFilter;
 
 /// Matches rows that are finished or lapsed but could be reopened by a return, claim or appeal. They leave the open
 /// list after a time.
-const DORMANT_CONDITION: &str = "(type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order cancelled', 'contract binding',
+const DORMANT_CONDITION: &str = "(type = 'shipment' AND status = 'delivered' AND exceptions = 0 OR type || ' ' || status IN ('order received', 'order delivered', 'order cancelled', 'contract binding',
     'contract cancelled', 'filing released', 'filing refused', 'filing withdrawn', 'inquiry asked', 'inquiry consented',
     'inquiry proved', 'opinion flag', 'tender seeking', 'tender gathering', 'guarantee offered', 'guarantee standing',
     'loan proposed', 'finance declined'))";
@@ -69,11 +69,13 @@ pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec
     }
     let conveyance = filter.conveyance.as_deref();
     let conveyance = conveyance.map(|name| shipments::conveyance_key(name, filter.run.as_deref()));
-    for key in conveyance
-        .into_iter()
-        .chain(filter.party.as_deref().map(shipments::party_key))
-    {
+    if let Some(key) = conveyance {
         selection.keep_where("keys", "key = ?", vec![Value::from(key)])?;
+    }
+    if let Some(party) = &filter.party {
+        let firms = query.party_aliases.iter().chain([party]);
+        let keys = Vec::from_iter(firms.map(|firm| Value::from(shipments::party_key(firm))));
+        selection.keep_where("keys", &format!("key IN ({})", vec!["?"; keys.len()].join(", ")), keys)?;
     }
     for ids in query.documents.matches(views, &query.type_filter)? {
         selection.keep(ids);

@@ -2,10 +2,12 @@
 //! deleted at any time.
 
 mod chips;
+mod deliveries;
 mod disclosed;
 mod filters;
 mod id_set;
 mod journey;
+mod links;
 pub mod model;
 pub mod names;
 mod offers;
@@ -18,6 +20,7 @@ mod recalls;
 mod renaming;
 mod row_groups;
 mod rows;
+mod series;
 mod shipments;
 mod short;
 mod snapshots;
@@ -112,8 +115,10 @@ pub fn code_hash() -> String {
             include_str!("model/model.sql"),
             include_str!("mod.rs"),
             include_str!("chips.rs"),
+            include_str!("deliveries.rs"),
             include_str!("disclosed.rs"),
             include_str!("journey.rs"),
+            include_str!("links.rs"),
             include_str!("names.rs"),
             include_str!("offers.rs"),
             include_str!("recalls.rs"),

@@ -49,6 +49,22 @@ impl Tables<'_> {
         query::firms_named(self.0, name)
     }
 
+    /// The partners of any firm that are linked to this member, or to any.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn linked_partners(&self, member: Option<&Party>) -> Result<Vec<Subject>> {
+        super::links::partners(self.0, member)
+    }
+
+    /// Of an owner's numbers that are `stem` and up to nine digits, the highest of each length.
+    ///
+    /// # Errors
+    /// Storage.
+    pub fn highest_numbers(&self, row_type: &str, owner: &Party, stem: &str) -> Result<Vec<String>> {
+        super::series::highest_numbers(self.0, row_type, owner, stem)
+    }
+
     /// The row of a subject.
     ///
     /// # Errors

@@ -30,6 +30,8 @@ pub struct RowQuery {
     pub among: Option<Vec<String>>,
     /// Filters by conveyance, party, number and subject.
     pub filter: RowFilter,
+    /// Partners that count as the party of the filter.
+    pub party_aliases: Vec<String>,
     /// Only shipments whose [`date`](systems::view::RowTransport::date) is from the first of these days to the second.
     pub days: Option<[String; 2]>,
     /// Only rows whose last change is from the first of these times to the second.

@@ -4,7 +4,7 @@ use super::journey::Journey;
 use super::row_groups::{self, GroupKey};
 use super::terms::{join_languages, search_text};
 use super::text_search::{self, SearchTextChange};
-use super::{VIEWS_FILE, chips, disclosed, model, names, offers, recalls, shipments, short};
+use super::{VIEWS_FILE, chips, deliveries, disclosed, links, model, names, offers, recalls, shipments, short};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
@@ -13,8 +13,9 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 use systems::logistics::plan::plan_of;
-use systems::logistics::state::ShipmentState;
+use systems::logistics::state::{ShipmentState, Stage};
 use systems::logistics::summary;
+use systems::marketplace::state::{OrderState, ShipmentId};
 use systems::parties::sealed::{has_sealed_name, is_sealed_partner};
 use systems::projection::DisclosedGoods;
 use systems::shared::goods::PartyRef;
@@ -374,6 +375,7 @@ impl<'a> RowWriter<'a> {
         }
         self.link_reserved(&entry.state)?;
         let mut row = names::named_row(self.views, subject, entry, last, &|other| self.state(other))?;
+        self.mark_delivered(subject, &entry.state, &mut row)?;
         row.pending = self.outbox.contains_key(&last.id()).then_some(true);
         let (mut terms, mut indexed) = (Vec::new(), None);
         match &*entry.state {
@@ -417,9 +419,7 @@ impl<'a> RowWriter<'a> {
             let dependants = recalls::dependants(self.views, subject, &entry.state, recall)?;
             self.stale.borrow_mut().extend(dependants);
         }
-        if let State::Listing(listing) = &*entry.state {
-            offers::write_filters(self.views, id, subject, listing, &|other| self.state(other))?;
-        }
+        self.save_filters(id, subject, &entry.state)?;
         if let Some((journey, keys)) = indexed {
             shipments::save(self.views, id, journey, keys)?;
         }
@@ -432,6 +432,64 @@ impl<'a> RowWriter<'a> {
             before,
             after,
         }))
+    }
+
+    /// Stores what listings and partners are looked up by.
+    fn save_filters(&self, id: i64, subject: &Subject, state: &State) -> Result<()> {
+        match state {
+            State::Listing(listing) => {
+                offers::write_filters(self.views, id, subject, listing, &|other| self.state(other))
+            }
+            State::Partner(partner) => links::save(self.views, id, partner.linked),
+            _ => Ok(()),
+        }
+    }
+
+    /// Closes the order of a buyer without a key once all has arrived, and notes the orders that depend on this row.
+    fn mark_delivered(&self, subject: &Subject, state: &Arc<State>, row: &mut Row) -> Result<()> {
+        let lookup = |other: &Subject| self.state(other);
+        let whole = match &**state {
+            State::Order(order) if deliveries::has_begun(order) => systems::parts::whole_state(state, &lookup),
+            State::Shipment(shipment) if shipment.stage == Stage::Cancelled => {
+                self.stale.borrow_mut().extend(deliveries::orders_of(shipment).cloned());
+                None
+            }
+            _ => None,
+        };
+        if let Some(State::Order(order)) = whole.as_deref()
+            && let Some(delivery) = deliveries::delivery(subject, order, &self.shipments_of(subject, order)?, &lookup)
+        {
+            self.stale.borrow_mut().extend(delivery.later_orders);
+            if delivery.is_complete {
+                (row.status, row.due) = ("delivered".to_owned(), None);
+            }
+        }
+        Ok(())
+    }
+
+    /// The shipments of an order. A state with many has only their marks, so its records name them.
+    fn shipments_of(&self, subject: &Subject, order: &OrderState) -> Result<Vec<Subject>> {
+        let listed = order.shipments.iter().map(|tracked| match &tracked.shipment {
+            ShipmentId::Subject(shipment) => Some(shipment.clone()),
+            ShipmentId::Mark { .. } => None,
+        });
+        if let Some(listed) = listed.collect::<Option<Vec<Subject>>>() {
+            return Ok(listed);
+        }
+        let stored = match self.ledger.subject(subject)? {
+            Some(row) => self
+                .ledger
+                .stored_records(&self.ledger.record_numbers(row.number, 0, u32::MAX)?)?,
+            None => Vec::new(),
+        };
+        let records = stored
+            .iter()
+            .map(|stored| &stored.record)
+            .chain(self.unconfirmed(subject).iter().copied());
+        let named = records
+            .flat_map(Record::subjects)
+            .filter(|named| named.type_name() == "shipment");
+        Ok(Vec::from_iter(named.cloned().collect::<BTreeSet<_>>()))
     }
 
     /// Adds the goods of a closed reservation to its shipment or outputs. The rows of both are then out of date.

@@ -19,6 +19,10 @@ CREATE INDEX firms_en ON rows(lower(row ->> '$.name.en')) WHERE type IN ('party'
 CREATE INDEX firms_zh ON rows(lower(row ->> '$.name.zh')) WHERE type IN ('party', 'partner');
 CREATE INDEX firms_de ON rows(lower(row ->> '$.name.de')) WHERE type IN ('party', 'partner');
 CREATE INDEX rows_code ON rows(code) WHERE code <> '';
+-- The numbers of a series in the order of their counters (series.rs).
+CREATE INDEX rows_series ON rows(type, length(number), number) WHERE type IN ('order', 'invoice', 'shipment', 'partner');
+-- The partners that are linked to a member.
+CREATE TABLE linked(id INTEGER PRIMARY KEY, member TEXT NOT NULL);
 -- Bitmaps of the rows that count for the same chips (row_groups.rs); bit n of a word is the id 64 * word + n.
 CREATE TABLE row_groups(
   type TEXT NOT NULL, status TEXT NOT NULL, flags INTEGER NOT NULL, word INTEGER NOT NULL, bits INTEGER NOT NULL,

@@ -115,7 +115,8 @@ impl OrderState {
     }
 
     /// The position of a shipment among those that it tracks.
-    pub(crate) fn shipment_index(&self, shipment: &Subject) -> Option<usize> {
+    #[must_use]
+    pub fn shipment_index(&self, shipment: &Subject) -> Option<usize> {
         let wanted = short_mark(shipment);
         self.shipments.iter().position(|tracked| match &tracked.shipment {
             ShipmentId::Subject(subject) => subject == shipment,
