@@ -1,6 +1,5 @@
 //! Proposes the next number of a series of documents, such as `SO-2026-0007`.
 
-use super::rows::newest_created_by;
 use crate::local::drafts;
 use crate::open_ledger::Workspace;
 use crate::records::subjects::{created_subjects, parse_payload};
@@ -19,18 +18,20 @@ pub fn next_number(workspace: &Workspace, subject_type: &str, prefix: &str) -> R
 pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Result<String> {
     let (stem, digits) = split_counter(last);
     let us = workspace.party();
-    let rows = newest_created_by(workspace, subject_type, &us)?;
+    let highest = workspace
+        .node
+        .with_confirmed(|tables| tables.highest_numbers(subject_type, &us, stem))?;
     let drafts = drafts::unsigned(workspace)?;
     let drafted = drafts
         .iter()
         .filter_map(|draft| draft.form["values"]["number"].as_str());
     let unconfirmed = unconfirmed_numbers(workspace, subject_type)?;
-    let numbers = rows.iter().map(|row| row.number.as_str()).chain(drafted).chain([last]);
+    let numbers = highest.iter().map(String::as_str).chain(drafted).chain([last]);
     let numbers = numbers.chain(unconfirmed.iter().map(String::as_str));
     let in_series = numbers.map(split_counter).filter(|(other, _)| *other == stem);
     let counters = in_series.filter_map(|(_, counter)| counter.parse::<u64>().ok());
     let mut counter = counters.max().unwrap_or_default();
-    // The rows are only the newest.
+    // The tables may lag behind the ledger.
     loop {
         counter += 1;
         let number = format!("{stem}{counter:0width$}", width = digits.len());

@@ -1,14 +1,17 @@
 //! Lists and finds firms. A partner that is linked to a member counts as that member.
 
 use super::namesakes::Namesakes;
+use super::numbering::split_counter;
 use super::party_types::{PartyChoice, PartyChoices};
 use super::{names, views};
 use crate::open_ledger::Workspace;
+use crate::read_model;
 use base::convert::parse_subject;
 use base::error::Result;
 use formats::spelling::spelling_key;
 use ledger::{Party, Subject};
 use node::{NodeError, RowQuery, Tables};
+use std::collections::BTreeSet;
 use systems::State;
 use systems::parties::sealed::neutral_name;
 use systems::parties::view::PartyView;
@@ -44,30 +47,20 @@ pub fn all(workspace: &Workspace, only_members: bool) -> Result<Vec<PartyView>> 
 /// The firms that match a text. A did:key or subject finds just its firm, even if that is archived.
 pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Result<PartyChoices> {
     let text = text.trim();
-    let mut query = active_firms(with_key && text.is_empty());
-    if let Some(subject) = named_subject(text) {
-        query.among = Some(vec![subject.to_string()]);
-        query.chip.clear();
-    } else if text.is_empty() {
-        query.limit = MAX_CHOICES;
-    } else {
-        text.clone_into(&mut query.text);
+    let (mut rows, mut more, mut seen) = (Vec::new(), false, BTreeSet::new());
+    for query in choice_queries(workspace, text, with_key)? {
+        let page = read_model::rows(workspace, &query)?;
+        more |= page.total > query.limit;
+        rows.extend(page.rows.into_iter().filter(|row| seen.insert(row.subject.clone())));
     }
-    let us = workspace.party();
-    let read = workspace
-        .node
-        .with_outbox(|tables| Ok((tables.rows(&query)?, next_number(tables, &us)?)));
-    let (mut page, next_number) = read?;
     // A light desktop has no row for an unlisted member, whose key the user may still know.
-    if let (true, Ok(member)) = (page.rows.is_empty(), text.parse::<Party>()) {
-        page.rows.push(names::row(workspace, &Subject::party(&member))?);
+    if let (true, Ok(member)) = (rows.is_empty(), text.parse::<Party>()) {
+        rows.push(names::row(workspace, &Subject::party(&member))?);
     }
-    let mut more = page.total > query.limit;
-    let key = spelling_key(text);
-    page.rows
-        .sort_by_cached_key(|row| !spellings(row).any(|name| spelling_key(name) == key));
+    let (key, us) = (spelling_key(text), workspace.party());
+    rows.sort_by_cached_key(|row| !spellings(row).any(|name| spelling_key(name) == key));
     let mut choices: Vec<PartyChoice> = Vec::new();
-    for row in page.rows {
+    for row in rows {
         let choice = choice_of(workspace, row)?;
         if with_key && choice.number.is_some() {
             continue;
@@ -88,8 +81,39 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
     Ok(PartyChoices {
         choices,
         more,
-        next_number,
+        next_number: workspace.node.with_outbox(|tables| next_number(tables, &us))?,
     })
+}
+
+/// The queries that fill a picker. An exact name or number has its own, since any number of firms may sort before it.
+fn choice_queries(workspace: &Workspace, text: &str, with_key: bool) -> Result<Vec<RowQuery>> {
+    let page = |only_members: bool, text: &str, among: Option<Vec<String>>| RowQuery {
+        text: text.to_owned(),
+        among,
+        limit: MAX_CHOICES,
+        ..active_firms(only_members)
+    };
+    if let Some(subject) = named_subject(text) {
+        let mut only = page(false, "", Some(vec![subject.to_string()]));
+        only.chip.clear();
+        return Ok(vec![only]);
+    }
+    let mut queries = vec![page(with_key, text, None)];
+    if text.is_empty() {
+        return Ok(queries);
+    }
+    if with_key {
+        let linked = workspace.node.with_confirmed(|tables| tables.linked_partners(None))?;
+        queries.push(page(false, text, Some(linked.iter().map(Subject::to_string).collect())));
+    }
+    let named = workspace.node.with_outbox(|tables| tables.firms_named(text))?;
+    let mut numbered = page(false, "", None);
+    numbered.filter.numbers = Some(vec![text.to_owned()]);
+    queries.extend([
+        numbered,
+        page(false, "", Some(named.into_iter().map(|row| row.subject).collect())),
+    ]);
+    Ok(queries)
 }
 
 fn named_subject(text: &str) -> Option<Subject> {
@@ -151,37 +175,19 @@ fn linked_member(workspace: &Workspace, partner: &Subject) -> Result<Option<Part
 
 /// Our partners that are linked to a member.
 pub fn our_partners_linked_to(workspace: &Workspace, member: &Party) -> Result<Vec<Subject>> {
-    let ours = RowQuery {
-        type_filter: vec!["partner".to_owned()],
-        by: workspace.party().to_string(),
-        limit: u32::MAX,
-        ..RowQuery::default()
-    };
-    let mut linked = Vec::new();
-    for row in workspace.node.rows(&ours)?.rows {
-        let partner = parse_subject(&row.subject)?;
-        if linked_member(workspace, &partner)? == Some(*member) {
-            linked.push(partner);
-        }
-    }
+    let mut linked = workspace
+        .node
+        .with_confirmed(|tables| tables.linked_partners(Some(member)))?;
+    linked.retain(|partner| partner.owner() == Some(workspace.party()));
     Ok(linked)
 }
 
 fn next_number(tables: &Tables<'_>, us: &Party) -> Result<String, NodeError> {
-    let mut ours = RowQuery {
-        type_filter: vec!["partner".to_owned()],
-        by: us.to_string(),
-        ..RowQuery::default()
-    };
-    let mut counter = tables.rows(&ours)?.total;
-    loop {
-        counter += 1;
-        let number = format!("P-{counter:04}");
-        ours.filter.numbers = Some(vec![number.clone()]);
-        if tables.rows(&ours)?.total == 0 {
-            return Ok(number);
-        }
-    }
+    let highest = tables.highest_numbers("partner", us, "P-")?;
+    let counters = highest
+        .iter()
+        .filter_map(|number| split_counter(number).1.parse::<u64>().ok());
+    Ok(format!("P-{:04}", counters.max().unwrap_or_default() + 1))
 }
 
 /// Widens a filter for a member's shipments to those that name a partner that is linked to it.
@@ -192,26 +198,9 @@ pub fn include_linked_partners(workspace: &Workspace, query: &mut RowQuery) -> R
     let Some(member) = firm.owner().filter(|owner| Subject::party(owner) == firm) else {
         return Ok(());
     };
-    let every = |subject_type: &str| RowQuery {
-        type_filter: vec![subject_type.to_owned()],
-        limit: u32::MAX,
-        ..RowQuery::default()
-    };
-    let mut linked = Vec::new();
-    for row in workspace.node.rows(&every("partner"))?.rows {
-        if linked_member(workspace, &parse_subject(&row.subject)?)? == Some(member) {
-            linked.push(row.subject);
-        }
-    }
-    if linked.is_empty() {
-        return Ok(());
-    }
-    let (mut of_firm, mut shipments) = (every("shipment"), Vec::new());
-    for subject in linked.into_iter().chain(query.filter.party.take()) {
-        of_firm.filter.party = Some(subject);
-        let page = workspace.node.with_outbox(|tables| tables.rows(&of_firm))?;
-        shipments.extend(page.rows.into_iter().map(|row| row.subject));
-    }
-    query.among = Some(shipments);
+    let linked = workspace
+        .node
+        .with_confirmed(|tables| tables.linked_partners(Some(&member)))?;
+    query.party_aliases = linked.iter().map(Subject::to_string).collect();
     Ok(())
 }
