@@ -29,14 +29,12 @@ use workspace::signing::types::SigningEffect;
 const MAX_FORWARDED: usize = 48;
 /// The private fields that are forwarded.
 const FORWARDED_FIELDS: [&str; 3] = ["prices", "amount", "note"];
-/// Maximum entries listed, newest first.
-const MAX_ENTRIES: usize = 500;
 
 /// The entries of our credit file that count against us.
 pub(crate) fn contestable_entries(workspace: &Workspace) -> Result<Vec<ContestableEntry>> {
     let entries = (workspace.node).adverse_entries(&workspace.party(), workspace.clock.now())?;
     let mut lines = Vec::new();
-    for entry in entries.into_iter().take(MAX_ENTRIES) {
+    for entry in entries {
         let (contract, arbitrator) = Lookups::run(|lookups| arbitrator_of(workspace, lookups, &entry.about))?.unzip();
         lines.push(ContestableEntry {
             number: Row::from_subject(&entry.about).number,

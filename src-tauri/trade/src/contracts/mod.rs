@@ -4,6 +4,7 @@ mod actions;
 mod amendments;
 pub mod calls;
 mod clauses;
+mod derive;
 mod disputes;
 mod earlier;
 pub mod pdf;
@@ -23,6 +24,7 @@ use systems::{Payload, RuleSet};
 use workspace::hooks::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::types::SigningEffect;
 
@@ -30,6 +32,14 @@ use workspace::signing::types::SigningEffect;
 pub struct Contracts;
 
 impl BusinessSystem for Contracts {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["contract", "dispute"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        derive::declare_moments(derivation)
+    }
+
     fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
         match view {
             View::Dispute(view) => disputes::complete_view(workspace, view),

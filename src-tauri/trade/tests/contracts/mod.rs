@@ -3,6 +3,7 @@
 mod dispute;
 
 use crate::lifecycle::app::App;
+use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role};
 use base::convert;
 use goods::verify;
@@ -223,6 +224,22 @@ fn contract_runs_from_offer_to_settled_claim() {
         &none,
     );
     assert!(deal.home_codes(seller, "now").is_empty());
+}
+
+#[test]
+fn home_follows_a_growing_penalty_to_its_cap() {
+    let deal = ContractFixture::new();
+    deal.offer();
+    deal.accept();
+    assert_eq!(deal.home_codes(&deal.buyer, "watch"), ["claim-growing"]);
+    let workspace = deal.app.workspace().unwrap();
+    for days in [1, 1, 20] {
+        let before = model_rows(&deal.app);
+        workspace.set_clock(workspace.clock.now().plus_millis(days * 24 * 60 * 60 * 1000));
+        assert_ne!(model_rows(&deal.app), before);
+        assert_equals_rebuilt(&deal.app);
+    }
+    assert_eq!(deal.home_codes(&deal.buyer, "now"), ["claim-possible"; 2]);
 }
 
 #[test]
