@@ -25,7 +25,7 @@ use shipping::logistics;
 use shipping::tracking::problems;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use trade::{billing, buyers, marketplace};
+use trade::billing;
 use workspace::hooks::home_entries::{entry_with_party, home_entry, read_or_mark};
 use workspace::hooks::home_types::{Home, HomeEntry};
 use workspace::local::drafts;
@@ -67,11 +67,9 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         logistics::home::add_entries(workspace, now, home),
         logistics::outlook::add_home_entries(workspace, now, home),
         billing::add_home_entries(workspace, home),
-        buyers::add_home_entries(workspace, home),
         lending::add_home_entries(workspace, home),
         supply_chain::home::add_entries(workspace, home),
         published::add_home_entries(workspace, home),
-        marketplace::home::warning_entries(workspace, now).map(|entries| home.watch.extend(entries)),
         decisions::add_home_entries(workspace, home),
         conformity::add_home_entries(workspace, home),
         receipts::add_home_entries(workspace, home),

@@ -2,12 +2,10 @@
 
 pub mod calls;
 mod comparison;
-mod home;
+pub(crate) mod derive;
 mod statements;
 mod tenders;
 pub mod types;
-
-pub use home::add_home_entries;
 
 use comparison::export;
 use statements::{opinions, pledge_totals};

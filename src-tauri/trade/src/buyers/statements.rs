@@ -1,19 +1,17 @@
 //! Gets the tally of opinions and the totals of a group order, and keeps the last of each for use offline.
 
+use super::derive::{PURCHASE, purchase_key};
 use super::tenders;
 use super::types::OpinionsPage;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use ledger::{Party, Subject};
+use ledger::Subject;
 use node::MarketStatement;
 use serde_json::json;
-use systems::credit::records::credit_file;
 use systems::marketplace::records::{OpinionStance, opinion_subject};
 use systems::marketplace::view::PledgeTotals;
-use systems::{KindId, Payload, RuleSet, State};
+use systems::{RuleSet, State};
 use workspace::open_ledger::Workspace;
-use workspace::reads::Lookups;
-use workspace::records::subjects::parse_payload;
 
 /// The local store's namespace; its keys are the subjects that statements are about.
 const NAMESPACE: &str = "market-statements";
@@ -50,6 +48,7 @@ pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<Option<Opin
     }
     let own = workspace.pending_state(&opinion_subject(&workspace.party(), &about)?)?;
     let (statement, current) = statement(workspace, &about)?;
+    let purchase = PURCHASE.first(workspace, &purchase_key(&seller, product.map(Subject::as_str)))?;
     Ok(Some(OpinionsPage {
         tally: match statement {
             Some(MarketStatement::Opinions(tally)) => Some(*tally),
@@ -60,36 +59,8 @@ pub(crate) fn opinions(workspace: &Workspace, about: &str) -> Result<Option<Opin
             Some(State::Opinion(own)) if own.stance != OpinionStance::Withdraw => Some(own.stance),
             _ => None,
         },
-        order: newest_purchase(workspace, &seller, product)?.map(|order| order.to_string()),
+        order: purchase.map(|order| order.to_string()),
     }))
-}
-
-/// Our newest order under which we have received goods of the seller, or that product. Our credit file holds all our
-/// goods receipts, however old.
-fn newest_purchase(workspace: &Workspace, seller: &Party, product: Option<&Subject>) -> Result<Option<Subject>> {
-    let (us, theirs) = (workspace.party(), credit_file(seller));
-    if us == *seller {
-        return Ok(None);
-    }
-    let receipts = workspace
-        .node
-        .history_of_kinds(&credit_file(&us), &[KindId::GoodsReceived])?;
-
-    let records = receipts.iter().rev().map(|stored| &stored.record);
-    for record in records.filter(|record| record.subjects().contains(&theirs)) {
-        let Some(Payload::GoodsReceived(receipt)) = parse_payload(record) else {
-            continue;
-        };
-        let state = Lookups::run(|lookups| {
-            let lookup = |subject: &Subject| lookups.value(workspace.try_state(subject));
-            lookup(&receipt.order).and_then(|state| systems::parts::whole_state(&state, &lookup))
-        })?;
-        let order = state.as_deref().and_then(State::order);
-        if order.is_some_and(|order| order.proves_purchase(&us, seller, product)) {
-            return Ok(Some(receipt.order));
-        }
-    }
-    Ok(None)
 }
 
 /// The totals of a group order: the last known ones if the validators give none now.

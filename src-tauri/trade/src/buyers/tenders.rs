@@ -1,5 +1,6 @@
 //! Finds the orders that answer a tender, and builds the records of its steps.
 
+use super::derive::{PLEDGED_TO, QUOTED_FOR, request_key};
 use super::types::{TenderOrder, TenderStep};
 use crate::sales::order::order_changes;
 use crate::sales::query::order_sheet;
@@ -9,22 +10,19 @@ use crate::sales::types::{
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Party, Subject, Time};
-use std::collections::BTreeSet;
 use systems::marketplace::records::{Declined, Enquired, Line, TenderClosed};
 use systems::marketplace::state::OrderStage;
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::shared::money::{Bps, Money};
 use systems::view::TenderView;
 use systems::{Payload, State};
-use workspace::hooks::home_entries::MAX_OPEN_SUBJECTS;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::query::{names, numbering, rows};
-use workspace::reads::{Lookups, if_here};
+use workspace::query::{names, numbering};
+use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
-use workspace::records::subjects::{creating_record, parse_payload};
 use workspace::signing::review::review_changes;
 use workspace::signing::types::Review;
 
@@ -45,32 +43,6 @@ fn group_of(workspace: &Workspace, tender: &Subject) -> Result<Option<(Party, Su
     })
 }
 
-/// Our open and our newest orders whose buyer and seller `is_wanted` accepts. It also gets the order's creator.
-fn own_orders(workspace: &Workspace, is_wanted: impl Fn(Party, Party, Party) -> bool) -> Result<Vec<Subject>> {
-    let open = rows::open(workspace, &["order"], MAX_OPEN_SUBJECTS)?.rows;
-    let newest = rows::newest_with_outbox(workspace, &["order"], "all", MAX_OPEN_SUBJECTS)?;
-    let subjects = open.iter().chain(&newest).map(|row| parse_subject(&row.subject));
-    let mut subjects = subjects.collect::<Result<BTreeSet<Subject>>>()?;
-    let (pending, us) = (PendingView::new(workspace), workspace.party());
-    Lookups::run(|lookups| {
-        subjects.retain(|subject| {
-            let state = lookups.value(pending.try_state(subject));
-            let sides = state
-                .as_deref()
-                .and_then(State::order)
-                .map(|order| (order.buyer, order.seller));
-            matches!((sides, subject.owner()), (Some((PartyRef::Party(buyer), PartyRef::Party(seller))), Some(creator))
-            if (us == *buyer || us == *seller) && is_wanted(*buyer, *seller, creator))
-        });
-    })?;
-    Ok(subjects.into_iter().collect())
-}
-
-/// Whether the record that created an order pledges it to this tender.
-fn is_pledge_to(first: Option<&ledger::Record>, tender: &Subject) -> bool {
-    matches!(first.and_then(parse_payload), Some(Payload::Enquired(first)) if first.group.as_ref() == Some(tender))
-}
-
 /// The quotations or pledges of a tender of which we are a side. A quotation names the tender as its reference, which
 /// is sealed, so not even validators know which it answers.
 pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderOrder>> {
@@ -81,16 +53,14 @@ pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderO
             let pledges = workspace.node.pledges(&tender)?;
             pledges.into_iter().map(|pledge| pledge.order).collect()
         }
-        Some((theirs, _)) => {
-            let mut ours = own_orders(workspace, |_, seller, creator| seller == *theirs && creator == us)?;
-            Lookups::run(|lookups| {
-                ours.retain(|order| is_pledge_to(lookups.value(creating_record(workspace, order)).as_ref(), &tender));
-            })?;
+        _ => {
+            let mut ours = match tender.owner().filter(|_| group.is_none()) {
+                Some(buyer) => QUOTED_FOR.subjects(workspace, &request_key(&buyer, &view.terms.number))?,
+                None => PLEDGED_TO.subjects(workspace, tender.as_str())?,
+            };
+            ours.sort();
             ours
         }
-        None => own_orders(workspace, |buyer, seller, creator| {
-            Some(buyer) == tender.owner() && creator == seller
-        })?,
     };
     let mut found = Vec::new();
     for subject in subjects {
@@ -98,22 +68,19 @@ pub(crate) fn orders(workspace: &Workspace, subject: &str) -> Result<Vec<TenderO
         let (Some(sheet), Some(firm)) = (if_here(order_sheet(workspace, &subject))?, subject.owner()) else {
             continue;
         };
-        let reference = sheet.terms.reference.as_deref().unwrap_or_default();
-        if group.is_some() || reference.trim().eq_ignore_ascii_case(view.terms.number.trim()) {
-            found.push(TenderOrder {
-                subject: subject.to_string(),
-                number: sheet.view.number.clone(),
-                firm: names::display_name(workspace, &PartyRef::Party(firm))?,
-                stage: sheet.view.stage,
-                delivery: sheet.view.delivery.clone(),
-                until: sheet.view.until.clone(),
-                over: sheet.view.over,
-                sheet,
-            });
-        }
+        found.push(TenderOrder {
+            subject: subject.to_string(),
+            number: sheet.view.number.clone(),
+            firm: names::display_name(workspace, &PartyRef::Party(firm))?,
+            stage: sheet.view.stage,
+            delivery: sheet.view.delivery.clone(),
+            until: sheet.view.until.clone(),
+            over: sheet.view.over,
+            sheet,
+        });
     }
     if group.is_none() {
-        found.sort_by_key(|one| one.sheet.total.clone().map(|total| (total.currency, total.amount)));
+        found.sort_by_key(|answer| answer.sheet.total.clone().map(|total| (total.currency, total.amount)));
     }
     Ok(found)
 }
@@ -157,15 +124,15 @@ pub(crate) fn review(workspace: &Workspace, subject: &str, step: TenderStep) -> 
             let orders = orders(workspace, subject)?;
             let is_awarded = orders
                 .iter()
-                .any(|one| matches!(one.stage, OrderStage::Ordered | OrderStage::Agreed));
-            let is_declined = |one: &&TenderOrder| match one.stage {
+                .any(|answer| matches!(answer.stage, OrderStage::Ordered | OrderStage::Agreed));
+            let is_declined = |answer: &&TenderOrder| match answer.stage {
                 OrderStage::Enquired => is_seller,
                 OrderStage::Quoted => is_awarded && group.is_none(),
                 _ => false,
             };
             let mut changes = vec![close];
-            for one in orders.iter().filter(is_declined) {
-                let order = parse_subject(&one.subject)?;
+            for answer in orders.iter().filter(is_declined) {
+                let order = parse_subject(&answer.subject)?;
                 changes.push(plain(Payload::OrderDeclined(Declined { order })));
             }
             changes

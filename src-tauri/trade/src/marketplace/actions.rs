@@ -1,21 +1,19 @@
 //! The available and pending actions on listings, certificates, reviews, orders and invoices. Actions that a side can
 //! never take are omitted.
 
+use super::derive::RECEIVED_PRODUCT;
+use super::unbilled::{lacks_first_invoice, millionths};
 use crate::packing;
-use base::convert::parse_subject;
-use base::error::Result;
 use ledger::{Party, Subject};
 use systems::marketplace::state::OrderStage;
 use systems::marketplace::view::{InvoiceStatus, ReturnStatus};
-use systems::shared::goods::{PartyRef, Quantity};
+use systems::shared::goods::PartyRef;
 use systems::supply_chain::view::ProductView;
 use systems::view::{CertificateView, InvoiceView, ListingView, OrderView, ReviewView};
 use systems::{KindId, RuleSet};
 use workspace::hooks::system::{AvailableAction, PendingAction, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::rows::{MAX_ROWS_SCANNED, newest_rows};
-use workspace::reads::Lookups;
 
 /// Whether `us` acts for `side`: it is that side, or it is the other side and `side` is a partner without a key.
 fn acts_for(us: &Party, side: &PartyRef, other: &PartyRef) -> bool {
@@ -62,10 +60,6 @@ fn negotiation_actions(view: &OrderView, buys: bool, sells: bool) -> Vec<Availab
     }
     actions.push((KindId::OrderDeclined, None));
     actions
-}
-
-fn millionths(quantity: &Quantity) -> i64 {
-    quantity.millionths().unwrap_or_default()
 }
 
 fn is_open(status: ReturnStatus) -> bool {
@@ -180,7 +174,10 @@ fn pending_action(kind: KindId, by: &PartyRef, to: &PartyRef, until: Option<&Str
 pub(crate) fn order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     let (buyer, seller, until) = (&view.buyer, &view.seller, view.until.as_ref());
     match view.stage {
-        OrderStage::Enquired => vec![pending_action(KindId::Quoted, seller, buyer, None)],
+        // The task of a pledge depends on its group order; see `buyers::derive`.
+        OrderStage::Enquired if view.answered_with.is_none() => {
+            vec![pending_action(KindId::Quoted, seller, buyer, None)]
+        }
         // The order of a partner without a key arrives by other means.
         OrderStage::Quoted if !view.over && is_keyless(buyer) => vec![PendingAction {
             kind: KindId::Ordered,
@@ -210,7 +207,7 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
     if view.shipments.iter().any(|sent| sent.to_count) && matches!(buyer, PartyRef::Party(_)) {
         pending.push(pending_action(KindId::GoodsReceived, buyer, seller, None));
     }
-    if is_unbilled(view) {
+    if lacks_first_invoice(view) {
         pending.push(pending_action(KindId::Invoiced, seller, buyer, None));
     }
     for goods_return in &view.returns {
@@ -224,17 +221,6 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
         }
     }
     pending
-}
-
-/// Whether the buyer has received and retained goods but no invoice exists. Any invoice clears this, whatever it
-/// covers.
-fn is_unbilled(view: &OrderView) -> bool {
-    let retains_goods = view.lines.iter().any(|line| {
-        // Rejected goods are usually also returned, so do not count them twice.
-        let gone = millionths(&line.rejected).max(millionths(&line.returned));
-        millionths(&line.received) > gone
-    });
-    retains_goods && view.invoices.is_empty() && matches!(view.seller, PartyRef::Party(_))
 }
 
 /// The pending actions on an invoice. A disputed invoice has none: the parties must settle it between them.
@@ -275,31 +261,14 @@ pub(crate) fn listing_actions(viewer: &Viewer<'_>, view: &ListingView) -> Vec<Av
     if view.on_offer {
         actions.extend([(KindId::Ordered, None), (KindId::Enquired, None)]);
     }
-    if lookups.value(has_received_product(workspace, view, us).map(Some)) == Some(true) {
+    if lookups
+        .value(RECEIVED_PRODUCT.first(workspace, &view.product))
+        .is_some()
+    {
         actions.push((KindId::Reviewed, None));
     }
     actions.push((KindId::Certified, None));
     actions
-}
-
-/// Whether `us` has confirmed receipt of the listed product.
-fn has_received_product(workspace: &Workspace, view: &ListingView, us: &Party) -> Result<bool> {
-    for row in newest_rows(workspace, &["order"], "all", MAX_ROWS_SCANNED)? {
-        let entry = workspace.node.entry(&parse_subject(&row.subject)?)?;
-        let state = Lookups::run(|lookups| {
-            let lookup = |part: &Subject| lookups.value(workspace.try_state(part));
-            systems::parts::whole_state(&entry?.state, &lookup)
-        })?;
-        let received = state.as_ref().and_then(|state| state.order()).is_some_and(|order| {
-            let mut lines = order.lines.iter().zip(order.received_amounts);
-            *order.buyer == PartyRef::Party(*us)
-                && lines.any(|(line, received)| *received > 0 && line.product.as_str() == view.product)
-        });
-        if received {
-            return Ok(true);
-        }
-    }
-    Ok(false)
 }
 
 /// The actions available to `us` on a certificate.

@@ -6,22 +6,29 @@ mod buyers;
 pub mod calls;
 mod cargo;
 pub mod dates;
-pub mod home;
+mod derive;
 mod pictures;
 mod rejected_billing;
 mod sign_preview;
 mod types;
+mod unbilled;
 pub mod unread_amount;
 
 use crate::billing::query::bank::attach_account;
+use crate::sales::facts;
 use crate::sales::types::CustomerTerms;
+use base::convert::parse_subject;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject};
 use systems::Payload;
+use systems::view::Row;
 use unread_amount::{incomplete_balance_warning, unread_amount_error};
 use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
+use workspace::query::list_types::TradeFacts;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::{Details as _, DetailsReader};
 use workspace::signing::types::SigningEffect;
@@ -30,9 +37,28 @@ use workspace::signing::types::SigningEffect;
 pub struct Marketplace;
 
 impl BusinessSystem for Marketplace {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["order", "listing", "certificate", "opinion", "tender"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        derive::subject(derivation)
+    }
+
+    fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
+        match row.r#type.as_str() {
+            "order" => facts::read(pending, &parse_subject(&row.subject)?, row).map(Some),
+            _ => Ok(None),
+        }
+    }
+
     fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
         match view {
-            View::Order(order) => cargo::fill_packed_quantities(workspace, order),
+            View::Order(order) => {
+                // On its own page a pledge awaits a price like any enquiry.
+                order.answered_with = None;
+                cargo::fill_packed_quantities(workspace, order)
+            }
             _ => Ok(()),
         }
     }

@@ -1,12 +1,12 @@
 //! Prefills documents from a customer's terms, remembers those of its first order, and keeps the price lists.
 
+use super::derive::OWN_SALE;
 use super::order::{load_order, number_prefix, order_changes, other_side};
 use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
 use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
 use super::types::{
     CustomerTerms, MAX_AMOUNT, NamedAddress, OrderDraft, OrderInput, OrderPurpose, PriceList, PriceLists,
 };
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 use std::collections::BTreeMap;
@@ -14,7 +14,6 @@ use systems::RuleSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
 use workspace::open_ledger::Workspace;
-use workspace::query::rows::newest_created_by;
 use workspace::query::{names, numbering};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change};
@@ -52,15 +51,11 @@ const fn is_sale(purpose: OrderPurpose) -> bool {
 
 /// The currency of our last sale, and its Incoterm if that names a place at our end.
 fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
-    let us = workspace.party();
     let mut terms = CustomerTerms::default();
-    let Some(row) = newest_created_by(workspace, "order", &us)?.into_iter().next() else {
+    let Some(last) = OWN_SALE.first(workspace, "")? else {
         return Ok(terms);
     };
-    let order = load_order(workspace, &parse_subject(&row.subject)?)?;
-    if order.seller != PartyRef::Party(us) {
-        return Ok(terms);
-    }
+    let order = load_order(workspace, &last)?;
     if let Some(record) = order.prices.and_then(|record| record.parse().ok()) {
         let (prices, _) = prices_and_terms(workspace, &record, order.lines.len())?;
         terms.currency = prices.map(|prices| prices.currency);

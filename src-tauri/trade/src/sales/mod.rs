@@ -2,6 +2,8 @@
 
 pub mod calls;
 mod customers;
+pub(crate) mod derive;
+pub mod facts;
 pub mod order;
 pub mod query;
 pub mod terms;

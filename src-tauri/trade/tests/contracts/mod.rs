@@ -235,7 +235,7 @@ fn home_follows_a_growing_penalty_to_its_cap() {
     let workspace = deal.app.workspace().unwrap();
     for days in [1, 1, 20] {
         let before = model_rows(&deal.app);
-        workspace.set_clock(workspace.clock.now().plus_millis(days * 24 * 60 * 60 * 1000));
+        workspace.set_clock(deal.in_days(days).parse().unwrap());
         assert_ne!(model_rows(&deal.app), before);
         assert_equals_rebuilt(&deal.app);
     }

@@ -1,5 +1,7 @@
 //! Tests of listings and trades.
 
+mod crowded;
+mod deliveries;
 mod listings;
 mod notes;
 mod quotation;

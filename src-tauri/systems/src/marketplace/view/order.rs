@@ -68,6 +68,10 @@ pub struct OrderView {
     pub returns: Vec<ReturnView>,
     /// Its invoices, oldest first.
     pub invoices: Vec<InvoiceView>,
+    /// The group order with whose other pledges it is answered.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub answered_with: Option<Subject>,
 }
 
 /// An order line.
@@ -209,6 +213,10 @@ pub fn order_view(subject: &Subject, entry: &Entry, committed: &[CommittedRecord
         withdrawal_until: order.withdrawal_until().map(|until| until.to_string()),
         returns: return_views(order, committed),
         invoices: invoice_views(committed, now).collect(),
+        answered_with: committed.first().and_then(|first| match first.payload {
+            Payload::Enquired(enquiry) => enquiry.group.clone(),
+            _ => None,
+        }),
     })
 }
 

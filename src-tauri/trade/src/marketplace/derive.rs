@@ -1,0 +1,104 @@
+//! Derives the marketplace's subjects. Its own tasks are expiring certificates, claims that their evidence no longer
+//! supports, and deliveries that earlier invoices do not cover.
+
+use super::unbilled::has_unbilled_shipment;
+use crate::{buyers, sales};
+use base::error::Result;
+use ledger::Subject;
+use systems::marketplace::state::{CertificateState, ListingState};
+use systems::marketplace::view::{ClaimStatus, evaluate_claims};
+use systems::shared::goods::PartyRef;
+use systems::{KindId, State};
+use workspace::hooks::home_entries::{entry_with_party, home_entry};
+use workspace::hooks::system::HomeColumn;
+use workspace::query::names::display_name;
+use workspace::query::view_types::View;
+use workspace::read_model::{Derivation, Role};
+use workspace::reads::Lookups;
+
+/// Our purchases, by each product of which we have received some.
+pub(super) const RECEIVED_PRODUCT: Role = Role::new("received-product", &["order"]);
+
+/// A certificate is flagged for 90 days before and after it expires.
+const EXPIRY_WARNING_MILLIS: i64 = 90 * 24 * 60 * 60 * 1000;
+
+pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
+    match derivation.subject.type_name() {
+        "order" => return order(derivation),
+        "listing" if !derivation.is_ours() => return Ok(()),
+        "opinion" | "tender" if !derivation.is_open() => return Ok(()),
+        _ => {}
+    }
+    match derivation.pending.signed_state(derivation.subject)?.as_deref() {
+        Some(State::Certificate(state)) => certificate(derivation, state),
+        Some(State::Listing(state)) if state.is_on_offer() => listing(derivation, state)?,
+        Some(State::Opinion(state)) => buyers::derive::opinion(derivation, state)?,
+        Some(State::Tender(state)) => buyers::derive::tender(derivation, state)?,
+        _ => {}
+    }
+    Ok(())
+}
+
+fn order(derivation: &Derivation<'_>) -> Result<()> {
+    let reference = sales::derive::order(derivation)?;
+    let Some(View::Order(view)) = derivation.view()? else {
+        return Ok(());
+    };
+    buyers::derive::order(derivation, view, reference.as_deref())?;
+    let us = PartyRef::Party(derivation.workspace.party());
+    for line in view
+        .lines
+        .iter()
+        .filter(|line| view.buyer == us && line.received.value > 0)
+    {
+        derivation.relate(RECEIVED_PRODUCT, &line.product);
+    }
+    if view.seller == us && has_unbilled_shipment(derivation.pending, derivation.subject, view)? {
+        let buyer = display_name(derivation.workspace, &view.buyer)?;
+        let mut entry = entry_with_party("answer-owed", derivation.row, None, buyer);
+        entry
+            .values
+            .insert("kind".to_owned(), KindId::Invoiced.name().to_owned());
+        derivation.add_task(HomeColumn::Now, entry);
+    }
+    Ok(())
+}
+
+fn certificate(derivation: &Derivation<'_>, state: &CertificateState) {
+    let (holder, end) = (state.links.first().and_then(Subject::owner), state.valid_until);
+    if holder == Some(derivation.workspace.party())
+        && !derivation.is_ours()
+        && !state.revoked
+        && derivation.is_past(end.plus_millis(-EXPIRY_WARNING_MILLIS))
+        && !derivation.is_past(end.plus_millis(EXPIRY_WARNING_MILLIS))
+    {
+        derivation.add_task(
+            HomeColumn::Watch,
+            home_entry("cover-ending", None, Some(end.to_string()), &[]),
+        );
+    }
+}
+
+fn listing(derivation: &Derivation<'_>, state: &ListingState) -> Result<()> {
+    let claims = Lookups::run(|lookups| {
+        let lookup = |subject: &Subject| lookups.value(derivation.pending.try_state(subject));
+        evaluate_claims(derivation.subject, state, derivation.workspace.clock.now(), &lookup)
+    })?;
+    derivation.expire_after_each(claims.iter().filter_map(|claim| claim.until.as_ref()));
+    let lost = claims.iter().filter(|claim| is_unsupported(claim.standing)).count();
+    if lost > 0 {
+        derivation.add_task(
+            HomeColumn::Watch,
+            home_entry("claims-lost", None, None, &[("count", lost.to_string())]),
+        );
+    }
+    Ok(())
+}
+
+/// Whether the claim's evidence has lapsed or contradicts it.
+const fn is_unsupported(claim_status: ClaimStatus) -> bool {
+    matches!(
+        claim_status,
+        ClaimStatus::Expired | ClaimStatus::Revoked | ClaimStatus::Contradicted
+    )
+}

@@ -1,0 +1,81 @@
+//! Finds goods that the buyer has and that no invoice bills.
+
+use crate::billing::query::book::OrderBook;
+use crate::packing::query::shipped_of;
+use base::error::Result;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::marketplace::view::{OrderLineView, OrderShipmentView};
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::view::OrderView;
+use workspace::query::pending::PendingView;
+
+pub(super) fn millionths(quantity: &Quantity) -> i64 {
+    quantity.millionths().unwrap_or_default()
+}
+
+/// Rejected goods are usually also returned, so they are not deducted twice.
+fn retained(line: &OrderLineView) -> i64 {
+    millionths(&line.received) - millionths(&line.rejected).max(millionths(&line.returned))
+}
+
+/// A buyer without a key signs no goods receipt, so the arrival counts.
+const fn is_delivered_uncounted(view: &OrderView, shipment: &OrderShipmentView) -> bool {
+    matches!(view.buyer, PartyRef::Partner(_)) && shipment.arrived.is_some() && !shipment.counted
+}
+
+/// Whether the buyer has goods and there is no invoice at all.
+pub(super) fn lacks_first_invoice(view: &OrderView) -> bool {
+    let has_goods = view.lines.iter().any(|line| retained(line) > 0)
+        || view
+            .shipments
+            .iter()
+            .any(|shipment| is_delivered_uncounted(view, shipment));
+    has_goods && view.invoices.is_empty() && matches!(view.seller, PartyRef::Party(_))
+}
+
+/// Whether the invoices of an order leave out a delivered shipment. One that states no lines may cover anything.
+pub(super) fn has_unbilled_shipment(pending: &PendingView<'_>, order: &Subject, view: &OrderView) -> Result<bool> {
+    if view.invoices.is_empty() || view.shipments.len() < 2 {
+        return Ok(false);
+    }
+    let book = OrderBook::read(pending, order)?;
+    let (mut named, mut quantities) = (BTreeSet::new(), BTreeMap::<&str, i64>::new());
+    for sheet in &book.invoices {
+        let Some(billed) = &sheet.billed else { return Ok(false) };
+        // Also of a cancelled invoice: the seller may have waived it.
+        named.insert(billed.shipment.as_deref());
+        for line in billed.lines.iter().filter(|_| !sheet.cancelled) {
+            let sum = quantities.entry(&line.product).or_default();
+            *sum = sum.saturating_add(millionths(&line.quantity));
+        }
+    }
+    let invoiced = |line: &OrderLineView| quantities.get(line.product.as_str()).copied().unwrap_or_default();
+    let is_left_out = |shipment: &OrderShipmentView| {
+        (shipment.counted || is_delivered_uncounted(view, shipment))
+            && !named.contains(&Some(shipment.subject.as_str()))
+    };
+    // Finished business ends here, before any lot is read.
+    if view
+        .lines
+        .iter()
+        .all(|line| invoiced(line) >= millionths(&line.ordered))
+        || !view.shipments.iter().any(is_left_out)
+    {
+        return Ok(false);
+    }
+    let mut delivered: Vec<i64> = view.lines.iter().map(retained).collect();
+    let parts = view
+        .shipments
+        .iter()
+        .zip(shipped_of(pending.workspace, view)?.shipments);
+    for (shipment, part) in parts.filter(|(shipment, _)| is_delivered_uncounted(view, shipment)) {
+        if is_left_out(shipment) && !named.contains(&None) {
+            return Ok(true);
+        }
+        for (sum, quantity) in delivered.iter_mut().zip(&part.quantities) {
+            *sum = sum.saturating_add(millionths(quantity));
+        }
+    }
+    Ok(view.lines.iter().zip(delivered).any(|(line, sum)| sum > invoiced(line)))
+}

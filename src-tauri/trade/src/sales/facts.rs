@@ -1,0 +1,71 @@
+//! Reads what the list of orders shows beside a row: date, amount, delay and the customer's reference.
+
+use super::query::prices_and_terms;
+use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
+use ledger::Subject;
+use systems::Payload;
+use systems::shared::money::Money;
+use systems::view::{OrderView, Row};
+use workspace::open_ledger::Workspace;
+use workspace::query::list_types::TradeFacts;
+use workspace::query::pending::PendingView;
+use workspace::query::timeline::DecodedRecord;
+use workspace::query::view_types::View;
+use workspace::query::{days, views};
+
+/// The other side's number for an order.
+pub fn order_reference(pending: &PendingView<'_>, order: &Subject) -> Result<Option<String>> {
+    Ok(read(pending, order, &Row::from_subject(order))?.reference)
+}
+
+/// The facts of an order; empty if it is not here in full.
+pub(crate) fn read(pending: &PendingView<'_>, order: &Subject, row: &Row) -> Result<TradeFacts> {
+    let Some(found) = pending.find_with_outbox(order)? else {
+        return Ok(TradeFacts::default());
+    };
+    match views::build_view(pending, order, &found.entry, &found.records)? {
+        Some(View::Order(view)) => of_view(pending.workspace, &view, &found.records, row),
+        _ => Ok(TradeFacts::default()),
+    }
+}
+
+/// The day after which an order whose goods are outstanding is late.
+pub(crate) fn due_day(row: &Row) -> Option<NaiveDate> {
+    row.due
+        .as_deref()
+        .filter(|_| row.status == "agreed")
+        .map(days::day_of_text)
+}
+
+/// The facts of a view and of the records that it was built from.
+pub(crate) fn of_view(
+    workspace: &Workspace,
+    view: &OrderView,
+    records: &[DecodedRecord],
+    row: &Row,
+) -> Result<TradeFacts> {
+    let is_placing = |record: &&DecodedRecord| matches!(record.payload, Payload::Ordered(_) | Payload::OrderEntered(_));
+    let Some(placed) = records.iter().rfind(is_placing).or(records.first()) else {
+        return Ok(TradeFacts::default());
+    };
+    let priced = view.prices.as_ref().and_then(|record| record.parse().ok());
+    let (prices, terms) = prices_and_terms(
+        workspace,
+        &priced.unwrap_or(placed.stored.record.id()),
+        view.lines.len(),
+    )?;
+    let days_late = due_day(row).and_then(|due| u32::try_from((days::today(workspace) - due).num_days()).ok());
+    Ok(TradeFacts {
+        unreadable: (view.prices.is_some() && prices.is_none()).then(|| ErrorCode::DetailsNotHere.into()),
+        date: Some(days::day_of(terms.ordered.unwrap_or(days::signed_at(&placed.stored))).to_string()),
+        amount: prices.map(|prices| Money {
+            amount: prices.total(),
+            currency: prices.currency,
+        }),
+        days_late: days_late.filter(|days| *days > 0),
+        reference: terms.reference,
+        due: view.delivery.as_ref().map(|delivery| delivery.by.to_string()),
+        ..TradeFacts::default()
+    })
+}

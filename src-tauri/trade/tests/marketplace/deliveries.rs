@@ -1,0 +1,100 @@
+//! Tests when the order of a customer without a key closes, and the reminders to invoice it.
+
+use crate::testing::list_table;
+use crate::testing::read_model::assert_equals_rebuilt;
+use crate::testing::trade::{DAY_MILLIS, pieces, place};
+use crate::testing::volumes::Factory;
+use serde_json::{Value, json};
+
+fn sign_reviewed(factory: &Factory, call: &str, input: &Value) {
+    let review = factory.firm.call(json!({ "call": call, "input": input }));
+    assert_eq!(review["problems"], json!([]));
+    factory
+        .firm
+        .call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+}
+
+fn sell(factory: &Factory, number: &str, count: i64) -> String {
+    let firm = &factory.firm;
+    let by = firm.app().workspace().unwrap().clock.now().plus_millis(5 * DAY_MILLIS);
+    let line =
+        json!({ "product": { "known": firm.subject("product", "P-0") }, "quantity": pieces(count), "price": 10_000 });
+    let input = json!({ "purpose": "sale", "number": number, "party": { "partner": firm.subject("partner", "C-1") },
+        "currency": "EUR", "lines": [line], "delivery": { "incoterm": "DAP", "place": place("Wien", "ATVIE"), "by": by } });
+    sign_reviewed(factory, "order-review", &input);
+    firm.subject("order", number)
+}
+
+fn plan(factory: &Factory, number: &str, orders: &[&String]) -> String {
+    let firm = &factory.firm;
+    let plan = json!({ "number": number, "consignor": { "party": firm.party }, "orders": orders,
+        "consignee": { "partner": firm.subject("partner", "C-1") },
+        "legs": [{ "from": place("Changchun", "CNCGC"), "to": place("Wien", "ATVIE"), "mode": "rail" }] });
+    firm.sign("logistics.shipment-planned.1", plan, json!({}));
+    firm.subject("shipment", number)
+}
+
+/// Delivers the ten pieces of a lot; returns the shipment and the record of its arrival.
+fn deliver(factory: &Factory, lot: usize, orders: &[&String]) -> (String, String) {
+    let shipment = plan(factory, &format!("D-{lot}"), orders);
+    let mut packed = factory.packing(&factory.lots[lot..=lot], 10)["body"].take();
+    packed["shipment"] = json!(shipment);
+    factory.firm.sign("logistics.packed.1", packed, json!({}));
+    let report = |kind: &str, place: Value| {
+        let moved = json!({ "shipment": shipment, "place": place, "at": factory.at, "mode": "rail" });
+        factory.firm.sign(kind, moved, json!({}))
+    };
+    report("logistics.departed.1", place("Changchun", "CNCGC"));
+    let arrival = report("logistics.arrived.1", place("Wien", "ATVIE"));
+    (shipment, arrival)
+}
+
+/// Asserts the numbers of the delivered orders, and how many reminders to invoice Home has.
+#[track_caller]
+fn assert_progress(factory: &Factory, delivered: &[&str], reminders: usize) {
+    assert_equals_rebuilt(factory.firm.app());
+    let home = factory.firm.call(json!({ "call": "home" }));
+    let tasks = home["now"].as_array().unwrap().iter();
+    let found = tasks
+        .filter(|task| task["values"]["kind"] == "marketplace.invoiced")
+        .count();
+    let page = list_table(factory.firm.app(), "orders", "delivered");
+    let numbers = Vec::from_iter(
+        page["rows"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|row| row["number"].as_str().unwrap()),
+    );
+    assert_eq!((numbers.as_slice(), found), (delivered, reminders));
+}
+
+#[test]
+fn each_delivery_asks_for_its_invoice_and_the_last_closes_the_order() {
+    let factory = &Factory::solo(2);
+    let order = sell(factory, "A", 20);
+    for (lot, delivered) in [(0, &[][..]), (1, &["A"][..])] {
+        let (shipment, _) = deliver(factory, lot, &[&order]);
+        assert_progress(factory, delivered, 1);
+        sign_reviewed(factory, "billing-review", &json!({ "about": shipment }));
+        assert_progress(factory, delivered, 0);
+    }
+}
+
+#[test]
+fn shared_goods_count_once_and_an_undone_arrival_reopens_the_order() {
+    let mut factory = Factory::solo(1);
+    let [first, second] = ["A", "B"].map(|number| sell(&factory, number, 6));
+    // The state of an order names no more than twelve shipments in full.
+    for index in 0..12 {
+        plan(&factory, &format!("UNUSED-{index}"), &[&first]);
+    }
+    let (shipment, arrival) = deliver(&factory, 0, &[&first, &second]);
+    assert_progress(&factory, &["A"], 2);
+    let undone = json!({ "shipment": shipment, "record": arrival, "reason": "did-not-occur", "note": "Wrong train" });
+    factory.firm.sign("logistics.corrected.1", undone, json!({}));
+    assert_progress(&factory, &[], 0);
+    factory.firm.start_on_day(8);
+    assert_progress(&factory, &[], 0);
+    assert_eq!(list_table(factory.firm.app(), "orders", "late")["total"], 2);
+}
