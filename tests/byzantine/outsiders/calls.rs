@@ -106,6 +106,7 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         json!({ "call": "party-choices", "text": "" }),
         json!({ "call": "verify-code", "code": CONTAINER }),
         json!({ "call": "order-draft", "purpose": "sale" }),
+        json!({ "call": "train-page", "offset": 0, "limit": 10 }),
         json!({ "call": "shipment-map", "text": "" }),
         json!({ "call": "order-products" }),
         json!({ "call": "order-lines", "source": { "text": "Duvet cover\t5" } }),

@@ -92,12 +92,12 @@ impl Tables<'_> {
             .collect()
     }
 
-    /// The trains and voyages with open shipments, the latest first; `now` is RFC 3339.
+    /// A page of the trains and voyages with open shipments, the latest first, and their number; `now` is RFC 3339.
     ///
     /// # Errors
     /// Storage.
-    pub fn runs(&self, now: &str, limit: u32) -> Result<Vec<Run>> {
-        shipments::runs(self.0, now, limit)
+    pub fn runs(&self, now: &str, offset: u32, limit: u32) -> Result<(Vec<Run>, u32)> {
+        shipments::runs(self.0, now, offset, limit)
     }
 
     /// The recalled lots and items of a product, at most 100.

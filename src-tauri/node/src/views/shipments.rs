@@ -150,13 +150,13 @@ pub fn row_by_id(views: &Connection, id: u32) -> Result<Row> {
     parse_row(&views.query_value::<String>("SELECT row FROM rows WHERE id = ?1", [id])?)
 }
 
-/// The runs with open shipments, the latest first.
-pub fn runs(views: &Connection, now: &str, limit: u32) -> Result<Vec<Run>> {
+/// A page of the runs with open shipments, the latest first, and the number of all.
+pub fn runs(views: &Connection, now: &str, offset: u32, limit: u32) -> Result<(Vec<Run>, u32)> {
     let sql = "SELECT min(id), count(*), count(*) FILTER (WHERE flags & ?1), count(*) FILTER (WHERE flags & ?2),
                  count(*) FILTER (WHERE late_after < ?4), count(*) FILTER (WHERE flags & ?3)
-               FROM rows WHERE run IS NOT NULL GROUP BY run ORDER BY run DESC LIMIT ?5";
+               FROM rows WHERE run IS NOT NULL GROUP BY run ORDER BY run DESC LIMIT ?5 OFFSET ?6";
     let [departing, in_transit, held] = ["departing", "in-transit", "held"].map(chips::flag);
-    views.query_all(sql, params![departing, in_transit, held, now, limit], |row| {
+    let runs = views.query_all(sql, params![departing, in_transit, held, now, limit, offset], |row| {
         Ok(Run {
             first: row_by_id(views, row.get(0)?)?,
             shipments: row.get(1)?,
@@ -165,5 +165,7 @@ pub fn runs(views: &Connection, now: &str, limit: u32) -> Result<Vec<Run>> {
             late: row.get(4)?,
             held: row.get(5)?,
         })
-    })
+    })?;
+    let sql = "SELECT count(*) FROM (SELECT DISTINCT run FROM rows WHERE run IS NOT NULL)";
+    Ok((runs, views.query_value(sql, [])?))
 }

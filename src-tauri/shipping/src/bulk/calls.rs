@@ -1,9 +1,12 @@
 //! The calls of `bulk`.
 
-use super::types::{BulkDraft, BulkInput, BulkPreview, BulkResult, Train, TrainRun};
+use super::types::{BulkDraft, BulkInput, BulkPreview, BulkResult, Train, TrainPage, TrainRun};
+use base::convert::check_limit;
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+
+const MAX_PAGE_TRAINS: u32 = 500;
 
 calls!(
     /// What several shipments have in common, to prefill an action on all of them.
@@ -21,7 +24,18 @@ calls!(
 
     /// The trains and voyages with open shipments, the latest first.
     fn trains(workspace: &Workspace) -> Result<Vec<Train>> {
-        super::trains(workspace)
+        Ok(super::trains(workspace, 0, u32::MAX)?.trains)
+    }
+
+    /// A page of `trains`.
+    fn train_page(
+        workspace: &Workspace,
+        /// First run, from 0.
+        offset: u32,
+        /// 1–500.
+        limit: u32,
+    ) -> Result<TrainPage> {
+        super::trains(workspace, offset, check_limit(limit, MAX_PAGE_TRAINS)?)
     }
 
     /// What an action would do to each shipment.

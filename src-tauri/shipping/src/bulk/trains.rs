@@ -1,20 +1,14 @@
 //! Lists the trains and voyages: the open shipments that name the same conveyance and leave on the same day.
 
 use super::MAX_SHIPMENTS;
-use super::types::{Train, TrainRun, TrainStep};
+use super::types::{Train, TrainPage, TrainRun, TrainStep};
 use crate::tracking::positions::Positions;
 use base::error::{ErrorCode, Result};
-use node::Run;
 use std::cmp::Reverse;
 use systems::view::{Row, RowFilter};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments;
-
-/// Runs that the board shows; older ones are found by filtering the list.
-const MAX_TRAINS: u32 = 50;
-/// Rows read to describe the latest runs, few enough that the board still opens at once.
-const MAX_ROWS: u32 = 300;
 
 /// The step that most of the shipments need next; of equally frequent ones the earliest.
 fn next_step(rows: &[Row]) -> TrainStep {
@@ -44,11 +38,7 @@ fn by_frequency<'a, T: Clone + PartialEq + 'a>(values: impl Iterator<Item = &'a 
     found
 }
 
-fn train((run, rows): (Run, Vec<Row>)) -> Option<Train> {
-    let next = match rows.as_slice() {
-        [] => next_step(std::slice::from_ref(&run.first)),
-        rows => next_step(rows),
-    };
+fn train((run, rows): shipments::LoadedRun) -> Option<Train> {
     let destinations = by_frequency(rows.iter().filter_map(|row| Some(&row.transport.as_ref()?.destination)));
     let etas = by_frequency(rows.iter().filter_map(|row| row.expected.as_ref()));
     let standing = rows.iter().filter(|row| row.status == "at-place");
@@ -66,16 +56,15 @@ fn train((run, rows): (Run, Vec<Row>)) -> Option<Train> {
         shipments: run.shipments,
         late: run.late,
         held: run.held,
-        next,
+        next: next_step(&rows),
     })
 }
 
-/// The latest runs that have open shipments.
-pub(crate) fn trains(workspace: &Workspace) -> Result<Vec<Train>> {
-    let (mut runs, pending) = (
-        shipments::runs(workspace, MAX_TRAINS, MAX_ROWS)?,
-        PendingView::new(workspace),
-    );
+/// A page of the runs that have open shipments. It is read from the tables, so that the board never waits for the read
+/// model after an import.
+pub(crate) fn trains(workspace: &Workspace, offset: u32, limit: u32) -> Result<TrainPage> {
+    let (mut runs, total) = shipments::runs(workspace, offset, limit)?;
+    let pending = PendingView::new(workspace);
     let positions = Positions::new(&pending)?;
     for row in runs
         .iter_mut()
@@ -84,7 +73,8 @@ pub(crate) fn trains(workspace: &Workspace) -> Result<Vec<Train>> {
     {
         positions.update(row)?;
     }
-    Ok(runs.into_iter().filter_map(train).collect())
+    let trains = runs.into_iter().filter_map(train).collect();
+    Ok(TrainPage { trains, total })
 }
 
 /// The open shipments of a run, by number.

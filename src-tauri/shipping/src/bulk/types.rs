@@ -231,7 +231,7 @@ pub struct Train {
     pub run: TrainRun,
     /// The origin of its oldest shipment.
     pub origin: Place,
-    /// Where its shipments go, the most frequent first. Empty for a run beyond the latest 300 shipments.
+    /// Where its shipments go, the most frequent first.
     pub destinations: Vec<Place>,
     /// Their most frequent ETA.
     pub eta: Option<String>,
@@ -245,6 +245,15 @@ pub struct Train {
     pub held: u32,
     /// The likely next milestone.
     pub next: TrainStep,
+}
+
+/// Some of the runs with open shipments.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct TrainPage {
+    /// The latest first.
+    pub trains: Vec<Train>,
+    /// How many there are in all.
+    pub total: u32,
 }
 
 /// A milestone of a train.

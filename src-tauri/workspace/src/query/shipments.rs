@@ -44,29 +44,30 @@ pub fn matching(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32
     Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?)
 }
 
-/// The trains and voyages with open shipments, the latest first. Each has all its rows or, once `most_rows` are read,
-/// none.
+/// A run with the rows of its open shipments.
+pub type LoadedRun = (Run, Vec<Row>);
+
+/// A page of the trains and voyages with open shipments, the latest first, and the number of all.
 ///
 /// # Errors
 /// On storage errors.
-pub fn runs(workspace: &Workspace, limit: u32, most_rows: u32) -> Result<Vec<(Run, Vec<Row>)>> {
-    let all = by_number(workspace, RowFilter::default(), "open", most_rows);
-    let runs = workspace.node.with_outbox(|tables| {
-        let (mut runs, mut left) = (Vec::new(), most_rows);
-        for run in tables.runs(&all.now, limit)? {
-            let mut rows = Vec::new();
-            if let Some(transport) = run.first.transport.as_ref().filter(|_| run.shipments <= left) {
-                let mut query = all.clone();
-                query.filter.conveyance.clone_from(&transport.conveyance);
-                query.filter.run = Some(transport.run.clone().unwrap_or_default());
-                rows = tables.rows(&query)?.rows;
-                left -= run.shipments;
-            }
-            runs.push((run, rows));
+pub fn runs(workspace: &Workspace, offset: u32, limit: u32) -> Result<(Vec<LoadedRun>, u32)> {
+    let all = by_number(workspace, RowFilter::default(), "open", u32::MAX);
+    let page = workspace.node.with_outbox(|tables| {
+        let (runs, total) = tables.runs(&all.now, offset, limit)?;
+        let mut loaded = Vec::new();
+        for run in runs {
+            let Some(transport) = &run.first.transport else {
+                continue;
+            };
+            let mut query = all.clone();
+            query.filter.conveyance.clone_from(&transport.conveyance);
+            query.filter.run = Some(transport.run.clone().unwrap_or_default());
+            loaded.push((run, tables.rows(&query)?.rows));
         }
-        Ok(runs)
+        Ok((loaded, total))
     });
-    Ok(runs?)
+    Ok(page?)
 }
 
 /// A shipment with its unconfirmed records.
