@@ -62,6 +62,11 @@ fn movements(app: &App, number: &str) -> Vec<String> {
 /// The open problems: id and reason.
 fn problems(app: &App) -> Vec<(Value, String)> {
     let list = call_ok(app, json!({ "call": "status-problems" }));
+    let rest = call_ok(app, json!({ "call": "status-problems", "offset": 1 }));
+    assert_eq!(
+        rest["problems"].as_array().unwrap().len() as u64,
+        list["total"].as_u64().unwrap().saturating_sub(1)
+    );
     let entry = |one: &Value| {
         (
             one["line"]["id"].clone(),

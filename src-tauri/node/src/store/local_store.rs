@@ -333,6 +333,15 @@ impl LocalStore {
         self.reader_of(space).query_column(sql, params![space, limit])
     }
 
+    /// The number of entries in a namespace.
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn count(&self, space: &str) -> Result<u32> {
+        let sql = "SELECT count(*) FROM desk WHERE space = ?1";
+        Ok(self.reader_of(space).query_value(sql, [space])?)
+    }
+
     /// All entries of a namespace with their modification times, newest first.
     ///
     /// # Errors

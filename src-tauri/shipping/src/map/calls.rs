@@ -11,7 +11,10 @@ calls!(
         workspace: &Workspace,
         /// Words to filter by; empty for all.
         text: String,
+        /// The first of a page of 5,000, from 0.
+        #[ts(optional)]
+        offset: Option<u32>,
     ) -> Result<ShipmentMap> {
-        super::read(workspace, &text)
+        super::read(workspace, &text, offset.unwrap_or(0))
     }
 );

@@ -18,8 +18,8 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
-/// Maximum shipments on the map; each one's records are read.
-const MAX_SHIPMENTS: u32 = 5_000;
+/// Shipments on the map at once; each one's records are read.
+const PAGE_SIZE: u32 = 5_000;
 
 /// Places with coordinates, each stored once.
 #[derive(Default)]
@@ -77,25 +77,26 @@ fn place_shipment(row: Row, view: &ShipmentView, reported: Option<u32>, index: &
     }
 }
 
-/// Our shipments that are neither delivered nor cancelled and contain the words of `text`.
-pub(crate) fn read(workspace: &Workspace, text: &str) -> Result<ShipmentMap> {
+/// A page of our shipments that are neither delivered nor cancelled and contain the words of `text`.
+pub(crate) fn read(workspace: &Workspace, text: &str, offset: u32) -> Result<ShipmentMap> {
     let query = RowQuery {
         type_filter: vec!["shipment".to_owned()],
         text: text.to_owned(),
         reader: Some(workspace.party()),
         open: true,
+        // A delivered shipment counts as open business while it has a discrepancy.
+        chip: "open".to_owned(),
         sort: "at".to_owned(),
         descending: true,
-        limit: MAX_SHIPMENTS,
+        offset,
+        limit: PAGE_SIZE,
         now: workspace.clock.now().to_string(),
         ..RowQuery::default()
     };
     let page = workspace.node.with_outbox(|tables| tables.rows(&query))?;
-    // A delivered shipment counts as open business while it has a discrepancy.
-    let delivered = page.chips.get("delivered").copied().unwrap_or(0);
     let (pending, mut index, mut shipments) = (PendingView::new(workspace), PlaceIndex::default(), Vec::new());
     let positions = Positions::new(&pending)?;
-    for mut row in page.rows.into_iter().filter(|row| row.status != "delivered") {
+    for mut row in page.rows {
         if let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? {
             let reported = positions.update(&mut row)?.and_then(|one| index.index_of(&one.place));
             shipments.push(place_shipment(row, &view, reported, &mut index));
@@ -104,6 +105,6 @@ pub(crate) fn read(workspace: &Workspace, text: &str) -> Result<ShipmentMap> {
     Ok(ShipmentMap {
         places: index.places,
         shipments,
-        total: page.total.saturating_sub(delivered),
+        total: page.total,
     })
 }

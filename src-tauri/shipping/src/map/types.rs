@@ -12,7 +12,7 @@ pub struct ShipmentMap {
     pub places: Vec<Place>,
     /// The most recently changed first.
     pub shipments: Vec<MappedShipment>,
-    /// How many match, including those beyond the limit.
+    /// How many match, on all pages.
     pub total: u32,
 }
 

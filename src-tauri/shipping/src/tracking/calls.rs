@@ -10,8 +10,13 @@ use workspace::open_ledger::Workspace;
 
 calls!(
     /// Status events that conflict with what is signed or have no shipment.
-    fn status_problems(workspace: &Workspace) -> Result<StatusProblems> {
-        problems::list(workspace)
+    fn status_problems(
+        workspace: &Workspace,
+        /// The first of a page of 500, from 0.
+        #[ts(optional)]
+        offset: Option<u32>,
+    ) -> Result<StatusProblems> {
+        problems::list(workspace, offset.unwrap_or(0))
     }
 
     /// Deal with such events.

@@ -1,7 +1,7 @@
 //! Keeps conflicts and unmatched events in the local store until a person deals with them.
 
 use super::types::{StatusEvent, StatusLine, StatusOutcome, StatusProblem, StatusProblems, StatusResolution};
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,11 +14,7 @@ use workspace::open_ledger::Workspace;
 /// The ids of events that a person has dismissed.
 const DISMISSED: &str = "status-dismissed";
 /// Problems in one reply.
-const MAX_LISTED: usize = 500;
-
-fn open_ids(workspace: &Workspace) -> Result<Vec<String>> {
-    Ok(workspace.local_store.newest_keys(PROBLEMS, u32::MAX)?)
-}
+const PAGE_SIZE: u32 = 500;
 
 fn read(workspace: &Workspace, ids: &[String]) -> Result<Vec<StatusProblem>> {
     let mut problems: Vec<StatusProblem> = Vec::new();
@@ -56,7 +52,7 @@ pub(super) fn store(workspace: &Workspace, source: &str, lines: &[StatusLine]) -
         });
     }
     let seen: BTreeSet<&String> = lines.iter().map(|line| &line.id).collect();
-    let mut solved = open_ids(workspace)?;
+    let mut solved = workspace.local_store.newest_keys(PROBLEMS, u32::MAX)?;
     solved.retain(|id| seen.contains(id) && !problems.contains_key(id));
     if !problems.is_empty() || !solved.is_empty() {
         workspace.local_store.put_all(PROBLEMS, problems.into_iter())?;
@@ -66,12 +62,14 @@ pub(super) fn store(workspace: &Workspace, source: &str, lines: &[StatusLine]) -
     Ok(())
 }
 
-/// The open problems, newest first.
-pub(crate) fn list(workspace: &Workspace) -> Result<StatusProblems> {
-    let ids = open_ids(workspace)?;
+/// A page of the open problems, newest first.
+pub(crate) fn list(workspace: &Workspace, offset: u32) -> Result<StatusProblems> {
+    let ids = workspace
+        .local_store
+        .newest_keys(PROBLEMS, offset.saturating_add(PAGE_SIZE))?;
     Ok(StatusProblems {
-        total: saturating_u32(ids.len() as u64),
-        problems: read(workspace, &ids[..ids.len().min(MAX_LISTED)])?,
+        total: workspace.local_store.count(PROBLEMS)?,
+        problems: read(workspace, ids.get(offset as usize..).unwrap_or_default())?,
     })
 }
 
@@ -116,12 +114,12 @@ pub(crate) fn resolve(workspace: &Workspace, ids: &[String], resolution: &Status
         .put_all(DISMISSED, done().map(|id| (id, json!(true))))?;
     workspace.local_store.delete_all(PROBLEMS, done())?;
     workspace.listeners.emit_session_changed();
-    list(workspace)
+    list(workspace, 0)
 }
 
 /// Says on Home that there are problems.
 pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let count = open_ids(workspace)?.len();
+    let count = workspace.local_store.count(PROBLEMS)?;
     if count > 0 {
         home.now.push(home_entry(
             "status-problems",
