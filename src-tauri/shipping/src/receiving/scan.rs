@@ -8,14 +8,13 @@ use formats::gs1;
 use formats::gs1::label::Label;
 use goods::labels::codes;
 use ledger::Subject;
+use node::RowQuery;
 use systems::shared::context::type_of;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, recalls};
 
 /// Maximum code points of a mark.
 const MAX_MARK_CHARS: usize = 200;
-/// Search results examined for a bare serial number.
-const MAX_CANDIDATES: u32 = 20;
 
 /// The mark in a scanned or pasted code: its SSCC, or else all of it.
 pub(super) fn read_mark(code: &str) -> Result<String> {
@@ -54,8 +53,15 @@ fn look_up(workspace: &Workspace, expected: &Expected, code: &str) -> Result<Opt
     if !expected.knows_marks() {
         return Ok(None);
     }
-    let mut rows = workspace.node.search(code, MAX_CANDIDATES)?;
-    rows.retain(|row| row.r#type == "item" && row.number.split_once('.').is_some_and(|(_, serial)| serial == code));
+    // An item's number is that of its product, a dot and the serial number.
+    let query = RowQuery {
+        type_filter: vec!["item".to_owned()],
+        text: format!(".{code}"),
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let mut rows = workspace.node.rows(&query)?.rows;
+    rows.retain(|row| row.number.split_once('.').is_some_and(|(_, serial)| serial == code));
     Ok(match rows.as_slice() {
         [row] => row.subject.parse().ok(),
         _ => None,
