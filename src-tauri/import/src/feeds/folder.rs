@@ -17,7 +17,7 @@ const FILES_KEY: &str = "files";
 const ENDINGS: [&str; 7] = ["xlsx", "xlsm", "xls", "ods", "csv", "tsv", "json"];
 /// Maximum status files in the folder.
 const MAX_FILES: usize = 5_000;
-/// Maximum files on the page.
+/// Files on the page beside those that failed, which are all listed.
 const MAX_LISTED: usize = 20;
 /// A file is read once it has not changed for this long, since it may still be being written.
 const SETTLE_TIME: Duration = Duration::from_secs(2);
@@ -65,7 +65,8 @@ pub(super) fn status(workspace: &Workspace) -> Result<(Option<String>, Option<Us
         .map(|(name, file)| FeedFile { name, run: file.run });
     let mut files: Vec<FeedFile> = files.collect();
     files.sort_by(|a, b| (b.run.failed.is_some(), &b.run.at).cmp(&(a.run.failed.is_some(), &a.run.at)));
-    files.truncate(MAX_LISTED);
+    let failed = files.partition_point(|file| file.run.failed.is_some());
+    files.truncate(failed + MAX_LISTED);
     Ok((Some(seen.folder), seen.failed, files))
 }
 
