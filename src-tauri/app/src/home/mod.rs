@@ -21,7 +21,7 @@ use membership::alliance::decisions;
 use membership::mailbox::{self, messages};
 use membership::{direct_exchange, grants, parties};
 use recall::cases::page;
-use shipping::logistics;
+use shipping::eta;
 use shipping::tracking::problems;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -64,8 +64,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
     let now = workspace.clock.now();
     let sections = [
         sanctions::add_home_entries(workspace, home),
-        logistics::home::add_entries(workspace, now, home),
-        logistics::outlook::add_home_entries(workspace, now, home),
+        eta::home::add_entries(workspace, now, home),
         billing::add_home_entries(workspace, home),
         lending::add_home_entries(workspace, home),
         supply_chain::home::add_entries(workspace, home),

@@ -4,22 +4,16 @@ use super::endpoints::{self, Endpoint, Progress, events_namespace, progress_key}
 use super::request::{Failure, Producer};
 use super::types::{FeedKey, FeedRun, FeedSetting};
 use super::{NAMESPACE, apply, load, new_run, store};
-use base::convert::parse_subject;
 use base::error::Result;
 use chrono::DateTime;
 use ledger::Time;
 use serde_json::json;
+use shipping::tracking::carried;
 use shipping::tracking::types::StatusEvent;
 use std::collections::BTreeMap;
-use systems::view::ShipmentView;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
-use workspace::query::rows;
-use workspace::query::view_types::View;
 
-/// Maximum open shipments that are looked at, most recently changed first.
-const MAX_SHIPMENTS: u32 = 5_000;
-/// Maximum numbers asked for in one poll.
+/// Maximum numbers asked for in one poll; the next goes on from there.
 const MAX_NUMBERS: usize = 500;
 /// A container's events from longer than this before a shipment begins are of its previous trip: a week.
 const LEAD_MILLIS: i64 = 7 * 86_400_000;
@@ -155,41 +149,18 @@ fn addressed(event: &StatusEvent, shipment: &Wanted, asked: &str, key: FeedKey) 
 
 /// Our open shipments with this carrier, by the numbers to ask for.
 fn wanted(workspace: &Workspace, setting: &FeedSetting) -> Result<BTreeMap<String, Vec<Wanted>>> {
-    let (pending, carrier) = (PendingView::new(workspace), setting.carrier.to_lowercase());
     let mut wanted: BTreeMap<String, Vec<Wanted>> = BTreeMap::new();
-    for row in rows::open(workspace, &["shipment"], MAX_SHIPMENTS)?.rows {
-        if ["delivered", "cancelled"].contains(&row.status.as_str()) {
-            continue;
-        }
-        let Some(View::Shipment(view)) = pending.view_with_outbox(&parse_subject(&row.subject)?)? else {
-            continue;
-        };
-        let plan = view.plan.as_deref();
-        let its_carrier = plan.and_then(|plan| plan.carrier.as_deref()).unwrap_or_default();
-        if !its_carrier.to_lowercase().contains(&carrier) {
-            continue;
-        }
-        let more = plan.into_iter().flat_map(|plan| plan.more_containers.iter().flatten());
-        let (numbers, since): (Vec<&String>, _) = match setting.key {
-            FeedKey::Container => (view.container.iter().chain(more).collect(), start(&view)),
-            FeedKey::BillOfLading => (
-                plan.iter().filter_map(|plan| plan.bill_of_lading.as_ref()).collect(),
-                None,
-            ),
+    for shipment in carried::by_carrier(workspace, &setting.carrier)? {
+        let (numbers, since) = match setting.key {
+            FeedKey::Container => (shipment.containers, shipment.start),
+            FeedKey::BillOfLading => (Vec::from_iter(shipment.bill_of_lading), None),
         };
         for number in numbers {
-            wanted.entry(number.clone()).or_default().push(Wanted {
-                number: view.number.clone(),
+            wanted.entry(number).or_default().push(Wanted {
+                number: shipment.number.clone(),
                 since: since.map(|start| start.plus_millis(-LEAD_MILLIS)),
             });
         }
     }
     Ok(wanted)
-}
-
-/// The planned departure or the first movement; without either, when the shipment was entered.
-fn start(view: &ShipmentView) -> Option<Time> {
-    let planned = view.legs.first().and_then(|leg| leg.departs);
-    let known = view.movements.iter().map(|moved| moved.at.time).chain(planned).min();
-    known.or_else(|| view.custody.first().map(|link| link.at.time))
 }

@@ -6,12 +6,13 @@ use base::convert::parse_subject;
 use base::error::Result;
 use formats::incoterms::names_origin;
 use ledger::{Hash, Subject, Time};
+use std::sync::Arc;
 use systems::State;
 use systems::contracts::evaluate::clause_outcome;
 use systems::contracts::records::Condition;
 use systems::contracts::state::{ContractState, Stage};
 use systems::marketplace::state::OrderStage;
-use systems::shared::goods::PartyRef;
+use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money, Prices};
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
@@ -34,18 +35,29 @@ pub(super) fn agreed_orders(pending: &PendingView<'_>, shipment: &Subject) -> Re
     Ok(orders)
 }
 
-/// Our orders whose deadline a shipment misses if it reaches its destination at `arrival`.
-pub(crate) fn contracts_at_risk(
+/// The delivery deadline of an order of ours that awaits a shipment.
+pub(super) struct Deadline {
+    /// The binding contract, or else the order.
+    pub(super) subject: String,
+    pub(super) number: String,
+    pub(super) party: LocalText,
+    pub(super) by: Time,
+    order: OrderView,
+    contract: Option<Arc<State>>,
+}
+
+/// The deadlines that depend on a shipment's arrival, as far as they are `wanted`.
+pub(super) fn deadlines(
     pending: &PendingView<'_>,
     shipment: &Subject,
-    arrival: Time,
-) -> Result<Vec<ContractAtRisk>> {
+    wanted: impl Fn(Time) -> bool,
+) -> Result<Vec<Deadline>> {
     let (workspace, mut found) = (pending.workspace, Vec::new());
     let us = PartyRef::Party(workspace.party());
     for order in agreed_orders(pending, shipment)? {
         // A deadline for the place of departure does not depend on the arrival.
         let delivery = order.delivery.as_ref().filter(|terms| !names_origin(terms.incoterm));
-        let Some(by) = delivery.map(|terms| terms.by).filter(|by| *by < arrival) else {
+        let Some(by) = delivery.map(|terms| terms.by).filter(|by| wanted(*by)) else {
             continue;
         };
         let mut tracked = order.shipments.iter();
@@ -54,37 +66,52 @@ pub(crate) fn contracts_at_risk(
             continue;
         }
         let other = if order.buyer == us { &order.seller } else { &order.buyer };
-        let mut risk = ContractAtRisk {
+        let mut deadline = Deadline {
             subject: order.subject.clone(),
             number: order.number.clone(),
             party: names::display_name(workspace, other)?,
             by,
-            days_late: (arrival.millis() - by.millis() + DAY_MILLIS - 1) / DAY_MILLIS,
-            share: Bps(0),
-            penalty: None,
-            accrued: Bps(0),
+            order,
+            contract: None,
         };
-        add_penalty(pending, &order, arrival, &mut risk)?;
-        found.push(risk);
+        if let Some(subject) = deadline.order.contract.as_deref().map(parse_subject).transpose()?
+            && let Some(state) = pending.try_state(&subject)?
+            && matches!(&*state, State::Contract(contract) if contract.stage == Stage::Binding)
+        {
+            deadline.subject = subject.to_string();
+            deadline.number = names::row(workspace, &subject)?.number;
+            deadline.contract = Some(state);
+        }
+        found.push(deadline);
     }
     Ok(found)
 }
 
-fn add_penalty(pending: &PendingView<'_>, order: &OrderView, arrival: Time, risk: &mut ContractAtRisk) -> Result<()> {
-    let Some(subject) = order.contract.as_deref().map(parse_subject).transpose()? else {
-        return Ok(());
-    };
-    if let Some(State::Contract(contract)) = pending.try_state(&subject)?.as_deref()
-        && contract.stage == Stage::Binding
-    {
-        let workspace = pending.workspace;
-        risk.subject = subject.to_string();
-        risk.number = names::row(workspace, &subject)?.number;
-        risk.share = late_share(contract, arrival);
-        risk.accrued = late_share(contract, workspace.clock.now().min(arrival));
-        risk.penalty = share_of_total(workspace, order, risk.share)?;
+/// Our orders whose deadline a shipment misses if it reaches its destination at `arrival`.
+pub(crate) fn contracts_at_risk(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    arrival: Time,
+) -> Result<Vec<ContractAtRisk>> {
+    let (workspace, mut found) = (pending.workspace, Vec::new());
+    for deadline in deadlines(pending, shipment, |by| by < arrival)? {
+        let [share, accrued] =
+            [arrival, workspace.clock.now().min(arrival)].map(|at| match deadline.contract.as_deref() {
+                Some(State::Contract(contract)) => late_share(contract, at),
+                _ => Bps(0),
+            });
+        found.push(ContractAtRisk {
+            subject: deadline.subject,
+            number: deadline.number,
+            party: deadline.party,
+            by: deadline.by,
+            days_late: (arrival.millis() - deadline.by.millis() + DAY_MILLIS - 1) / DAY_MILLIS,
+            share,
+            penalty: share_of_total(workspace, &deadline.order, share)?,
+            accrued,
+        });
     }
-    Ok(())
+    Ok(found)
 }
 
 /// What the clauses on late delivery amount to if the goods are awaited until `at`.

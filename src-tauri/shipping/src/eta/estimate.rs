@@ -1,16 +1,15 @@
 //! Estimates an arrival as the median of what comparable trips did, with an interval from their order statistics.
 
-use super::history::History;
-use super::journey::{Journey, Lane};
+use super::history::{History, PLAN_METHODS, SAMPLE_TRIPS, delay_series, transit_series};
+use super::journey::{PlanKind, Situation};
 use super::types::{ArrivalEstimate, EstimateMethod};
 use base::convert::saturating_u32;
+use base::error::Result;
 use ledger::Time;
 
 /// The next of n comparable values lies between the least and the greatest with probability (n − 1) / (n + 1), so nine
 /// are the fewest that give 80 %.
 const MIN_TRIPS: usize = 9;
-/// Only the latest trips count, since lanes change.
-const MAX_TRIPS: usize = 60;
 
 /// The median of some values, and bounds that one more value stays within with a probability of at least 80 %.
 pub(super) struct Spread<T> {
@@ -23,7 +22,7 @@ pub(super) struct Spread<T> {
 impl<T: Copy + Ord> Spread<T> {
     /// `values` come latest first. None if they are too few.
     pub(super) fn of(values: impl Iterator<Item = T>) -> Option<Self> {
-        let mut values: Vec<T> = values.take(MAX_TRIPS).collect();
+        let mut values: Vec<T> = values.take(SAMPLE_TRIPS as usize).collect();
         values.sort_unstable();
         let count = values.len();
         let tail = (count + 1) / (MIN_TRIPS + 1);
@@ -49,65 +48,56 @@ impl Spread<Time> {
 }
 
 /// When a shipment that has not arrived will. None if neither its plan nor the history gives a time.
-pub(crate) fn estimate(journey: &Journey, history: &History, now: Time) -> Option<ArrivalEstimate> {
-    let by_plan = by_plan(journey, history, now);
-    let Some(by_transit) = by_transit(journey, history, now) else {
-        return by_plan;
+pub(super) fn estimate(situation: &Situation, history: &mut History<'_>, now: Time) -> Result<Option<ArrivalEstimate>> {
+    let Some(by_transit) = by_transit(situation, history, now)? else {
+        return by_plan(situation, history, now);
     };
     // Whoever revised the ETA may know of a delay that the movements do not show yet.
-    let is_revised = journey.latest_eta != journey.first_eta;
-    let later = by_plan.filter(|by_plan| is_revised && by_plan.likely > by_transit.likely);
-    Some(later.unwrap_or(by_transit))
+    let revised = match situation.plan {
+        Some((PlanKind::RevisedEta, _)) => by_plan(situation, history, now)?,
+        _ => None,
+    };
+    let later = revised.filter(|revised| revised.likely > by_transit.likely);
+    Ok(Some(later.unwrap_or(by_transit)))
 }
 
 /// Adds to the latest movement the time that trips took from the same movement to the same destination.
-fn by_transit(journey: &Journey, history: &History, now: Time) -> Option<ArrivalEstimate> {
-    let (latest, lane) = (journey.milestones.last()?, &journey.lane);
-    let trips = history.trips();
-    let trips = trips.filter(|trip| trip.lane.mode == lane.mode && trip.lane.destination == lane.destination);
-    let arrivals = trips.filter_map(|trip| {
-        let remaining =
-            |is_departure| Some(trip.arrived?.millis() - trip.time_at(&latest.place, is_departure)?.millis());
-        let usual = latest.time.plus_millis(remaining(latest.is_departure)?);
+fn by_transit(situation: &Situation, history: &mut History<'_>, now: Time) -> Result<Option<ArrivalEstimate>> {
+    let Some(latest) = &situation.latest else {
+        return Ok(None);
+    };
+    let trips = history.series(transit_series(&situation.lane, latest))?;
+    let arrivals = trips.iter().map(|&(remaining, ahead)| {
+        let usual = latest.time.plus_millis(remaining);
         // However long it has stood, it still has the whole way from there to go.
-        let ahead = remaining(true).filter(|_| !latest.is_departure);
-        Some(ahead.map_or(usual, |ahead| usual.max(now.plus_millis(ahead))))
+        ahead.map_or(usual, |ahead| usual.max(now.plus_millis(ahead)))
     });
-    Some(Spread::of(arrivals)?.into_estimate(EstimateMethod::Transit, now))
+    Ok(Spread::of(arrivals).map(|spread| spread.into_estimate(EstimateMethod::Transit, now)))
 }
 
 /// Adds to the plan how far trips were off theirs, in the narrowest group that has enough of them.
-fn by_plan(journey: &Journey, history: &History, now: Time) -> Option<ArrivalEstimate> {
-    // Like is compared with like: an agreed date has slack, and a revised ETA is closer than the first.
-    let plan_of = |trip: &Journey| match journey.latest_eta {
-        None => trip.due,
-        latest if latest == journey.first_eta => trip.first_eta,
-        Some(_) => trip.latest_eta,
+fn by_plan(situation: &Situation, history: &mut History<'_>, now: Time) -> Result<Option<ArrivalEstimate>> {
+    let Some((kind, plan)) = situation.plan else {
+        return Ok(None);
     };
-    let plan = plan_of(journey)?;
-    let arrivals = |method: EstimateMethod| {
-        let trips = history.trips();
-        let trips = trips.filter(move |trip| is_comparable(method, &journey.lane, &trip.lane));
-        trips.filter_map(move |trip| Some(plan.plus_millis(trip.arrived?.millis() - plan_of(trip)?.millis())))
-    };
-    let mut methods = [EstimateMethod::Lane, EstimateMethod::Country, EstimateMethod::Mode].into_iter();
-    let found = methods.find_map(|method| Some(Spread::of(arrivals(method))?.into_estimate(method, now)));
-    Some(found.unwrap_or_else(|| ArrivalEstimate {
+    let mut trips = 0;
+    for method in PLAN_METHODS {
+        let Some(series) = delay_series(&situation.lane, kind, method) else {
+            continue;
+        };
+        let delays = history.series(series)?;
+        if let Some(spread) = Spread::of(delays.iter().map(|(delay, _)| plan.plus_millis(*delay))) {
+            return Ok(Some(spread.into_estimate(method, now)));
+        }
+        trips = saturating_u32(delays.len() as u64);
+    }
+    Ok(Some(ArrivalEstimate {
         likely: plan.max(now),
         interval: None,
         method: EstimateMethod::Plan,
-        trips: saturating_u32(arrivals(EstimateMethod::Mode).count() as u64),
+        trips,
         overdue: plan < now,
     }))
-}
-
-fn is_comparable(method: EstimateMethod, ours: &Lane, other: &Lane) -> bool {
-    ours.mode == other.mode
-        && match method {
-            EstimateMethod::Lane => ours.origin == other.origin && ours.destination == other.destination,
-            EstimateMethod::Country => ours.country.is_some() && ours.country == other.country,
-            _ => true,
-        }
 }
 
 #[cfg(test)]

@@ -1,120 +1,120 @@
-//! Loads our completed trips, and keeps the journeys of shipments in memory until their rows change.
+//! Keeps what completed trips took as series in the read model, one for each question that an estimate can ask. The
+//! latest comparable trips are thus read directly, however many others have arrived since.
 
-use super::journey::{self, Journey};
-use base::convert::parse_subject;
-use base::error::Result;
-use ledger::{Party, Subject};
-use node::RowQuery;
-use parking_lot::Mutex;
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-use systems::view::Row;
-use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
+use super::borders::is_border;
+use super::journey::{Journey, Lane, Milestone, PlanKind};
+use super::types::EstimateMethod;
+use base::error::{Result, UserError};
+use ledger::{Hash, Time};
+use node::model::ReadModel;
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use systems::shared::goods::Mode;
+use workspace::read_model::Role;
 
-/// The most recently changed shipments among which completed trips are sought.
-const MAX_SHIPMENTS: u32 = 2_000;
-/// The cache is emptied at this size.
-const MAX_CACHED: usize = 10_000;
+/// Our completed trips by series. The rank is [`trip_rank`], and the data an [`Observation`].
+pub(super) const OBSERVED: Role = Role::new("trip-observed", &["shipment"]);
+/// Only the latest trips of a series count, since lanes change.
+pub(super) const SAMPLE_TRIPS: u32 = 60;
+/// The groups of trips whose delays are compared, the narrowest first.
+pub(super) const PLAN_METHODS: [EstimateMethod; 3] =
+    [EstimateMethod::Lane, EstimateMethod::Country, EstimateMethod::Mode];
 
-/// The members of a row that tell whether its shipment has changed.
-type RowVersion = (String, String, Option<String>);
-type CachedJourney = (RowVersion, Option<Arc<Journey>>);
-/// The height of the tables and the reader.
-type HistoryVersion = (u64, Party);
+/// A duration in milliseconds and, for the transit from an arrival, the part of it after the departure from there.
+pub(super) type Observation = (i64, Option<i64>);
 
-#[derive(Default)]
-struct Cache {
-    journeys: Mutex<BTreeMap<String, CachedJourney>>,
-    history: Mutex<Option<(HistoryVersion, Arc<History>)>>,
+/// The time from a movement to the destination.
+pub(super) fn transit_series(lane: &Lane, from: &Milestone) -> String {
+    let event = if from.is_departure { "departed" } else { "arrived" };
+    format!("{:?} {event} {:?} {:?}", lane.mode, from.place, lane.destination)
 }
 
-/// The journey of a listed shipment; none if it is cancelled.
-pub(crate) fn journey_of_row(pending: &PendingView<'_>, row: &Row) -> Result<Option<Arc<Journey>>> {
-    let cache = pending.workspace.extension::<Cache>();
-    let version = (row.at.clone(), row.status.clone(), row.expected.clone());
-    if let Some((known, journey)) = cache.journeys.lock().get(&row.subject)
-        && *known == version
-    {
-        return Ok(journey.clone());
-    }
-    let loaded = journey::load(pending, &parse_subject(&row.subject)?)?;
-    let journey = loaded.and_then(|(view, records)| Journey::new(&view, &records));
-    let journey = journey.map(Arc::new);
-    let mut journeys = cache.journeys.lock();
-    if journeys.len() >= MAX_CACHED {
-        journeys.clear();
-    }
-    journeys.insert(row.subject.clone(), (version, journey.clone()));
-    Ok(journey)
+/// The time from a planned arrival to the actual one. None for a country that is not known.
+pub(super) fn delay_series(lane: &Lane, kind: PlanKind, method: EstimateMethod) -> Option<String> {
+    let group = match method {
+        EstimateMethod::Lane => format!("{:?} {:?}", lane.origin, lane.destination),
+        EstimateMethod::Country => lane.country.clone()?,
+        _ => String::new(),
+    };
+    Some(format!("{:?} {kind:?} {group}", lane.mode))
 }
 
-/// Completed trips, the latest arrival first.
-pub(crate) struct History(Vec<Arc<Journey>>);
+/// The time from the arrival at a border station to the departure.
+pub(super) fn stay_series(mode: Mode, station: &str) -> String {
+    format!("{mode:?} stayed {station}")
+}
 
-impl History {
-    /// Shipments that set out together on one lane are one trip: 41 containers on a train are a single observation.
-    pub(super) fn new(mut journeys: Vec<Arc<Journey>>) -> Self {
-        journeys.retain(|journey| journey.arrived.is_some());
-        journeys.sort_by_key(|journey| Reverse(journey.arrived));
-        let mut seen = BTreeSet::new();
-        journeys.retain(|journey| {
-            let start = journey.milestones.first().map(|first| first.time);
-            seen.insert((journey.lane.clone(), start.or(journey.arrived)))
-        });
-        Self(journeys)
-    }
+/// Puts the latest start first. Shipments that set out together on one lane have the same rank and count once: 41
+/// containers on a train are a single observation.
+pub(super) fn trip_rank(trip: &Journey, arrived: Time) -> i64 {
+    let start = trip.milestones.first().map_or(arrived, |first| first.time);
+    let [high, low, ..] = Hash::of_parts(&[trip.lane.origin.as_bytes(), b"\0", trip.lane.destination.as_bytes()]).0;
+    // A time takes 48 bits, which leaves 15 for the lane.
+    -((start.millis() << 15) | i64::from(u16::from_be_bytes([high, low]) >> 1))
+}
 
-    /// The trips of our newest confirmed shipments.
-    pub(crate) fn load(workspace: &Workspace) -> Result<Arc<Self>> {
-        let cache = workspace.extension::<Cache>();
-        let version = (workspace.node.views_progress().0, workspace.party());
-        if let Some((known, history)) = cache.history.lock().as_ref()
-            && *known == version
-        {
-            return Ok(Arc::clone(history));
+/// What a completed trip adds to each series.
+pub(super) fn observations(trip: &Journey, arrived: Time) -> BTreeMap<String, Observation> {
+    let (lane, mut found) = (&trip.lane, BTreeMap::new());
+    let remaining = |since: Time| arrived.millis() - since.millis();
+    for milestone in &trip.milestones {
+        let place = &milestone.place;
+        let left = trip.time_at(place, true).filter(|_| !milestone.is_departure);
+        if milestone.time <= arrived && (milestone.is_departure || *place != lane.destination) {
+            let transit = (remaining(milestone.time), left.map(remaining));
+            found.entry(transit_series(lane, milestone)).or_insert(transit);
         }
-        let (pending, mut journeys) = (PendingView::new(workspace), Vec::new());
-        for row in finished_rows(workspace)? {
-            journeys.extend(journey_of_row(&pending, &row)?);
+        if let Some(left) = left.filter(|_| is_border(place)) {
+            let stay = (left.millis() - milestone.time.millis(), None);
+            found.entry(stay_series(lane.mode, place)).or_insert(stay);
         }
-        let history = Arc::new(Self::new(journeys));
-        *cache.history.lock() = Some((version, Arc::clone(&history)));
-        Ok(history)
     }
-
-    pub(super) fn trips(&self) -> impl Iterator<Item = &Journey> {
-        self.0.iter().map(|trip| &**trip)
+    for kind in [PlanKind::Due, PlanKind::FirstEta, PlanKind::RevisedEta] {
+        let delay = trip.planned(kind).map(|planned| (remaining(planned), None));
+        found.extend(
+            PLAN_METHODS
+                .iter()
+                .filter_map(|method| delay_series(lane, kind, *method).zip(delay)),
+        );
     }
+    found
 }
 
-/// Our shipments that are delivered or stand at their destination. A full node also holds those of strangers.
-fn finished_rows(workspace: &Workspace) -> Result<Vec<Row>> {
-    let us = workspace.party();
-    let mut rows = Vec::new();
-    for chip in ["delivered", "at-place"] {
-        let all = RowQuery {
-            type_filter: vec!["shipment".to_owned()],
-            chip: chip.to_owned(),
-            sort: "at".to_owned(),
-            descending: true,
-            limit: MAX_SHIPMENTS,
-            ..RowQuery::default()
+type SeriesReader<'a> = Box<dyn Fn(&str) -> Result<Vec<Observation>> + 'a>;
+
+/// Reads each series once.
+pub(super) struct History<'a> {
+    read: SeriesReader<'a>,
+    known: BTreeMap<String, Vec<Observation>>,
+}
+
+impl<'a> History<'a> {
+    pub(super) fn new(read: SeriesReader<'a>) -> Self {
+        Self {
+            read,
+            known: BTreeMap::new(),
+        }
+    }
+
+    pub(super) fn stored(model: ReadModel<'a>) -> Self {
+        Self::new(Box::new(move |series: &str| {
+            let latest = model.data_per_rank(OBSERVED.name, series, SAMPLE_TRIPS)?;
+            latest
+                .iter()
+                .map(|data| serde_json::from_str(data).map_err(UserError::bad_reply))
+                .collect()
+        }))
+    }
+
+    /// The latest trip first.
+    pub(super) fn series(&mut self, name: String) -> Result<&[Observation]> {
+        let observations = match self.known.entry(name) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => {
+                let observations = (self.read)(new.key())?;
+                new.insert(observations)
+            }
         };
-        if !workspace.is_sample() && (!workspace.is_alliance() || workspace.node.is_light()?) {
-            rows.extend(workspace.node.rows(&all)?.rows);
-            continue;
-        }
-        let (mut planned, mut traded) = (all.clone(), all);
-        planned.by = us.to_string();
-        traded.filter.party = Some(Subject::party(&us).to_string());
-        rows.extend(workspace.node.rows(&planned)?.rows);
-        rows.extend(workspace.node.rows(&traded)?.rows);
+        Ok(observations.as_slice())
     }
-    rows.retain(|row| row.status == "delivered" || row.transport.as_ref().is_some_and(|one| one.at_destination));
-    rows.sort_by(|a, b| (&b.at, &b.subject).cmp(&(&a.at, &a.subject)));
-    rows.dedup_by(|a, b| a.subject == b.subject);
-    rows.truncate(MAX_SHIPMENTS as usize);
-    Ok(rows)
 }

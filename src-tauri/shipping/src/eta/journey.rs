@@ -6,6 +6,7 @@ use base::error::Result;
 use formats::gazetteer;
 use formats::spelling::spelling_key;
 use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
 use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::logistics::view::MovementView;
@@ -17,7 +18,7 @@ use workspace::query::view_types::View;
 use workspace::query::views;
 
 /// Origin, destination and main mode. Places are given by [`place_key`].
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Lane {
     pub(super) origin: String,
     pub(super) destination: String,
@@ -27,7 +28,7 @@ pub(super) struct Lane {
 }
 
 /// A departure or an arrival.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Milestone {
     pub(super) place: String,
     pub(super) is_departure: bool,
@@ -49,6 +50,22 @@ pub(crate) struct Journey {
     pub(super) first_eta: Option<Time>,
     /// The last ETA that was stated before the arrival, or else the first.
     pub(crate) latest_eta: Option<Time>,
+}
+
+/// A planned arrival. Like is compared with like: an agreed date has slack, and a revised ETA is closer than the first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum PlanKind {
+    Due,
+    FirstEta,
+    RevisedEta,
+}
+
+/// All that an estimate takes from a shipment. Those that travel together share it.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Situation {
+    pub(super) lane: Lane,
+    pub(super) latest: Option<Milestone>,
+    pub(super) plan: Option<(PlanKind, Time)>,
 }
 
 /// A text that is equal for all spellings and codes of a place.
@@ -142,12 +159,33 @@ impl Journey {
         found.map(|one| one.time)
     }
 
+    pub(super) const fn planned(&self, kind: PlanKind) -> Option<Time> {
+        match kind {
+            PlanKind::Due => self.due,
+            PlanKind::FirstEta => self.first_eta,
+            PlanKind::RevisedEta => self.latest_eta,
+        }
+    }
+
+    pub(super) fn situation(&self) -> Situation {
+        let kind = match self.latest_eta {
+            None => PlanKind::Due,
+            latest if latest == self.first_eta => PlanKind::FirstEta,
+            Some(_) => PlanKind::RevisedEta,
+        };
+        Situation {
+            lane: self.lane.clone(),
+            latest: self.milestones.last().cloned(),
+            plan: self.planned(kind).map(|time| (kind, time)),
+        }
+    }
+}
+
+impl Situation {
     /// The arrival by which deadlines are judged: the ETA or the estimate, whichever is later, and not in the past.
-    pub(crate) fn cautious_arrival(&self, estimate: Option<&ArrivalEstimate>, now: Time) -> Time {
-        let times = self
-            .latest_eta
-            .into_iter()
-            .chain(estimate.map(|estimate| estimate.likely));
-        times.fold(now, Ord::max)
+    pub(super) fn cautious_arrival(&self, estimate: Option<&ArrivalEstimate>, now: Time) -> Time {
+        let eta = self.plan.filter(|(kind, _)| *kind != PlanKind::Due).map(|(_, eta)| eta);
+        let likely = estimate.map(|estimate| estimate.likely);
+        eta.into_iter().chain(likely).fold(now, Ord::max)
     }
 }

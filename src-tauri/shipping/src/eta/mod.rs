@@ -1,11 +1,14 @@
 //! What lies ahead of a shipment: when it will arrive, whether it stands too long at a border, which contracts a delay
 //! puts at risk, and where risk passes.
 
+mod borders;
 pub mod calls;
 pub(crate) mod contracts;
+pub(crate) mod derive;
 mod dwell;
 mod estimate;
-pub(crate) mod history;
+mod history;
+pub mod home;
 mod journey;
 mod risk;
 #[cfg(test)]
@@ -13,18 +16,16 @@ mod tests;
 pub(crate) mod types;
 
 pub(crate) use contracts::contracts_at_risk;
-pub(crate) use dwell::dwell_alert;
-pub(crate) use estimate::estimate;
-pub(crate) use history::journey_of_row;
 
 use crate::tracking::positions::Positions;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use history::History;
+use history::{History, OBSERVED};
 use journey::Journey;
 use types::ShipmentOutlook;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::read_model;
 
 const HOUR_MILLIS: i64 = 3_600_000;
 const DAY_MILLIS: i64 = 24 * HOUR_MILLIS;
@@ -42,11 +43,12 @@ pub(crate) fn outlook(workspace: &Workspace, shipment: &str) -> Result<ShipmentO
         risk: risk::transfers(&pending, &subject, &view, &records)?,
     };
     if let Some(journey) = Journey::new(&view, &records).filter(|journey| journey.arrived.is_none()) {
-        let (history, now) = (History::load(workspace)?, workspace.clock.now());
-        outlook.estimate = estimate(&journey, &history, now);
+        let mut history = History::stored(read_model::current(workspace, OBSERVED.types)?);
+        let (situation, now) = (journey.situation(), workspace.clock.now());
+        outlook.estimate = estimate::estimate(&situation, &mut history, now)?;
         let position = Positions::new(&pending)?.of(&subject)?;
-        outlook.dwell = dwell_alert(&journey.at_position(position), &history, now);
-        let arrival = journey.cautious_arrival(outlook.estimate.as_ref(), now);
+        outlook.dwell = dwell::dwell_alert(&journey.at_position(position), &mut history, now)?;
+        let arrival = situation.cautious_arrival(outlook.estimate.as_ref(), now);
         outlook.contracts = contracts_at_risk(&pending, &subject, arrival)?;
     }
     Ok(outlook)

@@ -2,11 +2,10 @@
 
 use super::DAY_MILLIS;
 use super::estimate::estimate;
-use super::history::History;
+use super::history::{History, Observation, observations, trip_rank};
 use super::journey::{Journey, Lane};
 use ledger::Time;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use systems::shared::goods::Mode;
 
 /// The share of the deliveries, by scheduled date, that lie before the split.
@@ -58,6 +57,27 @@ fn deliveries(text: &str) -> Vec<Journey> {
     journeys
 }
 
+fn history_of(trips: &[Journey]) -> History<'static> {
+    let mut all = BTreeMap::<String, BTreeMap<i64, Observation>>::new();
+    for trip in trips {
+        let arrived = trip.arrived.unwrap();
+        for (series, observation) in observations(trip, arrived) {
+            all.entry(series)
+                .or_default()
+                .entry(trip_rank(trip, arrived))
+                .or_insert(observation);
+        }
+    }
+    History::new(Box::new(move |series: &str| {
+        Ok(all
+            .get(series)
+            .into_iter()
+            .flat_map(BTreeMap::values)
+            .copied()
+            .collect())
+    }))
+}
+
 #[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn estimate_is_no_worse_than_the_plan_on_later_deliveries() {
@@ -67,12 +87,12 @@ fn estimate_is_no_worse_than_the_plan_on_later_deliveries() {
     let split = all[all.len() * TRAINING_PERCENT / 100].due.unwrap();
     let (before, after): (Vec<Journey>, Vec<Journey>) = all.into_iter().partition(|one| one.arrived < Some(split));
     let learned = before.len();
-    let history = History::new(before.into_iter().map(Arc::new).collect());
+    let mut history = history_of(&before);
     let (mut plan_days, mut estimate_days, mut width_days, mut punctual) = (0, 0, 0, 0);
     let (mut covered, mut methods) = (0, BTreeMap::<String, u32>::new());
     for mut journey in after.iter().cloned() {
         let (arrived, plan) = (journey.arrived.take().unwrap(), journey.due.unwrap());
-        let found = estimate(&journey, &history, split).unwrap();
+        let found = estimate(&journey.situation(), &mut history, split).unwrap().unwrap();
         let days = |a: Time, b: Time| (a.millis() - b.millis()).abs() / DAY_MILLIS;
         // The plan too is spared a date in the past.
         plan_days += days(plan.max(split), arrived);

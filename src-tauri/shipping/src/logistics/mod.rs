@@ -1,23 +1,43 @@
 //! Logistics use cases: packing, moving and handing over shipments.
 
 mod actions;
-pub mod home;
-pub mod outlook;
+mod derive;
+mod facts;
+mod home;
+mod outlook;
 mod package_marks;
 mod sign_preview;
 
 use base::error::{Result, UserError};
 use ledger::Record;
 use systems::Payload;
+use systems::view::Row;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
+use workspace::query::list_types::TradeFacts;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 use workspace::signing::types::SigningEffect;
 
 /// The logistics system.
 pub struct Logistics;
 
 impl BusinessSystem for Logistics {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["shipment", "partner"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        derive::derive(derivation)
+    }
+
+    fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
+        (row.r#type == "shipment")
+            .then(|| facts::read(pending, row))
+            .transpose()
+    }
+
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         match view {
             View::Shipment(view) => actions::shipment_actions(view, viewer.us, viewer.is_owner),

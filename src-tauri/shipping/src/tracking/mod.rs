@@ -3,6 +3,7 @@
 
 mod batch;
 pub mod calls;
+pub mod carried;
 pub mod dcsa;
 mod journey;
 mod judge;

@@ -1,6 +1,7 @@
 //! Makes transport documents, labels and status reports for one shipment or many.
 
 pub mod calls;
+pub(crate) mod customers;
 pub mod query;
 pub mod render;
 pub mod sscc;

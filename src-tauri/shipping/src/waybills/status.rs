@@ -2,122 +2,31 @@
 //!
 //! A shipment that was imported with a customer belongs to that one alone; any other to its consignor and consignee.
 
+use super::customers::{IMPORTED_FOR, firm_names, is_named, name_key, namesakes, shipments_naming};
 use super::render::TransportDocument;
 use super::render::model::Waybill;
 use super::types::{StatusReportFormat, StatusReportRequest};
 use super::{issuer, read_all};
-use base::convert::{in_language, parse_subject};
+use base::convert::in_language;
 use base::error::{ErrorCode, Result};
 use base::platform::file_name;
 use base::replies::GeneratedFile;
-use ledger::{Hash, Opening, Subject, Time};
-use node::{PrivateValue, RowQuery};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, PartyRef};
-use systems::view::{Row, RowFilter};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::days::today;
-use workspace::query::{names, rows, shipments};
-use workspace::records::private::find_record;
-
-/// How long a delivered shipment stays in the report: 14 days.
-const DELIVERED_MILLIS: i64 = 14 * 86_400_000;
-/// The most recently changed delivered shipments that are looked at.
-const MAX_DELIVERED_ROWS: u32 = 20_000;
-
-/// A name without case and surplus spaces.
-fn name_key(name: &str) -> String {
-    name.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase()
-}
-
-fn is_named(name: &LocalText, key: &str) -> bool {
-    name.texts().any(|text| name_key(text) == key)
-}
-
-fn reported_since(workspace: &Workspace) -> Time {
-    workspace.clock.now().plus_millis(-DELIVERED_MILLIS)
-}
-
-/// The open shipments, then those that may have been delivered recently.
-fn current_rows(workspace: &Workspace) -> Result<Vec<Row>> {
-    let mut current = shipments::matching(workspace, RowFilter::default(), "open", u32::MAX)?.rows;
-    let delivered = rows::newest_with_outbox(workspace, &["shipment"], "delivered", MAX_DELIVERED_ROWS)?;
-    let since = reported_since(workspace);
-    let is_recent = |row: &Row| row.at.parse::<Time>().is_ok_and(|at| at >= since);
-    current.extend(delivered.into_iter().filter(is_recent));
-    Ok(current)
-}
-
-fn sides(row: &Row) -> impl Iterator<Item = &LocalText> {
-    row.transport.iter().flat_map(|one| [&one.consignor, &one.consignee])
-}
-
-/// The customers that our imports named, each with the record of the plan.
-fn imported_customers(workspace: &Workspace) -> Result<Vec<(Hash, String)>> {
-    let customer = |opening: &Opening| {
-        let private = (opening.name == "customer").then(|| PrivateValue::from_opening(opening))??;
-        let name = private.value.as_str()?.to_owned();
-        let checked = (workspace.node).check_openings(&opening.record, std::slice::from_ref(opening));
-        Some(checked.map(|()| (opening.record, name)))
-    };
-    let customers = workspace.private.find_own(&workspace.party(), customer)?;
-    Ok(customers.into_iter().collect::<Result<_, node::NodeError>>()?)
-}
-
-/// One of several partners of ours with the same name.
-struct Namesake {
-    who: PartyRef,
-    name: String,
-    /// The name with the country or, if that does not tell it apart, the number.
-    label: String,
-}
-
-/// Our partners that share a name, by its [`name_key`].
-fn namesakes(workspace: &Workspace) -> Result<BTreeMap<String, Vec<Namesake>>> {
-    let query = RowQuery {
-        type_filter: vec!["partner".to_owned()],
-        by: workspace.party().to_string(),
-        limit: u32::MAX,
-        ..RowQuery::default()
-    };
-    let partners = workspace.node.with_outbox(|tables| tables.rows(&query))?.rows;
-    let (mut by_name, mut all) = (
-        BTreeMap::<String, Vec<(&Row, &str)>>::new(),
-        BTreeMap::<_, Vec<_>>::new(),
-    );
-    for row in &partners {
-        let distinct: BTreeMap<String, &str> = row.name.texts().map(|name| (name_key(name), name)).collect();
-        for (key, name) in distinct {
-            by_name.entry(key).or_default().push((row, name));
-        }
-    }
-    for (key, named) in by_name.iter().filter(|(_, named)| named.len() > 1) {
-        for (row, name) in named {
-            let is_alone = named
-                .iter()
-                .filter(|(other, _)| other.country == row.country)
-                .nth(1)
-                .is_none();
-            let mark = row.country.as_ref().filter(|country| is_alone && !country.is_empty());
-            all.entry(key.clone()).or_default().push(Namesake {
-                who: PartyRef::Partner(parse_subject(&row.subject)?),
-                name: (*name).to_owned(),
-                label: format!("{name} ({})", mark.unwrap_or(&row.number)),
-            });
-        }
-    }
-    Ok(all)
-}
+use workspace::query::names;
 
 /// The names for which there may be a report, sorted.
 pub(crate) fn customers(workspace: &Workspace) -> Result<Vec<String>> {
     let language = settings::language(&workspace.local_store)?;
-    let (rows, us) = (
-        current_rows(workspace)?,
+    let (firms, us) = (
+        firm_names(workspace)?,
         names::party_name(workspace, &workspace.party())?,
     );
-    let firms = rows.iter().flat_map(sides).filter(|name| **name != us);
+    let firms = firms.iter().filter(|name| **name != us);
     let (namesakes, mut all) = (namesakes(workspace)?, BTreeSet::new());
     for name in firms.map(|name| in_language(name, language)).collect::<BTreeSet<_>>() {
         match namesakes.get(&name_key(name)) {
@@ -125,7 +34,7 @@ pub(crate) fn customers(workspace: &Workspace) -> Result<Vec<String>> {
             None => all.extend([name.to_owned()]),
         }
     }
-    all.extend(imported_customers(workspace)?.into_iter().map(|(_, name)| name));
+    all.extend(IMPORTED_FOR.targets(workspace, "")?.into_iter().map(|(name, _)| name));
     let distinct: BTreeMap<String, String> = all.into_iter().map(|name| (name_key(&name), name)).collect();
     Ok(distinct.into_values().filter(|name| !name.is_empty()).collect())
 }
@@ -157,39 +66,26 @@ pub(super) fn customers_of(workspace: &Workspace, waybill: &Waybill) -> Result<V
         .map_or_else(|| others.collect(), |one| vec![one]))
 }
 
-/// Whether a shipment is ours to report, and to this customer. A validator also holds other firms' shipments.
-fn is_reported(workspace: &Workspace, waybill: &Waybill, key: &str) -> bool {
-    let (view, us) = (&waybill.view, PartyRef::Party(workspace.party()));
-    let is_ours = [&view.consignor, &view.consignee].contains(&&us) || view.custody.iter().any(|link| link.to == us);
-    let is_current = waybill
-        .delivery()
-        .is_none_or(|moved| moved.at.time >= reported_since(workspace));
+/// Whether a shipment is reported to this customer.
+fn is_reported(waybill: &Waybill, key: &str) -> bool {
     let named = firms(waybill).into_iter().find(|(_, name)| is_named(name, key));
-    let is_theirs = match &waybill.customer {
+    match &waybill.customer {
         // The sheet may have their name in another language.
         Some(customer) => {
             name_key(customer) == key || named.is_some_and(|(_, name)| is_named(name, &name_key(customer)))
         }
         None => named.is_some(),
-    };
-    is_ours && is_current && is_theirs
+    }
 }
 
+/// The open shipments by number, then the latest deliveries.
 fn shipments_of(workspace: &Workspace, key: &str) -> Result<Vec<Waybill>> {
-    let mut imported = BTreeSet::new();
-    for (plan, _) in imported_customers(workspace)?
-        .iter()
-        .filter(|(_, name)| name_key(name) == key)
-    {
-        if let Some(record) = find_record(workspace, plan)? {
-            imported.extend(record.subjects().iter().map(Subject::to_string));
-        }
-    }
-    let mut rows = current_rows(workspace)?;
-    rows.retain(|row| imported.contains(&row.subject) || sides(row).any(|name| is_named(name, key)));
-    let subjects: Result<Vec<Subject>> = rows.iter().map(|row| parse_subject(&row.subject)).collect();
-    let mut waybills = read_all(workspace, &subjects?)?;
-    waybills.retain(|waybill| is_reported(workspace, waybill, key));
+    let mut waybills = read_all(workspace, &shipments_naming(workspace, key)?)?;
+    waybills.retain(|waybill| is_reported(waybill, key));
+    waybills.sort_by_cached_key(|waybill| {
+        let delivered = waybill.delivery().map(|moved| Reverse(moved.at.time));
+        (delivered, waybill.view.number.clone())
+    });
     Ok(waybills)
 }
 

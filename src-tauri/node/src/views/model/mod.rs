@@ -5,6 +5,7 @@ mod changes;
 mod documents;
 mod dump;
 mod money;
+mod ranks;
 mod relations;
 mod save;
 mod stock;

@@ -1,0 +1,33 @@
+//! Adds a shipment to the read model: its facts, its tasks, and the relations of forecasts, polling and reports.
+
+use super::{facts, home};
+use crate::eta;
+use crate::tracking::carried;
+use crate::waybills::customers;
+use base::error::Result;
+use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
+
+/// A part that cannot be read does not take the others with it.
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation { pending, row, .. } = *derivation;
+    if row.r#type == "partner" {
+        customers::derive_partner(derivation);
+        return Ok(());
+    }
+    if let Some(facts) = derivation.or_mark(facts::read(pending, row))? {
+        derivation.set_facts(facts, facts::delay_grows_after(row));
+    }
+    if row.status == "cancelled" {
+        return Ok(());
+    }
+    derivation.or_mark(customers::derive_shipment(derivation))?;
+    let (Some(found), Some(View::Shipment(view))) = (derivation.found()?, derivation.view()?) else {
+        return Ok(());
+    };
+    if derivation.is_open() && !derivation.is_dormant() {
+        carried::derive(derivation, view);
+        derivation.or_mark(home::add_tasks(derivation, view, found))?;
+    }
+    eta::derive::derive(derivation, view, &found.records)
+}
