@@ -1,6 +1,7 @@
 //! Tests `shipping` through the application. `app` compiles this folder with its own tests.
 
 mod bulk;
+mod crowded;
 mod eta;
 mod logistics;
 mod receiving;

@@ -3,6 +3,7 @@
 mod network;
 
 use crate::lifecycle::app::App;
+use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::{POLL_INTERVAL, TestFolder, app_with_firm, call_error_code, call_ok, list_table};
 use base::convert::encode_base64;
 use node::{Clock, SystemClock};
@@ -264,6 +265,24 @@ fn stops_ahead_are_replaced_removed_and_added_in_their_place() {
 }
 
 #[test]
+fn trains_and_the_map_are_paged_with_their_totals() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    import_sheet(&app);
+    let trains = call_ok(&app, json!({ "call": "trains" }));
+    let page = call_ok(&app, json!({ "call": "train-page", "offset": 1, "limit": 1 }));
+    assert_eq!(
+        page,
+        json!({ "trains": [trains[1]], "total": trains.as_array().unwrap().len() })
+    );
+    let map = call_ok(&app, json!({ "call": "shipment-map", "text": "", "offset": 58 }));
+    assert_eq!(
+        json!([map["shipments"].as_array().unwrap().len(), map["total"]]),
+        json!([2, 60])
+    );
+}
+
+#[test]
 fn a_train_waits_and_departs_where_it_was_transloaded() {
     let folder = TestFolder::new();
     let app = app_with_firm(&folder);
@@ -272,7 +291,9 @@ fn a_train_waits_and_departs_where_it_was_transloaded() {
     import(&app, "jobs.csv", jobs.as_bytes());
     let statuses = "Shipment,Status,Location,Date\nS-1,Arrived,Alashankou,2026-03-04\nS-2,Arrived,Alashankou,2026-03-04\n\
         S-1,Reloaded,Dostyk,2026-03-06\nS-2,Customs hold,Dostyk,2026-03-06\n";
+    assert_equals_rebuilt(&app);
     import(&app, "statuses.csv", statuses.as_bytes());
+    assert_equals_rebuilt(&app);
     let stop = runs(&app, "X1")[0]["stop"].take();
     assert_eq!((&stop[0]["en"], &stop[1]), (&json!("Dostyk"), &json!(2)));
     let draft = draft_of(&app, "X1");

@@ -1,6 +1,7 @@
 //! Tests a shipment's outlook: the estimate, dwell alerts, deadlines at risk and the transfer of risk.
 
 use crate::lifecycle::app::App;
+use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::trade::{DAY_MILLIS, TradeFixture, create_goods, entered_order_body, place};
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, effect_sentences, test_profile};
 use ledger::Time;
@@ -39,6 +40,7 @@ fn watched(app: &App, code: &str) -> Vec<Value> {
     app.workspace().unwrap().node.wait_for_views();
     let mut entries: Vec<Value> =
         serde_json::from_value(call_ok(app, json!({ "call": "home" }))["watch"].take()).unwrap();
+    assert_equals_rebuilt(app);
     entries.retain(|entry| entry["code"] == code);
     entries
 }
