@@ -269,7 +269,16 @@ fn new_eta_warns_of_the_deadline_that_it_misses() {
         json!([risk["number"], risk["days_late"], risk["penalty"]]),
         json!(["T-E", 3, null])
     );
-    let mut entries = watched(app, "deadline-at-risk");
-    entries.retain(|entry| entry["values"]["contract"] == "T-E");
-    assert_eq!(entries.len(), 1);
+    let warnings = || {
+        let mut entries = [watched(app, "deadline-at-risk"), watched(app, "late")].concat();
+        entries.retain(|entry| entry["row"]["number"] == "T-S");
+        Value::from_iter(
+            entries
+                .iter()
+                .map(|entry| json!([entry["code"], entry["values"]["contract"]])),
+        )
+    };
+    assert_eq!(warnings(), json!([["deadline-at-risk", "T-E"]]));
+    app.workspace().unwrap().set_clock(deadline.plus_millis(5 * DAY_MILLIS));
+    assert_eq!(warnings(), json!([["late", null]]));
 }
