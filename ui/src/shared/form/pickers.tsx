@@ -114,11 +114,13 @@ export function PartiesField(c: FieldControl & { me: string; preferredRole?: str
   );
 }
 
-const NEWEST_FIRST = { call: "list", chip: "all", sort: "at", descending: true, offset: 0, limit: 30 } as const;
+const NEWEST_FIRST = { call: "list", sort: "at", descending: true, offset: 0, limit: 30 } as const;
 
 /** The rows with exactly this number, however old, and the newest that contain the text. */
-function useTableSearch(table: Table | undefined, text: string) {
-  const request = { ...NEWEST_FIRST, table: table ?? "lots", text };
+function useTableSearch(table: Table | undefined, text: string, by?: string) {
+  // Only these can be archived; a cancelled order may still be chosen.
+  const chip = table === "products" || table === "parties" ? "active" : "all";
+  const request = { ...NEWEST_FIRST, table: table ?? "lots", text, chip, by };
   const newest = useCall(request, { keepPrevious: true, enabled: table !== undefined });
   const hasMore = text !== "" && (newest.data?.total ?? 0) > NEWEST_FIRST.limit;
   const exact = useCall({ ...request, filter: { numbers: [text] } }, { enabled: table !== undefined && hasMore });
@@ -126,11 +128,15 @@ function useTableSearch(table: Table | undefined, text: string) {
   return hasMore ? [exact, newest] : [newest];
 }
 
-function useSubjectSearch(from: readonly Table[], typed: string) {
+function useSubjectSearch(from: readonly Table[], typed: string, by?: string) {
   const [text] = useDebouncedValue(typed, 150);
-  const results = [useTableSearch(from[0], text), useTableSearch(from[1], text), useTableSearch(from[2], text)].flat();
+  const results = [
+    useTableSearch(from[0], text, by),
+    useTableSearch(from[1], text, by),
+    useTableSearch(from[2], text, by),
+  ].flat();
   return {
-    rows: results.flatMap((result) => result.data?.rows ?? []).filter((row) => row.status !== "archived"),
+    rows: results.flatMap((result) => result.data?.rows ?? []),
     isSearching: text !== typed || results.some((result) => !result.isSuccess || result.isPlaceholderData),
     hasMore: results.some(({ data }) => data && data.total > data.rows.length),
     error: results.find((result) => result.error)?.error,
@@ -141,7 +147,7 @@ function useSubjectSearch(from: readonly Table[], typed: string) {
 export function NumberField({ c, from, me }: { c: FieldControl; from: readonly Table[]; me: string }) {
   const text = (c.value as string) ?? "";
   const rowLabel = useRowLabel();
-  const ours = useSubjectSearch(from, text).rows.filter((row) => row.subject.startsWith(`${row.type}:${me}:`));
+  const ours = useSubjectSearch(from, text, me).rows;
   const labels = new Map(ours.map((row) => [row.number, rowLabel(row)]));
   return (
     <Autocomplete
@@ -223,7 +229,6 @@ export function SubjectField(c: SubjectControl & { placeholder?: string }) {
       hasMore={hasMore}
       error={error ? errorMessage(t, error) : c.error}
       add={c.add}
-      limit={40}
       placeholder={c.placeholder ?? f.local(c.searchFor)}
       onChange={(next) => {
         const row = next ? all.get(next) : null;

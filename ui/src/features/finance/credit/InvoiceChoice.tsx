@@ -13,7 +13,7 @@ import { useSession } from "../../../shared/session";
 const MAX_CANDIDATES = 40;
 
 /** Our accepted invoices that match a text. A row does not show a pledge, so each invoice's actions decide. */
-function useFinanceable(text: string): { rows: ListRow[]; isLoading: boolean } {
+function useFinanceable(text: string): { rows: ListRow[]; isLoading: boolean; hasMore: boolean } {
   const page = { text, chip: "owed", sort: "due", descending: true, offset: 0, limit: MAX_CANDIDATES, trade: true };
   const by = useSession().party ?? "";
   const list = useCall({ call: "list", table: "invoices", by, ...page }, { keepPrevious: true });
@@ -26,14 +26,18 @@ function useFinanceable(text: string): { rows: ListRow[]; isLoading: boolean } {
   const rows = accepted.filter((_, n) =>
     details[n]?.data?.actions.some(({ kind, refused }) => kind === "credit.finance-asked" && refused === null),
   );
-  return { rows, isLoading: list.isPending || list.isPlaceholderData || details.some((detail) => detail.isPending) };
+  return {
+    rows,
+    hasMore: (list.data?.total ?? 0) > accepted.length,
+    isLoading: list.isPending || list.isPlaceholderData || details.some((detail) => detail.isPending),
+  };
 }
 
 export function InvoiceChoice({ label, path, problems, value, set }: CustomFieldProps) {
   const { t, f } = useLocale();
   const [typed, setTyped] = useState("");
   const [text] = useDebouncedValue(typed, 150);
-  const { rows, isLoading } = useFinanceable(text);
+  const { rows, isLoading, hasMore } = useFinanceable(text);
   const subject = typeof value === "string" ? value : null;
   const chosen = useSubject(subject).data?.row;
   // The chosen invoice stays, though a search or the limit may leave it out.
@@ -59,6 +63,7 @@ export function InvoiceChoice({ label, path, problems, value, set }: CustomField
       onChange={(next) => set(next ?? undefined)}
       onSearch={setTyped}
       isSearching={isLoading || text !== typed}
+      hasMore={hasMore}
       nothingFoundMessage={isLoading ? undefined : t("forms.nothing-found")}
       error={problems[0] && errorMessage(t, problems[0])}
       data-testid={`field-${path}`}

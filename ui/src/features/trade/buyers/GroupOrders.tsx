@@ -1,25 +1,25 @@
 // The open group orders of a listing, and the button that starts one.
 
 import type { ListingView } from "../../../api/generated";
-import { useCall } from "../../../api/hooks";
 import { Hint, Link, PlainList, SecondaryButton, Section, Soft } from "../../../components/Blocks";
 import { currentTime } from "../../../shared/clock";
 import { openForm } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format";
+import { useAllRows } from "../../../shared/list/allRows";
 import { useOpinions } from "../../../shared/Opinions";
 import { subjectUrl } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { TENDER_KIND } from "./buyerForms";
 
-const LATEST_FIRST = { sort: "due", descending: true, offset: 0, limit: 20 } as const;
+const LATEST_FIRST = { sort: "due", descending: true } as const;
 
 export function GroupOrders({ listing }: { listing: ListingView }) {
   const { t, f } = useLocale();
   const { party, locked } = useSession();
   // Group orders exist wherever opinions do.
   const enabled = useOpinions(listing.subject) !== undefined;
-  const request = { call: "list", table: "tenders", text: listing.subject, chip: "gathering" } as const;
-  const found = useCall({ ...request, ...LATEST_FIRST }, { enabled }).data?.rows ?? [];
+  const request = { table: "tenders", text: listing.subject, chip: "gathering" } as const;
+  const found = useAllRows({ ...request, ...LATEST_FIRST }, enabled) ?? [];
   // The search also finds listings whose id begins with this one.
   const open = found.filter(
     (row) => f.local(row.name) === f.local(listing.name) && new Date(row.due ?? 0) > currentTime(),

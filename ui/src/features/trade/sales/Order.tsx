@@ -61,7 +61,7 @@ function suggestedActions(
   if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
   const later = [
     packed && "logistics.shipment-planned",
-    view.complete && "marketplace.received",
+    (view.complete || detail.row.status === "delivered") && "marketplace.received",
     view.shipments.length > 0 && "contracts.offered",
   ];
   return {
@@ -87,7 +87,9 @@ function OrderFacts({ view, detail }: DetailProps & { view: OrderView }) {
           t("fields.by"),
           <span key="by">
             <LocalTime time={view.by} place={view.delivery?.place} />
-            {days && <span className={view.late ? "sr-late-text sr-block" : "sr-soft sr-block"}>{days}</span>}
+            {days && detail.row.status !== "delivered" && (
+              <span className={view.late ? "sr-late-text sr-block" : "sr-soft sr-block"}>{days}</span>
+            )}
           </span>,
         ],
         [t("sales.until-buyer"), view.stage === "quoted" && view.until && f.zoned(view.until)],
@@ -134,7 +136,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         <RowStates row={detail.row} />
       </StateRow>
       <UnconfirmedNotice detail={detail} />
-      <OrderStepper view={view} />
+      <OrderStepper view={view} isDelivered={detail.row.status === "delivered"} />
       <AwaitingAction detail={detail} />
       <Actions
         detail={detail}

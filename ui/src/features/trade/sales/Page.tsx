@@ -11,7 +11,7 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { OrdersDetail } from "./Detail";
 
 const STATUS_FILTERS = {
-  orders: ["all", "enquired", "quoted", "ordered", "agreed", "received", "late"],
+  orders: ["all", "enquired", "quoted", "ordered", "agreed", "delivered", "received", "late"],
   invoices: ["unpaid", "all", "open", "owed", "disputed", "reported", "settled", "late"],
 } as const;
 const COLUMNS: Record<keyof typeof STATUS_FILTERS, readonly ColumnName[]> = {

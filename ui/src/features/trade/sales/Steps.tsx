@@ -9,7 +9,7 @@ import { useCall } from "../../../api/hooks";
 type StepStatus = "done" | "now" | "ahead";
 
 /** Each step with its status. The first unfinished step is the current one. */
-function orderSteps(view: OrderView, sheets: InvoiceSheet[]): Array<[string, StepStatus]> {
+function orderSteps(view: OrderView, sheets: InvoiceSheet[], isDelivered: boolean): Array<[string, StepStatus]> {
   const { stage, shipments } = view;
   const cancelled = new Set(sheets.filter((sheet) => sheet.cancelled).map((sheet) => sheet.subject));
   const invoices = view.invoices.filter((invoice) => !cancelled.has(invoice.subject));
@@ -20,21 +20,22 @@ function orderSteps(view: OrderView, sheets: InvoiceSheet[]): Array<[string, Ste
     ["ordered", isAgreed || stage === "ordered"],
     ["agreed", isAgreed],
     ["sent", isAgreed && (view.complete || shipments.some((one) => one.arrived))],
-    ["received", isAgreed && view.complete],
+    // A customer without a key signs no receipt.
+    ...(isDelivered ? [] : [["received", isAgreed && view.complete] as [string, boolean]]),
     ["paid", isAgreed && invoices.length > 0 && invoices.every((one) => one.standing === "settled")],
   ];
   const currentIndex = done.findIndex(([, isDone]) => !isDone);
   return done.map(([name, isDone], n) => [name, isDone ? "done" : n === currentIndex ? "now" : "ahead"]);
 }
 
-export function OrderStepper({ view }: { view: OrderView }) {
+export function OrderStepper({ view, isDelivered }: { view: OrderView; isDelivered: boolean }) {
   const { t } = useTranslation();
   const { stage } = view;
   const sheets = useCall({ call: "billing", subject: view.subject }).data?.invoices ?? [];
   if (stage === "declined" || stage === "cancelled") return null;
   return (
     <ol className="sr-steps" aria-label={t("orders.steps")} data-testid="order-steps">
-      {orderSteps(view, sheets).map(([name, status]) => (
+      {orderSteps(view, sheets, isDelivered).map(([name, status]) => (
         <li key={name} className={`sr-step-${status}`} aria-current={status === "now" ? "step" : undefined}>
           <i aria-hidden="true">{status === "done" && <IconCheck size={12} stroke={3} />}</i>
           <span>{t(`orders.step.${name}`)}</span>

@@ -1,12 +1,10 @@
 // The prices of our listings, from which a quotation starts if the customer has no price list.
 
-import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
 import type { Row } from "../../../../api/generated";
-import { call } from "../../../../api/host";
+import { useAllRows } from "../../../../shared/list/allRows";
 import { minorDigits } from "../../../../shared/money";
 
-const PAGE_ROWS = 500;
 /** Unit prices have four decimals. */
 const PRICE_DIGITS = 4;
 
@@ -20,17 +18,10 @@ export function listedPrices(listings: Row[], currency: string): Map<string, num
   return new Map(prices);
 }
 
-async function listingsOf(by: string): Promise<Row[]> {
-  const query = { by, text: "", chip: "on-offer", sort: "number", descending: false, limit: PAGE_ROWS };
-  const rows: Row[] = [];
-  for (;;) {
-    const page = await call({ call: "list", table: "listings", ...query, offset: rows.length });
-    rows.push(...page.rows);
-    if (page.rows.length < PAGE_ROWS || rows.length >= page.total) return rows;
-  }
-}
-
 export function useListedPrices(by: string, currency: string, enabled: boolean): Map<string, number> {
-  const rows = useQuery({ queryKey: ["list", "listings", by], queryFn: () => listingsOf(by), enabled }).data;
+  const rows = useAllRows(
+    { table: "listings", by, text: "", chip: "on-offer", sort: "number", descending: false },
+    enabled,
+  );
   return useMemo(() => listedPrices((enabled && rows) || [], currency), [enabled, rows, currency]);
 }
