@@ -50,7 +50,8 @@ const STATUS_WORDS: [(Status, [OrderStage; 2], &str); 2] = [
 
 /// Other systems' words for an order that stands.
 const ORDER_WORDS: &str = "open new active confirmed approved salesorder processing shipped delivered paid completed \
-    offen neu bestätigt freigegeben versandt geliefert bezahlt 已确认 已审核 生产中 待发货 已发货 已付款 已完成";
+    offen neu bestätigt freigegeben versandt geliefert bezahlt 已确认 已审核 生产中 待发货 已发货 已付款 已完成 \
+    received erhalten zugestellt 已收到 已交付";
 
 /// The statuses of the rows that are not understood. They count as orders, but may mean a cancellation.
 pub(super) fn unknown_statuses(group: &RowGroup<'_>) -> BTreeSet<String> {
