@@ -17,8 +17,10 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &marketplace::Marketplace,
     &contracts::Contracts,
     &Customs,
+    &customs::sanctions::derive::Sanctions,
     &credit::Credit,
     &grants::Grants,
+    &membership::mailbox::messages::UnreadMessages,
     &alliance::Alliance,
     &crate::home::answers::Answers,
 ];

@@ -2,8 +2,7 @@
 
 use base::convert::{check_limit, parse_subject};
 use base::error::Result;
-use customs::cases::filings::newest_filings;
-use customs::worklist::numbers::filing_mrn;
+use customs::cases::filings;
 use formats::gs1;
 use formats::gs1::label::Label;
 use goods::events::page::find_container;
@@ -13,6 +12,7 @@ use goods::sightings;
 use goods::sightings::types::LabelAnswer;
 use goods::trace::types::UnknownGoods;
 use ledger::{Hash, Subject};
+use node::{NodeError, Tables};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use systems::view::Row;
@@ -81,20 +81,39 @@ fn add_container(
     Ok(())
 }
 
-/// Our newest filings with this MRN or part of one, which is sealed and so not in the index.
-fn filings_with_mrn(workspace: &Workspace, text: &str) -> Result<Vec<Row>> {
-    let (wanted, mut rows) = (text.replace([' ', '-'], "").to_ascii_uppercase(), Vec::new());
+/// Adds our filings with this MRN, which is sealed and so not in the index; with a part of one, if nothing else matches.
+fn add_filings(workspace: &Workspace, text: &str, limit: u32, rows: &mut Vec<Row>) -> Result<()> {
+    let wanted = text.replace([' ', '-'], "").to_ascii_uppercase();
     let is_code =
-        wanted.bytes().all(|byte| byte.is_ascii_alphanumeric()) && wanted.contains(|one: char| one.is_ascii_digit());
-    if !is_code || !(MIN_MRN_PART..=MRN_LENGTH).contains(&wanted.len()) {
-        return Ok(rows);
-    }
-    for view in newest_filings(workspace, &workspace.party().to_string())? {
-        if filing_mrn(workspace, &view.subject)?.is_some_and(|mrn| mrn.contains(&wanted)) {
-            rows.push(names::row(workspace, &parse_subject(&view.subject)?)?);
+        wanted.bytes().all(|byte| byte.is_ascii_alphanumeric()) && wanted.bytes().any(|byte| byte.is_ascii_digit());
+    let shortest = if rows.is_empty() { MIN_MRN_PART } else { MRN_LENGTH };
+    if is_code && (shortest..=MRN_LENGTH).contains(&wanted.len()) {
+        for filing in filings::by_mrn(workspace, &wanted, limit as usize)? {
+            rows.push(names::row(workspace, &filing)?);
         }
     }
-    Ok(rows)
+    Ok(())
+}
+
+fn has_page(row: &Row) -> bool {
+    !matches!(
+        row.r#type.as_str(),
+        "code" | "notes" | "opinion" | "part" | "pledges" | "reservation" | "stock"
+    )
+}
+
+/// The best matches that have a page, however many others come before them.
+fn search_pages(tables: &Tables<'_>, text: &str, limit: u32) -> Result<Vec<Row>, NodeError> {
+    let mut asked = limit;
+    loop {
+        let mut rows = tables.search(text, asked)?;
+        let is_all = rows.len() < asked as usize;
+        rows.retain(has_page);
+        if is_all || rows.len() >= limit as usize {
+            return Ok(rows);
+        }
+        asked = asked.saturating_mul(4);
+    }
 }
 
 /// Searches by free text, number, code, scanned label or record id.
@@ -124,10 +143,10 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     }
     let mut found = workspace.node.with_outbox(|tables| {
         names::refresh_rows(workspace, tables, &mut rows)?;
-        let mut found = tables.search(&query.text, limit)?;
+        let mut found = search_pages(tables, &query.text, limit)?;
         if query.text != text {
             // A firm's own number may look like a code.
-            found.extend(tables.search(text, limit)?);
+            found.extend(search_pages(tables, text, limit)?);
         }
         Ok(found
             .into_iter()
@@ -136,16 +155,9 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
     })?;
     found.sort_by_key(|row| !row.number.eq_ignore_ascii_case(text));
     rows.extend(found);
-    if rows.is_empty() {
-        rows = filings_with_mrn(workspace, text)?;
-    }
+    add_filings(workspace, text, limit, &mut rows)?;
     let mut seen = BTreeSet::new();
-    rows.retain(|row| {
-        !matches!(
-            row.r#type.as_str(),
-            "code" | "notes" | "opinion" | "part" | "pledges" | "reservation" | "stock"
-        ) && seen.insert(row.subject.clone())
-    });
+    rows.retain(|row| has_page(row) && seen.insert(row.subject.clone()));
     if let ([row], true) = (rows.as_slice(), exact.is_none() && resolved.known.is_empty()) {
         exact = query.is_exact_match(row).then(|| row.subject.clone());
         if exact.is_some() || query.label.is_none() {
@@ -199,6 +211,7 @@ mod tests {
         let (filing, mrn) = (format!("filing:{importer}:RB-0117"), "24GB1FR25DIMDJF1M4");
         assert_eq!(search(mrn)["rows"], json!([]));
         call_ok(&app, json!({ "call": "mrn-save", "id": filing, "mrn": mrn }));
+        crate::testing::read_model::assert_equals_rebuilt(&app);
         for text in [mrn, "24gb 1fr25dimdjf1m4", "24GB1FR", "djf1m4"] {
             assert_eq!(search(text)["rows"][0]["subject"], json!(filing), "{text}");
         }

@@ -1,6 +1,7 @@
 //! Tests complete EU declarations and their files, China's receipts and the user's rules, on the sample's container.
 
 use crate::lifecycle::app::App;
+use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, party_with_role, trade};
 use base::convert::{decode_base64, encode_base64};
 use base::i18n::{Language, catalog};
@@ -307,6 +308,7 @@ fn receipts_reach_their_filing_in_any_order() {
     let list = |status, minute| receipt("InventoryReturn", "<copNo>XR-0117</copNo>", status, minute);
     let import = |files: &[Value]| border.call(json!({ "call": "customs-receipts-import", "files": files }));
     let on_home = || {
+        assert_equals_rebuilt(&border.app);
         let home = border.call(json!({ "call": "home" }));
         let now = home["now"].as_array().unwrap().iter();
         let ours = now.filter(|entry| entry["code"].as_str().unwrap().starts_with("receipt-"));

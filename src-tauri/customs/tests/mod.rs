@@ -1,6 +1,7 @@
 //! Tests `customs` through the application. `app` compiles this folder with its own tests.
 
 mod cases;
+mod crowded;
 mod filings;
 mod risk;
 mod sanctions;

@@ -8,7 +8,6 @@ use crate::sample;
 use crate::storage::damaged;
 use base::convert::check_limit;
 use base::error::Result;
-use customs::cases::receipts;
 use customs::sanctions;
 use finance::lending;
 use goods::passport::{moved, published};
@@ -18,7 +17,7 @@ use groups::GroupPage;
 use import::feeds;
 use ledger::Subject;
 use membership::alliance::decisions;
-use membership::mailbox::{self, messages};
+use membership::mailbox;
 use membership::{direct_exchange, grants, parties};
 use recall::cases::page;
 use shipping::eta;
@@ -71,7 +70,6 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         published::add_home_entries(workspace, home),
         decisions::add_home_entries(workspace, home),
         conformity::add_home_entries(workspace, home),
-        receipts::add_home_entries(workspace, home),
         grants::add_home_entries(workspace, home),
         parties::home::add_expiring_keys(workspace, now, home),
         parties::home::add_recovery_tasks(workspace, home),
@@ -80,7 +78,6 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         add_exchange_counts(workspace, home),
         notices::add_home_entries(workspace, home),
         problems::add_home_entry(workspace, home),
-        messages::add_home_entries(workspace, home),
         warnings::add_home_entries(workspace, home),
         mailbox::add_home_entry(workspace, home),
         feeds::add_home_entry(workspace, home),

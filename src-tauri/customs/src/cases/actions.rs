@@ -8,11 +8,16 @@ use systems::view::FilingView;
 use workspace::hooks::system::{AvailableAction, PendingAction};
 
 /// Whether the filing has reached a final status.
-const fn has_ended(view: &FilingView) -> bool {
+pub(super) const fn has_ended(view: &FilingView) -> bool {
     matches!(
         view.status,
         FilingStatus::Released | FilingStatus::Refused | FilingStatus::Withdrawn
     )
+}
+
+/// Whether its authority has yet to decide finally, or to answer an appeal.
+pub(crate) fn is_open_case(view: &FilingView) -> bool {
+    !has_ended(view) || !open_appeals(view).is_empty()
 }
 
 /// The unanswered appeals, oldest decision first.

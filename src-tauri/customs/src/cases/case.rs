@@ -1,11 +1,11 @@
 //! Assesses the risk findings of a consignment, in the same way for the declarant and the authority.
 
+use super::earlier::earlier_declarations;
 use super::enclosed::EnclosedFields;
-use super::filings::{FINAL_STATUSES, earlier_declarations, find_filing, newest_filings, undecided_filings};
+use super::filings::{find_filing, undecided_filings};
+use super::holds::declarant_holds;
 use super::trade_documents::{BorderSide, Cargo};
-use super::types::{
-    CaseCertificate, CaseFile, CaseFinding, CaseHold, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions,
-};
+use super::types::{CaseCertificate, CaseFile, CaseFinding, CaseOrigin, CustomsCase, FilingInput, LandedCostOptions};
 use super::{actions, ceb, goods, rule_files};
 use crate::cases;
 use crate::checks::{self, FindingLevel};
@@ -21,7 +21,7 @@ use ledger::{Subject, Time};
 use serde_json::json;
 use std::collections::BTreeMap;
 use systems::Payload;
-use systems::customs::records::{Decision, Regime};
+use systems::customs::records::Regime;
 use systems::customs::view::FilingView;
 use systems::marketplace::state::Validity;
 use workspace::hooks::effects::effect_message;
@@ -31,14 +31,6 @@ use workspace::query::view_types::View;
 use workspace::query::{names, timeline, views};
 use workspace::records::compose::PrivateValues;
 use workspace::signing::types::SigningEffect;
-
-/// Risk points for each recent hold that was the declarant's fault.
-const HOLD_POINTS: u32 = 10;
-/// How long such a hold counts: one year, in milliseconds.
-const HOLD_WINDOW_MILLIS: i64 = 365 * 24 * 60 * 60 * 1000;
-/// Maximum holds listed, and maximum origin lots.
-const MAX_HOLDS: usize = 20;
-const MAX_ORIGINS: usize = 60;
 
 /// The points of a finding of this level.
 pub(crate) const fn risk_points(level: FindingLevel) -> u32 {
@@ -57,22 +49,16 @@ pub(crate) fn check(
 ) -> Result<Vec<CustomsCase>> {
     match (input, filing) {
         (Some(input), _) => Ok(vec![draft_case(workspace, input)?]),
-        (None, Some(filing)) => {
-            let view = find_filing(workspace, filing)?;
-            let declarant_filings = newest_filings(workspace, &view.owner)?;
-            Ok(vec![filing_case(workspace, &view, &declarant_filings, true)?])
-        }
-        (None, None) => pending_cases(workspace, &newest_filings(workspace, "")?),
+        (None, Some(filing)) => Ok(vec![filing_case(workspace, &find_filing(workspace, filing)?, true)?]),
+        (None, None) => pending_cases(workspace),
     }
 }
 
-/// The cases that await our decision, by risk points and then by waiting time. `newest` supplies the same firms'
-/// earlier declarations.
-pub fn pending_cases(workspace: &Workspace, newest: &[FilingView]) -> Result<Vec<CustomsCase>> {
-    let us = workspace.party();
+/// The cases that await our decision, by risk points and then by waiting time.
+pub fn pending_cases(workspace: &Workspace) -> Result<Vec<CustomsCase>> {
     let mut cases = Vec::new();
-    for view in &undecided_filings(workspace, &us)? {
-        cases.push(filing_case(workspace, view, newest, false)?);
+    for view in &undecided_filings(workspace)? {
+        cases.push(filing_case(workspace, view, false)?);
     }
     let waited = |case: &CustomsCase| case.clock.as_ref().map_or(0, |clock| clock.waited);
     cases.sort_by_key(|case| std::cmp::Reverse((case.points, waited(case))));
@@ -102,7 +88,7 @@ fn draft_case(workspace: &Workspace, input: &FilingInput) -> Result<CustomsCase>
     let (cargo, mut documents) = draft_documents(workspace, input)?;
     let (us, today) = (workspace.party().to_string(), Day::from_time(workspace.clock.now()));
     if let Some(declared) = &documents.declaration {
-        documents.earlier = earlier_declarations(workspace, declared, &newest_filings(workspace, &us)?, &us, None)?;
+        documents.earlier = earlier_declarations(workspace, declared, &us, None)?;
     }
     let findings = declarant_findings(workspace, &cargo, &documents)?;
     let options = input.landing.clone().unwrap_or_default();
@@ -159,11 +145,7 @@ pub(super) fn contradiction_warning(
 }
 
 /// The trade documents of a filing, with the same firm's earlier declarations.
-pub(crate) fn trade_documents(
-    workspace: &Workspace,
-    view: &FilingView,
-    all: &[FilingView],
-) -> Result<(Cargo, TradeDocuments)> {
+pub(crate) fn trade_documents(workspace: &Workspace, view: &FilingView) -> Result<(Cargo, TradeDocuments)> {
     let side = BorderSide::from_regime(view.declaration.regime);
     let cargo = Cargo::find(
         workspace,
@@ -179,26 +161,20 @@ pub(crate) fn trade_documents(
     let earlier = earlier_declarations(
         workspace,
         &declared,
-        all,
         &view.owner,
-        latest.map(|version| version.at.as_str()),
+        latest.and_then(|version| version.at.parse().ok()),
     )?;
     let documents = cargo.documents_with_declaration(workspace, declared)?;
     Ok((cargo, TradeDocuments { earlier, ..documents }))
 }
 
-pub(super) fn filing_case(
-    workspace: &Workspace,
-    view: &FilingView,
-    all: &[FilingView],
-    with_file: bool,
-) -> Result<CustomsCase> {
-    let (cargo, documents) = trade_documents(workspace, view, all)?;
+pub(crate) fn filing_case(workspace: &Workspace, view: &FilingView, with_file: bool) -> Result<CustomsCase> {
+    let (cargo, documents) = trade_documents(workspace, view)?;
     let findings = match view.owner == workspace.party().to_string() {
         true => declarant_findings(workspace, &cargo, &documents)?,
         false => weighted_findings(workspace, &documents)?,
     };
-    let holds = declarant_holds(workspace, view, all);
+    let holds = declarant_holds(workspace, view)?;
     let found = findings.iter().map(|finding| finding.points);
     Ok(CustomsCase {
         row: Some(names::row(workspace, &parse_subject(&view.subject)?)?),
@@ -239,39 +215,6 @@ pub(crate) fn declarant_findings(
     found.extend(obstacles.map(|finding| CaseFinding { points: 0, finding }));
     found.sort_by_key(|found| found.finding.level);
     Ok(found)
-}
-
-/// The holds of the same declarant's other goods.
-fn declarant_holds(workspace: &Workspace, view: &FilingView, all: &[FilingView]) -> Vec<CaseHold> {
-    let since = workspace.clock.now().plus_millis(-HOLD_WINDOW_MILLIS);
-    let others = all
-        .iter()
-        .filter(|other| other.owner == view.owner && other.subject != view.subject);
-    let held = others.flat_map(|other| other.decisions.iter().map(move |decision| (other, decision)));
-    let held = held.filter(|(_, decision)| !matches!(decision.decision, Decision::Release | Decision::Inspect));
-    let held = held.filter(|(_, decision)| {
-        decision
-            .appeal
-            .as_ref()
-            .is_none_or(|appeal| appeal.upheld != Some(true))
-    });
-    // A hold is a suspicion until its case is closed.
-    let hold = held.map(|(other, decision)| CaseHold {
-        points: if FINAL_STATUSES.contains(&other.status) && decision.at_fault && decision.at.time >= since {
-            HOLD_POINTS
-        } else {
-            0
-        },
-        filing: other.subject.clone(),
-        record: decision.record.clone(),
-        decision: decision.decision,
-        reason: decision.reason.clone(),
-        at: decision.at.clone(),
-    });
-    let mut holds: Vec<CaseHold> = hold.collect();
-    holds.sort_by_key(|hold| std::cmp::Reverse(hold.at.time));
-    holds.truncate(MAX_HOLDS);
-    holds
 }
 
 fn case_file(workspace: &Workspace, view: &FilingView, cargo: &Cargo, documents: TradeDocuments) -> Result<CaseFile> {
@@ -399,9 +342,6 @@ pub(super) fn lot_origins(workspace: &Workspace, cargo: &Cargo) -> Result<Vec<Ca
     lots.sort_unstable();
     let mut origins = Vec::new();
     for (_, lot) in lots {
-        if origins.len() == MAX_ORIGINS {
-            break;
-        }
         origins.extend(lot_origin(workspace, &lot)?);
     }
     Ok(origins)

@@ -31,7 +31,7 @@ const MAX_WAYBILL_DESCRIPTION_CHARS: usize = 200;
 
 /// Builds the messages. Given particulars are saved; without them the last ones are used.
 pub(crate) fn export(workspace: &Workspace, filing: &str, entered: Option<Particulars>) -> Result<CebExport> {
-    let (cargo, trade_documents) = trade_documents(workspace, &find_filing(workspace, filing)?, &[])?;
+    let (cargo, trade_documents) = trade_documents(workspace, &find_filing(workspace, filing)?)?;
     let particulars = match entered {
         Some(entered) => {
             let at = workspace.clock.now();

@@ -2,11 +2,10 @@
 //! values are listed.
 
 use super::enclosed::EnclosedFields;
-use super::filings::newest_filings;
 use super::goods::{Goods, creating_record_id};
 use super::trade_documents::{self, BorderSide, Cargo, party_details};
 use super::types::{ExportModes, FilingDraft, PrefilledCell};
-use super::{import_form, rule_files, source};
+use super::{import_form, precedents, rule_files, source};
 use crate::duty::modes::{Sale, choose_export_modes};
 use crate::messages;
 use crate::packs::{Buyer, Packs};
@@ -37,8 +36,6 @@ const MAX_REFERENCE_CHARS: usize = 22;
 const MAX_DESCRIPTION_CHARS: usize = 512;
 /// Maximum certificates per line.
 const MAX_CERTIFICATES: usize = 8;
-/// Maximum authorities to choose from.
-const MAX_AUTHORITIES: u32 = 100;
 
 /// Builds a prefilled declaration.
 struct DraftBuilder<'a> {
@@ -94,7 +91,7 @@ pub(crate) fn prefill(
         missing: Vec::new(),
         reserved: numbering::unconfirmed_numbers(workspace, "filing")?,
     };
-    let own_filings = newest_filings(workspace, &us.to_string())?;
+    let own_filings = precedents::of_shipment(&builder.pending, &parse_subject(shipment)?, side)?;
     let previous = builder.previous_persons(&own_filings)?;
     let persons = builder.draft_persons(&previous)?;
     let values = builder.line_prices(&parse_subject(shipment)?)?;
@@ -188,7 +185,7 @@ pub(crate) fn border_authorities(workspace: &Workspace, us: &Party, side: Border
     let query = RowQuery {
         type_filter: vec!["alliance".to_owned()],
         chip: "authority".to_owned(),
-        limit: MAX_AUTHORITIES,
+        limit: u32::MAX,
         now: workspace.clock.now().to_string(),
         ..RowQuery::default()
     };

@@ -22,8 +22,6 @@ use workspace::query::{names, views};
 use workspace::records::private::{read_private_field, readable_fields};
 
 pub(super) const FIELD: &str = "import_form";
-/// Our newest filings from which entries are proposed.
-const MAX_EARLIER: usize = 50;
 
 /// The private field: text by the element's name.
 pub(super) type ImportForm = BTreeMap<String, String>;
@@ -36,7 +34,11 @@ const OF_IMPORTER: &str = "consignee_postcode consignee_city consignee_country r
 const OF_FIRM: &str = "additional_type payment_method office presentation_office supervising_office location_type \
     location_qualifier location previous_document_type carrier_number freight_payment";
 
-fn newest_record(filing: &FilingView) -> Option<Hash> {
+pub(super) fn is_indirect(form: &ImportForm) -> bool {
+    form.get("representative_status").is_some_and(|status| status == "3")
+}
+
+pub(super) fn newest_record(filing: &FilingView) -> Option<Hash> {
     parse_record_id(&filing.versions.last()?.record)
 }
 
@@ -74,7 +76,7 @@ pub(super) fn propose(
 ) -> Result<ImportForm> {
     let mut earlier: Vec<(Persons, ImportForm)> = Vec::new();
     let imports = own.iter().filter(|filing| !filing.declaration.regime.is_chinese());
-    for filing in imports.take(MAX_EARLIER) {
+    for filing in imports {
         let Some(record) = newest_record(filing) else { continue };
         let mut fields = readable_fields(workspace, &record)?;
         let persons = fields
@@ -94,7 +96,6 @@ pub(super) fn propose(
     let importer = earlier.iter().find(|one| same(&one.0.consignee, &persons.consignee));
     // An indirect representative declares in its own name, whoever the importer is.
     let acts_for_another = cargo.shipment.consignee != PartyRef::Party(workspace.party());
-    let is_indirect = |form: &ImportForm| form.get("representative_status").is_some_and(|status| status == "3");
     let declarant = importer.or_else(|| earlier.iter().find(|one| acts_for_another && is_indirect(&one.1)));
     let mut form = from_records(workspace, cargo)?;
     for (source, members) in [
@@ -178,7 +179,7 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
 
 /// The elements of a filing, for all data sets.
 pub(crate) fn filed_elements(workspace: &Workspace, filing: &FilingView) -> Result<Declaration> {
-    let (cargo, documents) = case::trade_documents(workspace, filing, &[])?;
+    let (cargo, documents) = case::trade_documents(workspace, filing)?;
     let record = newest_record(filing);
     let form: Option<ImportForm> = match &record {
         Some(record) => read_private_field(workspace, record, FIELD)?,

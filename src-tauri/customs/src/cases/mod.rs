@@ -1,20 +1,23 @@
 //! Customs use cases: drafting and checking declarations, decisions and appeals, and exports for customs systems.
 
-mod actions;
-pub(crate) mod authority;
+pub(crate) mod actions;
 pub mod calls;
 pub mod case;
 pub(crate) mod ceb;
 pub(crate) mod codes;
+pub(crate) mod derive;
 pub(crate) mod draft;
+pub(crate) mod earlier;
 mod enclosed;
 mod eu_export;
 pub mod filings;
 mod fob;
 pub(crate) mod form_details;
 mod goods;
+mod holds;
 pub(crate) mod import_form;
 pub mod pdf;
+mod precedents;
 pub mod receipts;
 pub mod report;
 pub(crate) mod rule_files;
@@ -38,6 +41,7 @@ use systems::Payload;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::types::SigningEffect;
 
@@ -45,6 +49,14 @@ use workspace::signing::types::SigningEffect;
 pub struct Customs;
 
 impl BusinessSystem for Customs {
+    fn derived_types(&self) -> &'static [&'static str] {
+        derive::TYPES
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        derive::derive(derivation)
+    }
+
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
         match view {
             View::Filing(view) => actions::filing_actions(view, &viewer.us),

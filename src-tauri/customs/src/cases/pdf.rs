@@ -1,7 +1,6 @@
 //! Builds the PDF of a customs case. With its evidence embedded, it is all an officer needs offline.
 
 use super::case::{self, trade_documents, weighted_findings};
-use super::filings::newest_filings;
 use super::report::{CustomsCase, Origin};
 use super::trade_documents::parse_record_id;
 use crate::cases;
@@ -20,8 +19,7 @@ use workspace::records::private::{self, read_private_field};
 pub fn case_pdf(workspace: &Workspace, view: &FilingView) -> Result<PdfData<CustomsCase>> {
     let subject = parse_subject(&view.subject)?;
     let owner = subject.owner().ok_or(ErrorCode::PaperOfAnother)?;
-    let owner_filings = newest_filings(workspace, &view.owner)?;
-    let (consignment, documents) = trade_documents(workspace, view, &owner_filings)?;
+    let (consignment, documents) = trade_documents(workspace, view)?;
     let newest = view
         .versions
         .last()

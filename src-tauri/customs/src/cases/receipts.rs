@@ -1,33 +1,32 @@
 //! Matches the receipts of China's system with our filings, and keeps them on this computer.
 
-use super::filings::{by_transport_document, find_filing, newest_filings};
-use super::trade_documents::shipment_orders;
+use super::derive::TYPES;
+use super::filings::find_filing;
+use super::trade_documents::order_numbers;
 use crate::filings::data_sets::receipts;
 use crate::filings::types::{
     AnsweredMessage, CustomsOutcome, CustomsReceipt, CustomsReceiptFile, CustomsReceiptsRead, FilingReceipts,
 };
-use base::convert::{decode_base64, parse_subject};
+use base::convert::decode_base64;
 use base::error::Result;
 use ledger::Subject;
 use serde_json::json;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use systems::customs::view::{FilingStatus, FilingView};
-use workspace::hooks::home_entries::{MAX_ROWS, home_entry};
-use workspace::hooks::home_types::Home;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::query::pending::PendingView;
+use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
 
 /// The receipts of each filing, and those of them that await the user.
 pub(crate) const NAMESPACES: [&str; 2] = [ALL, OPEN];
 const ALL: &str = "customs-receipts";
 const OPEN: &str = "customs-receipts-open";
-/// The newest receipts kept for a filing, and the unmatched ones listed.
-const MAX_RECEIPTS: usize = 200;
-
-/// Subject and number of filings.
-type Filings = Vec<(String, String)>;
+/// Our export filings that are not withdrawn, by the numbers that receipts quote.
+const BY_ORDER: Role = Role::new("exported-order", TYPES);
+const BY_WAYBILL: Role = Role::new("exported-waybill", TYPES);
 
 fn load(workspace: &Workspace, namespace: &str, filing: &str) -> Result<Vec<CustomsReceipt>> {
     Ok(workspace.local_store.get_as(namespace, filing)?.unwrap_or_default())
@@ -55,60 +54,36 @@ pub(crate) fn of_filing(workspace: &Workspace, filing: &str, is_handled: bool) -
     })
 }
 
-/// Our newest export filings by the numbers of their orders.
-fn filings_by_order(workspace: &Workspace) -> Result<BTreeMap<String, Filings>> {
-    let mut found: BTreeMap<String, Filings> = BTreeMap::new();
-    for filing in newest_filings(workspace, &workspace.party().to_string())? {
-        if is_our_export(workspace, &filing) && filing.status != FilingStatus::Withdrawn {
-            for order in shipment_orders(&PendingView::new(workspace), &parse_subject(&filing.shipment)?)? {
-                found
-                    .entry(order.number)
-                    .or_default()
-                    .push((filing.subject.clone(), filing.number.clone()));
-            }
-        }
-    }
-    Ok(found)
-}
-
-fn matching_filings(
-    workspace: &Workspace,
-    receipt: &CustomsReceipt,
-    by_order: &BTreeMap<String, Filings>,
-) -> Result<Filings> {
-    let mut views = match receipt.answers {
-        AnsweredMessage::Order | AnsweredMessage::Payment => {
-            return Ok(by_order.get(&receipt.number).cloned().unwrap_or_default());
-        }
-        AnsweredMessage::Waybill if !receipt.number.is_empty() => {
-            let mut views = by_transport_document(workspace, &receipt.number)?;
-            views.retain(|view| view.status != FilingStatus::Withdrawn);
-            views
-        }
+fn matching_filings(workspace: &Workspace, receipt: &CustomsReceipt) -> Result<Vec<Subject>> {
+    match receipt.answers {
+        AnsweredMessage::Order | AnsweredMessage::Payment => BY_ORDER.subjects(workspace, &receipt.number),
+        AnsweredMessage::Waybill => BY_WAYBILL.subjects(workspace, &receipt.number.to_ascii_uppercase()),
         AnsweredMessage::Declaration | AnsweredMessage::Withdrawal => {
-            let subject = Subject::owned("filing", &workspace.party(), &receipt.number).ok();
-            let found = subject.map(|subject| if_here(find_filing(workspace, subject.as_str())));
-            Vec::from_iter(found.transpose()?.flatten())
+            let Ok(subject) = Subject::owned("filing", &workspace.party(), &receipt.number) else {
+                return Ok(Vec::new());
+            };
+            let view = if_here(find_filing(workspace, subject.as_str()))?;
+            Ok(Vec::from_iter(
+                view.filter(|view| is_our_export(workspace, view)).map(|_| subject),
+            ))
         }
-        AnsweredMessage::Waybill | AnsweredMessage::Other => Vec::new(),
-    };
-    views.retain(|view| is_our_export(workspace, view));
-    Ok(views.into_iter().map(|view| (view.subject, view.number)).collect())
+        AnsweredMessage::Other => Ok(Vec::new()),
+    }
 }
 
 /// Reads files of receipts, in any order and as often as the user likes. An unreadable file does not stop the others.
 pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Result<CustomsReceiptsRead> {
     let mut result = CustomsReceiptsRead::default();
-    let by_order = filings_by_order(workspace)?;
-    let mut matched: BTreeMap<(String, String), Vec<CustomsReceipt>> = BTreeMap::new();
+    let mut unmatched = BTreeSet::new();
+    let mut matched: BTreeMap<Subject, Vec<CustomsReceipt>> = BTreeMap::new();
     for file in files {
         let read = receipts::read(&decode_base64(&file.content, "files")?).unwrap_or_else(|error| {
             result.problems.push(error.with("file", &file.name));
             Vec::new()
         });
         for receipt in read {
-            let filings = matching_filings(workspace, &receipt, &by_order)?;
-            if filings.is_empty() && result.unmatched.len() < MAX_RECEIPTS && !result.unmatched.contains(&receipt) {
+            let filings = matching_filings(workspace, &receipt)?;
+            if filings.is_empty() && unmatched.insert(json!(receipt).to_string()) {
                 result.unmatched.push(receipt.clone());
             }
             for filing in filings {
@@ -116,7 +91,8 @@ pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Res
             }
         }
     }
-    for ((subject, number), read) in matched {
+    for (filing, read) in matched {
+        let (subject, number) = (filing.to_string(), names::number_of(&filing));
         let mut all = load(workspace, ALL, &subject)?;
         let (before, mut open) = (all.clone(), load(workspace, OPEN, &subject)?);
         for receipt in read {
@@ -125,10 +101,16 @@ pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Res
             } else {
                 result.added += 1;
                 all.push(receipt);
-                all.sort_by_key(|one| (one.at, one.outcome, one.status.parse::<i64>().ok(), one.answers));
-                all.drain(..all.len().saturating_sub(MAX_RECEIPTS));
             }
         }
+        all.sort_by_key(|receipt| {
+            (
+                receipt.at,
+                receipt.outcome,
+                receipt.status.parse::<i64>().ok(),
+                receipt.answers,
+            )
+        });
         // What the user has marked as handled stays so.
         let standing = standing(&all).into_iter();
         open = standing
@@ -160,22 +142,24 @@ fn standing(all: &[CustomsReceipt]) -> Vec<CustomsReceipt> {
     newest.into_values().filter(stands).cloned().collect()
 }
 
-/// Lists the filings that China's customs have rejected or hold.
-pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    for filing in workspace.local_store.newest_keys(OPEN, MAX_ROWS)? {
-        let is_active = |view: FilingView| is_our_export(workspace, &view) && view.status != FilingStatus::Withdrawn;
-        let newest = load(workspace, OPEN, &filing)?.into_iter().max_by_key(|one| one.at);
-        let view = if_here(find_filing(workspace, &filing))?;
-        let Some(receipt) = newest.filter(|_| view.is_some_and(is_active)) else {
-            continue;
-        };
-        let row = Some(names::row(workspace, &parse_subject(&filing)?)?);
+/// Lists our export under the numbers that receipts quote, and on Home if China's customs have rejected or hold it.
+pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) -> Result<()> {
+    if !is_our_export(derivation.workspace, view) || view.status == FilingStatus::Withdrawn {
+        return Ok(());
+    }
+    derivation.relate(BY_WAYBILL, &view.declaration.transport_document.to_ascii_uppercase());
+    for number in order_numbers(derivation.pending, view)? {
+        derivation.relate(BY_ORDER, &number);
+    }
+    let open = load(derivation.workspace, OPEN, &view.subject)?;
+    if let Some(receipt) = open.iter().max_by_key(|receipt| receipt.at) {
         let time = Some(receipt.at.to_string());
         let values = [("info", receipt.info.chars().take(120).collect::<String>())];
-        home.now.push(match receipt.outcome {
-            CustomsOutcome::Held => home_entry("receipt-held", row, time, &values),
-            _ => home_entry("receipt-rejected", row, time, &values),
-        });
+        let entry = match receipt.outcome {
+            CustomsOutcome::Held => home_entry("receipt-held", None, time, &values),
+            _ => home_entry("receipt-rejected", None, time, &values),
+        };
+        derivation.add_news(HomeColumn::Now, entry);
     }
     Ok(())
 }

@@ -206,6 +206,16 @@ impl Cargo {
     }
 }
 
+/// The numbers of the orders in a filing's shipment, without reading the orders.
+pub(super) fn order_numbers(pending: &PendingView<'_>, filing: &FilingView) -> Result<Vec<String>> {
+    let state = pending.signed_state(&parse_subject(&filing.shipment)?)?;
+    let subscribers = state.iter().flat_map(|state| state.subscribers());
+    Ok(subscribers
+        .filter(|subject| subject.type_name() == "order")
+        .map(names::number_of)
+        .collect())
+}
+
 /// The orders whose goods a shipment carries.
 pub(super) fn shipment_orders(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<OrderView>> {
     let (state, mut orders) = (pending.signed_state(shipment)?, Vec::new());

@@ -130,7 +130,7 @@ pub struct CaseFinding {
 }
 
 /// An earlier hold of the same declarant's goods.
-#[derive(Clone, Debug, Serialize, TS)]
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct CaseHold {
     /// Its part of the case's points; zero if the declarant was not at fault.
     pub points: u32,

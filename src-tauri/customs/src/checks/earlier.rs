@@ -107,7 +107,7 @@ fn check_split(checker: &mut Checker<'_>, declaration: &DeclarationDocument, ear
 }
 
 /// Names are not unique, so the address or telephone must match too, where both are known.
-fn same_buyer(one: &NamedParty, other: &NamedParty) -> bool {
+pub(crate) fn same_buyer(one: &NamedParty, other: &NamedParty) -> bool {
     let known = one.name.is_some() || one.number.is_some();
     let moved = matches!((&one.address, &other.address), (Some(one), Some(other)) if compare_names(one, other) != NameMatch::Same);
     let reached = matches!((&one.phone, &other.phone), (Some(one), Some(other)) if normalise_number(one) == normalise_number(other));

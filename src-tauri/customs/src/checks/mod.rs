@@ -26,6 +26,7 @@ pub use coverage::verified_aspects;
 
 use crate::packs::Packs;
 use crate::trade_documents::{DeclarationDocument, TradeDocuments};
+pub(crate) use earlier::same_buyer;
 use formats::day::Day;
 use formats::decimal::Decimal;
 use ledger::Hash;

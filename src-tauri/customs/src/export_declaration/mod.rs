@@ -157,7 +157,7 @@ pub(crate) fn filing_file(workspace: &Workspace, filing: &str, format: Declarati
     if !regime.is_chinese() {
         return Err(UserError::relayed("format.regime").at("subject"));
     }
-    let (mut cargo, documents) = case::trade_documents(workspace, &filing, &[])?;
+    let (mut cargo, documents) = case::trade_documents(workspace, &filing)?;
     let mut gaps = None;
     if cargo.details.is_none() {
         let input = DeclarationInput {

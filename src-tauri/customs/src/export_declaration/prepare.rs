@@ -8,7 +8,8 @@ use super::types::{
     DeclaredProduct,
 };
 use super::{Issues, Prepared, form};
-use crate::cases::filings::{earlier_declarations, find_filing};
+use crate::cases::earlier::earlier_declarations;
+use crate::cases::filings::find_filing;
 use crate::cases::form_details::{Boxes, Cells, boxes_of, text_of, unit_cells};
 use crate::cases::source::{self, Line};
 use crate::cases::trade_documents::{BorderSide, Cargo, DETAILS_FIELD, declaration_document, details_of};
@@ -108,7 +109,7 @@ pub(crate) fn prepare(workspace: &Workspace, shipment: &str, input: &Declaration
     let cargo = cargo.with_details(Some(details.clone()));
     let us = workspace.party().to_string();
     let documents = TradeDocuments {
-        earlier: earlier_declarations(workspace, &declared, &[], &us, None)?,
+        earlier: earlier_declarations(workspace, &declared, &us, None)?,
         ..cargo.documents_with_declaration(workspace, declared)?
     };
     let declared = documents.declaration.clone().unwrap_or_default();

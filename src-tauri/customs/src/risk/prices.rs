@@ -78,6 +78,27 @@ impl Prices {
         Self(all)
     }
 
+    /// The prices of each kind of goods, under a key that is equal for those that can be compared.
+    pub(crate) fn by_goods(&self) -> impl Iterator<Item = (&str, Vec<Decimal>)> {
+        self.0
+            .iter()
+            .map(|(key, prices)| (key.as_str(), prices.iter().map(|(price, _)| *price).collect()))
+    }
+
+    /// The keys under which the lines of a declaration are compared.
+    pub(crate) fn keys_of(table: &Declarations) -> impl Iterator<Item = String> {
+        (0..table.rows.len())
+            .flat_map(move |row| bases(table, row))
+            .map(|basis| basis.key)
+    }
+
+    /// Adds prices, each with the number of its declaration.
+    pub(crate) fn add(&mut self, key: String, more: Vec<(Decimal, usize)>) {
+        let prices = self.0.entry(key).or_default();
+        prices.extend(more);
+        prices.sort_unstable();
+    }
+
     pub(super) fn medians(&self) -> BTreeMap<String, Median> {
         let entries = self.0.iter();
         entries

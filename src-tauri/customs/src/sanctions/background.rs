@@ -1,6 +1,6 @@
 //! Screens the partners against large lists in the background, so that Home does not wait for their index.
 
-use super::query::{Catalogue, screen_partners};
+use super::query::{Catalogue, partner_hits};
 use base::background::BackgroundTask;
 use base::error::Result;
 use base::logging::warn_on_error;
@@ -34,7 +34,7 @@ pub(super) fn is_screening(workspace: &Arc<Workspace>, catalogue: &Catalogue) ->
     workspace.add_background(BackgroundTask::spawn("sanctions", move |_| {
         let Some(workspace) = weak.upgrade() else { return };
         // Home then screens again, and shows the error.
-        warn_on_error("screen the partners", screen_partners(&workspace));
+        warn_on_error("screen the partners", partner_hits(&workspace));
         workspace.extension::<FirstScreenings>().0.lock().insert(revision, true);
         workspace.listeners.emit_session_changed();
     })?);

@@ -2,6 +2,7 @@
 
 pub mod background;
 pub mod calls;
+pub mod derive;
 mod lists;
 mod named_firms;
 pub mod names;
@@ -16,7 +17,7 @@ use base::i18n;
 use base::replies::{Done, GeneratedFile};
 use formats::list_file::{Cell, Sheet};
 use ledger::Hash;
-use query::{CLEARANCES_NAMESPACE, catalogue, screen_all, screen_names, screen_partners, screen_subjects};
+use query::{CLEARANCES_NAMESPACE, catalogue, partner_hits, screen_all, screen_names, screen_subjects};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -30,8 +31,6 @@ use workspace::query::list_types::ListFormat;
 /// Names in one call.
 const MAX_SCREENED: usize = 10_000;
 const MAX_NOTE_CHARS: usize = 500;
-/// Firms that Home lists one by one.
-const MAX_ON_HOME: usize = 5;
 const COLUMNS: [&str; 9] = [
     "name",
     "list",
@@ -128,20 +127,15 @@ pub fn add_home_entries(workspace: &Arc<Workspace>, home: &mut Home) -> Result<(
         home.watch.push(home_entry("sanctions-screening", None, None, &[]));
         return Ok(());
     }
-    let screening = match screen_partners(workspace) {
+    let mut hits = match partner_hits(workspace) {
         Err(error) if error.code == ErrorCode::SanctionsDamaged => {
             home.now.push(home_entry("sanctions-damaged", None, None, &[]));
             return Ok(());
         }
-        screening => screening?,
+        hits => hits?,
     };
-    let (mut hits, mut seen) = (screening.open_hits(), BTreeSet::new());
+    let mut seen = BTreeSet::new();
     hits.retain(|hit| seen.insert(hit.subject.clone()));
-    if hits.len() > MAX_ON_HOME {
-        let values = [("count", hits.len().to_string())];
-        home.now.push(home_entry("sanctions-hits", None, None, &values));
-        return Ok(());
-    }
     for hit in hits {
         let row = workspace::query::names::row(workspace, &parse_subject(&hit.subject.unwrap_or_default())?)?;
         let values = [("list", hit.list), ("listed", hit.listed)];

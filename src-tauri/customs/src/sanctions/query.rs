@@ -1,5 +1,6 @@
 //! Screens names, partners and the firms on a document against the imported sanctions lists.
 
+use super::derive::firms_with_hits;
 use super::named_firms::{NamedFirms, names_in};
 use super::names::matcher::NameIndex;
 use super::types::{SanctionsHit, SanctionsList, SanctionsScreening};
@@ -8,7 +9,7 @@ use base::error::{ErrorCode, Result, UserError};
 use chrono::NaiveDate;
 use formats::spelling::spelling_key;
 use ledger::{Hash, Subject};
-use node::PrivateValue;
+use node::{PrivateValue, RowQuery};
 use parking_lot::Mutex;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -17,7 +18,8 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use systems::view::{Row, RowFilter};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::{days, names, rows, shipments};
+use workspace::query::{days, names, shipments};
+use workspace::read_model;
 use workspace::records::private::find_record;
 use workspace::records::subjects::main_subject;
 
@@ -223,7 +225,15 @@ pub(crate) fn screen_names(workspace: &Workspace, texts: &[&str]) -> Result<Sanc
 /// Our partners that are not archived, and the other firms of the network.
 fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
     let (us, mut all) = (workspace.party(), Vec::new());
-    for row in rows::newest_with_outbox(workspace, &["party", "partner"], "active", u32::MAX)? {
+    let query = RowQuery {
+        type_filter: vec!["party".to_owned(), "partner".to_owned()],
+        chip: "active".to_owned(),
+        sort: "at".to_owned(),
+        descending: true,
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    for row in read_model::rows(workspace, &query)?.rows {
         // A validator also holds other firms' partners.
         if (parse_subject(&row.subject)?.owner() == Some(us)) == (row.r#type == "partner") {
             all.push(Screened::from(row));
@@ -232,9 +242,18 @@ fn partners(workspace: &Workspace) -> Result<Vec<Screened>> {
     Ok(all)
 }
 
-/// Screens the [`partners`].
-pub(crate) fn screen_partners(workspace: &Workspace) -> Result<SanctionsScreening> {
-    screen(workspace, || partners(workspace))
+/// The open hits of the [`partners`]. While they and the lists stay the same, only those with a hit are read.
+pub(crate) fn partner_hits(workspace: &Workspace) -> Result<Vec<SanctionsHit>> {
+    let screening = screen(workspace, || {
+        let firms = firms_with_hits(workspace, &catalogue(workspace)?)?.into_iter();
+        Ok(firms
+            .map(|(subject, names)| Screened {
+                subject: Some(subject.to_string()),
+                names,
+            })
+            .collect())
+    })?;
+    Ok(screening.open_hits())
 }
 
 /// The document of one of these records that still states a name; a later version may have replaced it.

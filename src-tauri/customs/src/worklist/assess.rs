@@ -1,16 +1,22 @@
 //! Adds to a case's findings what the other cases and the model say of it.
 
 use super::cases::Case;
+use super::closed;
 use super::numbers::{is_eori, parse_mrn};
 use super::types::{PriceComparison, RiskReason, RiskSource};
 use super::wording::{figure, history, reason, worded};
+use crate::cases::derive::TYPES;
 use crate::risk::model::{Model, Pattern};
 use crate::risk::prices::Prices;
 use crate::risk::table::{Declarations, Field};
+use base::error::Result;
 use base::i18n::{Language, catalog, translate};
 use formats::decimal::Decimal;
 use formats::spelling::spelling_key;
+use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use workspace::open_ledger::Workspace;
+use workspace::read_model;
 
 /// A price below this percentage of the median is a reason.
 const LOW_PERCENT: i64 = 70;
@@ -145,7 +151,7 @@ impl<'a> Assessor<'a> {
         let trusted = cases
             .iter()
             .enumerate()
-            .filter(|(_, case)| case.is_open || case.offence == Some(false));
+            .filter(|(_, case)| case.is_open || (case.offence == Some(false) && case.shown.table.is_some()));
         let lines = trusted.flat_map(|(at, case)| (0..case.lines.rows.len()).map(move |row| (at, &case.lines, row)));
         let mut offences = BTreeMap::new();
         for case in cases
@@ -167,6 +173,38 @@ impl<'a> Assessor<'a> {
             offences,
             mrns,
         }
+    }
+
+    /// Adds the closed filings that have the goods or the MRN of a case that is to be assessed.
+    pub(super) fn add_closed_filings<'c>(
+        &mut self,
+        workspace: &Workspace,
+        assessed: impl Iterator<Item = (usize, &'c Case)>,
+    ) -> Result<()> {
+        let (mut keys, mut mrns, mut positions) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
+        for (at, case) in assessed {
+            keys.extend(Prices::keys_of(&case.lines));
+            mrns.extend(valid_mrn(case));
+            positions.insert(case.shown.id.as_str(), at);
+        }
+        // A closed case is not compared with itself.
+        let position = |filing: &Subject| positions.get(filing.as_str()).copied().unwrap_or(usize::MAX);
+        let stored = read_model::current(workspace, TYPES)?;
+        for key in keys {
+            let mut accepted = Vec::new();
+            for (prices, filing) in closed::accepted_prices(stored, &key)? {
+                accepted.extend(prices.into_iter().map(|price| (price, position(&filing))));
+            }
+            self.prices.add(key, accepted);
+        }
+        for mrn in mrns {
+            let firms = closed::firms_with_mrn(workspace, stored, &mrn)?.into_iter();
+            self.mrns
+                .entry(mrn)
+                .or_default()
+                .extend(firms.map(|(firm, filing)| (position(&filing), firm)));
+        }
+        Ok(())
     }
 
     fn shared_mrn(&self, at: usize, case: &Case) -> Option<RiskReason> {

@@ -18,8 +18,11 @@ calls!(
         query: WorklistQuery,
         /// How many, at most 2,000.
         limit: u32,
+        /// The first case, from 0.
+        #[ts(optional)]
+        offset: Option<u32>,
     ) -> Result<WorklistPage> {
-        super::page(workspace, &query, limit)
+        super::page(workspace, &query, offset.unwrap_or(0), limit)
     }
 
     /// All of them as a file.

@@ -4,20 +4,24 @@ use super::numbers::recorded_mrn;
 use super::tables::{self, Stored};
 use super::types::{NotedDecision, OfficerCase, RiskReason, RiskSource};
 use super::wording;
-use crate::cases::authority::{AssignedFiling, assigned_filings};
+use crate::cases::actions::is_open_case;
+use crate::cases::case::filing_case;
+use crate::cases::filings::{find_filing, load_filings, undecided_filings};
+use crate::cases::trade_documents::declaration_document;
 use crate::risk::table::{Column, Declarations, Field};
 use crate::trade_documents::{DeclarationDocument, DeclaredLine};
 use base::convert::{any_language, in_language, parse_subject};
 use base::error::Result;
 use base::i18n::Language;
 use formats::decimal::Decimal;
+use ledger::Subject;
 use systems::customs::records::Decision;
 use systems::customs::view::{FilingDecisionView, FilingView};
 use systems::shared::money::{Money, minor_digits};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
-use workspace::records::details::DetailsReader;
+use workspace::query::pending::PendingView;
 
 /// Lines whose goods a list names.
 const NAMED_LINES: usize = 3;
@@ -90,7 +94,7 @@ fn total_value(lines: &Declarations) -> Option<Money> {
 }
 
 /// A filing's lines. Values are in euros where it states the rate.
-fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> Declarations {
+pub(super) fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> Declarations {
     let (importer, exporter) = (declared.consignee.as_ref(), declared.exporter.as_ref());
     let is_european = declared.regime.is_some_and(|regime| !regime.is_chinese());
     let currency = declared
@@ -129,8 +133,18 @@ fn filing_lines(declared: &DeclarationDocument, declarant: &str) -> Declarations
     }
 }
 
-fn from_filing(workspace: &Workspace, filing: AssignedFiling, language: Language) -> Result<Case> {
-    let view = &filing.view;
+/// See [`Case::offence`].
+pub(super) fn filing_offence(view: &FilingView) -> Option<bool> {
+    let last = view
+        .decisions
+        .last()
+        .filter(|last| last.decision.is_final() && !is_open_case(view))?;
+    // A release is never the declarant's fault, but the hold before it may have been.
+    Some(last.decision == Decision::Refuse || view.decisions.iter().any(|decision| decision.at_fault))
+}
+
+fn from_filing(pending: &PendingView<'_>, view: &FilingView, language: Language) -> Result<Case> {
+    let workspace = pending.workspace;
     let row = names::row(workspace, &parse_subject(&view.subject)?)?;
     let declarant = view
         .owner
@@ -144,19 +158,21 @@ fn from_filing(workspace: &Workspace, filing: AssignedFiling, language: Language
         note: in_language(&one.reason, language).to_owned(),
         at: one.at.time.to_string(),
     };
-    let lines = filing_lines(&filing.declared, any_language(&declarant));
+    let lines = filing_lines(&declaration_document(workspace, view)?, any_language(&declarant));
     let decisions = view.decisions.iter().map(noted).collect();
     let mut case = Case::new(view.subject.clone(), view.number.clone(), lines, decisions);
-    // A release is never the declarant's fault, but the hold before it may have been.
-    let was_at_fault = view.decisions.iter().any(|one| one.at_fault);
-    case.offence = case
-        .offence
-        .map(|is_refused| is_refused || was_at_fault)
-        .filter(|_| !filing.is_open);
-    case.is_open = filing.is_open;
+    case.offence = filing_offence(view);
+    case.is_open = is_open_case(view);
     case.shown.row = Some(row);
-    case.shown.waited = view.clock.as_ref().map(|clock| clock.waited).filter(|_| filing.is_open);
-    if let Some(checked) = filing.case {
+    case.shown.mrn = recorded_mrn(pending, view)?;
+    case.shown.waited = view.clock.as_ref().map(|clock| clock.waited).filter(|_| case.is_open);
+    Ok(case)
+}
+
+/// Checks a filing, which is costly. A declaration from a table was checked when it was opened.
+pub(super) fn add_findings(workspace: &Workspace, case: &mut Case) -> Result<()> {
+    if case.shown.row.is_some() {
+        let checked = filing_case(workspace, &find_filing(workspace, &case.shown.id)?, false)?;
         let findings = checked.findings.into_iter().map(|found| RiskReason {
             source: RiskSource::Finding,
             points: found.points,
@@ -172,7 +188,7 @@ fn from_filing(workspace: &Workspace, filing: AssignedFiling, language: Language
             .collect();
         case.shown.appeals = checked.appeals;
     }
-    Ok(case)
+    Ok(())
 }
 
 pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
@@ -187,22 +203,14 @@ pub(super) fn from_table((key, stored): (String, Stored)) -> Case {
     case
 }
 
-/// Our cases, with at most `closed` closed filings. Filings have findings if they are `is_checked`.
-pub(super) fn load(
-    workspace: &Workspace,
-    closed: usize,
-    is_checked: impl Fn(&FilingView, bool) -> bool,
-) -> Result<Vec<Case>> {
-    let (reader, language) = (
-        DetailsReader::new(workspace)?,
-        settings::language(&workspace.local_store)?,
-    );
+/// Our open filings, those among `closed` that we have closed, and the declarations from tables.
+pub(super) fn load(workspace: &Workspace, closed: impl IntoIterator<Item = Subject>) -> Result<Vec<Case>> {
+    let (pending, language) = (PendingView::new(workspace), settings::language(&workspace.local_store)?);
+    let mut closed = load_filings(workspace, closed)?;
+    closed.retain(|view| view.declaration.authority == Some(workspace.party()) && !is_open_case(view));
     let mut cases = Vec::new();
-    for filing in assigned_filings(workspace, closed, is_checked)? {
-        let mrn = recorded_mrn(&reader, &filing.view)?;
-        let mut case = from_filing(workspace, filing, language)?;
-        case.shown.mrn = mrn;
-        cases.push(case);
+    for view in undecided_filings(workspace)?.iter().chain(&closed) {
+        cases.push(from_filing(&pending, view, language)?);
     }
     cases.extend(tables::all(workspace)?.into_iter().map(from_table));
     Ok(cases)

@@ -3,6 +3,7 @@
 mod assess;
 pub mod calls;
 mod cases;
+pub(crate) mod closed;
 mod merge;
 mod model;
 pub mod numbers;
@@ -37,8 +38,6 @@ use workspace::signing::review;
 
 /// Cases of one page.
 const MAX_PAGE_CASES: u32 = 2_000;
-/// The newest closed filings that open cases are compared with. A search reads all.
-const COMPARED_FILINGS: usize = 1_000;
 
 fn source(case: &Case) -> OfficerCaseSource {
     match case.shown.table {
@@ -47,66 +46,64 @@ fn source(case: &Case) -> OfficerCaseSource {
     }
 }
 
-/// Our cases, and the ids of those that match. Findings are costly, so only the filings to be listed get them.
-fn load_matching(workspace: &Workspace, query: &WorklistQuery) -> Result<(Vec<Case>, BTreeSet<String>)> {
-    let mut search = Search::new(&query.text);
-    let closed = if query.closed || !search.is_empty() {
-        usize::MAX
-    } else {
-        COMPARED_FILINGS
-    };
-    let lists_filings = !query.closed && query.source != Some(OfficerCaseSource::Table);
-    let lists_all = lists_filings && search.is_empty();
-    let mut all = cases::load(workspace, closed, |_, is_open| is_open && lists_all)?;
-    let (mut matching, mut has_filing) = (BTreeSet::new(), false);
-    for case in &all {
-        if query.source.is_none_or(|wanted| wanted == source(case)) && search.matches(case) {
-            matching.insert(case.shown.id.clone());
-            has_filing |= case.is_open && source(case) == OfficerCaseSource::Ledger;
+/// Assesses the cases at these positions against all.
+fn assess_cases(workspace: &Workspace, all: &mut [Case], positions: &[usize]) -> Result<()> {
+    let model = model::load(workspace)?;
+    let mut assessor = Assessor::new(all, model.as_deref());
+    assessor.add_closed_filings(workspace, positions.iter().map(|at| (*at, &all[*at])))?;
+    let has_lists = !catalogue(workspace)?.lists.is_empty();
+    for &at in positions {
+        cases::add_findings(workspace, &mut all[at])?;
+        if has_lists {
+            sanctions::screen(workspace, &mut all[at])?;
         }
+        assessor.assess(at, &mut all[at]);
     }
-    if lists_filings && !lists_all && has_filing {
-        all = cases::load(workspace, closed, |view, is_open| {
-            is_open && matching.contains(&view.subject)
-        })?;
-    }
-    Ok((all, matching))
+    Ok(())
 }
 
-/// All cases that match, in order.
-fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> {
-    let (all, matching) = load_matching(workspace, query)?;
-    let model = model::load(workspace)?;
-    let assessor = Assessor::new(&all, model.as_deref());
-    let has_lists = !catalogue(workspace)?.lists.is_empty();
+/// The first `count` of all cases that match.
+fn select(workspace: &Workspace, query: &WorklistQuery, count: u32) -> Result<WorklistPage> {
+    let (mut search, is_wanted) = (Search::new(&query.text), |source| {
+        query.source.is_none_or(|wanted| wanted == source)
+    });
+    let (mut closed_filings, mut closed_total) = (Vec::new(), 0);
+    if is_wanted(OfficerCaseSource::Ledger) {
+        let found = closed::matching(workspace, &mut search, if query.closed { count } else { 0 })?;
+        (closed_filings, closed_total) = (found.rows, found.total);
+    }
+    let mut all = cases::load(workspace, closed_filings.into_iter().map(|related| related.subject))?;
     let undecided = all.iter().filter(|case| case.shown.decisions.is_empty());
     let tables: BTreeSet<String> = undecided.flat_map(|case| case.tables.clone()).collect();
+    let has = |wanted| all.iter().any(|case| source(case) == wanted);
+    let has_filings = has(OfficerCaseSource::Ledger) || closed::CLOSED.first(workspace, "")?.is_some();
     let mut page = WorklistPage {
         cases: Vec::new(),
         open: 0,
-        closed: 0,
+        closed: closed_total as usize,
         tables: tables.into_iter().collect(),
-        is_mixed: all.windows(2).any(|pair| source(&pair[0]) != source(&pair[1])),
+        is_mixed: has_filings && has(OfficerCaseSource::Table),
     };
-    for (at, mut case) in all
+    let mut listed = Vec::new();
+    for (at, case) in all.iter().enumerate() {
+        // The closed filings are matched and counted already.
+        let is_counted = !case.is_open && source(case) == OfficerCaseSource::Ledger;
+        if is_counted || (is_wanted(source(case)) && search.matches(case)) {
+            page.open += usize::from(case.is_open);
+            page.closed += usize::from(!case.is_open && !is_counted);
+            listed.extend((case.is_open != query.closed).then_some(at));
+        }
+    }
+    if query.closed {
+        all.iter_mut().for_each(|case| case.shown.reasons.clear());
+    } else {
+        assess_cases(workspace, &mut all, &listed)?;
+    }
+    let cases = all
         .into_iter()
         .enumerate()
-        .filter(|(_, case)| matching.contains(&case.shown.id))
-    {
-        page.open += usize::from(case.is_open);
-        page.closed += usize::from(!case.is_open);
-        if case.is_open == query.closed {
-            continue;
-        }
-        if case.is_open && has_lists {
-            sanctions::screen(workspace, &mut case)?;
-        }
-        match case.is_open {
-            true => assessor.assess(at, &mut case),
-            false => case.shown.reasons.clear(),
-        }
-        page.cases.push(case.shown);
-    }
+        .filter(|(at, _)| listed.binary_search(at).is_ok());
+    page.cases = cases.map(|(_, case)| case.shown).collect();
     let changed = |case: &OfficerCase| {
         let decided = case.decisions.last().map(|last| last.at.clone());
         decided.or_else(|| Some(case.row.as_ref()?.at.clone()))
@@ -118,28 +115,29 @@ fn select(workspace: &Workspace, query: &WorklistQuery) -> Result<WorklistPage> 
             (Reverse(rank), case.number.clone())
         }),
     }
+    page.cases.truncate(count as usize);
     Ok(page)
 }
 
-/// The first cases that match.
-pub(crate) fn page(workspace: &Workspace, query: &WorklistQuery, limit: u32) -> Result<WorklistPage> {
-    let limit = check_limit(limit, MAX_PAGE_CASES)?;
-    let mut page = select(workspace, query)?;
-    page.cases.truncate(limit as usize);
+/// A page of the cases that match.
+pub(crate) fn page(workspace: &Workspace, query: &WorklistQuery, offset: u32, limit: u32) -> Result<WorklistPage> {
+    let mut page = select(
+        workspace,
+        query,
+        offset.saturating_add(check_limit(limit, MAX_PAGE_CASES)?),
+    )?;
+    page.cases.drain(..page.cases.len().min(offset as usize));
     Ok(page)
 }
 
 /// One of our cases, assessed against the others as they are today; none if it is not ours.
 pub(crate) fn case(workspace: &Workspace, id: &str) -> Result<Option<OfficerCase>> {
-    let mut all = cases::load(workspace, COMPARED_FILINGS, |view, _| view.subject == id)?;
+    let mut all = cases::load(workspace, parse_subject(id).ok())?;
     let Some(at) = all.iter().position(|case| case.shown.id == id) else {
         return Ok(None);
     };
-    let model = model::load(workspace)?;
-    let assessor = Assessor::new(&all, model.as_deref());
+    assess_cases(workspace, &mut all, &[at])?;
     let mut case = all.swap_remove(at);
-    sanctions::screen(workspace, &mut case)?;
-    assessor.assess(at, &mut case);
     if case.shown.table.is_some() {
         let language = settings::language(&workspace.local_store)?;
         for (at, column) in case.lines.columns.iter().enumerate() {
@@ -211,7 +209,7 @@ pub(crate) fn export(
     format: ListFormat,
     language: &str,
 ) -> Result<GeneratedFile> {
-    let (language, page) = (parse_language(language)?, select(workspace, query)?);
+    let (language, page) = (parse_language(language)?, select(workspace, query, u32::MAX)?);
     let columns = "id mrn importer eori goods value currency points reasons decision date note".split(' ');
     // Closed cases are not assessed.
     let columns = columns.filter(|name| !(query.closed && matches!(*name, "points" | "reasons")));

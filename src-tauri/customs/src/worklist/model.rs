@@ -1,6 +1,7 @@
 //! Trains and keeps the model that orders this computer's worklist.
 
 use super::cases;
+use super::closed::CLOSED;
 use super::types::RiskModelSummary;
 use crate::risk;
 use crate::risk::model::Model;
@@ -43,7 +44,7 @@ pub(crate) fn summary(workspace: &Workspace) -> Result<Option<RiskModelSummary>>
 
 /// The lines of our decided cases, oldest decision first, with their outcomes.
 fn closed_cases(workspace: &Workspace) -> Result<Declarations> {
-    let mut all = cases::load(workspace, usize::MAX, |_, _| false)?;
+    let mut all = cases::load(workspace, CLOSED.subjects(workspace, "")?)?;
     all.sort_by_cached_key(|case| case.shown.decisions.last().map(|last| last.at.clone()));
     let mut table = Declarations::default();
     let (name, field) = (OUTCOME.to_owned(), None);

@@ -7,9 +7,10 @@ use ledger::Party;
 use serde::{Deserialize, Serialize};
 use systems::Payload;
 use systems::customs::view::FilingView;
-use systems::shared::annotation::Annotation;
+use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::places::country_name;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::records::details::{Details, DetailsReader};
 
 /// The number under which customs accepted a declaration.
@@ -68,7 +69,7 @@ pub fn parse_mrn(text: &str) -> Result<String> {
 }
 
 /// The MRN that the authority recorded, or else the one that the declarant did.
-pub(super) fn recorded_mrn(reader: &DetailsReader<'_>, view: &FilingView) -> Result<Option<String>> {
+pub(crate) fn recorded_mrn(pending: &PendingView<'_>, view: &FilingView) -> Result<Option<String>> {
     let subject = parse_subject(&view.subject)?;
     for author in view
         .declaration
@@ -76,7 +77,14 @@ pub(super) fn recorded_mrn(reader: &DetailsReader<'_>, view: &FilingView) -> Res
         .into_iter()
         .chain(view.owner.parse::<Party>().ok())
     {
-        match reader.read_of::<Acceptance>(&author, &subject) {
+        // A reader loads the whole outbox.
+        if pending
+            .try_state(&notes_subject(&author, &subject, Acceptance::IS_SHARED))?
+            .is_none()
+        {
+            continue;
+        }
+        match DetailsReader::new(pending.workspace)?.read_of::<Acceptance>(&author, &subject) {
             Ok(Some(accepted)) => return Ok(Some(accepted.mrn)),
             Err(error) if error.code != ErrorCode::DetailsNotHere => return Err(error),
             _ => {}
@@ -88,5 +96,5 @@ pub(super) fn recorded_mrn(reader: &DetailsReader<'_>, view: &FilingView) -> Res
 /// The MRN of a filing.
 pub fn filing_mrn(workspace: &Workspace, filing: &str) -> Result<Option<String>> {
     let view = cases::find_filing(workspace, filing)?;
-    recorded_mrn(&DetailsReader::new(workspace)?, &view)
+    recorded_mrn(&PendingView::new(workspace), &view)
 }

@@ -62,10 +62,15 @@ impl Search {
         let own = [&shown.number].into_iter().chain(&shown.mrn);
         let notes = shown.decisions.iter().map(|decision| &decision.note);
         let cells = lines.rows.iter().flat_map(|(_, cells)| cells);
-        let mut texts: Vec<Key> = own.chain(notes).chain(cells).map(|text| Key::new(text)).collect();
-        texts.extend(shown.row.iter().flat_map(|row| &row.code).map(|code| Key::new(code)));
+        let documents = shown.row.iter().flat_map(|row| &row.code);
         let codes: Vec<String> = (0..lines.rows.len()).filter_map(|row| lines.tariff(row)).collect();
-        for code in &codes {
+        self.matches_texts(own.chain(notes).chain(cells).chain(documents), &codes)
+    }
+
+    /// Whether each word is in one of the texts, or describes one of the tariff codes.
+    pub(super) fn matches_texts<'a>(&mut self, texts: impl Iterator<Item = &'a String>, codes: &[String]) -> bool {
+        let texts: Vec<Key> = texts.map(|text| Key::new(text)).collect();
+        for code in codes {
             self.tariffs.entry(code.clone()).or_insert_with(|| tariff_words(code));
         }
         let described: Vec<&Vec<Key>> = codes.iter().filter_map(|code| self.tariffs.get(code)).collect();

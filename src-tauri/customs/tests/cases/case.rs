@@ -1,5 +1,6 @@
 //! Tests `customs::cases::case`.
 
+use crate::testing::read_model::assert_equals_rebuilt;
 use crate::testing::{TestFolder, app_with_sample, call_ok, party_with_role};
 use customs::cases::case::pending_cases;
 use serde_json::json;
@@ -25,9 +26,9 @@ fn pending_case_is_listed_despite_newer_filings() {
         &app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
+    assert_equals_rebuilt(&app);
     step_into(&authority);
-    // The case is not among the newest filings.
-    let cases = pending_cases(&app.workspace().unwrap(), &[]).unwrap();
+    let cases = pending_cases(&app.workspace().unwrap()).unwrap();
     let rows = cases.iter().flat_map(|case| &case.row);
     let numbers: Vec<&str> = rows.map(|row| row.number.as_str()).collect();
     assert_eq!(
@@ -35,7 +36,7 @@ fn pending_case_is_listed_despite_newer_filings() {
         json!([draft["body"]["number"], "RB-0117"]),
         "the second is appealed"
     );
-    // Nor is the earlier filing with the same waybill, which is not flagged for it.
+    // The earlier filing with the same waybill is not flagged for it.
     let again = |at: usize| {
         cases[at]
             .findings

@@ -73,6 +73,8 @@ fn table_is_ranked_decided_and_found_again() {
         (&page["cases"][3]["points"], &page["cases"][4]["points"]),
         (&json!(1), &json!(0))
     );
+    let later = json!({ "call": "worklist", "query": {}, "offset": 1, "limit": 2 });
+    assert_eq!(numbers(&call_ok(&app, later)), ["HEAVY", "EORI"]);
     let (cheap, id) = (&page["cases"][0], &page["cases"][0]["id"]);
     assert_eq!(
         cheap["reasons"][0]["text"]["en"],

@@ -21,12 +21,14 @@ use systems::{Entry, Payload, State};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
+use workspace::query::rows;
+use workspace::read_model::{Derivation, Role};
 use workspace::records::private::find_record;
 
 /// Namespace and key of the last list number given out, and of the numbers of the listed decisions.
 const NUMBERS_KEY: (&str, &str) = ("alliance", "decision-numbers");
-/// Maximum decisions on Home.
-const MAX_ON_HOME: usize = 10;
+/// The members on which a vote is open, under the empty target.
+pub(super) const VOTED_ON: Role = Role::new("open-member-vote", &["alliance"]);
 
 /// A pending decision with the votes that a yes casts.
 pub(crate) struct Decision {
@@ -229,6 +231,10 @@ impl Governance<'_> {
 
 /// Everything that awaits our firm's decision, as far as is known without asking the validators.
 pub(crate) fn pending(workspace: &Workspace) -> Result<Vec<Decision>> {
+    pending_among(workspace, || member_subjects(workspace))
+}
+
+fn pending_among(workspace: &Workspace, members: impl FnOnce() -> Result<Vec<Subject>>) -> Result<Vec<Decision>> {
     let Some(network) = workspace.network() else {
         return Ok(Vec::new());
     };
@@ -248,7 +254,7 @@ pub(crate) fn pending(workspace: &Workspace) -> Result<Vec<Decision>> {
     if !we_operate {
         return Ok(decisions);
     }
-    for subject in member_subjects(workspace)? {
+    for subject in members()? {
         let Some(party) = key_of(subject.as_str()).and_then(|key| key.parse::<Party>().ok()) else {
             continue;
         };
@@ -308,20 +314,29 @@ pub fn page(workspace: &Workspace, fresh: bool) -> Result<ApplicationsPage> {
     Ok(ApplicationsPage { own, pending: lines })
 }
 
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let state = derivation.pending.signed_state(derivation.subject)?;
+    if matches!(state.as_deref(), Some(State::Member(member)) if !member.votes.is_empty()) {
+        derivation.relate(VOTED_ON, "");
+    }
+    Ok(())
+}
+
 /// Adds the decisions on which we have not voted.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let mut decisions = pending(workspace)?;
-    decisions.retain(|one| !one.line.voted);
-    let more = decisions.len().saturating_sub(MAX_ON_HOME);
-    for Decision { line, .. } in decisions.into_iter().take(MAX_ON_HOME) {
+    let decisions = pending_among(workspace, || {
+        // A validator may run without views.
+        if rows::catch_up(workspace) {
+            VOTED_ON.subjects(workspace, "")
+        } else {
+            member_subjects(workspace)
+        }
+    })?;
+    for Decision { line, .. } in decisions.into_iter().filter(|decision| !decision.line.voted) {
         let code = format!("decide-{}", json!(line.kind).as_str().unwrap_or_default());
         let mut entry = home_entry(&code, None, line.since, &[]);
         entry.names.insert("party".to_owned(), line.name);
         home.now.push(entry);
-    }
-    if more > 0 {
-        let count = [("count", more.to_string())];
-        home.now.push(home_entry("decide-more", None, None, &count));
     }
     stamps::add_home_entry(workspace, home)
 }

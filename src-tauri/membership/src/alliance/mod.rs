@@ -21,12 +21,21 @@ use base::error::{ErrorCode, Result};
 use systems::Payload;
 use workspace::hooks::system::{BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
+use workspace::read_model::Derivation;
 use workspace::signing::types::SigningEffect;
 
 /// The alliance system.
 pub struct Alliance;
 
 impl BusinessSystem for Alliance {
+    fn derived_types(&self) -> &'static [&'static str] {
+        decisions::VOTED_ON.types
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        decisions::derive(derivation)
+    }
+
     fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
         match payload {
             // A solo firm would decide this at once, and its ledger would then wait forever for votes that cannot reach

@@ -22,9 +22,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::timeline::{self, DecodedRecord};
 
-/// Maximum members listed; an alliance admits each by a manual vote.
-const MAX_MEMBERS: u32 = 500;
-
 /// The network page: validators, members, sync progress and peers.
 pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
     let genesis = workspace.node.genesis();
@@ -213,7 +210,7 @@ pub(super) fn validator_name(workspace: &Workspace, validator: &Validator) -> Re
 
 /// The subjects of the parties that were voted on, sorted.
 pub(super) fn member_subjects(workspace: &Workspace) -> Result<Vec<Subject>> {
-    let mut subjects = workspace.node.governance_subjects(MAX_MEMBERS)?;
+    let mut subjects = workspace.node.governance_subjects(u32::MAX)?;
     subjects.retain(|subject| subject.as_str().starts_with("alliance:member/"));
     subjects.sort();
     Ok(subjects)

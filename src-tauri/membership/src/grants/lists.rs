@@ -3,7 +3,7 @@
 use super::parties_to;
 use super::types::{GrantLine, GrantStatus, GrantsPage};
 use base::convert::parse_subject;
-use base::error::Result;
+use base::error::{Result, UserError};
 use ledger::{Record, Subject, Time};
 use node::RowQuery;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,13 +16,12 @@ use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::timeline::{self, DecodedRecord};
+use workspace::read_model::{Derivation, Role};
 
-/// Maximum ended grants per list. All grants in force are listed.
-const MAX_ENDED: usize = 500;
 /// How long Home announces a grant to us: a week.
 const NEWS_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
-/// Maximum such announcements.
-const MAX_NEWS: usize = 10;
+/// The grants to us that Home announces, the newest first, under the empty target.
+pub(super) const NEWS: Role = Role::new("recent-grant", &["grant"]);
 
 /// All grants of our firm.
 pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
@@ -41,26 +40,29 @@ pub(crate) fn grants_page(workspace: &Workspace) -> Result<GrantsPage> {
     })
 }
 
-/// Announces what other firms have recently shared with us.
-pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let (us, since) = (workspace.party(), workspace.clock.now().plus_millis(-NEWS_MILLIS));
-    let mut grants = Vec::new();
-    for pair in our_pairs(workspace, &[])?
-        .iter()
-        .filter(|pair| pair.owner() != Some(us))
-    {
-        let count = workspace.node.entry(pair)?.map_or(0, |entry| entry.count);
-        let last = workspace.node.history(pair, count.saturating_sub(1), 1)?.pop();
-        if last.is_some_and(|last| last.time >= since) {
-            grants.extend(grants_in(workspace, pair, &[])?);
+/// Lists the recent grants to us. They are no tasks, since no record tells when the validators serve a subject.
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    if grant_reader(derivation.subject) != Some(derivation.workspace.party()) {
+        return Ok(());
+    }
+    for (grant, status) in grants_in(derivation.workspace, derivation.subject, &[])? {
+        let given: Time = grant.given.parse().map_err(UserError::bad_reply)?;
+        if status == GrantStatus::InForce && !derivation.is_past(given.plus_millis(NEWS_MILLIS)) {
+            derivation.expire_after_each(&grant.until);
+            derivation.relate_ranked(NEWS, "", -given.millis(), Some(serde_json::json!(grant).to_string()));
         }
     }
-    grants.retain(|(grant, _)| grant.ended.is_none() && grant.given.parse::<Time>().is_ok_and(|given| given >= since));
-    let lines = into_lines(workspace, grants)?.into_iter();
-    for shared in lines
-        .filter(|shared| shared.status == GrantStatus::InForce)
-        .take(MAX_NEWS)
-    {
+    Ok(())
+}
+
+/// Announces what other firms have recently shared with us.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    for related in NEWS.page(workspace, "", 0, u32::MAX)?.rows {
+        let grant = serde_json::from_str(&related.data.unwrap_or_default()).map_err(UserError::bad_reply)?;
+        let shared = line(workspace, grant, GrantStatus::InForce)?;
+        if shared.status != GrantStatus::InForce {
+            continue;
+        }
         let is_score = shared.row.r#type == "credit";
         let code = if is_score { "score-shared" } else { "subject-shared" };
         let mut announcement = entry_with_party(code, &shared.row, Some(shared.grant.given), shared.other);
@@ -177,12 +179,10 @@ fn grants_in(workspace: &Workspace, pair: &Subject, outbox: &[Record]) -> Result
     Ok(fold(&records).into_iter().map(with_status).collect())
 }
 
-/// Sorts grants, drops the oldest ended ones, and adds names.
+/// Sorts grants and adds names.
 fn into_lines(workspace: &Workspace, mut grants: Vec<(GrantView, GrantStatus)>) -> Result<Vec<GrantLine>> {
     let changed = |grant: &GrantView| grant.ended.clone().unwrap_or_else(|| grant.given.clone());
     grants.sort_by_cached_key(|(grant, status)| (*status == GrantStatus::Ended, std::cmp::Reverse(changed(grant))));
-    let current = grants.partition_point(|(_, status)| *status != GrantStatus::Ended);
-    grants.truncate(current + MAX_ENDED);
     let lines = grants.into_iter();
     lines.map(|(grant, status)| line(workspace, grant, status)).collect()
 }

@@ -16,6 +16,7 @@ use systems::grants::is_grantable;
 use systems::{KindId, Payload, RuleSet};
 use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext};
 use workspace::open_ledger::Workspace;
+use workspace::read_model::Derivation;
 use workspace::reads::Lookups;
 use workspace::signing::types::SigningEffect;
 
@@ -23,6 +24,14 @@ use workspace::signing::types::SigningEffect;
 pub struct Grants;
 
 impl BusinessSystem for Grants {
+    fn derived_types(&self) -> &'static [&'static str] {
+        lists::NEWS.types
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        lists::derive(derivation)
+    }
+
     /// The ledger accepts a grant by anybody, but it would have no effect.
     fn check(&self, workspace: &Workspace, payload: &Payload, earlier: &[Record]) -> Result<Option<UserError>> {
         let Payload::GrantGiven(grant) = payload else {

@@ -13,11 +13,12 @@ use systems::shared::entitlement::scope_of;
 use systems::shared::goods::PartyRef;
 use workspace::device;
 use workspace::hooks::home_entries::entry_with_party;
-use workspace::hooks::home_types::Home;
+use workspace::hooks::system::{BusinessSystem, HomeColumn};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 
 /// The topics, whose first part decides which devices read them.
 const ORDER_TOPIC: &str = "marketplace.message";
@@ -26,8 +27,6 @@ const SHIPMENT_TOPIC: &str = "logistics.message";
 const READ_NAMESPACE: &str = "messages-read";
 /// Maximum code points of a message.
 const MAX_TEXT_CHARS: usize = 4_000;
-/// Maximum conversations with unread messages that Home examines, newest first.
-const MAX_ON_HOME: usize = 100;
 
 #[derive(Deserialize)]
 struct Body {
@@ -67,6 +66,7 @@ fn participants(workspace: &Workspace, view: &View) -> Result<Option<(&'static s
 fn load(workspace: &Workspace, topic: &str) -> Result<BTreeMap<Subject, Vec<Message>>> {
     let (us, store) = (workspace.party(), &workspace.local_store);
     let mut conversations: BTreeMap<Subject, Vec<Message>> = BTreeMap::new();
+    let read: BTreeSet<String> = store.list(READ_NAMESPACE)?.into_iter().map(|(id, ..)| id).collect();
     for mail in node::read_mail(store, topic)? {
         let Ok(Body { subject, text }) = Body::deserialize(&mail.body) else {
             continue;
@@ -81,7 +81,7 @@ fn load(workspace: &Workspace, topic: &str) -> Result<BTreeMap<Subject, Vec<Mess
         }
         messages.push(Message {
             other: if is_ours { mail.to } else { mail.from },
-            unread: !is_ours && store.get(READ_NAMESPACE, &mail.id.to_string())?.is_none(),
+            unread: !is_ours && !read.contains(&mail.id.to_string()),
             text: text.chars().take(MAX_TEXT_CHARS).collect(),
             mail,
         });
@@ -165,32 +165,43 @@ pub(crate) fn mark_read(workspace: &Workspace, ids: &[String]) -> Result<Done> {
     Ok(Done {})
 }
 
-/// Adds an entry for each subject and firm with unread messages.
-pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
-    let mut unread: Vec<(Subject, Vec<Message>)> = Vec::new();
-    for topic in [ORDER_TOPIC, SHIPMENT_TOPIC] {
-        for (subject, mut messages) in load(workspace, topic)? {
-            messages.retain(|message| message.unread);
-            if !messages.is_empty() && workspace.try_state(&subject)?.is_some() {
-                unread.push((subject, messages));
+/// Puts unread messages on Home. Mail is stored by topic, so they are tasks of our own party: as tasks of each order,
+/// all orders would be derived again with every message.
+pub struct UnreadMessages;
+
+impl BusinessSystem for UnreadMessages {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["party"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        if !derivation.is_ours() {
+            return Ok(());
+        }
+        for topic in [ORDER_TOPIC, SHIPMENT_TOPIC] {
+            for (subject, mut messages) in load(derivation.workspace, topic)? {
+                messages.retain(|message| message.unread);
+                if !messages.is_empty() && derivation.workspace.try_state(&subject)?.is_some() {
+                    derivation.or_mark(add_tasks(derivation, &subject, &messages))?;
+                }
             }
         }
+        Ok(())
     }
-    unread.sort_by_key(|(_, messages)| std::cmp::Reverse(messages.last().map(|message| message.mail.sent)));
-    let pending = PendingView::new(workspace);
-    for (subject, messages) in unread.into_iter().take(MAX_ON_HOME) {
-        let found = pending
-            .view_with_outbox(&subject)?
-            .map_or(Ok(None), |view| participants(workspace, &view))?;
-        let Some((topic, parties)) = found else { continue };
+}
+
+/// Adds a task for each party of a subject that has sent any of these messages.
+fn add_tasks(derivation: &Derivation<'_>, subject: &Subject, messages: &[Message]) -> Result<()> {
+    let (workspace, view) = (derivation.workspace, derivation.pending.view_with_outbox(subject)?);
+    if let Some((topic, parties)) = view.map_or(Ok(None), |view| participants(workspace, &view))? {
         for party in parties {
             let is_theirs = |message: &&Message| message.other == party && message.mail.topic == topic;
             let theirs: Vec<&Message> = messages.iter().filter(is_theirs).collect();
             let Some(newest) = theirs.last() else { continue };
-            let (row, name) = (names::row(workspace, &subject)?, correspondent(workspace, &party)?.name);
+            let (row, name) = (names::row(workspace, subject)?, correspondent(workspace, &party)?.name);
             let mut entry = entry_with_party("message-unread", &row, Some(newest.mail.sent.to_string()), name);
             entry.values.insert("count".to_owned(), theirs.len().to_string());
-            home.now.push(entry);
+            derivation.add_news(HomeColumn::Now, entry);
         }
     }
     Ok(())

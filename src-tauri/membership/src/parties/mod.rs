@@ -15,16 +15,15 @@ use crate::sealed;
 use base::error::{Result, UserError};
 use base::logging::warn_on_error;
 use ledger::Record;
+use node::RowQuery;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
+use systems::view::RowFilter;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
 use workspace::records::profiles;
 use workspace::signing::types::SigningEffect;
-
-/// Rows examined for a partner's number; those with exactly that number come first.
-const MAX_SAME_NUMBER: u32 = 100;
 
 /// The parties system.
 pub struct Parties;
@@ -71,9 +70,16 @@ impl BusinessSystem for Parties {
 /// The rules cannot see a sealed number, so its uniqueness is checked here.
 fn require_free_number(workspace: &Workspace, named: &PartnerNamed) -> Result<()> {
     let ours = format!("partner:{}:", workspace.party());
-    let rows = workspace
-        .node
-        .with_outbox(|tables| tables.search(&named.number, MAX_SAME_NUMBER))?;
+    let query = RowQuery {
+        type_filter: vec!["partner".to_owned()],
+        filter: RowFilter {
+            numbers: Some(vec![named.number.clone()]),
+            ..RowFilter::default()
+        },
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let rows = workspace.node.page(&query)?.rows;
     match rows
         .iter()
         .find(|row| row.number == named.number && row.subject.starts_with(&ours))

@@ -35,7 +35,6 @@ const ENTRY_LINKS: Record<string, string> = {
   "mailbox-full": routeUrl(["network"]),
   "feeds-failed": routeUrl(["feeds"]),
   "sanctions-damaged": routeUrl(["parties", "sanctions"]),
-  "sanctions-hits": routeUrl(["parties", "sanctions"]),
   "sanctions-outdated": routeUrl(["parties", "sanctions"]),
   "sanctions-screening": routeUrl(["parties", "sanctions"]),
   "more-overdue": routeUrl(["orders", "invoices"], { chip: "late" }),

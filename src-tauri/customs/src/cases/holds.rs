@@ -1,0 +1,59 @@
+//! The holds of a declarant's other goods, which add to the risk of a case.
+
+use super::actions::has_ended;
+use super::derive::{TYPES, data_of};
+use super::types::CaseHold;
+use base::convert::saturating_u32;
+use base::error::Result;
+use serde_json::json;
+use systems::customs::records::Decision;
+use systems::customs::view::FilingView;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::{Derivation, Role};
+
+/// Holds by declarant: those with points and then the others, each the newest first.
+const HOLDS: Role = Role::new("customs-hold", TYPES);
+/// Risk points for each recent hold that was the declarant's fault.
+const HOLD_POINTS: u32 = 10;
+/// How long such a hold counts: one year.
+const HOLD_WINDOW_MILLIS: i64 = 365 * 24 * 60 * 60 * 1000;
+/// The holds that count for a case, so that a declarant's size alone does not decide its rank.
+const MAX_HOLDS: usize = 20;
+
+pub(super) fn derive(derivation: &Derivation<'_>, view: &FilingView) {
+    for decision in &view.decisions {
+        let is_overturned = decision
+            .appeal
+            .as_ref()
+            .is_some_and(|appeal| appeal.upheld == Some(true));
+        if is_overturned || matches!(decision.decision, Decision::Release | Decision::Inspect) {
+            continue;
+        }
+        // A hold is a suspicion until its case is closed.
+        let counts = has_ended(view)
+            && decision.at_fault
+            && !derivation.is_past(decision.at.time.plus_millis(HOLD_WINDOW_MILLIS));
+        let hold = CaseHold {
+            points: if counts { HOLD_POINTS } else { 0 },
+            filing: view.subject.clone(),
+            record: decision.record.clone(),
+            decision: decision.decision,
+            reason: decision.reason.clone(),
+            at: decision.at.clone(),
+        };
+        let rank = if counts { 0 } else { i64::MAX } - decision.at.time.millis();
+        derivation.relate_ranked(HOLDS, &view.owner, rank, Some(json!(hold).to_string()));
+    }
+}
+
+/// The holds that count for a filing, the newest first.
+pub(super) fn declarant_holds(workspace: &Workspace, view: &FilingView) -> Result<Vec<CaseHold>> {
+    let limit = saturating_u32((MAX_HOLDS + view.decisions.len()) as u64);
+    let related = HOLDS.page(workspace, &view.owner, 0, limit)?.rows;
+    let others = related
+        .iter()
+        .filter(|related| related.subject.as_str() != view.subject);
+    let mut holds = others.take(MAX_HOLDS).map(data_of).collect::<Result<Vec<CaseHold>>>()?;
+    holds.sort_by_key(|hold| std::cmp::Reverse(hold.at.time));
+    Ok(holds)
+}

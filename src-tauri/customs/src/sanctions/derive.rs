@@ -1,0 +1,83 @@
+//! Lists the firms that Home screens by name, and remembers which names resemble a listed one.
+//!
+//! The hits are no stored tasks: every query of partners would then wait until the lists are indexed.
+
+use super::query::{Catalogue, screen_names};
+use crate::cases::derive::data_of;
+use base::error::Result;
+use ledger::Subject;
+use parking_lot::Mutex;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicU64, Ordering};
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::{self, Derivation, Role};
+
+/// Our partners that are not archived and the other firms of the network, under each of their names and with all.
+const SCREENED: Role = Role::new("screened-name", &["party", "partner"]);
+
+#[derive(Default)]
+struct ListedNames {
+    /// How often a screened firm has been derived, which may have brought a new name.
+    changes: AtomicU64,
+    last: Mutex<LastScreening>,
+}
+
+#[derive(Default)]
+struct LastScreening {
+    changes: u64,
+    revision: String,
+    names_with_hits: BTreeSet<String>,
+}
+
+/// The screening of partners.
+pub struct Sanctions;
+
+impl BusinessSystem for Sanctions {
+    fn derived_types(&self) -> &'static [&'static str] {
+        SCREENED.types
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        let row = derivation.row;
+        // A validator also holds other firms' partners.
+        if derivation.is_ours() == (row.r#type == "partner") && !matches!(&*row.status, "archived" | "cancelled") {
+            let names = json!(Vec::from_iter(row.name.texts())).to_string();
+            for name in row.name.texts() {
+                derivation.relate_ranked(SCREENED, name.trim(), 0, Some(names.clone()));
+            }
+            derivation
+                .workspace
+                .extension::<ListedNames>()
+                .changes
+                .fetch_add(1, Ordering::SeqCst);
+        }
+        Ok(())
+    }
+}
+
+/// The firms that have a hit, cleared or not, with their names.
+pub(super) fn firms_with_hits(workspace: &Workspace, catalogue: &Catalogue) -> Result<BTreeMap<Subject, Vec<String>>> {
+    let listed = workspace.extension::<ListedNames>();
+    // Only the changes that were counted before the refresh are certain to be saved after it.
+    let changes = listed.changes.load(Ordering::SeqCst);
+    let model = read_model::current(workspace, SCREENED.types)?;
+    let mut last = listed.last.lock();
+    if last.revision != catalogue.revision || last.changes != listed.changes.load(Ordering::SeqCst) {
+        let names = model.targets(SCREENED.name, "")?;
+        let hits = screen_names(workspace, &Vec::from_iter(names.iter().map(|(name, _)| name.as_str())))?.hits;
+        *last = LastScreening {
+            changes,
+            revision: catalogue.revision.clone(),
+            names_with_hits: hits.into_iter().map(|hit| hit.name).collect(),
+        };
+    }
+    let mut firms = BTreeMap::new();
+    for name in &last.names_with_hits {
+        for related in model.related(SCREENED.name, name, 0, u32::MAX)?.rows {
+            firms.insert(related.subject.clone(), data_of(&related)?);
+        }
+    }
+    Ok(firms)
+}
