@@ -1,6 +1,6 @@
 // The officer's cases: the open ones by risk, each with its main reasons, or the closed ones. Both can be searched.
 
-import { Button, FileButton, Loader, TextInput } from "@mantine/core";
+import { Button, FileButton, Loader, Pagination, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
 import { useState } from "react";
@@ -17,7 +17,6 @@ import { saveFile } from "../../../shared/saving";
 import { CaseTable } from "./CaseTable";
 
 const PAGE_CASES = 200;
-const MAX_CASES = 2_000;
 const NAMED_CHANGES = 5;
 const SOURCES = ["ledger", "table"] as const;
 
@@ -175,17 +174,22 @@ export function Worklist() {
   const source = SOURCES.find((name) => name === route.query.get("source"));
   const [typed, setTyped] = useState(route.query.get("text") ?? "");
   const [text] = useDebouncedValue(typed, 250);
-  const [limit, setLimit] = useState(PAGE_CASES);
+  const [offset, setOffset] = useState(0);
   const query = { closed, text, source };
-  const cases = useCall({ call: "worklist", query, limit }, { keepPrevious: true });
+  const cases = useCall({ call: "worklist", query, offset, limit: PAGE_CASES }, { keepPrevious: true });
   const opening = useRefreshingMutation<"declarations-open">();
   const removal = useRefreshingMutation<"declarations-remove">();
   const page = cases.data;
+  const pages = Math.ceil((page?.[closed ? "closed" : "open"] ?? 0) / PAGE_CASES);
+  // The list may have shrunk.
+  if (page && offset > 0 && offset >= pages * PAGE_CASES) setOffset(0);
+  const turn = (number: number) => setOffset((number - 1) * PAGE_CASES);
   const isOutdated = typed !== text || cases.isPlaceholderData || opening.isPending || removal.isPending;
   // The route holds the search, so that it is still there on the way back from a case.
   const show = (change: Partial<WorklistQuery>) => {
     const next = { ...query, text: typed, ...change };
     setTyped(next.text);
+    setOffset(0);
     replaceRoute(route.parts, { closed: next.closed ? "1" : null, text: next.text, source: next.source ?? null });
   };
   return (
@@ -213,11 +217,7 @@ export function Worklist() {
       <div className="sr-officer-cases" aria-busy={isOutdated}>
         {page ? <Cases page={page} query={query} show={show} /> : <QueryStatus query={cases} lines={8} />}
       </div>
-      {page && limit < Math.min(closed ? page.closed : page.open, MAX_CASES) && (
-        <Button variant="default" size="xs" onClick={() => setLimit(limit + PAGE_CASES)}>
-          {t("risk.more")}
-        </Button>
-      )}
+      {pages > 1 && <Pagination total={pages} value={offset / PAGE_CASES + 1} onChange={turn} withControls={false} />}
       {page && !closed && !typed && (
         <RemoveTables tables={page.tables} removal={removal} onRemoved={() => show({ source: undefined })} />
       )}
