@@ -5,7 +5,7 @@ use super::tickets;
 use super::types::RequirementState::{self, Expired, Expiring, Revoked, Upcoming};
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, Days, NaiveDate};
-use systems::customs::trade_documents::Day;
+use formats::day::Day;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::hooks::system::HomeColumn;
