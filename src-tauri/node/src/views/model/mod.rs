@@ -12,7 +12,7 @@ mod stock;
 
 pub use changes::{ModelScope, StaleSubject};
 pub use documents::{DocumentFilter, DocumentRow};
-pub use money::{MoneyBalance, MoneyEntry};
+pub use money::{FirmTotal, MoneyBalance, MoneyEntry};
 pub use relations::{Related, RelatedPage, Relation};
 pub use save::DerivedRows;
 pub use stock::{LotStock, StockMove};

@@ -1,6 +1,6 @@
 //! Money as signed entries on the accounts of other firms. A balance is nothing but their sum.
 
-use super::{ReadModel, day_number, intern};
+use super::{ReadModel, day_number, intern, parse_subject};
 use crate::error::Result;
 use crate::store::Sql;
 use chrono::NaiveDate;
@@ -43,6 +43,19 @@ pub struct MoneyBalance {
     pub unreadable: u32,
 }
 
+/// The sum of one firm's entries in one account and currency.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FirmTotal {
+    /// See [`MoneyEntry::party`].
+    pub party: Subject,
+    /// See [`MoneyEntry::currency`].
+    pub currency: String,
+    /// The sum of what can be read.
+    pub amount: i64,
+    /// The number of entries that cannot.
+    pub unreadable: u32,
+}
+
 pub(super) fn insert(views: &Connection, id: i64, entries: &[MoneyEntry]) -> Result<()> {
     for (position, entry) in (0_u32..).zip(entries) {
         views.execute_cached(
@@ -72,6 +85,35 @@ pub(super) fn insert(views: &Connection, id: i64, entries: &[MoneyEntry]) -> Res
 }
 
 impl ReadModel<'_> {
+    /// The totals of all firms that have something open in an account.
+    pub fn account_totals(self, account: &str) -> Result<Vec<FirmTotal>> {
+        let sql = "SELECT (SELECT text FROM identifiers WHERE number = party), currency, sum(amount), sum(unreadable)
+                   FROM open_items WHERE account = ?1 GROUP BY party, currency";
+        self.0.read(|views| {
+            views.query_all(sql, [account], |row| {
+                Ok(FirmTotal {
+                    party: parse_subject(&row.get::<_, String>(0)?)?,
+                    currency: row.get(1)?,
+                    amount: row.get(2)?,
+                    unreadable: row.get(3)?,
+                })
+            })
+        })
+    }
+
+    /// How many relations to a firm have each rank, where a rank is a delay or a due day of its payments.
+    pub fn rank_counts(self, role: &str, firm: &[Subject]) -> Result<Vec<(i64, u32)>> {
+        let sql = "SELECT rank, count(*) FROM relations
+                   WHERE key = (SELECT key FROM targets WHERE role = ?1 AND target = ?2) GROUP BY rank";
+        self.0.read(|views| {
+            let mut counts: Vec<(i64, u32)> = Vec::new();
+            for subject in firm {
+                counts.extend(views.query_all(sql, [role, subject.as_str()], |row| Ok(<(i64, u32)>::try_from(row)?))?);
+            }
+            Ok(counts)
+        })
+    }
+
     /// The balances of a firm, which may be known by several subjects. Settled accounts are left out.
     pub fn balances(self, firm: &[Subject], today: NaiveDate) -> Result<Vec<MoneyBalance>> {
         let sql = "SELECT account, currency, iif(amount > 0 AND due < ?2, min((?2 - due + 29) / 30, 4), 0),
