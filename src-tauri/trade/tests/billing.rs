@@ -3,6 +3,7 @@
 use crate::home::home_page;
 use crate::testing::network::{Machine, TestNetwork};
 use crate::testing::pdf::read_pages;
+use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
 use crate::testing::trade::{DAY_MILLIS, TradeFixture, create_goods, entered_order_body, pieces, place};
 use crate::testing::{
     TestFolder, app_with_firm, app_with_sample, call_ok, effect_sentences, follow_tour, product_payload,
@@ -10,8 +11,8 @@ use crate::testing::{
 use base::convert;
 use base64::Engine as _;
 use serde_json::{Value, json};
+use trade::billing::query::customer::{AccountPages, customer_account};
 use trade::billing::query::due;
-use trade::billing::query::order::customer_account;
 use trade::sales::order::order_changes;
 use workspace::hooks::home_types::HomeEntry;
 use workspace::query::days;
@@ -298,6 +299,119 @@ fn payments_and_credit_notes_give_the_customers_balance() {
     );
 }
 
+/// The kinds and amounts of a subject's money entries in one account.
+fn entries(firm: &Machine, subject: &str, account: &str) -> Vec<(String, i64)> {
+    let rows = model_rows(firm.app());
+    let rows = rows
+        .iter()
+        .filter_map(|row| row.strip_prefix(&format!("money_entries {subject} ")));
+    let mut rows: Vec<Vec<&str>> = rows
+        .map(|row| row.split(' ').map(|cell| cell.trim_matches('\'')).collect())
+        .collect();
+    rows.retain(|cells| cells[3] == account);
+    rows.sort_by_key(|cells| cells[0].parse::<u32>().unwrap());
+    rows.iter()
+        .map(|cells| (cells[4].to_owned(), cells[8].parse().unwrap()))
+        .collect()
+}
+
+#[test]
+fn money_entries_add_up_to_the_open_amount_after_each_step() {
+    let (firm, _, order) = factory();
+    let invoice = firm.subject("invoice", "R1");
+    sign(&firm, pay(json!({ "about": order, "amount": 35_000, "charges": 743 })));
+    for step in [
+        bill(json!({ "about": order, "number": "R1" })),
+        pay(json!({ "about": invoice, "amount": 50_000, "charges": 2_500 })),
+        pay(json!({ "about": invoice, "amount": 30_000, "write_off": true })),
+        bill(json!({ "about": invoice, "reduction": 1_000 })),
+        pay(json!({ "about": invoice, "amount": -100 })),
+        bill(json!({ "about": invoice })),
+    ] {
+        sign(&firm, step);
+        let sum: i64 = entries(&firm, &invoice, "receivable")
+            .iter()
+            .map(|(_, amount)| amount)
+            .sum();
+        assert_eq!(balance(&firm, &invoice)["open"], sum);
+        assert_equals_rebuilt(firm.app());
+    }
+    let expected = json!([
+        ["invoice", 119_143],
+        ["deposit-use", -35_743],
+        ["payment", -50_000],
+        ["bank-charge", -2_500],
+        ["payment", -30_000],
+        ["waiver", -900],
+        ["credit-note", -1_000],
+        ["waiver", 900],
+        ["refund", 100],
+        ["credit-note", -118_143],
+        ["deposit-use", 35_743]
+    ]);
+    assert_eq!(json!(entries(&firm, &invoice, "receivable")), expected);
+    let expected = json!([
+        ["deposit", -35_000],
+        ["bank-charge", -743],
+        ["deposit-use", 35_743],
+        ["deposit-use", -35_743]
+    ]);
+    assert_eq!(json!(entries(&firm, &order, "deposits")), expected);
+    let account = firm.call(json!({ "call": "customer-account", "subject": firm.subject("partner", "K1") }));
+    let owed = json!({ "currency": "USD", "open": -82_400, "ageing": [-82_400, 0, 0, 0, 0], "deposits": 35_743,
+        "uninvoiced": 119_143 });
+    assert_eq!(account["balances"], json!([owed]));
+}
+
+#[test]
+fn pages_of_a_customers_account_have_the_sums_of_the_whole() {
+    let (firm, customer, first) = factory();
+    let second = sell(&firm, "sale", "SO-2", &customer);
+    sign(
+        &firm,
+        pay(json!({ "about": first, "amount": 100, "day": "2020-01-01" })),
+    );
+    sign(&firm, bill(json!({ "about": first, "number": "R1" })));
+    sign(&firm, bill(json!({ "about": second, "number": "R2" })));
+    sign(
+        &firm,
+        pay(json!({ "about": firm.subject("invoice", "R2"), "amount": 119_143 })),
+    );
+    let whole = firm.call(json!({ "call": "customer-account", "subject": customer["partner"] }));
+    let call = |limit: u32, offset: usize| {
+        json!({ "call": "customer-account", "subject": customer["partner"],
+        "limit": limit, "orders_offset": offset, "invoices_offset": offset, "payments_offset": offset })
+    };
+    for (offset, (invoice, paid)) in [("R1", 119_143), ("R2", 100)].into_iter().enumerate() {
+        let page = firm.call(call(1, offset));
+        assert_eq!(page["totals"], json!({ "orders": 2, "invoices": 2, "payments": 2 }));
+        assert_eq!(
+            [&page["balances"], &page["habit"]],
+            [&whole["balances"], &whole["habit"]]
+        );
+        assert_eq!(page["orders"], json!([whole["orders"][offset]]));
+        assert_eq!(page["invoices"][0]["number"], invoice);
+        assert_eq!(page["payments"][0]["line"]["amount"], paid);
+    }
+    assert_eq!(refusal(&firm, call(0, 0))[1], "limit");
+}
+
+#[test]
+fn a_payment_of_an_old_invoice_does_not_bring_back_its_series() {
+    let (firm, customer, first) = factory();
+    let [second, third] = ["SO-2", "SO-3"].map(|number| sell(&firm, "sale", number, &customer));
+    sign(&firm, bill(json!({ "about": first, "number": "OLD-7" })));
+    sign(&firm, bill(json!({ "about": second, "number": "NEW-1" })));
+    sign(
+        &firm,
+        pay(json!({ "about": firm.subject("invoice", "OLD-7"), "amount": 100 })),
+    );
+    assert_eq!(
+        firm.call(json!({ "call": "billing-draft", "input": { "about": third } }))["number"],
+        "NEW-2"
+    );
+}
+
 /// R1 is credited in full. R2 replaces it and is credited with 25.98. Both set off a deposit of 357.43.
 fn with_credited_invoices() -> (Machine, [String; 2]) {
     let (firm, _, order) = factory();
@@ -492,11 +606,13 @@ fn overdue_invoices_age_and_late_payments_are_counted() {
         &trade.app,
         json!({ "call": "sign", "review": review["review"], "draft": null }),
     );
+    model_rows(&trade.app);
     // Only the sample's clock can be set, and every call resets it.
     let workspace = trade.app.workspace().unwrap();
     let later = days::today(&workspace) + chrono::Days::new(45);
     workspace.set_clock(days::start_of(later).unwrap().time.plus_millis(DAY_MILLIS / 2));
-    let account = || customer_account(&workspace, &subject("partner", "T-R")).unwrap();
+    let account = || customer_account(&workspace, &subject("partner", "T-R"), AccountPages::default()).unwrap();
+    assert_equals_rebuilt(&trade.app);
     assert_eq!(account().balances[0].ageing, [0, 0, 10_000, 0, 0]);
     let is_ours = |entry: &HomeEntry| entry.subject == Some(subject("invoice", "T-9"));
     let home = home_page(&workspace, None, None).unwrap();
@@ -559,6 +675,8 @@ fn bank_account_is_checked_sealed_and_its_change_is_flagged() {
     sign(&firm, pay(json!({ "about": invoice, "amount": 119_143 })));
     let next = sell(&firm, "sale", "SO-2", &customer);
     assert_eq!(flags(&next), json!([NEW_IBAN, "signed", null]));
+    assert_eq!(flags(&invoice)[2], OLD_IBAN);
+    assert_equals_rebuilt(firm.app());
 }
 
 /// The buyer orders on a quotation, and the seller accepts.

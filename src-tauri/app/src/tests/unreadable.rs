@@ -209,7 +209,9 @@ fn one_damaged_invoice_does_not_take_down_home() {
     let (damaged, sound) = (invoice(&firm, "R1"), sell(&firm, "SO-2"));
     damage_fields(&firm, &damaged);
     assert_eq!(on_home(&firm, "deposit-awaited"), json!([sound]));
-    assert_eq!(on_home(&firm, "unreadable"), json!([firm.subject("order", "R1")]));
+    let mut marked: Vec<String> = serde_json::from_value(on_home(&firm, "unreadable")).unwrap();
+    marked.sort();
+    assert_eq!(marked, [firm.subject("invoice", "R1"), firm.subject("order", "R1")]);
 }
 
 #[test]
@@ -229,7 +231,8 @@ fn a_damaged_order_does_not_drop_out_of_the_balance() {
     let account = firm.call(account_call(&firm));
     assert_eq!(
         json!([account["incomplete"], account["balances"][0]["open"]]),
-        json!([2, 100_000])
+        json!([2, 200_000]),
+        "the sound invoice of the damaged order counts"
     );
     assert_eq!(account["orders"].as_array().unwrap().len(), 3);
     damage_state(&firm, &firm.subject("partner", "K1"));

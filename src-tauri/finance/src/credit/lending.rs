@@ -1,6 +1,7 @@
 //! Previews what the steps of a loan bind to, and warns a lender who is about to exceed its own limit.
 
-use crate::lending::query::{book, figures, loan, schedule};
+use crate::lending::query::exposure::Exposures;
+use crate::lending::query::{figures, loan, schedule};
 use crate::lending::types::LoanSchedule;
 use base::convert::parse_party;
 use base::error::{ErrorCode, Result, UserError};
@@ -145,10 +146,10 @@ fn limit_effects(
         return Ok(Vec::new());
     };
     more.amount = share.of(more.amount);
-    let (book, has_limits) = book::read_for_alerts(&PendingView::new(workspace))?;
-    let exposures = book::limited(workspace, &book, firms, &more.currency)?;
+    let all = Exposures::read(workspace)?;
+    let exposures = all.limited(firms, &more.currency)?;
     let mut warnings = Vec::new();
-    if !has_limits || exposures.iter().any(|exposure| book::is_unchecked(&book, exposure)) {
+    if !all.has_limits || exposures.iter().any(|exposure| all.is_unchecked(exposure)) {
         warnings.push(effect_message("consequence.lending-limits-unchecked", []));
     }
     for exposure in exposures {

@@ -3,6 +3,7 @@
 mod actions;
 mod attested;
 pub mod calls;
+pub(crate) mod derive;
 mod lending;
 mod open_inquiry;
 pub mod pdf;
@@ -20,6 +21,7 @@ use trade::marketplace::unread_amount::unread_amount_error;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, HomeNote, PendingAction, SigningContext, Viewer};
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
+use workspace::read_model::Derivation;
 use workspace::records::compose::PrivateValues;
 use workspace::signing::types::SigningEffect;
 
@@ -29,6 +31,14 @@ pub struct Credit;
 impl BusinessSystem for Credit {
     fn on_open(&self, workspace: &Workspace) {
         workspace.node.prefetch_credit_files();
+    }
+
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["inquiry", "guarantee", "finance"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        derive::derive(derivation)
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {

@@ -5,16 +5,17 @@ use base::convert::{parse_party, parse_subject};
 use base::error::Result;
 use ledger::{Party, Record, Subject, Time};
 use print::values;
+use systems::Payload;
 use systems::credit::records::{FinanceAccepted, FinanceOffered};
 use systems::credit::view::GuaranteeStage;
 use systems::shared::goods::{LocalText, PartyRef};
 use systems::shared::money::{Bps, Money};
-use systems::{Payload, State};
+use trade::billing::roles::FINANCING_ASKED;
 use workspace::hooks::effects::{contract_order, effect_message, invoice_amount, order_total_by_subject, party_effect};
 use workspace::hooks::system::SigningContext;
 use workspace::open_ledger::Workspace;
 use workspace::query::view_types::View;
-use workspace::query::{names, rows, views};
+use workspace::query::{names, views};
 use workspace::records::private::read_private_field;
 use workspace::records::subjects::creating_record;
 use workspace::signing::types::SigningEffect;
@@ -130,15 +131,14 @@ fn with_amount(
 
 /// A warning for each open request about an invoice. Another is allowed, since it is the way to ask further lenders.
 fn open_requests(workspace: &Workspace, invoice: &Subject) -> Result<Vec<SigningEffect>> {
-    let mut warnings = Vec::new();
-    let requests = rows::open(workspace, &["finance"], rows::MAX_ROWS_SCANNED)?.rows;
-    for row in requests.iter().filter(|row| row.status == "asked") {
-        let state = workspace.pending_state(&parse_subject(&row.subject)?)?;
-        if matches!(state.as_deref(), Some(State::Finance(request)) if request.invoice == *invoice) {
-            warnings.push(effect_message("consequence.finance-open", []).with_value("number", &row.number));
-        }
-    }
-    Ok(warnings)
+    let warning = |request: &Subject| {
+        effect_message("consequence.finance-open", []).with_value("number", names::number_of(request))
+    };
+    Ok(FINANCING_ASKED
+        .subjects(workspace, invoice.as_str())?
+        .iter()
+        .map(warning)
+        .collect())
 }
 
 /// The effect of a lender's offer.

@@ -1,18 +1,22 @@
 //! Makes loans and their steps, keeps the lender's limits, and exports its book (protocol section 39).
 
 pub mod calls;
+mod derive;
 mod export;
 mod home;
+mod loan_tasks;
 pub mod query;
+mod roles;
 pub(crate) mod types;
 
+pub use derive::Lending;
 pub use home::add_home_entries;
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use export::export;
 use ledger::Subject;
-use query::book::{Limit, read_limits};
+use query::exposure::{Limit, read_limits};
 use query::loan::{Loan, TERMS_FIELD};
 use serde_json::json;
 use systems::Payload;

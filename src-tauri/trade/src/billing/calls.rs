@@ -1,7 +1,8 @@
 //! The calls of `billing`.
 
 use super::query;
-use super::query::order::{billing_page, customer_account};
+use super::query::customer::{AccountPages, customer_account};
+use super::query::order::billing_page;
 use super::types::{
     BankAccount, BillingDraft, BillingInput, BillingPage, CustomerAccount, OwnBankAccount, PaymentInput,
 };
@@ -52,8 +53,26 @@ calls!(
         workspace: &Workspace,
         /// Its party or partner.
         subject: String,
+        /// Rows of each list, 1–500; all without it.
+        #[ts(optional)]
+        limit: Option<u32>,
+        /// First order, from 0.
+        #[ts(optional)]
+        orders_offset: Option<u32>,
+        /// First invoice, from 0.
+        #[ts(optional)]
+        invoices_offset: Option<u32>,
+        /// First payment, from 0.
+        #[ts(optional)]
+        payments_offset: Option<u32>,
     ) -> Result<CustomerAccount> {
-        customer_account(workspace, &subject)
+        let pages = AccountPages {
+            limit,
+            orders_offset: orders_offset.unwrap_or_default(),
+            invoices_offset: invoices_offset.unwrap_or_default(),
+            payments_offset: payments_offset.unwrap_or_default(),
+        };
+        customer_account(workspace, &subject, pages)
     }
 
     /// Our bank accounts.

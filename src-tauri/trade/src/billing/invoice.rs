@@ -8,6 +8,7 @@ use super::query::book::{OrderBook, signed_parts};
 use super::query::invoice::{BILLED_FIELD, MAX_BILLED};
 use super::query::order::{contract_amounts, order_balance};
 use super::query::{due, pro_rata};
+use super::roles::ISSUED;
 use super::types::{
     BillableLine, Billed, BilledLine, BillingDraft, BillingInput, DepartureBasis, DueDeparture, OrderBalance,
 };
@@ -33,7 +34,6 @@ use systems::view::Row;
 use systems::{Payload, RuleSet};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::rows::newest_created_by;
 use workspace::query::{days, names, numbering, shipments};
 use workspace::records::details::Change;
 use workspace::records::private::PARTNER_NOTE;
@@ -310,7 +310,7 @@ impl Basis {
         let net = self.sheet.schedule.iter().map(|part| part.instalment);
         let net = net.filter(|one| one.due == PaymentTrigger::Net);
         let proposed = net.map(|one| plus(day, one.days)).fold(earliest, NaiveDate::max);
-        let Some(period) = due::days_after_departure(&self.sheet) else {
+        let Some(period) = due::days_after_departure(self.sheet.terms.schedule.as_deref()) else {
             return Ok((proposed, earliest, None));
         };
         let shipment = self.shipment.as_ref().map(|one| shipments::shipment_view(pending, one));
@@ -328,7 +328,7 @@ impl Basis {
     /// The period after the shipment's departure, so that credit scores follow a departure that is later than expected.
     fn after_departure(&self, pending: &PendingView<'_>) -> Result<Option<AfterDeparture>> {
         let has_member = pending.workspace.node.rule_status().current >= RuleSet::Two;
-        let days = due::days_after_departure(&self.sheet).filter(|_| has_member);
+        let days = due::days_after_departure(self.sheet.terms.schedule.as_deref()).filter(|_| has_member);
         let Some((days, shipment)) = days.zip(self.shipment.clone()) else {
             return Ok(None);
         };
@@ -383,14 +383,14 @@ impl Basis {
 
 /// Continues the firm's own series if its last invoice has one of this year, or one without a year.
 fn next_number(workspace: &Workspace) -> Result<String> {
-    let rows = newest_created_by(workspace, "invoice", &workspace.party())?;
+    let issued = ISSUED.first(workspace, "")?.as_ref().map(names::number_of);
     let year = days::today(workspace).format("%Y").to_string();
     let is_current = |number: &&str| {
         let (stem, counter) = numbering::split_counter(number);
         !counter.is_empty() && (stem.contains(&year) || !stem.contains(|c: char| c.is_ascii_digit()))
     };
     let unconfirmed = numbering::unconfirmed_numbers(workspace, "invoice")?;
-    let last = unconfirmed.last().or(rows.first().map(|row| &row.number));
+    let last = unconfirmed.last().or(issued.as_ref());
     match last.map(String::as_str).filter(is_current) {
         Some(last) => numbering::next_after(workspace, "invoice", last),
         None => numbering::next_number(workspace, "invoice", "INV"),

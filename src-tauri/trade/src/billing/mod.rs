@@ -3,12 +3,16 @@
 mod accounts;
 pub mod calls;
 mod credit_note;
+mod derive;
+mod entries;
 mod home;
 mod invoice;
 mod payment;
 pub mod query;
+pub mod roles;
 pub(crate) mod types;
 
+pub use derive::Billing;
 pub use home::add_home_entries;
 pub use payment::review_payment;
 

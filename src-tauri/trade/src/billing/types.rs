@@ -2,6 +2,7 @@
 //!
 //! Amounts are in minor units of their currency. Days are `YYYY-MM-DD`.
 
+use super::entries::Entry;
 use crate::sales::types::UnitPrice;
 use base::error::UserError;
 use serde::{Deserialize, Serialize};
@@ -228,6 +229,14 @@ pub struct InvoiceSheet {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub is_incomplete: Option<bool>,
+    /// What its records add to its open amount.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub(crate) entries: Vec<Entry>,
+    /// The day from which a delay counts: `due` or, once that has passed, a later one that the departure gives.
+    #[serde(skip)]
+    #[ts(skip)]
+    pub(crate) late_after: chrono::NaiveDate,
 }
 
 impl InvoiceSheet {
@@ -475,6 +484,30 @@ pub struct CustomerOrder {
     pub balance: Option<OrderBalance>,
 }
 
+/// A deposit, payment or refund of a customer.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct CustomerPayment {
+    /// Its order or invoice.
+    pub subject: String,
+    /// The number of that.
+    pub number: String,
+    /// ISO 4217 code.
+    pub currency: String,
+    /// The payment.
+    pub line: PaymentLine,
+}
+
+/// How long the lists of a customer's account are in all.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct CustomerTotals {
+    /// Orders and quotations.
+    pub orders: u32,
+    /// Invoices.
+    pub invoices: u32,
+    /// Deposits, payments and refunds.
+    pub payments: u32,
+}
+
 /// What we have sold to a customer, what it owes and how it has paid.
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct CustomerAccount {
@@ -486,6 +519,12 @@ pub struct CustomerAccount {
     pub orders: Vec<CustomerOrder>,
     /// Its invoices without their lines: open ones first, then newest first.
     pub invoices: Vec<InvoiceSheet>,
+    /// With a `limit`: its deposits, confirmed payments and refunds, newest first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub payments: Option<Vec<CustomerPayment>>,
+    /// The lengths of the whole lists.
+    pub totals: CustomerTotals,
     /// The number of orders of which this device lacks an amount, if any. `balances` may then be wrong.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -14,7 +14,7 @@ use workspace::query::view_types::View;
 use workspace::query::{names, views};
 
 /// The alerts of a position other than arrears and limits.
-pub(super) fn find(pending: &PendingView<'_>, view: &View) -> Result<Vec<LendingAlert>> {
+pub(crate) fn find(pending: &PendingView<'_>, view: &View) -> Result<Vec<LendingAlert>> {
     let flags = match view {
         View::Finance(finance) => return of_invoice(pending, &parse_subject(&finance.invoice)?),
         View::Loan(loan) => vec![(LendingAlert::Dispute, loan.contested)],

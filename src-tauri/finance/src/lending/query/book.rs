@@ -1,56 +1,28 @@
 //! The lender's book: open positions, the exposure to each firm against our limits, and ageing. Nothing is added across
 //! currencies.
 
+use super::exposure::Exposures;
 use super::{alerts, figures, firm};
-use crate::lending::types::{
-    LendingAgeing, LendingAlert, LendingBook, LendingExposure, LendingFirm, LendingOffer, LendingPosition,
-};
-use base::convert::{any_language, parse_party, parse_subject};
+use crate::lending::roles::IN_BOOK;
+use crate::lending::types::{LendingAgeing, LendingAlert, LendingBook, LendingOffer, LendingPosition};
+use base::convert::{parse_party, parse_subject};
 use base::error::Result;
-use ledger::{Party, Subject, Time};
-use serde::{Deserialize, Serialize};
+use ledger::{Party, Time};
 use std::collections::BTreeMap;
-use systems::Payload;
 use systems::credit::view::{FinanceStage, GuaranteeStage, LoanStage};
-use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
 use systems::view::Row;
 use workspace::open_ledger::Workspace;
-use workspace::query::names::resolve;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::query::{days, rows};
-use workspace::reads::is_unreadable;
-use workspace::records::details::{self, Details};
+use workspace::query::{days, names};
 
 /// The days in arrears up to which each bucket but the last reaches.
 const BUCKET_DAYS: [u32; 4] = [0, 30, 60, 90];
 
-/// Our limits: sealed details about our own firm, so that not even a validator learns for whom we have one.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Limits {
-    pub(crate) limits: Vec<Limit>,
-}
-
-/// The most that we want to have at risk with a firm in one currency.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Limit {
-    pub(crate) firm: PartyRef,
-    pub(crate) limit: Money,
-}
-
-impl Details for Limits {
-    const NAME: &'static str = "lending_limits";
-    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
-}
-
-pub(crate) fn read_limits(workspace: &Workspace) -> Result<Limits> {
-    Ok(details::read(workspace, &Subject::party(&workspace.party()))?.unwrap_or_default())
-}
-
 /// The borrower and the debtor of a financing, loan or guarantee, if we are its lender or guarantor.
-pub(super) fn obligors(view: &View, us: &Party) -> Option<(PartyRef, Option<PartyRef>)> {
+pub(crate) fn obligors(view: &View, us: &Party) -> Option<(PartyRef, Option<PartyRef>)> {
     let key = us.to_string();
     match view {
         View::Finance(finance) => {
@@ -67,7 +39,11 @@ pub(super) fn obligors(view: &View, us: &Party) -> Option<(PartyRef, Option<Part
 }
 
 /// The amount and deadline of our offer, while the other side can accept it.
-fn open_offer(workspace: &Workspace, figures: &figures::Figures, row: &Row) -> Option<(Option<Money>, String)> {
+pub(crate) fn open_offer(
+    workspace: &Workspace,
+    figures: &figures::Figures,
+    row: &Row,
+) -> Option<(Option<Money>, String)> {
     let (us, mut amount) = (workspace.party().to_string(), figures.amount.clone());
     let until = match &figures.view {
         View::Finance(finance) if finance.stage == FinanceStage::Asked => {
@@ -86,7 +62,11 @@ fn open_offer(workspace: &Workspace, figures: &figures::Figures, row: &Row) -> O
 
 fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPosition>, Vec<LendingOffer>)> {
     let (workspace, mut found, mut offers) = (pending.workspace, Vec::new(), Vec::new());
-    for row in rows::open(workspace, &["finance", "loan", "guarantee"], u32::MAX)?.rows {
+    let mut rows = Vec::from_iter(IN_BOOK.subjects(workspace, "")?.iter().map(Row::from_subject));
+    workspace
+        .node
+        .with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
+    for row in rows {
         let Some(figures) = figures::read(pending, &parse_subject(&row.subject)?)? else {
             continue;
         };
@@ -127,43 +107,6 @@ fn positions_and_offers(pending: &PendingView<'_>) -> Result<(Vec<LendingPositio
     Ok((found, offers))
 }
 
-/// No exposure and no limit.
-pub(super) fn no_exposure(firm: &LendingFirm, currency: &str) -> LendingExposure {
-    LendingExposure {
-        firm: firm.clone(),
-        currency: currency.to_owned(),
-        total: 0,
-        as_debtor: 0,
-        limit: None,
-    }
-}
-
-type Exposures = BTreeMap<(PartyRef, String), LendingExposure>;
-
-fn exposure<'a>(exposures: &'a mut Exposures, firm: &LendingFirm, currency: &str) -> &'a mut LendingExposure {
-    let entry = exposures.entry((firm.id.clone(), currency.to_owned()));
-    entry.or_insert_with(|| no_exposure(firm, currency))
-}
-
-/// An advance counts against both seller and buyer, since either may have to repay it.
-fn exposures(workspace: &Workspace, positions: &[LendingPosition], limits: &Limits) -> Result<Exposures> {
-    let mut found = Exposures::new();
-    for Limit { firm: who, limit } in &limits.limits {
-        exposure(&mut found, &firm(workspace, who)?, &limit.currency).limit = Some(limit.amount);
-    }
-    for position in positions {
-        let Some(money) = &position.outstanding else { continue };
-        let borrower = exposure(&mut found, &position.borrower, &money.currency);
-        borrower.total = borrower.total.saturating_add(money.amount);
-        if let Some(debtor) = &position.debtor {
-            let debtor = exposure(&mut found, debtor, &money.currency);
-            debtor.total = debtor.total.saturating_add(money.amount);
-            debtor.as_debtor = debtor.as_debtor.saturating_add(money.amount);
-        }
-    }
-    Ok(found)
-}
-
 fn ageing(positions: &[LendingPosition]) -> Vec<LendingAgeing> {
     let mut found: BTreeMap<&str, LendingAgeing> = BTreeMap::new();
     for position in positions {
@@ -185,56 +128,21 @@ fn ageing(positions: &[LendingPosition]) -> Vec<LendingAgeing> {
     found.into_values().collect()
 }
 
-pub(crate) fn read(pending: &PendingView<'_>, limits: &Limits) -> Result<LendingBook> {
+pub(super) fn read(pending: &PendingView<'_>) -> Result<LendingBook> {
     let (mut positions, offers) = positions_and_offers(pending)?;
-    let exposures = exposures(pending.workspace, &positions, limits)?;
+    let mut exposures = Exposures::read(pending.workspace)?;
     for position in &mut positions {
         let Some(money) = &position.outstanding else { continue };
-        let firms = std::iter::once(&position.borrower).chain(&position.debtor);
-        let mut own = firms.filter_map(|firm| exposures.get(&(firm.id.clone(), money.currency.clone())));
-        if own.any(|exposure| exposure.exceeds_with(0)) {
+        let mut firms = std::iter::once(&position.borrower).chain(&position.debtor);
+        if firms.any(|firm| exposures.entry(firm.id.clone(), &money.currency).exceeds_with(0)) {
             position.alerts.push(LendingAlert::Limit);
         }
     }
-    let mut exposures: Vec<LendingExposure> = exposures.into_values().collect();
-    exposures.sort_by_cached_key(|one| (!one.exceeds_with(0), any_language(&one.firm.name).to_owned()));
     Ok(LendingBook {
-        lacks_limits: None,
+        lacks_limits: (!exposures.has_limits).then_some(true),
         ageing: ageing(&positions),
         positions,
         offers,
-        exposures,
+        exposures: exposures.select(|_| true)?,
     })
-}
-
-/// The book, and whether our limits could be read for it. A device without them can still open Home and sign.
-pub(crate) fn read_for_alerts(pending: &PendingView<'_>) -> Result<(LendingBook, bool)> {
-    match read_limits(pending.workspace) {
-        Err(error) if is_unreadable(&error) => Ok((read(pending, &Limits::default())?, false)),
-        limits => Ok((read(pending, &limits?)?, true)),
-    }
-}
-
-/// Whether an exposure has a limit, and lacks a position whose amount is not known here.
-pub(crate) fn is_unchecked(book: &LendingBook, exposure: &LendingExposure) -> bool {
-    let unknown = book.positions.iter().filter(|position| position.outstanding.is_none());
-    let mut firms = unknown.flat_map(|position| std::iter::once(&position.borrower).chain(&position.debtor));
-    exposure.limit.is_some() && firms.any(|firm| firm.id == exposure.firm.id)
-}
-
-/// The exposures to these firms against which a further amount in this currency is judged: the one in that currency if
-/// it has a limit, and otherwise those with a limit in another.
-pub(crate) fn limited(
-    workspace: &Workspace,
-    book: &LendingBook,
-    firms: &[PartyRef],
-    currency: &str,
-) -> Result<Vec<LendingExposure>> {
-    let firms: Vec<PartyRef> = firms.iter().map(|who| resolve(workspace, who)).collect::<Result<_>>()?;
-    let mut found = book.exposures.clone();
-    found.retain(|one| firms.contains(&one.firm.id) && one.limit.is_some());
-    let same = found.iter().filter(|one| one.currency == currency);
-    let covered: Vec<PartyRef> = same.map(|one| one.firm.id.clone()).collect();
-    found.retain(|one| one.currency == currency || !covered.contains(&one.firm.id));
-    Ok(found)
 }

@@ -3,6 +3,7 @@
 use super::{amount_of, days_after, loan};
 use base::convert::parse_subject;
 use base::error::Result;
+use chrono::NaiveDate;
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::credit::view::{FinanceStage, GuaranteeStage, LoanStage};
@@ -11,11 +12,11 @@ use systems::view::{FinanceView, GuaranteeView, Row};
 use systems::{Payload, State};
 use trade::sales;
 use workspace::open_ledger::Workspace;
-use workspace::query::pending::PendingView;
+use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
 use workspace::query::{days, views};
-use workspace::reads::{if_here, or_mark_row};
+use workspace::reads::or_mark_row;
 
 /// A financing, loan or guarantee in money, as far as this device can read it.
 pub struct Figures {
@@ -29,8 +30,11 @@ pub struct Figures {
     /// What it has at risk while that is so.
     pub outstanding: Option<Money>,
     pub days_late: u32,
-    /// For each payment that was made or is overdue: its days late, and whether it was made.
-    pub payments: Vec<(u32, bool)>,
+    /// The days late of each payment that was made.
+    pub repaid: Vec<u32>,
+    /// The due days of the payments that are owed, the earliest first.
+    pub unpaid: Vec<NaiveDate>,
+    pub loan: Option<loan::Loan>,
 }
 
 fn with_amount(money: Option<&Money>, amount: impl FnOnce(i64) -> i64) -> Option<Money> {
@@ -46,7 +50,16 @@ pub fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Figur
         return Ok(None);
     };
     let view = views::build_view(pending, subject, &found.entry, &found.records)?;
-    let (Some(view), Some(first)) = (view, found.records.first()) else {
+    view.map_or(Ok(None), |view| build(pending, subject, &found, &view))
+}
+
+pub(crate) fn build(
+    pending: &PendingView<'_>,
+    subject: &Subject,
+    found: &PendingSubject,
+    view: &View,
+) -> Result<Option<Figures>> {
+    let Some(first) = found.records.first() else {
         return Ok(None);
     };
     let stated = amount_of(pending.workspace, &first.stored.record.id())?.filter(|money| money.amount > 0);
@@ -57,12 +70,14 @@ pub fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Figur
         awaits_payout: false,
         outstanding: None,
         days_late: 0,
-        payments: Vec::new(),
+        repaid: Vec::new(),
+        unpaid: Vec::new(),
+        loan: None,
     };
-    match &view {
+    match view {
         View::Finance(finance) => figures.add_finance(pending.workspace, finance, &found.records)?,
         View::Guarantee(guarantee) => figures.add_guarantee(pending, guarantee)?,
-        View::Loan(_) => figures.add_loan(&loan::read(pending, subject)?),
+        View::Loan(_) => figures.add_loan(loan::build(pending.workspace, subject, found)?),
         _ => return Ok(None),
     }
     figures.outstanding = figures.outstanding.take().filter(|_| figures.is_open);
@@ -94,10 +109,9 @@ impl Figures {
         };
         if is_paid_out {
             self.days_late = days_after(due, days::today(workspace));
+            self.unpaid.push(due);
         }
-        self.payments.extend(repaid_on.map(|day| (days_after(due, day), true)));
-        self.payments
-            .extend((self.days_late > 0).then_some((self.days_late, false)));
+        self.repaid.extend(repaid_on.map(|day| days_after(due, day)));
         Ok(())
     }
 
@@ -108,10 +122,7 @@ impl Figures {
             .as_deref()
             .and_then(State::contract)
             .map(|facts| facts.order.clone());
-        let sheet = order.map_or(Ok(None), |order| {
-            if_here(sales::query::order_sheet(pending.workspace, &order))
-        })?;
-        let total = sheet.and_then(|sheet| sheet.total);
+        let total = order.map_or(Ok(None), |order| order_total(pending, &order))?;
         let value = total.or(self.amount.take());
         let at_risk = Bps(view.left.0 + view.calls.iter().map(|call| call.open.0).sum::<u32>());
         self.is_open = view.stage == GuaranteeStage::Standing && at_risk > Bps(0);
@@ -120,20 +131,37 @@ impl Figures {
         Ok(())
     }
 
-    fn add_loan(&mut self, loan: &loan::Loan) {
+    fn add_loan(&mut self, loan: loan::Loan) {
         self.awaits_payout = loan.state.stage == LoanStage::Agreed;
         self.is_open = loan.state.is_outstanding() || self.awaits_payout;
         self.days_late = loan.sheet.days_late;
-        let Some(schedule) = &loan.sheet.schedule else { return };
-        self.outstanding = with_amount(Some(&schedule.amount), |_| loan.sheet.principal_open);
-        let lines = schedule
-            .lines
-            .iter()
-            .map(|line| (line.days_late, line.paid == line.amount()));
-        self.payments = lines
-            .filter(|(days_late, is_paid)| *is_paid || *days_late > 0)
-            .collect();
+        if let Some(schedule) = &loan.sheet.schedule {
+            self.outstanding = with_amount(Some(&schedule.amount), |_| loan.sheet.principal_open);
+            for line in &schedule.lines {
+                if line.paid == line.amount() {
+                    self.repaid.push(line.days_late);
+                } else if loan.state.is_outstanding() {
+                    self.unpaid.extend(line.day.parse::<NaiveDate>().ok());
+                }
+            }
+        }
+        self.loan = Some(loan);
     }
+}
+
+/// An order's sheet would read its products too, and make them inputs of the guarantee's derivation.
+fn order_total(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Money>> {
+    let Some(View::Order(order)) = pending.view(order)? else {
+        return Ok(None);
+    };
+    let Some(record) = order.prices.as_ref().and_then(|record| record.parse().ok()) else {
+        return Ok(None);
+    };
+    let (prices, _) = sales::query::prices_and_terms(pending.workspace, &record, order.lines.len())?;
+    Ok(prices.map(|prices| Money {
+        amount: prices.total(),
+        currency: prices.currency,
+    }))
 }
 
 /// Shows how a request was answered: to a lender its own answer, whatever the others do, and to the seller any offer.

@@ -11,7 +11,7 @@ use systems::credit::state::{LoanStage, LoanState};
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
-use workspace::query::pending::PendingView;
+use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::query::timeline::DecodedRecord;
 use workspace::records::private::read_private_field;
 
@@ -27,10 +27,15 @@ pub struct Loan {
 }
 
 pub fn read(pending: &PendingView<'_>, subject: &Subject) -> Result<Loan> {
-    let (workspace, unknown) = (pending.workspace, || ErrorCode::UnknownSubject.with("value", subject));
-    let found = pending.find(subject)?.ok_or_else(unknown)?;
+    let found = pending
+        .find(subject)?
+        .ok_or_else(|| ErrorCode::UnknownSubject.with("value", subject))?;
+    build(pending.workspace, subject, &found)
+}
+
+pub(super) fn build(workspace: &Workspace, subject: &Subject, found: &PendingSubject) -> Result<Loan> {
     let (State::Loan(state), Some(first)) = (&*found.entry.state, found.records.first()) else {
-        return Err(unknown());
+        return Err(ErrorCode::UnknownSubject.with("value", subject));
     };
     let mut sheet = LoanSheet {
         steps: next_steps(workspace, subject, state),

@@ -1,8 +1,9 @@
 //! Reads loans, financings and guarantees in money, and adds them up to the lender's book (protocol section 39).
 
-mod alerts;
+pub(super) mod alerts;
 mod assessment;
 pub(crate) mod book;
+pub(crate) mod exposure;
 pub mod figures;
 pub mod loan;
 pub(crate) mod schedule;
@@ -30,12 +31,10 @@ pub(crate) fn loan_sheet(workspace: &Workspace, subject: &str) -> Result<LoanShe
 
 /// Our book.
 pub(crate) fn book_page(workspace: &Workspace) -> Result<LendingBook> {
-    let (mut book, has_limits) = book::read_for_alerts(&PendingView::new(workspace))?;
-    book.lacks_limits = (!has_limits).then_some(true);
-    Ok(book)
+    book::read(&PendingView::new(workspace))
 }
 
-fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm> {
+pub(super) fn firm(workspace: &Workspace, who: &PartyRef) -> Result<LendingFirm> {
     let id = resolve(workspace, who)?;
     let name = names::display_name(workspace, &id)?;
     Ok(LendingFirm { id, name })

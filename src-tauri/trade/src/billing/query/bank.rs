@@ -1,8 +1,9 @@
 //! Reads bank accounts, forwards them with orders and invoices, and checks those that arrive against the records of the
 //! seller's root key and against the accounts that it gave before.
 
-use super::book::{deposits_of, order_records, orders_between};
+use super::book::order_records;
 use super::invoice::AMOUNT_FIELD;
+use super::known_accounts::changed_from;
 use crate::billing::types::{BankAccount, BankNotice, BankStanding, InvoiceSheet, OwnBankAccount};
 use crate::sales::query::TERMS_FIELD;
 use base::convert::parse_subject;
@@ -31,8 +32,8 @@ pub(crate) const BANK_FIELD: &str = "bank";
 
 /// The value of [`BANK_FIELD`]: an account with what opens the commitment of the record that states it.
 #[derive(Clone, Serialize, Deserialize)]
-struct Forwarded {
-    account: BankAccount,
+pub(super) struct Forwarded {
+    pub(super) account: BankAccount,
     proof: Option<Proof>,
 }
 
@@ -53,8 +54,8 @@ struct Statement {
 }
 
 /// All that a party has stated about its accounts, oldest first.
-struct Statements {
-    party: Party,
+pub(super) struct Statements {
+    pub(super) party: Party,
     all: Vec<Statement>,
 }
 
@@ -95,12 +96,17 @@ impl Statements {
     }
 
     /// Our oldest account in this currency, or else the oldest for any currency.
-    fn default_for(&self, currency: Option<&str>, time: Option<Time>) -> Option<&Forwarded> {
+    pub(super) fn default_for(&self, currency: Option<&str>, time: Option<Time>) -> Option<&Forwarded> {
         let of = |currency: Option<&str>| {
             self.usable(time)
                 .find(|one| one.account.currency.as_deref() == currency)
         };
         of(currency).or_else(|| of(None))
+    }
+
+    /// The times at which the default accounts may have changed.
+    pub(super) fn withdrawals(&self) -> impl Iterator<Item = Time> {
+        self.all.iter().filter_map(|statement| statement.withdrawn)
     }
 
     fn standing(&self, forwarded: &Forwarded) -> BankStanding {
@@ -203,16 +209,23 @@ pub(crate) fn attach_account(workspace: &Workspace, payload: &Payload, private: 
     Ok(())
 }
 
-fn order_currency(workspace: &Workspace, order: &OrderView) -> Result<Option<String>> {
+pub(super) fn order_currency(workspace: &Workspace, order: &OrderView) -> Result<Option<String>> {
     let Some(record) = order.prices.as_ref().and_then(|id| id.parse::<Hash>().ok()) else {
         return Ok(None);
     };
     Ok(read_private_field::<Prices>(workspace, &record, "prices")?.map(|prices| prices.currency))
 }
 
-fn names_account(decoded: &DecodedRecord, seller: &Party) -> bool {
+pub(super) fn names_account(decoded: &DecodedRecord, seller: &Party) -> bool {
     let record = &decoded.stored.record;
     record.party() == seller && record.commits().iter().any(|field| field.name == BANK_FIELD)
+}
+
+/// The seller's last record of an order, other than an invoice, that names an account.
+pub(super) fn offer_with_account<'a>(records: &'a [DecodedRecord], seller: &Party) -> Option<&'a node::StoredRecord> {
+    let is_offer =
+        |decoded: &&DecodedRecord| !matches!(decoded.payload, Payload::Invoiced(_)) && names_account(decoded, seller);
+    records.iter().rfind(is_offer).map(|decoded| &decoded.stored)
 }
 
 /// The account on an order, with the time at which the seller named it. Our own order without one is printed with our
@@ -223,12 +236,7 @@ fn account_of_order(
     order: &OrderView,
     records: &[DecodedRecord],
 ) -> Result<Option<(Time, Forwarded)>> {
-    let is_offer = |decoded: &&DecodedRecord| !matches!(decoded.payload, Payload::Invoiced(_));
-    let mut offers = records.iter().rev().filter(is_offer);
-    if let Some(stored) = offers
-        .find(|one| names_account(one, &seller.party))
-        .map(|one| &one.stored)
-    {
+    if let Some(stored) = offer_with_account(records, &seller.party) {
         let forwarded: Option<Forwarded> = read_private_field(workspace, &stored.record.id(), BANK_FIELD)?;
         return Ok(forwarded.map(|forwarded| (stored.time, forwarded)));
     }
@@ -238,69 +246,6 @@ fn account_of_order(
     let (currency, time) = (order_currency(workspace, order)?, first.stored.time);
     let default = seller.default_for(currency.as_deref(), Some(time));
     Ok(default.map(|default| (time, default.clone())))
-}
-
-/// An account that a seller has given a buyer.
-struct Given {
-    time: Time,
-    account: BankAccount,
-    /// When the buyer first paid into it. A buyer with a key must have reported that itself.
-    paid: Option<Time>,
-}
-
-/// The accounts on an order and on its invoices.
-fn given_with(pending: &PendingView<'_>, seller: &Statements, order: &Subject) -> Result<Vec<Given>> {
-    let workspace = pending.workspace;
-    let Some((view, records)) = order_records(pending, order)? else {
-        return Ok(Vec::new());
-    };
-    let is_keyless = matches!(view.buyer, PartyRef::Partner(_));
-    let mut given = Vec::new();
-    if let Some((time, Forwarded { account, .. })) = account_of_order(workspace, seller, &view, &records)? {
-        let currency = order_currency(workspace, &view)?.unwrap_or_default();
-        let deposits = deposits_of(pending, &view, &currency)?;
-        let paid = deposits.lines.first().map(|(time, _)| *time).filter(|_| is_keyless);
-        given.push(Given { time, account, paid });
-    }
-    for invoice in &view.invoices {
-        let record = invoice.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
-        let Some(Forwarded { account, .. }) = read_private_field(workspace, &record, BANK_FIELD)? else {
-            continue;
-        };
-        let paid = records.iter().find(|one| match &one.payload {
-            Payload::InvoicePaid(paid) => paid.invoice.as_str() == invoice.subject,
-            Payload::PaymentConfirmed(confirmed) => is_keyless && confirmed.invoice.as_str() == invoice.subject,
-            _ => false,
-        });
-        given.push(Given {
-            time: invoice.made.parse().map_err(|_| ErrorCode::BadRecord)?,
-            account,
-            paid: paid.map(|one| one.stored.time),
-        });
-    }
-    Ok(given)
-}
-
-/// The account that the buyer knew before `time`, if `account` is not one of them. It knows the first that it was given
-/// and those that it has paid into, so repeating a new account does not clear the flag.
-fn changed_from(
-    pending: &PendingView<'_>,
-    seller: &Statements,
-    buyer: &PartyRef,
-    (time, account): (Time, &BankAccount),
-) -> Result<Option<String>> {
-    let mut given = Vec::new();
-    for row in orders_between(pending, &seller.party, buyer)? {
-        given.extend(given_with(pending, seller, &parse_subject(&row.subject)?)?);
-    }
-    given.retain(|one| one.time < time);
-    given.sort_by_key(|one| one.time);
-    let is_known = |(index, one): &(usize, &Given)| *index == 0 || one.paid.is_some_and(|paid| paid < time);
-    let known = given.iter().enumerate().filter(is_known).map(|(_, one)| &one.account);
-    let known: Vec<&BankAccount> = known.collect();
-    let is_same = |other: &&BankAccount| other.number == account.number && other.bic.get(..8) == account.bic.get(..8);
-    let last = known.last().filter(|_| !known.iter().any(is_same));
-    Ok(last.map(|last| last.number.clone()))
 }
 
 /// Judges the account on a document. While one of ours is unpaid, our current account replaces a withdrawn one.
@@ -317,10 +262,10 @@ fn notice(
         }
     }
     let standing = seller.standing(&forwarded);
-    // Most firms have only ever had one account, which saves reading all their orders.
+    // Most firms have only ever had one account, and need not wait for the read model.
     let changed_from = match standing == BankStanding::Signed && seller.all.len() == 1 {
         true => None,
-        false => changed_from(pending, seller, &order.buyer, (time, &forwarded.account))?,
+        false => changed_from(pending.workspace, seller, &order.buyer, time, &forwarded.account)?,
     };
     Ok(BankNotice {
         account: forwarded.account,

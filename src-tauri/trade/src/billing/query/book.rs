@@ -5,13 +5,10 @@ use super::view_and_records;
 use crate::billing::types::{Billed, InvoiceSheet};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use ledger::{Party, Subject};
-use node::RowQuery;
+use ledger::Subject;
 use systems::shared::goods::PartyRef;
-use systems::view::{OrderView, Row};
+use systems::view::OrderView;
 use systems::{Payload, State};
-use workspace::open_ledger::Workspace;
-use workspace::query::names::resolve;
 use workspace::query::pending::PendingView;
 use workspace::query::timeline::DecodedRecord;
 use workspace::query::view_types::View;
@@ -29,24 +26,27 @@ pub struct OrderBook {
 impl OrderBook {
     /// `None` if the subject is no order that we read.
     pub fn find(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Self>> {
-        Self::find_if(pending, order, |_| true)
+        let found = order_records(pending, order)?;
+        found
+            .map(|(view, records)| Self::build(pending, order, view, &records))
+            .transpose()
     }
 
-    /// Like [`Self::find`], but reads no private field of an order that is not wanted.
-    pub(crate) fn find_if(
+    pub(crate) fn build(
         pending: &PendingView<'_>,
         order: &Subject,
-        is_wanted: impl Fn(&OrderView) -> bool,
-    ) -> Result<Option<Self>> {
-        let Some((view, records)) = order_records(pending, order)?.filter(|(view, _)| is_wanted(view)) else {
-            return Ok(None);
-        };
-        let invoices = view.invoices.iter().map(|one| build_sheet(pending, one, &records));
-        Ok(Some(Self {
+        view: OrderView,
+        records: &[DecodedRecord],
+    ) -> Result<Self> {
+        let invoices = view
+            .invoices
+            .iter()
+            .map(|invoice| build_sheet(pending, invoice, records));
+        Ok(Self {
             subject: order.clone(),
             invoices: invoices.collect::<Result<_>>()?,
             view,
-        }))
+        })
     }
 
     pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Self> {
@@ -87,22 +87,8 @@ pub(super) fn order_records(
     })
 }
 
-/// The rows of one type that a party has created, newest first, unconfirmed ones included.
-pub(crate) fn rows_by(workspace: &Workspace, subject_type: &str, by: &Party) -> Result<Vec<Row>> {
-    let query = RowQuery {
-        type_filter: vec![subject_type.to_owned()],
-        by: by.to_string(),
-        reader: Some(workspace.party()),
-        sort: "at".to_owned(),
-        descending: true,
-        limit: u32::MAX,
-        ..RowQuery::default()
-    };
-    Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?.rows)
-}
-
 /// An order's seller and buyer. If its state is damaged its first record tells, so that other customers are unaffected.
-fn sides_of(pending: &PendingView<'_>, order: &Subject) -> Result<Option<(PartyRef, PartyRef)>> {
+pub(crate) fn sides_of(pending: &PendingView<'_>, order: &Subject) -> Result<Option<(PartyRef, PartyRef)>> {
     let error = match pending.try_state(order) {
         Err(error) if is_unreadable(&error) => error,
         state => {
@@ -123,30 +109,4 @@ fn sides_of(pending: &PendingView<'_>, order: &Subject) -> Result<Option<(PartyR
         Some(Payload::Enquired(enquiry)) => (PartyRef::Party(enquiry.seller), author),
         _ => return Err(error),
     }))
-}
-
-/// The rows of all orders between a seller and a buyer, most recently changed first.
-pub fn orders_between(pending: &PendingView<'_>, seller: &Party, buyer: &PartyRef) -> Result<Vec<Row>> {
-    let (workspace, buyer) = (pending.workspace, resolve(pending.workspace, buyer)?);
-    let mut rows = rows_by(workspace, "order", seller)?;
-    if let PartyRef::Party(buyer) = &buyer
-        && buyer != seller
-    {
-        rows.extend(rows_by(workspace, "order", buyer)?);
-    }
-    let (mut resolved, mut found) = (std::collections::BTreeMap::new(), Vec::new());
-    for row in rows {
-        let Some((sold_by, sold_to)) = sides_of(pending, &parse_subject(&row.subject)?)? else {
-            continue;
-        };
-        // A partner can stand for a party, but not for another partner.
-        if matches!(buyer, PartyRef::Party(_)) && !resolved.contains_key(&sold_to) {
-            resolved.insert(sold_to.clone(), resolve(workspace, &sold_to)?);
-        }
-        if sold_by == PartyRef::Party(*seller) && *resolved.get(&sold_to).unwrap_or(&sold_to) == buyer {
-            found.push(row);
-        }
-    }
-    found.sort_by(|left, right| right.at.cmp(&left.at));
-    Ok(found)
 }

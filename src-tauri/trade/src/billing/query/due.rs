@@ -1,8 +1,8 @@
 //! Finds the departure from which terms against a B/L copy or a letter of credit count.
 
 use crate::billing::types::{DepartureBasis, InvoiceSheet};
-use crate::sales::types::{OrderSheet, PaymentTrigger};
-use crate::{packing, sales};
+use crate::sales::query::prices_and_terms;
+use crate::sales::types::{Instalment, PaymentTrigger};
 use base::convert::parse_subject;
 use base::error::Result;
 use chrono::{Days, NaiveDate};
@@ -11,11 +11,12 @@ use systems::view::ShipmentView;
 use workspace::query::days::{day_of, day_of_event};
 use workspace::query::pending::PendingView;
 use workspace::query::shipments;
+use workspace::query::view_types::View;
 use workspace::reads::{Lookups, if_here};
 
 /// The longest period that an order allows after the shipping documents; `None` if no instalment waits for them.
-pub(crate) fn days_after_departure(order: &OrderSheet) -> Option<u16> {
-    let instalments = order.schedule.iter().map(|part| part.instalment);
+pub(crate) fn days_after_departure(schedule: Option<&[Instalment]>) -> Option<u16> {
+    let instalments = schedule?.iter();
     let waiting = instalments.filter(|one| matches!(one.due, PaymentTrigger::BlCopy | PaymentTrigger::LetterOfCredit));
     waiting.map(|one| one.days).max()
 }
@@ -42,18 +43,15 @@ pub(crate) fn departure(view: &ShipmentView) -> Option<(NaiveDate, DepartureBasi
 pub fn due_by_departure(pending: &PendingView<'_>, invoice: &InvoiceSheet) -> Result<Option<NaiveDate>> {
     Lookups::run(|lookups| {
         let named = invoice.billed.as_ref()?.shipment.as_deref();
-        let order = lookups.value(if_here(sales::query::order_sheet(
-            pending.workspace,
-            &parse_subject(&invoice.order).ok()?,
-        )))?;
-        let days = days_after_departure(&order)?;
-        let shipment = match named {
-            Some(named) => parse_subject(named).ok()?,
-            None => {
-                let shipped = lookups.value(if_here(packing::query::shipped_of(pending.workspace, &order.view)))?;
-                shipped.shipments.first()?.shipment.clone()
-            }
+        // Not the order's sheet, whose products would become inputs of every invoice that was paid late.
+        let View::Order(order) = lookups.value(pending.view(&parse_subject(&invoice.order).ok()?))? else {
+            return None;
         };
+        let priced = order.prices.as_ref()?.parse().ok()?;
+        let (_, terms) = lookups.value(if_here(prices_and_terms(pending.workspace, &priced, order.lines.len())))?;
+        let days = days_after_departure(terms.schedule.as_deref())?;
+        let shipment = named.or_else(|| order.shipments.first().map(|first| first.subject.as_str()))?;
+        let shipment = parse_subject(shipment).ok()?;
         let (day, _) = departure(&lookups.value(if_here(shipments::shipment_view(pending, &shipment)))?)?;
         day.checked_add_days(Days::new(days.into()))
     })

@@ -3,6 +3,7 @@
 
 use super::due::due_by_departure;
 use super::view_and_records;
+use crate::billing::entries::{self, Entry, EntryKind};
 use crate::billing::types::{BankTransfer, Billed, CreditNote, InvoiceBalance, InvoiceSheet, PaymentLine};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
@@ -132,20 +133,8 @@ pub fn read_invoice(pending: &PendingView<'_>, invoice: &Subject) -> Result<Invo
     }
 }
 
-/// Builds the sheet from records that include the invoice's, oldest first.
-pub(super) fn build_sheet(
-    pending: &PendingView<'_>,
-    view: &InvoiceView,
-    records: &[DecodedRecord],
-) -> Result<InvoiceSheet> {
-    let (workspace, subject) = (pending.workspace, parse_subject(&view.subject)?);
-    let issued = view.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
-    let mut fields = readable_fields(workspace, &issued)?;
-    let money = take_money(&mut fields);
-    let billed = money
-        .as_ref()
-        .and_then(|money| take_billed(&mut fields, BILLED_FIELD, money));
-    let mut sheet = InvoiceSheet {
+fn sheet_without_balance(view: &InvoiceView, billed: Option<Billed>) -> InvoiceSheet {
+    InvoiceSheet {
         subject: view.subject.clone(),
         number: view.number.clone(),
         record: view.record.clone(),
@@ -164,7 +153,25 @@ pub(super) fn build_sheet(
         credit_notes: Vec::new(),
         bank: None,
         is_incomplete: None,
-    };
+        entries: Vec::new(),
+        late_after: day_of_text(&view.due),
+    }
+}
+
+/// Builds the sheet from records that include the invoice's, oldest first.
+pub(crate) fn build_sheet(
+    pending: &PendingView<'_>,
+    view: &InvoiceView,
+    records: &[DecodedRecord],
+) -> Result<InvoiceSheet> {
+    let (workspace, subject) = (pending.workspace, parse_subject(&view.subject)?);
+    let issued = view.record.parse::<Hash>().map_err(|_| ErrorCode::BadRecord)?;
+    let mut fields = readable_fields(workspace, &issued)?;
+    let money = take_money(&mut fields);
+    let billed = money
+        .as_ref()
+        .and_then(|money| take_billed(&mut fields, BILLED_FIELD, money));
+    let mut sheet = sheet_without_balance(view, billed);
     let (Some(money), Some(seller)) = (money, subject.owner()) else {
         if let Some(issuing) = records.iter().find(|decoded| decoded.stored.record.id() == issued) {
             note_missing_amount(workspace, &mut sheet, issuing)?;
@@ -178,8 +185,15 @@ pub(super) fn build_sheet(
         currency: money.currency,
         ..InvoiceBalance::default()
     };
+    sheet.entries.extend([
+        EntryKind::Invoice.entry(&sheet.record, &sheet.day, balance.total),
+        EntryKind::DepositUse.entry(&sheet.record, &sheet.day, balance.amount - balance.total),
+    ]);
     let refunds = annotated_payments(pending, &seller, &subject, &balance.currency)?;
     sheet.is_incomplete = refunds.is_incomplete.then_some(true);
+    sheet
+        .entries
+        .extend(refunds.is_incomplete.then_some(EntryKind::Refund.summary(None)));
     let mut refunds = refunds.lines;
     let mut seen = std::collections::BTreeSet::new();
     for decoded in records {
@@ -196,13 +210,23 @@ pub(super) fn build_sheet(
     for (_, line) in refunds {
         add_payment(&mut sheet, &mut balance, line);
     }
-    sheet.balance = Some(close_balance(pending, &sheet, balance)?);
+    sheet.balance = Some(close_balance(pending, &mut sheet, balance)?);
     Ok(sheet)
 }
 
 fn note_missing_amount(workspace: &Workspace, sheet: &mut InvoiceSheet, decoded: &DecodedRecord) -> Result<()> {
     if lacks_amount(workspace, &decoded.stored.record)? {
         sheet.is_incomplete = Some(true);
+        sheet.entries.push(Entry {
+            kind: match decoded.payload {
+                Payload::Invoiced(_) => EntryKind::Invoice,
+                Payload::Credited(_) => EntryKind::CreditNote,
+                _ => EntryKind::Payment,
+            },
+            record: Some(decoded.stored.record.id()),
+            day: Some(days::day_of(decoded.stored.time)),
+            amount: None,
+        });
     }
     Ok(())
 }
@@ -247,6 +271,14 @@ fn apply(
                 let waived = balance.written_off.min(credited.payable()).max(0);
                 balance.written_off -= waived;
                 balance.open -= credited.payable() - waived;
+                let parts = [
+                    (EntryKind::CreditNote, -credited.total()),
+                    (EntryKind::DepositUse, credited.deposit),
+                    (EntryKind::Waiver, waived),
+                ];
+                sheet
+                    .entries
+                    .extend(parts.map(|(kind, amount)| kind.entry(&id.to_string(), &credited.day, amount)));
                 sheet.credit_notes.push(CreditNote {
                     record: id.to_string(),
                     number: record.number.clone(),
@@ -283,10 +315,14 @@ fn confirm(
         transfer: on_day(day_of_event(&record.at)),
         confirmed: true,
     });
+    let day = line.transfer.day.clone();
     add_payment(sheet, balance, line);
     if record.whole {
         balance.written_off = balance.open.max(0);
         balance.open -= balance.written_off;
+        sheet
+            .entries
+            .push(EntryKind::Waiver.entry(&id.to_string(), &day, -balance.written_off));
     }
 }
 
@@ -295,13 +331,14 @@ fn add_payment(sheet: &mut InvoiceSheet, balance: &mut InvoiceBalance, line: Pay
     balance.paid += gross;
     balance.open -= gross;
     if gross != 0 {
+        sheet.entries.extend(entries::of_transfer(EntryKind::Payment, &line));
         sheet.payments.push(line);
     }
 }
 
 fn close_balance(
     pending: &PendingView<'_>,
-    sheet: &InvoiceSheet,
+    sheet: &mut InvoiceSheet,
     mut balance: InvoiceBalance,
 ) -> Result<InvoiceBalance> {
     let is_settled = sheet.standing == InvoiceStatus::Settled && balance.open <= 0;
@@ -311,11 +348,11 @@ fn close_balance(
     let last = received.filter_map(|line| line.transfer.day.parse::<NaiveDate>().ok());
     let paid_on = last.max().filter(|_| is_settled);
     let until = paid_on.or((balance.open > 0).then_some(today(pending.workspace)));
-    let late = until.zip(sheet.due.parse::<NaiveDate>().ok());
-    let late = late.filter(|(until, due)| until > due);
-    let by_departure = late.map_or(Ok(None), |_| due_by_departure(pending, sheet))?;
-    let late = late.map(|(until, due)| (until, by_departure.unwrap_or(due).max(due)));
-    balance.days_late = late.map_or(0, |(until, due)| u32::try_from((until - due).num_days()).unwrap_or(0));
+    if let Some(until) = until.filter(|until| *until > sheet.late_after) {
+        let by_departure = due_by_departure(pending, sheet)?;
+        sheet.late_after = sheet.late_after.max(by_departure.unwrap_or(NaiveDate::MIN));
+        balance.days_late = u32::try_from((until - sheet.late_after).num_days()).unwrap_or(0);
+    }
     balance.paid_on = paid_on.map(|day| day.to_string());
     Ok(balance)
 }

@@ -2,8 +2,10 @@
 
 pub(crate) mod bank;
 pub mod book;
+pub mod customer;
 pub mod due;
 pub mod invoice;
+pub(super) mod known_accounts;
 pub mod order;
 pub(crate) mod rejected;
 

@@ -1,30 +1,23 @@
-//! Sums what an order has invoiced and received in advance, and what a customer owes over all its orders.
+//! Sums what an order has invoiced and received in advance.
 
 use super::bank::bank_of_order;
-use super::book::{OrderBook, deposits_of, orders_between, signed_parts};
+use super::book::{OrderBook, deposits_of, signed_parts};
 use super::invoice::MAX_BILLED;
 use super::{invoice_sheet, pro_rata, rejected};
-use crate::billing::types::{
-    BillingPage, CustomerAccount, CustomerBalance, CustomerOrder, InvoiceSheet, InvoiceSplit, OrderBalance,
-    PaymentHabit,
-};
+use crate::billing::roles::FINANCING_ASKED;
+use crate::billing::types::{BillingPage, InvoiceSheet, InvoiceSplit, OrderBalance};
 use crate::packing::query::orders_of;
 use crate::sales::query::{prices_and_terms, scheduled_payments};
 use crate::sales::types::PaymentTrigger;
-use base::convert::{parse_subject, saturating_u32};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
-use std::collections::BTreeMap;
 use systems::contracts::records::{ClauseAmount, Condition, Side};
-use systems::marketplace::state::OrderStage;
 use systems::shared::context::type_of;
-use systems::shared::goods::PartyRef;
 use systems::view::OrderView;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::rows;
 use workspace::query::view_types::View;
-use workspace::reads::or_mark_row;
 
 /// What was settled under an order's contract and comes off its invoices.
 #[derive(Default)]
@@ -124,7 +117,7 @@ fn split_of(pending: &PendingView<'_>, sheet: &InvoiceSheet) -> Result<Option<In
 }
 
 /// Drops the lines, which lists do not show.
-fn without_lines(mut sheet: InvoiceSheet) -> InvoiceSheet {
+pub(super) fn without_lines(mut sheet: InvoiceSheet) -> InvoiceSheet {
     sheet.billed = None;
     sheet.credit_notes.clear();
     sheet
@@ -175,92 +168,6 @@ fn financing_request(pending: &PendingView<'_>, invoice: &Subject) -> Result<Opt
     if type_of(invoice) != "invoice" {
         return Ok(None);
     }
-    let open = rows::open(pending.workspace, &["finance"], rows::MAX_ROWS_SCANNED)?.rows;
-    for row in open.into_iter().filter(|row| row.status == "asked") {
-        let state = pending.try_state(&parse_subject(&row.subject)?)?;
-        if matches!(state.as_deref(), Some(systems::State::Finance(finance)) if finance.invoice == *invoice) {
-            return Ok(Some(row.subject));
-        }
-    }
-    Ok(None)
-}
-
-fn balance_in<'a>(balances: &'a mut BTreeMap<String, CustomerBalance>, currency: &str) -> &'a mut CustomerBalance {
-    balances.entry(currency.to_owned()).or_insert_with(|| CustomerBalance {
-        currency: currency.to_owned(),
-        ..CustomerBalance::default()
-    })
-}
-
-fn habit_of(invoices: &[InvoiceSheet]) -> PaymentHabit {
-    let balances = invoices.iter().filter_map(|sheet| sheet.balance.as_ref());
-    let paid = balances.filter(|balance| balance.paid_on.is_some());
-    let delays: Vec<u64> = paid.map(|balance| balance.days_late.into()).collect();
-    let count = delays.len() as u64;
-    let mean = (delays.iter().sum::<u64>() + count / 2).checked_div(count);
-    PaymentHabit {
-        paid: saturating_u32(count),
-        on_time: saturating_u32(delays.iter().filter(|days| **days == 0).count() as u64),
-        mean_days_late: saturating_u32(mean.unwrap_or_default()),
-        most_days_late: saturating_u32(delays.iter().copied().max().unwrap_or_default()),
-    }
-}
-
-fn balance_and_book(pending: &PendingView<'_>, order: &str) -> Result<Option<(Option<OrderBalance>, OrderBook)>> {
-    let Some(book) = OrderBook::find(pending, &parse_subject(order)?)? else {
-        return Ok(None);
-    };
-    Ok(Some((order_balance(pending, &book)?, book)))
-}
-
-/// What we have sold to a party or partner, what it owes and how it has paid.
-pub fn customer_account(workspace: &Workspace, customer: &str) -> Result<CustomerAccount> {
-    let customer = &parse_subject(customer)?;
-    let buyer = match (type_of(customer), customer.owner()) {
-        ("party", Some(party)) => PartyRef::Party(party),
-        ("partner", _) => PartyRef::Partner(customer.clone()),
-        _ => return Err(ErrorCode::UnknownSubject.at("subject").with("value", customer)),
-    };
-    let (pending, mut account, mut balances) =
-        (PendingView::new(workspace), CustomerAccount::default(), BTreeMap::new());
-    for mut row in orders_between(&pending, &workspace.party(), &buyer)? {
-        let Some((balance, book)) = or_mark_row(balance_and_book(&pending, &row.subject), &mut row)? else {
-            *account.incomplete.get_or_insert(0) += 1;
-            account.orders.push(CustomerOrder { row, balance: None });
-            continue;
-        };
-        let is_incomplete = match &balance {
-            Some(order) => order.is_incomplete.is_some(),
-            None => book.view.prices.is_some() || book.invoices.iter().any(|sheet| sheet.is_incomplete.is_some()),
-        };
-        if is_incomplete {
-            *account.incomplete.get_or_insert(0) += 1;
-        }
-        if let Some(order) = &balance {
-            let sums = balance_in(&mut balances, &order.currency);
-            sums.deposits += order.deposit_received - order.deposit_used;
-            if book.view.stage == OrderStage::Agreed {
-                sums.uninvoiced += (order.total - order.invoiced).max(0);
-            }
-        }
-        account.orders.push(CustomerOrder { row, balance });
-        account.invoices.extend(book.invoices.into_iter().map(without_lines));
-    }
-    for balance in account.invoices.iter().filter_map(|sheet| sheet.balance.as_ref()) {
-        let sums = balance_in(&mut balances, &balance.currency);
-        let late = if balance.open > 0 { balance.days_late } else { 0 };
-        sums.open += balance.open;
-        sums.ageing[late.div_ceil(30).min(4) as usize] += balance.open;
-    }
-    let is_closed = |sheet: &InvoiceSheet| sheet.balance.as_ref().is_some_and(|balance| balance.open == 0);
-    let order = |one: &InvoiceSheet, other: &InvoiceSheet| {
-        (is_closed(one), &other.day, &other.made).cmp(&(is_closed(other), &one.day, &one.made))
-    };
-    account.invoices.sort_by(order);
-    let orders = account.orders.iter().map(|order| order.row.subject.clone());
-    let billed = orders.chain(account.invoices.iter().map(|sheet| sheet.subject.clone()));
-    account.rejected = rejected::count(workspace, billed.collect(), Some(&buyer))?;
-    account.habit = habit_of(&account.invoices);
-    account.balances = balances.into_values().collect();
-    Ok(account)
+    let request = FINANCING_ASKED.first(pending.workspace, invoice.as_str())?;
+    Ok(request.map(|request| request.to_string()))
 }

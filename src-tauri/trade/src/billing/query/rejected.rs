@@ -1,22 +1,44 @@
 //! Counts rejected invoices, credit notes and payments. No balance includes them, so a clerk might enter them again.
 
+use super::book::sides_of;
 use super::invoice::TRANSFER_FIELD;
 use base::error::Result;
+use ledger::Subject;
 use node::RejectedRecord;
 use std::collections::BTreeSet;
-use systems::Payload;
 use systems::shared::goods::PartyRef;
+use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::names::resolve;
+use workspace::query::names::subject_of;
+use workspace::query::pending::PendingView;
 use workspace::records::subjects::{created_subjects, topic};
 
-/// How many there are, if any, of these orders and invoices, and of `buyer`'s orders that are rejected themselves.
+/// The buyer, if the subject is an order or invoice of which we are the seller.
+fn customer_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<Subject>> {
+    let us = pending.workspace.party();
+    Ok(match subject.type_name() {
+        "order" => {
+            let sides = sides_of(pending, subject)?.filter(|(seller, _)| *seller == PartyRef::Party(us));
+            sides.map(|(_, buyer)| subject_of(&buyer))
+        }
+        "invoice" if subject.owner() == Some(us) => {
+            let state = pending.try_state(subject)?;
+            state
+                .as_deref()
+                .and_then(State::invoice)
+                .map(|invoice| subject_of(invoice.payer))
+        }
+        _ => None,
+    })
+}
+
+/// How many there are, if any, of these orders and invoices, and of all those of the firm with the subjects `buyer`.
 pub(crate) fn count(
     workspace: &Workspace,
     mut subjects: BTreeSet<String>,
-    buyer: Option<&PartyRef>,
+    buyer: Option<&[Subject]>,
 ) -> Result<Option<u32>> {
-    let (buyer, mut count) = (buyer.map(|buyer| resolve(workspace, buyer)).transpose()?, 0_u32);
+    let (pending, mut count) = (PendingView::new(workspace), 0_u32);
     // Other customers' orders and invoices, which may have lost their numbers to ones of `buyer`.
     let mut of_others = BTreeSet::new();
     for RejectedRecord { record, .. } in workspace.node.rejected_records()? {
@@ -29,8 +51,8 @@ pub(crate) fn count(
             Payload::QuotationIssued(quotation) => Some(&quotation.buyer),
             _ => None,
         };
-        if let Some((ordered_by, buyer)) = ordered_by.zip(buyer.as_ref()) {
-            if resolve(workspace, ordered_by)? == *buyer {
+        if let Some((ordered_by, buyer)) = ordered_by.zip(buyer) {
+            if buyer.contains(&subject_of(ordered_by)) {
                 subjects.insert(topic(&record)?.to_string());
             } else {
                 of_others.insert(topic(&record)?);
@@ -39,6 +61,23 @@ pub(crate) fn count(
         if of_others.contains(&topic(&record)?) || record.subjects().iter().any(|subject| of_others.contains(subject)) {
             of_others.extend(created_subjects(&payload, record.party()));
             continue;
+        }
+        // A rejected invoice belongs to its order, whoever has got its number.
+        let about = match &payload {
+            Payload::Invoiced(invoice) => Some(&invoice.order),
+            Payload::MarketplaceAnnotated(annotation) => Some(&annotation.about),
+            _ => record
+                .subjects()
+                .iter()
+                .find(|subject| subject.type_name() == "invoice"),
+        };
+        if let Some((about, buyer)) = about.zip(buyer) {
+            if customer_of(&pending, about)?.is_some_and(|customer| buyer.contains(&customer)) {
+                subjects.insert(about.to_string());
+            } else if !subjects.contains(about.as_str()) {
+                of_others.extend(created_subjects(&payload, record.party()));
+                continue;
+            }
         }
         let is_counted = match &payload {
             Payload::Invoiced(_) | Payload::Credited(_) | Payload::InvoicePaid(_) | Payload::PaymentConfirmed(_) => {

@@ -1,0 +1,52 @@
+//! Relates inquiries and requests for finance, and declares when the time changes their views and those of guarantees.
+
+use base::convert::parse_subject;
+use base::error::Result;
+use systems::State;
+use systems::credit::view::{FinanceStage, GuaranteeStage, InquiryStage};
+use trade::billing::roles::FINANCING_ASKED;
+use workspace::query::view_types::View;
+use workspace::read_model::{Derivation, Role};
+
+/// Our inquiries that can still be answered, by the did:key of the firm.
+pub(super) const OPEN_INQUIRY: Role = Role::new("open-inquiry", &["inquiry"]);
+/// Our inquiries that were answered with a report or proof, likewise.
+pub(crate) const ANSWERED_INQUIRY: Role = Role::new("answered-inquiry", &["inquiry"]);
+
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    use InquiryStage::{Asked, Consented, ProofRead, Proved, Read};
+    match derivation.view()? {
+        Some(View::Inquiry(view)) if view.stage == Asked => {
+            derivation.expire_after_each([&view.until]);
+            if derivation.is_ours() && !view.over {
+                derivation.relate(OPEN_INQUIRY, &view.about);
+            }
+        }
+        Some(View::Inquiry(view))
+            if derivation.is_ours() && matches!(view.stage, Consented | Read | Proved | ProofRead) =>
+        {
+            derivation.relate(ANSWERED_INQUIRY, &view.about);
+        }
+        Some(View::Guarantee(view)) if matches!(view.stage, GuaranteeStage::Offered | GuaranteeStage::Standing) => {
+            derivation.expire_after_each([&view.until]);
+            let contract = derivation.pending.try_state(&parse_subject(&view.contract)?)?;
+            if let Some(contract) = contract.as_deref().and_then(State::contract) {
+                // What is open of a call follows the claims that can no longer be disputed.
+                for due in contract.due.iter().flatten().flatten() {
+                    derivation.expire_after(due.from.plus_millis(-1));
+                }
+            }
+        }
+        Some(View::Finance(view)) if derivation.is_open() => {
+            derivation.expire_after_each(&view.due);
+            if view.stage == FinanceStage::Asked {
+                derivation.expire_after_each(view.offers.iter().map(|offer| &offer.until));
+            }
+            if derivation.row.status == "asked" {
+                derivation.relate(FINANCING_ASKED, &view.invoice);
+            }
+        }
+        _ => {}
+    }
+    Ok(())
+}

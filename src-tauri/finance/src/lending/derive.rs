@@ -1,0 +1,140 @@
+//! Derives the list facts and tasks of financings, loans and guarantees, and our exposure and payment records from them.
+
+use super::loan_tasks;
+use super::query::figures::{self, Figures};
+use super::query::{alerts, book, firm};
+use super::roles::{ARREARS_OF, FINANCED, IN_BOOK, LENT, REPAID_BY, TYPES, UNREADABLE_POSITION};
+use super::types::LendingAlert;
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use chrono::Datelike as _;
+use node::model::MoneyEntry;
+use systems::shared::goods::PartyRef;
+use systems::shared::money::Money;
+use systems::view::Row;
+use workspace::hooks::home_entries::entry_with_party;
+use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::query::list_types::TradeFacts;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{days, names};
+use workspace::read_model::Derivation;
+
+/// Financings, loans and guarantees in money. The credit system declares when their views change.
+pub struct Lending;
+
+impl BusinessSystem for Lending {
+    fn derived_types(&self) -> &'static [&'static str] {
+        TYPES
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        // It may be a position of ours, which the book must not pass over.
+        if derivation.view().is_err() && derivation.is_open() {
+            derivation.relate(IN_BOOK, "");
+            derivation.relate(UNREADABLE_POSITION, "");
+        }
+        let (Some(found), Some(view)) = (derivation.found()?, derivation.view()?) else {
+            return Ok(());
+        };
+        let mut obligors = Vec::new();
+        if let Some((borrower, debtor)) = book::obligors(view, &derivation.workspace.party()) {
+            obligors.push((LENT, borrower));
+            obligors.extend(debtor.map(|debtor| (FINANCED, debtor)));
+        }
+        let figures = figures::build(derivation.pending, derivation.subject, found, view);
+        if figures.is_err() && derivation.is_open() {
+            add_exposure(derivation, &obligors, None);
+        }
+        let Some(figures) = figures? else { return Ok(()) };
+        derivation.set_facts(facts_of(&figures), figures.unpaid.first().copied());
+        if let Some(loan) = &figures.loan {
+            loan_tasks::add(derivation, loan)?;
+        }
+        let Some((_, borrower)) = obligors.first() else {
+            return Ok(());
+        };
+        for (_, obligor) in &obligors {
+            relate_payments(derivation, obligor, &figures);
+        }
+        if figures.is_open {
+            add_exposure(derivation, &obligors, figures.outstanding.as_ref());
+            add_alerts(derivation, view, borrower)?;
+        } else if book::open_offer(derivation.workspace, &figures, derivation.row).is_some() {
+            derivation.relate(IN_BOOK, "");
+        }
+        Ok(())
+    }
+
+    fn list_facts(&self, pending: &PendingView<'_>, row: &Row) -> Result<Option<TradeFacts>> {
+        if !TYPES.contains(&row.r#type.as_str()) {
+            return Ok(None);
+        }
+        Ok(figures::read(pending, &parse_subject(&row.subject)?)?
+            .as_ref()
+            .map(facts_of))
+    }
+}
+
+fn facts_of(figures: &Figures) -> TradeFacts {
+    // A guarantor need not state a value.
+    let is_missing = figures.amount.is_none() && !matches!(figures.view, View::Guarantee(_));
+    TradeFacts {
+        unreadable: is_missing.then(|| ErrorCode::DetailsNotHere.into()),
+        amount: figures.amount.clone(),
+        balance: figures.outstanding.clone(),
+        days_late: Some(figures.days_late).filter(|days| *days > 0),
+        ..TradeFacts::default()
+    }
+}
+
+/// An advance counts against both seller and buyer, since either may have to repay it.
+fn add_exposure(derivation: &Derivation<'_>, obligors: &[(&'static str, PartyRef)], outstanding: Option<&Money>) {
+    for (account, obligor) in obligors {
+        derivation.relate(IN_BOOK, "");
+        derivation.add_money(MoneyEntry {
+            record: None,
+            party: names::subject_of(obligor),
+            account,
+            kind: "outstanding",
+            day: days::day_of_text(&derivation.row.at),
+            due: None,
+            currency: outstanding.map(|money| money.currency.clone()).unwrap_or_default(),
+            amount: outstanding.map(|money| money.amount),
+        });
+    }
+}
+
+fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, figures: &Figures) {
+    let obligor = names::subject_of(obligor);
+    for (position, days_late) in figures.repaid.iter().enumerate() {
+        // The position keeps equally late instalments apart.
+        derivation.relate_ranked(
+            REPAID_BY,
+            obligor.as_str(),
+            (*days_late).into(),
+            Some(position.to_string()),
+        );
+    }
+    for due in figures.unpaid.iter().take_while(|due| derivation.is_day_past(**due)) {
+        derivation.relate_ranked(ARREARS_OF, obligor.as_str(), due.num_days_from_ce().into(), None);
+    }
+}
+
+/// Arrears, calls and contests have tasks of their own.
+fn add_alerts(derivation: &Derivation<'_>, view: &View, borrower: &PartyRef) -> Result<()> {
+    if matches!(view, View::Loan(_)) {
+        return Ok(());
+    }
+    for alert in alerts::find(derivation.pending, view)? {
+        let code = match alert {
+            LendingAlert::Return => "lending-return",
+            LendingAlert::Dispute => "lending-dispute",
+            LendingAlert::Recall => "lending-recall",
+            LendingAlert::Arrears | LendingAlert::Limit | LendingAlert::Called => continue,
+        };
+        let name = firm(derivation.workspace, borrower)?.name;
+        derivation.add_task(HomeColumn::Watch, entry_with_party(code, derivation.row, None, name));
+    }
+    Ok(())
+}

@@ -1,0 +1,18 @@
+//! The relations and accounts of lending in the read model.
+
+use workspace::read_model::Role;
+
+pub(super) const TYPES: &[&str] = &["finance", "loan", "guarantee"];
+/// Our open positions and offers, under the empty target.
+pub(super) const IN_BOOK: Role = Role::new("in-lending-book", TYPES);
+/// Open business of which not even the firms can be read, under the empty target.
+pub(super) const UNREADABLE_POSITION: Role = Role::new("unreadable-position", TYPES);
+/// Each instalment and advance that was repaid to us, by each firm that owed it, ranked by its days late.
+pub(super) const REPAID_BY: Role = Role::new("repaid-by", TYPES);
+/// Each that is overdue, ranked by its due day, which counts from the start of the common era.
+pub(super) const ARREARS_OF: Role = Role::new("arrears-of", TYPES);
+
+/// The account of what we have at risk with a borrower, or with a firm that we guarantee for.
+pub(super) const LENT: &str = "lent";
+/// The account of the same advances with the buyers of the invoices.
+pub(super) const FINANCED: &str = "financed";

@@ -1,0 +1,103 @@
+//! The signed entries of a customer's accounts. What it owes us is positive, so a deposit that we hold is negative.
+//!
+//! Each entry names its record, and setting off a deposit is an entry on both accounts. Undoing a record therefore
+//! means negating its entries.
+
+use super::types::{InvoiceSheet, OrderBalance, PaymentLine};
+
+/// The account of invoices.
+pub(super) const RECEIVABLE: &str = "receivable";
+/// The account of the deposits on orders.
+pub(super) const DEPOSITS: &str = "deposits";
+/// The account of what is agreed and not invoiced.
+pub(super) const UNINVOICED: &str = "uninvoiced";
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum EntryKind {
+    Order,
+    Invoice,
+    CreditNote,
+    Payment,
+    BankCharge,
+    Waiver,
+    Refund,
+    Deposit,
+    DepositUse,
+}
+
+impl EntryKind {
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Order => "order",
+            Self::Invoice => "invoice",
+            Self::CreditNote => "credit-note",
+            Self::Payment => "payment",
+            Self::BankCharge => "bank-charge",
+            Self::Waiver => "waiver",
+            Self::Refund => "refund",
+            Self::Deposit => "deposit",
+            Self::DepositUse => "deposit-use",
+        }
+    }
+
+    pub(super) fn entry(self, record: &str, day: &str, amount: i64) -> Entry {
+        Entry {
+            kind: self,
+            record: record.parse().ok(),
+            day: day.parse().ok(),
+            amount: Some(amount),
+        }
+    }
+
+    /// An entry that belongs to no single record.
+    pub(super) const fn summary(self, amount: Option<i64>) -> Entry {
+        Entry {
+            kind: self,
+            record: None,
+            day: None,
+            amount,
+        }
+    }
+}
+
+/// What a record adds to the balance of an invoice or order.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Entry {
+    pub(super) kind: EntryKind,
+    pub(super) record: Option<ledger::Hash>,
+    pub(super) day: Option<chrono::NaiveDate>,
+    /// `None` if this device lacks it.
+    pub(super) amount: Option<i64>,
+}
+
+/// A payment, deposit or refund, and what banks kept of it.
+pub(super) fn of_transfer(kind: EntryKind, line: &PaymentLine) -> [Entry; 2] {
+    let kind = if line.amount < 0 { EntryKind::Refund } else { kind };
+    [
+        kind.entry(&line.record, &line.transfer.day, -line.amount),
+        EntryKind::BankCharge.entry(&line.record, &line.transfer.day, -line.transfer.charges),
+    ]
+}
+
+/// The deposits of an order and their use by its invoices.
+pub(super) fn of_deposits(balance: &OrderBalance, invoices: &[InvoiceSheet]) -> Vec<Entry> {
+    let mut entries = Vec::from_iter(
+        balance
+            .deposits
+            .iter()
+            .flat_map(|line| of_transfer(EntryKind::Deposit, line)),
+    );
+    let recorded: i64 = entries.iter().filter_map(|entry| entry.amount).sum();
+    // The rest was settled under the order's contract.
+    entries.push(EntryKind::Deposit.summary(Some(-balance.deposit_received - recorded)));
+    for entry in invoices.iter().flat_map(|sheet| &sheet.entries) {
+        if matches!(entry.kind, EntryKind::DepositUse) {
+            entries.push(Entry {
+                amount: entry.amount.map(|amount| -amount),
+                ..*entry
+            });
+        }
+    }
+    entries.extend(balance.is_incomplete.map(|_| EntryKind::Deposit.summary(None)));
+    entries
+}

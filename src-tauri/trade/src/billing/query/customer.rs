@@ -1,0 +1,220 @@
+//! A customer's account. Its sums come from the read model; only the rows of a page are read from their records.
+
+use super::book::OrderBook;
+use super::order::{order_balance, without_lines};
+use super::{read_invoice, rejected};
+use crate::billing::entries::{DEPOSITS, RECEIVABLE, UNINVOICED};
+use crate::billing::roles::{INCOMPLETE_SALE, INVOICED_TO, PAID_BY, RECEIVED_FROM, SOLD_IN};
+use crate::billing::types::{
+    CustomerAccount, CustomerBalance, CustomerOrder, CustomerPayment, CustomerTotals, OrderBalance, PaymentHabit,
+};
+use base::convert::{check_limit, parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result};
+use chrono::NaiveDate;
+use ledger::Subject;
+use node::model::{ReadModel, Related, RelatedPage};
+use std::collections::BTreeMap;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::{days, names, parties};
+use workspace::read_model::roles::SOLD_TO;
+use workspace::read_model::{self, Role};
+use workspace::reads::{if_here, is_unreadable, or_mark_row};
+
+/// Rows of one page.
+const MAX_PAGE_ROWS: u32 = 500;
+
+/// Which parts of an account's lists are wanted; by default all.
+#[derive(Clone, Copy, Default)]
+pub struct AccountPages {
+    pub limit: Option<u32>,
+    pub orders_offset: u32,
+    pub invoices_offset: u32,
+    pub payments_offset: u32,
+}
+
+/// All subjects by which our records can name a firm: a member's own, and those of our partners linked to it.
+pub fn subjects_of_firm(workspace: &Workspace, firm: &PartyRef) -> Result<Vec<Subject>> {
+    let firm = names::resolve(workspace, firm)?;
+    let mut subjects = vec![names::subject_of(&firm)];
+    if let PartyRef::Party(member) = &firm {
+        subjects.extend(parties::our_partners_linked_to(workspace, member)?);
+    }
+    Ok(subjects)
+}
+
+/// The party or partner that a subject is.
+pub fn firm_of(subject: &Subject) -> Result<PartyRef> {
+    match (subject.type_name(), subject.owner()) {
+        ("party", Some(party)) => Ok(PartyRef::Party(party)),
+        ("partner", _) => Ok(PartyRef::Partner(subject.clone())),
+        _ => Err(ErrorCode::UnknownSubject.at("subject").with("value", subject)),
+    }
+}
+
+struct Customer<'a> {
+    model: ReadModel<'a>,
+    subjects: Vec<Subject>,
+}
+
+impl Customer<'_> {
+    fn page(&self, role: Role, offset: u32, limit: u32) -> Result<RelatedPage> {
+        if let [only] = &self.subjects[..] {
+            return Ok(self.model.related(role.name, only.as_str(), offset, limit)?);
+        }
+        let (mut rows, mut total) = (Vec::new(), 0);
+        for subject in &self.subjects {
+            let page = self
+                .model
+                .related(role.name, subject.as_str(), 0, offset.saturating_add(limit))?;
+            rows.extend(page.rows);
+            total += page.total;
+        }
+        rows.sort_by_key(|related| related.rank);
+        let rows = rows.into_iter().skip(offset as usize).take(limit as usize).collect();
+        Ok(RelatedPage { rows, total })
+    }
+
+    fn balances(&self, today: NaiveDate) -> Result<Vec<CustomerBalance>> {
+        let mut balances = BTreeMap::<String, CustomerBalance>::new();
+        // A currency in which all is settled has no open item, and shows zero.
+        for subject in &self.subjects {
+            let prefix = format!("{subject}\n");
+            for (target, _) in self.model.targets(SOLD_IN.name, &prefix)? {
+                balances.entry(target[prefix.len()..].to_owned()).or_default();
+            }
+        }
+        for sum in self
+            .model
+            .balances(&self.subjects, today)?
+            .into_iter()
+            .filter(|sum| sum.amount != 0)
+        {
+            let balance = balances.entry(sum.currency);
+            match sum.account.as_str() {
+                RECEIVABLE => balance.or_default().ageing[sum.periods_late as usize] += sum.amount,
+                DEPOSITS => balance.or_default().deposits -= sum.amount,
+                UNINVOICED => balance.or_default().uninvoiced += sum.amount,
+                _ => {}
+            }
+        }
+        let balances = balances.into_iter().map(|(currency, sums)| CustomerBalance {
+            currency,
+            open: sums.ageing.iter().sum(),
+            ..sums
+        });
+        Ok(balances.collect())
+    }
+
+    fn habit(&self) -> Result<PaymentHabit> {
+        let (mut habit, mut days_in_all) = (PaymentHabit::default(), 0);
+        for (days_late, count) in self.model.rank_counts(PAID_BY.name, &self.subjects)? {
+            let days_late = days_late.unsigned_abs();
+            habit.paid += count;
+            habit.on_time += if days_late == 0 { count } else { 0 };
+            habit.most_days_late = habit.most_days_late.max(saturating_u32(days_late));
+            days_in_all += days_late * u64::from(count);
+        }
+        let paid = u64::from(habit.paid).max(1);
+        habit.mean_days_late = saturating_u32((days_in_all + paid / 2) / paid);
+        Ok(habit)
+    }
+}
+
+fn balance_of(pending: &PendingView<'_>, order: &Subject) -> Result<Option<OrderBalance>> {
+    OrderBook::find(pending, order)?.map_or(Ok(None), |book| order_balance(pending, &book))
+}
+
+fn read_orders(pending: &PendingView<'_>, page: &[Related]) -> Result<Vec<CustomerOrder>> {
+    let workspace = pending.workspace;
+    let mut rows = Vec::from_iter(
+        page.iter()
+            .map(|order| systems::view::Row::from_subject(&order.subject)),
+    );
+    workspace
+        .node
+        .with_outbox(|tables| names::refresh_rows(workspace, tables, &mut rows))?;
+    let orders = page.iter().zip(rows).map(|(order, mut row)| {
+        let balance = or_mark_row(balance_of(pending, &order.subject), &mut row)?;
+        Ok(CustomerOrder { row, balance })
+    });
+    orders.collect()
+}
+
+fn read_payment(pending: &PendingView<'_>, related: &Related) -> Result<Option<CustomerPayment>> {
+    let subject = &related.subject;
+    let found = if subject.type_name() == "order" {
+        balance_of(pending, subject)?.map(|balance| (balance.currency, balance.deposits))
+    } else {
+        if_here(read_invoice(pending, subject))?.and_then(|sheet| Some((sheet.balance?.currency, sheet.payments)))
+    };
+    Ok(found.and_then(|(currency, lines)| {
+        let position = related.data.as_ref()?.parse().ok()?;
+        Some(CustomerPayment {
+            subject: subject.to_string(),
+            number: names::number_of(subject),
+            currency,
+            line: lines.into_iter().filter(|line| line.confirmed).nth(position)?,
+        })
+    }))
+}
+
+/// Reads the rows of a page. One that was damaged after its derivation is left out, and the account says so.
+fn read_each<T>(
+    page: &[Related],
+    incomplete: &mut u32,
+    read: impl Fn(&Related) -> Result<Option<T>>,
+) -> Result<Vec<T>> {
+    let mut rows = Vec::new();
+    for related in page {
+        match read(related) {
+            Err(error) if is_unreadable(&error) => *incomplete = (*incomplete).max(1),
+            row => rows.extend(row?),
+        }
+    }
+    Ok(rows)
+}
+
+/// What we have sold to a party or partner, what it owes and how it has paid.
+pub fn customer_account(workspace: &Workspace, customer: &str, pages: AccountPages) -> Result<CustomerAccount> {
+    let buyer = firm_of(&parse_subject(customer)?)?;
+    let limit = pages
+        .limit
+        .map_or(Ok(u32::MAX), |limit| check_limit(limit, MAX_PAGE_ROWS))?;
+    let customer = Customer {
+        subjects: subjects_of_firm(workspace, &buyer)?,
+        model: read_model::current(workspace, &["order", "invoice"])?,
+    };
+    let pending = PendingView::new(workspace);
+    let sold = customer.page(SOLD_TO, pages.orders_offset, limit)?;
+    let invoiced = customer.page(INVOICED_TO, pages.invoices_offset, limit)?;
+    // The whole lists hold every payment already.
+    let received = customer.page(RECEIVED_FROM, pages.payments_offset, pages.limit.unwrap_or(0))?;
+    let orders = read_orders(&pending, &sold.rows)?;
+    let damaged = orders.iter().filter(|order| order.row.status == "unreadable").count();
+    let mut incomplete = customer
+        .page(INCOMPLETE_SALE, 0, 0)?
+        .total
+        .max(saturating_u32(damaged as u64));
+    let invoices = read_each(&invoiced.rows, &mut incomplete, |invoice| {
+        if_here(read_invoice(&pending, &invoice.subject).map(without_lines))
+    })?;
+    let payments = read_each(&received.rows, &mut incomplete, |payment| {
+        read_payment(&pending, payment)
+    })?;
+    Ok(CustomerAccount {
+        balances: customer.balances(days::today(workspace))?,
+        habit: customer.habit()?,
+        orders,
+        invoices,
+        payments: pages.limit.map(|_| payments),
+        totals: CustomerTotals {
+            orders: sold.total,
+            invoices: invoiced.total,
+            payments: received.total,
+        },
+        incomplete: (incomplete > 0).then_some(incomplete),
+        rejected: rejected::count(workspace, [].into(), Some(&customer.subjects))?,
+    })
+}

@@ -1,0 +1,196 @@
+//! Indexes the bank accounts that a seller has given a buyer, and finds the one that a new account replaces.
+
+use super::bank::{BANK_FIELD, Forwarded, Statements, names_account, offer_with_account, order_currency};
+use super::book::deposits_of;
+use super::customer::{firm_of, subjects_of_firm};
+use crate::billing::types::BankAccount;
+use base::convert::parse_subject;
+use base::error::{Result, UserError};
+use ledger::{Party, Subject, Time};
+use node::StoredRecord;
+use node::model::ReadModel;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use systems::Payload;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::resolve;
+use workspace::query::view_types::View;
+use workspace::read_model::{self, Derivation, Role};
+use workspace::records::private::read_private_field;
+
+/// The accounts on an order and its invoices, ranked by the time at which they were given. The target has three lines:
+/// the seller, the buyer and the [`Given`].
+const GIVEN: Role = Role::new("account-given", &["order"]);
+/// Those that were paid into, the last given first, with the time of that payment as data.
+const PAID: Role = Role::new("account-paid", &["order"]);
+/// Relations that are read at once.
+const BATCH_ROWS: u32 = 64;
+
+/// What tells accounts apart: the number, and the BIC without its branch.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct AccountKey(String, Option<String>);
+
+impl AccountKey {
+    fn of(account: &BankAccount) -> Self {
+        Self(account.number.clone(), account.bic.get(..8).map(str::to_owned))
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+enum Given {
+    Named(AccountKey),
+    /// Our default for this currency. It is looked up later, or each new account would make every order stale.
+    Default(Option<String>),
+    Unreadable,
+}
+
+/// Relates an order to its accounts.
+pub(crate) fn derive(derivation: &Derivation<'_>, seller: &Party, buyer: &Subject) -> Result<()> {
+    let relate = |given: Given, time: Time, paid: Option<Time>| {
+        let target = format!("{seller}\n{buyer}\n{}", json!(given));
+        derivation.relate_ranked(GIVEN, &target, time.millis(), None);
+        if let Some(paid) = paid {
+            derivation.relate_ranked(PAID, &target, -time.millis(), Some(paid.millis().to_string()));
+        }
+    };
+    if derivation
+        .or_mark(for_each_account(derivation, seller, relate))?
+        .is_none()
+    {
+        relate(Given::Unreadable, Time::MIN, None);
+    }
+    Ok(())
+}
+
+/// Visits each account with the times at which it was given and first paid into. A buyer with a key must have reported
+/// that payment itself.
+fn for_each_account(
+    derivation: &Derivation<'_>,
+    seller: &Party,
+    visit: impl Fn(Given, Time, Option<Time>),
+) -> Result<()> {
+    let (Some(found), Some(View::Order(view))) = (derivation.found()?, derivation.view()?) else {
+        return Ok(());
+    };
+    let (workspace, records) = (derivation.workspace, &found.records);
+    let is_keyless = matches!(view.buyer, PartyRef::Partner(_));
+    let named_in = |stored: &StoredRecord| -> Result<Option<(Given, Time)>> {
+        let forwarded: Option<Forwarded> = read_private_field(workspace, &stored.record.id(), BANK_FIELD)?;
+        Ok(forwarded.map(|forwarded| (Given::Named(AccountKey::of(&forwarded.account)), stored.time)))
+    };
+    let currency = order_currency(workspace, view)?;
+    let of_order = match offer_with_account(records, seller) {
+        Some(stored) => named_in(stored)?,
+        None if *seller == workspace.party() => records
+            .first()
+            .map(|first| (Given::Default(currency.clone()), first.stored.time)),
+        None => None,
+    };
+    if let Some((given, time)) = of_order {
+        let deposits = deposits_of(derivation.pending, view, &currency.unwrap_or_default())?;
+        visit(
+            given,
+            time,
+            deposits.lines.first().map(|(time, _)| *time).filter(|_| is_keyless),
+        );
+    }
+    for issuing in records.iter().filter(|decoded| names_account(decoded, seller)) {
+        let id = issuing.stored.record.id().to_string();
+        if let Some(invoice) = view.invoices.iter().find(|invoice| invoice.record == id)
+            && let Some((given, time)) = named_in(&issuing.stored)?
+        {
+            let payment = records.iter().find(|decoded| match &decoded.payload {
+                Payload::InvoicePaid(paid) => paid.invoice.as_str() == invoice.subject,
+                Payload::PaymentConfirmed(confirmed) => is_keyless && confirmed.invoice.as_str() == invoice.subject,
+                _ => false,
+            });
+            visit(given, time, payment.map(|payment| payment.stored.time));
+        }
+    }
+    Ok(())
+}
+
+/// The targets of the accounts that a seller has given a buyer under any of its subjects.
+fn targets_between(workspace: &Workspace, seller: &Party, buyer: &PartyRef) -> Result<Vec<String>> {
+    let mut found = Vec::new();
+    if *seller == workspace.party() {
+        for subject in subjects_of_firm(workspace, buyer)? {
+            found.extend(
+                GIVEN
+                    .targets(workspace, &format!("{seller}\n{subject}\n"))?
+                    .into_iter()
+                    .map(|(target, _)| target),
+            );
+        }
+        return Ok(found);
+    }
+    // Of another seller we read few accounts, and its own partners may stand for the buyer.
+    let buyer = resolve(workspace, buyer)?;
+    for (target, _) in GIVEN.targets(workspace, &format!("{seller}\n"))? {
+        let named = firm_of(&parse_subject(target.lines().nth(1).unwrap_or_default())?)?;
+        if resolve(workspace, &named)? == buyer {
+            found.push(target);
+        }
+    }
+    Ok(found)
+}
+
+/// The last time before `given_before` at which an account was given on a document that was paid before `paid_before`.
+fn last_paid(model: ReadModel<'_>, target: &str, given_before: Time, paid_before: Time) -> Result<Option<i64>> {
+    let mut offset = model.count_below(PAID.name, target, 1 - given_before.millis())?;
+    loop {
+        let rows = model.related(PAID.name, target, offset, BATCH_ROWS)?.rows;
+        let is_earlier = |paid: &str| paid.parse().is_ok_and(|paid: i64| paid < paid_before.millis());
+        let found = rows
+            .iter()
+            .find(|related| related.data.as_deref().is_some_and(is_earlier));
+        if found.is_some() || rows.is_empty() {
+            return Ok(found.map(|related| -related.rank));
+        }
+        offset += BATCH_ROWS;
+    }
+}
+
+/// The account that the buyer knew before `time`, if `account` is not one of them. It knows the first that it was given
+/// and those that it has paid into, so repeating a new account does not clear the flag.
+pub(super) fn changed_from(
+    workspace: &Workspace,
+    seller: &Statements,
+    buyer: &PartyRef,
+    time: Time,
+    account: &BankAccount,
+) -> Result<Option<String>> {
+    let model = read_model::current(workspace, GIVEN.types)?;
+    let (mut earliest, mut known) = (Vec::new(), Vec::new());
+    for target in targets_between(workspace, &seller.party, buyer)? {
+        let given: Given =
+            serde_json::from_str(target.lines().nth(2).unwrap_or_default()).map_err(UserError::bad_reply)?;
+        let first = model.related(GIVEN.name, &target, 0, 1)?.rows.pop();
+        if let (Given::Unreadable, Some(order)) = (&given, &first) {
+            // Passing over it could hide a change of account.
+            return Err(UserError::relayed("node.damaged").with("value", &order.subject));
+        }
+        let account_at = |millis: i64| match &given {
+            Given::Named(key) => Some((millis, key.clone())),
+            Given::Default(currency) => {
+                let default = seller.default_for(currency.as_deref(), Time::from_millis(millis).ok())?;
+                Some((millis, AccountKey::of(&default.account)))
+            }
+            Given::Unreadable => None,
+        };
+        earliest.extend(
+            first
+                .map(|first| first.rank)
+                .filter(|given| *given < time.millis())
+                .and_then(account_at),
+        );
+        for end in seller.withdrawals().filter(|end| *end < time).chain([time]) {
+            known.extend(last_paid(model, &target, end, time)?.and_then(account_at));
+        }
+    }
+    known.extend(earliest.into_iter().min_by_key(|(given, _)| *given));
+    let is_new = known.iter().all(|(_, key)| *key != AccountKey::of(account));
+    let last = known.into_iter().max_by_key(|(given, _)| *given).filter(|_| is_new);
+    Ok(last.map(|(_, AccountKey(number, _))| number))
+}

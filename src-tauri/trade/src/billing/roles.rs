@@ -1,0 +1,22 @@
+//! The relations of billing in the read model. Unless it says otherwise, a role's target is the buyer.
+
+use workspace::read_model::Role;
+
+/// Our invoices: open ones first, then the newest.
+pub(super) const INVOICED_TO: Role = Role::new("invoiced-to", &["invoice"]);
+/// All our invoices under the empty target, the last issued first.
+pub(super) const ISSUED: Role = Role::new("issued-invoice", &["invoice"]);
+/// Our paid invoices, ranked by their days late.
+pub const PAID_BY: Role = Role::new("paid-by", &["invoice"]);
+/// Our overdue invoices, ranked by their due day, which counts from the start of the common era.
+pub const OVERDUE_FROM: Role = Role::new("overdue-from", &["invoice"]);
+/// Our overdue invoices of which this device lacks an amount, under the empty target.
+pub(super) const OVERDUE_UNREAD: Role = Role::new("overdue-unread", &["invoice"]);
+/// Each deposit, payment and refund, the newest first. Its data is its position among the subject's confirmed ones.
+pub(super) const RECEIVED_FROM: Role = Role::new("received-from", &["order", "invoice"]);
+/// Our sales of which this device lacks an amount.
+pub(super) const INCOMPLETE_SALE: Role = Role::new("incomplete-sale", &["order"]);
+/// Our sales by buyer and currency, which a line break separates.
+pub(super) const SOLD_IN: Role = Role::new("sold-in", &["order"]);
+/// The open requests for finance in which we have a part, by invoice. The credit system derives it.
+pub const FINANCING_ASKED: Role = Role::new("financing-asked", &["finance"]);
