@@ -1,7 +1,8 @@
 //! Tests credit reports, which only the inquirer can read and recompute, and invoice financing at the invoiced amount.
 
 use crate::lifecycle::app::App;
-use crate::testing::trade::trade_document;
+use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
+use crate::testing::trade::{DAY_MILLIS, trade_document};
 use crate::testing::{TestFolder, app_with_sample, call_error_code, call_ok, list_table};
 use serde_json::{Value, json};
 use trade::papers::types::PdfKind;
@@ -217,6 +218,29 @@ fn lenders_see_invoiced_amount_not_sellers_claim() {
     let agreed = json!({ "order": order, "offer": offer["id"], "agreed": change["change"] });
     firms.sign_as(&firms.buyer, "marketplace.change-answered", &agreed, &json!({}));
     assert_eq!(invoice_pdf_summary(&firms, &invoice), (true, vec![20]));
+}
+
+#[test]
+fn inquiries_offers_and_guarantees_lapse_in_the_read_model() {
+    let firms = CreditFixture::new();
+    let (seller, bank) = (&firms.seller, &crate::testing::party_with_role(&firms.app, "lender"));
+    let invoice = acknowledged_invoice(&firms, &json!({ "amount": 45_000, "currency": "EUR" }));
+    let workspace = firms.app.workspace().unwrap();
+    let now = workspace.clock.now();
+    let in_days = |days: i64| now.plus_millis(days * DAY_MILLIS);
+    let request = json!({ "number": "C-F", "invoice": invoice, "lenders": [bank] });
+    firms.sign_as(seller, "credit.finance-asked", &request, &json!({}));
+    let offer =
+        json!({ "finance": format!("finance:{seller}:C-F"), "advance": 8_000, "fee": 150, "until": in_days(2) });
+    firms.sign_as(bank, "credit.finance-offered", &offer, &json!({}));
+    let inquiry = json!({ "number": "Q-1", "about": firms.third_party, "purpose": "trade", "until": in_days(4) });
+    firms.sign_as(bank, "credit.inquired", &inquiry, &json!({}));
+    for days in [3, 5, 400] {
+        let before = model_rows(&firms.app);
+        workspace.set_clock(in_days(days));
+        assert!(model_rows(&firms.app) != before, "{days}");
+        assert_equals_rebuilt(&firms.app);
+    }
 }
 
 /// From an invoice's PDF: whether the payee differs from the seller, and the quantity of each line.

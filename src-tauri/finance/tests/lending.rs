@@ -2,6 +2,7 @@
 
 use crate::lifecycle::app::App;
 use crate::testing::network::{Machine, TestNetwork};
+use crate::testing::read_model::{assert_equals_rebuilt, model_rows};
 use crate::testing::trade::TradeFixture;
 use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, effect_sentences, product_payload, sign};
 use base::convert::decode_base64;
@@ -103,6 +104,7 @@ fn a_firm_alone_keeps_a_loan_to_a_customer() {
     let loan = position["subject"].as_str().unwrap();
     let repay = |amount: i64| sign_review(&app, &call(step(loan, "repayment-confirmed", Some(amount))));
     let balance = || {
+        assert_equals_rebuilt(&app);
         let sheet = call(json!({ "call": "loan", "subject": loan }));
         ["paid", "overdue", "principal_open"].map(|name| sheet[name].as_i64().unwrap())
     };
@@ -221,6 +223,30 @@ fn a_loan_whose_instalments_differ_from_its_terms_cannot_be_accepted() {
     trade.open(&trade.seller, &loan);
     let offer = &call_ok(&trade.app, json!({ "call": "lending-book" }))["offers"][0];
     assert_eq!(json!([offer["number"], offer["amount"]]), json!(["L-9", euros(100)]));
+}
+
+#[test]
+fn the_tasks_and_arrears_of_loans_follow_the_clock() {
+    let folder = TestFolder::new();
+    let mut firm = Machine::new(app_with_firm(&folder), folder);
+    let (rhine, today) = (customer(firm.app()), days::today(&firm.app().workspace().unwrap()));
+    for (number, lends) in [("L-1", true), ("L-2", false)] {
+        let mut request = proposal(firm.app(), &rhine, lends);
+        request["input"]["number"] = json!(number);
+        request["input"]["terms"]["start"] = json!(today.to_string());
+        sign_review(firm.app(), &firm.call(request));
+    }
+    model_rows(firm.app());
+    // The first instalment is due after 89 to 92 days.
+    for (day, is_due_soon, overdue) in [(79, false, 0), (87, true, 0), (95, false, 1), (190, false, 2)] {
+        firm.start_on_day(day);
+        assert_equals_rebuilt(firm.app());
+        let home = firm.call(json!({ "call": "home" }));
+        assert_eq!(has_entry(&home, "loan-instalment-due"), is_due_soon, "{day}");
+        assert_eq!(has_entry(&home, "loan-in-arrears"), overdue > 0, "{day}");
+        let assessed = firm.call(json!({ "call": "lending-assessment", "subject": firm.subject("loan", "L-1") }));
+        assert_eq!(assessed["firms"][0]["payments"]["overdue"], overdue, "{day}");
+    }
 }
 
 struct Firms {

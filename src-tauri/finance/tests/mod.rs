@@ -2,4 +2,5 @@
 
 mod credit;
 mod credit_proof;
+mod crowded;
 mod lending;
