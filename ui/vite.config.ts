@@ -52,7 +52,16 @@ export default defineConfig({
     host: "127.0.0.1",
     port: 1420,
     strictPort: true,
-    fs: { allow: [".", "../assets/reference", "../locales"] },
+    // Vite checks a single file both with and without its query.
+    fs: {
+      allow: [
+        ".",
+        "../assets/reference",
+        "../locales",
+        "../docs",
+        ...["../CHANGELOG.md", "../SECURITY.md"].flatMap((file) => [file, `${file}?raw`]),
+      ],
+    },
   },
   build: {
     outDir: "dist",

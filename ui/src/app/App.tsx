@@ -33,6 +33,7 @@ import { SessionProvider } from "../shared/session";
 import { SigningProvider } from "../shared/signing";
 import { useWithoutBrowserDefaults } from "./browserDefaults";
 import { Frame } from "./Frame";
+import { HelpProvider } from "./help/HelpProvider";
 import { i18next, LANGUAGES, type Language, languageFor, loadLanguage } from "./i18n";
 import { Pages } from "./Pages";
 import { cssVariablesResolver, theme } from "./theme";
@@ -114,7 +115,9 @@ export function App(props: { client: QueryClient; env?: "test" | "default" }) {
         env={props.env}
       >
         <ErrorBoundary frame={wholeWindow} onRetry={() => window.location.reload()}>
-          <AppContent />
+          <HelpProvider>
+            <AppContent />
+          </HelpProvider>
         </ErrorBoundary>
       </MantineProvider>
     </QueryClientProvider>

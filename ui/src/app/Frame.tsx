@@ -12,6 +12,7 @@ import { Select } from "../components/Select";
 import { useShortcuts } from "../components/shortcuts";
 import { ErrorBanner } from "../shared/CallStatus";
 import { useLocale } from "../shared/format";
+import { HelpButton } from "../shared/help";
 import { RepairButton } from "../shared/Repair";
 import { navigate, routeUrl, useRoute } from "../shared/route";
 import { dismissSavedFiles, SaveNotice } from "../shared/saving";
@@ -152,6 +153,7 @@ function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void 
           <IconKeyboard size={18} />
         </IconButton>
       </Tooltip>
+      <HelpButton />
     </header>
   );
 }

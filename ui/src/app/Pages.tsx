@@ -10,11 +10,13 @@ import { focusPage } from "../components/focus";
 import { QueryStatus } from "../shared/CallStatus";
 import { ErrorBoundary } from "../shared/ErrorBoundary";
 import { lazyComponent } from "../shared/feature";
+import { HelpTopic } from "../shared/help";
 import { FormsContext } from "../shared/RecordBody";
 import { navigate, type Route, useRoute } from "../shared/route";
 import { SubjectLoader } from "../shared/SubjectLoader";
 import { LockedForm, WhenUnlocked } from "../shared/Unlock";
 import { DETAIL_VIEWS, FORMS, PAGES } from "./features";
+import { pageOfForm } from "./help/topics";
 
 const FormPage = lazyComponent(async () => (await import("../shared/form/FormPage")).FormPage);
 
@@ -54,7 +56,12 @@ function DraftPage({ id }: { id: string }) {
         {t("forms.no-draft")}
       </EmptyState>
     );
-  return <FormPage key={draft.id} form={form} about={null} draft={draft.id} savedDraft={draft.form} />;
+  return (
+    <>
+      <HelpTopic page={pageOfForm(form.kind)} />
+      <FormPage key={draft.id} form={form} about={null} draft={draft.id} savedDraft={draft.form} />
+    </>
+  );
 }
 
 function FormRoute({ query, kind }: { kind: string; query: URLSearchParams }) {

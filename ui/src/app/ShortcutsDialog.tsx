@@ -20,6 +20,7 @@ const SHORTCUTS: Array<[string, string]> = [
   ["D", "desks"],
   ["P", "propose"],
   ["Esc", "close"],
+  ["F1", "help"],
   ["?", "list"],
 ];
 

@@ -11,7 +11,7 @@ function refuseStrayFile(event: DragEvent): void {
   event.dataTransfer.dropEffect = "none";
 }
 
-function refuseReload(event: KeyboardEvent): void {
+export function refuseReload(event: KeyboardEvent): void {
   // Windows reports AltGr as Ctrl and Alt.
   const isCtrlR =
     (event.ctrlKey || event.metaKey) && !event.altKey && (/^r$/i.test(event.key) || event.code === "KeyR");

@@ -9,6 +9,7 @@ import { Select } from "../components/Select";
 import { ErrorBanner } from "./CallStatus";
 import { Dialog } from "./controls";
 import { useLocale } from "./format";
+import { HelpTopic } from "./help";
 import { LANGUAGE_PAIRS, LANGUAGES } from "./PdfMenu";
 import { useRoute } from "./route";
 import { SearchSelect } from "./SearchSelect";
@@ -66,6 +67,7 @@ export function StatusReportDialog({ likely, onClose }: { likely: string[]; onCl
           ))}
         </ButtonRow>
       </div>
+      <HelpTopic page="transport-documents" />
     </Dialog>
   );
 }

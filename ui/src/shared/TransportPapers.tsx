@@ -11,6 +11,7 @@ import { ErrorBanner } from "./CallStatus";
 import { Dialog } from "./controls";
 import { useAttachmentUpload } from "./form/Attachments";
 import { useLocale } from "./format";
+import { HelpTopic } from "./help";
 import { LANGUAGE_PAIRS, LANGUAGES, LanguageOptions, Option } from "./PdfMenu";
 import { SsccForm } from "./SsccSettings";
 import { StatusReportDialog } from "./StatusReport";
@@ -103,6 +104,7 @@ function Outcome({ printer: { made, make } }: { printer: Printer }) {
             {t("sscc.without")}
           </SecondaryButton>
         </SsccForm>
+        <HelpTopic page="transport-documents" />
       </Dialog>
     );
   }

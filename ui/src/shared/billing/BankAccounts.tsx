@@ -12,6 +12,7 @@ import { Select } from "../../components/Select";
 import { ErrorBanner } from "../CallStatus";
 import { Dialog } from "../controls";
 import { joinParts, localText, useLocale } from "../format";
+import { HelpTopic } from "../help";
 import { CURRENCIES } from "../money";
 import { useSession } from "../session";
 import { useSigning } from "../signing";
@@ -93,6 +94,7 @@ export function BankAccountButton({ replaces, currency, onAdded }: AccountButton
             {t("billing.account.save")}
           </Button>
         </SubmitForm>
+        <HelpTopic page="invoices" />
       </Dialog>
     </WhenUnlocked>
   );

@@ -9,6 +9,7 @@ import { Lead, UnfoldButton } from "../../../components/Blocks";
 import { useStepFocus } from "../../../components/focus";
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { HelpButton, HelpTopic } from "../../../shared/help";
 import type { Invitation } from "./invitation";
 import { InvitationDrop, JoinFlow } from "./Join";
 import { RestoreForm } from "./Restore";
@@ -110,7 +111,10 @@ export function FirstRun(props: { language: string; onLanguage(language: string)
     <main className="sr-first" data-testid="first-run">
       <div className="sr-first-top">
         <span className="sr-brand">Sealroad</span>
+        <span className="sr-grow" />
         <LanguageChoice language={props.language} onChange={props.onLanguage} />
+        <HelpButton />
+        <HelpTopic page="first-steps" />
       </div>
       <div className="sr-first-box" ref={box}>
         {step === "choice" && (

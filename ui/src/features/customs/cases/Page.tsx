@@ -5,6 +5,7 @@ import { useTranslation } from "react-i18next";
 import { PageFrame, PageHead, QuietButton } from "../../../components/Blocks";
 import { useIsAuthority } from "../../../shared/authority";
 import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../../shared/CustomsReceipts";
+import { HelpTopic } from "../../../shared/help";
 import { type ColumnName, SubjectList } from "../../../shared/List";
 import { PageTabs } from "../../../shared/PageTabs";
 import { navigate, useRoute } from "../../../shared/route";
@@ -65,6 +66,7 @@ export function CustomsPage(props: { tab: string }) {
   const tab = TABS.find((name) => name === props.tab) ?? defaultTab;
   return (
     <PageFrame layout="list">
+      {tab === "desk" && <HelpTopic page="customs-officer" />}
       <PageHead title={t("customs.title")}>
         <QuietButton size="sm" onClick={() => navigate(["parties", "sanctions"])} data-testid="open-sanctions">
           {t("sanctions.title")}

@@ -11,6 +11,7 @@ import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { useDraft } from "../../../shared/form/draft";
 import { openPrefilled } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import type { Body } from "../../../shared/payload";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { revealUnpicked } from "../../../shared/SearchSelect";
@@ -173,5 +174,10 @@ export function ExportDeclaration({ shipment }: { shipment: string }) {
     const found = drafts.data.find(({ kind, form }) => kind === DRAFT_KIND && formOf(form).about === shipment);
     opened.current = { saved: found && { id: found.id, values: { ...NOTHING_TYPED, ...formOf(found.form).values } } };
   }
-  return <Editor shipment={shipment} saved={opened.current.saved} />;
+  return (
+    <>
+      <HelpTopic page="export-declaration" />
+      <Editor shipment={shipment} saved={opened.current.saved} />
+    </>
+  );
 }

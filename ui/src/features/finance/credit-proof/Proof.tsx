@@ -12,6 +12,7 @@ import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { ProofOutcome } from "../../../shared/CreditProof";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, shortId, useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { saveFiles, useIsSaved } from "../../../shared/saving";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
@@ -146,6 +147,7 @@ export function ProveButton() {
       {open && (
         <Dialog opened size="lg" title={t("credit-proof.answer")} onClose={() => setOpen(false)}>
           <ProofForm />
+          <HelpTopic page="credit-proof" />
         </Dialog>
       )}
     </WhenUnlocked>

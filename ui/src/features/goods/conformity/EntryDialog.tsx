@@ -13,6 +13,7 @@ import { Fields } from "../../../shared/form/Fields";
 import * as numbers from "../../../shared/form/numbers";
 import type { Field, FormValues } from "../../../shared/form/spec";
 import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 
 type SigningCall = "conformity-change" | "supplier-claim-save" | "ticket-save";
 export type Entry = Extract<Call, { call: SigningCall }>;
@@ -125,6 +126,7 @@ export function EntryDialog({ fields, withdrawal, close, ...props }: EntryDialog
           )}
         </ButtonRow>
       </SubmitForm>
+      <HelpTopic page="conformity" />
     </Dialog>
   );
 }

@@ -10,6 +10,7 @@ import { ErrorBanner } from "../../../shared/CallStatus";
 import { ChineseNames } from "../../../shared/ChineseNames";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { PublishPassport } from "../../../shared/PublishPassport";
 import { useIsSaved } from "../../../shared/saving";
 import { useSession } from "../../../shared/session";
@@ -109,6 +110,7 @@ export function LabelsDialog({ subject, series, onClose }: { subject: string; se
   return (
     <Dialog opened onClose={onClose} title={t("labels.title")} size={900} closeOnClickOutside={false}>
       {data && isReady ? <LabelsForm page={data} series={series} /> : <ErrorBanner error={error} />}
+      <HelpTopic page="labels" />
     </Dialog>
   );
 }

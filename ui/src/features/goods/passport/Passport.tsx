@@ -9,6 +9,7 @@ import { ErrorBanner } from "../../../shared/CallStatus";
 import { ChineseNames } from "../../../shared/ChineseNames";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { PublishPassport } from "../../../shared/PublishPassport";
 import { saveFiles, useIsSaved } from "../../../shared/saving";
 import { useSession } from "../../../shared/session";
@@ -104,6 +105,7 @@ export function PassportSection({ subject, owner, goods }: PassportProps) {
       <Dialog opened={dialog === "publish"} onClose={close} title={t("passport.publish-title")} size="lg">
         <ChineseNames goods={goods} />
         <PublishPassport subject={subject} />
+        <HelpTopic page="passport" />
       </Dialog>
       <Dialog
         opened={dialog === "edit"}
@@ -113,6 +115,7 @@ export function PassportSection({ subject, owner, goods }: PassportProps) {
         closeOnClickOutside={false}
       >
         {product && <PassportEditor product={product} status={status} close={close} />}
+        <HelpTopic page="passport" />
       </Dialog>
     </Section>
   );

@@ -18,6 +18,7 @@ import {
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { hasWarnings, SerialWarnings } from "../../../shared/SerialWarnings";
 import { useSession } from "../../../shared/session";
 
@@ -127,6 +128,7 @@ function MarkDialog({ subject, onClose }: { subject: string; onClose(): void }) 
           </Button>
         </FormFoot>
       </SubmitForm>
+      <HelpTopic page="counterfeits" />
     </Dialog>
   );
 }

@@ -9,6 +9,7 @@ import { FormFoot, Hint, Paragraph, PlainList, QuietButton, Warning } from "../.
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { displayNumber, joinParts, useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { navigate } from "../../../shared/route";
 
 interface Person {
@@ -96,6 +97,7 @@ export function EraseDialog({ subject, contact, person, onClose }: Person & { on
       {isPending && <LoadingSkeleton />}
       <ErrorBanner error={error} />
       {data && <Confirmation preview={data} person={{ subject, contact, person }} onClose={onClose} />}
+      <HelpTopic page="privacy" />
     </Dialog>
   );
 }

@@ -13,6 +13,7 @@ import { LoadingSkeleton } from "../../../shared/CallStatus";
 import { Dialog, FieldError } from "../../../shared/controls";
 import { Fields } from "../../../shared/form/Fields";
 import { joinParts } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { useSigning } from "../../../shared/signing";
 import { type ActionName, assemble, fieldsOf, initialValues } from "./actions";
 import { Preview } from "./Preview";
@@ -129,6 +130,7 @@ export function BulkDialog(props: DialogProps) {
     <Dialog opened onClose={props.onClose} title={title} size={920} closeOnClickOutside={false}>
       {draft.data ? <BulkForm {...props} draft={draft.data} /> : draft.isPending && <LoadingSkeleton lines={6} />}
       <FieldError error={draft.error ?? undefined} />
+      <HelpTopic page="trains" />
     </Dialog>
   );
 }

@@ -11,6 +11,7 @@ import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { ChangedMeanwhile, useConcurrentEdits } from "../../../shared/form/ConcurrentEdits";
 import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { parseDegrees } from "./readings";
 import { SeriesView } from "./Series";
 
@@ -129,6 +130,7 @@ export function TemperatureDialog(props: { subject: string; page: TemperaturePag
           <QuietButton onClick={props.close}>{t("forms.leave")}</QuietButton>
         </ButtonRow>
       </SubmitForm>
+      <HelpTopic page="temperature" />
     </Dialog>
   );
 }

@@ -20,6 +20,7 @@ import type { Field, FormPageProps } from "../../../shared/form/spec";
 import { useCallForm } from "../../../shared/form/useCallForm";
 import { joinParts, useLocale } from "../../../shared/format";
 import { Grid } from "../../../shared/grid/Grid";
+import { HelpTopic } from "../../../shared/help";
 import { ReviewScreen } from "../../../shared/ReviewScreen";
 import { replaceRoute, routeUrl } from "../../../shared/route";
 import { CartonGrid, OrderBalance } from "./CartonGrid";
@@ -242,7 +243,13 @@ export function ShipPage(props: FormPageProps) {
     gcTime: 0,
   });
   const error = useLastError(proposal);
-  if (applies && proposal.data) return <ShipForm {...props} proposal={proposal.data} />;
+  if (applies && proposal.data)
+    return (
+      <>
+        <HelpTopic page="packing" />
+        <ShipForm {...props} proposal={proposal.data} />
+      </>
+    );
   if (applies && !error) return <LoadingSkeleton />;
   const mustApply = applies && (saved || error?.code === "details-not-here");
   return mustApply ? <QueryStatus query={proposal} /> : <DeclaredFormPage {...props} />;
