@@ -1,5 +1,6 @@
 //! Tests sheets of several sections, the reuse of a preview's plan, and the limit on listed problems.
 
+use super::documents::{assert_accepted, own, run, with_products};
 use super::run::{import, preview};
 use crate::testing::{TestFolder, app_with_firm, call_ok};
 use ::import::files::survey::SECTION_ROWS;
@@ -98,4 +99,52 @@ fn problems_beyond_the_limit_are_counted_and_hide_no_other_kind() {
         assert_eq!(report["unlisted_refused"], json!([{ "codes": [unit], "rows": 2 }]));
         assert_eq!(report["accepted"], 1);
     }
+}
+
+/// Prints the CPU time of each batch, which means something only if the test runs alone.
+#[test]
+#[ignore = "long"]
+fn four_batches_of_orders_are_packed_from_one_lot() {
+    let cpu_ticks = || -> u64 {
+        let stat = std::fs::read_to_string("/proc/self/stat").unwrap();
+        stat.split(' ')
+            .skip(13)
+            .take(2)
+            .map(|ticks| ticks.parse::<u64>().unwrap())
+            .sum()
+    };
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    run(
+        &app,
+        "lots",
+        "Lot,SKU,Qty,Production date\nB,007,12001,2024-02-01\n",
+        json!({}),
+    );
+    for batch in 0..4 {
+        let numbers = || batch * 300..(batch + 1) * 300;
+        let orders: String = numbers()
+            .map(|number| format!("A{number},Shop {number},007,10,EXW\n"))
+            .collect();
+        let cartons: String = numbers().map(|number| format!("A{number},007,1,10\n")).collect();
+        run(
+            &app,
+            "orders",
+            &format!("Order No,Customer,SKU,Qty,Incoterm\n{orders}"),
+            json!({}),
+        );
+        let before = cpu_ticks();
+        assert_accepted(
+            &run(
+                &app,
+                "packing",
+                &format!("Order No,Item No.,CTNS,Qty\n{cartons}"),
+                json!({}),
+            ),
+            300,
+        );
+        eprintln!("batch {batch}: {} ticks", cpu_ticks() - before);
+    }
+    let lot = call_ok(&app, json!({ "call": "open", "subject": own(&app, "lot", "B") }));
+    assert_eq!(lot["view"]["left"]["value"], 1);
 }
