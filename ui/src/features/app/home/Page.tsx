@@ -38,7 +38,6 @@ const ENTRY_LINKS: Record<string, string> = {
   "sanctions-outdated": routeUrl(["parties", "sanctions"]),
   "sanctions-screening": routeUrl(["parties", "sanctions"]),
   "more-overdue": routeUrl(["orders", "invoices"], { chip: "late" }),
-  "more-recalls": routeUrl(["goods", "lots"], { chip: "recalled" }),
   "recall-unknown": routeUrl(["goods", "lots"]),
   "desk-offers": routeUrl(["network", "desks"], { at: "waiting" }),
   "desk-statements": routeUrl(["network", "desks"], { at: "waiting" }),
