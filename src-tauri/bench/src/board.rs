@@ -6,8 +6,7 @@ mod fill;
 pub(super) use fill::container;
 
 use super::BenchArgs;
-use super::app_calls::{PASSPHRASE, call, open};
-use super::large_ledger::elapsed_ms;
+use super::app_calls::{PASSPHRASE, call, open, timed};
 use super::measure::{quantile, round_to_thousandths};
 use super::network::bench_error;
 use super::solo::scratch_path;
@@ -32,13 +31,6 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
     let outcome = measure(&path, bench);
     let _ignored = std::fs::remove_dir_all(&path);
     outcome
-}
-
-/// The reply to a call and the milliseconds it took.
-fn timed(app: &App, request: Value) -> Result<(Value, f64), UserError> {
-    let start = Instant::now();
-    let reply = call(app, request)?;
-    Ok((reply, round_to_thousandths(elapsed_ms(start))))
 }
 
 fn median_ms(app: &App, request: &Value) -> Result<f64, UserError> {
@@ -133,6 +125,7 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
     let app = open(path)?;
     call(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }))?;
     app.workspace()?.node.wait_for_views();
+    let catch_up_ms = timed(&app, json!({ "call": "home" }))?.1;
     let (board, trains) = (page(json!({})), json!({ "call": "trains" }));
     let (first, first_ms) = timed(&app, board.clone())?;
     let first_ms = first_ms + timed(&app, trains.clone())?.1;
@@ -142,6 +135,8 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
     let open_ms = median_ms(&app, &board)? + median_ms(&app, &trains)?;
     let filters = measure_filters(&app, shipments as usize)?;
     let scans = measure_scans(&app)?;
+    let (milestone, home) = (measure_milestone(&app)?, json!({ "call": "home", "limit": 10 }));
+    let home_after_milestone_ms = timed(&app, home.clone())?.1;
     Ok(json!({
         "shipments": shipments,
         "open_shipments": first["total"],
@@ -153,7 +148,9 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
         "filter_ms": filters,
         "scan_p50_ms": quantile(&scans, 0.5),
         "scan_p99_ms": quantile(&scans, 0.99),
-        "milestone": measure_milestone(&app)?,
-        "home_ms": median_ms(&app, &json!({ "call": "home" }))?,
+        "milestone": milestone,
+        "catch_up_ms": catch_up_ms,
+        "home_after_milestone_ms": home_after_milestone_ms,
+        "home_ms": median_ms(&app, &home)?,
     }))
 }

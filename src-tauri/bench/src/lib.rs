@@ -9,6 +9,7 @@ mod credit_proof;
 mod cross_system;
 mod desktop;
 mod exports;
+mod firm;
 mod flood;
 mod import;
 mod large_ledger;
@@ -35,7 +36,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// credit-proof, flood, reading, board, recall, exports, soak.
+    /// credit-proof, flood, reading, board, firm, recall, exports, soak.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -67,7 +68,10 @@ pub struct BenchArgs {
     /// board: how many movements, at most 15 for each shipment.
     #[arg(long, default_value_t = 1_000_000)]
     pub events: usize,
-    /// board, market: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
+    /// firm: how many orders, at least 10.
+    #[arg(long, default_value_t = 30_000)]
+    pub orders: usize,
+    /// board, firm, market: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
     /// soak: a new folder in which the data folders and logs are kept.
     #[arg(long)]
     pub keep: Option<std::path::PathBuf>,
@@ -112,6 +116,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "import" => import::run(bench),
         "order" => large_order::run(),
         "board" => board::run(bench),
+        "firm" => firm::run(bench),
         "soak" => soak::run(bench),
         "recall" => recall::run(bench),
         other => Err(UserError::new(ErrorCode::BenchUnknown).with("value", other)),

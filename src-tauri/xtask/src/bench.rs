@@ -144,6 +144,12 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/scan_p99_ms", 50.0),
         at_least("/milestone/shipments", 500.0),
         at_most("/milestone/sign_ms", 1_000.0),
+        at_most("/home_ms", 100.0),
+    ]),
+    ("firm", Fast("firm --orders 30000"), &[
+        at_least("/overdue_on_home", 1_500.0),
+        at_most("/slowest_ms", 100.0),
+        at_most("/highest_ratio", 2.0),
     ]),
     ("recall", Fast("recall --tiers 7 --units 100000"), &[
         at_least("/items/units", 100_000.0),

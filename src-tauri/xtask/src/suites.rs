@@ -21,8 +21,9 @@ enum Split {
     E2eMatching(&'static [&'static str]),
 }
 
-/// The modules of `app` whose tests run several nodes or inject faults.
+/// The modules of `app` whose tests run several nodes, fill a large ledger or inject faults.
 const NETWORKS_AND_FAULTS: &[&str] = &[
+    "::crowded::",
     "::network::",
     "tests::audiences::",
     "tests::concurrent_edits::",
