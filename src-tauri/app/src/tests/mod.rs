@@ -29,6 +29,7 @@ mod notes;
 mod offline;
 mod parties;
 mod parts;
+mod read_model;
 mod reading;
 #[path = "../../../recall/tests/mod.rs"]
 mod recall;

@@ -4,7 +4,7 @@ use super::chips::{CONDITIONAL, flag};
 use super::query::{RowQuery, page_ids};
 use super::row_groups::{self, GroupKey};
 use super::text_search::{self, SearchTextChange, TextQuery};
-use super::{SCHEMA, offers, short};
+use super::{SCHEMA, model, offers, order, short};
 use crate::store::Sql;
 use ledger::{Party, SecretKey};
 use rusqlite::{Connection, params};
@@ -140,11 +140,20 @@ fn assert_as_plain_sql(views: &Connection, query: &RowQuery, condition: &str) {
     ] {
         let mut query = query.clone();
         (query.chip, query.sort) = (chip.to_owned(), sort.to_owned());
+        // Other lists have no date but that of the last change.
+        let column = if row_type != "shipment" && sort == "date" {
+            "at"
+        } else {
+            column
+        };
         let all = format!("SELECT id {matching} AND {sql} ORDER BY {column} DESC, id DESC");
         let all: Vec<u32> = views.query_column(&all, []).unwrap();
         let (ids, page) = page_ids(views, &query).unwrap();
         let expected: Vec<u32> = all.iter().copied().skip(2).take(50).collect();
         assert_eq!((ids, page.total as usize), (expected, all.len()), "{query:?}");
+        views
+            .execute_batch(&order::missing_indexes(views, &query).unwrap())
+            .unwrap();
     }
 }
 
@@ -192,4 +201,54 @@ fn large_tables_give_the_same_rows_as_plain_sql() {
             "id % 11 > 0 AND NOT (status = 'delivered' AND at < '2026-06-02T')",
         );
     }
+}
+
+#[test]
+fn documents_sort_alike_with_and_without_an_index_and_with_unconfirmed_ones() {
+    let views = filled_views();
+    let today = model::day_number(crate::calendar::day_of(NOW.parse().unwrap()));
+    let sql = format!(
+        "INSERT INTO unconfirmed SELECT -id, subject FROM rows WHERE type = 'shipment' AND id % 22 = 0;
+         INSERT INTO documents(id, type, currency, total, late_since, days_late, is_cancelled)
+         SELECT iif(id % 22 = 0, -id, id), type, iif(id % 4, 'EUR', 'USD'), nullif(id * 37 % 1001 - 500, 7),
+           iif(id % 3 = 0, {today} - id % 900, NULL), iif(id % 3 = 1, id % 901, NULL), id % 10 = 0
+         FROM rows WHERE type = 'shipment'"
+    );
+    views.execute_batch(&sql).unwrap();
+    let delay = format!("coalesce({today} - late_since, days_late) @");
+    for (sort, key) in [
+        (
+            "amount",
+            "total IS NOT NULL @, iif(total IS NULL, 0, currency) @, total @",
+        ),
+        ("days_late", &delay),
+    ] {
+        for (descending, is_cancelled) in [(true, false), (true, false), (false, false), (true, true)] {
+            let mut query = RowQuery {
+                type_filter: vec!["shipment".to_owned()],
+                sort: sort.to_owned(),
+                descending,
+                offset: 2,
+                limit: 900,
+                now: NOW.to_owned(),
+                ..RowQuery::default()
+            };
+            query.documents.is_cancelled = Some(is_cancelled);
+            let plain = format!(
+                "SELECT abs(id) FROM documents WHERE is_cancelled = ?1 ORDER BY {key}, id @ LIMIT 900 OFFSET 2"
+            );
+            let plain = plain.replace('@', if descending { "DESC" } else { "ASC" });
+            let expected: Vec<u32> = views.query_column(&plain, [is_cancelled]).unwrap();
+            assert_eq!(page_ids(&views, &query).unwrap().0, expected, "{query:?}");
+            views
+                .execute_batch(&order::missing_indexes(&views, &query).unwrap())
+                .unwrap();
+        }
+    }
+    assert_eq!(
+        views
+            .query_u64("SELECT count(*) FROM sqlite_schema WHERE name LIKE 'sort%'", [])
+            .unwrap(),
+        3
+    );
 }
