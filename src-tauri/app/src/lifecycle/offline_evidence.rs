@@ -2,8 +2,9 @@
 
 use base::error::Result;
 use ledger::Subject;
+use node::RowQuery;
+use systems::view::Row;
 use workspace::open_ledger::Workspace;
-use workspace::query::rows::newest_rows;
 
 /// Limit on open contracts, orders and shipments, newest first, including their subscribers.
 const MAX_OPEN_SUBJECTS: u32 = 352;
@@ -11,6 +12,19 @@ const MAX_OPEN_SUBJECTS: u32 = 352;
 const MAX_LOTS: u32 = 96;
 /// Limit on the newest products of ours and of our trading partners.
 const MAX_PRODUCTS: u32 = 64;
+
+fn last_changed(workspace: &Workspace, types: &[&str], open: bool, limit: u32) -> Result<Vec<Row>> {
+    let query = RowQuery {
+        type_filter: types.iter().map(|name| (*name).to_owned()).collect(),
+        reader: Some(workspace.party()),
+        open,
+        descending: true,
+        limit,
+        now: workspace.clock.now().to_string(),
+        ..RowQuery::default()
+    };
+    Ok(workspace.node.rows(&query)?.rows)
+}
 
 /// Updates the set of subjects whose evidence is cached.
 pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
@@ -20,13 +34,22 @@ pub(crate) fn refresh(workspace: &Workspace) -> Result<()> {
     }
     let limit = usize::try_from(MAX_OPEN_SUBJECTS).unwrap_or(usize::MAX);
     let mut subjects = Vec::new();
-    for row in newest_rows(workspace, &["contract", "order", "shipment"], "all", MAX_OPEN_SUBJECTS)? {
+    let deals = |is_open| {
+        last_changed(
+            workspace,
+            &["contract", "order", "shipment"],
+            is_open,
+            MAX_OPEN_SUBJECTS,
+        )
+    };
+    // Finished business only gets the room that is left.
+    for row in deals(true)?.into_iter().chain(deals(false)?) {
         if row.status != "delivered" && subjects.len() < limit {
             add_with_subscribers(workspace, row.subject.parse().ok(), &mut subjects)?;
         }
     }
     subjects.truncate(limit);
-    let lots = newest_rows(workspace, &["lot"], "all", MAX_LOTS)?.into_iter();
+    let lots = last_changed(workspace, &["lot"], false, MAX_LOTS)?.into_iter();
     let in_stock = lots.filter(|lot| lot.quantity.as_ref().is_some_and(|in_stock| in_stock.value > 0));
     subjects.extend(in_stock.filter_map(|lot| lot.subject.parse().ok()));
     for product in workspace.node.relevant_subjects("product", MAX_PRODUCTS)? {

@@ -21,8 +21,6 @@ use systems::{Alliance, BlockContext, KindId, Payload, State};
 
 /// Records fetched per query.
 const PAGE_SIZE: u32 = 500;
-/// Maximum records of one subject that are shown and folded into its view.
-const MAX_RECORDS: usize = 20_000;
 
 /// A stored record with its parsed body.
 pub struct DecodedRecord {
@@ -77,12 +75,12 @@ pub fn decode_whole(workspace: &Workspace, stored: StoredRecord) -> Result<Decod
     Ok(DecodedRecord { stored, payload })
 }
 
-/// Returns the records of a subject, oldest first, at most 20,000.
+/// Returns the records of a subject, oldest first.
 pub fn history(workspace: &Workspace, subject: &Subject) -> Result<Vec<DecodedRecord>> {
     let mut records: Vec<DecodedRecord> = Vec::new();
     loop {
         let page = workspace.node.history(subject, records.len() as u64, PAGE_SIZE)?;
-        let last = page.len() < PAGE_SIZE as usize || records.len() >= MAX_RECORDS;
+        let last = page.len() < PAGE_SIZE as usize;
         for stored in page {
             records.push(decode_whole(workspace, stored)?);
         }
