@@ -111,12 +111,10 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     } else if DOCUMENT_TYPES.contains(&query.type_filter[0].as_str()) {
         query.documents.days = days;
     } else if let Some(days) = days {
-        // An open end is no valid time.
-        let first = days::start_of(*days.start()).map_or(Time::MIN, |start| start.time);
-        query.changed = Some([
-            first,
-            days::end_of(*days.end()).unwrap_or(first.plus_millis(i64::MAX / 2)),
-        ]);
+        // Beyond the years that a time can have, the nearest one stands in.
+        let nearest = |day: &NaiveDate| Time::MIN.plus_millis(if day.year() > 2000 { i64::MAX } else { 0 });
+        let first = days::start_of(*days.start()).map_or(nearest(days.start()), |start| start.time);
+        query.changed = Some([first, days::end_of(*days.end()).unwrap_or(nearest(days.end()))]);
     }
     if list.table == Table::Invoices && matches!(list.chip.as_str(), "active" | "cancelled") {
         query.documents.is_cancelled = Some(list.chip == "cancelled");
