@@ -140,7 +140,7 @@ function Notice({ page }: { page: RecallPage }) {
 /** Published pages are files on the firm's own host, and say "no recall" until they are replaced. */
 function OutdatedPassports() {
   const { t } = useLocale();
-  const entry = useCall({ call: "home" }).data?.now.find((one) => one.code === "passport-recall");
+  const entry = useCall({ call: "home", limit: 1 }).data?.now.find((one) => one.code === "passport-recall");
   const [subject, setSubject] = useState<string | null>(null);
   const first = entry?.row?.subject;
   return (

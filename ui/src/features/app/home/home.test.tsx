@@ -29,8 +29,15 @@ it("leads to the worklist instead of listing many cases, but keeps an appeal", a
   const owed = (kind: string) => {
     return { code: "answer-owed", row: lotRow(0), time: null, values: { kind }, names: {}, draft: null };
   };
-  const now = [...Array.from({ length: 100 }, () => owed("customs.decided.1")), owed("customs.appeal-answered.1")];
-  renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
+  const now = [owed("customs.decided"), owed("customs.appeal-answered")];
+  const groups = now.map(({ values }, n) => ({
+    key: `now answer-owed ${values.kind}`,
+    column: "now",
+    total: n ? 1 : 100,
+    offset: 0,
+    shown: 1,
+  }));
+  renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null, groups }) });
   const link = await screen.findByRole("link", { name: /^100 declarations await your decision/ });
   expect(link).toHaveAttribute("href", "#/customs/desk");
   expect(screen.getByTestId("home-answer-owed")).toHaveTextContent("Answer the appeal");
@@ -71,4 +78,29 @@ it("shows both values of a field that two computers changed", async () => {
   expect(await screen.findByTestId("home-edit-conflict")).toHaveTextContent(/Packages.*Kept.*111.*Not saved.*222/);
   await userEvent.click(screen.getByTestId("edit-conflict-seen"));
   await waitFor(() => expect(screen.queryByTestId("home-edit-conflict")).toBeNull());
+});
+
+it("counts a whole group and reaches its last entry", async () => {
+  renderApp(READY_SESSION, "#/", {
+    home: (call) => {
+      const { offset, limit } = (call.call === "home" && call.expanded) || { offset: 0, limit: 10 };
+      const watch = Array.from({ length: Math.min(limit, 52 - offset) }, (_, n) => {
+        return { code: "late", row: lotRow(offset + n), time: null, values: {}, names: {}, draft: null };
+      });
+      const groups = [{ key: "watch late", column: "watch", total: 52, offset, shown: watch.length }];
+      return { now: [], waiting: [], watch, thread: null, groups };
+    },
+  });
+  await userEvent.click(await screen.findByText("Show all 52 of this kind"));
+  expect(screen.getByTestId("home-watch")).toHaveTextContent(/^Watch 52/);
+  await userEvent.click(await screen.findByText("2", { selector: "button" }));
+  await screen.findByText("51–52 of 52");
+  expect(screen.getAllByTestId("home-late")[1]).toHaveTextContent(lotRow(51).number);
+});
+
+it("does not say that nothing is due while the ledger is being read", async () => {
+  const now = [{ code: "indexing", row: null, time: null, values: { total: "9000" }, names: {}, draft: null }];
+  renderApp(READY_SESSION, "#/", { home: () => ({ now, waiting: [], watch: [], thread: null }) });
+  expect(await screen.findByTestId("home-indexing")).toHaveTextContent("9,000");
+  expect(screen.queryByTestId("home-watch")).toBeNull();
 });

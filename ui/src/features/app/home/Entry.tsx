@@ -1,0 +1,150 @@
+// One entry of Home: its sentence, and where it leads.
+
+import { Button } from "@mantine/core";
+import type { HomeEntry, LocalText } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import { formPageUrl } from "../../../shared/form/open";
+import { joinParts, useLocale } from "../../../shared/format";
+import { ResetButton } from "../../../shared/ResetDamaged";
+import { routeUrl, subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import { EditConflict } from "./EditConflict";
+
+/** Link targets for entries that concern no single subject. */
+const ENTRY_LINKS: Record<string, string> = {
+  "customs-cases": routeUrl(["customs", "desk"]),
+  unsent: routeUrl(["ledger"]),
+  "entries-damaged": routeUrl(["settings"]),
+  "erasures-damaged": routeUrl(["settings"]),
+  "mail-damaged": routeUrl(["settings"]),
+  incomplete: routeUrl(["settings"]),
+  "status-problems": routeUrl(["status"]),
+  "conformity-lost": routeUrl(["goods", "conformity"]),
+  "conformity-ending": routeUrl(["goods", "conformity"]),
+  "tickets-open": routeUrl(["goods", "service"]),
+  "mailbox-full": routeUrl(["network"]),
+  "feeds-failed": routeUrl(["feeds"]),
+  "sanctions-damaged": routeUrl(["parties", "sanctions"]),
+  "sanctions-outdated": routeUrl(["parties", "sanctions"]),
+  "sanctions-screening": routeUrl(["parties", "sanctions"]),
+  "recall-unknown": routeUrl(["goods", "lots"]),
+  "desk-offers": routeUrl(["network", "desks"], { at: "waiting" }),
+  "desk-statements": routeUrl(["network", "desks"], { at: "waiting" }),
+  "desk-choices": routeUrl(["network", "desks"], { at: "choices" }),
+  aside: routeUrl(["network", "desks"], { at: "aside" }),
+};
+
+/** The state chip of an entry, by its code or its exception's code. */
+const ENTRY_STATES: Record<string, string> = {
+  recall: "recalled",
+  "recall-inherited": "recalled",
+  "recall-hidden": "recalled",
+  "recall-received": "recalled",
+  "recall-unknown": "recall-unknown",
+  shortage: "shortage",
+  damage: "damage",
+  held: "held",
+};
+
+const ORDER_KIND = "marketplace.ordered";
+
+/** Whether the entry is a quotation on which we can order. */
+const isQuotation = (entry: HomeEntry) => entry.code === "answer-owed" && entry.values.kind === ORDER_KIND;
+
+function entryUrl(entry: HomeEntry): string | null {
+  if (entry.draft) return routeUrl(["draft", entry.draft]);
+  if (entry.values.recall) return routeUrl(["recall", entry.values.recall]);
+  const subject = entry.subject ?? entry.row?.subject;
+  if (subject) return subjectUrl(subject);
+  const { conveyance, run } = entry.values;
+  if (conveyance) return routeUrl(["shipments"], { conveyance, run: run || "none" });
+  if (/^(key-|kit-|decide-device)/.test(entry.code)) return routeUrl(["keys"]);
+  if (entry.code.startsWith("decide-")) return routeUrl(["network"]);
+  return ENTRY_LINKS[entry.code] ?? null;
+}
+
+export function useEntryText(): (entry: HomeEntry) => string {
+  const { t, f } = useLocale();
+  return (entry) => {
+    const kind = entry.values.kind?.replace(/\.\d+$/, "");
+    const what = kind ? t([`kinds.${kind}`, `actions.${kind}`], kind) : "";
+    const values = f.values(entry);
+    const name = entry.row ? f.local(entry.row.name) || entry.row.number : (values.name ?? "");
+    const code = isQuotation(entry) ? "quotation-received" : entry.code;
+    return t([`home.entries.${code}`, "home.entries.other"], {
+      number: entry.row?.number ?? "",
+      ...values,
+      // Plural selection needs the count as a number, not as text.
+      ...(values.count && { count: Number(values.count) }),
+      ...(code === "conformity-ending" && { day: f.date(values.day) }),
+      name,
+      what,
+      action: kind ? t([`turn.${kind}.${entry.row?.status}`, `turn.${kind}`, `actions.${kind}`], kind) : "",
+      code: entry.code,
+    });
+  };
+}
+
+/** The number or name typed into a draft, to distinguish drafts of one kind. */
+function useDraftName(): (draft: string | null) => string {
+  const { f } = useLocale();
+  const drafts = useCall({ call: "drafts" });
+  return (draft) => {
+    const form = drafts.data?.find((d) => d.id === draft)?.form as { values?: DraftValues } | null | undefined;
+    const { number, serial, name, profile } = form?.values ?? {};
+    return joinParts(number ?? serial, f.local(name ?? profile?.name));
+  };
+}
+
+interface DraftValues {
+  number?: string;
+  serial?: string;
+  name?: LocalText;
+  profile?: { name?: LocalText };
+}
+
+export function EntryItem({ entry }: { entry: HomeEntry }) {
+  const { t, f } = useLocale();
+  const typed = useDraftName();
+  const sentence = useEntryText();
+  const page = entryUrl(entry);
+  const state = ENTRY_STATES[entry.values.exception ?? entry.code];
+  const inside = (
+    <>
+      {state && <StateChip state={state} />}
+      <span className="sr-todo-text">{sentence(entry)}</span>
+      {entry.values.hazard && <strong className="sr-todo-text">{t(`values.hazard.${entry.values.hazard}`)}</strong>}
+      <span className="sr-soft sr-todo-under">
+        {entry.row && <span>{entry.row.number}</span>}
+        {entry.code === "exception" && entry.values.place && <span>{f.town({ name: entry.values.place })}</span>}
+        {entry.draft && typed(entry.draft) && <span>{typed(entry.draft)}</span>}
+        {entry.time && (
+          <time dateTime={entry.time} title={entry.time}>
+            {entry.code === "recall-hidden" ? f.date(entry.time) : f.ago(entry.time)}
+          </time>
+        )}
+      </span>
+    </>
+  );
+  return (
+    <li className="sr-todo" data-testid={`home-${entry.code}`}>
+      {page ? <a href={page}>{inside}</a> : <div>{inside}</div>}
+      {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
+      {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
+      {entry.code === "erasures-damaged" && <ResetButton settings="erasures" label={t("home.discard-damaged")} />}
+      {entry.code === "mail-damaged" && <ResetButton settings="mail" label={t("home.discard-damaged")} />}
+      {isQuotation(entry) && entry.subject && (
+        <div>
+          <Button
+            component="a"
+            href={formPageUrl(ORDER_KIND, entry.subject)}
+            size="compact-sm"
+            data-testid="home-order"
+          >
+            {t("joining.review-order")}
+          </Button>
+        </div>
+      )}
+    </li>
+  );
+}
