@@ -227,6 +227,7 @@ pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>)
         .filter(|record| !is_own(record) || shown.contains(&record.id()))
         .map(|record| context.pending_line(record));
     let card = own_card(workspace)?.map(|card| card.to_text()).transpose()?;
+    let attached = attachments::all(workspace);
     Ok(DirectExchangeOverview {
         listening: own_addresses(workspace)?.first().map(ToString::to_string),
         card,
@@ -237,8 +238,12 @@ pub(crate) fn exchange_page(workspace: &Workspace, pages: Option<ExchangePages>)
         totals: pages.map(|_| ExchangeTotals {
             waiting: saturating_u32(own.len() as u64),
             aside: saturating_u32(rejected.len() as u64),
+            documents: saturating_u32(attached.len() as u64),
         }),
-        documents: attachments::newest_documents(workspace)?,
+        documents: attachments::lines_of(
+            workspace,
+            page_of(&attached, pages.map(|pages| pages.documents.unwrap_or(0))),
+        )?,
     })
 }
 

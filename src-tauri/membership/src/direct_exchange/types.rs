@@ -41,6 +41,9 @@ pub struct ExchangePages {
     pub waiting: u32,
     /// Of the rejected records.
     pub aside: u32,
+    /// Of the documents, which are listed newest first; by default the first.
+    #[ts(optional)]
+    pub documents: Option<u32>,
 }
 
 /// The lengths of the paged lists.
@@ -50,6 +53,8 @@ pub struct ExchangeTotals {
     pub waiting: u32,
     /// Rejected records.
     pub aside: u32,
+    /// Documents.
+    pub documents: u32,
 }
 
 /// A contact: another firm's desktop.

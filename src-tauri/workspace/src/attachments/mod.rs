@@ -21,9 +21,6 @@ use std::path::PathBuf;
 use systems::shared::goods::LocalText;
 use types::{DocumentLine, DocumentsPage, DownloadStatus};
 
-/// Maximum documents listed, newest first.
-const MAX_LISTED: usize = 200;
-
 /// The public key that peers encrypt documents to; `None` while the keystore is locked.
 pub fn encryption_key(workspace: &Workspace) -> Option<Hash> {
     decryption_key(workspace).ok().map(|secret| Hash(secret.public()))
@@ -32,16 +29,21 @@ pub fn encryption_key(workspace: &Workspace) -> Option<Hash> {
 /// All documents, newest first.
 pub(crate) fn documents_page(workspace: &Workspace) -> Result<DocumentsPage> {
     Ok(DocumentsPage {
-        documents: newest_documents(workspace)?,
+        documents: lines_of(workspace, &all(workspace))?,
     })
 }
 
-/// The newest documents.
-pub fn newest_documents(workspace: &Workspace) -> Result<Vec<DocumentLine>> {
+/// All attachments, newest first.
+pub fn all(workspace: &Workspace) -> Vec<Attachment> {
+    workspace.attachments().map_or_else(Vec::new, |index| index.all())
+}
+
+/// How these attachments are listed.
+pub fn lines_of(workspace: &Workspace, listed: &[Attachment]) -> Result<Vec<DocumentLine>> {
     let Some(attachments) = workspace.attachments() else {
         return Ok(Vec::new());
     };
-    document_lines(workspace, attachments, attachments.all().into_iter().take(MAX_LISTED))
+    document_lines(workspace, attachments, listed.iter().cloned())
 }
 
 /// The documents attached to a record, as far as they are disclosed to us.

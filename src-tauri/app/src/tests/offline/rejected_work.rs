@@ -120,7 +120,10 @@ fn list_and_sign_again(count: usize) {
     connect_on_day(&mut operator, &mut firm, 35);
     let second = timed(&firm, page(1));
     assert_eq!(column(&second["aside"], "/id"), ids[50..100]);
-    assert_eq!(second["totals"], json!({ "waiting": 0, "aside": count }));
+    assert_eq!(
+        second["totals"],
+        json!({ "waiting": 0, "aside": count, "documents": 0 })
+    );
     assert_eq!(column(&firm.call(page(count))["aside"], "/id").last(), ids.last());
     timed(&firm, json!({ "call": "sign-again", "dry_run": true, "ids": ids[..2] }));
     let lines = timed(&firm, json!({ "call": "sign-again" }))["records"].take();

@@ -7,11 +7,11 @@ import { useCall } from "../../../api/hooks";
 import { Hint, PageFrame, PageHead, Section, SoftParagraph } from "../../../components/Blocks";
 import { QueryStatus } from "../../../shared/CallStatus";
 import { DocumentList } from "../../../shared/Documents";
-import { FIRST_PAGES } from "../../../shared/exchangePages";
+import { EXCHANGE_PAGE_SIZE, FIRST_PAGES } from "../../../shared/exchangePages";
+import { Pager } from "../../../shared/Pager";
 import { routeUrl } from "../../../shared/route";
 import { PendingRecords } from "../alliance/PendingRecords";
 import { RecordConflicts } from "../alliance/RecordConflicts";
-import { RecordPager } from "../alliance/RecordPager";
 import { RejectedRecords } from "../alliance/RejectedRecords";
 import { ContactsSection } from "./Contacts";
 
@@ -42,10 +42,11 @@ function ExchangeSections(props: {
   const { page, pages, onTurn } = props;
   const { t } = useTranslation();
   const pager = (list: keyof ExchangePages) => (
-    <RecordPager
-      page={pages[list]}
-      total={page.totals?.[list]}
-      onTurn={(number) => onTurn({ ...pages, [list]: number })}
+    <Pager
+      offset={(pages[list] ?? 0) * EXCHANGE_PAGE_SIZE}
+      size={EXCHANGE_PAGE_SIZE}
+      total={page.totals?.[list] ?? 0}
+      onTurn={(offset) => onTurn({ ...pages, [list]: offset / EXCHANGE_PAGE_SIZE })}
     />
   );
   const offers = page.waiting.filter((line) => line.to_answer);
@@ -74,6 +75,7 @@ function ExchangeSections(props: {
         <div data-part="documents" tabIndex={-1}>
           <Section title={t("documents.title")} id="desk-documents">
             <Hint>{t("documents.lead")}</Hint>
+            {pager("documents")}
             <DocumentList documents={page.documents} linked />
           </Section>
         </div>

@@ -243,9 +243,9 @@ describe("a rejected record", () => {
 
   it("is listed in pages, and signed again with those of all pages", async () => {
     const user = userEvent.setup();
-    const paged = withPage({ aside: [M.REJECTED_LINE], totals: { waiting: 0, aside: 30_000 } });
+    const paged = withPage({ aside: [M.REJECTED_LINE], totals: { waiting: 0, aside: 30_000, documents: 0 } });
     const transport = renderApp(freshSession, PAGE_URL, { ...paged, "sign-again": () => ({ records: [] }) });
-    await user.click(await screen.findByText("Newer"));
+    await user.click(await screen.findByText("2", { selector: "button" }));
     await screen.findByText("51–100 of 30,000");
     expect(requestsOf(transport, "desks").at(-1)?.pages).toEqual({ waiting: 0, aside: 1 });
     await user.click(screen.getByTestId("sign-all-again"));
