@@ -1,19 +1,11 @@
 //! Builds the entries of the home page, for all systems.
 
 use super::home_types::{Home, HomeEntry};
-use crate::open_ledger::Workspace;
-use crate::query::rows::open;
 use crate::reads::is_unreadable;
 use base::error::Result;
 use std::collections::BTreeMap;
 use systems::shared::goods::LocalText;
 use systems::view::Row;
-
-/// Maximum rows examined per table, most recently changed first.
-pub const MAX_ROWS: u32 = 200;
-
-/// Maximum open subjects examined for pending answers.
-pub const MAX_OPEN_SUBJECTS: u32 = 400;
 
 pub fn home_entry(code: &str, row: Option<Row>, time: Option<String>, values: &[(&str, String)]) -> HomeEntry {
     HomeEntry {
@@ -35,16 +27,6 @@ pub fn entry_with_party(code: &str, row: &Row, time: Option<String>, party: Loca
     let mut line = home_entry(code, Some(row.clone()), time, &[]);
     line.names.insert("party".to_owned(), party);
     line
-}
-
-/// The open subjects of these types, up to `limit`. Adds an entry with the number of rows beyond the limit.
-pub fn open_rows(workspace: &Workspace, types: &[&str], limit: u32, home: &mut Home) -> Result<Vec<Row>> {
-    let page = open(workspace, types, limit)?;
-    if page.total > limit {
-        let count = (page.total - limit).to_string();
-        home.watch.push(home_entry("further", None, None, &[("count", count)]));
-    }
-    Ok(page.rows)
 }
 
 /// Passes on what was read for a row, or for a whole section. If a stored value cannot be read, Home says so and goes on.
