@@ -5,7 +5,7 @@
 //! the ledger.
 //!
 //! The folders are layers, each importing only those before it: `store`, `chain`, `reading`, then `views`, `bft` and
-//! `light`, `runtime`, `exchange`, `private`, `p2p`, and on top `maintenance` and `bench`.
+//! `light`, `model`, `runtime`, `exchange`, `private`, `p2p`, and on top `maintenance` and `bench`.
 
 mod bench;
 mod bft;
@@ -24,6 +24,7 @@ mod keystore;
 mod light;
 mod maintenance;
 mod membership;
+pub mod model;
 mod p2p;
 mod private;
 mod random;
@@ -86,7 +87,6 @@ pub use store::local_store::{FRESH_VOTE_MARKER, LocalStore};
 pub use store::{ConflictingRecord, RejectedRecord, StoredBlock, StoredRecord, checkpoint};
 pub use transport;
 pub use types::{CommitEvent, Head, Outcome};
-pub use views::model;
 pub use views::{DOCUMENT_TYPES, NumberKind, OpenedName, Participation, RowPage, RowQuery, Run, Tables};
 
 /// The driver without threads or I/O: one event at a time, with time passed in. Simulations run the same code as a real

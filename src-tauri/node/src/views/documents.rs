@@ -1,12 +1,19 @@
 //! The dates, amounts and references by which lists are sorted and filtered.
 
-use super::{ROW_ID, day_number};
+use super::id_set::IdSet;
 use crate::error::Result;
 use crate::store::Sql;
-use crate::views::id_set::IdSet;
-use chrono::NaiveDate;
+use chrono::{Datelike as _, NaiveDate};
 use rusqlite::{Connection, params};
 use std::ops::RangeInclusive;
+
+/// The id in `rows` of `model.id`, or 0. An unconfirmed subject has one only while the outbox is applied.
+pub(super) const ROW_ID: &str = "iif(model.id > 0, model.id, coalesce(
+    (SELECT rows.id FROM unconfirmed CROSS JOIN rows USING(subject) WHERE unconfirmed.id = model.id), 0))";
+
+pub fn day_number(day: NaiveDate) -> i32 {
+    day.num_days_from_ce()
+}
 
 /// What a subject's row lacks because it is private or in other subjects. What cannot be read is `None`.
 #[derive(Clone, Debug, Default)]
@@ -36,7 +43,7 @@ pub struct DocumentRow {
 }
 
 impl DocumentRow {
-    pub(super) fn insert(&self, views: &Connection, id: i64, row_type: &str) -> Result<()> {
+    pub(crate) fn insert(&self, views: &Connection, id: i64, row_type: &str) -> Result<()> {
         views.execute_cached(
             "INSERT INTO documents VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)",
             params![
@@ -72,7 +79,7 @@ pub struct DocumentFilter {
 
 impl DocumentFilter {
     /// The rows that pass each filter; some may be of other types.
-    pub(in crate::views) fn matches(&self, views: &Connection, types: &[String]) -> Result<Vec<IdSet>> {
+    pub(super) fn matches(&self, views: &Connection, types: &[String]) -> Result<Vec<IdSet>> {
         let select = format!("SELECT {ROW_ID} FROM documents AS model WHERE type IN (SELECT value FROM json_each(?1))");
         let (types, mut sets) = (serde_json::json!(types).to_string(), Vec::new());
         if let Some(days) = &self.days {

@@ -4,11 +4,11 @@
 mod chips;
 mod deliveries;
 mod disclosed;
+pub mod documents;
 mod filters;
 mod id_set;
 mod journey;
 mod links;
-pub mod model;
 pub mod names;
 mod offers;
 mod order;
@@ -52,10 +52,10 @@ use systems::logistics::summary::counts_packages;
 use systems::view::Row;
 use tracing::{error, info};
 
-const VIEWS_FILE: &str = "views.db";
+pub const VIEWS_FILE: &str = "views.db";
 /// Marker file written next to a views.db that could not be read.
 const DAMAGED_MARKER: &str = "views.damaged";
-const SCHEMA: &str = concat!(include_str!("views.sql"), include_str!("model/model.sql"));
+const SCHEMA: &str = concat!(include_str!("views.sql"), include_str!("model.sql"));
 /// Approximate number of records per transaction when blocks are re-read from the ledger.
 const RECORDS_PER_BATCH: u64 = 4096;
 /// A batch that changes more subjects than this counts as a burst.
@@ -112,7 +112,7 @@ pub fn code_hash() -> String {
             include_str!("../../../../assets/reference/trade-places.tsv"),
             env!("CARGO_PKG_VERSION"),
             include_str!("views.sql"),
-            include_str!("model/model.sql"),
+            include_str!("model.sql"),
             include_str!("mod.rs"),
             include_str!("chips.rs"),
             include_str!("deliveries.rs"),
@@ -360,7 +360,7 @@ impl Views {
     }
 
     /// Queries what the indexer derives.
-    fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
+    pub fn read<T>(&self, run_query: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
         inputs::note(|| Input::ANY_SUBJECT);
         self.require_current()?;
         self.read_unindexed(run_query)

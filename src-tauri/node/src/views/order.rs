@@ -2,8 +2,8 @@
 //! so that imports and validators do not maintain a hundred that nobody reads.
 
 use super::Views;
+use super::documents::{DocumentFilter, ROW_ID, day_number};
 use super::id_set::{FEW_ROWS, IdSet};
-use super::model::{DocumentFilter, ROW_ID, day_number};
 use super::query::RowQuery;
 use crate::calendar::day_of;
 use crate::error::Result;
@@ -12,7 +12,7 @@ use ledger::Hash;
 use rusqlite::types::Value;
 use rusqlite::{Connection, params_from_iter};
 
-/// The types whose subjects have a [`DocumentRow`](super::model::DocumentRow).
+/// The types whose subjects have a [`DocumentRow`](super::documents::DocumentRow).
 pub const DOCUMENT_TYPES: [&str; 7] = ["order", "invoice", "shipment", "lot", "finance", "loan", "guarantee"];
 
 /// Shipped goods are where their shipment is.

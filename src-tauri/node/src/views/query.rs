@@ -1,7 +1,7 @@
 //! Reads table pages, single rows and search results from the views.
 
 use super::chips::Chips;
-use super::model::DocumentFilter;
+use super::documents::DocumentFilter;
 use super::text_search::TextQuery;
 use super::{filters, order, shipments};
 use crate::error::{NodeError, Result};

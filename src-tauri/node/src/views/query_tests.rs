@@ -4,7 +4,7 @@ use super::chips::{CONDITIONAL, flag};
 use super::query::{RowQuery, page_ids};
 use super::row_groups::{self, GroupKey};
 use super::text_search::{self, SearchTextChange, TextQuery};
-use super::{SCHEMA, model, offers, order, short};
+use super::{SCHEMA, documents, offers, order, short};
 use crate::store::Sql;
 use ledger::{Party, SecretKey};
 use rusqlite::{Connection, params};
@@ -206,7 +206,7 @@ fn large_tables_give_the_same_rows_as_plain_sql() {
 #[test]
 fn documents_sort_alike_with_and_without_an_index_and_with_unconfirmed_ones() {
     let views = filled_views();
-    let today = model::day_number(crate::calendar::day_of(NOW.parse().unwrap()));
+    let today = documents::day_number(crate::calendar::day_of(NOW.parse().unwrap()));
     let sql = format!(
         "INSERT INTO unconfirmed SELECT -id, subject FROM rows WHERE type = 'shipment' AND id % 22 = 0;
          INSERT INTO documents(id, type, currency, total, late_since, days_late, is_cancelled)

@@ -3,7 +3,7 @@
 //!
 //! A row is recalled if one of its sources' rows is. When that changes for a row, its dependants are written again.
 
-use super::model::note_rewritten;
+use super::writer::note_rewritten;
 use crate::error::Result;
 use crate::store::Sql;
 use ledger::Subject;

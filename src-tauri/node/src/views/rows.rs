@@ -4,7 +4,8 @@ use super::journey::Journey;
 use super::row_groups::{self, GroupKey};
 use super::terms::{join_languages, search_text};
 use super::text_search::{self, SearchTextChange};
-use super::{VIEWS_FILE, chips, deliveries, disclosed, links, model, names, offers, recalls, shipments, short};
+use super::writer::note_rewritten;
+use super::{VIEWS_FILE, chips, deliveries, disclosed, links, names, offers, recalls, shipments, short};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
@@ -619,7 +620,7 @@ impl<'a> RowWriter<'a> {
         };
         let sql = if let Some(id) = id {
             row_groups::remove(self.views, id)?;
-            model::note_rewritten(self.views, id)?;
+            note_rewritten(self.views, id)?;
             "UPDATE rows SET type = ?3, number = ?4, name = ?5, status = ?6, place = ?7, at = ?8, due = ?9, owner = ?10, quantity = ?11,
                code = ?12, row = ?13, words = ?14, expected = ?15, exceptions = ?16,
                single = ?17, shipment = ?18, other = ?19, recall = ?20, discrepancy = ?21, flags = ?22, late_after = ?23,

@@ -2,7 +2,7 @@
 
 use super::{VIEWS_FILE, Views};
 use crate::error::{NodeError, Result};
-use crate::store::open_writer;
+use crate::store::{Sql, open_writer};
 use ledger::Hash;
 use parking_lot::MutexGuard;
 use rusqlite::{Connection, TransactionBehavior};
@@ -10,6 +10,13 @@ use std::time::Duration;
 
 /// How long to wait for other connections to finish.
 pub(super) const BUSY_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Tells the read model that a row has changed. It finds new rows by their ids.
+pub(super) fn note_rewritten(views: &Connection, id: i64) -> Result<()> {
+    let sql = "INSERT OR IGNORE INTO rewritten SELECT ?1 FROM model_progress WHERE ?1 <= last_row";
+    views.execute_cached(sql, [id])?;
+    Ok(())
+}
 
 /// Whoever holds it may write.
 #[derive(Default)]
@@ -64,7 +71,7 @@ impl Views {
     }
 
     /// Writes in one transaction.
-    pub(super) fn write<T>(&self, change: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
+    pub fn write<T>(&self, change: impl FnOnce(&Connection) -> Result<T>) -> Result<T> {
         self.with_connection(&mut self.lock_for_writing(), |views| {
             let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
             let result = change(&transaction)?;
