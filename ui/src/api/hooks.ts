@@ -10,7 +10,7 @@ const LEDGER_CALLS = [
   "home",
   "search",
   "list",
-  "trains",
+  "train-page",
   "open",
   "trace",
   "recall-preview",

@@ -4,13 +4,17 @@ import { Button } from "@mantine/core";
 import { useState } from "react";
 import type { StatusLine, StatusResolution } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { EmptyState, PageHead, SecondaryButton, SoftParagraph } from "../../../components/Blocks";
+import { EmptyState, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { SubjectField } from "../../../shared/form/pickers";
 import { useLocale } from "../../../shared/format";
+import { Pager } from "../../../shared/Pager";
 import { routeUrl } from "../../../shared/route";
 import { LockedForm, WhenUnlocked } from "../../../shared/Unlock";
 import { StatusLines } from "./StatusLines";
+
+/** Set by the core. */
+const PAGE_SIZE = 500;
 
 /** Picking a shipment signs nothing yet, since a wrong click in the list could not be taken back. */
 function AssignControl({ onAssign, busy }: { onAssign(shipment: string): void; busy: boolean }) {
@@ -30,12 +34,13 @@ function AssignControl({ onAssign, busy }: { onAssign(shipment: string): void; b
 }
 
 function Problems() {
-  const { t, f } = useLocale();
-  const query = useCall({ call: "status-problems" });
+  const { t } = useLocale();
+  const [offset, setOffset] = useState(0);
+  const query = useCall({ call: "status-problems", offset });
   const mutation = useRefreshingMutation<"status-resolve">();
   if (!query.data) return <QueryStatus query={query} />;
   const lines = query.data.problems.map(({ line, source }) => ({ ...line, source }));
-  const omitted = query.data.total - lines.length;
+  if (offset > 0 && offset >= query.data.total) setOffset(offset - PAGE_SIZE);
   const resolve = (chosen: StatusLine[], resolution: StatusResolution) =>
     mutation.mutate({ call: "status-resolve", ids: chosen.map((line) => line.id), resolution });
   const button = (chosen: StatusLine[], action: "retry" | "overwrite" | "dismiss", label: string) => (
@@ -84,9 +89,7 @@ function Problems() {
           </div>
         )}
       />
-      {omitted > 0 && (
-        <SoftParagraph>{t("import.and-more", { count: omitted, total: f.number(omitted) })}</SoftParagraph>
-      )}
+      <Pager offset={offset} size={PAGE_SIZE} total={query.data.total} onTurn={setOffset} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import type { Train, TrainRun } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Soft } from "../../../components/Blocks";
 import { joinParts, useLocale } from "../../../shared/format";
+import { Pager } from "../../../shared/Pager";
 import { replaceRoute, useRoute } from "../../../shared/route";
 import type { ActionName } from "./actions";
 import { ActionButtons } from "./BulkActions";
@@ -12,6 +13,8 @@ import { BulkDialog } from "./BulkDialog";
 import "./bulk.css";
 
 const TOWNS_SHOWN = 2;
+/** The core reads every shipment of the runs on a page. */
+const PAGE_SIZE = 8;
 
 function TrainCard({ train, open }: { train: Train; open(name: ActionName): void }) {
   const { t, f } = useLocale();
@@ -56,7 +59,10 @@ function TrainCard({ train, open }: { train: Train; open(name: ActionName): void
 
 export function Trains() {
   const { t } = useLocale();
-  const trains = useCall({ call: "trains" }).data ?? [];
+  const [offset, setOffset] = useState(0);
+  const page = useCall({ call: "train-page", offset, limit: PAGE_SIZE }, { keepPrevious: true }).data;
+  const { trains, total } = page ?? { trains: [], total: 0 };
+  if (offset > 0 && offset >= total) setOffset(offset - PAGE_SIZE);
   // The dialog is kept here, because a departure on another day moves the shipments to another card.
   const [opened, setOpened] = useState<{ name: ActionName; train: TrainRun } | null>(null);
   return (
@@ -72,6 +78,7 @@ export function Trains() {
           ))}
         </ul>
       )}
+      <Pager offset={offset} size={PAGE_SIZE} total={total} onTurn={setOffset} />
       {opened && <BulkDialog name={opened.name} target={{ train: opened.train }} onClose={() => setOpened(null)} />}
     </>
   );

@@ -50,7 +50,7 @@ const preview = ({ input }: { input: BulkInput }) => ({
 describe("a train", () => {
   it("departs with the previewed shipments, without one that is unticked", async () => {
     const core = renderApp(READY_SESSION, "#/shipments", {
-      trains: () => [TRAIN],
+      "train-page": () => ({ trains: [TRAIN], total: 1 }),
       "bulk-draft": () => DRAFT,
       "bulk-preview": preview,
       "bulk-sign": () => ({ changed: 1, records: [["ab", "confirmed"]], passed_over: [] }),

@@ -7,7 +7,6 @@ import type { MappedShipment, ShipmentMap } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import {
   Link,
-  Note,
   PageFrame,
   PageHead,
   PlainList,
@@ -21,6 +20,7 @@ import { useWayFinder } from "../../../components/map/ways";
 import { LoadingSkeleton, QueryError } from "../../../shared/CallStatus";
 import { currentTime } from "../../../shared/clock";
 import { joinParts, useLocale } from "../../../shared/format";
+import { Pager } from "../../../shared/Pager";
 import { navigate, subjectUrl } from "../../../shared/route";
 import { latenessOf, RowStates } from "../../../shared/State";
 import { pointOf } from "../../../shared/stops";
@@ -29,6 +29,8 @@ import "./page.css";
 
 /** Shipments listed beside the map. */
 const MAX_LISTED = 200;
+/** Shipments on the map at once; set by the core. */
+const PAGE_SIZE = 5000;
 type Locale = ReturnType<typeof useLocale>;
 interface Choice {
   chosen: Set<string>;
@@ -124,6 +126,8 @@ function drawMarkers(map: ShipmentMap, positions: Position[], canvas: MapCanvas,
 function ChosenList({ shipments, close }: { shipments: MappedShipment[]; close(): void }) {
   const { t, f } = useLocale();
   const title = t("map.shipments", { count: shipments.length });
+  const [offset, setOffset] = useState(0);
+  if (offset > 0 && offset >= shipments.length) setOffset(0);
   const lateFirst = [...shipments].sort((one, other) => Number(isLate(other)) - Number(isLate(one)));
   return (
     <aside className="sr-map-list" aria-label={title} data-testid="map-list">
@@ -134,7 +138,7 @@ function ChosenList({ shipments, close }: { shipments: MappedShipment[]; close()
         </QuietButton>
       </div>
       <PlainList>
-        {lateFirst.slice(0, MAX_LISTED).map(({ row }) => (
+        {lateFirst.slice(offset, offset + MAX_LISTED).map(({ row }) => (
           <li key={row.subject}>
             <Link href={subjectUrl(row.subject)}>{joinParts(row.number, row.code)}</Link>
             <Subline>
@@ -144,7 +148,7 @@ function ChosenList({ shipments, close }: { shipments: MappedShipment[]; close()
           </li>
         ))}
       </PlainList>
-      {shipments.length > MAX_LISTED && <Note>{t("map.cut", { shown: MAX_LISTED, total: shipments.length })}</Note>}
+      <Pager offset={offset} size={MAX_LISTED} total={shipments.length} onTurn={setOffset} />
     </aside>
   );
 }
@@ -178,7 +182,6 @@ function OpenShipments({ map, lateOnly }: { map: ShipmentMap; lateOnly: boolean 
           {t("map.unplaced", { number: unplaced.length })}
         </button>
       )}
-      {map.total > map.shipments.length && <b>{t("map.cut", { shown: map.shipments.length, total: map.total })}</b>}
     </>
   );
   return (
@@ -194,7 +197,13 @@ function OpenShipments({ map, lateOnly }: { map: ShipmentMap; lateOnly: boolean 
 export function ShipmentMapPage() {
   const { t, f } = useLocale();
   const [[text, setText], [lateOnly, setLateOnly]] = [useState(""), useState(false)];
-  const query = useCall({ call: "shipment-map", text: useDebouncedValue(text, 250)[0] }, { keepPrevious: true });
+  const [offset, setOffset] = useState(0);
+  const query = useCall(
+    { call: "shipment-map", text: useDebouncedValue(text, 250)[0], offset },
+    { keepPrevious: true },
+  );
+  const total = query.data?.total ?? 0;
+  if (query.data && offset > 0 && offset >= total) setOffset(0);
   const all = query.data?.shipments ?? [];
   return (
     <PageFrame layout="list">
@@ -216,6 +225,7 @@ export function ShipmentMapPage() {
             />
           ))}
         </fieldset>
+        <Pager offset={offset} size={PAGE_SIZE} total={total} onTurn={setOffset} />
         <TextInput
           size="xs"
           className="sr-list-filter"
