@@ -206,7 +206,9 @@ impl Sale<'_> {
             .invoices
             .iter()
             .any(|sheet| sheet.standing != InvoiceStatus::Settled);
-        if self.derivation.row.status != "agreed" || !(is_unpaid || book.invoices.is_empty()) {
+        if !matches!(self.derivation.row.status.as_str(), "agreed" | "delivered")
+            || !(is_unpaid || book.invoices.is_empty())
+        {
             return;
         }
         if balance.is_incomplete.is_some() {
