@@ -21,7 +21,13 @@ function openCustomer(account: () => unknown) {
   renderApp(READY_SESSION, subjectUrl(subject), { open, "customer-account": account });
 }
 
-const ACCOUNT = { balances: [], habit: { paid: 0 }, orders: [{ row: lotRow(1), balance: null }], invoices: [] };
+const ACCOUNT = {
+  balances: [],
+  habit: { paid: 0 },
+  orders: [{ row: lotRow(1), balance: null }],
+  invoices: [],
+  totals: { orders: 1, invoices: 0, payments: 0 },
+};
 
 it("says that a section of a page is missing, until it can be read", async () => {
   let isDamaged = true;

@@ -1,17 +1,18 @@
 // A customer's account: what it owes by currency and age, how it has paid, and its invoices and orders.
 
 import { useState } from "react";
-import type { CustomerAccount, CustomerBalance, CustomerOrder, PaymentHabit } from "../../../api/generated";
+import type { CustomerBalance, CustomerOrder, CustomerPayment, PaymentHabit } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
-import { Facts, Hint, Link, Section, TableHead, UnfoldButton, Warning } from "../../../components/Blocks";
+import { Facts, Hint, Link, Section, TableHead, Warning } from "../../../components/Blocks";
 import { RejectedNotice } from "../../../shared/billing/RejectedNotice";
 import { amountText, BillTable, InvoiceTable } from "../../../shared/billing/Tables";
 import { joinParts, useLocale } from "../../../shared/format";
+import { Pager } from "../../../shared/Pager";
 import { subjectUrl } from "../../../shared/route";
 import { RowStates } from "../../../shared/State";
 
-/** Rows shown before the user asks for all. */
-const FIRST_ROWS = 10;
+const PAGE_SIZE = 25;
+const LISTS = ["payments", "invoices", "orders"] as const;
 /** The days late that each age after the first covers. */
 const AGES = ["1–30", "31–60", "61–90", "> 90"];
 
@@ -67,25 +68,13 @@ function Habit({ habit }: { habit: PaymentHabit }) {
   );
 }
 
-/** Every deposit, part payment, payment and refund, newest first, with the order or invoice that it is for. */
-function receiptsOf({ orders, invoices }: CustomerAccount) {
-  const deposits = orders.flatMap(({ row: { subject, number }, balance }) =>
-    balance ? balance.deposits.map((line) => ({ ...line, subject, number, currency: balance.currency })) : [],
-  );
-  const payments = invoices.flatMap(({ subject, number, balance, payments }) =>
-    balance ? payments.map((line) => ({ ...line, subject, number, currency: balance.currency })) : [],
-  );
-  const received = [...deposits, ...payments].filter((line) => line.confirmed).reverse();
-  return received.sort((one, other) => other.transfer.day.localeCompare(one.transfer.day));
-}
-
-function ReceiptTable({ receipts }: { receipts: ReturnType<typeof receiptsOf> }) {
+function PaymentTable({ payments }: { payments: CustomerPayment[] }) {
   const { t, f } = useLocale();
   return (
     <BillTable label={t("orders.payments")} id="customer-payments">
       <TableHead columns={[t("orders.payments"), t("billing.day"), t("billing.charges"), t("billing.received")]} />
       <tbody>
-        {receipts.map(({ record, subject, number, transfer, amount, currency }) => (
+        {payments.map(({ subject, number, currency, line: { record, transfer, amount } }) => (
           <tr key={record}>
             <th scope="row">
               <Link href={subjectUrl(subject)}>{number}</Link>{" "}
@@ -124,12 +113,25 @@ function OrderTable({ orders }: { orders: CustomerOrder[] }) {
 /** Shown for a party or partner to which we have sold or quoted. */
 export function CustomerAccountSection({ subject }: { subject: string }) {
   const { t } = useLocale();
-  const account = useCall({ call: "customer-account", subject }).data;
-  const [showsAll, setShowsAll] = useState(false);
-  if (!account?.orders.length) return <RejectedNotice count={account?.rejected} />;
-  const { balances, habit, invoices, orders } = account;
-  const receipts = receiptsOf(account);
-  const end = showsAll ? undefined : FIRST_ROWS;
+  const [offsets, setOffsets] = useState({ payments: 0, invoices: 0, orders: 0 });
+  const pages = { payments_offset: offsets.payments, invoices_offset: offsets.invoices, orders_offset: offsets.orders };
+  const account = useCall(
+    { call: "customer-account", subject, limit: PAGE_SIZE, ...pages },
+    { keepPrevious: true },
+  ).data;
+  if (!account?.totals.orders) return <RejectedNotice count={account?.rejected} />;
+  const { balances, habit, invoices, orders, payments = [], totals } = account;
+  // A list shrinks when records are rejected.
+  const shrunk = LISTS.find((list) => offsets[list] > 0 && offsets[list] >= totals[list]);
+  if (shrunk) setOffsets({ ...offsets, [shrunk]: 0 });
+  const pager = (list: (typeof LISTS)[number]) => (
+    <Pager
+      offset={offsets[list]}
+      size={PAGE_SIZE}
+      total={totals[list]}
+      onTurn={(offset) => setOffsets({ ...offsets, [list]: offset })}
+    />
+  );
   return (
     <Section title={t("billing.balance")} id="customer-account">
       <div className="sr-bill-stack">
@@ -137,12 +139,12 @@ export function CustomerAccountSection({ subject }: { subject: string }) {
         {!!account.incomplete && <Warning role="status">{t("billing.incomplete")}</Warning>}
         {balances.length > 0 && <Balances balances={balances} />}
         <Habit habit={habit} />
-        {receipts.length > 0 && <ReceiptTable receipts={receipts.slice(0, end)} />}
-        {invoices.length > 0 && <InvoiceTable invoices={invoices.slice(0, end)} />}
-        <OrderTable orders={orders.slice(0, end)} />
-        {!showsAll && Math.max(invoices.length, orders.length, receipts.length) > FIRST_ROWS && (
-          <UnfoldButton onClick={() => setShowsAll(true)}>{t("billing.show-all")}</UnfoldButton>
-        )}
+        {payments.length > 0 && <PaymentTable payments={payments} />}
+        {pager("payments")}
+        {invoices.length > 0 && <InvoiceTable invoices={invoices} />}
+        {pager("invoices")}
+        <OrderTable orders={orders} />
+        {pager("orders")}
       </div>
     </Section>
   );

@@ -98,7 +98,7 @@ export function PartyDetail({ detail }: DetailProps) {
         {!view.party && <Note>{t("parties.no-key")}</Note>}
       </DetailTop>
       <SanctionsHits subject={detail.row.subject} />
-      <CustomerAccountSection subject={detail.row.subject} />
+      <CustomerAccountSection key={`account ${detail.row.subject}`} subject={detail.row.subject} />
       <CustomerTermsSection
         customer={view.party ? { party: view.party } : { partner: view.subject }}
         subject={view.subject}
