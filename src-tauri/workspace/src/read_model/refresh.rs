@@ -11,6 +11,7 @@ use ledger::{Party, Record, Subject};
 use node::model::{ModelScope, ReadModel};
 use node::{NodeError, Participation, Tables};
 use parking_lot::Mutex;
+use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -25,6 +26,10 @@ const MAX_AWAITED: u64 = 2_000;
 const BATCHES_PER_EVENT: u32 = 32;
 /// A day in January and one in July, in Unix seconds. Their offsets tell time zones apart, whatever the season.
 const SEASONS: [i64; 2] = [1_768_435_200, 1_784_073_600];
+
+thread_local! {
+    static IS_COLLECTED: Cell<bool> = const { Cell::new(false) };
+}
 
 type SubjectRows = BTreeMap<Subject, (Row, Participation)>;
 
@@ -131,9 +136,24 @@ pub fn current<'a>(workspace: &'a Workspace, types: &[&str]) -> Result<ReadModel
         return Err(UserError::bad_reply("a derivation must not query the read model"));
     }
     let refresher = workspace.extension::<Refresher>();
-    refresher.collected.lock().collect(workspace)?;
+    if !IS_COLLECTED.get() {
+        refresher.collected.lock().collect(workspace)?;
+    }
     while refresher.collected.lock().derive_batch(workspace, types)? {}
     Ok(workspace.node.read_model())
+}
+
+/// Runs the queries of one page on a model that was just made current. Each would otherwise read the whole outbox.
+pub fn without_collecting<T>(queries: impl FnOnce() -> T) -> T {
+    struct Reset;
+    impl Drop for Reset {
+        fn drop(&mut self) {
+            IS_COLLECTED.set(false);
+        }
+    }
+    let _reset = Reset;
+    IS_COLLECTED.set(true);
+    queries()
 }
 
 /// Makes the whole read model current and returns 0, or returns how many subjects a background thread has yet to derive.
