@@ -1194,7 +1194,15 @@ format?: PaperFormat,
  * Which credit note of an invoice (none: the newest), or which invoice of a shipment (none: the first).
  */
 number?: string, }
-| { "call": "home", }
+| { "call": "home", 
+/**
+ * Entries of each group, 1–500; all without it. With it, the only entry is `indexing` while a large ledger is read.
+ */
+limit?: number, 
+/**
+ * Another page of one group.
+ */
+expanded?: GroupPage, }
 | { "call": "record", 
 /**
  * RecordId.
@@ -2185,7 +2193,23 @@ input: PaymentInput, }
 /**
  * Its party or partner.
  */
-subject: string, }
+subject: string, 
+/**
+ * Rows of each list, 1–500; all without it.
+ */
+limit?: number, 
+/**
+ * First order, from 0.
+ */
+orders_offset?: number, 
+/**
+ * First invoice, from 0.
+ */
+invoices_offset?: number, 
+/**
+ * First payment, from 0.
+ */
+payments_offset?: number, }
 | { "call": "bank-accounts", }
 | { "call": "bank-account-review", 
 /**
@@ -2379,6 +2403,15 @@ shipments?: Array<string>,
  */
 train?: TrainRun, }
 | { "call": "trains", }
+| { "call": "train-page", 
+/**
+ * First run, from 0.
+ */
+offset: number, 
+/**
+ * 1–500.
+ */
+limit: number, }
 | { "call": "bulk-preview", 
 /**
  * The shipments and the action.
@@ -2402,7 +2435,11 @@ shipment: string, }
 /**
  * Words to filter by; empty for all.
  */
-text: string, }
+text: string, 
+/**
+ * The first of a page of 5,000, from 0.
+ */
+offset?: number, }
 | { "call": "count", 
 /**
  * The count.
@@ -2468,7 +2505,11 @@ input: TemperatureInput, }
  * The change.
  */
 input: TemperatureInput, }
-| { "call": "status-problems", }
+| { "call": "status-problems", 
+/**
+ * The first of a page of 500, from 0.
+ */
+offset?: number, }
 | { "call": "status-resolve", 
 /**
  * The ids of their lines.
@@ -2715,7 +2756,11 @@ query: WorklistQuery,
 /**
  * How many, at most 2,000.
  */
-limit: number, }
+limit: number, 
+/**
+ * The first case, from 0.
+ */
+offset?: number, }
 | { "call": "worklist-export", 
 /**
  * Which cases.
@@ -5158,6 +5203,14 @@ orders: Array<CustomerOrder>,
  */
 invoices: Array<InvoiceSheet>, 
 /**
+ * With a `limit`: its deposits, confirmed payments and refunds, newest first.
+ */
+payments?: Array<CustomerPayment>, 
+/**
+ * The lengths of the whole lists.
+ */
+totals: CustomerTotals, 
+/**
  * The number of orders of which this device lacks an amount, if any. `balances` may then be wrong.
  */
 incomplete?: number, 
@@ -5198,6 +5251,24 @@ row: Row,
  */
 balance: OrderBalance | null, };
 
+export type CustomerPayment = { 
+/**
+ * Its order or invoice.
+ */
+subject: string, 
+/**
+ * The number of that.
+ */
+number: string, 
+/**
+ * ISO 4217 code.
+ */
+currency: string, 
+/**
+ * The payment.
+ */
+line: PaymentLine, };
+
 export type CustomerTerms = { 
 /**
  * ISO 4217 code.
@@ -5235,6 +5306,20 @@ ship_to?: Array<NamedAddress>,
  * Its notify parties, at most 20; the first is proposed.
  */
 notify?: Array<NamedAddress>, };
+
+export type CustomerTotals = { 
+/**
+ * Orders and quotations.
+ */
+orders: number, 
+/**
+ * Invoices.
+ */
+invoices: number, 
+/**
+ * Deposits, payments and refunds.
+ */
+payments: number, };
 
 export type CustomsCase = { 
 /**
@@ -7051,7 +7136,11 @@ waiting: number,
 /**
  * Of the rejected records.
  */
-aside: number, };
+aside: number, 
+/**
+ * Of the documents, which are listed newest first; by default the first.
+ */
+documents?: number, };
 
 export type ExchangeStatus = "signed" | "shared" | "agreed";
 
@@ -7063,7 +7152,11 @@ waiting: number,
 /**
  * Rejected records.
  */
-aside: number, };
+aside: number, 
+/**
+ * Documents.
+ */
+documents: number, };
 
 export type ExplainedOutcome = { 
 /**
@@ -8242,6 +8335,20 @@ reader: string,
  */
 grants: Array<GrantView>, };
 
+export type GroupPage = { 
+/**
+ * The group's `key`.
+ */
+key: string, 
+/**
+ * First entry, from 0. Beyond the end, the last page is given.
+ */
+offset: number, 
+/**
+ * 1–500.
+ */
+limit: number, };
+
 export type GuaranteeAccepted = { 
 /**
  * The guarantee.
@@ -8438,7 +8545,13 @@ watch: Array<HomeEntry>,
 /**
  * The next step of the sample's guided tour; null outside the sample or at its end.
  */
-thread: HomeEntry | null, };
+thread: HomeEntry | null, 
+/**
+ * The groups of like entries, in the order of the columns' entries.
+ */
+groups?: Array<HomeGroup>, };
+
+export type HomeColumn = "now" | "waiting" | "watch";
 
 export type HomeEntry = { 
 /**
@@ -8470,6 +8583,28 @@ values: { [key in string]: string },
  * Localised placeholder values.
  */
 names: { [key in string]: LocalText }, };
+
+export type HomeGroup = { 
+/**
+ * Names it in a request.
+ */
+key: string, 
+/**
+ * Where it is listed.
+ */
+column: HomeColumn, 
+/**
+ * How many entries it has in all.
+ */
+total: number, 
+/**
+ * The first one in this reply, from 0.
+ */
+offset: number, 
+/**
+ * How many are in this reply.
+ */
+shown: number, };
 
 export type Identifier = { 
 /**
@@ -15204,6 +15339,7 @@ export type Replies = {
 "price-list-save": SignResult,
 "bulk-draft": BulkDraft,
 "trains": Array<Train>,
+"train-page": TrainPage,
 "bulk-preview": BulkPreview,
 "bulk-sign": BulkResult,
 "shipment-outlook": ShipmentOutlook,
@@ -16856,7 +16992,7 @@ places: Array<Place>,
  */
 shipments: Array<MappedShipment>, 
 /**
- * How many match, including those beyond the limit.
+ * How many match, on all pages.
  */
 total: number, };
 
@@ -18080,7 +18216,7 @@ run: TrainRun,
  */
 origin: Place, 
 /**
- * Where its shipments go, the most frequent first. Empty for a run beyond the latest 300 shipments.
+ * Where its shipments go, the most frequent first.
  */
 destinations: Array<Place>, 
 /**
@@ -18107,6 +18243,16 @@ held: number,
  * The likely next milestone.
  */
 next: TrainStep, };
+
+export type TrainPage = { 
+/**
+ * The latest first.
+ */
+trains: Array<Train>, 
+/**
+ * How many there are in all.
+ */
+total: number, };
 
 export type TrainRun = { 
 /**
