@@ -174,7 +174,7 @@ fn contract_runs_from_offer_to_settled_claim() {
     // A growing penalty is listed to watch; a final one is listed to claim.
     assert_eq!(deal.home_codes(buyer, "watch"), ["claim-growing"]);
     assert_eq!(deal.home_codes(buyer, "now"), ["claim-possible"]);
-    assert_eq!(deal.home_codes(seller, "watch"), ["claim-growing", "claim-ahead"]);
+    assert_eq!(deal.home_codes(seller, "watch"), ["claim-ahead", "claim-growing"]);
     assert_eq!(deal.available_actions(buyer), ["claimed", "met", "amendment-offered"]);
     let view = deal.open(buyer, &deal.contract_subject())["view"].clone();
     let late = &view["clauses"][0]["now"];
