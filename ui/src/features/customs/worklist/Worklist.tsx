@@ -1,6 +1,6 @@
 // The officer's cases: the open ones by risk, each with its main reasons, or the closed ones. Both can be searched.
 
-import { Button, FileButton, Loader, Pagination, TextInput } from "@mantine/core";
+import { Button, FileButton, Loader, TextInput } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconSearch } from "@tabler/icons-react";
 import { useState } from "react";
@@ -12,6 +12,7 @@ import { base64Of } from "../../../components/FileDrop";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
+import { Pager } from "../../../shared/Pager";
 import { replaceRoute, useRoute } from "../../../shared/route";
 import { saveFile } from "../../../shared/saving";
 import { CaseTable } from "./CaseTable";
@@ -180,10 +181,9 @@ export function Worklist() {
   const opening = useRefreshingMutation<"declarations-open">();
   const removal = useRefreshingMutation<"declarations-remove">();
   const page = cases.data;
-  const pages = Math.ceil((page?.[closed ? "closed" : "open"] ?? 0) / PAGE_CASES);
+  const total = page?.[closed ? "closed" : "open"] ?? 0;
   // The list may have shrunk.
-  if (page && offset > 0 && offset >= pages * PAGE_CASES) setOffset(0);
-  const turn = (number: number) => setOffset((number - 1) * PAGE_CASES);
+  if (page && offset > 0 && offset >= total) setOffset(0);
   const isOutdated = typed !== text || cases.isPlaceholderData || opening.isPending || removal.isPending;
   // The route holds the search, so that it is still there on the way back from a case.
   const show = (change: Partial<WorklistQuery>) => {
@@ -217,7 +217,7 @@ export function Worklist() {
       <div className="sr-officer-cases" aria-busy={isOutdated}>
         {page ? <Cases page={page} query={query} show={show} /> : <QueryStatus query={cases} lines={8} />}
       </div>
-      {pages > 1 && <Pagination total={pages} value={offset / PAGE_CASES + 1} onChange={turn} withControls={false} />}
+      <Pager offset={offset} size={PAGE_CASES} total={total} onTurn={setOffset} />
       {page && !closed && !typed && (
         <RemoveTables tables={page.tables} removal={removal} onRemoved={() => show({ source: undefined })} />
       )}
