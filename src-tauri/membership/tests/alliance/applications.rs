@@ -205,3 +205,20 @@ fn member_offers_a_validator_and_operators_vote_by_name() {
     );
     first.wait_until_sent();
 }
+
+#[test]
+fn open_vote_on_a_network_member_is_on_home_until_we_vote() {
+    let network = TestNetwork::new(2);
+    let office = network.join("Zollamt", "DE", "authority");
+    let vote = |operator: &Machine| {
+        let body = json!({ "party": office.party, "standing": "authority", "reason": "known to us" });
+        operator.sign("alliance.member-voted.1", body, json!({}));
+    };
+    let is_asked = |home: &Value| home["now"].to_string().contains("decide-authority");
+    let (second, home) = (&network.validators[1], json!({ "call": "home" }));
+    assert!(!is_asked(&second.call(home.clone())));
+    vote(&network.validators[0]);
+    second.wait_until(&home, "the open vote", is_asked);
+    vote(second);
+    assert!(!is_asked(&second.call(home)));
+}
