@@ -7,7 +7,7 @@ use super::roles::{ARREARS_OF, FINANCED, IN_BOOK, LENT, REPAID_BY, TYPES, UNREAD
 use super::types::LendingAlert;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
-use chrono::Datelike as _;
+use chrono::{Datelike as _, NaiveDate};
 use node::model::MoneyEntry;
 use systems::shared::goods::PartyRef;
 use systems::shared::money::Money;
@@ -48,6 +48,14 @@ impl BusinessSystem for Lending {
         }
         let Some(figures) = figures? else { return Ok(()) };
         derivation.set_facts(facts_of(&figures), figures.unpaid.first().copied());
+        // Each instalment that falls due adds to the arrears, for the borrower too.
+        let overdue = Vec::from_iter(
+            figures
+                .unpaid
+                .iter()
+                .copied()
+                .take_while(|due| derivation.is_day_past(*due)),
+        );
         if let Some(loan) = &figures.loan {
             loan_tasks::add(derivation, loan)?;
         }
@@ -55,7 +63,7 @@ impl BusinessSystem for Lending {
             return Ok(());
         };
         for (_, obligor) in &obligors {
-            relate_payments(derivation, obligor, &figures);
+            relate_payments(derivation, obligor, &figures.repaid, &overdue);
         }
         if figures.is_open {
             add_exposure(derivation, &obligors, figures.outstanding.as_ref());
@@ -105,9 +113,9 @@ fn add_exposure(derivation: &Derivation<'_>, obligors: &[(&'static str, PartyRef
     }
 }
 
-fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, figures: &Figures) {
+fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, repaid: &[u32], overdue: &[NaiveDate]) {
     let obligor = names::subject_of(obligor);
-    for (position, days_late) in figures.repaid.iter().enumerate() {
+    for (position, days_late) in repaid.iter().enumerate() {
         // The position keeps equally late instalments apart.
         derivation.relate_ranked(
             REPAID_BY,
@@ -116,7 +124,7 @@ fn relate_payments(derivation: &Derivation<'_>, obligor: &PartyRef, figures: &Fi
             Some(position.to_string()),
         );
     }
-    for due in figures.unpaid.iter().take_while(|due| derivation.is_day_past(**due)) {
+    for due in overdue {
         derivation.relate_ranked(ARREARS_OF, obligor.as_str(), due.num_days_from_ce().into(), None);
     }
 }
