@@ -101,8 +101,11 @@ fn plant_loans(trade: &TradeFixture, customer: &Value) {
     );
 
     let crowd = json!({ "lender": customer, "borrower": { "party": us }, "grace_days": 0,
-        "instalments": [{ "due": FAR_FUTURE, "share": 10_000 }] });
-    sign_many(trade, "credit.loan-proposed", &crowd, &json!({}), "N", 422);
+        "instalments": [{ "due": "2099-01-01T23:59:59.999Z", "share": 10_000 }] });
+    let terms =
+        json!({ "rate": 0, "method": "bullet", "start": "2098-01-01", "maturity": "2099-01-01", "interval_months": 0 });
+    let private = json!({ "amount": euros(1), "loan_terms": terms });
+    sign_many(trade, "credit.loan-proposed", &crowd, &private, "N", 422);
     let cancel = |index| {
         json!({ "kind": "credit.loan-updated.1",
         "body": { "loan": ours(trade, "loan", &format!("N{index}")), "step": "cancelled" } })

@@ -727,6 +727,12 @@ fn buyer_in_an_alliance_sees_its_balance_and_is_warned_of_other_accounts() {
     let review = sign(&buyer, pay(json!({ "about": invoice, "amount": 80_000 })));
     assert!(effect_sentences(&review)[0].contains("is not the one that this seller used before"));
     let report = await_balance(&seller, "reported", 80_000)["payments"][0]["record"].clone();
+    let account = json!({ "call": "customer-account", "subject": format!("party:{}:self", buyer.party), "limit": 5 });
+    assert_eq!(
+        seller.call(account)["totals"]["payments"],
+        1,
+        "the deposit, but not the report"
+    );
     let received = json!({ "about": invoice, "amount": 78_000, "charges": 2_000, "confirms": report });
     sign(&seller, pay(received));
     assert_eq!(await_balance(&buyer, "paid", 80_000)["standing"], "settled");

@@ -83,13 +83,11 @@ fn change_row(firm: &Machine, file: &str, sql: &str, key: &str) {
     assert_eq!(database.execute(sql, [key]).unwrap(), 1);
 }
 
+/// Through the store, whose journal tells the read model.
 fn lose_fields(firm: &Machine, record: &str) {
-    change_row(
-        firm,
-        "desk.db",
-        "DELETE FROM desk WHERE space = 'openings' AND key = ?1",
-        record,
-    );
+    let workspace = firm.app().workspace().unwrap();
+    assert!(workspace.local_store.get("openings", record).unwrap().is_some());
+    workspace.local_store.delete("openings", record).unwrap();
 }
 
 fn damage_fields(firm: &Machine, record: &str) {
