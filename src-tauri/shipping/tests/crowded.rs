@@ -63,6 +63,19 @@ impl Shipper {
         ]
     }
 
+    /// A shipment of the buyer's that is offered to the seller.
+    fn plant_return(&self) {
+        let TradeFixture { app, seller, buyer, .. } = &self.0;
+        call_ok(app, json!({ "call": "step-into", "party": buyer }));
+        let parties = json!({ "consignor": { "party": buyer }, "consignee": { "party": seller } });
+        let offer = json!({ "shipment": TradeFixture::subject("shipment", buyer, "RETURN"), "place": xian(),
+            "packages": 10, "to": { "party": seller } });
+        self.sign(&[
+            self.plan("RETURN", parties),
+            self.event("RETURN", "handover-offered", 0, offer),
+        ]);
+    }
+
     /// Nine trips that were five days late, and a shipment for each kind of task.
     fn plant(&self) {
         let trade = &self.0;
@@ -110,10 +123,13 @@ impl Shipper {
 fn old_shipments_are_found_behind_newer_ones() {
     let firm = Shipper(TradeFixture::new());
     let app = &firm.0.app;
+    firm.plant_return();
     firm.plant();
     let newer = (0..NEWER_SHIPMENTS).flat_map(|index| {
         let plan = json!({ "conveyance": format!("X{}", index % NEWER_RUNS) });
-        firm.trip(&format!("N{index}"), plan, place("Urumqi", "CNURC"), [-2, -1])
+        let number = format!("N{index}");
+        let arrival = json!({ "place": place("Urumqi", "CNURC"), "mode": "rail", "reported": true });
+        [firm.plan(&number, plan), firm.event(&number, "arrived", -1, arrival)]
     });
     firm.sign(&Vec::from_iter(newer));
 
@@ -127,6 +143,7 @@ fn old_shipments_are_found_behind_newer_ones() {
         assert!(entry.is_some(), "{code} of {number}");
     };
     let home = call_ok(app, json!({ "call": "home" }));
+    assert_listed(&home["now"], "offer-to-accept", "RETURN");
     assert_listed(&home["waiting"], "offer-unanswered", "OFFER");
     for (code, number) in [
         ("late", "LATE"),
@@ -153,11 +170,4 @@ fn old_shipments_are_found_behind_newer_ones() {
     let trains = call_ok(app, json!({ "call": "trains" }));
     let oldest = find(&trains, &|train| train["run"]["conveyance"] == "A1").unwrap();
     assert_eq!(oldest["destinations"][0]["name"], "Madrid");
-
-    call_ok(app, json!({ "call": "step-into", "party": firm.0.buyer }));
-    assert_listed(
-        &call_ok(app, json!({ "call": "home" }))["now"],
-        "offer-to-accept",
-        "OFFER",
-    );
 }
