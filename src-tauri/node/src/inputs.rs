@@ -11,6 +11,8 @@ pub struct Input(pub(crate) i32);
 impl Input {
     /// Stands for a read that any record may affect, such as a query of the tables.
     pub(crate) const ANY_SUBJECT: Self = Self(0);
+    /// Stands for the names of all firms, on which the rows of unconfirmed records depend.
+    pub const ANY_NAME: Self = Self(1);
 
     /// A subject's state, records and row.
     pub(crate) fn subject(subject: &Subject) -> Self {

@@ -6,6 +6,7 @@ use crate::inputs::Input;
 use crate::store::Sql;
 use crate::store::journal::JournalPosition;
 use crate::store::local_store::LocalStore;
+use crate::views::UNCONFIRMED_ROWS;
 use ledger::{Hash, Record, Subject, Time};
 use rusqlite::{Connection, params};
 use std::collections::BTreeSet;
@@ -158,6 +159,9 @@ impl Marker<'_> {
             let sql = "INSERT OR IGNORE INTO stale VALUES(?1, ?2)";
             self.views.execute_cached(sql, params![subject.type_name(), id()?])?;
         }
+        if matches!(subject.type_name(), "party" | "partner") {
+            self.readers_of(Input::ANY_NAME)?;
+        }
         self.readers_of(Input::subject(subject))
     }
 
@@ -174,6 +178,12 @@ impl Marker<'_> {
                 save::forget(self.views, &StaleSubject { id, subject })?;
             }
             has_changed = true;
+        }
+        if self.views.query_value(
+            "SELECT EXISTS(SELECT 1 FROM rewritten WHERE id = ?1)",
+            [UNCONFIRMED_ROWS],
+        )? {
+            self.readers_of(Input::ANY_NAME)?;
         }
         if has_changed {
             self.readers_of(Input::ANY_SUBJECT)?;

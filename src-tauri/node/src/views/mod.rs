@@ -35,6 +35,7 @@ pub use order::DOCUMENT_TYPES;
 pub use outbox::Tables;
 pub use query::{RowPage, RowQuery};
 pub use shipments::{NumberKind, Run};
+pub use writer::UNCONFIRMED_ROWS;
 
 use crate::chain::execute::BlockChanges;
 use crate::error::{NodeError, Result, warn_on_error};

@@ -2,6 +2,7 @@
 
 use super::names::{self, OpenedName};
 use super::rows::RowWriter;
+use super::writer::{BUSY_TIMEOUT, UNCONFIRMED_ROWS, note_rewritten};
 use super::{VIEWS_FILE, Views};
 use crate::error::Result;
 use crate::inputs::{self, Input};
@@ -25,6 +26,7 @@ impl Views {
                 if names::set_name(views, subject, name.as_ref())? {
                     stale.extend(names::rows_showing(views, subject)?);
                     stale.insert(subject.clone());
+                    note_rewritten(views, UNCONFIRMED_ROWS)?;
                 }
             }
             RowWriter::new(views, ledger).rewrite(stale.clone())?;
@@ -37,7 +39,7 @@ impl Views {
         let _writing = self.lock_for_writing();
         // A connection of its own, whose temporary copy of the file is not held in memory.
         let views = open_writer(&self.folder.join(VIEWS_FILE))?;
-        views.busy_timeout(super::writer::BUSY_TIMEOUT)?;
+        views.busy_timeout(BUSY_TIMEOUT)?;
         // Deleted words stay in the index until its segments are merged.
         views.execute("INSERT INTO search(search) VALUES('rebuild')", [])?;
         scrub(&views)

@@ -11,6 +11,9 @@ use std::time::Duration;
 /// How long to wait for other connections to finish.
 pub(super) const BUSY_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// Stands for the rows of the outbox, which have no lasting ids.
+pub const UNCONFIRMED_ROWS: i64 = 0;
+
 /// Tells the read model that a row has changed. It finds new rows by their ids.
 pub(super) fn note_rewritten(views: &Connection, id: i64) -> Result<()> {
     let sql = "INSERT OR IGNORE INTO rewritten SELECT ?1 FROM model_progress WHERE ?1 <= last_row";

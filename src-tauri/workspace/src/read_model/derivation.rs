@@ -61,12 +61,13 @@ pub(super) fn derive(
         rows: RefCell::default(),
     };
     let mut result = Ok(());
-    let inputs = node::record_inputs(|| {
+    let mut inputs = node::record_inputs(|| {
         let systems = workspace.systems.iter();
         result = systems
             .filter(|system| system.derived_types().contains(&subject.type_name()))
             .try_for_each(|system| derivation.or_mark(system.derive(&derivation)).map(drop));
     });
+    inputs.extend(row.pending.map(|_| node::Input::ANY_NAME));
     let mut rows = derivation.rows.into_inner();
     // Without one, a list that is sorted by amount would leave the subject out.
     if DOCUMENT_TYPES.contains(&subject.type_name()) {
