@@ -12,7 +12,10 @@ calls!(
         workspace: &Workspace,
         /// The subject of a lot or item, or an EPC URI or GS1 Digital Link.
         id: String,
+        /// The first of the 200 events of a reply, from 0 for the newest.
+        #[ts(optional)]
+        offset: Option<u32>,
     ) -> Result<EpcPage> {
-        page::page(workspace, &id)
+        page::page(workspace, &id, offset.unwrap_or(0))
     }
 );

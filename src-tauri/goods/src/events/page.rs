@@ -30,7 +30,7 @@ const MAX_SERIALS: usize = 20;
 const CONTAINER_PREFIX: &str = "urn:epc:id:bic:";
 
 /// The page of a lot or item, given by its subject, or of any identifier in events.
-pub(crate) fn page(workspace: &Workspace, id: &str) -> Result<EpcPage> {
+pub(crate) fn page(workspace: &Workspace, id: &str, offset: u32) -> Result<EpcPage> {
     let (log, id) = (EventLog::stored(workspace)?, normalize_id(id));
     let mut page = EpcPage::default();
     if log.events.is_empty() {
@@ -41,7 +41,7 @@ pub(crate) fn page(workspace: &Workspace, id: &str) -> Result<EpcPage> {
         Ok(goods) if goods.owner().is_some() => named_in(workspace, &log, &mut resolver, &goods)?,
         _ => Vec::from_iter(log.replay.named.get(&id)),
     };
-    add_events(workspace, &log, &named, &mut page)?;
+    add_events(workspace, &log, &named, offset, &mut page)?;
     if let [only] = named[..] {
         page.inside = log.replay.containers_of(&only.goods.id).cloned().collect();
         add_contents(workspace, &log, &mut resolver, (&only.goods.id, 0), &mut page)?;
@@ -79,7 +79,7 @@ fn named_in<'a>(
     Ok(found)
 }
 
-fn add_events(workspace: &Workspace, log: &EventLog, named: &[&Named], page: &mut EpcPage) -> Result<()> {
+fn add_events(workspace: &Workspace, log: &EventLog, named: &[&Named], offset: u32, page: &mut EpcPage) -> Result<()> {
     // An event may name an amount of a lot and also its units, so the two are summed apart.
     let mut amounts = BTreeMap::<usize, BTreeMap<bool, Option<Quantity>>>::new();
     for one in named {
@@ -96,7 +96,7 @@ fn add_events(workspace: &Workspace, log: &EventLog, named: &[&Named], page: &mu
     let is_goods = named
         .iter()
         .any(|one| one.goods.gtin.is_some() || one.goods.lot.is_some());
-    for (index, sums) in amounts.into_iter().rev().take(MAX_EVENTS) {
+    for (index, sums) in amounts.into_iter().rev().skip(offset as usize).take(MAX_EVENTS) {
         page.events.extend(log.events.get(index).map(|event| EpcEvent {
             subject: event.subject.to_string(),
             event_type: event.kind.name().to_owned(),

@@ -6,7 +6,6 @@ import { useCall } from "../../../api/hooks";
 import {
   EmptyState,
   Facts,
-  Hint,
   Link,
   PageFrame,
   PageHead,
@@ -18,9 +17,11 @@ import {
 import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
 import { EpcContents, EpcisIdentifier, useIdentifierText, useVocabularyTerm } from "../../../shared/Epcis";
 import { useLocale } from "../../../shared/format";
+import { Pager } from "../../../shared/Pager";
 import { subjectUrl } from "../../../shared/route";
 
 const FIRST_EVENTS = 5;
+const PAGE_EVENTS = 200;
 
 function EventLine({ event, page }: { event: EpcEvent; page: EpcReply }) {
   const { t, f } = useLocale();
@@ -46,8 +47,11 @@ function EventLine({ event, page }: { event: EpcEvent; page: EpcReply }) {
   );
 }
 
-function EventList({ page, first }: { page: EpcReply; first: number }) {
-  const { t, f } = useLocale();
+function EventList({ newest, first }: { newest: EpcReply; first: number }) {
+  const { t } = useLocale();
+  const [offset, setOffset] = useState(0);
+  const older = useCall({ call: "epc", id: newest.id, offset }, { enabled: offset > 0, keepPrevious: true });
+  const page = (offset > 0 && older.data) || newest;
   const [isOpen, setOpen] = useState(false);
   const shown = isOpen ? page.events : page.events.slice(0, first);
   const more = page.events.length - shown.length;
@@ -61,9 +65,8 @@ function EventList({ page, first }: { page: EpcReply; first: number }) {
       {more > 0 && (
         <UnfoldButton onClick={() => setOpen(true)}>{t("mapping.all-events", { count: more })}</UnfoldButton>
       )}
-      {more === 0 && page.total > shown.length && (
-        <Hint>{t("mapping.newest", { shown: f.number(shown.length), total: f.number(page.total) })}</Hint>
-      )}
+      <ErrorBanner error={older.error} />
+      {more === 0 && <Pager offset={offset} size={PAGE_EVENTS} total={page.total} onTurn={setOffset} />}
     </Section>
   );
 }
@@ -71,7 +74,7 @@ function EventList({ page, first }: { page: EpcReply; first: number }) {
 /** Shows nothing for goods that no event names. */
 export function GoodsEvents({ subject }: { subject: string }) {
   const { data } = useCall({ call: "epc", id: subject });
-  return data?.total ? <EventList page={data} first={FIRST_EVENTS} /> : null;
+  return data?.total ? <EventList key={data.id} newest={data} first={FIRST_EVENTS} /> : null;
 }
 
 export function EpcPage({ id }: { id: string }) {
@@ -93,7 +96,7 @@ export function EpcPage({ id }: { id: string }) {
       {data?.total === 0 && <EmptyState>{t("mapping.unknown")}</EmptyState>}
       {around?.length ? <Facts items={[[t("mapping.inside"), around]]} /> : null}
       {data && isContainer && <EpcContents page={data} />}
-      {data?.total ? <EventList page={data} first={4 * FIRST_EVENTS} /> : null}
+      {data?.total ? <EventList key={data.id} newest={data} first={4 * FIRST_EVENTS} /> : null}
     </PageFrame>
   );
 }

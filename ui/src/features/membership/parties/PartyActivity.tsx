@@ -1,27 +1,31 @@
 // Summarises a party's activity: listings, certificates issued or held, the trade known to us, and its credit file.
 
-import type { Row } from "../../../api/generated";
+import { useState } from "react";
+import type { Table } from "../../../api/generated";
 import { useCall, useSubject } from "../../../api/hooks";
 import { Facts, Link, PlainList, Section } from "../../../components/Blocks";
 import { CreditReportView } from "../../../shared/CreditReport";
 import { Attestation, NoScore } from "../../../shared/CreditScore";
 import { useLocale } from "../../../shared/format";
 import { Opinions } from "../../../shared/Opinions";
+import { Pager } from "../../../shared/Pager";
 import { viewOf } from "../../../shared/payload";
 import { subjectUrl } from "../../../shared/route";
 import { RowStates } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 
-/** Only the newest rows are shown; the heading gives the total. */
-const MAX_ROWS = 10;
-const NEWEST_FIRST = { sort: "at", descending: true, offset: 0, limit: MAX_ROWS } as const;
+const PAGE_ROWS = 10;
+const NEWEST_FIRST = { text: "", chip: "all", sort: "at", descending: true, limit: PAGE_ROWS };
 
-function ShortList({ total, title, id, rows }: { title: string; rows: Row[]; total: number; id: string }) {
-  const { f } = useLocale();
+function ShortList({ id, ...query }: { id: string; table: Table; by?: string; text?: string; chip?: string }) {
+  const { t, f } = useLocale();
+  const [offset, setOffset] = useState(0);
+  const found = useCall({ call: "list", ...NEWEST_FIRST, ...query, offset }, { keepPrevious: offset > 0 });
+  const { rows, total } = found.data ?? { rows: [], total: 0 };
   if (!total) return null;
   const count = <span className="sr-count">{f.number(total)}</span>;
   return (
-    <Section title={title} actions={count} id={id}>
+    <Section title={t(`tables.${query.table}`)} actions={count} id={id}>
       <PlainList>
         {rows.map((row) => (
           <li key={row.subject} className="sr-line">
@@ -32,18 +36,13 @@ function ShortList({ total, title, id, rows }: { title: string; rows: Row[]; tot
           </li>
         ))}
       </PlainList>
+      <Pager offset={offset} size={PAGE_ROWS} total={total} onTurn={setOffset} />
     </Section>
   );
 }
 
 /** The tables whose subjects a party creates itself. */
 const CREATED_TABLES = ["orders", "contracts", "invoices", "shipments"] as const;
-
-function CreatedSubjects({ table, party }: { table: (typeof CREATED_TABLES)[number]; party: string }) {
-  const { t } = useLocale();
-  const found = useCall({ call: "list", table, text: "", by: party, chip: "all", ...NEWEST_FIRST });
-  return <ShortList id={table} title={t(`tables.${table}`)} rows={[]} total={0} {...found.data} />;
-}
 
 /** Summary of the party's credit file, which exists only after its first trade. */
 function CreditSummary(props: { party: string }) {
@@ -91,17 +90,14 @@ function CreditSection({ party }: { party: string }) {
 }
 
 export function PartyActivity({ party }: { party: string }) {
-  const { t } = useLocale();
-  const listings = useCall({ call: "list", table: "listings", text: "", by: party, chip: "on-offer", ...NEWEST_FIRST });
-  // Searching by key finds certificates that the party issued and those that cover its goods.
-  const certificates = useCall({ call: "list", table: "certificates", text: party, chip: "all", ...NEWEST_FIRST });
   return (
     <>
       <Opinions about={`party:${party}:self`} />
-      <ShortList id="offered" title={t("tables.listings")} rows={[]} total={0} {...listings.data} />
-      <ShortList id="certificates" title={t("tables.certificates")} rows={[]} total={0} {...certificates.data} />
+      <ShortList id="offered" table="listings" by={party} chip="on-offer" />
+      {/* Searching by key finds certificates that the party issued and those that cover its goods. */}
+      <ShortList id="certificates" table="certificates" text={party} />
       {CREATED_TABLES.map((table) => (
-        <CreatedSubjects key={table} table={table} party={party} />
+        <ShortList key={table} id={table} table={table} by={party} />
       ))}
       <CreditSection party={party} />
     </>
