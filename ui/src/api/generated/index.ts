@@ -1805,7 +1805,11 @@ ticket: ServiceTicket, }
 /**
  * The subject of a lot or item, or an EPC URI or GS1 Digital Link.
  */
-id: string, }
+id: string, 
+/**
+ * The first of the 200 events of a reply, from 0 for the newest.
+ */
+offset?: number, }
 | { "call": "labels", 
 /**
  * Which, and how.
