@@ -67,12 +67,13 @@ impl<'a> PendingView<'a> {
     }
 
     /// The unconfirmed records of a subject, oldest first.
+    pub fn outbox_of(&self, subject: &Subject) -> Result<&[Record]> {
+        self.outbox.records_of(&self.workspace.node, subject)
+    }
+
+    /// Like [`Self::outbox_of`], with their bodies.
     pub fn unconfirmed(&self, subject: &Subject) -> Result<Vec<DecodedRecord>> {
-        timeline::pending_records(
-            self.workspace,
-            self.outbox.records_of(&self.workspace.node, subject)?,
-            subject,
-        )
+        timeline::pending_records(self.workspace, self.outbox_of(subject)?, subject)
     }
 
     fn pending_entries(&self) -> Result<&BTreeMap<Subject, Entry>> {
@@ -197,7 +198,7 @@ impl<'a> PendingView<'a> {
 
     /// The state of a subject with its pending records applied. The outbox is replayed only if it has any.
     pub fn signed_state(&self, subject: &Subject) -> Result<Option<Arc<State>>> {
-        if self.outbox.records_of(&self.workspace.node, subject)?.is_empty() {
+        if self.outbox_of(subject)?.is_empty() {
             return self.workspace.try_state(subject);
         }
         Ok(self.entry(subject)?.map(|entry| entry.state))

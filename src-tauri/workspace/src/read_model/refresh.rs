@@ -77,7 +77,7 @@ impl Collected {
         let code: String = workspace.systems.iter().map(|system| system.code_version()).collect();
         let zone = SEASONS.map(|day| DateTime::from_timestamp(day, 0).map(|day| *day.with_timezone(&Local).offset()));
         let scope = ModelScope {
-            context: &format!("{code} {us} {zone:?}"),
+            context: &format!("{code} {us} {zone:?} {:?}", workspace.node.rule_status().current),
             types: &derived_types(workspace),
             outbox,
             now: workspace.clock.now(),

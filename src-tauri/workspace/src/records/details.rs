@@ -6,6 +6,7 @@
 use super::compose::PrivateValues;
 use super::private::read_private_field;
 use crate::open_ledger::Workspace;
+use crate::query::pending::PendingView;
 use crate::reads::Lookups;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Record, Subject};
@@ -62,13 +63,15 @@ pub fn other_parties(workspace: &Workspace, about: &Subject) -> Result<Vec<Party
 /// Reads details, unconfirmed ones included. One reader serves many subjects.
 pub struct DetailsReader<'a> {
     workspace: &'a Workspace,
-    pub outbox: Vec<Record>,
+    pub(super) pending: PendingView<'a>,
 }
 
 impl<'a> DetailsReader<'a> {
     pub fn new(workspace: &'a Workspace) -> Result<Self> {
-        let outbox = workspace.node.outbox()?;
-        Ok(Self { workspace, outbox })
+        let pending = PendingView::new(workspace);
+        // Before the ledger, or a record that is confirmed in between would be in neither.
+        pending.outbox()?;
+        Ok(Self { workspace, pending })
     }
 
     /// Our newest details about a subject; `None` if there are none, or they were erased.
@@ -95,8 +98,7 @@ impl<'a> DetailsReader<'a> {
             notes_subject(&self.workspace.party(), about, T::IS_SHARED),
             &self.workspace.node,
         );
-        let mut records = self.outbox.clone();
-        records.retain(|record| record.subjects().contains(&notes));
+        let mut records = self.pending.outbox_of(&notes)?.to_vec();
         let count = node.entry(&notes)?.map_or(0, |entry| entry.count);
         for start in (0..count).step_by(PAGE_SIZE as usize) {
             records.extend(
@@ -111,11 +113,11 @@ impl<'a> DetailsReader<'a> {
 
     pub(super) fn newest_with(&self, notes: &Subject, name: &str) -> Result<Option<Record>> {
         let has_field = |record: &Record| record.commits().iter().any(|commitment| commitment.name == name);
-        let mut pending = self.outbox.iter().rev();
-        if let Some(record) = pending.find(|record| record.subjects().contains(notes) && has_field(record)) {
+        // Read in any case, so that a derivation depends on these notes.
+        let mut end = self.workspace.node.entry(notes)?.map_or(0, |entry| entry.count);
+        if let Some(record) = self.pending.outbox_of(notes)?.iter().rfind(|record| has_field(record)) {
             return Ok(Some(record.clone()));
         }
-        let mut end = self.workspace.node.entry(notes)?.map_or(0, |entry| entry.count);
         while end > 0 {
             end = end.saturating_sub(PAGE_SIZE.into());
             let page = self.workspace.node.history(notes, end, PAGE_SIZE)?;

@@ -111,7 +111,7 @@ pub fn note(workspace: &Workspace, records: &[Record]) -> Result<()> {
     }
     let (reader, signed) = (DetailsReader::new(workspace)?, workspace.clock.now());
     let mut newest = BTreeMap::new();
-    newest.extend(reader.outbox.iter().filter_map(with_target));
+    newest.extend(reader.pending.outbox()?.iter().filter_map(with_target));
     let mut edits = Vec::new();
     for (position, (target, record)) in new.into_iter().enumerate() {
         let base = match (newest.insert(target.clone(), record), &target.details) {

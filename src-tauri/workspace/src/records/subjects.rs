@@ -1,6 +1,7 @@
 //! Finds the subjects that a record is about, and the record that created a subject.
 
 use crate::open_ledger::Workspace;
+use crate::query::pending::PendingView;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject};
 use systems::{Access, Payload};
@@ -60,6 +61,5 @@ pub fn creating_record(workspace: &Workspace, subject: &Subject) -> Result<Optio
     if let Some(first) = workspace.node.history(subject, 0, 1)?.into_iter().next() {
         return Ok(Some(first.record));
     }
-    let mut waiting = workspace.node.outbox()?.into_iter();
-    Ok(waiting.find(|record| record.subjects().contains(subject)))
+    Ok(PendingView::new(workspace).outbox_of(subject)?.first().cloned())
 }
