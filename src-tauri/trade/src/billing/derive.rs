@@ -1,7 +1,7 @@
 //! Derives the list facts, money entries, relations and reminders of invoices and of the money side of orders.
 
 use super::entries::{self, DEPOSITS, Entry, EntryKind, RECEIVABLE, UNINVOICED};
-use super::query::book::{OrderBook, sides_of};
+use super::query::book::OrderBook;
 use super::query::invoice::{build_sheet, read_invoice};
 use super::query::known_accounts;
 use super::query::order::order_balance;
@@ -9,6 +9,7 @@ use super::roles::{
     INCOMPLETE_SALE, INVOICED_TO, ISSUED, OVERDUE_FROM, OVERDUE_UNREAD, PAID_BY, RECEIVED_FROM, SOLD_IN,
 };
 use super::types::{InvoiceSheet, OrderBalance, PaymentLine};
+use crate::sales::derive::sides;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
@@ -252,11 +253,7 @@ fn derive_invoice(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
-    let sides = match derivation.view() {
-        Ok(Some(View::Order(view))) => Some((view.seller.clone(), view.buyer.clone())),
-        _ => sides_of(derivation.pending, derivation.subject)?,
-    };
-    let Some((PartyRef::Party(seller), buyer)) = sides else {
+    let Some((PartyRef::Party(seller), buyer)) = sides(derivation)? else {
         return Ok(());
     };
     let buyer = names::subject_of(&buyer);

@@ -1,17 +1,15 @@
 //! Lists an order in the read model by its sides and products, with the facts of its list.
 
 use super::facts;
+use crate::billing::query::book::sides_of;
 use base::convert::parse_subject;
 use base::error::Result;
 use systems::shared::goods::PartyRef;
-use systems::{Payload, State};
 use workspace::query::list_types::TradeFacts;
 use workspace::query::names::subject_of;
 use workspace::query::view_types::View;
 use workspace::read_model::roles::{BOUGHT_FROM, SOLD_TO, TRADED_PRODUCT};
 use workspace::read_model::{Derivation, Role};
-use workspace::reads::is_unreadable;
-use workspace::records::subjects::{creating_record, parse_payload};
 
 /// The quotations and sales that we have written, under the empty target.
 pub(super) const OWN_SALE: Role = Role::new("own-sale", &["order"]);
@@ -50,28 +48,9 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<Option<String>> {
 }
 
 /// The seller and the buyer. If the state is damaged the first record tells, so that only their account is incomplete.
-fn sides(derivation: &Derivation<'_>) -> Result<Option<(PartyRef, PartyRef)>> {
-    let state = derivation
-        .found()
-        .map(|found| found.map(|found| found.entry.state.clone()));
-    let error = match state.or_else(|_| derivation.pending.try_state(derivation.subject)) {
-        Err(error) if is_unreadable(&error) => error,
-        state => {
-            return Ok(match state?.as_deref() {
-                Some(State::Order(order)) => Some((order.seller.clone(), order.buyer.clone())),
-                _ => None,
-            });
-        }
-    };
-    let Some(first) = creating_record(derivation.workspace, derivation.subject)? else {
-        return Err(error);
-    };
-    let author = PartyRef::Party(*first.party());
-    Ok(Some(match parse_payload(&first) {
-        Some(Payload::OrderEntered(entered)) => (entered.seller, entered.buyer),
-        Some(Payload::QuotationIssued(quotation)) => (author, quotation.buyer),
-        Some(Payload::Ordered(ordered)) => (PartyRef::Party(ordered.seller), author),
-        Some(Payload::Enquired(enquiry)) => (PartyRef::Party(enquiry.seller), author),
-        _ => return Err(error),
-    }))
+pub(crate) fn sides(derivation: &Derivation<'_>) -> Result<Option<(PartyRef, PartyRef)>> {
+    match derivation.view() {
+        Ok(Some(View::Order(view))) => Ok(Some((view.seller.clone(), view.buyer.clone()))),
+        _ => sides_of(derivation.pending, derivation.subject),
+    }
 }
