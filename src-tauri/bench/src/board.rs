@@ -58,7 +58,7 @@ fn subjects(app: &App, chip: &str, limit: usize) -> Result<Vec<Value>, UserError
 
 /// The median milliseconds of each filter. One that is meant to find rows and finds none is an error.
 fn measure_filters(app: &App, shipments: usize) -> Result<Map<String, Value>, UserError> {
-    let train = call(app, json!({ "call": "trains" }))?[0]["run"].take();
+    let train = call(app, json!({ "call": "train-page", "offset": 0, "limit": 1 }))?["trains"][0]["run"].take();
     let pasted: Vec<String> = (0..200).map(|n| fill::container(n * shipments / 200)).collect();
     let run = json!({ "conveyance": train["conveyance"], "run": train["day"] });
     let container = fill::container(shipments / 2);
@@ -126,7 +126,10 @@ fn measure(path: &Path, bench: &BenchArgs) -> Result<Value, UserError> {
     call(&app, json!({ "call": "unlock", "passphrase": PASSPHRASE }))?;
     app.workspace()?.node.wait_for_views();
     let catch_up_ms = timed(&app, json!({ "call": "home" }))?.1;
-    let (board, trains) = (page(json!({})), json!({ "call": "trains" }));
+    let (board, trains) = (
+        page(json!({})),
+        json!({ "call": "train-page", "offset": 0, "limit": 8 }),
+    );
     let (first, first_ms) = timed(&app, board.clone())?;
     let first_ms = first_ms + timed(&app, trains.clone())?.1;
     let shipments = first["chips"]["all"].as_u64().unwrap_or(0);

@@ -17,7 +17,7 @@ const FIRST_CODES: [&str; 8] = [
     "recall",
     "offer-",
     "dwell",
-    "contract-at-risk",
+    "deadline-at-risk",
     "run-likely-late",
     "likely-late",
 ];
