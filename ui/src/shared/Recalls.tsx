@@ -7,6 +7,9 @@ import { ProofLink } from "./controls";
 import { useLocale } from "./format";
 import { SubjectLink, type SubjectNames } from "./RecordBody";
 
+/** A banner links to this many goods, and counts all. */
+const NAMED_SOURCES = 100;
+
 /** Shows the active recalls of a subject, both its own and those inherited from its inputs. */
 export function RecallBanners(props: {
   own: RecallView[];
@@ -42,12 +45,13 @@ export function RecallBanners(props: {
         {/* Of a withheld recall only the day is known. */}
         {recall.since && `${t("records.recalled-since", { time: (recall.record ? f.zoned : f.date)(recall.since) })} `}
         {sources.size > 0 && `${t("records.recall-of")} `}
-        {[...sources].map((subject, at) => (
+        {[...sources].slice(0, NAMED_SOURCES).map((subject, at) => (
           <Fragment key={subject}>
             {at > 0 && "· "}
             <SubjectLink id={subject} names={props.names} />{" "}
           </Fragment>
         ))}
+        {sources.size > NAMED_SOURCES && `… (${f.number(sources.size)}) `}
         {recall.record && <ProofLink record={recall.record} />}
       </Paragraph>
     </Banner>

@@ -100,7 +100,7 @@ impl Tables<'_> {
         shipments::runs(self.0, now, offset, limit)
     }
 
-    /// The recalled lots and items of a product, at most 100.
+    /// The recalled lots and items of a product.
     ///
     /// # Errors
     /// Storage.

@@ -154,11 +154,7 @@ pub fn recalled_items(views: &Connection, product: &Subject, lot: &Subject) -> R
     Ok(found.iter().filter_map(|item| item.parse().ok()).collect())
 }
 
-/// The first hundred of a product's recalled lots and individually recalled items.
+/// A product's recalled lots and individually recalled items.
 pub fn recalled_goods(views: &Connection, product: &Subject) -> Result<Vec<Subject>> {
-    query_subjects(
-        views,
-        "SELECT goods FROM recalled WHERE product = ?1 LIMIT 100",
-        product,
-    )
+    query_subjects(views, "SELECT goods FROM recalled WHERE product = ?1", product)
 }
