@@ -170,4 +170,8 @@ fn home_shows_recalls_certificates_and_alarms_of_old_goods() {
         expected.map(|(home, start, _)| (start, home.iter().filter(|entry| entry.starts_with(start)).count())),
         expected.map(|(_, start, count)| (start, count))
     );
+    let page = trade.open(&trade.seller, &own(trade, "product", "T-1"));
+    let recalls = page["inherited_recalls"].as_array().unwrap();
+    let is_shown = |lot: &&String| recalls.iter().any(|recall| recall[0] == **lot);
+    assert_eq!(named.iter().filter(is_shown).count(), CROWD);
 }

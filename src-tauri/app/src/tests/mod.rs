@@ -8,6 +8,7 @@ mod bindings;
 mod calls;
 mod concurrent_edits;
 mod corrections;
+mod crowded;
 #[path = "../../../customs/tests/mod.rs"]
 mod customs;
 mod details;
