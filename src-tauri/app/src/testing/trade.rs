@@ -15,7 +15,7 @@ pub(crate) struct TradeFixture {
     pub(crate) app: App,
     pub(crate) seller: Value,
     pub(crate) buyer: Value,
-    _folder: TestFolder,
+    folder: TestFolder,
 }
 
 impl TradeFixture {
@@ -28,7 +28,15 @@ impl TradeFixture {
             seller: party(0),
             buyer: party(3),
             app,
-            _folder: folder,
+            folder,
+        }
+    }
+
+    pub(crate) fn restart(self) -> Self {
+        drop(self.app);
+        Self {
+            app: self.folder.open(),
+            ..self
         }
     }
 

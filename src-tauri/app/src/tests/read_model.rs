@@ -299,3 +299,70 @@ mod network {
         }
     }
 }
+
+mod crowded {
+    use super::*;
+    use crate::testing::trade::TradeFixture;
+    use crate::testing::{call_ok, follow_tour, follow_tour_with_review};
+    use crate::tests::crowded::business::Business;
+
+    #[test]
+    fn a_grown_model_equals_a_rebuilt_one_after_each_step_of_the_tour() {
+        let trade = TradeFixture::new();
+        let mut taken = Vec::new();
+        // Switching firms rebuilds the model, so it is made current between the switch and the signature.
+        while let Some(step) = follow_tour_with_review(&trade.app, 1, |_, _| drop(model_rows(&trade.app))).pop() {
+            assert_equals_rebuilt(&trade.app);
+            taken.push(step);
+        }
+        assert_eq!(taken.last().unwrap(), "thread.revoke");
+    }
+
+    #[test]
+    fn a_grown_model_equals_a_rebuilt_one_for_each_firm_as_time_passes() {
+        let mut trade = TradeFixture::new();
+        while follow_tour(&trade.app, 1)[0] != "thread.drawn" {}
+        Business::plant(&trade);
+        let times = [1, 8, 31, 100, 400].map(|days| trade.days_from_now(days));
+        for firm in call_ok(&trade.app, json!({ "call": "session" }))["shoes"]
+            .as_array()
+            .unwrap()
+        {
+            // Only a restart sets the sample's clock back.
+            trade = trade.restart();
+            assert!(trade.days_from_now(0) < times[0]);
+            call_ok(&trade.app, json!({ "call": "step-into", "party": firm["party"] }));
+            let before = model_rows(&trade.app);
+            for time in &times {
+                trade.app.workspace().unwrap().set_clock(time.parse().unwrap());
+                assert_equals_rebuilt(&trade.app);
+            }
+            assert_ne!(model_rows(&trade.app), before);
+        }
+    }
+
+    #[test]
+    fn home_says_that_it_is_indexing_and_then_gives_the_tasks() {
+        let folder = TestFolder::new();
+        let mut office = Office::new(Machine::new(app_with_firm(&folder), folder), 0);
+        office.order().unwrap();
+        for batch in 0..3 {
+            let payloads = Vec::from_iter((0..670).map(|index| product_payload(&format!("P{batch}-{index}"))));
+            office
+                .attempt(json!({ "call": "review", "payloads": payloads }))
+                .unwrap();
+        }
+        let (firm, home) = (&office.firm, json!({ "call": "home", "limit": 5 }));
+        firm.app().workspace().unwrap().node.read_model().discard().unwrap();
+        let first = firm.call(home.clone());
+        assert_eq!(
+            json!([first["now"][0]["code"], first["waiting"]]),
+            json!(["indexing", []])
+        );
+        let total = first["now"][0]["values"]["total"].as_str().unwrap();
+        assert!(total.parse::<u32>().unwrap() > 2_010, "{total}");
+        let later = firm.wait_until(&home, "the tasks", |home| home["now"][0]["code"] != "indexing");
+        assert_eq!(later["waiting"][0]["code"], "deposit-awaited");
+        assert_equals_rebuilt(firm.app());
+    }
+}
