@@ -2,8 +2,7 @@
 
 use super::{count, entries};
 use crate::testing::network::{Machine, TestNetwork};
-use crate::testing::product_payload;
-use crate::testing::trade::{pieces, place};
+use crate::testing::trade::place;
 use ledger::{Party, SecretKey};
 use serde_json::{Value, json};
 use systems::projection::DisclosedGoods;
@@ -74,61 +73,29 @@ fn all_messages_and_decisions_are_on_home() {
     }
 }
 
-/// Ships lots that are made of one material, and recalls that.
-fn ship_and_recall(seller: &Machine, buyer: &Machine, numbers: &[String]) {
-    let at = json!({ "time": seller.app().workspace().unwrap().clock.now(), "zone": "+08:00" });
-    let event = |kind: &str, mut body: Value| {
-        (body["place"], body["at"]) = (place("Ningbo", "CNNBO"), at.clone());
-        record(kind, body)
-    };
-    let (product, material) = (seller.subject("product", "P"), seller.subject("lot", "WIRE"));
-    let made = json!({ "number": "WIRE", "product": product, "quantity": pieces(1_000), "origin": "CN" });
-    let mut payloads = vec![product_payload("P"), event("supply-chain.lot-made.1", made)];
-    for lots in numbers.chunks(16) {
-        let output = |number| json!({ "number": number, "product": product, "quantity": pieces(1) });
-        let step = json!({ "inputs": [{ "lot": material, "quantity": pieces(16) }], "outputs": Vec::from_iter(lots.iter().map(output)) });
-        let package = |number: &String| {
-            json!({ "mark": number, "kind": "CT",
-            "contents": [{ "subject": seller.subject("lot", number), "quantity": pieces(1) }] })
-        };
-        let packed = json!({ "shipment": seller.subject("shipment", &lots[0]), "packages": Vec::from_iter(lots.iter().map(package)) });
-        payloads.extend([
-            event("supply-chain.processed.1", step),
-            plan(&lots[0], seller, buyer),
-            event("logistics.packed.1", packed),
-        ]);
-    }
-    sign_all(seller, &payloads);
-    let recall = json!({ "about": [material], "hazard": "serious", "reason": { "en": "Lead" }, "instruction": { "en": "Return" } });
-    sign_all(seller, &[record("supply-chain.recalled.1", recall)]);
-}
-
+/// The disclosures are stored directly, under the firm's own numbers: shipping and fetching them takes half a minute.
 #[test]
 fn all_hidden_and_unknown_recalls_are_on_home() {
-    let mut network = TestNetwork::new(1);
-    let (mut buyer, home) = (network.join("Rhine Home", "DE", "buyer"), json!({ "call": "home" }));
-    let seller = &mut network.validators[0];
-    let numbers = Vec::from_iter((0..WITHHELD_LOTS).map(|index| format!("L{index:03}")));
-    buyer.stop();
-    ship_and_recall(seller, &buyer, &numbers);
-    buyer.start();
-    buyer.wait_until(&home, "every lot", |home| count(home, "recall-hidden") == WITHHELD_LOTS);
-
-    // As if the disclosures had come before the recall and could not be renewed.
-    seller.stop();
-    buyer.stop();
-    buyer.start();
-    let node = &buyer.app().workspace().unwrap().node;
-    let outdated = numbers.iter().map(|number| DisclosedGoods {
-        current: false,
-        notices: Vec::new(),
-        ..node
-            .disclosed_goods(&seller.subject("lot", number).parse().unwrap())
-            .unwrap()
-            .unwrap()
-    });
-    node.set_disclosed(&Vec::from_iter(outdated), &[]).unwrap();
-    let home = buyer.call(home);
+    let network = TestNetwork::new(1);
+    let firm = network.join("Rhine Home", "DE", "buyer");
+    let workspace = firm.app().workspace().unwrap();
+    let home_with = |lots: &[DisclosedGoods]| {
+        workspace.node.set_disclosed(lots, &[]).unwrap();
+        firm.call(json!({ "call": "home" }))
+    };
+    let lot = |index| DisclosedGoods::unknown(&firm.subject("lot", &format!("L{index}")).parse().unwrap());
+    let mut lots = Vec::from_iter((0..WITHHELD_LOTS).map(lot));
+    let home = home_with(&lots);
     let unknown = entries(&home).find(|entry| entry["code"] == "recall-unknown").unwrap();
     assert_eq!(unknown["values"]["count"], WITHHELD_LOTS.to_string());
+
+    for lot in &mut lots {
+        let notice = json!({ "kind": "recall", "hidden": true, "affects": [lot.subject], "names": [], "since": workspace.clock.now() });
+        lot.notices.push(serde_json::from_value(notice).unwrap());
+    }
+    let home = home_with(&lots);
+    assert_eq!(
+        ["recall-hidden", "recall-unknown"].map(|code| count(&home, code)),
+        [WITHHELD_LOTS, 0]
+    );
 }
