@@ -12,9 +12,9 @@ use workspace::read_model::tasks;
 
 /// The starts of the codes that head a column, the most urgent first. Other tasks follow, and then all else.
 const FIRST_CODES: [&str; 8] = [
-    "indexing",
-    "sanctions-",
+    "recall-open",
     "recall",
+    "sanctions-",
     "offer-",
     "dwell",
     "deadline-at-risk",
