@@ -1,7 +1,7 @@
 //! Derives the marketplace's subjects. Its own tasks are expiring certificates, claims that their evidence no longer
 //! supports, and deliveries that earlier invoices do not cover.
 
-use super::unbilled::has_unbilled_shipment;
+use super::unbilled::has_unbilled_goods;
 use crate::{buyers, sales};
 use base::error::Result;
 use ledger::Subject;
@@ -53,7 +53,7 @@ fn order(derivation: &Derivation<'_>) -> Result<()> {
     {
         derivation.relate(RECEIVED_PRODUCT, &line.product);
     }
-    if view.seller == us && has_unbilled_shipment(derivation.pending, derivation.subject, view)? {
+    if view.seller == us && has_unbilled_goods(derivation, view)? {
         let buyer = display_name(derivation.workspace, &view.buyer)?;
         let mut entry = entry_with_party("answer-owed", derivation.row, None, buyer);
         entry

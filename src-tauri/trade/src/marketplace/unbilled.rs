@@ -3,12 +3,11 @@
 use crate::billing::query::book::OrderBook;
 use crate::packing::query::shipped_of;
 use base::error::Result;
-use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::marketplace::view::{OrderLineView, OrderShipmentView};
 use systems::shared::goods::{PartyRef, Quantity};
 use systems::view::OrderView;
-use workspace::query::pending::PendingView;
+use workspace::read_model::Derivation;
 
 pub(super) fn millionths(quantity: &Quantity) -> i64 {
     quantity.millionths().unwrap_or_default()
@@ -24,26 +23,32 @@ const fn is_delivered_uncounted(view: &OrderView, shipment: &OrderShipmentView) 
     matches!(view.buyer, PartyRef::Partner(_)) && shipment.arrived.is_some() && !shipment.counted
 }
 
-/// Whether the buyer has goods and there is no invoice at all.
-pub(super) fn lacks_first_invoice(view: &OrderView) -> bool {
-    let has_goods = view.lines.iter().any(|line| retained(line) > 0)
+fn has_goods(view: &OrderView) -> bool {
+    view.lines.iter().any(|line| retained(line) > 0)
         || view
             .shipments
             .iter()
-            .any(|shipment| is_delivered_uncounted(view, shipment));
-    has_goods && view.invoices.is_empty() && matches!(view.seller, PartyRef::Party(_))
+            .any(|shipment| is_delivered_uncounted(view, shipment))
 }
 
-/// Whether the invoices of an order leave out a delivered shipment. One that states no lines may cover anything.
-pub(super) fn has_unbilled_shipment(pending: &PendingView<'_>, order: &Subject, view: &OrderView) -> Result<bool> {
-    if view.invoices.is_empty() || view.shipments.len() < 2 {
+/// Whether the buyer has goods and there is no invoice at all.
+pub(super) fn lacks_first_invoice(view: &OrderView) -> bool {
+    has_goods(view) && view.invoices.is_empty() && matches!(view.seller, PartyRef::Party(_))
+}
+
+/// Whether the invoices of an order leave out delivered goods. One that states no lines may cover anything.
+pub(super) fn has_unbilled_goods(derivation: &Derivation<'_>, view: &OrderView) -> Result<bool> {
+    let Some(found) = derivation
+        .found()?
+        .filter(|_| !view.invoices.is_empty() && has_goods(view))
+    else {
         return Ok(false);
-    }
-    let book = OrderBook::read(pending, order)?;
+    };
+    let pending = derivation.pending;
+    let book = OrderBook::build(pending, derivation.subject, view.clone(), &found.records)?;
     let (mut named, mut quantities) = (BTreeSet::new(), BTreeMap::<&str, i64>::new());
     for sheet in &book.invoices {
         let Some(billed) = &sheet.billed else { return Ok(false) };
-        // Also of a cancelled invoice: the seller may have waived it.
         named.insert(billed.shipment.as_deref());
         for line in billed.lines.iter().filter(|_| !sheet.cancelled) {
             let sum = quantities.entry(&line.product).or_default();
@@ -60,9 +65,15 @@ pub(super) fn has_unbilled_shipment(pending: &PendingView<'_>, order: &Subject, 
         .lines
         .iter()
         .all(|line| invoiced(line) >= millionths(&line.ordered))
-        || !view.shipments.iter().any(is_left_out)
     {
         return Ok(false);
+    }
+    // The seller may have meant to waive what it cancelled or left off an invoice, so that reminder ends.
+    if !view.shipments.iter().any(is_left_out) && derivation.is_dormant() {
+        return Ok(false);
+    }
+    if book.invoices.iter().all(|sheet| sheet.cancelled) {
+        return Ok(true);
     }
     let mut delivered: Vec<i64> = view.lines.iter().map(retained).collect();
     let parts = view

@@ -98,3 +98,38 @@ fn shared_goods_count_once_and_an_undone_arrival_reopens_the_order() {
     assert_progress(&factory, &[], 0);
     assert_eq!(list_table(factory.firm.app(), "orders", "late")["total"], 2);
 }
+
+fn delivered_order() -> (Factory, String) {
+    let factory = Factory::solo(1);
+    let order = sell(&factory, "A", 10);
+    deliver(&factory, 0, &[&order]);
+    (factory, order)
+}
+
+#[test]
+fn a_delivered_order_is_no_fault_of_the_tables() {
+    let (factory, _) = delivered_order();
+    assert_progress(&factory, &["A"], 1);
+    assert_eq!(factory.firm.call(json!({ "call": "fsck" }))["faults"], json!([]));
+}
+
+#[test]
+fn a_part_invoice_keeps_the_reminder() {
+    let (factory, order) = delivered_order();
+    let lines = json!([{ "product": factory.firm.subject("product", "P-0"), "quantity": pieces(1) }]);
+    sign_reviewed(&factory, "billing-review", &json!({ "about": order, "lines": lines }));
+    assert_progress(&factory, &["A"], 1);
+    sign_reviewed(&factory, "billing-review", &json!({ "about": order }));
+    assert_progress(&factory, &["A"], 0);
+}
+
+#[test]
+fn a_cancelled_invoice_brings_the_reminder_back_for_half_a_year() {
+    let (mut factory, order) = delivered_order();
+    sign_reviewed(&factory, "billing-review", &json!({ "about": order, "number": "I" }));
+    let credit = json!({ "about": factory.firm.subject("invoice", "I"), "reason": "Wrong address" });
+    sign_reviewed(&factory, "billing-review", &credit);
+    assert_progress(&factory, &["A"], 1);
+    factory.firm.start_on_day(190);
+    assert_progress(&factory, &["A"], 0);
+}
