@@ -747,3 +747,21 @@ fn buyer_in_an_alliance_sees_its_balance_and_is_warned_of_other_accounts() {
     let unsigned = json!(["6222000011112222", "unsigned", NEW_IBAN]);
     await_bank(&seller.subject("invoice", "R2"), unsigned);
 }
+
+#[test]
+fn an_awaited_deposit_has_an_age_and_a_cancelled_order_asks_for_its_refund() {
+    let (firm, _, order) = factory();
+    let since = firm.call(json!({ "call": "home" }))["waiting"][0]["time"].take();
+    assert_eq!(since, json!(days::end_of(days::day_of(in_days(&firm, 0))).unwrap()));
+    sign(&firm, pay(json!({ "about": order, "amount": 20_000 })));
+    let offer = firm.sign(
+        "marketplace.change-offered.1",
+        json!({ "order": order, "change": { "cancel": {} } }),
+        json!({}),
+    );
+    let answer = json!({ "order": order, "offer": offer, "agreed": { "cancel": {} } });
+    firm.sign("marketplace.change-answered.1", answer, json!({}));
+    assert_eq!(home_amounts(&firm, "now", "deposit-held"), ["USD 200.00"]);
+    sign(&firm, pay(json!({ "about": order, "amount": -20_000 })));
+    assert_eq!(home_amounts(&firm, "now", "deposit-held"), [""; 0]);
+}

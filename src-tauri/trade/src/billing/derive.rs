@@ -10,6 +10,7 @@ use super::roles::{
 };
 use super::types::{InvoiceSheet, OrderBalance, PaymentLine};
 use crate::sales::derive::sides;
+use crate::sales::facts;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, NaiveDate};
@@ -197,12 +198,26 @@ impl Sale<'_> {
         if view.stage == OrderStage::Agreed {
             let left = EntryKind::Order.summary(Some((balance.total - balance.invoiced).max(0)));
             self.post(UNINVOICED, &balance.currency, None, &[left]);
-            self.remind_of_deposit(&book, &balance);
+            self.remind_of_deposit(&book, &balance)?;
+        }
+        let held = balance.deposit_received - balance.deposit_used;
+        // It may be forfeited, so the reminder ends.
+        if view.stage == OrderStage::Cancelled
+            && held > 0
+            && balance.is_incomplete.is_none()
+            && !derivation.is_dormant()
+        {
+            let entry = self.reminder(
+                "deposit-held",
+                Some(derivation.row.at.clone()),
+                &money(held, &balance.currency),
+            );
+            derivation.add_task(HomeColumn::Now, entry);
         }
         Ok(balance.is_incomplete.is_none())
     }
 
-    fn remind_of_deposit(&self, book: &OrderBook, balance: &OrderBalance) {
+    fn remind_of_deposit(&self, book: &OrderBook, balance: &OrderBalance) -> Result<()> {
         let is_unpaid = book
             .invoices
             .iter()
@@ -210,14 +225,21 @@ impl Sale<'_> {
         if !matches!(self.derivation.row.status.as_str(), "agreed" | "delivered")
             || !(is_unpaid || book.invoices.is_empty())
         {
-            return;
+            return Ok(());
         }
         if balance.is_incomplete.is_some() {
             self.derivation.mark_unreadable();
         } else if balance.deposit_open > 0 {
-            let entry = self.reminder("deposit-awaited", None, &money(balance.deposit_open, &balance.currency));
+            let ordered = facts::read(self.derivation.pending, &book.subject, self.derivation.row)?.date;
+            let since = ordered.and_then(|day| day.parse().ok()).map(days::end_of).transpose()?;
+            let entry = self.reminder(
+                "deposit-awaited",
+                since.map(|time| time.to_string()),
+                &money(balance.deposit_open, &balance.currency),
+            );
             self.derivation.add_task(HomeColumn::Waiting, entry);
         }
+        Ok(())
     }
 }
 

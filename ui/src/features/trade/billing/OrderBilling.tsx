@@ -81,7 +81,7 @@ export function OrderBilling({ view }: { view: OrderView }) {
             [t("billing.deposit-received"), money(order && order.deposit_received + order.deposit_late)],
             [t("billing.deposit-open"), money(order?.deposit_open)],
             [t("billing.invoiced"), money(order?.invoiced)],
-            [t("billing.uninvoiced"), money(order && Math.max(order.total - order.invoiced, 0))],
+            [t("billing.uninvoiced"), isLive && money(order && Math.max(order.total - order.invoiced, 0))],
           ]}
         />
         {order && order.deposits.length > 0 && (
