@@ -326,3 +326,29 @@ fn unsplit_input_is_shown_as_shared() {
     assert_eq!(edge("C-1", "outputs"), (pieces(10), Value::Null));
     assert_eq!(edge("L-1", "shipments"), (pieces(5), Value::Null));
 }
+
+#[test]
+fn names_are_sorted_and_found_whatever_their_case_and_umlauts() {
+    let folder = TestFolder::new();
+    let firm = crate::testing::network::Machine::new(crate::testing::app_with_firm(&folder), folder);
+    for (number, name) in [("3", "Zwölfer"), ("2", "beta"), ("1", "Ärger")] {
+        let body = json!({ "number": number, "name": { "de": name }, "unit": "H87" });
+        firm.sign("supply-chain.product-defined.1", body, json!({}));
+    }
+    let numbers = |text: &str| -> String {
+        let page = firm.call(
+            json!({ "call": "list", "table": "products", "text": text, "chip": "all", "sort": "name",
+            "descending": false, "offset": 0, "limit": 9 }),
+        );
+        page["rows"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|row| row["number"].as_str().unwrap())
+            .collect()
+    };
+    assert_eq!(
+        ["", "zwolfer", "Zwoelfer", "ärger"].map(numbers),
+        ["123", "3", "3", "1"]
+    );
+}

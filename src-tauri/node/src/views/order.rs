@@ -5,6 +5,7 @@ use super::Views;
 use super::documents::{DocumentFilter, ROW_ID, day_number};
 use super::id_set::{FEW_ROWS, IdSet};
 use super::query::RowQuery;
+use super::terms::UMLAUTS;
 use crate::calendar::day_of;
 use crate::error::Result;
 use crate::store::Sql;
@@ -39,6 +40,15 @@ fn literal(text: &str) -> String {
 /// Amounts are grouped by currency. Adding 10^18 makes negative ones sort as text.
 fn money_key(amount: &str) -> String {
     format!("iif({amount} IS NULL, NULL, currency || printf('%019d', {amount} + 1000000000000000000))")
+}
+
+/// Names sort whatever their case, and umlauts with their plain letters.
+fn name_key(name: &str) -> String {
+    UMLAUTS
+        .iter()
+        .fold(format!("lower({name})"), |key, ([small, capital], [plain, _])| {
+            format!("replace(replace({key}, '{small}', '{plain}'), '{capital}', '{plain}')")
+        })
 }
 
 impl RowQuery {
@@ -104,6 +114,13 @@ impl RowQuery {
                 let mut shipped = run("rows", " AND shipment <> ''", "shipment, place");
                 shipped.computed = Some(SHIPMENT_PLACE.to_owned());
                 vec![shipped, run("rows", " AND shipment = ''", "place")]
+            }
+            None if matches!(
+                &*self.sort,
+                "name" | "owner" | "other" | "place" | "carrier" | "consignor" | "consignee"
+            ) =>
+            {
+                vec![run("rows", "", &name_key(&self.row_key()))]
             }
             None => vec![run("rows", "", &self.row_key())],
         }

@@ -11,6 +11,28 @@ pub fn join_languages(name: &LocalText) -> String {
     name.texts().collect::<Vec<_>>().join(" ")
 }
 
+/// German letters in both cases, with their plain and their transcribed spelling.
+pub const UMLAUTS: [([char; 2], [&str; 2]); 4] = [
+    (['ä', 'Ä'], ["a", "ae"]),
+    (['ö', 'Ö'], ["o", "oe"]),
+    (['ü', 'Ü'], ["u", "ue"]),
+    (['ß', 'ẞ'], ["ss", "ss"]),
+];
+
+/// The words with umlauts as they are typed on a keyboard that has none, each after a space.
+fn without_umlauts(text: &str) -> String {
+    let has_umlaut = |word: &&str| !word.is_ascii() && UMLAUTS.iter().any(|(letters, _)| word.contains(letters));
+    let spell = |word: &str, form: usize| {
+        UMLAUTS.iter().fold(format!(" {word}"), |word, (letters, forms)| {
+            word.replace(letters, forms[form])
+        })
+    };
+    text.split(' ')
+        .filter(has_umlaut)
+        .flat_map(|word| [spell(word, 0), spell(word, 1)])
+        .collect()
+}
+
 /// An HS code in both stored and printed form: `630221 6302.21`.
 fn hs_code_forms(digits: &str) -> String {
     let mut printed = String::with_capacity(digits.len() * 3 / 2);
@@ -61,5 +83,6 @@ pub fn search_text(
             words.push(word);
         }
     }
-    short::indexed_text(&words.join(" "))
+    let text = words.join(" ");
+    short::indexed_text(&format!("{text}{}", without_umlauts(&text)))
 }
