@@ -21,7 +21,7 @@ export interface ListScope {
   only?: RowFilter;
   /** The initial sort column. The default is most recently changed first. */
   sort?: string;
-  /** Whether a text filter looks in all rows, unless the user has chosen a chip. Pasted numbers always do. */
+  /** Whether a text or period looks in all rows, unless the user has chosen a chip. Pasted numbers always do. */
   searchesAll?: boolean;
 }
 
@@ -62,7 +62,7 @@ export function useListChoices(scope: ListScope) {
     getInitialValueInEffect: false,
   });
   const url = readUrl(route.query);
-  const isSearch = numbers.length > 0 || (scope.searchesAll && debouncedText.trim() !== "");
+  const isSearch = numbers.length > 0 || (scope.searchesAll && (debouncedText.trim() !== "" || url.period));
   const defaultChip = isSearch ? "all" : (scope.chips[0] ?? "all");
   const { conveyance, run, party } = url;
   const filter: ListFilter = { conveyance, run, party, numbers: numbers.length > 0 ? numbers : undefined };
