@@ -8,7 +8,7 @@ import { useLocale } from "../../../shared/format";
 import { Pager } from "../../../shared/Pager";
 import { EntryItem } from "./Entry";
 
-const PAGE_ENTRIES = 50;
+export const PAGE_ENTRIES = 50;
 /** More cases than this are chosen by their risk, on the worklist. */
 const MAX_LISTED_CASES = 3;
 

@@ -70,7 +70,8 @@ export function useEntryText(): (entry: HomeEntry) => string {
     const what = kind ? t([`kinds.${kind}`, `actions.${kind}`], kind) : "";
     const values = f.values(entry);
     const name = entry.row ? f.local(entry.row.name) || entry.row.number : (values.name ?? "");
-    const code = isQuotation(entry) ? "quotation-received" : entry.code;
+    const hasArrived = entry.code === "late" && entry.row?.transport?.at_destination;
+    const code = (isQuotation(entry) && "quotation-received") || (hasArrived && "undelivered") || entry.code;
     return t([`home.entries.${code}`, "home.entries.other"], {
       number: entry.row?.number ?? "",
       ...values,

@@ -12,9 +12,10 @@ import { LoadingSkeleton, QueryStatus } from "../../../shared/CallStatus";
 import { openTourStep } from "../../../shared/form/open";
 import { useLocale } from "../../../shared/format";
 import { ImportButton } from "../../../shared/ImportButton";
+import { replaceRoute, useRoute } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
 import { BoardCounts } from "./Board";
-import { EntryColumn } from "./Columns";
+import { EntryColumn, PAGE_ENTRIES } from "./Columns";
 import { useEntryText } from "./Entry";
 import { ExposedFolderNotice } from "./ExposedFolder";
 import { BackupNotice, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
@@ -59,11 +60,14 @@ function TourCard({ entry }: { entry: HomeEntry }) {
 export function HomePage() {
   const { t, f } = useLocale();
   const session = useSession();
-  const [expanded, setExpanded] = useState<GroupPage>();
+  // In the URL, so that going back from an entry returns to its page.
+  const { query } = useRoute();
+  const key = query.get("group");
+  const expanded = key ? { key, offset: Number(query.get("offset")) || 0, limit: PAGE_ENTRIES } : undefined;
   const [isPaged, setPaged] = useState(false);
   const expand = (page: GroupPage | undefined) => {
     setPaged(true);
-    setExpanded(page);
+    replaceRoute([], { group: page?.key, offset: page && String(page.offset) });
   };
   const home = useCall({ call: "home", limit: FIRST_ENTRIES, expanded }, { keepPrevious: true });
   const backlog = home.data?.now.find((entry) => entry.code === "indexing")?.values.total;

@@ -95,6 +95,7 @@ it("counts a whole group and reaches its last entry", async () => {
   expect(screen.getByTestId("home-watch")).toHaveTextContent(/^Watch 52/);
   await userEvent.click(await screen.findByText("2", { selector: "button" }));
   await screen.findByText("51–52 of 52");
+  expect(window.location.hash).toBe("#/?group=watch+late&offset=50");
   expect(screen.getAllByTestId("home-late")[1]).toHaveTextContent(lotRow(51).number);
 });
 
