@@ -4,7 +4,7 @@ import { renderHook } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { i18next } from "../app/i18n";
 import { setSimulatedTime } from "./clock";
-import { useFormats } from "./format";
+import { daysFromToday, useFormats } from "./format";
 import { utcOffset } from "./zones";
 
 describe("places", () => {
@@ -62,4 +62,11 @@ describe("times", () => {
 it("knows the offset of Kazakhstan before and after its change", () => {
   const offsets = ["2024-02-29T17:59:00Z", "2024-02-29T18:00:00Z"].map((at) => utcOffset(new Date(at), "Asia/Almaty"));
   expect(offsets).toEqual(["+06:00", "+05:00"]);
+});
+
+it("counts calendar days, whatever the time of day", () => {
+  setSimulatedTime(new Date(2026, 11, 29, 1).toISOString());
+  const days = [new Date(2027, 0, 10, 23), new Date(2026, 11, 27, 23)].map((time) => daysFromToday(time.toISOString()));
+  setSimulatedTime(null);
+  expect(days).toEqual([12, -2]);
 });

@@ -136,13 +136,17 @@ export interface Formats {
   bytes(size: number): string;
 }
 
+/** Calendar days from today, as the lists count them; negative for the past. */
+export function daysFromToday(iso: string): number {
+  const midnight = (time: Date) => Date.UTC(time.getFullYear(), time.getMonth(), time.getDate());
+  const whole = asDateOnly(iso);
+  return ((whole ? Date.parse(whole.day) : midnight(new Date(iso))) - midnight(currentTime())) / 86_400_000;
+}
+
 function distanceFromNow(iso: string, relative: Intl.RelativeTimeFormat): string {
-  const [now, whole] = [currentTime(), asDateOnly(iso)];
-  const today = Date.UTC(now.getFullYear(), now.getMonth(), now.getDate());
-  if (whole) return relative.format((Date.parse(whole.day) - today) / 86_400_000, "day");
-  const seconds = (new Date(iso).getTime() - now.getTime()) / 1000;
+  const seconds = (new Date(iso).getTime() - currentTime().getTime()) / 1000;
+  if (asDateOnly(iso) || Math.abs(seconds) >= 86_400) return relative.format(daysFromToday(iso), "day");
   const steps: Array<[Intl.RelativeTimeFormatUnit, number]> = [
-    ["day", 86_400],
     ["hour", 3_600],
     ["minute", 60],
   ];

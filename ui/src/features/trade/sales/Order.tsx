@@ -5,8 +5,7 @@ import { Banner, DetailPage, DetailTop, Facts, PageHead, Section, StateRow } fro
 import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { ConversationSection } from "../../../shared/Conversation";
-import { currentTime } from "../../../shared/clock";
-import { idOf, nameOf, useLocale } from "../../../shared/format";
+import { daysFromToday, idOf, nameOf, useLocale } from "../../../shared/format";
 import { LocalTime } from "../../../shared/LocalTime";
 import { PartyLink } from "../../../shared/RecordBody";
 import { SanctionsHits } from "../../../shared/SanctionsHits";
@@ -23,7 +22,6 @@ import { pricesOf, quantityToNumber } from "./prefill";
 import { OrderStepper } from "./Steps";
 import { PricesHiddenBanner, UnconfirmedNotice, useFormatDelivery, useOrderTermsFacts } from "./Terms";
 
-const DAY_MS = 86_400_000;
 const QUOTATION_KINDS = ["marketplace.quoted.1", "marketplace.quotation-issued.1"];
 
 /** Describes the days left until the delivery date, or the days overdue. */
@@ -31,8 +29,8 @@ function useDeliveryCountdown(): (view: OrderView) => string | null {
   const { t } = useLocale();
   return (view) => {
     if (view.stage !== "agreed" || view.complete) return null;
-    const days = (Date.parse(view.by) - currentTime().getTime()) / DAY_MS;
-    const count = Math.floor(Math.abs(days));
+    const days = daysFromToday(view.by);
+    const count = Math.abs(days);
     if (count === 0) return null;
     return days < 0 ? t("orders.late-by", { count }) : t("orders.in-days", { count });
   };
