@@ -30,9 +30,15 @@ export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }
   const { t, f } = useLocale();
   const prices = pricesOf(detail, view);
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
+  // A buyer without a key counts nothing, so the arrival ends the transit.
+  const uncounted = (isDelivered: boolean, index: number) => {
+    const shipments = view.shipments.filter((sent) => ("partner" in view.buyer && !!sent.arrived) === isDelivered);
+    return quantityInTransit({ ...view, shipments }, index);
+  };
   const all: QuantityColumn[] = [
     { name: "ordered", quantity: (line) => line.ordered, always: true },
-    { name: "on-the-way", quantity: (_, index) => quantityInTransit(view, index) },
+    { name: "on-the-way", quantity: (_, index) => uncounted(false, index) },
+    { name: "delivered", quantity: (_, index) => uncounted(true, index) },
     { name: "received", quantity: (line) => line.received, always: view.stage === "agreed" },
     { name: "rejected", quantity: (line) => line.rejected },
     { name: "returned", quantity: (line) => line.returned },

@@ -77,6 +77,13 @@ describe("order page", () => {
     expect(lines.getByRole("row", { name: /Total/ })).toHaveTextContent("EUR 2,580.00");
   });
 
+  it("shows what has reached a buyer without a key as delivered", async () => {
+    const detail = M.orderDetail();
+    Object.assign(detail, { view: { ...detail.view, buyer: { partner: "partner:C-1" } } });
+    renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
+    expect(await screen.findByTestId("order-lines")).toHaveTextContent("OrderedDeliveredReceived");
+  });
+
   it("offers invoicing instead of shipping once all is packed", async () => {
     const lines = (M.orderDetail().view as OrderView).lines.slice(0, 1);
     const sold = { buyer: { party: M.SELLER }, seller: { party: ME }, invoices: [], lines };
