@@ -366,7 +366,11 @@ impl Desktop {
 
     /// Closes the window as a user does, so that the program exits by itself.
     pub async fn close(self) -> Result<()> {
-        Ok(self.page.clone().close().await?)
+        match self.page.clone().close().await {
+            // The driver may end with its window before it has answered.
+            Err(fantoccini::error::CmdError::FailedC(_)) => Ok(()),
+            closed => Ok(closed?),
+        }
     }
 
     /// Returns all visible text of the page.

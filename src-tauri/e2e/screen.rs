@@ -3,7 +3,6 @@
 use std::{
     fs,
     io::{self, BufRead, BufReader},
-    net::TcpListener,
     path::{Path, PathBuf},
     process::{Command, Stdio},
 };
@@ -21,6 +20,8 @@ impl Display {
         let mut server = ProcessGroup::start(
             Command::new("Xvfb")
                 .args(["-displayfd", "1", "-screen", "0", "1440x900x24", "-nolisten", "tcp"])
+                // Otherwise it restarts whenever its last client leaves, and drops one that is just connecting.
+                .arg("-noreset")
                 .stdout(Stdio::piped())
                 .stderr(Stdio::null()),
         )?;
@@ -62,7 +63,7 @@ impl Driver {
         let (config, downloads) = (home.join("config"), home.join("Downloads"));
         fs::create_dir_all(&config)?;
         fs::create_dir_all(&downloads)?;
-        let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
+        let port = test_support::ports::reserve_range(1);
         let disable_dmabuf = if renderer == Renderer::Production { "1" } else { "0" };
         let driver = ProcessGroup::start(
             Command::new("WebKitWebDriver")
