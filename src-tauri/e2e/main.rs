@@ -42,10 +42,12 @@ async fn csp_blocks_fetch_from_other_origin() -> TestResult {
     desktop.wait_for("first-run").await?;
     let answer = desktop
         .evaluate(
-            "const done = arguments[arguments.length - 1];
-             fetch('https://example.org/').then(() => done('fetched'), () => done('refused'));",
+            &"const done = arguments[arguments.length - 1];
+             document.addEventListener('securitypolicyviolation', (event) => done(event.effectiveDirective));
+             fetch('http://ADDRESS/').then(() => done('fetched'), () => {});"
+                .replace("ADDRESS", &test_support::ports::reserve_address().to_string()),
         )
         .await?;
-    assert_eq!(answer, "refused");
+    assert_eq!(answer, "connect-src");
     desktop.close().await
 }
