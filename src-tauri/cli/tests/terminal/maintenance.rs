@@ -543,7 +543,7 @@ fn reads_from_read_only_folder() {
 fn full_disk_is_not_reported_as_damage() {
     let folder = TempFolder::new("maintenance");
     let data = create_ledger(&folder);
-    let script = "mount -t tmpfs -o size=1m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
+    let script = "mount -t tmpfs -o size=4m sealroad \"$2\" && cp \"$1\"/* \"$2\" && (cat /dev/zero > \"$2/fill\" 2>/dev/null || true) && \"$3\" fsck --json --data \"$2\"";
     let output = run_in_mount_namespace(script, &data, &folder.path_of("point"));
     assert_fails_with(&output, &["disk is full"]);
 }
