@@ -26,10 +26,7 @@ interface QuantityColumn {
   always?: boolean;
 }
 
-export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }) {
-  const { t, f } = useLocale();
-  const prices = pricesOf(detail, view);
-  const isQuotation = view.stage === "enquired" || view.stage === "quoted";
+function quantityColumns(view: OrderView): QuantityColumn[] {
   // A buyer without a key counts nothing, so the arrival ends the transit.
   const uncounted = (isDelivered: boolean, index: number) => {
     const shipments = view.shipments.filter((sent) => ("partner" in view.buyer && !!sent.arrived) === isDelivered);
@@ -43,9 +40,16 @@ export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }
     { name: "rejected", quantity: (line) => line.rejected },
     { name: "returned", quantity: (line) => line.returned },
   ];
-  const columns = all.filter(
+  return all.filter(
     ({ always, quantity: quantityOf }) => always || view.lines.some((line, index) => quantityOf(line, index)?.value),
   );
+}
+
+export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }) {
+  const { t, f } = useLocale();
+  const prices = pricesOf(detail, view);
+  const isQuotation = view.stage === "enquired" || view.stage === "quoted";
+  const columns = quantityColumns(view);
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
   const terms = termsOf(detail, view);
   const unitPrice = (line: LineView, index: number) => {
