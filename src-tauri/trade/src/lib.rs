@@ -10,6 +10,7 @@ extern crate no_bindings as ts_rs;
 
 pub mod billing;
 pub mod buyers;
+pub mod consumers;
 pub mod contracts;
 pub mod marketplace;
 pub mod packing;

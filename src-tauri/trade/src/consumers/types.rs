@@ -1,0 +1,184 @@
+//! What is sealed with a consumer's order. These are stored forms: rename no member, and give a new one a default.
+//!
+//! Amounts are in minor units of the sale's currency, and days are `YYYY-MM-DD`.
+
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// A web shop: the details `shop` of the one partner that stands for all its customers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct Shop {
+    pub name: String,
+    /// Begins our numbers of its orders, and never changes.
+    pub code: String,
+    /// The platform that its exports' layouts name, such as `shopify`.
+    pub platform: String,
+    /// For exports that state none.
+    pub currency: Option<String>,
+    pub ioss: Option<String>,
+    pub carrier: Option<String>,
+    /// Where consumers reach the shop: mail or web address.
+    pub contact: Option<String>,
+    pub return_address: Option<String>,
+    /// Without it, 14.
+    pub withdrawal_days: Option<u32>,
+}
+
+/// The private field `consumer`: all that an order says about a person. What is unknown is empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct Consumer {
+    pub name: String,
+    pub company: String,
+    pub street: Vec<String>,
+    pub postcode: String,
+    pub town: String,
+    pub region: String,
+    pub email: String,
+    pub phone: String,
+    pub note: String,
+}
+
+/// The private field `sale`: what the shop has sold, without personal data.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct ShopSale {
+    /// The shop's number, as exported.
+    pub number: String,
+    /// The platform's key for confirmations, if it is not the number.
+    pub platform_id: Option<String>,
+    pub ordered_on: String,
+    /// Of the destination, ISO 3166-1 alpha-2.
+    pub country: String,
+    pub currency: String,
+    pub lines: Vec<ShopLine>,
+    pub amounts: ShopAmounts,
+    pub is_paid: bool,
+    pub is_cancelled: bool,
+    /// The shop had shipped it before we had a parcel, so it is no work.
+    pub is_shipped_elsewhere: bool,
+    /// All that the shop's newest export calls refunded.
+    pub refunded_in_shop: i64,
+    /// All refunds entered here. An export repeats them, so the greater of the two counts.
+    pub refunded_here: i64,
+    /// The marketplace's IOSS number, if the export has one.
+    pub ioss: Option<String>,
+    /// The address of the consumer's page: 128 random bits in hex.
+    pub page_token: String,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct ShopLine {
+    /// `None` for what is not shipped, such as a gift card.
+    #[ts(type = "string | null")]
+    pub product: Option<Subject>,
+    pub sku: String,
+    pub title: String,
+    /// The platform's keys of the line and of its listing, for confirmations.
+    pub line_id: Option<String>,
+    pub listing_id: Option<String>,
+    pub quantity: u32,
+    /// Of the whole line, after its share of all discounts and without VAT: its intrinsic value.
+    pub net: i64,
+    pub vat: i64,
+}
+
+/// `total` is the sum of `net`, `shipping`, `vat`, `duties` and `other`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct ShopAmounts {
+    /// The sum of the lines' `net`.
+    pub net: i64,
+    /// Already deducted.
+    pub discount: i64,
+    /// Without VAT.
+    pub shipping: i64,
+    /// On lines and shipping.
+    pub vat: i64,
+    pub duties: i64,
+    /// Tips, fees and whatever else the export's total holds.
+    pub other: i64,
+    pub total: i64,
+}
+
+/// The private field `parcel_numbers`. It leads to a person, and is erased with them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct ParcelNumbers {
+    pub carrier: Option<String>,
+    pub tracking: Option<String>,
+    pub last_mile_carrier: Option<String>,
+    pub last_mile_tracking: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelStatus {
+    Announced,
+    InTransit,
+    InCustoms,
+    WithLastMile,
+    OutForDelivery,
+    AtPickupPoint,
+    AttemptFailed,
+    Delivered,
+    Returning,
+    Returned,
+    Lost,
+}
+
+/// An entry of the private field `parcel_events`, which outlasts an erasure.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ParcelEvent {
+    #[ts(type = "string")]
+    pub at: Time,
+    pub status: ParcelStatus,
+    pub country: Option<String>,
+}
+
+/// Where an order stands; derived, never stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelStage {
+    Unpaid,
+    ToShip,
+    Shipped,
+    Delivered,
+    ShippedElsewhere,
+    /// Cancelled or wholly refunded, without a parcel.
+    Cancelled,
+}
+
+/// A consumer's order as it stands, unconfirmed records included.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct ConsumerOrder {
+    #[ts(type = "string")]
+    pub order: Subject,
+    /// The shop's partner.
+    #[ts(type = "string")]
+    pub shop: Subject,
+    pub sale: ShopSale,
+    /// `None` once erased.
+    pub consumer: Option<Consumer>,
+    pub numbers: ParcelNumbers,
+    /// Its packed shipment.
+    #[ts(type = "string | null")]
+    pub shipment: Option<Subject>,
+    #[ts(type = "string | null")]
+    pub shipped_at: Option<Time>,
+    pub stage: ParcelStage,
+}
+
+/// An order that an action on a selection has passed over.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct ParcelProblem {
+    #[ts(type = "string")]
+    pub order: Subject,
+    /// The shop's number.
+    pub number: String,
+    /// In the user's language.
+    pub reason: String,
+}
