@@ -5,7 +5,7 @@ use std::path::Path;
 use std::{fs, io};
 
 /// The crates whose code can affect a derived row.
-const CRATES: [&str; 13] = [
+const CRATES: [&str; 14] = [
     "systems",
     "node",
     "base",
@@ -18,6 +18,7 @@ const CRATES: [&str; 13] = [
     "customs",
     "finance",
     "recall",
+    "parcels",
     "app",
 ];
 

@@ -58,6 +58,7 @@ pub mod crate_edges {
         &["goods", "membership"],
         &["trade"],
         &["shipping", "customs", "finance", "recall"],
+        &["parcels"],
         &["import"],
         &["app"],
     ];

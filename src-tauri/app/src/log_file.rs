@@ -18,7 +18,7 @@ pub const LOG_FOLDER: &str = "logs";
 const LEVEL_VARIABLE: &str = "SEALROAD_LOG";
 /// There is one file a day.
 const MAX_FILES: usize = 14;
-const OWN_CRATES: [&str; 17] = [
+const OWN_CRATES: [&str; 18] = [
     "transport",
     "node",
     "base",
@@ -32,6 +32,7 @@ const OWN_CRATES: [&str; 17] = [
     "customs",
     "finance",
     "recall",
+    "parcels",
     "import",
     "app",
     "sealroad",

@@ -17,7 +17,7 @@ use crate::{
 /// Each business system and its folders in `ui/src/features`.
 const SYSTEMS: [(&str, &[&str]); 9] = [
     ("supply-chain", &["goods", "recall"]),
-    ("logistics", &["shipping", "trade/packing"]),
+    ("logistics", &["shipping", "trade/packing", "parcels"]),
     (
         "marketplace",
         &["trade/marketplace", "trade/buyers", "trade/sales", "trade/billing"],

@@ -28,6 +28,8 @@ mod membership;
 mod missing_private_fields;
 mod notes;
 mod offline;
+#[path = "../../../parcels/tests/mod.rs"]
+mod parcels;
 mod parties;
 mod parts;
 mod read_model;

@@ -1,0 +1,1 @@
+//! Returns, refunds, recalls to consumers and erasure.

@@ -1,0 +1,1 @@
+//! Shipping a selection, its tracking numbers and the confirmation for the shop.

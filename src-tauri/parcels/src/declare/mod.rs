@@ -1,0 +1,1 @@
+//! Customs declarations for a selection.

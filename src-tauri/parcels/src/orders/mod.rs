@@ -1,0 +1,1 @@
+//! The list of consumers' orders, their editing and the shops' settings.

@@ -1,0 +1,1 @@
+//! The consumer's page and its return requests.

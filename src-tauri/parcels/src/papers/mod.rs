@@ -1,0 +1,1 @@
+//! Pick lists, packing slips, CN22 and CN23.

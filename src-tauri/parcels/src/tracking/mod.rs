@@ -1,0 +1,1 @@
+//! Carriers' statuses of parcels.

@@ -1,0 +1,1 @@
+//! Tests returns, refunds, recalls to consumers and erasure.

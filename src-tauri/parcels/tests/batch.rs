@@ -1,0 +1,1 @@
+//! Tests shipping a selection, its tracking numbers and the confirmation for the shop.

@@ -1,0 +1,1 @@
+//! Tests customs declarations for a selection.

@@ -1,0 +1,1 @@
+//! A firm with a shop, stock and orders.

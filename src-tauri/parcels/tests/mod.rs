@@ -1,0 +1,10 @@
+//! Tests `parcels` through the application. `app` compiles this folder with its own tests.
+
+mod after_sale;
+mod batch;
+mod declare;
+pub(crate) mod fixtures;
+mod orders;
+mod page;
+mod papers;
+mod tracking;

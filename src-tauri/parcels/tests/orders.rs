@@ -1,0 +1,1 @@
+//! Tests the list of consumers' orders, their editing and the shops' settings.

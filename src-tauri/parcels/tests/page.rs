@@ -1,0 +1,1 @@
+//! Tests the consumer's page and its return requests.

@@ -1,0 +1,1 @@
+//! Tests pick lists, packing slips, CN22 and CN23.

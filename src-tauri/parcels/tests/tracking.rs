@@ -1,0 +1,1 @@
+//! Tests carriers' statuses of parcels.
