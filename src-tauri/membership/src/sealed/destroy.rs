@@ -209,7 +209,7 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
         let values = personal_values(workspace, &request.subject, request.contact, &request.fields)?;
         values.redact_local_entries(workspace)?;
     }
-    let (mut retained, mut in_mail) = (0, BTreeSet::new());
+    let (mut retained, mut in_mail, mut erased) = (0, BTreeSet::new(), Vec::new());
     for field in &request.fields {
         let record = find_record(workspace, &field.record)?;
         if record.as_ref().is_some_and(|record| *record.party() != request.party) {
@@ -225,16 +225,23 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
         };
         if is_ours || may_erase {
             profiles::set_copy(workspace, &field.record, &field.name, None)?;
-            match workspace.network() {
-                Some(network) => network.erase(&field.record, &field.name)?,
-                None => workspace.private.erase(&field.record, &field.name)?,
-            }
+            erased.push((field.record, field.name.as_str()));
         } else {
             retained += u32::from(held.is_some());
         }
     }
     if let Some(network) = workspace.network() {
+        erased
+            .iter()
+            .try_for_each(|(record, name)| network.erase(record, name))?;
         sharing::erase_mail(network, &in_mail)?;
+    } else {
+        workspace.private.erase_all(&erased)?;
+        if let Some(attachments) = workspace.attachments() {
+            erased
+                .iter()
+                .try_for_each(|(record, name)| attachments.erase(record, name))?;
+        }
     }
     // A row that is being written may still show the name.
     workspace.node.wait_for_views();

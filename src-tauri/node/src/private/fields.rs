@@ -256,17 +256,28 @@ impl PrivateFields {
     /// # Errors
     /// If the write fails.
     pub fn erase(&self, record: &Hash, name: &str) -> Result<()> {
+        self.erase_all(&[(*record, name)])
+    }
+
+    /// As [`Self::erase`], for many fields in one write.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn erase_all(&self, fields: &[(Hash, &str)]) -> Result<()> {
         let _guard = self.lock_writes();
-        let key = queue_key(record, name);
-        self.local_store.put(ERASED_SPACE, &key, &Value::Null)?;
+        let keys = || fields.iter().map(|(record, name)| queue_key(record, name));
+        (self.local_store).put_all(ERASED_SPACE, keys().map(|key| (key, Value::Null)))?;
         for (node, _) in self.peers()? {
-            self.local_store.delete(&queue_space(&node), &key)?;
+            self.local_store.delete_all(&queue_space(&node), keys())?;
         }
-        let Some(mut stored) = self.load(record)? else {
-            return Ok(());
-        };
-        stored.openings.retain(|opening| opening.name != name);
-        (self.local_store).put(OPENINGS_SPACE, &record.to_string(), &json!(stored))
+        let mut changes = Vec::new();
+        for (record, _) in fields {
+            if let Some(mut stored) = self.load(record)? {
+                (stored.openings).retain(|opening| !fields.contains(&(*record, opening.name.as_str())));
+                changes.push(Change::put(OPENINGS_SPACE, &record.to_string(), json!(stored)));
+            }
+        }
+        self.local_store.apply(&changes)
     }
 
     /// Whether a field of a record was erased here.

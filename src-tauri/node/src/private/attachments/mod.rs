@@ -240,7 +240,10 @@ impl AttachmentIndex {
     }
 
     /// Destroys an attachment, and its document unless another one names it.
-    pub(crate) fn erase(&self, record: &Hash, name: &str) -> Result<()> {
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn erase(&self, record: &Hash, name: &str) -> Result<()> {
         let mut attachments = self.attachments.lock();
         let key = (*record, name.to_owned());
         let Some(hash) = attachments.get(&key).map(|attachment| attachment.document.hash) else {
