@@ -22,6 +22,8 @@ const TOPIC: &str = "erasure";
 const REQUESTS_NAMESPACE: &str = "erasures";
 /// Local store namespace of the requests that are not carried out yet, by id.
 const UNFINISHED_NAMESPACE: &str = "erasures-unfinished";
+/// By these a consumer is found in local data. A name would find namesakes too.
+const CONSUMER_MEMBERS: [&str; 4] = ["email", "phone", "tracking", "last_mile_tracking"];
 
 /// Private fields, each with the author of its record.
 pub(super) type OwnedFields = BTreeSet<(Party, FieldId)>;
@@ -102,6 +104,13 @@ pub(super) fn personal_values(
             profiles::field_values(&opening)
                 .values()
                 .for_each(|value| values.add(value));
+        } else if subject.type_name() == "order" {
+            let held = held_opening(workspace, field)?;
+            if let Some(private) = held.as_ref().and_then(PrivateValue::from_opening) {
+                CONSUMER_MEMBERS
+                    .iter()
+                    .for_each(|name| values.add(&private.value[*name]));
+            }
         }
     }
     if !is_contact {
@@ -245,7 +254,9 @@ fn destroy_fields(workspace: &Workspace, request: &Request) -> Result<u32> {
     }
     // A row that is being written may still show the name.
     workspace.node.wait_for_views();
-    profiles::refresh_names(workspace, &BTreeSet::from([request.subject.clone()]), &[])?;
+    if request.subject.type_name() != "order" {
+        profiles::refresh_names(workspace, &BTreeSet::from([request.subject.clone()]), &[])?;
+    }
     Ok(retained)
 }
 

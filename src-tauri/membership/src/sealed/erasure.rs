@@ -178,6 +178,14 @@ fn find_mentions(workspace: &Workspace, person: &Person) -> Result<Vec<Mention>>
     Ok(mentions)
 }
 
+/// The backups in the data folder, which no erasure reaches.
+pub fn backups_here(workspace: &Workspace) -> Result<u32> {
+    match list_folder(&workspace.data_path().join(BACKUP_FOLDER)) {
+        Err(error) if error.code == ErrorCode::FileNotFound => Ok(0),
+        listed => Ok(saturating_u32(listed?.len() as u64)),
+    }
+}
+
 /// What erasing a partner, or a contact person of it or of our own firm, would destroy.
 pub(crate) fn preview_erasure(
     workspace: &Workspace,
@@ -189,10 +197,6 @@ pub(crate) fn preview_erasure(
     let of_profile = person.fields.iter().filter(|field| is_sealed_field(&field.name));
     let records: BTreeSet<_> = of_profile.map(|field| field.record).collect();
     let mut profiles = person.versions.iter().filter_map(|(_, payload)| profile_of(payload));
-    let backups = match list_folder(&workspace.data_path().join(BACKUP_FOLDER)) {
-        Err(error) if error.code == ErrorCode::FileNotFound => Vec::new(),
-        listed => listed?,
-    };
     Ok(ErasurePreview {
         name: match contact {
             Some(name) => LocalText::in_all_languages(name),
@@ -204,7 +208,7 @@ pub(crate) fn preview_erasure(
         local_entries: saturating_u32(person.values.local_entries(workspace)?.len() as u64),
         holders: party_names(workspace, destroy::holders(workspace, &person.fields)?)?,
         in_clear: contact.is_none() && profiles.any(|profile| !profile.is_unlisted()),
-        backups: saturating_u32(backups.len() as u64),
+        backups: backups_here(workspace)?,
     })
 }
 
@@ -259,26 +263,7 @@ pub(crate) fn erase(
         .cloned()
         .chain(BTreeSet::from_iter(chosen))
         .collect();
-    let mut requests = Vec::new();
-    // A partner that was never sealed has no fields, but may be in drafts.
-    for fields in fields
-        .chunks(MAX_FIELDS)
-        .chain(fields.is_empty().then_some(&fields[..]))
-    {
-        let request = Request {
-            contact: contact.is_some(),
-            fields: fields.to_vec(),
-            height: workspace.height() + 1,
-            party: workspace.party(),
-            subject: person.subject.clone(),
-            time: workspace.clock.now(),
-        };
-        let request = Signed::new(workspace, request)?;
-        if request.verify(workspace)? != Some(true) {
-            return Err(UserError::relayed("shared.mandate"));
-        }
-        requests.push(request);
-    }
+    let requests = sign_requests(workspace, &person.subject, contact.is_some(), &fields)?;
     if contact.is_none() {
         signed_from_receipts(submit_with_timeout(workspace, archiving_record(workspace, &person)?)?)?;
     }
@@ -287,4 +272,50 @@ pub(crate) fn erase(
     }
     destroy::resume(workspace)?;
     receipts::erasure_lines(workspace)
+}
+
+fn sign_requests(
+    workspace: &Workspace,
+    subject: &Subject,
+    contact: bool,
+    fields: &[FieldId],
+) -> Result<Vec<Signed<Request>>> {
+    let mut requests = Vec::new();
+    // A partner that was never sealed has no fields, but may be in drafts.
+    for fields in fields.chunks(MAX_FIELDS).chain(fields.is_empty().then_some(fields)) {
+        let request = Request {
+            contact,
+            fields: fields.to_vec(),
+            height: workspace.height() + 1,
+            party: workspace.party(),
+            subject: subject.clone(),
+            time: workspace.clock.now(),
+        };
+        let request = Signed::new(workspace, request)?;
+        if request.verify(workspace)? != Some(true) {
+            return Err(UserError::relayed("shared.mandate"));
+        }
+        requests.push(request);
+    }
+    Ok(requests)
+}
+
+/// Erases the personal fields of our consumers' orders, on all our devices. A request names the first of its orders.
+pub fn erase_from_orders(workspace: &Workspace, orders: Vec<(Subject, Vec<FieldId>)>) -> Result<()> {
+    let progress = workspace.extension::<SharedProgress>();
+    let _exclusive = progress.lock();
+    // An order stays in one request where it fits, so a crash leaves none half erased.
+    let mut groups: Vec<(Subject, Vec<FieldId>)> = Vec::new();
+    for (order, fields) in orders.into_iter().filter(|(_, fields)| !fields.is_empty()) {
+        match groups.last_mut() {
+            Some((_, group)) if group.len() + fields.len() <= MAX_FIELDS => group.extend(fields),
+            _ => groups.push((order, fields)),
+        }
+    }
+    for (order, fields) in groups {
+        for request in sign_requests(workspace, &order, true, &fields)? {
+            destroy::save_request(workspace, request, true)?;
+        }
+    }
+    destroy::resume(workspace)
 }

@@ -10,6 +10,7 @@ pub mod statements;
 pub mod types;
 
 pub use destroy::{damaged_erasures, discard_damaged_erasures};
+pub use erasure::{backups_here, erase_from_orders};
 
 use base::error::Result;
 use erasure::{erase, preview_erasure};
