@@ -243,6 +243,10 @@ impl Server {
                 let anywhere = [(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*")];
                 (anywhere, axum::Json(value)).into_response()
             }
+            Some(PassportReply::Script(script)) => {
+                ([(header::CONTENT_TYPE, "text/javascript; charset=utf-8")], script).into_response()
+            }
+            Some(PassportReply::Refused) => refusal(StatusCode::UNPROCESSABLE_ENTITY),
             Some(PassportReply::Noted) => StatusCode::NO_CONTENT.into_response(),
             Some(PassportReply::NotFound) => refusal(StatusCode::NOT_FOUND),
             Some(PassportReply::Unavailable) | None => try_later(StatusCode::SERVICE_UNAVAILABLE, READ_TIMEOUT),

@@ -78,7 +78,7 @@ pub fn parse_base_url(typed: &str) -> Result<String> {
 }
 
 /// The given base URL, or else the stored one.
-pub(crate) fn require_base_url(workspace: &Workspace, given: Option<&str>) -> Result<String> {
+pub fn require_base_url(workspace: &Workspace, given: Option<&str>) -> Result<String> {
     match given {
         Some(typed) => parse_base_url(typed),
         None => base_url(workspace)?.ok_or_else(|| ErrorCode::LabelsNoBaseUrl.at("base_url")),

@@ -63,7 +63,7 @@ pub fn picture(workspace: &Workspace, product: Option<&Subject>) -> Result<Strin
 }
 
 /// The content for a product without one: the contacts that were saved last, or else our profile.
-pub(super) fn proposal(workspace: &Workspace) -> Result<PassportContent> {
+pub fn proposal(workspace: &Workspace) -> Result<PassportContent> {
     let stored = workspace.local_store.get(DEFAULTS, "contacts")?;
     if let Some(contacts) = stored.and_then(|stored| serde_json::from_value(stored).ok()) {
         return Ok(contacts);
@@ -123,7 +123,7 @@ fn clean_contact(field: &str, contact: &PassportContact) -> Result<PassportConta
 }
 
 /// Checks and signs the content of a product. Without `new_picture` the picture stays; an empty one removes it.
-pub(crate) fn save(
+pub fn save(
     workspace: &Workspace,
     product: &str,
     content: &PassportContent,

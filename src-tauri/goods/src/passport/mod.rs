@@ -3,6 +3,7 @@
 
 pub mod calls;
 pub mod content;
+pub mod copy;
 pub mod did_web;
 pub mod former_pages;
 mod journey;
@@ -10,8 +11,8 @@ pub mod left_behind;
 pub mod moved;
 pub(crate) mod page;
 pub mod published;
-mod site;
-mod site_files;
+pub mod site;
+pub mod site_files;
 pub mod types;
 
 pub(crate) use page::render;

@@ -66,7 +66,7 @@ pub(crate) fn publish(workspace: &Workspace, request: &PassportSiteRequest) -> R
         needs_error_page |= !add_passport(workspace, &mut files, &Address::of(workspace, goods)?, entry)?;
     }
     add_shared_files(workspace, &mut files, &base_url)?;
-    let (count, archive) = files.finish()?;
+    let (count, archive) = files.finish("passports.zip")?;
     published::remember(workspace, &pages, out)?;
     left_behind::remember(workspace, notices)?;
     let other_sites = published::other_outdated_sites(workspace, &base_url)?;
@@ -208,8 +208,8 @@ fn add_list(files: &mut SiteFiles, directory: &str, list: &SerialList) -> Result
     files.add(&format!("{directory}/index.json"), &json!(firsts).to_string())
 }
 
-/// Adds the DID document and the page for unknown labels. A website's own error page and settings are kept.
-fn add_shared_files(workspace: &Workspace, files: &mut SiteFiles, base_url: &str) -> Result<()> {
+/// Adds the DID document, with which a page confirms its source.
+pub fn add_did_document(workspace: &Workspace, files: &mut SiteFiles, base_url: &str) -> Result<()> {
     let document = format!("{:#}\n", did_document(workspace, base_url)?);
     // An old ledger replaces only its own document: the alliance's has the keys that are in use.
     let mark = match moved::is_old_ledger(workspace)? {
@@ -217,13 +217,22 @@ fn add_shared_files(workspace: &Workspace, files: &mut SiteFiles, base_url: &str
         false => "urn:sealroad:".to_owned(),
     };
     files.add_unless_foreign("did.json", &document, &mark)?;
-    let path = base_url.splitn(4, '/').nth(3).map(|path| format!("/{path}"));
-    if path.is_none() {
+    if path_of(base_url).is_none() {
         files.add_unless_foreign(".well-known/did.json", &document, &mark)?;
     }
+    Ok(())
+}
+
+fn path_of(base_url: &str) -> Option<String> {
+    base_url.splitn(4, '/').nth(3).map(|path| format!("/{path}"))
+}
+
+/// Adds the DID document and the page for unknown labels. A website's own error page and settings are kept.
+fn add_shared_files(workspace: &Workspace, files: &mut SiteFiles, base_url: &str) -> Result<()> {
+    add_did_document(workspace, files, base_url)?;
     files.add_unless_foreign("404.html", &render(&PageData::default())?, "passport-data")?;
     // For Apache. Only our directories get one, so that the rest of a website keeps its error page.
-    let settings = format!("ErrorDocument 404 {}/404.html\n", path.unwrap_or_default());
+    let settings = format!("ErrorDocument 404 {}/404.html\n", path_of(base_url).unwrap_or_default());
     for directory in ["01", "l", "p"] {
         files.add_unless_foreign(&format!("{directory}/.htaccess"), &settings, "/404.html")?;
     }

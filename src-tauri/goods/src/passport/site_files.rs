@@ -19,7 +19,7 @@ enum Target {
 }
 
 /// A site that is being written.
-pub(super) struct SiteFiles {
+pub struct SiteFiles {
     target: Target,
     paths: BTreeSet<String>,
 }
@@ -30,7 +30,7 @@ fn archive_error(error: impl ToString) -> UserError {
 
 impl SiteFiles {
     /// Without a folder, an archive.
-    pub(super) fn new(folder: Option<PathBuf>) -> Self {
+    pub fn new(folder: Option<PathBuf>) -> Self {
         let archive = || Target::Archive(Box::new(ZipWriter::new(Cursor::new(Vec::new()))));
         Self {
             target: folder.map_or_else(archive, Target::Folder),
@@ -39,7 +39,7 @@ impl SiteFiles {
     }
 
     /// Adds a file, unless it was added before. `path` is relative and made of safe names.
-    pub(super) fn add(&mut self, path: &str, content: &str) -> Result<()> {
+    pub fn add(&mut self, path: &str, content: &str) -> Result<()> {
         if !self.paths.insert(path.to_owned()) {
             return Ok(());
         }
@@ -71,7 +71,7 @@ impl SiteFiles {
     }
 
     /// Like [`Self::add`], but keeps a file in the folder that does not contain `mark`: it is the user's own.
-    pub(super) fn add_unless_foreign(&mut self, path: &str, content: &str, mark: &str) -> Result<()> {
+    pub fn add_unless_foreign(&mut self, path: &str, content: &str, mark: &str) -> Result<()> {
         if let Target::Folder(folder) = &self.target
             && std::fs::read(folder.join(path)).is_ok_and(|old| !String::from_utf8_lossy(&old).contains(mark))
         {
@@ -81,12 +81,12 @@ impl SiteFiles {
     }
 
     /// The number of files, and the archive if it is one.
-    pub(super) fn finish(self) -> Result<(usize, Option<GeneratedFile>)> {
+    pub fn finish(self, archive_name: &str) -> Result<(usize, Option<GeneratedFile>)> {
         let archive = match self.target {
             Target::Folder(_) => None,
             Target::Archive(archive) => Some(archive.finish().map_err(archive_error)?.into_inner()),
         };
-        let file = archive.map(|bytes| GeneratedFile::inline("passports.zip".to_owned(), &bytes));
+        let file = archive.map(|bytes| GeneratedFile::inline(archive_name.to_owned(), &bytes));
         Ok((self.paths.len(), file))
     }
 }

@@ -35,7 +35,7 @@ pub enum PassportVisit {
     Person,
     /// A crawler or a link preview, which is no sighting.
     Robot,
-    /// Someone who enters a hidden code.
+    /// Someone who posts a form: a hidden code or a return request.
     Code,
 }
 
@@ -59,7 +59,11 @@ pub enum PassportReply {
     Page(String),
     /// The page for an unknown label.
     Unknown(String),
-    /// The DID document.
+    /// The script of the parcels' pages.
+    Script(String),
+    /// A posted form is not valid, or no more are taken.
+    Refused,
+    /// The DID document, or the receipt of a form.
     Json(serde_json::Value),
     /// A page has named its time zone.
     Noted,
@@ -237,7 +241,11 @@ fn check_code(unit: Unit<'_>, code: &str) -> Result<Option<&'static str>> {
 }
 
 /// The page of goods as of the newest block.
-fn cached(workspace: &Workspace, goods: &Subject, make: impl FnOnce() -> Result<PageData>) -> Result<PageData> {
+pub(crate) fn cached(
+    workspace: &Workspace,
+    goods: &Subject,
+    make: impl FnOnce() -> Result<PageData>,
+) -> Result<PageData> {
     let (cache, height) = (workspace.extension::<PageCache>(), workspace.height());
     {
         let mut pages = cache.0.lock();

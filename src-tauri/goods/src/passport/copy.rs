@@ -1,0 +1,53 @@
+//! Passports that another page shows, such as that of a parcel. The lot may be a supplier's.
+
+use super::page::{PageData, render};
+use super::published::Entry;
+use super::types::PassportChange;
+use super::{await_records, moved};
+use crate::labels::address::Address;
+use crate::serials::query::product_of;
+use crate::sightings::served::cached;
+use base::error::Result;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use workspace::open_ledger::Workspace;
+
+/// The data of a lot's passport.
+#[derive(Serialize)]
+pub struct PassportCopy(PageData);
+
+impl PassportCopy {
+    /// As of the newest block; `None` if the lot's recalls are now made on another ledger.
+    pub fn of(workspace: &Workspace, lot: &Subject) -> Result<Option<Self>> {
+        if moved::answering_alliance(workspace, lot)?.is_some() {
+            return Ok(None);
+        }
+        Ok(Some(Self(cached(workspace, lot, || PageData::of(workspace, lot))?)))
+    }
+
+    /// The whole passport, as HTML.
+    pub fn render(&self) -> Result<String> {
+        // The lot's own address need not be published.
+        render(&PageData {
+            url: None,
+            ..self.0.clone()
+        })
+    }
+}
+
+/// The state of a lot when a copy was written.
+#[derive(Serialize, Deserialize)]
+pub struct CopyVersion(Entry);
+
+impl CopyVersion {
+    /// Waits for the records that a copy must show. Call it before [`PassportCopy::of`].
+    pub fn settle(workspace: &Workspace, lot: &Subject) -> Result<Self> {
+        await_records(workspace, &[Some(lot.clone()), product_of(workspace, lot)?])?;
+        Entry::new(workspace, &Address::of(workspace, lot)?, "").map(Self)
+    }
+
+    /// What has changed since.
+    pub fn change(&self, workspace: &Workspace, lot: &Subject) -> Result<Option<PassportChange>> {
+        self.0.change(workspace, lot)
+    }
+}
