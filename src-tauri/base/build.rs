@@ -20,7 +20,7 @@ const SOURCES: [&str; 6] = ["ui", "locales", "assets", "docs", "CHANGELOG.md", "
 
 // Paths below `ui`.
 const INDEX: &str = "dist/index.html";
-const PAGES: [&str; 2] = ["dist/verify.html", "dist/passport.html"];
+const PAGES: [&str; 3] = ["dist/verify.html", "dist/passport.html", "dist/parcel.js"];
 const FONTS: [&str; 2] = [
     "node_modules/@embedpdf/fonts-latin/fonts/NotoSans-Regular.ttf",
     "node_modules/@embedpdf/fonts-sc/fonts/NotoSansHans-Regular.otf",

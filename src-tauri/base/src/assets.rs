@@ -16,7 +16,7 @@ pub fn ui_file(name: &str) -> File {
     find(INTERFACE, &format!("dist/{name}")).or_else(|| page(name))
 }
 
-/// A standalone page: `verify.html` or `passport.html`.
+/// A standalone page: `verify.html`, `passport.html`, or the script `parcel.js`.
 pub fn page(name: &str) -> File {
     find(DOCUMENTS, &format!("dist/{name}"))
 }

@@ -11,7 +11,7 @@ if [ "$1" = ci ]; then
     mkdir -p $fonts/fonts-latin/fonts $fonts/fonts-sc/fonts
     touch $fonts/fonts-latin/fonts/NotoSans-Regular.ttf $fonts/fonts-sc/fonts/NotoSansHans-Regular.otf
 else
-    mkdir -p dist/assets && touch dist/index.html dist/verify.html dist/passport.html dist/assets/app.js
+    mkdir -p dist/assets && touch dist/index.html dist/verify.html dist/passport.html dist/parcel.js dist/assets/app.js
 fi"#;
 
 /// Another process writes the file: one that this process had open while another test forked could not be executed.
@@ -75,19 +75,19 @@ fn an_installed_program_gets_its_ui_and_fonts_or_is_not_built() {
     fails_with("did not produce ui/dist/index.html");
 
     install(dir, "npm", NPM);
-    assert_eq!(embedded(&[]), 6);
+    assert_eq!(embedded(&[]), 7);
     assert_eq!(
         paths::walk(&dir.join("checkout"), |_| false).len(),
         sources.len(),
         "the checkout is unchanged"
     );
     paths::write(&dir.join("checkout/.cargo-ok"), b"").unwrap();
-    assert_eq!(embedded(&debug), 6, "cargo install --debug");
+    assert_eq!(embedded(&debug), 7, "cargo install --debug");
 
     // A built UI is used as it is.
     fs::remove_dir_all(dir.join("checkout/ui")).unwrap();
     fs::rename(dir.join("ui"), dir.join("checkout/ui")).unwrap();
     fs::remove_dir_all(dir.join("bin")).unwrap();
-    assert_eq!(embedded(&[]), 6);
+    assert_eq!(embedded(&[]), 7);
     fs::remove_dir_all(dir).unwrap();
 }
