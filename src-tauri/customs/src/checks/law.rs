@@ -9,6 +9,7 @@ use crate::trade_documents::{DeclarationDocument, DeclaredLine};
 use formats::decimal::Decimal;
 use systems::customs::records::Regime;
 use systems::shared::codes::Gtin;
+use trade::consumers::is_ioss_number;
 
 pub(super) fn check(checker: &mut Checker<'_>) {
     let Some(case) = checker.declaration_context() else {
@@ -168,12 +169,6 @@ fn check_low_value(checker: &mut Checker<'_>, case: DeclarationContext<'_>) {
             .with_text("value", super::figures::number(euros, 2))
             .with_figure("most", max);
     }
-}
-
-/// `IM` and ten digits.
-fn is_ioss_number(number: &str) -> bool {
-    let digits = number.trim().strip_prefix("IM").unwrap_or_default();
-    digits.len() == 10 && digits.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Checks that goods sold to consumers have product identifiers.

@@ -11,6 +11,8 @@ use node::model::{MonthlySales, SalesFilter, month_number};
 use std::ops::RangeInclusive;
 use trade::billing::query::customer::firm_of;
 use trade::billing::roles::UNREAD_INVOICE;
+use trade::consumers::derive::UNREADABLE;
+use trade::consumers::roles::PARCEL_STAGE;
 use workspace::open_ledger::Workspace;
 use workspace::query::list_file::sheet_file;
 use workspace::query::list_types::ListFormat;
@@ -59,7 +61,7 @@ pub(super) fn report(
         party: customer.transpose()?.as_ref().map(names::subject_of),
         by_product: query.by == SalesRows::Product,
     };
-    let model = read_model::current(workspace, &["invoice"])?;
+    let model = read_model::current(workspace, &["invoice", "order"])?;
     let currencies = model.sales_currencies(&filter)?;
     let currency = currency.or(currencies.first().cloned()).unwrap_or_default();
     let page = model.sales(&filter, &currency, offset, limit)?;
@@ -89,7 +91,8 @@ pub(super) fn report(
         currency,
         rows,
         row_count: page.row_count,
-        is_incomplete: model.related(UNREAD_INVOICE.name, "", 0, 0)?.total > 0,
+        is_incomplete: model.related(UNREAD_INVOICE.name, "", 0, 0)?.total > 0
+            || model.related(PARCEL_STAGE.name, UNREADABLE, 0, 0)?.total > 0,
     })
 }
 

@@ -11,6 +11,7 @@ use super::roles::{
 };
 use super::types::{InvoiceSheet, OrderBalance, PayableItem, PaymentLine};
 use super::{numbers, repacked, repeated};
+use crate::consumers::derive::is_consumer_order;
 use crate::sales::derive::sides;
 use crate::sales::facts;
 use base::convert::parse_subject;
@@ -53,6 +54,8 @@ impl BusinessSystem for Billing {
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
         match derivation.subject.type_name() {
+            // The shop has collected the money.
+            "order" if is_consumer_order(derivation) => Ok(()),
             "order" => derive_order(derivation),
             "invoice" => derive_invoice(derivation),
             _ => derive_money_on_account(derivation),

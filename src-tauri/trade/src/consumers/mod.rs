@@ -1,6 +1,18 @@
 //! Consumers' orders: ordinary orders whose buyer is a shop, with the person and the amounts in private fields.
 
+mod changes;
+pub mod derive;
+mod query;
+pub mod roles;
+mod shop_settings;
 pub mod types;
+
+pub use changes::{align, annotate, enter, keep_corrections, ledger_lines, set_numbers, sign_aligned, update};
+pub use query::{
+    by_number, by_number_in, by_token, by_tracking, country_place, in_stage, is_shop_subject, order_subject, read,
+    read_found, require, tracking_key,
+};
+pub use shop_settings::{free_code, is_ioss_number, new_shop, save_shop, shop, shop_partners, shops};
 
 pub const SALE_FIELD: &str = "sale";
 pub const CONSUMER_FIELD: &str = "consumer";

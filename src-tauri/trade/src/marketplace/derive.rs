@@ -2,7 +2,8 @@
 //! supports, and deliveries that earlier invoices do not cover.
 
 use super::unbilled::has_unbilled_goods;
-use crate::{buyers, sales};
+use crate::consumers::roles::{BUSINESS, ORDER_KIND};
+use crate::{buyers, consumers, sales};
 use base::error::Result;
 use ledger::Subject;
 use systems::marketplace::state::{CertificateState, ListingState};
@@ -40,6 +41,12 @@ pub(super) fn subject(derivation: &Derivation<'_>) -> Result<()> {
 }
 
 fn order(derivation: &Derivation<'_>) -> Result<()> {
+    if consumers::derive::is_consumer_order(derivation) {
+        return consumers::derive::order(derivation);
+    }
+    if derivation.row.vacant.is_none() {
+        derivation.relate_ranked(ORDER_KIND, BUSINESS, 0, None);
+    }
     let reference = sales::derive::order(derivation)?;
     let Some(View::Order(view)) = derivation.view()? else {
         return Ok(());

@@ -59,7 +59,7 @@ pub(super) fn answer(
 }
 
 /// Proposes a change, and agrees to it for a partner without a key.
-pub(super) fn propose(
+pub(crate) fn propose(
     workspace: &Workspace,
     correction: &mut Correction,
     view: &OrderView,

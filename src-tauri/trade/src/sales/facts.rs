@@ -1,6 +1,7 @@
 //! Reads what the list of orders shows beside a row: date, amount, delay and the customer's reference.
 
 use super::query::{prices_and_terms, terms_record};
+use crate::consumers;
 use base::error::{ErrorCode, Result};
 use chrono::NaiveDate;
 use ledger::Subject;
@@ -24,6 +25,9 @@ pub(crate) fn read(pending: &PendingView<'_>, order: &Subject, row: &Row) -> Res
     let Some(found) = pending.find_with_outbox(order)? else {
         return Ok(TradeFacts::default());
     };
+    if let Some(known) = consumers::read_found(pending, order, &found)? {
+        return Ok(consumers::derive::facts_of(&known.sale));
+    }
     match views::build_view(pending, order, &found.entry, &found.records)? {
         Some(View::Order(view)) => of_view(pending.workspace, &view, &found.records, row),
         _ => Ok(TradeFacts::default()),

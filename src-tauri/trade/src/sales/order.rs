@@ -47,7 +47,7 @@ pub fn order_changes(workspace: &Workspace, input: OrderInput) -> Result<Vec<Cha
     Ok(changes)
 }
 
-pub(super) fn load_order(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
+pub(crate) fn load_order(workspace: &Workspace, order: &Subject) -> Result<OrderView> {
     match views::view_with_pending(workspace, order)? {
         Some(View::Order(view)) => Ok(view),
         _ => Err(ErrorCode::UnknownSubject.at("order").with("value", order)),

@@ -21,6 +21,13 @@ use systems::view::Row;
 /// Firms that a picker shows at once.
 const MAX_CHOICES: u32 = 50;
 
+/// Begins the number of the partner that stands for all customers of a web shop.
+pub const SHOP_PREFIX: &str = "webshop.";
+
+pub fn is_shop(subject: &Subject) -> bool {
+    subject.type_name() == "partner" && names::number_of(subject).starts_with(SHOP_PREFIX)
+}
+
 fn active_firms(only_members: bool) -> RowQuery {
     let types: &[&str] = if only_members {
         &["party"]
@@ -54,6 +61,7 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
         more |= page.total > query.limit;
         rows.extend(page.rows.into_iter().filter(|row| seen.insert(row.subject.clone())));
     }
+    rows.retain(|row| row.subject == text || !row.number.starts_with(SHOP_PREFIX));
     // A light desktop has no row for an unlisted member, whose key the user may still know.
     if let (true, Ok(member)) = (rows.is_empty(), text.parse::<Party>()) {
         rows.push(names::row(workspace, &Subject::party(&member))?);

@@ -1,0 +1,260 @@
+//! Builds the records that enter and change a consumer's order.
+
+use super::query::{Versions, order_number};
+use super::types::{Consumer, ConsumerOrder, ParcelNumbers, ParcelStage, Shop, ShopSale};
+use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, country_place, read};
+use crate::sales::change::propose;
+use crate::sales::order::load_order;
+use crate::sales::terms::{check_currency, out_of_bounds};
+use crate::sales::types::MAX_AMOUNT;
+use base::error::{ErrorCode, Result};
+use chrono::Days;
+use ledger::{Hash, Subject};
+use serde_json::json;
+use systems::Payload;
+use systems::marketplace::records::{Change as OrderChange, Delivery, Incoterm, Line, OrderEntered, Periods};
+use systems::marketplace::state::OrderStage;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::{PartyRef, Quantity, Unit};
+use systems::shared::places::country_name;
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::records::private::{discard_refused, store_openings};
+use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
+use workspace::signing::correction::Correction;
+
+/// Unless otherwise agreed (Directive 2011/83/EU, Article 18).
+const DELIVERY_DAYS: Days = Days::new(30);
+const MAX_QUANTITY: usize = 1_000_000;
+
+fn check(sale: &ShopSale) -> Result<()> {
+    check_currency(&sale.currency)?;
+    if country_name(&sale.country).is_none() {
+        return Err(ErrorCode::ConsumerCountry.at("country").with("value", &sale.country));
+    }
+    if sale.lines.iter().any(|line| line.quantity as usize > MAX_QUANTITY) {
+        return Err(out_of_bounds("shared.range", "quantity", 0, MAX_QUANTITY));
+    }
+    let amounts = [sale.amounts.total, sale.refunded_in_shop, sale.refunded_here];
+    match amounts.iter().all(|amount| (0..=MAX_AMOUNT).contains(amount)) {
+        true => Ok(()),
+        false => Err(ErrorCode::SalesAmount.at("total")),
+    }
+}
+
+/// One line for each product that is shipped, in the product's unit. A product that is yet to be defined has pieces.
+pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Line>> {
+    let mut lines = Vec::<Line>::new();
+    for line in sale.lines.iter().filter(|line| line.quantity > 0) {
+        let Some(product) = &line.product else { continue };
+        if let Some(known) = lines.iter_mut().find(|known| known.product == *product) {
+            known.quantity.value += i64::from(line.quantity);
+            continue;
+        }
+        let unit = pending
+            .try_state(product)?
+            .and_then(|state| Some(state.product()?.unit));
+        let quantity = Quantity {
+            value: line.quantity.into(),
+            scale: 0,
+            unit: unit.unwrap_or(Unit::H87),
+        };
+        lines.push(Line {
+            product: product.clone(),
+            quantity,
+            share: None,
+        });
+    }
+    Ok(lines)
+}
+
+/// The record of a new order. If it is cancelled already, [`align`] it afterwards.
+pub fn enter(
+    pending: &PendingView<'_>,
+    partner: &Subject,
+    shop: &Shop,
+    sale: &ShopSale,
+    consumer: &Consumer,
+) -> Result<Vec<Change>> {
+    check(sale)?;
+    let lines = ledger_lines(pending, sale)?;
+    if lines.is_empty() {
+        return Err(ErrorCode::ConsumerNoGoods.at("lines"));
+    }
+    let withdrawal = shop
+        .withdrawal_days
+        .and_then(|days| u8::try_from(days).ok())
+        .unwrap_or(14);
+    let entered = OrderEntered {
+        number: order_number(shop, &sale.number),
+        buyer: PartyRef::Partner(partner.clone()),
+        seller: PartyRef::Party(pending.workspace.party()),
+        lines,
+        delivery: Delivery {
+            incoterm: Incoterm::DAP,
+            place: country_place(&sale.country),
+            by: days::end_of(days::parse_day(&sale.ordered_on, "ordered")? + DELIVERY_DAYS)?,
+        },
+        periods: Some(Periods { payment: 0, withdrawal }),
+        quotation: None,
+        parts: None,
+    };
+    let page_token = Hash(node::random()?).to_string().chars().take(32).collect();
+    let sale = ShopSale {
+        page_token,
+        ..sale.clone()
+    };
+    let private = [
+        (SALE_FIELD.to_owned(), json!(sale)),
+        (CONSUMER_FIELD.to_owned(), json!(consumer)),
+    ];
+    Ok(vec![(Payload::OrderEntered(entered), private.into())])
+}
+
+/// An internal annotation of an order.
+pub fn annotate(order: &Subject, private: PrivateValues) -> Change {
+    let annotation = Annotation {
+        about: order.clone(),
+        shared_with: None,
+    };
+    (Payload::MarketplaceAnnotated(annotation), private)
+}
+
+/// The record that replaces what differs, if anything does. An erased person stays erased. After a cancellation, or a
+/// change of lines or country, [`align`] the order.
+pub fn update(
+    pending: &PendingView<'_>,
+    known: &ConsumerOrder,
+    sale: &ShopSale,
+    consumer: Option<&Consumer>,
+) -> Result<Vec<Change>> {
+    let sale = ShopSale {
+        page_token: known.sale.page_token.clone(),
+        ..sale.clone()
+    };
+    let mut private = PrivateValues::new();
+    if sale != known.sale {
+        check(&sale)?;
+        if !sale.is_called_off() && ledger_lines(pending, &sale)?.is_empty() {
+            return Err(ErrorCode::ConsumerNoGoods.at("lines"));
+        }
+        private.insert(SALE_FIELD.to_owned(), json!(sale));
+    }
+    if consumer
+        .zip(known.consumer.as_ref())
+        .is_some_and(|(new, old)| new != old)
+    {
+        private.insert(CONSUMER_FIELD.to_owned(), json!(consumer));
+    }
+    Ok(Vec::from_iter(
+        (!private.is_empty()).then(|| annotate(&known.order, private)),
+    ))
+}
+
+/// Puts the present value in the place of each address, country and set of lines that the order has had before. So an
+/// export undoes neither a correction by hand nor a newer export.
+pub fn keep_corrections(
+    pending: &PendingView<'_>,
+    known: &ConsumerOrder,
+    sale: &mut ShopSale,
+    consumer: &mut Consumer,
+) -> Result<()> {
+    let Some(found) = pending.find_with_outbox(&known.order)? else {
+        return Ok(());
+    };
+    let Some(versions) = Versions::read(pending, &known.order, &found)? else {
+        return Ok(());
+    };
+    for earlier in versions.of::<ShopSale>(SALE_FIELD).skip(1) {
+        let Some(earlier) = earlier? else { continue };
+        if earlier.country == sale.country {
+            sale.country.clone_from(&known.sale.country);
+        }
+        if (&earlier.lines, &earlier.amounts) == (&sale.lines, &sale.amounts) {
+            (sale.lines, sale.amounts) = (known.sale.lines.clone(), known.sale.amounts.clone());
+        }
+    }
+    let Some(present) = &known.consumer else { return Ok(()) };
+    // A new note in the shop must not bring back the old street.
+    let without_note = |person: &Consumer| Consumer {
+        note: String::new(),
+        ..person.clone()
+    };
+    for earlier in versions.of::<Consumer>(CONSUMER_FIELD).skip(1) {
+        let Some(earlier) = earlier? else { continue };
+        let note = if earlier.note == consumer.note {
+            present.note.clone()
+        } else {
+            consumer.note.clone()
+        };
+        if without_note(&earlier) == without_note(consumer) {
+            consumer.clone_from(present);
+        }
+        consumer.note = note;
+    }
+    Ok(())
+}
+
+pub fn set_numbers(order: &Subject, numbers: &ParcelNumbers) -> Change {
+    annotate(order, [(NUMBERS_FIELD.to_owned(), json!(numbers))].into())
+}
+
+/// Adds the changes by which the ledger's order follows its sale. One with a parcel stays as it was shipped.
+fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: &Subject) -> Result<()> {
+    let pending = PendingView::new(workspace);
+    let Some(known) = read(&pending, order)?.filter(|known| known.shipment.is_none()) else {
+        return Ok(());
+    };
+    let (view, mut changes) = (load_order(workspace, order)?, Vec::new());
+    let was_cancelled = view.stage == OrderStage::Cancelled;
+    if known.stage == ParcelStage::Cancelled {
+        changes.extend((!was_cancelled).then_some(OrderChange::Cancel {}));
+    } else {
+        changes.extend(was_cancelled.then_some(OrderChange::Reopen {}));
+        let lines = ledger_lines(&pending, &known.sale)?;
+        let ordered = view.lines.iter().map(|line| (line.product.as_str(), &line.ordered));
+        if ordered.ne(lines.iter().map(|line| (line.product.as_str(), &line.quantity))) {
+            changes.push(OrderChange::Lines(lines));
+        }
+        let place = country_place(&known.sale.country);
+        let moved = view
+            .delivery
+            .clone()
+            .filter(|delivery| delivery.place.country != place.country);
+        changes.extend(moved.map(|delivery| OrderChange::Delivery(Delivery { place, ..delivery })));
+    }
+    changes
+        .into_iter()
+        .try_for_each(|change| propose(workspace, correction, &view, change, PrivateValues::new()))
+}
+
+/// Signs each order's changes together with those that cancel, reopen or change it on the ledger as its sale then says.
+pub fn sign_aligned(workspace: &Workspace, orders: Vec<(Subject, Vec<Change>)>) -> Result<()> {
+    let (mut records, mut salted) = (Vec::new(), Vec::new());
+    for (order, changes) in orders {
+        let mut correction = Correction::begin(None)?;
+        correction.add(workspace, changes)?;
+        add_alignment(workspace, &mut correction, &order)?;
+        let (signed, fields) = correction.into_records(workspace)?;
+        records.extend(signed);
+        salted.extend(fields);
+    }
+    if records.is_empty() {
+        return Ok(());
+    }
+    store_openings(workspace, &records, salted)?;
+    let receipts = submit_with_timeout(workspace, records)?;
+    discard_refused(workspace, &receipts)?;
+    signed_from_receipts(receipts).map(drop)
+}
+
+/// [`sign_aligned`] for orders whose sales are signed already.
+pub fn align(workspace: &Workspace, orders: &[Subject]) -> Result<()> {
+    let unchanged = |order: &Subject| (order.clone(), Vec::new());
+    orders
+        .chunks(200)
+        .try_for_each(|orders| sign_aligned(workspace, orders.iter().map(unchanged).collect()))
+}

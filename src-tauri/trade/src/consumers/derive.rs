@@ -1,0 +1,125 @@
+//! Lists a consumer's order in the read model, with its total and its net sales.
+
+use super::query::entry_of;
+use super::roles::{
+    CONSUMER, ORDER_KIND, PARCEL_PAGE, PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, PARCEL_TRACKING, PARCEL_WORDS,
+};
+use super::types::{ConsumerOrder, ParcelStage, ShopSale};
+use super::{read_found, tracking_key};
+use base::error::Result;
+use chrono::{Datelike as _, NaiveDate};
+use ledger::Subject;
+use node::model::{MonthlySales, SalesEntry, month_number};
+use node::number_key;
+use systems::shared::money::Money;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::system::HomeColumn;
+use workspace::query::days;
+use workspace::query::list_types::TradeFacts;
+use workspace::read_model::Derivation;
+
+/// The target of `PARCEL_STAGE` for orders whose sale this device cannot read.
+pub const UNREADABLE: &str = "unreadable";
+/// For how long after shipping a cancelled parcel may still be stopped.
+const STOPPABLE_MILLIS: i64 = 14 * 24 * 60 * 60 * 1000;
+
+/// Whether the subject is a consumer's order. One that cannot be read is left to the derivations that report that.
+pub fn is_consumer_order(derivation: &Derivation<'_>) -> bool {
+    derivation.subject.type_name() == "order"
+        && matches!(derivation.found(), Ok(Some(found)) if entry_of(found).is_some())
+}
+
+/// The consumer's order that is being derived, if it is one.
+pub fn derived_order(derivation: &Derivation<'_>) -> Result<Option<ConsumerOrder>> {
+    derivation.found()?.map_or(Ok(None), |found| {
+        read_found(derivation.pending, derivation.subject, found)
+    })
+}
+
+pub(crate) fn facts_of(sale: &ShopSale) -> TradeFacts {
+    TradeFacts {
+        date: Some(sale.ordered_on.clone()),
+        amount: Some(Money {
+            amount: sale.amounts.total,
+            currency: sale.currency.clone(),
+        }),
+        reference: Some(sale.number.clone()),
+        ..TradeFacts::default()
+    }
+}
+
+pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
+    let relate = |role, target: &str, rank| derivation.relate_ranked(role, target, rank, None);
+    relate(ORDER_KIND, CONSUMER, 0);
+    let read = derived_order(derivation).inspect_err(|_| {
+        relate(PARCEL_STAGE, "all", 0);
+        relate(PARCEL_STAGE, UNREADABLE, 0);
+    });
+    let Some(order) = read? else { return Ok(()) };
+    let (sale, numbers) = (&order.sale, &order.numbers);
+    let day: NaiveDate = days::parse_day(&sale.ordered_on, "ordered")?;
+    let rank = i64::from(day.num_days_from_ce());
+    relate(PARCEL_STAGE, "all", rank);
+    relate(PARCEL_STAGE, order.stage.name(), rank);
+    relate(PARCEL_SHOP, order.shop.as_str(), rank);
+    relate(PARCEL_PAGE, &sale.page_token, 0);
+    let mut words = Vec::from_iter(numbers.tracking.iter().chain(&numbers.last_mile_tracking));
+    for number in &words {
+        relate(PARCEL_TRACKING, &tracking_key(number), -rank);
+    }
+    words.extend(sale.lines.iter().map(|line| &line.sku));
+    if let Some(person) = &order.consumer {
+        words.extend([
+            &person.name,
+            &person.company,
+            &person.postcode,
+            &person.town,
+            &person.email,
+            &person.phone,
+        ]);
+    }
+    relate(
+        PARCEL_WORDS,
+        &Vec::from_iter(words.into_iter().map(|word| number_key(word))).join(" "),
+        0,
+    );
+    if let Some(at) = order.shipped_at {
+        relate(PARCEL_SHIPPED_ON, &days::day_of(at).to_string(), rank);
+        let is_unwanted = order.stage == ParcelStage::Shipped && sale.is_called_off() && sale.refunded_here == 0;
+        if is_unwanted && !derivation.is_past(at.plus_millis(STOPPABLE_MILLIS)) {
+            derivation.add_task(HomeColumn::Now, home_entry("parcel-cancelled", None, None, &[]));
+        }
+    }
+    derivation.set_facts(facts_of(sale), None);
+    if sale.is_paid && order.stage != ParcelStage::Cancelled {
+        add_sales(derivation, &order, day);
+    }
+    Ok(())
+}
+
+/// Exports state neither the day nor the lines of a refund, so it lowers all lines alike, in the order's month.
+fn add_sales(derivation: &Derivation<'_>, order: &ConsumerOrder, day: NaiveDate) {
+    let (sale, total) = (&order.sale, i128::from(order.sale.amounts.total.max(1)));
+    let kept = (total - i128::from(sale.refunded())).max(0);
+    let share =
+        |amount: i64| i64::try_from((i128::from(amount) * kept + total / 2).div_euclid(total)).unwrap_or(amount);
+    let post = |product: Option<Subject>, net: i64| {
+        if net != 0 {
+            let sales = MonthlySales {
+                month: month_number(day),
+                net,
+                opening: 0,
+            };
+            derivation.add_sales(SalesEntry {
+                party: order.shop.clone(),
+                product,
+                currency: sale.currency.clone(),
+                sales,
+            });
+        }
+    };
+    for line in &sale.lines {
+        post(line.product.clone(), share(line.net));
+    }
+    post(None, share(sale.amounts.shipping));
+}

@@ -1,0 +1,249 @@
+//! Reads and finds consumers' orders.
+
+use super::roles::{PARCEL_PAGE, PARCEL_STAGE, PARCEL_TRACKING};
+use super::types::{ConsumerOrder, ParcelStage, Shop, ShopSale};
+use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, shops};
+use crate::sales::terms::out_of_bounds;
+use base::error::{ErrorCode, Result};
+use ledger::{Subject, Time};
+use serde::de::DeserializeOwned;
+use systems::shared::amendment::Lifecycle;
+use systems::shared::annotation::notes_subject;
+use systems::shared::goods::{PartyRef, Place};
+use systems::shared::places::country_name;
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::parties::is_shop;
+use workspace::query::pending::{PendingSubject, PendingView};
+use workspace::query::timeline::DecodedRecord;
+use workspace::query::{days, names};
+use workspace::records::private::read_private_field;
+
+impl ParcelStage {
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Unpaid => "unpaid",
+            Self::ToShip => "to-ship",
+            Self::Shipped => "shipped",
+            Self::Delivered => "delivered",
+            Self::ShippedElsewhere => "shipped-elsewhere",
+            Self::Cancelled => "cancelled",
+        }
+    }
+}
+
+impl ShopSale {
+    /// All that was refunded, here or in the shop.
+    pub fn refunded(&self) -> i64 {
+        self.refunded_in_shop.max(self.refunded_here)
+    }
+
+    /// Whether it is cancelled or wholly refunded.
+    pub fn is_called_off(&self) -> bool {
+        self.is_cancelled || self.refunded() >= self.amounts.total.max(1)
+    }
+}
+
+/// Our number for a shop's order.
+pub(super) fn order_number(shop: &Shop, number: &str) -> String {
+    format!("{}-{}", shop.code, number.trim().trim_start_matches('#'))
+}
+
+pub fn order_subject(workspace: &Workspace, shop: &Shop, number: &str) -> Result<Subject> {
+    let order = Subject::owned("order", &workspace.party(), &order_number(shop, number));
+    order.map_err(|_| out_of_bounds("shared.text-length", "number", 1, 39))
+}
+
+/// All that a record's body says of where a consumer lives.
+pub fn country_place(country: &str) -> Place {
+    Place {
+        name: country_name(country)
+            .and_then(|name| name.en)
+            .unwrap_or_else(|| country.to_owned()),
+        country: Some(country.to_owned()),
+        locode: None,
+        gln: None,
+        point: None,
+    }
+}
+
+/// Whether it is a shop's partner, or an order or shipment for one. Only the subject's own state is read.
+pub fn is_shop_subject(pending: &PendingView<'_>, subject: &Subject) -> Result<bool> {
+    let is_for_shop = |who: &PartyRef| matches!(who, PartyRef::Partner(partner) if is_shop(partner));
+    Ok(match pending.signed_state(subject)?.as_deref() {
+        Some(State::Order(order)) => is_for_shop(&order.buyer),
+        Some(State::Shipment(shipment)) => is_for_shop(&shipment.consignee),
+        _ => is_shop(subject),
+    })
+}
+
+fn has_field(decoded: &DecodedRecord, name: &str) -> bool {
+    decoded
+        .stored
+        .record
+        .commits()
+        .iter()
+        .any(|commitment| commitment.name == name)
+}
+
+/// The record that entered a consumer's order; `None` for any other subject.
+pub(super) fn entry_of(found: &PendingSubject) -> Option<&DecodedRecord> {
+    let entered = found
+        .records
+        .iter()
+        .rfind(|decoded| matches!(decoded.payload, Payload::OrderEntered(_)));
+    entered.filter(|decoded| has_field(decoded, SALE_FIELD))
+}
+
+/// The records that may hold versions of an order's private fields.
+pub(super) struct Versions<'a> {
+    workspace: &'a Workspace,
+    entered: &'a DecodedRecord,
+    notes: Vec<DecodedRecord>,
+}
+
+impl<'a> Versions<'a> {
+    pub(super) fn read(pending: &PendingView<'a>, order: &Subject, found: &'a PendingSubject) -> Result<Option<Self>> {
+        let (workspace, us) = (pending.workspace, pending.workspace.party());
+        let Some(entered) = entry_of(found).filter(|_| order.owner() == Some(us)) else {
+            return Ok(None);
+        };
+        let mut notes = pending.history(&notes_subject(&us, order, false))?;
+        if found.has_voids {
+            // Notes outlast a void order whose number is used again.
+            notes.retain(|note| note.stored.time >= entered.stored.time);
+        }
+        Ok(Some(Self {
+            workspace,
+            entered,
+            notes,
+        }))
+    }
+
+    /// Newest first; `None` for one that was erased.
+    pub(super) fn of<T: DeserializeOwned>(&self, name: &'static str) -> impl Iterator<Item = Result<Option<T>>> {
+        let records = self.notes.iter().rev().chain([self.entered]);
+        records
+            .filter(move |decoded| has_field(decoded, name))
+            .map(move |decoded| {
+                let id = decoded.stored.record.id();
+                match read_private_field(self.workspace, &id, name)? {
+                    None if !self.workspace.private.is_erased(&id, name)? => Err(ErrorCode::DetailsNotHere.into()),
+                    value => Ok(value),
+                }
+            })
+    }
+
+    fn newest<T: DeserializeOwned>(&self, name: &'static str) -> Result<Option<T>> {
+        self.of(name).next().unwrap_or(Ok(None))
+    }
+}
+
+/// A consumer's order; `None` if the subject is anything else, or void.
+pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Option<ConsumerOrder>> {
+    pending
+        .find_with_outbox(order)?
+        .map_or(Ok(None), |found| read_found(pending, order, &found))
+}
+
+/// Like [`read`], where anything else is an error.
+pub fn require(pending: &PendingView<'_>, order: &Subject) -> Result<ConsumerOrder> {
+    read(pending, order)?.ok_or_else(|| ErrorCode::ConsumerOrderUnknown.with("value", names::number_of(order)))
+}
+
+/// Like [`read`], for an order whose records are at hand.
+pub fn read_found(pending: &PendingView<'_>, order: &Subject, found: &PendingSubject) -> Result<Option<ConsumerOrder>> {
+    let (State::Order(state), Some(versions)) = (&*found.entry.state, Versions::read(pending, order, found)?) else {
+        return Ok(None);
+    };
+    let sale: ShopSale = versions.newest(SALE_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
+    let parcel = parcel_of(pending, found, &state.buyer)?;
+    let stage = match &parcel {
+        Some((.., stage)) => *stage,
+        None if sale.is_called_off() => ParcelStage::Cancelled,
+        None if sale.is_shipped_elsewhere => ParcelStage::ShippedElsewhere,
+        None if sale.is_paid => ParcelStage::ToShip,
+        None => ParcelStage::Unpaid,
+    };
+    let (shipment, shipped_at) = parcel.map(|(shipment, at, _)| (shipment, at)).unzip();
+    Ok(Some(ConsumerOrder {
+        order: order.clone(),
+        shop: names::subject_of(&state.buyer),
+        sale,
+        consumer: versions.newest(CONSUMER_FIELD)?,
+        numbers: versions.newest(NUMBERS_FIELD)?.unwrap_or_default(),
+        shipment,
+        shipped_at,
+        stage,
+    }))
+}
+
+/// The newest packed shipment to the buyer, when it was planned, and how far it is.
+fn parcel_of(
+    pending: &PendingView<'_>,
+    order: &PendingSubject,
+    buyer: &PartyRef,
+) -> Result<Option<(Subject, Time, ParcelStage)>> {
+    for decoded in order.records.iter().rev() {
+        if let Payload::ShipmentPlanned(plan) = &decoded.payload
+            && plan.consignee == *buyer
+            && let Ok(subject) = Subject::owned("shipment", decoded.stored.record.party(), &plan.number)
+            && let Some(state) = pending.signed_state(&subject)?
+            && state
+                .version()
+                .is_none_or(|version| version.lifecycle != Lifecycle::Cancelled)
+        {
+            let stage = match &*state {
+                _ if state.shipment().is_some_and(|facts| facts.delivered) => ParcelStage::Delivered,
+                State::Shipment(shipment) if shipment.packages > 0 => ParcelStage::Shipped,
+                _ => continue,
+            };
+            return Ok(Some((subject, days::signed_at(&decoded.stored), stage)));
+        }
+    }
+    Ok(None)
+}
+
+/// A tracking number in upper case and without spaces.
+pub fn tracking_key(number: &str) -> String {
+    number.split_whitespace().collect::<String>().to_uppercase()
+}
+
+/// The newest order with this number, since carriers use numbers again.
+pub fn by_tracking(workspace: &Workspace, number: &str) -> Result<Option<Subject>> {
+    PARCEL_TRACKING.first(workspace, &tracking_key(number))
+}
+
+pub fn by_token(workspace: &Workspace, token: &str) -> Result<Option<Subject>> {
+    PARCEL_PAGE.first(workspace, token)
+}
+
+/// The orders with this number, which is ours or a shop's, with or without `#`.
+pub fn by_number(workspace: &Workspace, number: &str) -> Result<Vec<Subject>> {
+    by_number_in(&PendingView::new(workspace), &shops(workspace)?, number)
+}
+
+/// Like [`by_number`], for one of many numbers.
+pub fn by_number_in(pending: &PendingView<'_>, shops: &[(Subject, Shop)], number: &str) -> Result<Vec<Subject>> {
+    let numbers = shops
+        .iter()
+        .map(|(_, shop)| order_number(shop, number))
+        .chain([number.trim().to_owned()]);
+    let mut found = Vec::new();
+    for order in numbers.filter_map(|number| Subject::owned("order", &pending.workspace.party(), &number).ok()) {
+        if let Some(State::Order(state)) = pending.signed_state(&order)?.as_deref()
+            && !state.void
+            && shops
+                .iter()
+                .any(|(partner, _)| *partner == names::subject_of(&state.buyer))
+        {
+            found.push(order);
+        }
+    }
+    Ok(found)
+}
+
+/// Oldest first.
+pub fn in_stage(workspace: &Workspace, stage: ParcelStage) -> Result<Vec<Subject>> {
+    PARCEL_STAGE.subjects(workspace, stage.name())
+}

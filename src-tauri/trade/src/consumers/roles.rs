@@ -1,0 +1,27 @@
+//! What consumers' orders are found by. Stage, shop and day list the oldest order first.
+
+use workspace::read_model::Role;
+
+/// By the name of its stage, and under `all`.
+pub const PARCEL_STAGE: Role = Role::new("parcel-stage", &["order"]);
+/// By the shop's partner.
+pub const PARCEL_SHOP: Role = Role::new("parcel-shop", &["order"]);
+pub const PARCEL_SHIPPED_ON: Role = Role::new("parcel-shipped-on", &["order"]);
+/// By the [`tracking_key`](super::tracking_key) of both its numbers.
+pub const PARCEL_TRACKING: Role = Role::new("parcel-tracking", &["order"]);
+/// By the token of its page.
+pub const PARCEL_PAGE: Role = Role::new("parcel-page", &["order"]);
+/// By one text of all that a search finds it by.
+pub const PARCEL_WORDS: Role = Role::new("parcel-words", &["order"]);
+/// Every order, under [`CONSUMER`] or [`BUSINESS`].
+pub const ORDER_KIND: Role = Role::new("order-kind", &["order"]);
+pub const CONSUMER: &str = "consumer";
+pub const BUSINESS: &str = "business";
+
+/// Lets a list of orders search sealed words. Only its tracking tells whether a parcel is late.
+pub const SEALED: node::SealedIndex = node::SealedIndex {
+    numbers: PARCEL_WORDS.name,
+    chips: ORDER_KIND.name,
+    never_late: CONSUMER,
+    sort_keys: &[],
+};

@@ -1,0 +1,150 @@
+//! Finds, adds and changes shops.
+
+use super::types::Shop;
+use crate::sales::terms::{check_currency, check_text, out_of_bounds};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use node::RowQuery;
+use systems::Payload;
+use systems::parties::records::{PartnerNamed, Profile, Role};
+use systems::shared::amendment::Lifecycle;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::LocalText;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::parties::{SHOP_PREFIX, is_shop};
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Change, Details};
+use workspace::signing::versions::next_amendment;
+
+const MAX_CODE: usize = 20;
+
+impl Details for Shop {
+    const NAME: &'static str = "shop";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+/// The partners that stand for our shops, by code, whether or not this device can read their settings.
+pub fn shop_partners(workspace: &Workspace) -> Result<Vec<Subject>> {
+    let query = RowQuery {
+        type_filter: vec!["partner".to_owned()],
+        text: SHOP_PREFIX.trim_end_matches('.').to_owned(),
+        by: workspace.party().to_string(),
+        sort: "number".to_owned(),
+        limit: u32::MAX,
+        ..RowQuery::default()
+    };
+    let rows = workspace.node.page(&query)?.rows;
+    let partners = rows
+        .iter()
+        .map(|row| parse_subject(&row.subject))
+        .collect::<Result<Vec<_>>>()?;
+    Ok(partners.into_iter().filter(is_shop).collect())
+}
+
+/// Our shops with their partners.
+pub fn shops(workspace: &Workspace) -> Result<Vec<(Subject, Shop)>> {
+    workspace.node.wait_for_views();
+    let mut found = Vec::new();
+    for partner in shop_partners(workspace)? {
+        found.extend(shop(workspace, &partner)?.map(|shop| (partner, shop)));
+    }
+    Ok(found)
+}
+
+pub fn shop(workspace: &Workspace, partner: &Subject) -> Result<Option<Shop>> {
+    details::read(workspace, partner)
+}
+
+fn partner_of(workspace: &Workspace, code: &str) -> Result<Subject> {
+    let partner = Subject::owned("partner", &workspace.party(), &format!("{SHOP_PREFIX}{code}"));
+    partner.map_err(|_| out_of_bounds("shared.text-length", "code", 1, MAX_CODE))
+}
+
+/// A code that resembles the name and that no shop has.
+pub fn free_code(workspace: &Workspace, name: &str) -> Result<String> {
+    let letters: String = name.chars().filter(char::is_ascii_alphanumeric).take(12).collect();
+    let stem = if letters.is_empty() {
+        "SHOP".to_owned()
+    } else {
+        letters.to_uppercase()
+    };
+    let (mut code, mut counter) = (stem.clone(), 1);
+    while shop(workspace, &partner_of(workspace, &code)?)?.is_some() {
+        counter += 1;
+        code = format!("{stem}{counter}");
+    }
+    Ok(code)
+}
+
+/// The partner and the records of a shop whose code is free.
+pub fn new_shop(workspace: &Workspace, new: &Shop) -> Result<(Subject, Vec<Change>)> {
+    match shop(workspace, &partner_of(workspace, &new.code)?)? {
+        Some(_) => Err(ErrorCode::SalesNumberTaken.at("code").with("value", &new.code)),
+        None => save_shop(workspace, new),
+    }
+}
+
+/// The partner of the shop with this code, and the records that give it these settings.
+pub fn save_shop(workspace: &Workspace, shop: &Shop) -> Result<(Subject, Vec<Change>)> {
+    check(shop)?;
+    let (partner, name) = (
+        partner_of(workspace, &shop.code)?,
+        LocalText::in_all_languages(&shop.name),
+    );
+    let named = match PendingView::new(workspace).find_with_outbox(&partner)? {
+        None => Some(Payload::PartnerNamed(PartnerNamed {
+            number: format!("{SHOP_PREFIX}{}", shop.code),
+            id: None,
+            profile: Profile {
+                name,
+                country: names::row(workspace, &Subject::party(&workspace.party()))?
+                    .country
+                    .unwrap_or_default(),
+                address: None,
+                identifiers: Vec::new(),
+                roles: vec![Role::Buyer],
+                visibility: None,
+                contacts: None,
+            },
+            brought: None,
+        })),
+        // Undoing a shop's first import archives its partner.
+        Some(found) => match next_amendment(&found)? {
+            Payload::PartnerAmended(mut next)
+                if next.lifecycle != Lifecycle::Active || next.details.profile.name != name =>
+            {
+                (next.lifecycle, next.details.profile.name) = (Lifecycle::Active, name);
+                Some(Payload::PartnerAmended(next))
+            }
+            _ => None,
+        },
+    };
+    let mut changes = Vec::from_iter(named.map(|payload| (payload, PrivateValues::new())));
+    changes.push(details::change(workspace, &partner, shop)?);
+    Ok((partner, changes))
+}
+
+/// `IM` and ten digits.
+pub fn is_ioss_number(number: &str) -> bool {
+    let digits = number.trim().strip_prefix("IM").unwrap_or_default();
+    digits.len() == 10 && digits.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn check(shop: &Shop) -> Result<()> {
+    check_text(Some(&shop.name), 100, "name")?;
+    check_text(Some(&shop.code), MAX_CODE, "code")?;
+    check_text(shop.carrier.as_deref(), 60, "carrier")?;
+    check_text(shop.contact.as_deref(), 200, "contact")?;
+    check_text(shop.return_address.as_deref(), 300, "return_address")?;
+    shop.currency.as_deref().map_or(Ok(()), check_currency)?;
+    if let Some(number) = shop.ioss.as_ref().filter(|number| !is_ioss_number(number)) {
+        return Err(ErrorCode::ConsumerIoss.at("ioss").with("value", number));
+    }
+    match shop.withdrawal_days {
+        None | Some(14..=100) => Ok(()),
+        Some(_) => Err(out_of_bounds("shared.range", "withdrawal_days", 14, 100)),
+    }
+}
