@@ -147,6 +147,14 @@ rule! {
         per: FeeUnit,
         /// Whether it is included in calculations; off if it is uncertain whether it is levied.
         on: bool,
+        /// Levied on distance sales of any value. Otherwise it is levied on consignments of low value, to any buyer.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[ts(optional)]
+        distance_sales: Option<bool>,
+        /// VAT that is paid on import is due on it too.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[ts(optional)]
+        taxed: Option<bool>,
         /// The id of another fee that replaces this one once it is levied.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[ts(optional)]

@@ -126,12 +126,15 @@ pub fn landed_cost(consignment: &Consignment, day: Day, packs: &Packs) -> Landed
     // If the requested VAT scheme does not apply, use the ordinary one, which is listed last.
     let ordinary = schemes.next();
     let scheme = schemes.find(|scheme| scheme.code == consignment.vat).or(ordinary);
-    charges.extend(scheme.map(|scheme| vat_charge(scheme, consignment, before_tax, day, packs)));
-    let mut unconfirmed = Vec::new();
-    if small {
-        charges.extend(fee_charges(consignment, true, day, packs));
-        unconfirmed = fee_charges(consignment, false, day, packs);
-    }
+    let [levied, unconfirmed] = [true, false].map(|on| fees(consignment, small, on, day, packs));
+    let charge = |fee: &&Fee| fee_charge(fee, consignment);
+    charges.extend(scheme.map(|scheme| {
+        let taxed = levied.iter().filter(|fee| fee.taxed == Some(true) && !scheme.at_sale);
+        let taxed = saturating_sum(taxed.filter_map(|fee| charge(fee).amount).chain([before_tax]));
+        vat_charge(scheme, consignment, taxed, day, packs)
+    }));
+    charges.extend(levied.iter().map(charge));
+    let unconfirmed: Vec<Charge> = unconfirmed.iter().map(charge).collect();
     LandedCost {
         goods,
         freight: consignment.freight,
@@ -245,7 +248,11 @@ fn vat_charge(scheme: &VatScheme, consignment: &Consignment, taxed: i64, day: Da
 }
 
 /// The fees that are switched on, or those that are switched off.
-fn fee_charges(consignment: &Consignment, on: bool, day: Day, packs: &Packs) -> Vec<Charge> {
+fn fees<'a>(consignment: &Consignment, small: bool, on: bool, day: Day, packs: &'a Packs) -> Vec<&'a Fee> {
+    let covers = |fee: &Fee| match fee.distance_sales {
+        Some(true) => consignment.consumer,
+        _ => small,
+    };
     let here = |fee: &Fee| {
         fee.country
             .as_ref()
@@ -255,21 +262,22 @@ fn fee_charges(consignment: &Consignment, on: bool, day: Day, packs: &Packs) -> 
         .eu
         .fees
         .iter()
-        .filter(|fee| fee.on == on && fee.rule.is_in_force(day) && here(fee))
+        .filter(|fee| fee.on == on && fee.rule.is_in_force(day) && here(fee) && covers(fee))
         .collect();
     let replaced = |fee: &Fee| raised.iter().any(|other| fee.unless.as_ref() == Some(&other.rule.id));
-    let charge = |fee: &&Fee| {
-        let count = match fee.per {
-            FeeUnit::Item => count_items(consignment, consignment.goods.iter()),
-            FeeUnit::Package => usize::try_from(consignment.packages).unwrap_or(usize::MAX),
-            FeeUnit::Consignment => 1,
-        };
-        Charge {
-            count: Some(count),
-            ..Charge::from_rule(&fee.rule, &fee.name, Some(per_unit_total(fee.cents, count)))
-        }
+    raised.iter().copied().filter(|fee| !replaced(fee)).collect()
+}
+
+fn fee_charge(fee: &Fee, consignment: &Consignment) -> Charge {
+    let count = match fee.per {
+        FeeUnit::Item => count_items(consignment, consignment.goods.iter()),
+        FeeUnit::Package => usize::try_from(consignment.packages).unwrap_or(usize::MAX),
+        FeeUnit::Consignment => 1,
     };
-    raised.iter().filter(|fee| !replaced(fee)).map(charge).collect()
+    Charge {
+        count: Some(count),
+        ..Charge::from_rule(&fee.rule, &fee.name, Some(per_unit_total(fee.cents, count)))
+    }
 }
 
 fn per_unit_total(cents: i64, count: usize) -> i64 {

@@ -34,47 +34,53 @@ fn each_charge_has_expected_amount_and_rule() {
     let cases = cases! {
         "a T-shirt on the last day of relief": "2026-06-30" => 2380 "eu-relief 0, eu-vat-ioss 380";
         "a T-shirt after relief ends": "2026-07-01" => 2737 "eu-item-duty 300, eu-vat-ioss 437";
-        "five T-shirts are one item": "2026-12-01" goods: [["610910", 10000]]
+        "five T-shirts are one item": "2026-10-31" goods: [["610910", 10000]]
             => 12257 "eu-item-duty 300, eu-vat-ioss 1957";
-        "lines of one code are one item": "2026-12-01" goods: [["610910", 2000], ["610910", 2000], ["610910", 2000]]
+        "lines of one code are one item": "2026-10-31" goods: [["610910", 2000], ["610910", 2000], ["610910", 2000]]
             => 7497 "eu-item-duty 300, eu-vat-ioss 1197";
-        "two codes are two items": "2026-12-01" goods: [["610910", 2000], ["910211", 4000]]
+        "two codes are two items": "2026-10-31" goods: [["610910", 2000], ["910211", 4000]]
             => 7854 "eu-item-duty 600, eu-vat-ioss 1254";
-        "two subheadings are two items": "2026-12-01" goods: [["620610", 5000], ["620620", 6000]]
+        "two subheadings are two items": "2026-10-31" goods: [["620610", 5000], ["620620", 6000]]
             => 13804 "eu-item-duty 600, eu-vat-ioss 2204";
-        "two origins are two items": "2026-12-01" goods: [["610910", 2000, null, "CN"], ["610910", 2000, null, "VN"]]
+        "two origins are two items": "2026-10-31" goods: [["610910", 2000, null, "CN"], ["610910", 2000, null, "VN"]]
             => 5474 "eu-item-duty 600, eu-vat-ioss 874";
-        "ten-digit items outside IOSS": "2026-12-01" vat: "F49", goods: [["6109100010", 2000], ["6109100090", 2000]]
+        "ten-digit items outside IOSS": "2026-10-31" vat: "F49", goods: [["6109100010", 2000], ["6109100090", 2000]]
             => 5474 "eu-item-duty 600, eu-vat-special 874";
-        "six-digit items under IOSS": "2026-12-01" goods: [["6109100010", 2000], ["6109100090", 2000]]
+        "six-digit items under IOSS": "2026-10-31" goods: [["6109100010", 2000], ["6109100090", 2000]]
             => 5117 "eu-item-duty 300, eu-vat-ioss 817";
-        "import VAT without IOSS": "2026-12-01" vat: "F53" => 2737 "eu-item-duty 300, eu-vat-import 437";
-        "EUR 150 is of low value": "2026-12-01" goods: [["610910", 15000]]
+        "import VAT without IOSS": "2026-10-31" vat: "F53" => 2737 "eu-item-duty 300, eu-vat-import 437";
+        "EUR 150 is of low value": "2026-10-31" goods: [["610910", 15000]]
             => 18207 "eu-item-duty 300, eu-vat-ioss 2907";
-        "over EUR 150, IOSS does not apply": "2026-12-01" goods: [["610910", 15001, 1200]]
+        "over EUR 150, IOSS does not apply": "2026-10-31" goods: [["610910", 15001, 1200]]
             => 19993 "eu-tariff 1800, eu-vat-import 3192";
-        "over EUR 150 with freight": "2026-12-01" freight: 1000, goods: [["610910", 20000, 1200], ["910211", 20000, 450]]
+        "over EUR 150 with freight": "2026-10-31" freight: 1000, goods: [["610910", 20000, 1200], ["910211", 20000, 450]]
             => 52815 "eu-tariff 3382, eu-vat-import 8433";
-        "missing tariff rate": "2026-12-01" goods: [["610910", 20000]] => 23800 "eu-tariff ?, eu-vat-import 3800";
-        "a firm pays by tariff whatever the value": "2026-12-01" consumer: false, vat: "F53", goods: [["610910", 2000, 1200]]
+        "missing tariff rate": "2026-10-31" goods: [["610910", 20000]] => 23800 "eu-tariff ?, eu-vat-import 3800";
+        "a firm pays by tariff whatever the value": "2026-10-31" consumer: false, vat: "F53", goods: [["610910", 2000, 1200]]
             => 2666 "eu-tariff 240, eu-vat-import 426";
         "perfume is excluded from relief": "2026-06-30" goods: [["330300", 2000, 0]]
             => 2380 "eu-tariff 0, eu-vat-ioss 380";
-        "perfume pays the item duty": "2026-12-01" goods: [["330300", 2000, 0]]
+        "perfume pays the item duty": "2026-10-31" goods: [["330300", 2000, 0]]
             => 2737 "eu-item-duty 300, eu-vat-ioss 437";
-        "the last day of the item duty": "2028-06-30" => 2737 "eu-item-duty 300, eu-vat-ioss 437";
+        "the last day of the item duty": "2028-06-30" => 2937 "eu-item-duty 300, eu-vat-ioss 437, eu-handling-fee 200";
         "tariff after the item duty ends": "2028-07-01" goods: [["610910", 2000, 1200]]
-            => 2666 "eu-tariff 240, eu-vat-ioss 426";
-        "freight is taxed too, in Finland at 25.5 percent": "2026-12-01" destination: "FI", freight: 500
+            => 2866 "eu-tariff 240, eu-vat-ioss 426, eu-handling-fee 200";
+        "freight is taxed too, in Finland at 25.5 percent": "2026-10-31" destination: "FI", freight: 500
             => 3514 "eu-item-duty 300, eu-vat-ioss 714";
         "Estonia before its rate rose": "2025-06-30" destination: "EE" => 2440 "eu-relief 0, eu-vat-ioss 440";
         "Estonia after its rate rose": "2025-07-01" destination: "EE" => 2480 "eu-relief 0, eu-vat-ioss 480";
-        "two items to France": "2026-12-01" destination: "FR", goods: [["610910", 2000], ["910211", 4000]]
+        "two items to France": "2026-10-31" destination: "FR", goods: [["610910", 2000], ["910211", 4000]]
             => 7920 "eu-item-duty 600, eu-vat-ioss 1320";
         "the last day of the French tax": "2026-06-30" destination: "FR", goods: [["610910", 2000], ["910211", 4000]]
             => 7600 "eu-relief 0, eu-vat-ioss 1200, fr-small-parcels 400";
-        "two packages to Romania": "2026-12-01" destination: "RO", packages: 2
+        "two packages to Romania": "2026-10-31" destination: "RO", packages: 2
             => 3763 "eu-item-duty 300, eu-vat-ioss 483, ro-parcel-fee 980";
+        "the first day of the handling fee": "2026-11-01" freight: 500, goods: [["610910", 2000], ["910211", 1000]]
+            => 5279 "eu-item-duty 600, eu-vat-ioss 779, eu-handling-fee 400";
+        "the fee is due at any value, and bears import VAT": "2026-11-01" goods: [["610910", 20000, 1200]]
+            => 26894 "eu-tariff 2400, eu-vat-import 4294, eu-handling-fee 200";
+        "a firm pays no handling fee": "2026-11-01" consumer: false, vat: "F53", goods: [["610910", 2000, 1200]]
+            => 2666 "eu-tariff 240, eu-vat-import 426";
     };
     for (name, day, cells, total, charges) in cases {
         let landed = landed_cost(&consignment(&cells), Day::parse(day).unwrap(), Packs::bundled());
@@ -93,9 +99,8 @@ fn non_eu_destinations_are_recognised() {
 }
 
 #[test]
-fn enabled_eu_fee_replaces_french_fee() {
+fn eu_fee_replaces_french_fee() {
     let mut packs = Packs::bundled().clone();
-    packs.eu.fees[0].on = true;
     packs.eu.fees[1].rule.until = None;
     let landed = landed_cost(
         &consignment(&json!({"destination": "FR"})),
@@ -114,8 +119,8 @@ fn unconfirmed_fees_are_named_but_not_added() {
     let landed = landed_cost(&consignment(&json!({"destination": "IT"})), day, Packs::bundled());
     let fees = landed.unconfirmed.iter().flatten();
     let fees: Vec<_> = fees.map(|fee| (fee.rule.as_str(), fee.amount)).collect();
-    assert_eq!(fees, [("eu-handling-fee", Some(200)), ("it-small-parcels", Some(200))]);
-    assert_eq!(landed.total, 2806);
+    assert_eq!(fees, [("it-small-parcels", Some(200))]);
+    assert_eq!(landed.total, 3006);
 }
 
 #[test]
