@@ -64,7 +64,7 @@ fn each_charge_has_expected_amount_and_rule() {
             => 2737 "eu-item-duty 300, eu-vat-ioss 437";
         "the last day of the item duty": "2028-06-30" => 2937 "eu-item-duty 300, eu-vat-ioss 437, eu-handling-fee 200";
         "tariff after the item duty ends": "2028-07-01" goods: [["610910", 2000, 1200]]
-            => 2866 "eu-tariff 240, eu-vat-ioss 426, eu-handling-fee 200";
+            => 2866 "eu-tariff-2027 240, eu-vat-ioss 426, eu-handling-fee 200";
         "freight is taxed too, in Finland at 25.5 percent": "2026-10-31" destination: "FI", freight: 500
             => 3514 "eu-item-duty 300, eu-vat-ioss 714";
         "Estonia before its rate rose": "2025-06-30" destination: "EE" => 2440 "eu-relief 0, eu-vat-ioss 440";
