@@ -356,6 +356,9 @@ fn customs_file_seeds() -> Vec<Vec<u8>> {
         "<Declaration xmlns=\"urn:wco:datamodel:WCO:DEC-DMS:2\"><TypeCode>IMA</TypeCode><GoodsShipment>\
          <GovernmentAgencyGoodsItem><Commodity><Description>Lamp</Description></Commodity>\
          </GovernmentAgencyGoodsItem></GoodsShipment></Declaration>",
+        "<Declaration xmlns=\"urn:wco:datamodel:WCO:DEC-DMS:2\"><ProcedureCategory>H7</ProcedureCategory>\
+         <DeclarationOfficeID>DK003100</DeclarationOfficeID><GoodsShipment><GovernmentAgencyGoodsItem>\
+         <Freight><rate>1.5</rate></Freight></GovernmentAgencyGoodsItem></GoodsShipment></Declaration>",
         "<CEB604Message><InventoryReturn><copNo>A</copNo><returnStatus>800</returnStatus>\
          <returnTime>20261201090000000</returnTime></InventoryReturn></CEB604Message>",
         r#"{"edition":"2027-01-01","eu":{"low_value":[]},"cn":[],"bases":[],"words":{}}"#,

@@ -267,6 +267,7 @@ error_codes! {
     FeedsUnclassified = "feeds.unclassified",
     FeedsUnknown = "feeds.unknown",
     FeedsUnreachable = "feeds.unreachable",
+    FilingsDanishGaps = "filings.danish-gaps",
     FilingsElementForm = "filings.element-form",
     FilingsMalformed = "filings.malformed",
     FilingsNoReceipts = "filings.no-receipts",

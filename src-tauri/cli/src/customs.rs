@@ -40,7 +40,7 @@ pub(super) enum CustomsCommand {
         #[arg(long, value_name = "FILE")]
         rules: Option<PathBuf>,
     },
-    /// Write a declaration to the EU as WCO XML or a sheet, or its entry summary data.
+    /// Write a declaration to the EU as XML (British or Danish layout) or a sheet, or its entry summary data.
     Data(filings::DataArgs),
     /// Read the receipts of China's system: exit 0 all matched, 1 not, 2 unreadable.
     Receipts(filings::ReceiptsArgs),

@@ -17,8 +17,9 @@ use std::path::{Path, PathBuf};
 pub(super) struct DataArgs {
     /// The declaration: `filing:did:key:…:NUMBER`.
     id: String,
-    /// WCO Data Model XML, the data elements as a sheet, or the entry summary data as JSON or as a sheet.
-    #[arg(long = "as", value_parser = ["wco", "sheet", "ens", "ens-sheet"])]
+    /// XML in the British layout (wco) or Denmark's profile (dms), the data elements as a sheet, or the
+    /// entry summary data as JSON or as a sheet.
+    #[arg(long = "as", value_parser = ["wco", "dms", "sheet", "ens", "ens-sheet"])]
     format: String,
     /// File to write.
     #[arg(long, value_name = "FILE")]

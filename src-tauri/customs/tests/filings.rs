@@ -15,7 +15,7 @@ struct Border {
     app: App,
     exporter: String,
     us: String,
-    _folder: TestFolder,
+    folder: TestFolder,
 }
 
 impl Border {
@@ -28,7 +28,7 @@ impl Border {
             app,
             exporter,
             us,
-            _folder: folder,
+            folder,
         }
     }
 
@@ -278,6 +278,126 @@ fn complete_h7_has_no_gaps_and_is_read_back_as_h7() {
         [&read["regime"], &read["number"]],
         ["eu-h7", draft["body"]["number"].as_str().unwrap()]
     );
+}
+
+/// A declaration to a Danish office: H1 for a firm, or H7 for a consumer by an indirect representative.
+fn danish_draft(border: &Border, regime: &str) -> Value {
+    let mut draft = border.completed(regime);
+    let mut entries = json!({ "office": "DK003100", "submitter": "12345678", "exporter_postcode": "132000",
+        "marks": "JL 1-20", "conveyance": "X8043", "conveyance_type": "21", "inland_mode": "2" });
+    if regime == "eu-h7" {
+        draft["private"]["persons"]["consignee"] = json!({ "name": "Mette Holm", "address": "Vestergade 1" });
+        draft["private"]["persons"]["consumer"] = json!(true);
+        entries["representative_status"] = json!("3");
+        entries["location_qualifier"] = json!("Z");
+        entries["location"] = json!("Havnegade 12, 8000 Aarhus C");
+        for line in draft["body"]["declaration"]["lines"].as_array_mut().unwrap() {
+            line["procedures"] = json!(["F49"]);
+        }
+    }
+    let form = draft["private"]["import_form"].as_object_mut().unwrap();
+    form.extend(entries.as_object().unwrap().clone());
+    draft
+}
+
+fn xml_call(filing: &str, format: &str) -> Value {
+    json!({ "call": "filing-file", "filing": filing, "format": format, "language": "en" })
+}
+
+/// The declaration in a file, and the names of its gaps.
+fn read_declaration(xml: &[u8]) -> (Value, Vec<String>) {
+    let files = CustomsFiles::read(&[("file", xml)]).unwrap();
+    assert!(files.parsed.deviations.is_empty(), "{:?}", files.parsed.deviations);
+    let gaps = files.gaps(Packs::bundled()).into_iter().map(|gap| gap.1.name);
+    (json!(files.parsed.consignments[0].declaration), gaps.collect())
+}
+
+fn corpus(path: &str) -> std::path::PathBuf {
+    std::path::Path::new(&std::env::var_os("SEALROAD_CORPUS").unwrap()).join(path)
+}
+
+#[test]
+fn danish_file_needs_what_the_form_asks_for_and_reads_like_the_british() {
+    let border = Border::as_role("buyer");
+    let draft = danish_draft(&border, "eu-h1");
+    let mut lacking = draft.clone();
+    lacking["private"]["import_form"]["marks"] = json!("");
+    let filing = border.file(&lacking);
+    assert_eq!(
+        call_error_code(&border.app, xml_call(&filing, "dms")),
+        "filings.danish-gaps"
+    );
+    lacking["private"]["import_form"]["location_qualifier"] = json!("Z");
+    let expected = ["location filings.element-form", "marks format.missing"];
+    assert_eq!(problems(&border.typed_data(&lacking)["elements"]), expected);
+
+    let amendment = json!({ "filing": filing, "declaration": draft["body"]["declaration"], "reason": "Marks" });
+    border.sign("customs.amended.1", &amendment, &draft["private"]);
+    let [(danish, gaps), (british, _)] =
+        ["dms", "wco"].map(|format| read_declaration(&border.content(xml_call(&filing, format))));
+    assert_eq!(gaps, [""; 0]);
+    let paths = "regime exporter consignee transport_document goods currency gross packages incoterm lines/1/tariff \
+        lines/1/total lines/1/net lines/1/origin";
+    for path in paths.split(' ').map(|path| format!("/{path}")) {
+        assert_eq!(
+            danish.pointer(&path).unwrap(),
+            british.pointer(&path).unwrap(),
+            "{path}"
+        );
+    }
+}
+
+#[test]
+#[ignore = "needs SEALROAD_CORPUS"]
+fn danish_and_british_files_are_schema_valid() {
+    for (regime, schema) in [("eu-h1", "H1_XSDS/DMS_H1_V2.3"), ("eu-h7", "H7_XSDS/DMS_H7_V1.9")] {
+        let border = Border::as_role("buyer");
+        let filing = border.file(&danish_draft(&border, regime));
+        let danish = format!("wco-denmark/xsd/{schema}.xsd");
+        for (format, schema) in [("dms", danish.as_str()), ("wco", "wco-hmrc/xsd/all.xsd")] {
+            let file = border.folder.0.join(format);
+            std::fs::write(&file, border.content(xml_call(&filing, format))).unwrap();
+            let mut xmllint = std::process::Command::new("xmllint");
+            let output = xmllint
+                .args(["--noout", "--nonet", "--schema"])
+                .args([corpus(schema), file])
+                .output()
+                .unwrap();
+            assert!(
+                output.status.success(),
+                "{regime}: {}",
+                String::from_utf8_lossy(&output.stderr)
+            );
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs SEALROAD_CORPUS"]
+fn danish_samples_are_read() {
+    let h1 = json!([
+        "eu-h1",
+        "0804300090",
+        "88888888",
+        "Mr. Smith",
+        "EUR",
+        "10000",
+        "1000",
+        4
+    ]);
+    let h7 = json!(["eu-h7", "900150", "123456", "Hej Hejsen", "DKK", "1000", "10", 2]);
+    let absent = ["previous_document_type", "previous_document", "invoice"];
+    for (name, expected, absent) in [("H1 Standard_v1.4", h1, &absent[..]), ("H7 Standard v2.1", h7, &[])] {
+        let xml = std::fs::read_to_string(corpus(&format!("wco-denmark/samples/Test Case - {name}.xml"))).unwrap();
+        let xml = xml
+            .replace("{{DeclarantEORI}}", "DK{{CVR}}")
+            .replace("{{ImporterEORI}}", "DK{{CVR}}");
+        let (read, gaps) = read_declaration(xml.replace("{{CVR}}", "12345678").as_bytes());
+        let paths = "/regime /lines/0/tariff /transport_document /exporter/name /currency /goods /gross /packages";
+        let values: Vec<_> = paths.split(' ').map(|path| read.pointer(path)).collect();
+        assert_eq!(json!(values), expected);
+        assert_eq!(gaps, absent);
+    }
 }
 
 #[test]

@@ -53,6 +53,7 @@ const PACKAGES: &[(Level, Package)] = &[
     (Level::Tests, (&["faketime"], Program(&["faketime"]))),
     (Level::Tests, (&["strace"], Program(&["strace"]))),
     (Level::Tests, (&["poppler-utils"], Program(&["pdftoppm"]))),
+    (Level::Tests, (&["libxml2-utils"], Program(&["xmllint"]))),
     (Level::Tests, (&["zbar-tools"], Program(&["zbarimg"]))),
     (Level::Tests, (&["dmtx-utils"], Program(&["dmtxread"]))),
     (Level::Tests, (&["iproute2"], Program(&["ip"]))),
@@ -226,10 +227,11 @@ pub fn path_with_python() -> OsString {
 /// `build.rs` writes.
 fn build_ui() -> Result {
     let modified = |path: &Path| -> Option<SystemTime> { path.metadata().ok()?.modified().ok() };
-    let pages = ["index", "verify", "passport"].map(|page| modified(&paths::repo(format!("ui/dist/{page}.html"))));
+    let pages = ["index.html", "verify.html", "passport.html", "parcel.js"]
+        .map(|page| modified(&paths::repo(format!("ui/dist/{page}"))));
     let oldest = pages.into_iter().min().flatten();
     let is_output = |name: &str| name == "node_modules" || name.starts_with("dist");
-    let sources = ["ui", "locales", "docs"].map(|dir| paths::walk(&paths::repo(dir), is_output));
+    let sources = ["ui", "locales", "docs", "assets/consumers"].map(|dir| paths::walk(&paths::repo(dir), is_output));
     let linked = ["CHANGELOG.md", "SECURITY.md"].map(paths::repo);
     let mut files = sources.iter().flatten().chain(&linked);
     if files.any(|file| modified(file) > oldest) {

@@ -3,7 +3,7 @@
 use super::trade_documents::{BorderSide, Cargo, parse_record_id, party_details};
 use super::types::FilingInput;
 use super::{case, rule_files};
-use crate::filings::data_sets::elements::{Column, ENTERED, element};
+use crate::filings::data_sets::elements::{Column, ENTERED, QUALITY_CERTIFICATE, element};
 use crate::messages::eu::{self, Declaration, Element};
 use crate::trade_documents::{NamedParty, Persons, TradeDocuments};
 use base::convert::parse_subject;
@@ -27,13 +27,14 @@ pub(super) const FIELD: &str = "import_form";
 /// The private field: text by the element's name.
 pub(super) type ImportForm = BTreeMap<String, String>;
 
-const DECLARANT: &str = "declarant_name declarant_number declarant_address representative_status representative_number";
+const DECLARANT: &str = "declarant_name declarant_number declarant_address declarant_postcode declarant_city \
+    declarant_country representative_status representative_number";
 /// Entries that repeat for one exporter, for one importer, and for our firm.
 const OF_EXPORTER: &str = "exporter_postcode exporter_city exporter_country valuation_method valuation_indicators \
     addition_code deduction_code preference transaction_nature";
 const OF_IMPORTER: &str = "consignee_postcode consignee_city consignee_country requested_procedure previous_procedure";
 const OF_FIRM: &str = "additional_type payment_method office presentation_office supervising_office location_type \
-    location_qualifier location previous_document_type carrier_number freight_payment";
+    location_qualifier location previous_document_type carrier_number freight_payment submitter";
 
 pub(super) fn is_indirect(form: &ImportForm) -> bool {
     form.get("representative_status").is_some_and(|status| status == "3")
@@ -141,14 +142,15 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
         .iter()
         .find(|leg| known_country(&leg.to).is_some_and(is_member));
     let codes = entering.map(|leg| match leg.mode {
-        Mode::Vessel => ("1", "N705"),
-        Mode::Rail => ("2", "N720"),
-        Mode::Truck => ("3", "N730"),
-        Mode::Air => ("4", "N740"),
-        Mode::Barge => ("8", "N705"),
+        Mode::Vessel => ("1", "N705", "11"),
+        Mode::Rail => ("2", "N720", "21"),
+        Mode::Truck => ("3", "N730", "30"),
+        Mode::Air => ("4", "N740", "40"),
+        Mode::Barge => ("8", "N705", "81"),
     });
     let delivery = common_delivery(cargo);
     let invoices: Vec<_> = cargo.shipment_orders.iter().flat_map(|order| &order.invoices).collect();
+    let conveyance = shipment.plan.as_ref().and_then(|plan| plan.conveyance.as_ref());
     let waybill = cargo.documents.waybill.as_ref();
     let text = |text: &str| Some(text.to_owned());
     let entries = [
@@ -165,12 +167,15 @@ fn from_records(workspace: &Workspace, cargo: &Cargo) -> Result<ImportForm> {
         ("transaction_nature", text("11")),
         ("delivery_place", delivery.map(|terms| terms.place.name.clone())),
         ("delivery_locode", delivery.and_then(|terms| terms.place.locode.clone())),
+        (
+            "delivery_country",
+            delivery.and_then(|terms| known_country(&terms.place)),
+        ),
         ("border_mode", codes.and_then(|codes| text(codes.0))),
         ("transport_document_type", codes.and_then(|codes| text(codes.1))),
-        (
-            "conveyance",
-            shipment.plan.as_ref().and_then(|plan| plan.conveyance.clone()),
-        ),
+        ("conveyance_type", conveyance.and(codes).and_then(|codes| text(codes.2))),
+        ("conveyance", conveyance.cloned()),
+        ("certificate_type", text(QUALITY_CERTIFICATE)),
         (
             "invoice",
             invoices

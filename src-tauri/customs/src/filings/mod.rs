@@ -11,12 +11,15 @@ pub use pack::read_pack;
 use crate::cases::filings::find_filing;
 use crate::cases::types::FilingInput;
 use crate::cases::{import_form, rule_files};
+use crate::messages::eu::Declaration;
+use crate::packs::Packs;
 use base::convert::{decode_base64, parse_language};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::{Language, translate};
 use base::replies::GeneratedFile;
 use data_sets::elements::Column;
-use data_sets::review::review;
+use data_sets::review::{danish_problems, review};
+use data_sets::wco::{british, danish};
 use formats::day::Day;
 use formats::decimal::Decimal;
 use formats::list_file::{Cell, Sheet, xlsx};
@@ -57,30 +60,44 @@ pub fn element_label(element: &DataElement, language: Language) -> String {
     }
 }
 
-/// A file of a filing. Gaps do not block it, since a broker may fill them; a malformed value blocks the XML.
+/// A file of a filing.
 pub(crate) fn file(workspace: &Workspace, filing: &str, format: FilingFormat, language: &str) -> Result<GeneratedFile> {
     let (view, language) = (find_filing(workspace, filing)?, parse_language(language)?);
     let declaration = import_form::filed_elements(workspace, &view)?;
-    let column = match format {
-        FilingFormat::Wco | FilingFormat::Sheet => declaration.data_set.into(),
-        FilingFormat::Ens | FilingFormat::EnsSheet => Column::Ens,
-    };
-    let all = review(&declaration, column, &*rule_files::packs(workspace)?);
+    let packs = rule_files::packs(workspace)?;
+    let all = |column: Column| review(&declaration, column, &packs);
     let (ending, content) = match format {
-        FilingFormat::Wco => {
-            if let Some(wrong) = all.iter().find(|one| one.problem.is_some() && !one.value.is_empty()) {
-                return Err(ErrorCode::FilingsMalformed.with("element", element_label(wrong, language)));
-            }
-            (
-                ".xml",
-                data_sets::wco::write(&data_sets::elements::numbered(&declaration)).into_bytes(),
-            )
-        }
-        FilingFormat::Sheet => (".xlsx", element_sheet(&all, language)?),
-        FilingFormat::EnsSheet => ("-ENS.xlsx", element_sheet(&all, language)?),
-        FilingFormat::Ens => ("-ENS.json", pretty(&entry_summary(&all))?),
+        FilingFormat::Wco => (".xml", xml_file(&declaration, format, &packs, language)?),
+        FilingFormat::Dms => ("-DMS.xml", xml_file(&declaration, format, &packs, language)?),
+        FilingFormat::Sheet => (".xlsx", element_sheet(&all(declaration.data_set.into()), language)?),
+        FilingFormat::EnsSheet => ("-ENS.xlsx", element_sheet(&all(Column::Ens), language)?),
+        FilingFormat::Ens => ("-ENS.json", pretty(&entry_summary(&all(Column::Ens)))?),
     };
     Ok(GeneratedFile::inline(format!("{}{ending}", view.number), &content))
+}
+
+/// The XML in Denmark's profile, or else in the British layout. A malformed value blocks both. Gaps block only where
+/// Denmark's schemas would refuse the file, since a broker may fill the others.
+pub(crate) fn xml_file(
+    declaration: &Declaration,
+    format: FilingFormat,
+    packs: &Packs,
+    language: Language,
+) -> Result<Vec<u8>> {
+    let is_danish = format == FilingFormat::Dms;
+    let found = match is_danish {
+        true => danish_problems(declaration, packs),
+        false => review(declaration, declaration.data_set.into(), packs),
+    };
+    if let Some(wrong) = found.iter().find(|one| one.problem.is_some() && !one.value.is_empty()) {
+        return Err(ErrorCode::FilingsMalformed.with("element", element_label(wrong, language)));
+    }
+    if is_danish && !found.is_empty() {
+        let names: Vec<String> = found.iter().map(|gap| element_label(gap, language)).collect();
+        return Err(ErrorCode::FilingsDanishGaps.with("what", names.join("; ")));
+    }
+    let write = if is_danish { danish::write } else { british::write };
+    Ok(write(&data_sets::elements::numbered(declaration)).into_bytes())
 }
 
 fn pretty(value: &impl serde::Serialize) -> Result<Vec<u8>> {

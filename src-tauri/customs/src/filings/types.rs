@@ -45,8 +45,10 @@ pub struct DataElement {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum FilingFormat {
-    /// XML of the WCO Data Model.
+    /// XML of the WCO Data Model in the British layout.
     Wco,
+    /// XML in Denmark's national profile, DMS.
+    Dms,
     /// The data elements as a workbook.
     Sheet,
     /// The entry summary data as JSON.

@@ -37,6 +37,10 @@ pub enum Form {
     Codes(&'static [&'static str]),
     Country,
     Eori,
+    /// A UN/LOCODE, to which Denmark may add a site: `DKFDH-0003`.
+    Locode,
+    /// The nature of a transaction, whose second digit not every member state collects.
+    Nature,
 }
 
 /// Name, number in each [`Column`], and form. A number is empty if the set lacks the element, `-` if Annex B does, and
@@ -51,6 +55,8 @@ impl Row {
     }
 }
 
+/// The document code that is proposed for the certificates of goods.
+pub(crate) const QUALITY_CERTIFICATE: &str = "N003";
 const MODES: Form = Codes(&["1", "2", "3", "4", "5", "7", "8", "9"]);
 const OFFICE: Form = Mask("DE002851");
 
@@ -84,12 +90,16 @@ pub const ENTERED: &[Row] = &[
     Row("declarant_name", ["13 05 016!", "13 05 016!", "13 05 016!"], Text(70)),
     Row("declarant_number", ["13 05 017!", "13 05 017!", "13 05 017!"], Eori),
     Row("declarant_address", ["13 05 018", "13 05 018", "13 05 018"], Text(70)),
+    Row("declarant_postcode", ["13 05 018 021", "13 05 018 021", ""], Text(17)),
+    Row("declarant_city", ["13 05 018 022", "13 05 018 022", ""], Text(35)),
+    Row("declarant_country", ["13 05 018 020", "13 05 018 020", ""], Country),
     Row("representative_status", ["13 06 030", "13 06 030", ""], Codes(&["2", "3"])),
     Row("representative_number", ["13 06 017", "13 06 017", ""], Eori),
-    Row("exporter_postcode", ["13 01 018 021", "13 01 018 021", "13 02 018 021"], Text(9)),
+    Row("submitter", ["-", "-", ""], Digits("12345678")),
+    Row("exporter_postcode", ["13 01 018 021", "13 01 018 021", "13 02 018 021"], Text(17)),
     Row("exporter_city", ["13 01 018 022!", "13 01 018 022!", "13 02 018 022!"], Text(35)),
     Row("exporter_country", ["13 01 018 020!", "13 01 018 020!", "13 02 018 020!"], Country),
-    Row("consignee_postcode", ["13 04 018 021!", "13 04 018 021!", "13 03 018 021!"], Text(9)),
+    Row("consignee_postcode", ["13 04 018 021!", "13 04 018 021!", "13 03 018 021!"], Text(17)),
     Row("consignee_city", ["13 04 018 022!", "13 04 018 022!", "13 03 018 022!"], Text(35)),
     Row("consignee_country", ["13 04 018 020!", "13 04 018 020!", "13 03 018 020!"], Country),
     Row("additional_type", ["11 02!", "11 02!", ""], Codes(&["A", "D"])),
@@ -100,10 +110,11 @@ pub const ENTERED: &[Row] = &[
     Row("addition_code", ["14 04", "", ""], Mask("AI")),
     Row("deduction_code", ["14 04", "", ""], Mask("BF")),
     Row("preference", ["14 11!", "", ""], Digits("100")),
-    Row("transaction_nature", ["99 05!", "", ""], Digits("11")),
+    Row("transaction_nature", ["99 05!", "", ""], Form::Nature),
     Row("payment_method", ["14 03 038", "", ""], Mask("E")),
     Row("delivery_place", ["14 01 037!", "", ""], Text(35)),
-    Row("delivery_locode", ["14 01 036", "", ""], Mask("DEHAM")),
+    Row("delivery_locode", ["14 01 036", "", ""], Form::Locode),
+    Row("delivery_country", ["14 01 020", "", ""], Country),
     Row("office", ["-!", "-!", ""], OFFICE),
     Row("presentation_office", ["17 09", "", ""], OFFICE),
     Row("supervising_office", ["17 10", "", ""], OFFICE),
@@ -113,11 +124,13 @@ pub const ENTERED: &[Row] = &[
     Row("border_mode", ["19 03!", "", "19 03!"], MODES),
     Row("inland_mode", ["19 04", "", ""], MODES),
     Row("conveyance", ["19 06 017", "", ""], Text(35)),
+    Row("conveyance_type", ["19 06 061", "", ""], Codes(&["10", "11", "20", "21", "30", "31", "40", "41", "80", "81"])),
     Row("conveyance_country", ["19 08 062", "", ""], Country),
     Row("transport_document_type", ["12 05 002!", "12 05 002!", "12 05 002!"], Mask("N705")),
     Row("previous_document_type", ["12 01 002!", "12 01 002", ""], Mask("N337")),
     Row("previous_document", ["12 01 001!", "12 01 001", ""], Text(70)),
     Row("invoice", ["12 03 N380!", "12 03 N380", ""], Text(35)),
+    Row("certificate_type", ["12 03 002", "12 03 002", ""], Mask(QUALITY_CERTIFICATE)),
     Row("packaging", ["18 06 003!", "", "18 06 003!"], Mask("CT")),
     Row("marks", ["18 06 054", "", "18 06 054"], Text(512)),
     Row("carrier_number", ["", "", "13 12 017!"], Eori),
@@ -161,7 +174,8 @@ pub const DERIVED_ITEM: &[Row] = &[Row("statistical_value", ["99 06!", "", ""], 
 
 /// Numbers that a national guide or customs software gives for the same element.
 const COMPARED: &str = "11 09 001,11 10,12 03,13 06 030,14 01,14 03 038,14 05,14 06,14 07,14 08,14 10,14 11,14 14,\
-    16 08,16 15 045,16 15 046,18 01,18 04,18 06 003,18 06 004,18 09,18 09 056,99 06";
+    16 08,16 15 045,16 15 046,18 01,18 04,18 06 003,18 06 004,18 09,18 09 056,99 06,12 03 002,13 05 018 020,\
+    13 05 018 021,13 05 018 022,14 01 020,19 06 061";
 
 pub(crate) fn is_compared(number: &str) -> bool {
     COMPARED.split(',').any(|known| known == number)
@@ -188,6 +202,22 @@ impl Values {
                 .map(|one| (one.name.clone(), text_of(&one.value)))
                 .collect(),
         )
+    }
+
+    /// Replaces line breaks and other control characters.
+    pub(crate) fn on_one_line(mut self) -> Self {
+        for text in self.0.values_mut() {
+            *text = text.replace(char::is_control, " ");
+        }
+        self
+    }
+
+    pub(crate) fn has_adjustment(&self, cost: &str) -> bool {
+        let mut steps = self.get("adjustments").split(", ");
+        steps.any(|step| {
+            step.split_once(' ')
+                .is_some_and(|(name, amount)| name == cost && amount != "0")
+        })
     }
 
     /// Empty if there is none.

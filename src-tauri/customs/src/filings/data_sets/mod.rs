@@ -64,9 +64,9 @@ fn parse_declaration(bytes: &[u8]) -> Result<Option<Declaration>> {
         return Ok(None);
     }
     let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes);
-    if wco::is_wco(bytes) {
+    if wco::read::is_wco(bytes) {
         let text = std::str::from_utf8(bytes).map_err(|_| UserError::relayed("format.encoding"))?;
-        return wco::read(text).map(Some);
+        return wco::read::read(text).map(Some);
     }
     let is_json = messages::detect_format(bytes) == Some(Format::Eu);
     Ok(is_json.then(|| serde_json::from_slice(bytes).ok()).flatten())

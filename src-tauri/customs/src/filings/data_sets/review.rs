@@ -1,6 +1,7 @@
 //! Compares a declaration with a data set: which elements it lacks, and which have a wrong form.
 
 use super::elements::{self, Column, Form, Row, Values};
+use super::wco::danish;
 use crate::checks::are_vague;
 use crate::filings::types::DataElement;
 use crate::messages::eu::Declaration;
@@ -15,6 +16,7 @@ const HS_DIGITS: usize = 6;
 /// All elements of a data set: those of the header, then those of each item.
 pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -> Vec<DataElement> {
     let header = Values::new(&declaration.elements);
+    let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
     let mut found = Vec::new();
     for row in elements::FILED.iter().chain(elements::ENTERED).chain(elements::DERIVED) {
         let (value, is_needed) = (header.get(row.0), is_needed(row.0, &header, column));
@@ -30,9 +32,12 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
         }
         found.push(element);
     }
-    let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
     let descriptions: Vec<&str> = items.iter().map(|item| item.get("description")).collect();
-    for (number, (item, is_vague)) in (1_u32..).zip(items.iter().zip(are_vague(&descriptions, packs))) {
+    let vague = match column {
+        Column::Ens => are_vague(&descriptions, packs),
+        _ => vec![false; items.len()],
+    };
+    for (number, (item, is_vague)) in (1_u32..).zip(items.iter().zip(vague)) {
         for row in elements::FILED_ITEM.iter().chain(elements::DERIVED_ITEM) {
             let value = match (row.0, item.get(row.0)) {
                 ("procedures", "") => header.get(row.0),
@@ -42,14 +47,45 @@ pub(crate) fn review(declaration: &Declaration, column: Column, packs: &Packs) -
             let Some(mut element) = assess(row, column, value, false) else {
                 continue;
             };
-            if row.0 == "description" && is_vague && column == Column::Ens && element.problem.is_none() {
+            if row.0 == "description" && is_vague && element.problem.is_none() {
                 element.problem = Some(ErrorCode::FilingsStopWord.with("value", value));
             }
             element.item = Some(number);
             found.push(element);
         }
     }
+    if column != Column::Ens && header.get("office").starts_with("DK") {
+        add_danish_demands(&mut found, &header, &items);
+    }
     found
+}
+
+/// The elements that keep a declaration from being valid under Denmark's schemas, whichever office it names.
+pub(crate) fn danish_problems(declaration: &Declaration, packs: &Packs) -> Vec<DataElement> {
+    let mut all = review(declaration, declaration.data_set.into(), packs);
+    for gap in all.iter_mut().filter(|one| one.value.is_empty()) {
+        gap.problem = None;
+    }
+    let items: Vec<Values> = declaration.items.iter().map(|item| Values::new(item)).collect();
+    add_danish_demands(&mut all, &Values::new(&declaration.elements), &items);
+    all.retain(|one| one.problem.is_some());
+    all
+}
+
+fn add_danish_demands(all: &mut [DataElement], header: &Values, items: &[Values]) {
+    for element in all {
+        let is_needed = danish::needs(&element.name, header, items);
+        element.required |= is_needed;
+        let wrong = |example: &str| wrong_form(&element.value, example);
+        let problem = match element.name.as_str() {
+            _ if element.value.is_empty() => is_needed.then(|| UserError::relayed("format.missing")),
+            "location" if !header.get("location_qualifier").is_empty() => danish::location_example(header).map(wrong),
+            "tariff" if element.value.len() < HS_DIGITS => Some(wrong("630231")),
+            "merchant" | "manufacturer" | "standard" => form_problem(Form::Text(70), &element.value),
+            _ => None,
+        };
+        element.problem = element.problem.take().or(problem);
+    }
 }
 
 fn are_same(header: &Values, one: &str, other: &str) -> bool {
@@ -69,11 +105,13 @@ fn represents_itself(header: &Values) -> bool {
     }
 }
 
-/// In a customs declaration an EORI number stands for the name and address of declarant and importer.
+/// In a customs declaration an EORI number stands for the name and address of declarant and importer, and a
+/// UN/LOCODE for the place of delivery.
 fn is_identified(name: &str, header: &Values, column: Column) -> bool {
     let number = match name.split(['.', '_']).next() {
         Some("declarant") => "declarant_number",
         Some("consignee") => "consignee.number",
+        Some("delivery") => "delivery_locode",
         _ => return false,
     };
     column != Column::Ens && !header.get(number).is_empty()
@@ -85,18 +123,11 @@ fn is_needed(name: &str, header: &Values, column: Column) -> bool {
         "representative_status" => !is_importer_declarant(header) || !header.get("representative_number").is_empty(),
         "representative_number" => header.get("representative_status") == "2",
         "consignee.number" => column == Column::H1 && header.get("consumer") != "true",
-        "addition_code" => has_adjustment(header, "additions"),
-        "deduction_code" => has_adjustment(header, "deductions"),
+        "conveyance_type" => !header.get("conveyance").is_empty(),
+        "addition_code" => header.has_adjustment("additions"),
+        "deduction_code" => header.has_adjustment("deductions"),
         _ => false,
     }
-}
-
-fn has_adjustment(header: &Values, cost: &str) -> bool {
-    let mut steps = header.get("adjustments").split(", ");
-    steps.any(|step| {
-        step.split_once(' ')
-            .is_some_and(|(name, amount)| name == cost && amount != "0")
-    })
 }
 
 fn assess(row: &Row, column: Column, value: &str, is_needed: bool) -> Option<DataElement> {
@@ -140,11 +171,24 @@ fn form_problem(form: Form, value: &str) -> Option<UserError> {
         Form::Codes(codes) => (codes.contains(&value), codes.first().copied().unwrap_or_default()),
         Form::Country => (country_name(value).is_some(), "CN"),
         Form::Eori => (is_eori(value), "DE123456789012345"),
+        Form::Locode => {
+            let code = value
+                .split_once('-')
+                .filter(|_| value.len() <= 17)
+                .map_or(value, |parts| parts.0);
+            return form_problem(Form::Mask("DEHAM"), code);
+        }
+        Form::Nature => (
+            value.len() <= 2 && value.bytes().all(|byte| byte.is_ascii_digit()),
+            "11",
+        ),
     };
+    (!fits).then(|| wrong_form(value, example))
+}
+
+fn wrong_form(value: &str, example: &str) -> UserError {
     let shown: String = value.chars().take(40).collect();
-    (!fits).then(|| {
-        ErrorCode::FilingsElementForm
-            .with("value", shown)
-            .with("expected", example)
-    })
+    ErrorCode::FilingsElementForm
+        .with("value", shown)
+        .with("expected", example)
 }

@@ -83,7 +83,7 @@ export function DataSets({ subject }: { subject: string }) {
         >
           {t("customs.data")}
         </SecondaryButton>
-        <FileButtons filing={subject} formats={["sheet", "wco"]} />
+        <FileButtons filing={subject} formats={["sheet", "dms", "wco"]} />
       </div>
       <ExportResult exporter={json} />
       {data && (

@@ -77,6 +77,9 @@ function withRepresentation(before: Entries, next: Entries, data: FilingData): E
     ...next,
     representative_number: next.declarant_number ?? "",
     ...Object.fromEntries(["name", "number", "address"].map((part) => [`declarant_${part}`, importer(part)])),
+    ...Object.fromEntries(
+      ["postcode", "city", "country"].map((part) => [`declarant_${part}`, next[`consignee_${part}`] ?? ""]),
+    ),
   };
 }
 
