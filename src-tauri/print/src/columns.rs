@@ -34,6 +34,7 @@ impl Margins {
         let (page, [left, right, top, bottom]) = match paper {
             Paper::Report => (A4, [57.0, 43.0, 43.0, 74.0]),
             Paper::Portrait => (A4, [42.0, 34.0, 30.0, 52.0]),
+            Paper::Label => ([283.5, 425.2], [11.0, 11.0, 11.0, 32.0]),
             Paper::Spread => ([2.0 * A4[0], A4[1]], [34.0, 34.0, 30.0, 52.0]),
             Paper::Landscape => ([A4[1], A4[0]], [34.0, 34.0, 30.0, 52.0]),
         };

@@ -157,7 +157,7 @@ impl SectionKind {
     }
 }
 
-/// The page format. All are A4 (ISO 216).
+/// The page format. All but the label are A4 (ISO 216).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paper {
     /// Upright, with a filing margin and room for a QR code.
@@ -168,6 +168,8 @@ pub enum Paper {
     Landscape,
     /// A sheet with many columns: laid out as A3, and scaled down in print.
     Spread,
+    /// A thermal label of 100 × 150 mm.
+    Label,
 }
 
 /// A column.

@@ -174,10 +174,9 @@ fn grey_fill(light: u8) -> Fill {
     }
 }
 
-/// The QR code as one path, with error correction M because printouts get creased.
-fn qr_path(text: &str) -> Result<Path> {
+/// The dark modules of a QR code in a square, with error correction M because printouts get creased.
+pub fn qr_modules(text: &str, [left, top, side]: [f32; 3]) -> Result<Vec<[[f32; 2]; 2]>> {
     let code = QrCode::with_error_correction_level(text, EcLevel::M).map_err(internal_error)?;
-    let [left, top, side] = QR_BOX;
     let module = side / code.width() as f32;
     let colors = code.to_colors();
     let dark = colors.iter().enumerate().filter(|(_, color)| **color == Color::Dark);
@@ -185,7 +184,11 @@ fn qr_path(text: &str) -> Result<Path> {
         let [x, y] = [at % code.width(), at / code.width()].map(|place| place as f32 * module);
         [[left + x, top + y], [module, module]]
     });
-    rectangles(places).ok_or_else(|| internal_error("code"))
+    Ok(places.collect())
+}
+
+fn qr_path(text: &str) -> Result<Path> {
+    rectangles(qr_modules(text, QR_BOX)?.into_iter()).ok_or_else(|| internal_error("code"))
 }
 
 fn draw_rules(surface: &mut Surface<'_>, page: &Page) {

@@ -60,7 +60,7 @@ fn set_up_page(tab: &mut Worksheet, sheet: &Sheet, language: Language, fonts: &F
     // An upright form takes no more pages than its PDF; zero is any number.
     let pages = match sheet.paper {
         Paper::Portrait => paginate_to_fit(sheet, &Default::default(), fonts).0.len(),
-        Paper::Report | Paper::Landscape | Paper::Spread => 0,
+        Paper::Report | Paper::Landscape | Paper::Spread | Paper::Label => 0,
     };
     let page = translate(language, "paper.page", &[("page", "&P"), ("pages", "&N")]);
     // An ampersand starts a code, and so would a digit after the font size.
