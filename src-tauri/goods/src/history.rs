@@ -1,6 +1,5 @@
 //! Finds the few records of some kinds among the thousands that have packed a lot, looking at each of those only once.
 
-use base::convert::saturating_u32;
 use base::error::Result;
 use ledger::{Hash, Subject};
 use node::StoredRecord;
@@ -13,8 +12,6 @@ use workspace::query::timeline::{self, DecodedRecord};
 
 /// A history of up to this many records is not worth remembering.
 const SHORT_HISTORY: u64 = 16;
-/// Beyond this many new records, searching all stored text is quicker than parsing them.
-const MAX_RESUMED: u64 = 500;
 
 /// What was found among the first `count` records of a subject.
 struct Search {
@@ -37,22 +34,20 @@ pub(crate) fn of_kinds(workspace: &Workspace, goods: &Subject, kinds: &[KindId])
     }
     let (searches, key) = (workspace.extension::<Searches>(), (goods.clone(), kinds.to_vec()));
     let known = searches.0.lock().remove(&key);
-    let known = known.filter(|known| (known.count..=known.count + MAX_RESUMED).contains(&count));
-    let start = known.as_ref().map_or(count, |known| known.count) - 1;
-    let tail = node.history(goods, start, saturating_u32(count - start))?;
-    let mut found = match known {
-        Some(known) if tail.first().is_some_and(|first| first.record.id() == known.last) => known.found,
-        _ => node.history_of_kinds(goods, kinds)?,
+    let last_of = |count: u64| {
+        node.history(goods, count - 1, 1)
+            .map(|mut one| one.pop().map(|stored| stored.record.id()))
     };
-    for stored in &tail {
-        let is_wanted = kinds.iter().any(|kind| kind.text() == stored.record.kind().as_str());
-        // A full search may have seen records beyond the count of its time.
-        if is_wanted && found.iter().all(|known| known.record.id() != stored.record.id()) {
-            found.push(stored.clone());
-        }
-    }
-    if let Some(last) = tail.last() {
-        let (last, found) = (last.record.id(), found.clone());
+    let (start, mut found) = match known {
+        Some(known) if last_of(known.count)? == Some(known.last) => (known.count, known.found),
+        _ => (0, Vec::new()),
+    };
+    let mut new = node.history_of_kinds_from(goods, kinds, start)?;
+    // A search may have seen records beyond the count of its time.
+    new.retain(|stored| found.iter().all(|known| known.record.id() != stored.record.id()));
+    found.extend(new);
+    if let Some(last) = last_of(count)? {
+        let found = found.clone();
         searches.0.lock().insert(key, Search { count, last, found });
     }
     Ok(found)

@@ -229,11 +229,24 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn history_of_kinds(&self, subject: &Subject, kinds: &[systems::KindId]) -> Result<Vec<StoredRecord>> {
+        self.history_of_kinds_from(subject, kinds, 0)
+    }
+
+    /// Like [`Node::history_of_kinds`], without the first `start` records of the history.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn history_of_kinds_from(
+        &self,
+        subject: &Subject,
+        kinds: &[systems::KindId],
+        start: u64,
+    ) -> Result<Vec<StoredRecord>> {
         self.read(|store| {
             let Some(row) = store.subject(subject)? else {
                 return Ok(Vec::new());
             };
-            let numbers = store.record_numbers(row.number, 0, u32::MAX)?;
+            let numbers = store.record_numbers(row.number, start, u32::MAX)?;
             let mut found = store.stored_records(&store.numbers_naming_kinds(&numbers, kinds)?)?;
             found.retain(|stored| kinds.iter().any(|kind| kind.text() == stored.record.kind().as_str()));
             Ok(found)
