@@ -78,7 +78,7 @@ pub(super) fn find_blocked(workspace: &Workspace, payload: &Payload, earlier: &[
 }
 
 /// Those of these goods that are recalled, unless `at` is well before their recall.
-fn recalled_at<'a>(
+pub fn recalled_at<'a>(
     workspace: &Workspace,
     goods: impl Iterator<Item = &'a Subject>,
     at: Time,

@@ -74,7 +74,7 @@ impl LotRecords {
     }
 
     /// When the certificate of the newest inspection that has one expires.
-    pub(super) fn certified_until(&self) -> Option<Time> {
+    pub fn certified_until(&self) -> Option<Time> {
         self.later.iter().rev().find_map(|decoded| {
             match &*self.corrections.apply(&decoded.stored.record.id(), &decoded.payload)? {
                 Payload::Inspected(inspection) => Some(inspection.certificate.as_ref()?.valid_until),

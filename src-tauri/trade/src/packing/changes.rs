@@ -5,7 +5,7 @@ use super::matching::{Matched, match_cartons};
 use super::query::build_list;
 use super::query::details::{PackingDetails, read_packing};
 use super::rows::Cartons;
-use super::stock::Stock;
+use super::stock::{Stock, demand};
 use super::target::{Existing, Target};
 use super::types::{LotToMake, PackingInput, PackingList};
 use super::{stated, usual};
@@ -108,7 +108,7 @@ fn plan_record(
     ))
 }
 
-fn lot_record(lot: &LotToMake, place: &Place, at: &EventTime) -> Payload {
+pub fn lot_record(lot: &LotToMake, place: &Place, at: &EventTime) -> Payload {
     Payload::LotMade(LotMade {
         number: lot.number.clone(),
         product: lot.product.clone(),
@@ -193,7 +193,11 @@ fn pack(
             let origin = trimmed(input.origin.as_ref()).or_else(|| lookups.value(stated::origin(&pending, product)));
             origin.or_else(|| home.clone()).unwrap_or_default()
         };
-        stock.cover(workspace, cartons, (&number_of(&planned.shipment), &origin, at.time))
+        stock.cover(
+            workspace,
+            demand(cartons),
+            (&number_of(&planned.shipment), &origin, at.time),
+        )
     })?;
     for (lot, made) in new_lots? {
         (target.catalogue).add_goods(lot, made.product.clone(), Some(made.origin.clone()));

@@ -17,9 +17,10 @@ mod target;
 pub mod types;
 pub mod usual;
 
+pub use changes::lot_record;
 pub use derive::Packings;
 pub use draft::next_number;
-pub use stock::is_made_for;
+pub use stock::{Stock, is_made_for};
 
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};

@@ -1,5 +1,7 @@
 //! Allocates our lots to cartons, as the rows name them or else oldest first, and makes a lot for what is short.
 
+mod for_consumers;
+
 use super::checks::package;
 use super::query::catalogue::{Catalogue, lot_origin, plus};
 use super::rows::Cartons;
@@ -45,7 +47,8 @@ impl StockLot {
 }
 
 /// The lots that can be packed.
-pub(super) struct Stock {
+#[derive(Clone)]
+pub struct Stock {
     /// By product, oldest first.
     free: BTreeMap<Subject, VecDeque<StockLot>>,
     /// Those that rows name, by product and number. What the rows take is no longer free.
@@ -92,7 +95,7 @@ fn unnamed(range: &Cartons) -> impl Iterator<Item = &(Subject, Quantity)> {
 }
 
 /// The quantity of each product in these cartons for which no lot is named, in the order of first mention.
-fn demand(cartons: &[Cartons]) -> Vec<(&Subject, Quantity)> {
+pub(super) fn demand(cartons: &[Cartons]) -> Vec<(&Subject, Quantity)> {
     let (mut sums, mut positions): (Vec<(&Subject, Quantity)>, _) = (Vec::new(), BTreeMap::new());
     for range in cartons {
         for (product, each) in unnamed(range) {
@@ -205,6 +208,12 @@ impl Stock {
         }
     }
 
+    /// How much of a product is free, in millionths of its unit.
+    pub fn held(&self, product: &Subject) -> i64 {
+        let lots = self.free.get(product).into_iter().flatten();
+        lots.map(|lot| lot.left).fold(0, i64::saturating_add)
+    }
+
     /// When the youngest lot that was packed was made.
     pub(super) fn youngest(&self) -> Option<Time> {
         self.named.values().map(|lot| lot.made).chain(self.youngest).max()
@@ -244,18 +253,18 @@ impl Stock {
         Ok(())
     }
 
-    /// Adds a lot for each product of which these cartons need more than there is.
-    pub(super) fn cover(
+    /// Adds a lot for each product of which more is needed than there is.
+    pub fn cover(
         &mut self,
         workspace: &Workspace,
-        cartons: &[Cartons],
+        demand: Vec<(&Subject, Quantity)>,
         (shipment, origin, time): (&str, &impl Fn(&Subject) -> String, Time),
     ) -> Result<Vec<(Subject, LotToMake)>> {
         let (us, prefix): (_, String) = (workspace.party(), shipment.chars().take(NUMBER_PREFIX).collect());
         let (mut made, mut serial, pending) = (Vec::new(), 0, workspace.node.pending_entries()?);
-        for (product, needed) in demand(cartons) {
+        for (product, needed) in demand {
+            let held = self.held(product);
             let lots = self.free.entry(product.clone()).or_default();
-            let held = lots.iter().map(|lot| lot.left).fold(0, i64::saturating_add);
             let (short, unit) = (needed.millionths_in(needed.unit) - held, needed.unit);
             if short <= 0 {
                 continue;
@@ -318,7 +327,7 @@ impl Stock {
     }
 
     /// The contents of each of `count` cartons. Several cartons must fit into the oldest lot.
-    fn take(&mut self, product: &Subject, each: &Quantity, count: u32) -> Vec<Content> {
+    pub fn take(&mut self, product: &Subject, each: &Quantity, count: u32) -> Vec<Content> {
         let (mut contents, mut needed) = (Vec::new(), each.millionths_in(each.unit));
         let lots = self.free.entry(product.clone()).or_default();
         while needed > 0
