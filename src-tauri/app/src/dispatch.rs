@@ -93,6 +93,7 @@ route!(
     finance::account::calls,
     recall::cases::calls,
     recall::impact::calls,
+    parcels::batch::calls,
     import::feeds::calls,
     import::files::calls,
     import::undo::calls,

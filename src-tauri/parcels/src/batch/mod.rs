@@ -1,1 +1,45 @@
 //! Shipping a selection, its tracking numbers and the confirmation for the shop.
+
+pub mod calls;
+mod confirmation;
+pub mod number_sheet;
+mod numbers;
+mod run;
+mod ship;
+pub mod types;
+mod unship;
+
+pub use ship::ship;
+pub use types::{ParcelContent, ShippedParcels};
+
+use base::error::Result;
+use systems::Payload;
+use trade::consumers::types::ConsumerOrder;
+use workspace::query::pending::PendingView;
+
+/// What was packed for an order; nothing before it is shipped.
+pub fn contents(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelContent>> {
+    let Some(shipment) = &order.shipment else {
+        return Ok(Vec::new());
+    };
+    let (found, mut contents) = (pending.find_with_outbox(shipment)?, Vec::new());
+    for decoded in found.iter().flat_map(|found| &found.records) {
+        let Payload::Packed(packed) = &decoded.payload else {
+            continue;
+        };
+        for content in packed.total_contents().filter(|_| packed.shipment == *shipment) {
+            let state = pending.try_state(&content.subject)?;
+            let product = state
+                .iter()
+                .flat_map(|state| state.links())
+                .find(|link| link.type_name() == "product");
+            contents.push(ParcelContent {
+                product: product.unwrap_or_else(|| content.subject.clone()),
+                lot: content.subject,
+                quantity: content.quantity,
+                received_in: content.received_in,
+            });
+        }
+    }
+    Ok(contents)
+}

@@ -1,0 +1,91 @@
+//! The calls of `batch`.
+
+use super::numbers::NumberOptions;
+use super::types::{NumberedParcels, ParcelNumberEntry, ShippedParcels, ShopConfirmations, UnshippedParcels};
+use base::convert::decode_base64;
+use base::error::Result;
+use ledger::Subject;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+
+calls!(
+    /// Which consumers' orders the stock covers, and what is short.
+    fn parcels_ship_preview(
+        workspace: &Workspace,
+        /// The orders.
+        #[ts(type = "Array<string>")]
+        orders: Vec<Subject>,
+        /// As if a lot were recorded for what is short.
+        #[ts(optional)]
+        make_lots: Option<bool>,
+    ) -> Result<ShippedParcels> {
+        super::ship::preview(workspace, &orders, make_lots == Some(true))
+    }
+
+    /// Pack and sign a parcel for each paid, unshipped order, from the oldest lots.
+    fn parcels_ship(
+        workspace: &Workspace,
+        /// The orders.
+        #[ts(type = "Array<string>")]
+        orders: Vec<Subject>,
+        /// Record a lot for what is short.
+        #[ts(optional)]
+        make_lots: Option<bool>,
+    ) -> Result<ShippedParcels> {
+        super::ship(workspace, &orders, make_lots == Some(true))
+    }
+
+    /// Void parcels that have not left, which puts their goods back into stock.
+    fn parcels_unship(
+        workspace: &Workspace,
+        /// The orders.
+        #[ts(type = "Array<string>")]
+        orders: Vec<Subject>,
+        /// Also those that are declared to customs.
+        #[ts(optional)]
+        force: Option<bool>,
+    ) -> Result<UnshippedParcels> {
+        super::unship::unship(workspace, &orders, force == Some(true))
+    }
+
+    /// Save and sign tracking numbers, before or after shipping.
+    fn parcels_numbers(
+        workspace: &Workspace,
+        /// Typed or scanned numbers.
+        #[ts(optional)]
+        entries: Option<Vec<ParcelNumberEntry>>,
+        /// A sheet of order and tracking numbers, base64.
+        #[ts(optional)]
+        content: Option<String>,
+        /// The carrier of entries that name none.
+        #[ts(optional)]
+        carrier: Option<String>,
+        /// A shop's code, name or partner, if several use the same order numbers.
+        #[ts(optional)]
+        shop: Option<String>,
+        /// Replace an order's number, and take a number from the order that has it.
+        #[ts(optional)]
+        replace: Option<bool>,
+    ) -> Result<NumberedParcels> {
+        let sheet = content.map(|content| decode_base64(&content, "content")).transpose()?;
+        let options = NumberOptions {
+            carrier,
+            shop,
+            replace: replace == Some(true),
+        };
+        super::numbers::save(workspace, entries.unwrap_or_default(), sheet.as_deref(), &options)
+    }
+
+    /// For each shop, the file that marks its orders as shipped.
+    fn parcels_confirmation(
+        workspace: &Workspace,
+        /// The orders.
+        #[ts(type = "Array<string>")]
+        orders: Vec<Subject>,
+        /// The carrier of parcels for which neither they nor their shop name one.
+        #[ts(optional)]
+        carrier: Option<String>,
+    ) -> Result<ShopConfirmations> {
+        super::confirmation::write(workspace, &orders, carrier.as_deref())
+    }
+);

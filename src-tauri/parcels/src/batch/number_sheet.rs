@@ -1,0 +1,116 @@
+//! Reads the sheet in which a carrier or a label program lists order and tracking numbers.
+
+use super::types::ParcelNumberEntry;
+use base::error::{ErrorCode, Result};
+use formats::spelling::spelling_key;
+use formats::table::{Cell, join_names, raw};
+use formats::values::{CodeWarning, parse_code};
+
+// Headers as spelling keys, the most telling first.
+const ORDER: &str = "客户单号 客户订单号 平台订单号 平台单号 customerordernumber customerorderno ordernumber orderno orderid amazonorderid \
+    订单号 订单编号 bestellnummer bestellnr sendungsreferenz kundenreferenz auftragsnummer auftragsnr order bestellung \
+    orderreference customerreference referencenumber referenceno reference refno referenznummer referenz 客户参考号 参考号";
+const WAYBILL: &str = "运单号 运单编号 云途单号 4px单号 waybillnumber waybillno waybill deliveryorderno";
+const TRACKING: &str = "trackingnumber trackingno trackingid trackingcode tracking 跟踪号 跟踪单号 追踪号 物流跟踪号 物流单号 \
+    国际物流单号 快递单号 邮件号 sendungsnummer sendungsnr sendungsverfolgungsnummer trackingnummer paketnummer \
+    paketscheinnummer parcelnumber shipmentnumber mailno";
+const LAST_MILE: &str = "lastmiletrackingnumber lastmiletracking lastmilenumber 尾程单号 尾程跟踪号 转单号 服务商单号";
+const CARRIER: &str = "carriername carrier shippingcarrier shippingcarrierused trackingprovider trackingcompany shippingprovider \
+    courier carriercode 承运商 物流商 物流公司 快递公司 versanddienstleister versanddienst paketdienst";
+/// Rows that may stand above the header.
+const MAX_TITLE_ROWS: usize = 20;
+
+#[derive(Default)]
+struct Columns {
+    order: usize,
+    /// The first that is filled holds the parcel's number, and the next that of the last mile.
+    numbers: Vec<usize>,
+    carrier: Option<usize>,
+}
+
+impl Columns {
+    fn of_header(row: &[Cell]) -> Option<Self> {
+        let keys: Vec<String> = row.iter().map(|cell| spelling_key(&cell.text)).collect();
+        let find = |names: &str| {
+            names
+                .split_whitespace()
+                .find_map(|name| keys.iter().position(|key| key == name))
+        };
+        let columns = Self {
+            order: find(ORDER)?,
+            numbers: [WAYBILL, TRACKING, LAST_MILE].into_iter().filter_map(find).collect(),
+            carrier: find(CARRIER),
+        };
+        (!columns.numbers.is_empty()).then_some(columns)
+    }
+
+    /// The columns and the first row of data. Two columns of numbers need no header.
+    fn locate(rows: &[Vec<Cell>]) -> Option<(Self, usize)> {
+        let mut first_rows = rows.iter().take(MAX_TITLE_ROWS).enumerate();
+        first_rows
+            .find_map(|(at, row)| Some((Self::of_header(row)?, at + 1)))
+            .or_else(|| {
+                let row = rows.first()?;
+                let is_pair = row.len() == 2 && row.iter().all(|cell| cell.text.contains(|c: char| c.is_ascii_digit()));
+                is_pair.then(|| {
+                    (
+                        Self {
+                            numbers: vec![1],
+                            ..Self::default()
+                        },
+                        0,
+                    )
+                })
+            })
+    }
+}
+
+/// A code without what keeps a spreadsheet from reading it as a number: `'0034`, `="0034"`.
+fn code(cell: &Cell) -> String {
+    cell.text.trim_matches(['\'', '`', '=', '"']).to_owned()
+}
+
+/// The entries of a file, each with the message key of its defect, if any.
+pub fn read(bytes: &[u8]) -> Result<Vec<(ParcelNumberEntry, Option<&'static str>)>> {
+    let (sheets, mut entries) = (raw::read_sheets(bytes, usize::MAX)?, Vec::new());
+    for rows in &sheets {
+        let Some((columns, first)) = Columns::locate(rows) else {
+            continue;
+        };
+        for row in rows.iter().skip(first) {
+            let cell = |column: &usize| row.get(*column).filter(|cell| !code(cell).is_empty());
+            let mut numbers: Vec<&Cell> = columns.numbers.iter().filter_map(cell).collect();
+            numbers.retain(|cell| !formats::text_table::says_nothing(&cell.text));
+            numbers.dedup_by_key(|cell| code(cell));
+            let order = cell(&columns.order);
+            let is_rounded = numbers
+                .iter()
+                .chain(&order)
+                .any(|cell| matches!(parse_code(cell).1, Some(CodeWarning::Scientific)));
+            let defect = match (numbers.is_empty(), order) {
+                (true, None) => continue,
+                (true, Some(_)) => Some("parcel-batch.no-number"),
+                (false, _) => is_rounded.then_some("parcel-batch.rounded"),
+            };
+            let entry = ParcelNumberEntry {
+                order: order.map(code).unwrap_or_default(),
+                tracking: numbers.first().copied().map(code).unwrap_or_default(),
+                carrier: columns.carrier.as_ref().and_then(cell).map(|cell| cell.text.clone()),
+                last_mile_tracking: numbers.get(1).copied().map(code),
+            };
+            entries.push((entry, defect));
+        }
+    }
+    if entries.is_empty() {
+        let header = sheets
+            .iter()
+            .flatten()
+            .take(1)
+            .flatten()
+            .map(|cell| cell.text.chars().take(40).collect());
+        return Err(ErrorCode::ParcelNumberColumns
+            .at("content")
+            .with("value", join_names(header)));
+    }
+    Ok(entries)
+}

@@ -1,0 +1,270 @@
+//! Gives orders their tracking numbers. A number belongs to one order, and none is replaced unasked.
+
+use super::number_sheet;
+use super::run::{CHUNK, Exclusive, Run, problem, sign};
+use super::types::{NumberedParcels, ParcelNumberEntry, ParcelNumberProblem};
+use base::error::{ErrorCode, Result};
+use formats::table::raw::clean_cell;
+use formats::values::to_half_width;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::codes::S10;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, ParcelNumbers, Shop};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::read_model;
+use workspace::records::compose::Composer;
+
+const MAX_CARRIER_CHARS: usize = 100;
+/// Hex digits of the token in the address of a consumer's page.
+const TOKEN_DIGITS: usize = 32;
+
+pub(super) struct NumberOptions {
+    pub(super) carrier: Option<String>,
+    pub(super) shop: Option<String>,
+    pub(super) replace: bool,
+}
+
+/// Orders with their new numbers.
+type Assigned = BTreeMap<Subject, (ConsumerOrder, ParcelNumbers)>;
+
+fn normalise(text: &str) -> String {
+    consumers::tracking_key(&to_half_width(text))
+}
+
+/// `None` for an empty text.
+fn parse_number(text: &str) -> Result<Option<String>> {
+    let number = normalise(text);
+    let bytes = number.as_bytes();
+    if bytes.is_empty() {
+        return Ok(None);
+    }
+    let is_plain = bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'-');
+    if !is_plain || !(6..=40).contains(&bytes.len()) || bytes[0] == b'-' || !bytes.iter().any(u8::is_ascii_digit) {
+        return Err(ErrorCode::ParcelNumberForm.with("value", text));
+    }
+    // Private carriers use the postal form too, with other final letters and no check digit.
+    let with_digit = |digit: u8| S10::parse(&format!("{}{digit}{}", &number[..10], &number[11..])).is_ok();
+    if bytes.len() == 13 && S10::parse(&number).is_err() && (0..10).any(with_digit) {
+        return Err(ErrorCode::ParcelNumberCheck.with("value", text));
+    }
+    Ok(Some(number))
+}
+
+fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
+    numbers
+        .tracking
+        .iter()
+        .chain(&numbers.last_mile_tracking)
+        .map(|number| normalise(number))
+}
+
+fn new_numbers(known: &ParcelNumbers, entry: &ParcelNumberEntry, carrier: Option<&String>) -> Result<ParcelNumbers> {
+    let Some(tracking) = parse_number(&entry.tracking)? else {
+        return Ok(ParcelNumbers::default());
+    };
+    let last_mile = entry.last_mile_tracking.as_deref().map(parse_number).transpose()?;
+    let mut numbers = known.clone();
+    match both(known).position(|number| number == tracking) {
+        Some(0) => numbers.tracking = Some(tracking),
+        // A sheet that knows the parcel only by its last mile.
+        Some(_) if last_mile.is_none() => return Ok(numbers),
+        _ => (numbers.tracking, numbers.last_mile_tracking, numbers.last_mile_carrier) = (Some(tracking), None, None),
+    }
+    numbers.last_mile_tracking = last_mile.unwrap_or(numbers.last_mile_tracking);
+    if let Some(carrier) = entry
+        .carrier
+        .as_ref()
+        .or(carrier.filter(|name| !name.trim().is_empty()))
+    {
+        let name: String = clean_cell(carrier).text.chars().take(MAX_CARRIER_CHARS).collect();
+        numbers.carrier = Some(name).filter(|name| !name.is_empty());
+    }
+    Ok(numbers)
+}
+
+struct Numbering<'a> {
+    run: Run<'a>,
+    pending: PendingView<'a>,
+    shops: Vec<(Subject, Shop)>,
+    options: &'a NumberOptions,
+    report: NumberedParcels,
+}
+
+impl Numbering<'_> {
+    /// The orders that a subject, a number or the QR code of a slip may mean.
+    fn candidates(&self, text: &str) -> Result<Vec<Subject>> {
+        if let Some(order) = text
+            .parse::<Subject>()
+            .ok()
+            .filter(|subject| subject.type_name() == "order")
+        {
+            return Ok(vec![order]);
+        }
+        let mut found = consumers::by_number_in(&self.pending, &self.shops, text)?;
+        for token in text
+            .split(|c: char| !c.is_ascii_hexdigit())
+            .filter(|part| part.len() == TOKEN_DIGITS)
+        {
+            found.extend(consumers::by_token(self.run.workspace, &token.to_lowercase())?);
+        }
+        Ok(found)
+    }
+
+    fn find_order(&self, text: &str) -> Result<ConsumerOrder> {
+        let mut found = Vec::new();
+        for order in self.candidates(text.trim())? {
+            found.extend(consumers::read(&self.pending, &order)?);
+        }
+        if found.len() > 1 {
+            let numbers = Vec::from_iter(found.iter().map(|order| number_of(&order.order)));
+            return Err(ErrorCode::ParcelNumberShops.with("value", numbers.join(", ")));
+        }
+        found.pop().ok_or_else(|| ErrorCode::ParcelNumberOrder.into())
+    }
+
+    fn refuse(&mut self, entry: &ParcelNumberEntry, reason: String) {
+        let number = match entry.order.parse::<Subject>() {
+            Ok(order) => number_of(&order),
+            Err(_) if entry.order.is_empty() => entry.tracking.clone(),
+            Err(_) => entry.order.clone(),
+        };
+        self.report.problems.push(ParcelNumberProblem { number, reason });
+    }
+
+    /// Leaves out all entries that contradict each other, since any of them may be the wrong one.
+    fn assign(&mut self, entries: &[(ParcelNumberEntry, Option<&str>)]) -> Result<Assigned> {
+        let (mut assigned, mut holders, mut doubtful) = (Assigned::new(), BTreeMap::new(), BTreeMap::new());
+        for (entry, defect) in entries {
+            if let Some(key) = defect {
+                self.refuse(entry, self.run.text(key, &[]));
+                continue;
+            }
+            let found = self.find_order(&entry.order).and_then(|order| {
+                Ok((
+                    new_numbers(&order.numbers, entry, self.options.carrier.as_ref())?,
+                    order,
+                ))
+            });
+            match found {
+                Err(error) => self.refuse(entry, self.run.reason(error)?),
+                Ok((_, order)) if order.consumer.is_none() => self.run.skip(&order, "parcel-batch.erased"),
+                Ok((numbers, order)) => {
+                    let subject = order.order.clone();
+                    for number in both(&numbers) {
+                        if let Some(other) = holders
+                            .insert(number, subject.clone())
+                            .filter(|other| *other != subject)
+                        {
+                            doubtful.extend([other, subject.clone()].map(|one| (one, "parcel-batch.number-twice")));
+                        }
+                    }
+                    if assigned
+                        .get(&subject)
+                        .is_some_and(|(_, earlier)| earlier.tracking != numbers.tracking)
+                    {
+                        doubtful.insert(subject.clone(), "parcel-batch.order-twice");
+                    }
+                    assigned.insert(subject, (order, numbers));
+                }
+            }
+        }
+        for (subject, key) in doubtful {
+            if let Some((order, _)) = assigned.remove(&subject) {
+                self.run.skip(&order, key);
+            }
+        }
+        Ok(assigned)
+    }
+
+    /// Removes from `assigned` what would replace a number unasked. Returns the other orders that lose one.
+    fn settle_conflicts(&mut self, assigned: &mut Assigned) -> Result<Assigned> {
+        let (mut refused, mut losers) = (BTreeSet::new(), Assigned::new());
+        for (order, numbers) in assigned.values().filter(|(order, numbers)| order.numbers != *numbers) {
+            let lost = both(&order.numbers).find(|old| both(numbers).all(|new| new != *old));
+            let mut conflict = lost.map(|old| self.run.text("parcel-batch.has-number", &[("value", &old)]));
+            for number in both(numbers) {
+                let holder = consumers::by_tracking(self.run.workspace, &number)?;
+                let Some(holder) = holder.filter(|holder| *holder != order.order) else {
+                    continue;
+                };
+                conflict = Some(self.run.text(
+                    "parcel-batch.number-taken",
+                    &[("value", &number), ("order", &number_of(&holder))],
+                ));
+                if self.options.replace
+                    && !assigned.contains_key(&holder)
+                    && let Some(other) = consumers::read(&self.pending, &holder)?
+                {
+                    let known = other.numbers.clone();
+                    let (_, left) = losers.entry(holder).or_insert((other, known));
+                    left.tracking.take_if(|old| normalise(old) == number);
+                    left.last_mile_tracking.take_if(|old| normalise(old) == number);
+                }
+            }
+            if let Some(reason) = conflict.filter(|_| !self.options.replace) {
+                self.run.problems.push(problem(order, reason));
+                self.report.conflicts += 1;
+                refused.insert(order.order.clone());
+            }
+        }
+        assigned.retain(|order, _| !refused.contains(order));
+        Ok(losers)
+    }
+
+    /// Returns the orders that have their numbers.
+    fn store(&mut self, assigned: &Assigned) -> Result<Vec<Subject>> {
+        let (same, changed): (Vec<_>, Vec<_>) = assigned
+            .values()
+            .partition(|(order, numbers)| order.numbers == *numbers);
+        let mut done: Vec<Subject> = same.iter().map(|(order, _)| order.order.clone()).collect();
+        self.report.unchanged += base::convert::saturating_u32(done.len() as u64);
+        for chunk in changed.chunks(CHUNK) {
+            let (mut composer, mut signed) = (Composer::new(self.run.workspace), Vec::new());
+            for (order, numbers) in chunk {
+                let change = consumers::set_numbers(&order.order, numbers);
+                signed.push((order, sign(self.run.workspace, &mut composer, &[change])));
+            }
+            done.extend(self.run.submit(signed)?);
+        }
+        Ok(done)
+    }
+}
+
+pub(super) fn save(
+    workspace: &Workspace,
+    typed: Vec<ParcelNumberEntry>,
+    sheet: Option<&[u8]>,
+    options: &NumberOptions,
+) -> Result<NumberedParcels> {
+    let mut entries = sheet.map_or(Ok(Vec::new()), number_sheet::read)?;
+    let exclusive = workspace.extension::<Exclusive>();
+    let _held = exclusive.0.lock();
+    let mut numbering = Numbering {
+        run: Run::new(workspace)?,
+        pending: PendingView::new(workspace),
+        shops: crate::orders::list::shops_named(workspace, options.shop.as_deref())?,
+        options,
+        report: NumberedParcels::default(),
+    };
+    read_model::current(workspace, &["order"])?;
+    let (losers, assigned) = read_model::without_collecting(|| -> Result<_> {
+        for entry in typed {
+            let is_slip = !entry.tracking.is_empty() && !numbering.candidates(&entry.tracking)?.is_empty();
+            entries.push((entry, is_slip.then_some("parcel-batch.slip-twice")));
+        }
+        let mut assigned = numbering.assign(&entries)?;
+        Ok((numbering.settle_conflicts(&mut assigned)?, assigned))
+    })?;
+    numbering.store(&losers)?;
+    numbering.report.orders = numbering.store(&assigned)?;
+    workspace.node.wait_for_views();
+    let problems = numbering.run.problems.into_iter().map(|problem| ParcelNumberProblem {
+        number: problem.number,
+        reason: problem.reason,
+    });
+    numbering.report.problems.extend(problems);
+    Ok(numbering.report)
+}

@@ -1,0 +1,133 @@
+//! What the actions on a selection share: reading it, noting problems, and submitting many orders' records together.
+
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::{Language, translate};
+use ledger::{Record, Subject};
+use node::Outcome;
+use std::collections::BTreeSet;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, ParcelProblem};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::{Composer, SaltedFields};
+use workspace::records::details::Change;
+use workspace::records::private;
+use workspace::records::submit::{sign_all, submit_with_timeout};
+
+/// Orders whose records are submitted together.
+pub(super) const CHUNK: usize = 250;
+/// Blocks that may wait in memory to be indexed.
+const MAX_VIEWS_LAG: u64 = 4;
+
+/// Held while an action reads and signs, so that a second one on this computer sees its result.
+#[derive(Default)]
+pub(super) struct Exclusive(pub(super) parking_lot::Mutex<()>);
+
+/// Records with their private fields.
+pub(super) type Signed = (Vec<Record>, Vec<SaltedFields>);
+
+pub(super) fn problem(order: &ConsumerOrder, reason: String) -> ParcelProblem {
+    ParcelProblem {
+        order: order.order.clone(),
+        number: order.sale.number.clone(),
+        reason,
+    }
+}
+
+pub(super) fn sign(workspace: &Workspace, composer: &mut Composer<'_>, changes: &[Change]) -> Result<Signed> {
+    let (identity, mut all) = (workspace.identity(), Vec::new());
+    for (payload, private) in changes {
+        all.extend(composer.draft_document(&identity.party, payload, private, workspace.clock.now())?);
+    }
+    let (drafts, salted): (Vec<_>, _) = all.into_iter().unzip();
+    Ok((sign_all(workspace, &identity, &drafts)?, salted))
+}
+
+/// One action on a selection.
+pub(super) struct Run<'a> {
+    pub(super) workspace: &'a Workspace,
+    pub(super) language: Language,
+    pub(super) problems: Vec<ParcelProblem>,
+}
+
+impl<'a> Run<'a> {
+    pub(super) fn new(workspace: &'a Workspace) -> Result<Self> {
+        Ok(Self {
+            workspace,
+            language: settings::language(&workspace.local_store)?,
+            problems: Vec::new(),
+        })
+    }
+
+    pub(super) fn text(&self, key: &str, values: &[(&str, &str)]) -> String {
+        translate(self.language, key, values)
+    }
+
+    pub(super) fn skip(&mut self, order: &ConsumerOrder, key: &str) {
+        self.problems.push(problem(order, self.text(key, &[])));
+    }
+
+    /// The message of an error about one order. A missing key or a failing disk ends the whole action instead.
+    pub(super) fn reason(&self, error: UserError) -> Result<String> {
+        let lacks_key = error.code == ErrorCode::Locked || error.code == ErrorCode::NoKey;
+        match lacks_key || error.is_storage_failure() || error.code.starts_with("node.") {
+            true => Err(error),
+            false => Ok(error.message(self.language)),
+        }
+    }
+
+    /// The orders, each once and oldest first.
+    pub(super) fn read(&mut self, pending: &PendingView<'_>, orders: &[Subject]) -> Result<Vec<ConsumerOrder>> {
+        let mut found = Vec::new();
+        for order in BTreeSet::from_iter(orders) {
+            let reason = match consumers::read(pending, order) {
+                Ok(Some(order)) => {
+                    found.push(order);
+                    continue;
+                }
+                Ok(None) => self.reason(ErrorCode::ParcelNumberOrder.into())?,
+                Err(error) => self.reason(error)?,
+            };
+            let (order, number) = (order.clone(), number_of(order));
+            self.problems.push(ParcelProblem { order, number, reason });
+        }
+        found.sort_by_cached_key(|order| (order.sale.ordered_on.clone(), order.sale.number.len()));
+        Ok(found)
+    }
+
+    /// Returns the orders of which all records were accepted. The others become problems.
+    pub(super) fn submit(&mut self, orders: Vec<(&ConsumerOrder, Result<Signed>)>) -> Result<Vec<Subject>> {
+        let (mut records, mut salted, mut ranges) = (Vec::new(), Vec::new(), Vec::new());
+        for (order, signed) in orders {
+            match signed {
+                Ok((its_records, its_fields)) => {
+                    ranges.push((order, records.len()..records.len() + its_records.len()));
+                    records.extend(its_records);
+                    salted.extend(its_fields);
+                }
+                Err(error) => self.problems.push(problem(order, self.reason(error)?)),
+            }
+        }
+        if records.is_empty() {
+            return Ok(Vec::new());
+        }
+        private::store_openings(self.workspace, &records, salted)?;
+        let receipts = submit_with_timeout(self.workspace, records)?;
+        private::discard_refused(self.workspace, &receipts)?;
+        self.workspace.node.limit_views_lag(MAX_VIEWS_LAG);
+        let mut done = Vec::new();
+        for (order, range) in ranges {
+            let refusal = receipts[range].iter().find_map(|receipt| match &receipt.outcome {
+                Outcome::Refused(violation) => Some(UserError::from(violation.clone())),
+                Outcome::Confirmed { .. } | Outcome::Signed => None,
+            });
+            match refusal {
+                Some(error) => self.problems.push(problem(order, error.message(self.language))),
+                None => done.push(order.order.clone()),
+            }
+        }
+        Ok(done)
+    }
+}

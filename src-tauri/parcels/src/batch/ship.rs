@@ -1,0 +1,364 @@
+//! Ships a selection: the oldest orders get the oldest lots, and an order is packed whole or not at all.
+
+use super::run::{CHUNK, Exclusive, Run, problem, sign};
+use super::types::{ParcelShortage, ShippedParcels};
+use base::error::{ErrorCode, Result};
+use formats::decimal::Decimal;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::logistics::records::{Content, Leg, Package, Packed, ShipmentPlanned};
+use systems::shared::goods::{EventTime, Mode, PartyRef, Place, Quantity, Unit};
+use systems::view::Stage;
+use systems::{Payload, State};
+use trade::consumers::country_place;
+use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use trade::packing::query::catalogue::Catalogue;
+use trade::packing::{Stock, lot_record, stated};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{day_of, start_of};
+use workspace::query::names::{self, number_of};
+use workspace::query::pending::PendingView;
+use workspace::records::compose::{Composer, PrivateValues};
+use workspace::records::details::Change;
+use workspace::signing::review::sign_changes;
+
+/// Lots that the rules allow in one package.
+const MAX_CONTENTS: usize = 30;
+/// Characters of an order's number that begin that of a further shipment, which may have 60.
+const NUMBER_PREFIX: usize = 55;
+/// Likewise for a mark, which may have 40.
+const MARK_PREFIX: usize = 36;
+
+/// Millionths of each product's unit.
+fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&'a Subject, i64> {
+    let mut sums = BTreeMap::new();
+    for line in orders.into_iter().flat_map(|order| &order.sale.lines) {
+        if let Some(product) = line.product.as_ref().filter(|_| line.quantity > 0) {
+            let sum = sums.entry(product).or_insert(0_i64);
+            *sum = sum.saturating_add(i64::from(line.quantity) * 1_000_000);
+        }
+    }
+    sums
+}
+
+fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
+    Some(match order.stage {
+        ParcelStage::Unpaid => "parcel-batch.unpaid",
+        ParcelStage::Cancelled => "parcel-batch.cancelled",
+        ParcelStage::Shipped | ParcelStage::Delivered | ParcelStage::ShippedElsewhere => {
+            ErrorCode::ParcelShippedBefore.as_str()
+        }
+        ParcelStage::ToShip if order.consumer.is_none() => "parcel-batch.erased",
+        ParcelStage::ToShip if demand([order]).is_empty() => "parcel-batch.no-goods",
+        ParcelStage::ToShip => return None,
+    })
+}
+
+fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
+    let is_refunded = order.sale.refunded() > 0;
+    let lacks_street = order
+        .consumer
+        .iter()
+        .flat_map(|consumer| &consumer.street)
+        .all(String::is_empty);
+    [
+        is_refunded.then_some("parcel-batch.partly-refunded"),
+        lacks_street.then_some("parcel-batch.no-street"),
+    ]
+    .into_iter()
+    .flatten()
+}
+
+fn listed<'a>(subjects: impl IntoIterator<Item = &'a Subject>) -> String {
+    formats::table::join_names(subjects.into_iter().map(number_of))
+}
+
+/// The parcels of a selection, of which nothing is signed yet.
+struct Plan {
+    at: EventTime,
+    /// Our country.
+    home: String,
+    catalogue: Catalogue,
+    stock: Stock,
+    new_lots: Vec<Change>,
+    parcels: Vec<(ConsumerOrder, Vec<Content>)>,
+    report: ShippedParcels,
+}
+
+impl Plan {
+    fn make(run: &mut Run<'_>, orders: &[Subject], make_lots: bool) -> Result<Self> {
+        let (workspace, mut catalogue) = (run.workspace, Catalogue::default());
+        let (pending, time) = (PendingView::new(workspace), workspace.clock.now());
+        let mut orders = run.read(&pending, orders)?;
+        orders.retain(|order| obstacle(order).inspect(|key| run.skip(order, key)).is_none());
+        let needed = demand(&orders);
+        for product in needed.keys() {
+            catalogue.add_product(&pending, product)?;
+        }
+        let (stock, mut blocked) = Stock::for_consumers(workspace, &mut catalogue, time)?;
+        let zone = start_of(day_of(time))?.zone;
+        let mut plan = Self {
+            at: EventTime { time, zone },
+            home: names::row(workspace, &Subject::party(&workspace.party()))?
+                .country
+                .unwrap_or_default(),
+            catalogue,
+            stock,
+            new_lots: Vec::new(),
+            parcels: Vec::new(),
+            report: ShippedParcels::default(),
+        };
+        let mut origins = BTreeMap::new();
+        for (product, amount) in needed {
+            if amount > plan.stock.held(product) {
+                let origin = stated::origin(&pending, product)?.unwrap_or_else(|| plan.home.clone());
+                let shortage = plan.shortage(
+                    run,
+                    (product, amount),
+                    &origin,
+                    &blocked.remove(product).unwrap_or_default(),
+                );
+                origins.extend((make_lots && shortage.can_make).then(|| (product.clone(), origin)));
+                plan.report.shortages.push(shortage);
+            }
+        }
+        // First without the products that get a lot, so that none is made for an order that stays behind.
+        for order in orders {
+            plan.allocate(run, order, &origins);
+        }
+        plan.make_lots(run, &origins)?;
+        Ok(plan)
+    }
+
+    fn quantity(&self, product: &Subject, millionths: i64) -> Quantity {
+        let unit = self
+            .catalogue
+            .article(product)
+            .map_or(Unit::H87, |article| article.unit);
+        Quantity::from_millionths(millionths, unit)
+    }
+
+    fn shortage(
+        &self,
+        run: &Run<'_>,
+        (product, needed): (&Subject, i64),
+        origin: &str,
+        blocked: &BTreeSet<Subject>,
+    ) -> ParcelShortage {
+        let obstacle = match self.catalogue.article(product) {
+            Some(article) if article.is_recalled => Some("parcel-batch.short-recalled"),
+            // A new number on the pick list would send the blocked goods out.
+            _ if !blocked.is_empty() => Some("parcel-batch.short-blocked"),
+            Some(_) if product.owner() == Some(run.workspace.party()) => None,
+            _ => Some("parcel-batch.short-not-ours"),
+        };
+        let [needed, free] = [needed, self.stock.held(product)].map(|amount| (amount / 1_000_000).to_string());
+        let values = [
+            ("product", &*number_of(product)),
+            ("needed", &needed),
+            ("free", &free),
+            ("lots", &listed(blocked)),
+            ("origin", origin),
+        ];
+        ParcelShortage {
+            product: product.clone(),
+            text: run.text(obstacle.unwrap_or("parcel-batch.short"), &values),
+            can_make: obstacle.is_none(),
+        }
+    }
+
+    fn allocate(&mut self, run: &mut Run<'_>, order: ConsumerOrder, later: &BTreeMap<Subject, String>) {
+        let mut needed = demand([&order]);
+        needed.retain(|product, _| !later.contains_key(*product));
+        let short = needed
+            .iter()
+            .filter(|(product, amount)| **amount > self.stock.held(product));
+        let short = listed(short.map(|(product, _)| *product));
+        if !short.is_empty() {
+            let reason = run.text("parcel-batch.out-of-stock", &[("products", &short)]);
+            run.problems.push(problem(&order, reason));
+            return;
+        }
+        let contents = self.take(needed);
+        self.report
+            .warnings
+            .extend(warnings(&order).map(|key| problem(&order, run.text(key, &[]))));
+        self.parcels.push((order, contents));
+    }
+
+    fn take(&mut self, needed: BTreeMap<&Subject, i64>) -> Vec<Content> {
+        let mut contents = Vec::new();
+        for (product, amount) in needed {
+            let quantity = self.quantity(product, amount);
+            contents.extend(self.stock.take(product, &quantity, 1));
+        }
+        contents
+    }
+
+    /// Makes a lot for what the parcels lack of these products, and packs them.
+    fn make_lots(&mut self, run: &Run<'_>, origins: &BTreeMap<Subject, String>) -> Result<()> {
+        let mut parcels = std::mem::take(&mut self.parcels);
+        let mut needed = demand(parcels.iter().map(|(order, _)| order));
+        needed.retain(|product, _| origins.contains_key(*product));
+        let needed = needed
+            .into_iter()
+            .map(|(product, amount)| (product, self.quantity(product, amount)))
+            .collect();
+        let prefix = day_of(self.at.time).format("%y%m%d").to_string();
+        let origin = |product: &Subject| origins.get(product).cloned().unwrap_or_default();
+        for (_, lot) in self
+            .stock
+            .cover(run.workspace, needed, (&prefix, &origin, self.at.time))?
+        {
+            self.new_lots
+                .push((lot_record(&lot, &self.place(), &self.at), PrivateValues::new()));
+            if let Some(shortage) = self
+                .report
+                .shortages
+                .iter_mut()
+                .find(|short| short.product == lot.product)
+            {
+                let quantity = Decimal::from_minor(lot.quantity.value, lot.quantity.scale.into()).to_string();
+                let values = [
+                    ("product", &*number_of(&lot.product)),
+                    ("lot", &lot.number),
+                    ("quantity", &quantity),
+                    ("origin", &lot.origin),
+                ];
+                shortage.text = run.text("parcel-batch.new-lot", &values);
+            }
+        }
+        for (order, contents) in &mut parcels {
+            let mut needed = demand([&*order]);
+            needed.retain(|product, _| origins.contains_key(*product));
+            contents.extend(self.take(needed));
+        }
+        self.parcels = parcels;
+        Ok(())
+    }
+
+    fn place(&self) -> Place {
+        country_place(&self.home)
+    }
+
+    fn changes(
+        &self,
+        workspace: &Workspace,
+        composer: &Composer<'_>,
+        order: &ConsumerOrder,
+        contents: &[Content],
+    ) -> Result<Vec<Change>> {
+        let to = country_place(&order.sale.country);
+        let (shipment, is_new) = next_shipment(workspace, composer, &order.order, &to)?;
+        let mode = if order.sale.country == self.home {
+            Mode::Truck
+        } else {
+            Mode::Air
+        };
+        let planned = Payload::ShipmentPlanned(ShipmentPlanned {
+            number: number_of(&shipment),
+            consignor: PartyRef::Party(workspace.party()),
+            consignee: PartyRef::Partner(order.shop.clone()),
+            legs: vec![Leg {
+                from: self.place(),
+                to,
+                mode,
+                departs: None,
+                arrives: None,
+            }],
+            orders: Some(vec![order.order.clone()]),
+            container: None,
+            tracking: None,
+            due: None,
+            more_containers: None,
+            bill_of_lading: None,
+            reference: None,
+            carrier: None,
+            conveyance: None,
+            eta: None,
+            cargo: None,
+        });
+        // Marks are searched, so that of a carton must not find every parcel.
+        let prefix: String = number_of(&shipment).chars().take(MARK_PREFIX).collect();
+        let package = |(mark, contents): (u32, &[Content])| Package {
+            mark: format!("{prefix}/{mark}"),
+            kind: "BX".to_owned(),
+            contents: contents.to_vec(),
+            gross_grams: None,
+            count: None,
+        };
+        let packed = Payload::Packed(Packed {
+            shipment,
+            packages: (1..).zip(contents.chunks(MAX_CONTENTS)).map(package).collect(),
+            place: self.place(),
+            at: self.at.clone(),
+            reserved: None,
+        });
+        let payloads = is_new.then_some(planned).into_iter().chain([packed]);
+        Ok(payloads.map(|payload| (payload, PrivateValues::new())).collect())
+    }
+}
+
+/// The shipment to pack, and whether it is yet to be planned. Every computer arrives at the same one, so the ledger
+/// refuses a colleague's second parcel. A plan whose packing was refused is used again.
+fn next_shipment(
+    workspace: &Workspace,
+    composer: &Composer<'_>,
+    order: &Subject,
+    to: &Place,
+) -> Result<(Subject, bool)> {
+    let (mut number, mut attempt) = (number_of(order), 1_u32);
+    let prefix: String = number.chars().take(NUMBER_PREFIX).collect();
+    loop {
+        let shipment = Subject::owned("shipment", &workspace.party(), &number);
+        let shipment = shipment.map_err(|_| ErrorCode::BadSubject.with("value", &number))?;
+        match composer.state(&shipment)?.as_deref() {
+            None => return Ok((shipment, true)),
+            Some(State::Shipment(state)) if state.tells.contains(order) => match state.stage {
+                Stage::Planned if state.destination.name == to.name => return Ok((shipment, false)),
+                Stage::Planned | Stage::Cancelled => {}
+                _ => return Err(ErrorCode::ParcelShippedBefore.into()),
+            },
+            Some(_) => {}
+        }
+        attempt += 1;
+        number = format!("{prefix}-{attempt}");
+    }
+}
+
+pub(super) fn preview(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Result<ShippedParcels> {
+    let mut run = Run::new(workspace)?;
+    let plan = Plan::make(&mut run, orders, make_lots)?;
+    Ok(ShippedParcels {
+        shipped: plan.parcels.into_iter().map(|(order, _)| order.order).collect(),
+        problems: run.problems,
+        ..plan.report
+    })
+}
+
+/// Ships those of the orders that are paid, unshipped and in stock. `make_lots` records a lot for what is short.
+pub fn ship(workspace: &Workspace, orders: &[Subject], make_lots: bool) -> Result<ShippedParcels> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
+    let (plan, mut shipped) = (Plan::make(&mut run, orders, make_lots)?, Vec::new());
+    for lots in plan.new_lots.chunks(CHUNK) {
+        sign_changes(workspace, lots.to_vec())?;
+    }
+    for parcels in plan.parcels.chunks(CHUNK) {
+        let (mut composer, mut signed) = (Composer::new(workspace), Vec::new());
+        for (order, contents) in parcels {
+            let changes = plan.changes(workspace, &composer, order, contents);
+            signed.push((
+                order,
+                changes.and_then(|changes| sign(workspace, &mut composer, &changes)),
+            ));
+        }
+        shipped.extend(run.submit(signed)?);
+    }
+    workspace.node.wait_for_views();
+    Ok(ShippedParcels {
+        shipped,
+        problems: run.problems,
+        ..plan.report
+    })
+}

@@ -1,0 +1,101 @@
+//! The requests and replies of `batch`.
+
+use base::replies::GeneratedFile;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use systems::shared::goods::Quantity;
+use trade::consumers::types::ParcelProblem;
+use ts_rs::TS;
+
+/// What a parcel holds of one lot.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ParcelContent {
+    pub product: Subject,
+    pub lot: Subject,
+    pub quantity: Quantity,
+    /// The shipment that brought the lot, if it is another firm's.
+    pub received_in: Option<Subject>,
+}
+
+/// A product of which a selection needs more than is free.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelShortage {
+    #[ts(type = "string")]
+    pub product: Subject,
+    /// What is missing and what can be done, or which lot was made; in the user's language.
+    pub text: String,
+    /// Whether `make_lots` covers it.
+    pub can_make: bool,
+}
+
+/// What shipping a selection has done, or would do.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct ShippedParcels {
+    /// The orders, oldest first.
+    #[ts(type = "Array<string>")]
+    pub shipped: Vec<Subject>,
+    pub problems: Vec<ParcelProblem>,
+    /// What to check about orders that are shipped.
+    pub warnings: Vec<ParcelProblem>,
+    pub shortages: Vec<ParcelShortage>,
+}
+
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct UnshippedParcels {
+    #[ts(type = "Array<string>")]
+    pub unshipped: Vec<Subject>,
+    pub problems: Vec<ParcelProblem>,
+    /// The orders among the problems that `force` takes back.
+    #[ts(type = "Array<string>")]
+    pub forceable: Vec<Subject>,
+}
+
+/// A tracking number as it was typed, scanned or read from a sheet.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct ParcelNumberEntry {
+    /// The order's subject, our or the shop's number, or the address on its packing slip.
+    pub order: String,
+    /// An empty one removes the order's numbers.
+    pub tracking: String,
+    /// This and the following are kept if absent, and removed if empty.
+    pub carrier: Option<String>,
+    pub last_mile_tracking: Option<String>,
+}
+
+/// An entry that was not saved.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelNumberProblem {
+    /// The order's number.
+    pub number: String,
+    /// In the user's language.
+    pub reason: String,
+}
+
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct NumberedParcels {
+    /// The orders that now have the given numbers.
+    #[ts(type = "Array<string>")]
+    pub orders: Vec<Subject>,
+    /// How many of them had these before.
+    pub unchanged: u32,
+    pub problems: Vec<ParcelNumberProblem>,
+    /// How many of the problems `replace` resolves.
+    pub conflicts: u32,
+}
+
+/// The file that tells one shop of its parcels.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ShopConfirmation {
+    /// The shop's name.
+    pub shop: String,
+    pub parcels: u32,
+    pub file: GeneratedFile,
+}
+
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ShopConfirmations {
+    pub files: Vec<ShopConfirmation>,
+    pub problems: Vec<ParcelProblem>,
+}

@@ -1,0 +1,51 @@
+//! Takes back parcels that have not left. Each is a correction of its own.
+
+use super::run::{CHUNK, Exclusive, Run, Signed};
+use super::types::UnshippedParcels;
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::subjects::creating_record;
+use workspace::signing::correction::Correction;
+
+fn void(workspace: &Workspace, shipment: &Subject) -> Result<Signed> {
+    let plan = creating_record(workspace, shipment)?;
+    let plan = plan.ok_or_else(|| ErrorCode::UnknownSubject.with("value", shipment))?;
+    let mut correction = Correction::begin(None)?;
+    correction.take_back(workspace, &plan.id())?;
+    correction.into_records(workspace)
+}
+
+/// The goods of such a parcel are not on the shelf, and a recall must still reach its consumer.
+fn has_left(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    let events = crate::tracking::events(pending, order)?;
+    Ok(order.stage == ParcelStage::Delivered || events.iter().any(|event| event.status != ParcelStatus::Announced))
+}
+
+pub(super) fn unship(workspace: &Workspace, orders: &[Subject], force: bool) -> Result<UnshippedParcels> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
+    let (pending, mut report) = (PendingView::new(workspace), UnshippedParcels::default());
+    for orders in run.read(&pending, orders)?.chunks(CHUNK) {
+        let mut signed = Vec::new();
+        for order in orders {
+            match &order.shipment {
+                None => run.skip(order, "parcel-batch.not-shipped"),
+                Some(_) if has_left(&pending, order)? => run.skip(order, "parcel-batch.has-left"),
+                Some(_) if !force && crate::declare::is_declared(&pending, &order.order)? => {
+                    run.skip(order, "parcel-batch.declared");
+                    report.forceable.push(order.order.clone());
+                }
+                Some(shipment) => signed.push((order, void(workspace, shipment))),
+            }
+        }
+        report.unshipped.extend(run.submit(signed)?);
+    }
+    // The shop may have changed or cancelled an order while it was shipped.
+    trade::consumers::align(workspace, &report.unshipped)?;
+    workspace.node.wait_for_views();
+    report.problems = run.problems;
+    Ok(report)
+}
