@@ -96,12 +96,12 @@ pub(crate) fn sales_unit(line: &DeclaredLine, measures: &[Measure]) -> Option<St
 }
 
 /// Whether a text consists of so many digits.
-pub(crate) fn is_digits(text: &str, count: std::ops::RangeInclusive<usize>) -> bool {
+pub fn is_digits(text: &str, count: std::ops::RangeInclusive<usize>) -> bool {
     count.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// A typed or pasted text on one line.
-pub(crate) fn tidy(text: &str) -> String {
+pub fn tidy(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
 }

@@ -392,7 +392,7 @@ impl DraftBuilder<'_> {
 }
 
 /// The name and description of the goods, in the language of that side.
-fn goods_description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> String {
+pub(crate) fn goods_description(name: &LocalText, more: Option<&LocalText>, side: BorderSide) -> String {
     let language = side.language();
     let more = more.map(|more| in_language(more, language)).unwrap_or_default();
     let separator = match side {

@@ -13,7 +13,7 @@ mod eu_export;
 pub mod filings;
 mod fob;
 pub(crate) mod form_details;
-mod goods;
+pub(crate) mod goods;
 mod holds;
 pub(crate) mod import_form;
 mod outdated;
@@ -31,6 +31,7 @@ pub(crate) mod units;
 pub use ceb::save_particulars;
 pub use eu_export::eu_data_elements;
 pub(crate) use filings::find_filing;
+pub use rule_files::packs;
 
 use crate::sanctions::query::CLEARANCES_NAMESPACE;
 use crate::sanctions::warnings::sanctions_warnings;

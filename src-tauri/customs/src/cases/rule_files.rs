@@ -79,7 +79,7 @@ static BUNDLED_EDITION: LazyLock<Day> =
     LazyLock::new(|| last_review(&json!(Packs::bundled())).unwrap_or_else(|| Day::from_time(ledger::Time::MIN)));
 
 /// The rules in use.
-pub(crate) fn packs(workspace: &Workspace) -> Result<Cow<'static, Packs>> {
+pub fn packs(workspace: &Workspace) -> Result<Cow<'static, Packs>> {
     let own = load::<PackFile>(workspace, PACK_KEY)?;
     Ok(own.map_or(Cow::Borrowed(Packs::bundled()), |own| Cow::Owned(own.into())))
 }

@@ -99,7 +99,7 @@ fn money_decimal(amount: i64, currency: &str) -> Decimal {
 }
 
 /// A firm's name, number and address as the documents of `side` state them.
-pub(super) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
+pub(crate) fn party_details(pending: &PendingView<'_>, who: &PartyRef, side: BorderSide) -> Result<NamedParty> {
     let party = match pending.view_with_outbox(&names::subject_of(who))? {
         Some(View::Party(view) | View::Partner(view)) => Some(view),
         _ => None,

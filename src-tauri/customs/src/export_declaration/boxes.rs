@@ -188,7 +188,8 @@ pub(super) fn check(boxes: &Boxes, asked: &[(B, BoxNeed)], issues: &mut Issues) 
     }
 }
 
-fn fault(name: B, text: &str) -> Option<UserError> {
+/// What is wrong with the text of a box.
+pub fn fault(name: B, text: &str) -> Option<UserError> {
     let most = if name == B::Bill { MAX_BILL_CHARS } else { MAX_CHARS };
     if let Some(error) = too_long(text, most) {
         return Some(error);

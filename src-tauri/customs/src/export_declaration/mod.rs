@@ -10,6 +10,7 @@ mod goods;
 mod prepare;
 mod remembered;
 mod render;
+pub mod retail;
 mod review;
 pub mod types;
 

@@ -78,12 +78,7 @@ pub(crate) fn file(workspace: &Workspace, filing: &str, format: FilingFormat, la
 
 /// The XML in Denmark's profile, or else in the British layout. A malformed value blocks both. Gaps block only where
 /// Denmark's schemas would refuse the file, since a broker may fill the others.
-pub(crate) fn xml_file(
-    declaration: &Declaration,
-    format: FilingFormat,
-    packs: &Packs,
-    language: Language,
-) -> Result<Vec<u8>> {
+pub fn xml_file(declaration: &Declaration, format: FilingFormat, packs: &Packs, language: Language) -> Result<Vec<u8>> {
     let is_danish = format == FilingFormat::Dms;
     let found = match is_danish {
         true => danish_problems(declaration, packs),

@@ -23,7 +23,7 @@ mod units;
 mod write;
 
 pub use units::{KnownUnit, StatutoryUnit, StatutoryUnits, known_units};
-pub use write::{BondedZone, Document, Message, Particulars, write};
+pub use write::{BondedZone, Document, Message, Part, Particulars, bundle, write, write_part};
 
 use super::consignments::CollectedDocuments;
 use super::{FormatError, excerpt, xml};
@@ -34,6 +34,12 @@ const NAMESPACE: &str = "http://www.chinaport.gov.cn/ceb";
 #[must_use]
 pub fn country_code(country: &str) -> Option<&str> {
     codes::to_chinese(codes::COUNTRIES, country)
+}
+
+/// Whether China's code for a currency (ISO 4217) is known.
+#[must_use]
+pub fn knows_currency(currency: &str) -> bool {
+    codes::to_chinese(codes::CURRENCIES, currency).is_some()
 }
 
 /// The element of the declaration list for a field of the declaration or of one of its lines.

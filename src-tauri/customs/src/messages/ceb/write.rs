@@ -21,6 +21,8 @@ use ts_rs::TS;
 
 /// Maximum number of goods lines per document.
 const MAX_LINES: usize = 100;
+/// Maximum number of documents per message.
+const MAX_DOCUMENTS: usize = 100;
 
 /// The types of message that can be written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -115,6 +117,50 @@ pub fn write(
     documents: &TradeDocuments,
     particulars: &Particulars,
 ) -> Result<Document, Vec<FormatError>> {
+    let part = write_part(message, documents, particulars, false)?;
+    Ok(part.enclose(&part.text))
+}
+
+/// One consignment's share of a message.
+pub struct Part {
+    code: &'static str,
+    number: String,
+    text: String,
+    sender: String,
+}
+
+impl Part {
+    /// The message with this part's name and sender.
+    fn enclose(&self, documents: &str) -> Document {
+        let (code, body) = (self.code, format!("{documents}{}", self.sender));
+        let number = self.number.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+        Document {
+            name: format!("{code}-{number}-unsigned.xml"),
+            text: format!(
+                "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
+                 <!-- 未签名，由海关客户端签名后发送。 Unsigned: the customs client signs and sends it. Unsigniert: Der Zoll-Client signiert und sendet es. -->\n\
+                 <ceb:{code}Message guid=\"{}\" version=\"1.0\" xmlns:ceb=\"{NAMESPACE}\">\n{body}</ceb:{code}Message>\n",
+                content_guid(&body),
+            ),
+        }
+    }
+}
+
+/// Joins parts of one type and sender, of one document each, into as few messages as the schema allows.
+pub fn bundle(parts: &[Part]) -> impl Iterator<Item = Document> {
+    parts.chunks(MAX_DOCUMENTS).map(|parts| {
+        let documents: String = parts.iter().map(|part| part.text.as_str()).collect();
+        parts[0].enclose(&documents)
+    })
+}
+
+/// Like [`write`], for [`bundle`]. A change replaces the document that customs have under the same number.
+pub fn write_part(
+    message: Message,
+    documents: &TradeDocuments,
+    particulars: &Particulars,
+    is_change: bool,
+) -> Result<Part, Vec<FormatError>> {
     let regime = documents.declaration.as_ref().and_then(|document| document.regime);
     // Supervision mode, and the type of an order: to a consumer, to a firm, to our own warehouse.
     let (mode, order_type) = match regime {
@@ -127,6 +173,7 @@ pub fn write(
     let mut writer = MessageWriter {
         documents: serde_json::to_value(documents).unwrap_or_default(),
         particulars,
+        is_change,
         text: String::new(),
         errors: Vec::new(),
     };
@@ -144,6 +191,7 @@ pub fn write(
             ("CEB603", "declaration.number")
         }
     };
+    let text = std::mem::take(&mut writer.text);
     writer.write_transfer();
     if !writer.errors.is_empty() {
         return Err(writer.errors);
@@ -151,16 +199,11 @@ pub fn write(
     let number = field_at(&writer.documents, number)
         .and_then(Value::as_str)
         .unwrap_or_default();
-    let plain = |c: char| if c.is_ascii_alphanumeric() { c } else { '-' };
-    Ok(Document {
-        name: format!("{code}-{}-unsigned.xml", number.chars().map(plain).collect::<String>()),
-        text: format!(
-            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
-             <!-- 未签名，由海关客户端签名后发送。 Unsigned: the customs client signs and sends it. Unsigniert: Der Zoll-Client signiert und sendet es. -->\n\
-             <ceb:{code}Message guid=\"{}\" version=\"1.0\" xmlns:ceb=\"{NAMESPACE}\">\n{}</ceb:{code}Message>\n",
-            content_guid(&writer.text),
-            writer.text,
-        ),
+    Ok(Part {
+        code,
+        number: number.to_owned(),
+        text,
+        sender: writer.text,
     })
 }
 
@@ -174,6 +217,7 @@ fn literal_candidate(name: &'static str, text: &str) -> Candidate {
 struct MessageWriter<'a> {
     documents: Value,
     particulars: &'a Particulars,
+    is_change: bool,
     text: String,
     errors: Vec<FormatError>,
 }
@@ -269,7 +313,7 @@ impl MessageWriter<'_> {
         self.write_element("BaseTransfer", &parts);
     }
 
-    /// The header of each document: a new one, declared now.
+    /// The header of each document, declared now.
     fn header_values(&self, path: &str) -> Vec<Candidate> {
         let china = self.particulars.at.plus_millis(8 * 3_600_000).to_string();
         let time: String = china.chars().filter(char::is_ascii_digit).take(14).collect();
@@ -279,7 +323,7 @@ impl MessageWriter<'_> {
         let guid = content_guid(&format!("{path} {time} {document}"));
         [
             ("guid", guid.as_str()),
-            ("appType", "1"),
+            ("appType", if self.is_change { "2" } else { "1" }),
             ("appTime", &time),
             ("appStatus", "2"),
         ]
