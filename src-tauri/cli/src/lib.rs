@@ -28,6 +28,7 @@ mod migrate;
 mod monitoring;
 mod network;
 mod output;
+mod parcels;
 mod passport;
 mod passport_server;
 mod print;
@@ -197,6 +198,11 @@ enum Command {
     },
     /// Take back one of your records, with the records that rest on it. The history keeps both.
     Void(void::VoidArgs),
+    /// Ship, declare and track the orders of web shops.
+    Parcels {
+        #[command(subcommand)]
+        command: parcels::ParcelsCommand,
+    },
     /// List the imports of this computer, or undo one as a whole.
     Imports(imports::ImportsArgs),
     /// Erase a contact person, or a partner who is a natural person, here and at the companies that hold a copy.
@@ -451,6 +457,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Conformity(args) => conformity::run(context, &args),
         Command::Network { command } => network::run(context, command),
         Command::Documents { command } => documents::run(context, &command),
+        Command::Parcels { command } => parcels::run(context, &command),
         Command::Imports(args) => imports::run(context, &args),
         Command::Void(args) => void::run(context, &args),
         Command::Erase(args) => erasure::erase(context, &args),
@@ -471,16 +478,14 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             views,
             nothing_later,
             metrics_port,
-        } => validator::run(
-            context,
-            NodeOptions {
+        } => {
+            let options = NodeOptions {
                 port,
                 views,
                 ..Default::default()
-            },
-            nothing_later,
-            metrics_port,
-        ),
+            };
+            validator::run(context, options, nothing_later, metrics_port)
+        }
         Command::Status { json } => governance::show_status(context, json),
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
         Command::Restore {

@@ -1,0 +1,60 @@
+//! `sealroad parcels`: consumers' orders, from the day's batch to the return.
+
+mod orders;
+
+use crate::CliContext;
+use crate::client::Client;
+use app::Result;
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+
+/// The verbs of `sealroad parcels`.
+#[derive(Debug, Subcommand)]
+pub(super) enum ParcelsCommand {
+    /// List consumers' orders, oldest first.
+    List(orders::ListArgs),
+    /// Correct an order's address or lines.
+    Edit(Box<orders::EditArgs>),
+    /// Mark orders as paid, cancelled or shipped elsewhere, or take that back.
+    Mark(orders::MarkArgs),
+    /// List the shops, or change the settings of one.
+    Shop(orders::ShopArgs),
+}
+
+/// The orders that a verb applies to.
+#[derive(Debug, Args)]
+pub(super) struct Selection {
+    /// Only these orders, by the shop's number, ours, or a tracking number.
+    #[arg(value_name = "ORDER")]
+    numbers: Vec<String>,
+    /// Only the orders of the shop with this code or name.
+    #[arg(long)]
+    shop: Option<String>,
+    /// Only the orders shipped on this day, such as 2027-03-01.
+    #[arg(long)]
+    day: Option<String>,
+}
+
+impl Selection {
+    /// The filter of the calls. The default stage applies unless orders or a day are named.
+    fn filter(&self, default_stage: Option<&str>) -> Value {
+        let numbers = Some(&self.numbers).filter(|numbers| !numbers.is_empty());
+        let stage = default_stage.filter(|_| numbers.is_none() && self.day.is_none());
+        json!({ "numbers": numbers, "shop": self.shop, "day": self.day, "stage": stage })
+    }
+
+    /// The subjects of the orders, oldest first.
+    fn orders(&self, client: &Client, default_stage: Option<&str>) -> Result<Vec<String>> {
+        client.call_as(json!({ "call": "parcels-select", "filter": self.filter(default_stage) }))
+    }
+}
+
+/// Runs `sealroad parcels`.
+pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> {
+    match command {
+        ParcelsCommand::List(args) => orders::list(context, args),
+        ParcelsCommand::Edit(args) => orders::edit(context, args),
+        ParcelsCommand::Mark(args) => orders::mark(context, args),
+        ParcelsCommand::Shop(args) => orders::shop(context, args),
+    }
+}
