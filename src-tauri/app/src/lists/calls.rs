@@ -26,7 +26,8 @@ calls!(
         /// Filter chip: `all`, `active` (neither archived nor cancelled), `pending`, `recalled`, `single-sourced` for goods, `late` /
         /// `exception` / `discrepancy` / `open` / `departing` / `in-transit` / `arriving` / `in-house` / `held` / `carrier-held` /
         /// `rolled` / `last-free-day` / `demurrage` / `empty-to-return` for shipments,
-        /// `expired` for certificates, `unpaid` for invoices, else a status.
+        /// `expired` for certificates, `unpaid` for invoices, `business` / `consumer` / `unpaid` / `to-ship` / `shipped` for orders,
+        /// else a status.
         chip: String,
         /// Column to sort by (a field of `Row` or of `TradeFacts`).
         sort: String,

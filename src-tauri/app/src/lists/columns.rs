@@ -1,7 +1,7 @@
 //! Turns the rows of a list into the columns of its file. Those of the trade are in `assets/import/exports.tsv`, under
 //! the fields and headers that the import knows.
 
-use super::{facts, shipment_lines};
+use super::{consumer_orders, facts, shipment_lines};
 use base::convert::{in_language, parse_subject};
 use base::error::{ErrorCode, Result};
 use base::i18n::{self, Language};
@@ -23,7 +23,7 @@ use systems::view::Row;
 use trade::billing::query::invoice::read_invoice;
 use trade::sales::types::{CustomerTerms, OrderSheetLine};
 use trade::sales::types::{PriceLists, UnitPrice};
-use trade::{packing, sales};
+use trade::{consumers, packing, sales};
 use workspace::query::list_types::{Table, TradeFacts};
 use workspace::query::pending::PendingView;
 use workspace::query::plan_fields::PlanFields;
@@ -488,6 +488,9 @@ impl Reader<'_> {
 
     /// Freight and the total stand in the first line only, so that their columns add up.
     fn order_lines(&self, subject: &Subject, mut head: FieldValues) -> Result<Vec<FieldValues>> {
+        if let Some(order) = consumers::read(self.pending, subject)? {
+            return Ok(consumer_orders::lines(&order.sale, &head));
+        }
         // The parts of a large order may not have arrived yet.
         let sheet =
             if_here(sales::query::order_sheet(self.pending.workspace, subject))?.ok_or(ErrorCode::DetailsNotHere)?;

@@ -4,6 +4,7 @@
 mod board_tests;
 pub(crate) mod calls;
 mod columns;
+mod consumer_orders;
 mod edit;
 mod facts;
 mod shipment_lines;
@@ -19,13 +20,12 @@ use finance::lending::query::figures::mark_answered;
 use ledger::Time;
 use node::{DOCUMENT_TYPES, RowPage, RowQuery};
 use shipping::freight::facts::Freight;
-use std::ops::RangeInclusive;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
 use workspace::open_ledger::Workspace;
 use workspace::query::days;
 use workspace::query::list_file::sheet_file;
-use workspace::query::list_types::{ListFormat, ListPeriod, ListQuery, Rows, Table, TradeFacts};
+use workspace::query::list_types::{ListFormat, ListQuery, Rows, Table, TradeFacts};
 use workspace::query::namesakes::mark_rows;
 use workspace::query::parties::include_linked_partners;
 use workspace::query::pending::PendingView;
@@ -61,16 +61,6 @@ fn subject_types(table: Table) -> Vec<String> {
     types.iter().map(|kind| (*kind).to_owned()).collect()
 }
 
-fn days_of(period: &ListPeriod) -> Result<RangeInclusive<NaiveDate>> {
-    let day = |text: &Option<String>, field: &str, open: NaiveDate| match text.as_deref() {
-        None | Some("") => Ok(open),
-        Some(text) => text
-            .parse()
-            .map_err(|_| ErrorCode::ListDay.at(field).with("value", text)),
-    };
-    Ok(day(&period.from, "from", NaiveDate::MIN)?..=day(&period.to, "to", NaiveDate::MAX)?)
-}
-
 fn check_filter(list: &ListQuery) -> Result<()> {
     let lists = list.filter.iter().flat_map(|one| [&one.numbers, &one.subjects]);
     match lists.flatten().any(|texts| texts.len() > MAX_FILTER_ENTRIES) {
@@ -98,7 +88,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     };
     check_filter(list)?;
     include_linked_partners(workspace, &mut query)?;
-    let days = list.period.as_ref().map(days_of).transpose()?;
+    let days = list.period.as_ref().map(days::of_period).transpose()?;
     if let Some(days) = days.as_ref().filter(|_| list.table == Table::Shipments) {
         // Only years of four digits sort as text.
         let text = |day: &NaiveDate| {
@@ -122,6 +112,9 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     } else {
         query.chip.clone_from(&list.chip);
     }
+    if list.table == Table::Orders {
+        consumer_orders::extend_query(workspace, &mut query)?;
+    }
     match list.table {
         Table::Shipments => workspace::query::shipments::board(workspace, query),
         _ => read_model::rows(workspace, &query),
@@ -136,6 +129,9 @@ pub(crate) fn page(workspace: &Workspace, list: &ListQuery, offset: u32, limit: 
     let freight = page.rows.iter_mut().map(|row| Freight::of_row(&pending, row));
     let freight = freight.collect::<Result<Vec<_>>>()?;
     page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
+    page.rows
+        .iter_mut()
+        .for_each(|row| consumer_orders::show_stage(&pending, row));
     let facts = |(row, freight): (&Row, Option<Freight>)| TradeFacts {
         freight: freight.map(|freight| Box::new(freight.facts)),
         ..facts::read(&pending, row)
@@ -163,6 +159,9 @@ pub(crate) fn export(
     let mut page = select(&pending, list, 0, MAX_FILE_ROWS)?;
     page.rows.iter_mut().try_for_each(|row| mark_answered(&pending, row))?;
     page.rows.iter_mut().for_each(|row| mark_cancelled(&pending, row));
+    page.rows
+        .iter_mut()
+        .for_each(|row| consumer_orders::show_stage(&pending, row));
     if page.total > MAX_FILE_ROWS {
         return Err(too_long());
     }

@@ -8,6 +8,7 @@ use super::terms::out_of_bounds;
 use super::types::{OrderInput, OrderPurpose, OrderSheet, OrderStep};
 use crate::billing::query::book::OrderBook;
 use crate::billing::query::order::order_balance;
+use crate::consumers;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Subject};
@@ -102,6 +103,14 @@ pub(super) fn add_step(
     propose(workspace, correction, view, change, note)
 }
 
+/// A consumer's order follows its sale, which a change here would leave as it is.
+fn refuse_consumer_order(workspace: &Workspace, view: &OrderView) -> Result<()> {
+    match consumers::read(&PendingView::new(workspace), &parse_subject(&view.subject)?)? {
+        Some(_) => Err(ErrorCode::ConsumerOwnPage.with("number", &view.number)),
+        None => Ok(()),
+    }
+}
+
 pub(super) fn review_step(
     workspace: &Workspace,
     orders: &[Subject],
@@ -117,6 +126,7 @@ pub(super) fn review_step(
         .collect::<Result<_>>()?;
     let mut correction = Correction::begin(reason)?;
     for view in views {
+        refuse_consumer_order(workspace, &view)?;
         add_step(workspace, &mut correction, &view, step).map_err(|error| error.with("order", &view.number))?;
     }
     correction.review(workspace)
@@ -170,6 +180,7 @@ pub(super) fn require_no_shipment(workspace: &Workspace, view: &OrderView) -> Re
 
 pub(super) fn review_correction(workspace: &Workspace, mut input: OrderInput) -> Result<Review> {
     let sheet = order_sheet(workspace, input.order.as_ref().ok_or_else(|| missing("order"))?)?;
+    refuse_consumer_order(workspace, &sheet.view)?;
     let (view, mut correction) = (&sheet.view, Correction::begin(None)?);
     input.delivery = input.delivery.or(view.delivery.clone());
     let (is_agreed, known) = (view.stage == OrderStage::Agreed, other_side(workspace, view));

@@ -78,7 +78,7 @@ pub(crate) fn check_address(address: Option<&NamedAddress>, field: &str) -> Resu
     check_text(Some(&address.address), 300, &format!("{field}.address"))
 }
 
-pub(crate) fn check_text(text: Option<&str>, most: usize, field: &str) -> Result<()> {
+pub fn check_text(text: Option<&str>, most: usize, field: &str) -> Result<()> {
     match text {
         Some(text) if text.trim().is_empty() || text.chars().count() > most => {
             Err(out_of_bounds("shared.text-length", field, 1, most))
@@ -91,7 +91,7 @@ pub(crate) fn check_text(text: Option<&str>, most: usize, field: &str) -> Result
 }
 
 /// The error that the rules give for the same fault in a body.
-pub(crate) fn out_of_bounds(rule: &str, field: &str, least: usize, most: usize) -> UserError {
+pub fn out_of_bounds(rule: &str, field: &str, least: usize, most: usize) -> UserError {
     let error = UserError::relayed(rule).at(field);
     error.with("least", least).with("most", most)
 }

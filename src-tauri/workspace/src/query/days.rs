@@ -2,11 +2,13 @@
 
 pub use node::calendar::{day_of, day_of_event};
 
+use super::list_types::ListPeriod;
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result};
 use chrono::{Datelike as _, Local, NaiveDate, NaiveTime};
 use formats::gazetteer::days::last_moment;
 use ledger::Time;
+use std::ops::RangeInclusive;
 use systems::shared::goods::EventTime;
 
 /// Like [`day_of`], for a time in a view.
@@ -29,6 +31,17 @@ pub fn parse_day(text: &str, field: &str) -> Result<NaiveDate> {
     let day = text.parse::<NaiveDate>().ok();
     let day = day.filter(|day| (2000..2200).contains(&day.year()));
     day.ok_or_else(|| ErrorCode::BillingDay.at(field).with("value", text))
+}
+
+/// The days of a list's period, either end of which may be open.
+pub fn of_period(period: &ListPeriod) -> Result<RangeInclusive<NaiveDate>> {
+    let day = |text: &Option<String>, field: &str, open: NaiveDate| match text.as_deref() {
+        None | Some("") => Ok(open),
+        Some(text) => text
+            .parse()
+            .map_err(|_| ErrorCode::ListDay.at(field).with("value", text)),
+    };
+    Ok(day(&period.from, "from", NaiveDate::MIN)?..=day(&period.to, "to", NaiveDate::MAX)?)
 }
 
 /// The first moment of a day, which is how an event without a time is stored.

@@ -1,0 +1,76 @@
+//! Shows consumers' orders in the list of all orders, by their sealed stage and amounts.
+
+use base::convert::parse_subject;
+use base::error::Result;
+use formats::cell_value::{ImportValue, money_value};
+use import::files::field_values::{self, FieldValues};
+use node::RowQuery;
+use systems::view::Row;
+use trade::consumers;
+use trade::consumers::roles::{BUSINESS, CONSUMER, ORDER_KIND, PARCEL_STAGE, SEALED};
+use trade::consumers::types::{ShopLine, ShopSale};
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+
+/// Adds the chips that only the read model can tell. A firm without a shop does not wait for it.
+pub(super) fn extend_query(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
+    if consumers::shop_partners(workspace)?.is_empty() {
+        if query.chip == BUSINESS {
+            query.chip.clear();
+        }
+        return Ok(());
+    }
+    query.documents.sealed = Some(SEALED);
+    let role = match query.chip.as_str() {
+        CONSUMER => ORDER_KIND,
+        "unpaid" | "to-ship" | "shipped" => PARCEL_STAGE,
+        _ => return Ok(()),
+    };
+    query
+        .documents
+        .related
+        .push((role.name, vec![std::mem::take(&mut query.chip)]));
+    Ok(())
+}
+
+/// If the order cannot be read, its facts say so.
+pub(super) fn show_stage(pending: &PendingView<'_>, row: &mut Row) {
+    if row.r#type == "order"
+        && let Ok(subject) = parse_subject(&row.subject)
+        && consumers::is_shop_subject(pending, &subject) == Ok(true)
+        && let Ok(Some(order)) = consumers::read(pending, &subject)
+    {
+        (row.status, row.due, row.single_sourced) = (order.stage.name().to_owned(), None, false);
+    }
+}
+
+/// Amounts and freight are net; the total is the shop's, with VAT.
+pub(super) fn lines(sale: &ShopSale, head: &FieldValues) -> Vec<FieldValues> {
+    let money = |amount: i64| Some(money_value(amount, &sale.currency));
+    let text = |text: &str| Some(ImportValue::Text(text.to_owned()));
+    let mut once = field_values::collect(vec![
+        ("freight", money(sale.amounts.shipping)),
+        ("total", money(sale.amounts.total)),
+    ]);
+    let line = |line: &ShopLine| {
+        let mut values = head.clone();
+        values.append(&mut once);
+        values.extend(field_values::collect(vec![
+            ("ordered", head.get("date").cloned()),
+            ("customer", head.get("other").cloned()),
+            ("seller", head.get("owner").cloned()),
+            ("customer_country", text(&sale.country)),
+            ("currency", text(&sale.currency)),
+            (
+                "product",
+                text(&line.product.as_ref().map_or_else(|| line.sku.clone(), names::number_of)),
+            ),
+            ("name", text(&line.title)),
+            ("quantity", Some(ImportValue::Number(line.quantity.to_string()))),
+            ("amount", money(line.net)),
+        ]));
+        values
+    };
+    sale.lines.iter().map(line).collect()
+}
