@@ -496,6 +496,7 @@ error_codes! {
     ParcelShippedBefore = "parcel-shipped-before",
     PartiesRootOnly = "parties.root-only",
     PassphraseShort = "passphrase-short",
+    PassportContactIncomplete = "passport.contact-incomplete",
     PassportItems = "passport.items",
     PassportMoved = "passport.moved",
     PassportNoPage = "passport.no-page",

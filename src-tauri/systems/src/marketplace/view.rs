@@ -9,7 +9,7 @@ mod order;
 mod tender;
 
 pub use claims::{ClaimBacking, ClaimStatus, ClaimView, claim_backings, evaluate_claims};
-pub use compliance::{MissingInfo, RequiredInfo, missing_info};
+pub use compliance::{EU_COUNTRIES, MissingInfo, RequiredInfo, missing_info};
 pub use filter::OfferFilter;
 pub use invoice::{InvoiceStatus, InvoiceView, PaymentView, invoice_view};
 pub use listing::{CertificateView, ListingView, ReplyView, ReviewView, certificate_view, listing_view, review_views};

@@ -9,7 +9,7 @@ use serde::Serialize;
 use ts_rs::TS;
 
 /// Member states of the European Union.
-const EU_COUNTRIES: &[&str] = &[
+pub const EU_COUNTRIES: &[&str] = &[
     "AT", "BE", "BG", "CY", "CZ", "DE", "DK", "EE", "ES", "FI", "FR", "GR", "HR", "HU", "IE", "IT", "LT", "LU", "LV",
     "MT", "NL", "PL", "PT", "RO", "SE", "SI", "SK",
 ];
