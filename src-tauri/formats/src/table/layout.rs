@@ -170,6 +170,9 @@ fn find_header_row(lines: &RawSheet, choices: &ReadOptions<'_>) -> Result<u32> {
 
 /// The first and last row of the header that `row` is part of.
 fn header_row_range(lines: &RawSheet, row: u32, choices: &ReadOptions<'_>) -> (u32, u32) {
+    if choices.shop_layout(&cell_texts(&lines.row(row))).is_some() {
+        return (row, row);
+    }
     let above = row.checked_sub(1).filter(|_| choices.header_row.is_none());
     let pairs = [
         above.map(|above| (above, row)),

@@ -23,6 +23,7 @@ pub use workbook::is_workbook;
 
 use crate::currencies::Currency;
 use crate::fields::SheetKind;
+use crate::shop_layouts::ShopLayout;
 use crate::status_layout;
 use base::error::{ErrorCode, Result};
 use serde::{Deserialize, Serialize};
@@ -138,6 +139,13 @@ impl ReadOptions<'_> {
         columns.is_some_and(|columns| !columns.is_empty() && columns.keys().all(|column| headers.contains(column)))
     }
 
+    /// The shop's export that has these headers, unless another type or a mapping was chosen.
+    pub fn shop_layout(&self, headers: &[String]) -> Option<&'static ShopLayout> {
+        let is_open = self.kind.is_none_or(|kind| kind == SheetKind::Orders.name())
+            && self.mapping.is_none_or(|mapping| mapping.columns.is_empty());
+        is_open.then(|| ShopLayout::recognize(headers)).flatten()
+    }
+
     /// Whether these are the headers of the table that is wanted.
     fn accepts_headers(&self, headers: &[String]) -> bool {
         if self.mapping.is_some_and(|mapping| !mapping.columns.is_empty()) {
@@ -152,7 +160,7 @@ impl ReadOptions<'_> {
                 .map_or(*sheet != SheetKind::Partners, |kind| kind == sheet.name())
         };
         let mut sheets = SheetKind::ALL.into_iter().filter(wanted);
-        sheets.any(|sheet| sheet.has_required_fields(headers))
+        self.shop_layout(headers).is_some() || sheets.any(|sheet| sheet.has_required_fields(headers))
     }
 }
 
