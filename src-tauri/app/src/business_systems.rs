@@ -24,6 +24,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &finance::account::Accounts,
     &trade::papers::issued::IssuedPapers,
     &Customs,
+    &parcels::declare::ParcelCustoms,
     &customs::sanctions::derive::Sanctions,
     &credit::Credit,
     &finance::lending::Lending,

@@ -94,6 +94,7 @@ route!(
     recall::cases::calls,
     recall::impact::calls,
     parcels::batch::calls,
+    parcels::declare::calls,
     import::feeds::calls,
     import::files::calls,
     import::undo::calls,

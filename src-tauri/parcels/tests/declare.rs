@@ -1,1 +1,275 @@
 //! Tests customs declarations for a selection.
+
+use super::fixtures::{ShopFixture, consumer};
+use base::convert::decode_base64;
+use customs::filings::data_sets::CustomsFiles;
+use customs::packs::Packs;
+use ledger::Subject;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use trade::consumers;
+use trade::consumers::types::{ParcelNumbers, ShopSale};
+use workspace::query::pending::PendingView;
+
+/// The answer to each gap, by the entry's name up to its dot, or by article number and name.
+const ANSWERS: &str = "packaging-grams=50;credit-code=91220201MA17XRJF2E;office=5314;exchange=DXPENT0000012345;list=A;\
+    carrier=深圳飞达物流有限公司;carrier-code=4403980001;transport=5;exporter_city=Shenzhen;exporter_postcode=518057;\
+    declarant_number=DK12345678;import_office=DK005600;location_type=A;location_qualifier=V;location=DK005600;\
+    LAMP code=9405210000;CABLE code=8544421100;elements=0|0|家用|无品牌;LAMP first-unit=台/千克;CABLE first-unit=千克;\
+    manufacturer=M-1;rate=0,25;country=410;free-value=1.5;taric=9405214090";
+
+fn track(shop: &ShopFixture, orders: &[Subject], prefix: &str) {
+    let change = |(at, order)| {
+        let numbers = ParcelNumbers {
+            tracking: Some(format!("{prefix}{at:08}")),
+            ..ParcelNumbers::default()
+        };
+        consumers::set_numbers(order, &numbers)
+    };
+    shop.sign(orders.iter().enumerate().map(change).collect());
+}
+
+fn ship(shop: &ShopFixture, sales: &[ShopSale]) -> Vec<Subject> {
+    let workspace = shop.workspace();
+    let pending = PendingView::new(&workspace);
+    let enter = |sale: &ShopSale| {
+        let mut person = consumer("Anna <Weber> & Co");
+        match sale.number.as_str() {
+            "CANARY" => person.postcode = "35001".to_owned(),
+            "HOMELESS" => person.street.clear(),
+            _ => {}
+        }
+        consumers::enter(&pending, &shop.partner, &shop.shop, sale, &person).unwrap()
+    };
+    sales
+        .chunks(20)
+        .for_each(|sales| shop.sign(sales.iter().flat_map(enter).collect()));
+    let subject = |sale: &ShopSale| consumers::order_subject(&workspace, &shop.shop, &sale.number).unwrap();
+    let orders: Vec<Subject> = sales.iter().map(subject).collect();
+    assert_eq!(parcels::batch::ship(&workspace, &orders, true).unwrap().problems, []);
+    for (at, orders) in orders.chunks(20).enumerate() {
+        track(shop, orders, &format!("YT{at}"));
+    }
+    orders
+}
+
+fn preview(shop: &ShopFixture) -> Value {
+    shop.call(json!({ "call": "parcels-declare-preview", "orders": null, "mode": "new" }))
+}
+
+fn fill_gaps(shop: &ShopFixture) {
+    let answers: BTreeMap<&str, &str> = ANSWERS.split(';').filter_map(|pair| pair.split_once('=')).collect();
+    let answer = |entry: &Value| {
+        let name = entry["name"].as_str()?.split('.').next()?;
+        let value = answers
+            .get(name)
+            .or(answers.get(&*format!("{} {name}", entry["owner"].as_str()?)))?;
+        Some(json!({ "about": entry["about"], "name": entry["name"], "value": value }))
+    };
+    let entries: Vec<Value> = preview(shop)["entries"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter_map(answer)
+        .collect();
+    shop.call(json!({ "call": "parcels-customs-save", "entries": entries }));
+    for entry in preview(shop)["entries"].as_array().unwrap() {
+        assert!(entry["problem"].is_null() && entry["label"] != entry["name"], "{entry}");
+    }
+}
+
+fn set(shop: &ShopFixture, about: &Subject, name: &str, value: &str) {
+    shop.call(json!({ "call": "parcels-customs-save", "entries": [{ "about": about, "name": name, "value": value }] }));
+}
+
+fn declare(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
+    shop.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false }))
+}
+
+fn files(reply: &Value, prefix: &str) -> Vec<String> {
+    let all = reply["files"].as_array().unwrap().iter();
+    all.filter(|file| file["name"].as_str().unwrap().starts_with(prefix))
+        .map(|file| {
+            String::from_utf8_lossy(&decode_base64(file["content"].as_str().unwrap(), "").unwrap()).into_owned()
+        })
+        .collect()
+}
+
+fn exceptions(reply: &Value) -> Vec<String> {
+    let of_group = |group: &Value| -> Vec<String> {
+        let orders = group["orders"].as_array().unwrap().iter();
+        orders
+            .map(|order| {
+                format!("{} {}", group["cause"], order[1])
+                    .replace('"', "")
+                    .replace("LUMA-", "")
+            })
+            .collect()
+    };
+    reply["exceptions"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .flat_map(of_group)
+        .collect()
+}
+
+fn assert_has(text: &str, parts: &[&str]) {
+    parts
+        .iter()
+        .for_each(|part| assert!(text.contains(part), "{part} in {text}"));
+}
+
+#[test]
+fn a_parcel_is_declared_once_at_its_intrinsic_value() {
+    let shop = ShopFixture::new();
+    // 150.00 net, and 183.26 with freight and VAT.
+    let orders = ship(&shop, &[shop.sale("1", &[("LAMP", 7), ("CABLE", 2)])]);
+    let early = declare(&shop, &orders, "new");
+    assert_eq!(
+        (exceptions(&early), files(&early, "").len()),
+        (vec!["details 1".to_owned(); 2], 0)
+    );
+    fill_gaps(&shop);
+    let first = declare(&shop, &orders, "new");
+    assert_eq!(first["exceptions"], json!([]));
+    assert_has(&files(&first, "CEB303")[0], &["goodsValue>150<", "freight>4<"]);
+    assert_has(
+        &files(&first, "CEB603")[0],
+        &["tradeMode>9610<", "grossWeight>3.11<", "qty2>2.94<", "appType>1<"],
+    );
+    assert_has(
+        &files(&first, "H7-P")[0],
+        &[">140<", ">F48<", ">IM2760000742<", ">940521<", "Anna &lt;Weber&gt;"],
+    );
+    for texts in [files(&first, "CEB"), files(&first, "H7-P")] {
+        let read = CustomsFiles::read(&Vec::from_iter(texts.iter().map(|text| ("", text.as_bytes())))).unwrap();
+        assert_eq!(
+            (read.parsed.consignments.len(), &read.parsed.deviations),
+            (1, &Vec::new())
+        );
+        let findings = customs::checks::check_with_packs(&read.parsed.consignments[0], Packs::bundled());
+        assert!(
+            findings
+                .iter()
+                .all(|one| one.level != customs::checks::FindingLevel::Contradiction),
+            "{findings:?}"
+        );
+    }
+    let stored = shop.call(json!({ "call": "parcel-declared", "order": orders[0] }));
+    assert!(
+        ["Weber", "Dresden", "YT0"]
+            .iter()
+            .all(|private| !stored.to_string().contains(private))
+    );
+
+    assert_eq!(declare(&shop, &orders, "new")["files"], json!([]));
+    track(&shop, &orders, "LX");
+    assert_eq!(exceptions(&declare(&shop, &orders, "new")), ["changed 1"]);
+    let reference = stored["export"]["stated"]["reference"].as_str().unwrap();
+    assert_has(
+        &files(&declare(&shop, &orders, "amend"), "CEB603")[0],
+        &["appType>2<", reference, "LX00000000"],
+    );
+    assert_eq!(declare(&shop, &orders, "new")["exceptions"], json!([]));
+}
+
+#[test]
+fn exceptions_stop_only_their_own_declaration() {
+    let shop = ShopFixture::new();
+    let to = |number, country: &str, lamps| ShopSale {
+        country: country.to_owned(),
+        ..shop.sale(number, &[("LAMP", lamps)])
+    };
+    let mut market = ShopSale {
+        currency: "PLN".to_owned(),
+        ioss: Some("IM4420001201".to_owned()),
+        ..shop.sale("MARKET", &[("LAMP", 10), ("CABLE", 2)])
+    };
+    market.amounts.other = std::mem::take(&mut market.lines[1].net);
+    market.amounts.net -= market.amounts.other;
+    let sales = [
+        to("DEAR", "DE", 8),
+        market,
+        to("DANE", "DK", 1),
+        to("HOMELESS", "DE", 1),
+        to("CANARY", "ES", 1),
+        to("FAR", "BR", 1),
+    ];
+    let mut orders = ship(&shop, &sales);
+    orders.push(shop.order("WAITING", &[("LAMP", 1)]));
+    fill_gaps(&shop);
+    let reply = declare(&shop, &orders, "new");
+    assert_eq!(
+        exceptions(&reply),
+        [
+            "not-shipped WAITING",
+            "address HOMELESS",
+            "above-limit DEAR",
+            "territory CANARY",
+            "outside-eu FAR"
+        ]
+    );
+    assert_eq!([&reply["exports"], &reply["imports"]], [6, 2]);
+    assert_has(
+        &files(&reply, "H7-P").concat(),
+        &[">IM4420001201<", "\"PLN\">200<", "\"PLN\">3<"],
+    );
+    assert_has(&files(&reply, "CEB303")[0], &["goodsValue>50.75<"]);
+
+    let mark = |order, elsewhere| {
+        shop.call(
+            json!({ "call": "parcels-customs-mark", "orders": [order], "border": "import", "elsewhere": elsewhere }),
+        )
+    };
+    assert_has(mark(&orders[0], true)[0]["name"].as_str().unwrap(), &["for-broker"]);
+    mark(&orders[2], false);
+    set(&shop, &shop.partner, "vat", "F49");
+    fill_gaps(&shop);
+    assert_eq!(
+        exceptions(&preview(&shop)),
+        ["territory CANARY", "other-state HOMELESS"]
+    );
+    let without_ioss = files(&declare(&shop, &orders, "new"), "H7-P").concat();
+    assert!(
+        without_ioss.contains(">F49<") && !without_ioss.contains("IM27"),
+        "{without_ioss}"
+    );
+}
+
+#[test]
+#[ignore = "needs SEALROAD_CORPUS"]
+fn a_batch_is_valid_under_the_published_schemas() {
+    let shop = ShopFixture::new();
+    let validate = |schema: &str, texts: Vec<String>, count: usize| {
+        assert_eq!(texts.len(), count);
+        let schema = std::path::Path::new(&std::env::var_os("SEALROAD_CORPUS").unwrap()).join(schema);
+        let mut xmllint = std::process::Command::new("xmllint");
+        xmllint.args(["--noout", "--nonet", "--schema"]).arg(schema);
+        for (at, text) in texts.iter().enumerate() {
+            let file = shop.folder.0.join(format!("{at}.xml"));
+            std::fs::write(&file, text).unwrap();
+            xmllint.arg(file);
+        }
+        let output = xmllint.output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    };
+    // One more than a CEB message holds.
+    let sale = |at: usize| shop.sale(&at.to_string(), &[("LAMP", 1), ("CABLE", 1)][..=at % 2]);
+    let orders = ship(&shop, &Vec::from_iter((0..101).map(sale)));
+    fill_gaps(&shop);
+    let reply = declare(&shop, &orders, "new");
+    assert_eq!(files(&reply, "CEB").concat().matches("<ceb:guid>").count(), 303);
+    validate(
+        "china-ceb/xsd/海关跨境出口业务节点报文定义202205.xsd",
+        files(&reply, "CEB"),
+        6,
+    );
+    validate("wco-denmark/xsd/H7_XSDS/DMS_H7_V1.9.xsd", files(&reply, "H7-P"), 101);
+    set(&shop, &Subject::party(&shop.workspace().party()), "layout", "wco");
+    validate(
+        "wco-hmrc/xsd/all.xsd",
+        files(&declare(&shop, &orders[..2], "again"), "H7-P"),
+        2,
+    );
+}

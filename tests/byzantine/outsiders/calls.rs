@@ -17,6 +17,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     feeds-check feed-folder feed-save feed-remove \
     sanctions-import sanctions-remove sanctions-clear sanctions-export \
     customs-receipts-import customs-rules customs-rules-change customs-rules-file \
+    parcels-declare parcels-customs-save parcels-customs-mark \
     sscc-save reset-damaged \
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \
@@ -216,6 +217,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             paper("quotation"),
             paper("order-confirmation"),
             paper("pro-forma"),
+            json!({ "call": "parcel-declared", "order": subject }),
+            json!({ "call": "parcels-declare-preview", "orders": [subject], "mode": "again" }),
             json!({ "call": "paper-options", "subject": subject }),
             json!({ "call": "order-sheet", "order": subject }),
             json!({ "call": "order-step-review", "orders": [subject], "step": "cancel" }),

@@ -84,6 +84,7 @@ const LEDGER_CALLS = [
   "filing-mrn",
   "filing-draft",
   "filing-data",
+  "parcel-declared",
   "declaration-draft",
 ];
 

@@ -4,7 +4,7 @@ pub mod calls;
 mod confirmation;
 pub mod number_sheet;
 mod numbers;
-mod run;
+pub(crate) mod run;
 mod ship;
 pub mod types;
 mod unship;

@@ -17,16 +17,16 @@ use workspace::records::private;
 use workspace::records::submit::{sign_all, submit_with_timeout};
 
 /// Orders whose records are submitted together.
-pub(super) const CHUNK: usize = 250;
+pub(crate) const CHUNK: usize = 250;
 /// Blocks that may wait in memory to be indexed.
 const MAX_VIEWS_LAG: u64 = 4;
 
 /// Held while an action reads and signs, so that a second one on this computer sees its result.
 #[derive(Default)]
-pub(super) struct Exclusive(pub(super) parking_lot::Mutex<()>);
+pub(crate) struct Exclusive(pub(crate) parking_lot::Mutex<()>);
 
 /// Records with their private fields.
-pub(super) type Signed = (Vec<Record>, Vec<SaltedFields>);
+pub(crate) type Signed = (Vec<Record>, Vec<SaltedFields>);
 
 pub(super) fn problem(order: &ConsumerOrder, reason: String) -> ParcelProblem {
     ParcelProblem {
@@ -36,7 +36,7 @@ pub(super) fn problem(order: &ConsumerOrder, reason: String) -> ParcelProblem {
     }
 }
 
-pub(super) fn sign(workspace: &Workspace, composer: &mut Composer<'_>, changes: &[Change]) -> Result<Signed> {
+pub(crate) fn sign(workspace: &Workspace, composer: &mut Composer<'_>, changes: &[Change]) -> Result<Signed> {
     let (identity, mut all) = (workspace.identity(), Vec::new());
     for (payload, private) in changes {
         all.extend(composer.draft_document(&identity.party, payload, private, workspace.clock.now())?);

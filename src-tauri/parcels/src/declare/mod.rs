@@ -1,1 +1,110 @@
-//! Customs declarations for a selection.
+//! Customs declarations for a selection: 9610 from China and H7 into the EU.
+//!
+//! They use the writers, checks and product details of filings, but a parcel has no filing record: that would show its
+//! tracking number to validators. What was declared is sealed with the order, and the files are not kept.
+
+pub mod calls;
+mod declared;
+mod entries;
+mod export;
+mod import;
+mod parcel;
+mod run;
+mod sheet;
+pub mod types;
+
+pub use declared::{PARCEL_UNDECLARED, ParcelCustoms, is_declared};
+
+use crate::batch::run::{CHUNK, Exclusive};
+use base::error::{Result, UserError};
+use base::replies::GeneratedFile;
+use customs::messages::ceb;
+use trade::papers::set::zip_files;
+use types::{ParcelBorder, ParcelDeclarations, ParcelDeclareMode};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::Composer;
+use workspace::records::details::Change;
+use workspace::records::private;
+use workspace::records::submit::{signed_from_receipts, submit_with_timeout};
+
+fn preview(workspace: &Workspace, orders: Option<&[String]>, mode: ParcelDeclareMode) -> Result<ParcelDeclarations> {
+    Ok(run::run(workspace, orders, mode)?.summary)
+}
+
+fn declare(
+    workspace: &Workspace,
+    orders: Option<&[String]>,
+    mode: ParcelDeclareMode,
+    is_archive: bool,
+) -> Result<ParcelDeclarations> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let _turn = exclusive.0.lock();
+    let (output, language) = (
+        run::run(workspace, orders, mode)?,
+        settings::language(&workspace.local_store)?,
+    );
+    let time = file_time(workspace);
+    let mut files = output.files;
+    for (code, parts) in ["303", "505", "603"].into_iter().zip(output.messages) {
+        // With the time in its name, a later message never replaces one that is yet to be sent.
+        let messages = (1_u32..).zip(ceb::bundle(&parts));
+        files.extend(messages.map(|(at, one)| (format!("CEB{code}-{time}-{at}-unsigned.xml"), one.text.into_bytes())));
+    }
+    for (name, rows) in [("H7-list", output.declared_rows), ("for-broker", output.broker_rows)] {
+        if !rows.is_empty() {
+            files.push((format!("{name}-{time}.xlsx"), sheet::write(rows, language)?));
+        }
+    }
+    if is_archive && !files.is_empty() {
+        files = vec![(
+            format!("customs-{time}.zip"),
+            zip_files(files).map_err(UserError::bad_reply)?,
+        )];
+    }
+    sign(workspace, output.changes)?;
+    Ok(ParcelDeclarations {
+        files: files
+            .into_iter()
+            .map(|(name, content)| GeneratedFile::inline(name, &content))
+            .collect(),
+        ..output.summary
+    })
+}
+
+fn file_time(workspace: &Workspace) -> String {
+    workspace.clock.now().to_string().replace(['-', ':', '.'], "")
+}
+
+fn mark(
+    workspace: &Workspace,
+    orders: &[String],
+    border: Option<ParcelBorder>,
+    is_elsewhere: bool,
+) -> Result<Vec<GeneratedFile>> {
+    declared::mark(workspace, orders, border, is_elsewhere)?;
+    if !is_elsewhere || border == Some(ParcelBorder::Export) {
+        return Ok(Vec::new());
+    }
+    let rows = run::run(workspace, Some(orders), ParcelDeclareMode::Again)?.broker_rows;
+    if rows.is_empty() {
+        return Ok(Vec::new());
+    }
+    let content = sheet::write(rows, settings::language(&workspace.local_store)?)?;
+    Ok(vec![GeneratedFile::inline(
+        format!("for-broker-{}.xlsx", file_time(workspace)),
+        &content,
+    )])
+}
+
+fn sign(workspace: &Workspace, changes: Vec<Change>) -> Result<()> {
+    for changes in changes.chunks(CHUNK) {
+        let (records, salted) = crate::batch::run::sign(workspace, &mut Composer::new(workspace), changes)?;
+        private::store_openings(workspace, &records, salted)?;
+        let receipts = submit_with_timeout(workspace, records)?;
+        private::discard_refused(workspace, &receipts)?;
+        signed_from_receipts(receipts)?;
+    }
+    workspace.node.wait_for_views();
+    Ok(())
+}

@@ -1,0 +1,168 @@
+//! Notes with each order what was declared, and puts undeclared parcels into the read model.
+
+use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated};
+use base::convert::parse_subject;
+use base::error::Result;
+use customs::packs::Packs;
+use customs::trade_documents::{DeclarationDocument, DeclaredLine};
+use formats::decimal::Decimal;
+use ledger::{Hash, Subject};
+use serde_json::json;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::read_model::{Derivation, Role};
+use workspace::records::details::{self, Details, DetailsReader};
+
+const TYPES: &[&str] = &["order"];
+/// Shipped orders by the declaration that they lack: `9610` or `h7`.
+pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", TYPES);
+
+impl Details for ParcelDeclared {
+    const NAME: &'static str = "parcel_declared";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+impl ParcelDeclared {
+    pub(super) fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Self> {
+        Ok(DetailsReader::sharing(pending)?.read(order)?.unwrap_or_default())
+    }
+
+    pub(super) fn at(&mut self, border: ParcelBorder) -> &mut Option<ParcelDeclaration> {
+        match border {
+            ParcelBorder::Export => &mut self.export,
+            ParcelBorder::Import => &mut self.import,
+        }
+    }
+
+    pub(super) fn has_files(&self) -> bool {
+        self.export.iter().chain(&self.import).any(|one| one.stated.is_some())
+    }
+}
+
+impl ParcelBorder {
+    pub(super) const BOTH: [Self; 2] = [Self::Export, Self::Import];
+
+    pub(super) const fn target(self) -> &'static str {
+        match self {
+            Self::Export => "9610",
+            Self::Import => "h7",
+        }
+    }
+
+    pub(super) fn is_crossed(self, destination: &str) -> bool {
+        match self {
+            Self::Export => destination != "CN",
+            Self::Import => Packs::bundled()
+                .eu
+                .vat_rates
+                .iter()
+                .any(|rate| rate.country == destination),
+        }
+    }
+}
+
+/// Whether customs files were written for an order.
+pub fn is_declared(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
+    Ok(ParcelDeclared::read(pending, order)?.has_files())
+}
+
+pub(super) fn digest(text: &str, digits: usize) -> String {
+    Hash::of(text.as_bytes())
+        .to_string()
+        .to_uppercase()
+        .chars()
+        .take(digits)
+        .collect()
+}
+
+/// The same on every computer, so that customs can tell a parcel that two people have declared.
+pub(super) fn reference(order: &Subject) -> String {
+    format!("P{}", digest(&order.to_string(), 17))
+}
+
+/// Shows that an order has changed. It outlasts an erasure, so it is too short to single out a person or a number.
+pub(super) fn checksum(order: &ConsumerOrder, border: ParcelBorder) -> String {
+    let (sale, person) = (
+        &order.sale,
+        order.consumer.as_ref().filter(|_| border == ParcelBorder::Import),
+    );
+    let address = person.map(|one| (&one.name, &one.street, &one.postcode, &one.town));
+    let lines: Vec<_> = sale
+        .lines
+        .iter()
+        .map(|line| (&line.product, line.quantity, line.net))
+        .collect();
+    let all = json!([
+        sale.country,
+        sale.currency,
+        sale.amounts.shipping,
+        lines,
+        order.numbers.tracking,
+        address
+    ]);
+    digest(&all.to_string(), 4)
+}
+
+pub(super) fn stated(document: DeclarationDocument, checksum: String) -> ParcelStated {
+    let text = |number: Option<Decimal>| number.unwrap_or_default().to_string();
+    let line = |line: DeclaredLine| [line.tariff.unwrap_or_default(), text(line.quantity), text(line.total)];
+    ParcelStated {
+        reference: document.number.unwrap_or_default(),
+        currency: document.currency.unwrap_or_default(),
+        lines: document.lines.into_iter().map(line).collect(),
+        ioss: document.ioss,
+        checksum,
+    }
+}
+
+pub(super) fn mark(
+    workspace: &Workspace,
+    orders: &[String],
+    only: Option<ParcelBorder>,
+    is_elsewhere: bool,
+) -> Result<()> {
+    let (pending, at, mut changes) = (PendingView::new(workspace), workspace.clock.now(), Vec::new());
+    for order in orders {
+        let order = consumers::require(&pending, &parse_subject(order)?)?.order;
+        let before = ParcelDeclared::read(&pending, &order)?;
+        let mut declared = before.clone();
+        for border in only.map_or(ParcelBorder::BOTH.to_vec(), |border| vec![border]) {
+            let known = declared.at(border).take();
+            *declared.at(border) = is_elsewhere.then(|| known.unwrap_or(ParcelDeclaration { at, stated: None }));
+        }
+        if declared != before {
+            changes.push(details::change(workspace, &order, &declared)?);
+        }
+    }
+    super::sign(workspace, changes)
+}
+
+/// Derives [`PARCEL_UNDECLARED`].
+pub struct ParcelCustoms;
+
+impl BusinessSystem for ParcelCustoms {
+    fn derived_types(&self) -> &'static [&'static str] {
+        TYPES
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        let order = consumers::derive::derived_order(derivation)?;
+        let Some(order) = order.filter(|order| order.shipment.is_some() && order.consumer.is_some()) else {
+            return Ok(());
+        };
+        let mut declared = ParcelDeclared::read(derivation.pending, &order.order)?;
+        for border in ParcelBorder::BOTH {
+            // A parcel that has arrived was declared by somebody.
+            let is_open = declared.at(border).is_none() && order.stage == ParcelStage::Shipped;
+            if is_open && border.is_crossed(&order.sale.country) {
+                derivation.relate(PARCEL_UNDECLARED, border.target());
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,202 @@
+//! A parcel's order, waybill and declaration list for China's customs, under 9610.
+
+use super::declared::digest;
+use super::entries::{Form, Rule};
+use super::parcel::{Parcel, product_owner};
+use super::types::ParcelEntryGroup;
+use base::error::Result;
+use customs::export_declaration::types::{DeclarationBox as B, DeclarationCell};
+use customs::messages::ceb::{Particulars, country_code, knows_currency};
+use customs::trade_documents::{
+    DeclarationDocument, DeclaredLine, NamedParty, Order, OrderLine, TradeDocuments, Waybill,
+};
+use formats::day::Day;
+use formats::decimal::Decimal;
+use std::collections::BTreeMap;
+use systems::customs::records::Regime;
+use systems::shared::goods::Mode;
+
+/// The limits of the messages, in characters.
+const NAME: Rule<'_> = Rule::Text(100);
+const CODE_CHARS: usize = 18;
+const ITEM_CHARS: usize = 20;
+const CONTENTS_CHARS: usize = 200;
+
+fn party(name: String, number: String) -> NamedParty {
+    NamedParty {
+        name: Some(name),
+        number: Some(number).filter(|number| !number.is_empty()),
+        ..NamedParty::default()
+    }
+}
+
+/// `boxes` are those of our single declarations.
+pub(super) fn particulars(
+    form: &mut Form<'_>,
+    boxes: &BTreeMap<B, String>,
+    parcel: &Parcel<'_>,
+) -> Result<Particulars> {
+    let (firm, shop) = (form.firm(ParcelEntryGroup::Export), parcel.shop_owner());
+    let known = |name: B| boxes.get(&name).map_or("", String::as_str);
+    let us = form.ask(&firm, "shipper", known(B::Shipper), NAME)?;
+    let code = form.ask(&firm, "credit-code", known(B::CreditCode), Rule::Box(B::CreditCode))?;
+    let office = form.ask(&firm, "office", known(B::Office), Rule::Box(B::Office))?;
+    // It defaults to the first office, and is no second gap while that is missing.
+    let rule = if office.is_empty() {
+        Rule::Optional(4)
+    } else {
+        Rule::Box(B::Border)
+    };
+    let border = form.ask(&firm, "border", &office, rule)?;
+    let exchange = form.ask(&firm, "exchange", known(B::Exchange), Rule::Text(30))?;
+    let mut us_or_other = |role: &str, rule| -> Result<NamedParty> {
+        let name = form.ask(&firm, role, &us, NAME)?;
+        let (proposed, rule) = if name == us {
+            (code.as_str(), Rule::Optional(CODE_CHARS))
+        } else {
+            ("", rule)
+        };
+        Ok(party(name, form.ask(&firm, &format!("{role}-code"), proposed, rule)?))
+    };
+    let agent = us_or_other("agent", Rule::Text(CODE_CHARS))?;
+    let producer = us_or_other("producer", Rule::Optional(CODE_CHARS))?;
+    let simplified = form.ask(&firm, "list", "", Rule::Choice(&["A", "B"]))? == "A";
+    let carrier = parcel.order.numbers.carrier.as_ref().or(parcel.shop.carrier.as_ref());
+    let of = |name: &str| format!("{name}.{}", carrier.unwrap_or(&parcel.shop.code).to_uppercase());
+    let carrier = party(
+        form.ask(&firm, &of("carrier"), "", NAME)?,
+        form.ask(&firm, &of("carrier-code"), "", Rule::Text(CODE_CHARS))?,
+    );
+    let mode = form.ask(&firm, &of("transport"), "", Rule::Choice(&["5", "6", "4", "3", "2"]))?;
+    let (at, country) = (form.pending.workspace.clock.now(), &parcel.order.sale.country);
+    Ok(Particulars {
+        at,
+        sender: party(us, code),
+        exchange,
+        platform: party(
+            form.ask(&shop, "platform", &parcel.shop.name, NAME)?,
+            form.ask(&shop, "platform-code", "", Rule::Optional(CODE_CHARS))?,
+        ),
+        carrier,
+        agent,
+        producer,
+        office,
+        border,
+        // Customs count days in Beijing time.
+        leaves: Day::from_time(at.plus_millis(8 * 3_600_000)),
+        transport: match mode.as_str() {
+            "2" => Mode::Vessel,
+            "3" => Mode::Rail,
+            "4" => Mode::Truck,
+            _ => Mode::Air,
+        },
+        by_post: Some(mode == "6"),
+        // The sender does not know a parcel's last port, so the country stands for it.
+        port: match country_code(country) {
+            Some(code) => code.to_owned(),
+            None => form.ask(&firm, &format!("country.{country}"), "", Rule::Digits("410"))?,
+        },
+        simplified,
+        models: parcel
+            .products
+            .iter()
+            .map(|one| one.cell(DeclarationCell::Elements).to_owned())
+            .collect(),
+        units: None,
+        zone: None,
+    })
+}
+
+/// An article number that fits the list, and still differs from others.
+fn item_number(number: &str) -> String {
+    match number.chars().count() > ITEM_CHARS {
+        true => format!("{number:.13}-{}", digest(number, 6)),
+        false => number.to_owned(),
+    }
+}
+
+pub(super) fn documents(form: &mut Form<'_>, parcel: &Parcel<'_>, particulars: &Particulars) -> Result<TradeDocuments> {
+    let (sale, mut list) = (&parcel.order.sale, parcel.document.clone());
+    let currency = if knows_currency(&sale.currency) {
+        &sale.currency
+    } else {
+        "EUR"
+    };
+    let rate = if currency == sale.currency {
+        1.into()
+    } else {
+        form.rate(&sale.currency)?
+    };
+    let convert = |amount: Option<Decimal>| amount.map(|amount| amount.times(rate).rounded(2));
+    for (line, product) in list.lines.iter_mut().zip(&parcel.products) {
+        for (name, text, problem) in product.checked_cells(line) {
+            form.show(&product_owner(product), &name, text, &[], || problem);
+        }
+        product.complete_export(line);
+        line.item = line.item.as_deref().map(item_number);
+        line.total = convert(line.total);
+        line.price = line
+            .total
+            .zip(line.quantity)
+            .map(|(total, quantity)| total.pro_rata(1.into(), quantity).rounded(5));
+    }
+    // Platforms without a code share one range of numbers, in which two shops' orders must differ.
+    if particulars.platform.number.is_some() {
+        list.order = Some(sale.number.clone());
+    }
+    Ok(with_order_and_waybill(DeclarationDocument {
+        regime: Some(Regime::Cn9610),
+        exporter: Some(particulars.sender.clone()),
+        destination: Some(particulars.port.clone()),
+        currency: Some(currency.to_owned()),
+        goods: list.lines.iter().map(|line| line.total).sum(),
+        freight: convert(list.freight),
+        insurance: Some(Decimal::ZERO),
+        ..list
+    }))
+}
+
+/// Customs compare the three, so all come from the list.
+fn with_order_and_waybill(list: DeclarationDocument) -> TradeDocuments {
+    let ordered = |line: &DeclaredLine| OrderLine {
+        number: line.number,
+        item: line.item.clone(),
+        description: line.description.clone(),
+        quantity: line.quantity,
+        unit: line.unit.clone(),
+        price: line.price,
+        total: line.total,
+        currency: None,
+    };
+    let order = Order {
+        number: list.order.clone(),
+        seller: list.exporter.clone(),
+        currency: list.currency.clone(),
+        goods: list.goods,
+        freight: list.freight,
+        lines: list.lines.iter().map(ordered).collect(),
+        ..Order::default()
+    };
+    let names: Vec<&str> = list
+        .lines
+        .iter()
+        .filter_map(|line| line.description.as_deref())
+        .collect();
+    let waybill = Waybill {
+        number: list.transport_document.clone(),
+        sender: list.exporter.clone(),
+        description: Some(names.join("、").chars().take(CONTENTS_CHARS).collect()),
+        gross: list.gross,
+        packages: list.packages,
+        freight: list.freight,
+        insurance: list.insurance,
+        currency: list.currency.clone(),
+        ..Waybill::default()
+    };
+    TradeDocuments {
+        orders: vec![order],
+        waybill: Some(waybill),
+        declaration: Some(list),
+        ..TradeDocuments::default()
+    }
+}

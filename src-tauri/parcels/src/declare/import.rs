@@ -1,0 +1,226 @@
+//! A parcel's H7 declaration, and the reasons why it cannot have one.
+
+use super::entries::{Form, Rule, not_latin};
+use super::parcel::{Parcel, product_owner};
+use super::types::{ParcelBorder, ParcelCause, ParcelEntryGroup};
+use base::error::{ErrorCode, Result};
+use customs::export_declaration::retail::{elements, review_header, tidy};
+use customs::export_declaration::types::DeclarationCell;
+use customs::filings::types::FilingFormat;
+use customs::messages::eu::{self, Declaration, Element};
+use customs::packs::Packs;
+use customs::trade_documents::{DeclarationDocument, NamedParty, TradeDocuments};
+use formats::decimal::Decimal;
+use systems::customs::records::Regime;
+use trade::consumers::is_ioss_number;
+use trade::consumers::types::Consumer;
+use workspace::query::names;
+
+const IOSS: &str = "F48";
+/// Alcohol and tobacco, by heading or chapter.
+const EXCISE_GOODS: [&str; 7] = ["2203", "2204", "2205", "2206", "2207", "2208", "24"];
+/// Country and start of the postcode of places outside the EU's VAT area (Directive 2006/112/EC, Article 6).
+const TERRITORIES: &str =
+    "ES35 ES38 ES51 ES52 FI22 FR97 FR986 FR987 FR988 DE27498 DE78266 IT22061 IT23041 GR63086 GR63087 DK39";
+const REFERENCE_CHARS: usize = 35;
+
+/// The elements that all parcels share.
+pub(super) struct Header {
+    elements: Vec<Element>,
+    office: String,
+    pub(super) format: FilingFormat,
+    pub(super) is_faulty: bool,
+}
+
+impl Header {
+    pub(super) fn ask(form: &mut Form<'_>, us: &NamedParty, packs: &Packs) -> Result<Self> {
+        let (firm, was_faulty) = (form.firm(ParcelEntryGroup::Import), std::mem::take(&mut form.is_faulty));
+        let country = names::row(form.pending.workspace, &firm.about)?.country;
+        let office = form.value(&firm.about, "import_office", "")?;
+        let layout = if office.starts_with("DK") { "dms" } else { "wco" };
+        let is_danish = form.ask(&firm, "layout", layout, Rule::Choice(&["wco", "dms"]))? == "dms";
+        let proposals = [
+            ("exporter.name", us.name.as_deref()),
+            ("exporter.address", us.address.as_deref()),
+            ("exporter_postcode", None),
+            ("exporter_city", None),
+            ("exporter_country", country.as_deref()),
+            ("declarant_number", us.number.as_deref()),
+            ("representative_status", Some("3")),
+            ("representative_number", None),
+            ("additional_type", Some("D")),
+            ("office", None),
+            ("location_type", None),
+            ("location_qualifier", None),
+            ("location", None),
+            ("transport_document_type", Some("N740")),
+        ];
+        let entry_name = |element: &str| element.replace('.', "_").replace("office", "import_office");
+        let mut values = Vec::new();
+        for (name, proposed) in proposals.into_iter().chain(is_danish.then_some(("submitter", None))) {
+            values.push((
+                name,
+                form.value(&firm.about, &entry_name(name), proposed.unwrap_or_default())?,
+            ));
+        }
+        let elements = elements(values.clone());
+        let reviewed = review_header(elements.clone(), packs);
+        for (name, value) in &values {
+            let found = reviewed.iter().find(|element| element.name == *name);
+            let codes: Vec<&str> = found
+                .iter()
+                .flat_map(|element| &element.codes)
+                .map(String::as_str)
+                .collect();
+            form.show(&firm, &entry_name(name), value, &codes, || match *name {
+                "exporter_country" if ParcelBorder::Import.is_crossed(value) => {
+                    Some(ErrorCode::DeclarationInsideEu.with("value", value))
+                }
+                _ => not_latin(value).or_else(|| found?.problem.clone()),
+            });
+        }
+        Ok(Self {
+            elements,
+            office,
+            format: if is_danish {
+                FilingFormat::Dms
+            } else {
+                FilingFormat::Wco
+            },
+            is_faulty: std::mem::replace(&mut form.is_faulty, was_faulty),
+        })
+    }
+
+    pub(super) fn complete(&self, document: &DeclarationDocument, importer: Vec<Element>) -> Result<Declaration> {
+        let mut declaration = eu::write(&TradeDocuments {
+            declaration: Some(document.clone()),
+            ..TradeDocuments::default()
+        })?;
+        declaration
+            .elements
+            .extend(self.elements.iter().cloned().chain(importer));
+        Ok(declaration)
+    }
+}
+
+pub(super) fn importer(person: &Consumer, country: &str) -> Vec<Element> {
+    elements([
+        (
+            "consignee.name",
+            tidy(if person.name.is_empty() {
+                &person.company
+            } else {
+                &person.name
+            }),
+        ),
+        ("consignee.address", tidy(&person.street.join(" "))),
+        ("consignee_postcode", tidy(&person.postcode)),
+        ("consignee_city", tidy(&person.town)),
+        ("consignee_country", country.to_owned()),
+    ])
+}
+
+/// The declaration without its parties, and what rules out H7. Even then it has what a broker needs.
+pub(super) fn document(
+    form: &mut Form<'_>,
+    parcel: &Parcel<'_>,
+    header: &Header,
+    packs: &Packs,
+) -> Result<(DeclarationDocument, Option<ParcelCause>)> {
+    let (sale, mut document) = (&parcel.order.sale, parcel.document.clone());
+    document.regime = Some(Regime::EuH7);
+    document.order = document
+        .order
+        .filter(|number| number.chars().count() <= REFERENCE_CHARS);
+    describe_goods(form, parcel, &mut document, packs)?;
+    document.euro = Some(form.rate(&sale.currency)?);
+    let euros = document
+        .goods
+        .and_then(|goods| document.in_euros(goods))
+        .unwrap_or_default();
+    let limit = packs
+        .eu
+        .low_value
+        .iter()
+        .find(|limit| limit.rule.is_in_force(form.today));
+    if limit.is_none_or(|limit| euros.rounded(2) > Decimal::from_minor(limit.cents, 2)) {
+        return Ok((document, Some(ParcelCause::AboveLimit)));
+    }
+    let mut codes = document.lines.iter().filter_map(|line| line.tariff.as_ref());
+    if codes.any(|code| EXCISE_GOODS.iter().any(|start| code.starts_with(start))) {
+        return Ok((document, Some(ParcelCause::Excise)));
+    }
+    let postcode = parcel.order.consumer.iter().flat_map(|person| person.postcode.chars());
+    let place: String = sale
+        .country
+        .chars()
+        .chain(postcode.filter(char::is_ascii_digit))
+        .collect();
+    if TERRITORIES.split(' ').any(|start| place.starts_with(start)) {
+        return Ok((document, Some(ParcelCause::Territory)));
+    }
+    let procedure;
+    (procedure, document.ioss) = vat_scheme(form, parcel)?;
+    // Implementing Regulation (EU) 2015/2447, Article 221(4).
+    if document.ioss.is_none() && !header.is_faulty && !header.office.starts_with(&sale.country) {
+        return Ok((document, Some(ParcelCause::OtherState)));
+    }
+    let digits = packs.eu.digits.iter().find(|rule| {
+        let applies = rule.regimes.contains(&Regime::EuH7) && rule.rule.is_in_force(form.today);
+        applies && rule.procedure.as_ref().is_none_or(|code| *code == procedure)
+    });
+    for (line, product) in document.lines.iter_mut().zip(&parcel.products) {
+        line.procedures = vec![procedure.clone()];
+        // China's last four digits are not the EU's, so nothing is proposed.
+        if digits.is_some_and(|digits| digits.least > 6) {
+            line.tariff = Some(form.ask(&product_owner(product), "taric", "", Rule::Digits("6109100010"))?);
+        }
+    }
+    Ok((document, None))
+}
+
+/// The procedure code and IOSS number. A marketplace that has collected the VAT names its own number in the order.
+fn vat_scheme(form: &mut Form<'_>, parcel: &Parcel<'_>) -> Result<(String, Option<String>)> {
+    let mut words = parcel
+        .order
+        .sale
+        .ioss
+        .iter()
+        .flat_map(|text| text.split(|c: char| !c.is_ascii_alphanumeric()));
+    if let Some(number) = words.find(|word| is_ioss_number(word)) {
+        return Ok((IOSS.to_owned(), Some(number.to_owned())));
+    }
+    let (shop, own) = (parcel.shop_owner(), parcel.shop.ioss.as_deref().unwrap_or_default());
+    let procedure = form.ask(&shop, "vat", IOSS, Rule::Choice(&[IOSS, "F49", "F53"]))?;
+    let number = (procedure == IOSS).then(|| form.ask(&shop, "ioss", own, Rule::Ioss));
+    Ok((procedure, number.transpose()?))
+}
+
+fn describe_goods(
+    form: &mut Form<'_>,
+    parcel: &Parcel<'_>,
+    document: &mut DeclarationDocument,
+    packs: &Packs,
+) -> Result<()> {
+    for (line, product) in document.lines.iter_mut().zip(&parcel.products) {
+        let (owner, listed) = (product_owner(product), &product.identifiers);
+        let hs = product
+            .view
+            .hs
+            .as_deref()
+            .or(product.cell(DeclarationCell::Code).get(..6));
+        line.tariff = Some(match hs {
+            Some(hs) => hs.to_owned(),
+            None => form.ask(&owner, "eu-code", "", Rule::Digits("610910"))?,
+        });
+        line.description = Some(form.ask(&owner, "description", &product.description, Rule::Description(packs))?);
+        if line.origin.is_none() {
+            line.origin = Some(form.ask(&owner, "made-in", "", Rule::Country)?);
+        }
+        let proposed = listed.manufacturer.as_deref().unwrap_or_default();
+        line.manufacturer = Some(form.ask(&owner, "manufacturer", proposed, Rule::Text(64))?);
+        line.merchant = listed.merchant.clone().or_else(|| line.item.clone());
+        line.no_standard = Some(line.standard.is_none());
+    }
+    Ok(())
+}

@@ -1,0 +1,172 @@
+//! What both declarations state of a parcel: its packed goods with their origin, mass and intrinsic value.
+
+use super::declared::reference;
+use super::entries::{Form, Owner, Rule, number};
+use super::types::ParcelEntryGroup;
+use crate::batch;
+use base::error::{ErrorCode, Result};
+use customs::export_declaration::retail::RetailProduct;
+use customs::trade_documents::{DeclarationDocument, DeclaredLine};
+use formats::decimal::{Decimal, apportion};
+use ledger::Subject;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use systems::State;
+use systems::shared::money::minor_digits;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, Shop, ShopSale};
+use workspace::query::names::number_of;
+use workspace::query::view_types::View;
+
+pub(super) struct Parcel<'a> {
+    pub(super) order: &'a ConsumerOrder,
+    pub(super) shop: Rc<Shop>,
+    /// The product of each line.
+    pub(super) products: Vec<Rc<RetailProduct>>,
+    pub(super) document: DeclarationDocument,
+}
+
+impl Parcel<'_> {
+    pub(super) fn shop_owner(&self) -> Owner {
+        Owner {
+            group: ParcelEntryGroup::Shop,
+            about: self.order.shop.clone(),
+            name: self.shop.code.clone(),
+        }
+    }
+}
+
+pub(super) fn product_owner(product: &RetailProduct) -> Owner {
+    Owner {
+        group: ParcelEntryGroup::Goods,
+        about: product.subject.clone(),
+        name: product.view.number.clone(),
+    }
+}
+
+/// What the parcels of a selection share is read once.
+#[derive(Default)]
+pub(super) struct ParcelReader {
+    shops: BTreeMap<Subject, Rc<Shop>>,
+    products: BTreeMap<Subject, Rc<RetailProduct>>,
+    origins: BTreeMap<Subject, Option<String>>,
+}
+
+fn cached<T: Clone>(known: &mut BTreeMap<Subject, T>, key: &Subject, read: impl FnOnce() -> Result<T>) -> Result<T> {
+    if !known.contains_key(key) {
+        known.insert(key.clone(), read()?);
+    }
+    Ok(known[key].clone())
+}
+
+impl ParcelReader {
+    pub(super) fn read<'a>(&mut self, form: &mut Form<'_>, order: &'a ConsumerOrder) -> Result<Parcel<'a>> {
+        let (pending, sale) = (form.pending.clone(), &order.sale);
+        let mut packed: BTreeMap<(Subject, Option<String>), Decimal> = BTreeMap::new();
+        for content in batch::contents(&pending, order)? {
+            let origin = cached(&mut self.origins, &content.lot, || {
+                Ok(match pending.signed_state(&content.lot)?.as_deref() {
+                    Some(State::Lot(lot)) => lot
+                        .origin
+                        .clone()
+                        .or_else(|| lot.place.locode.as_ref()?.get(..2).map(str::to_owned)),
+                    _ => match pending.signed_view(&content.lot)? {
+                        Some(View::Disclosed(lot)) => lot.facts.and_then(|facts| facts.origin),
+                        _ => None,
+                    },
+                })
+            })?;
+            let sum = packed.entry((content.product, origin)).or_default();
+            *sum = *sum + Decimal::from_minor(content.quantity.value, content.quantity.scale.into());
+        }
+        let (mut products, mut lines) = (Vec::new(), Vec::new());
+        for (at, ((subject, origin), quantity)) in (1..).zip(packed) {
+            let product = cached(&mut self.products, &subject, || {
+                RetailProduct::read(&pending, &subject, None).map(Rc::new)
+            })?;
+            lines.push(DeclaredLine {
+                number: Some(at),
+                origin,
+                ..line(form, sale, &product, quantity)?
+            });
+            products.push(product);
+        }
+        let masses: Vec<Decimal> = lines.iter().filter_map(|line| line.net).collect();
+        let net: Decimal = masses.iter().copied().sum();
+        let packaging = form.ask(
+            &form.firm(ParcelEntryGroup::General),
+            "packaging-grams",
+            "",
+            Rule::Grams(0),
+        )?;
+        let gross = net + kilograms(number(&packaging));
+        for (line, share) in lines.iter_mut().zip(apportion(gross, &masses, 3)) {
+            line.gross = Some(share);
+        }
+        let document = DeclarationDocument {
+            number: Some(reference(&order.order)),
+            date: Some(form.today),
+            order: Some(number_of(&order.order)),
+            transport_document: order.numbers.tracking.clone(),
+            consumer: Some(true),
+            destination: Some(sale.country.clone()),
+            currency: Some(sale.currency.clone()),
+            goods: lines.iter().map(|line| line.total).sum(),
+            freight: Some(Decimal::from_minor(
+                sale.amounts.shipping,
+                minor_digits(&sale.currency).into(),
+            )),
+            gross: Some(gross),
+            net: Some(net),
+            packages: Some(1),
+            lines,
+            ..DeclarationDocument::default()
+        };
+        let shop = cached(&mut self.shops, &order.shop, || {
+            let shop = consumers::shop(pending.workspace, &order.shop)?;
+            shop.map(Rc::new).ok_or_else(|| ErrorCode::DetailsNotHere.into())
+        })?;
+        Ok(Parcel {
+            order,
+            shop,
+            products,
+            document,
+        })
+    }
+}
+
+fn kilograms(grams: Decimal) -> Decimal {
+    grams.pro_rata(1.into(), 1000.into()).rounded(3)
+}
+
+fn line(form: &mut Form<'_>, sale: &ShopSale, product: &RetailProduct, quantity: Decimal) -> Result<DeclaredLine> {
+    let (owner, view, digits) = (
+        product_owner(product),
+        &product.view,
+        minor_digits(&sale.currency).into(),
+    );
+    let sold = || {
+        sale.lines
+            .iter()
+            .filter(|line| line.product.as_ref() == Some(&product.subject))
+    };
+    let paid: Decimal = sold().map(|line| Decimal::from_minor(line.net, digits)).sum();
+    let total = match paid > Decimal::ZERO {
+        true => paid.pro_rata(quantity, sold().map(|line| Decimal::from(line.quantity)).sum()),
+        // Customs accept no goods without a value.
+        false => number(&form.ask(&owner, &format!("free-value.{}", sale.currency), "", Rule::Number)?).times(quantity),
+    };
+    let grams = match view.unit.grams().or(view.net_grams) {
+        Some(grams) => Decimal::from_minor(grams, 0),
+        None => number(&form.ask(&owner, "net-grams", "", Rule::Grams(1))?),
+    };
+    Ok(DeclaredLine {
+        item: Some(view.number.clone()),
+        quantity: Some(quantity),
+        unit: Some(format!("{:?}", view.unit)),
+        total: Some(total.rounded(digits)),
+        net: Some(kilograms(grams.times(quantity))),
+        standard: product.identifiers.standard.clone().or_else(|| view.gtin.clone()),
+        ..DeclaredLine::default()
+    })
+}

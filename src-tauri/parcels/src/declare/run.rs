@@ -1,0 +1,310 @@
+//! Goes through a selection, and collects its files, records and exceptions. A preview does the same and keeps nothing.
+
+use super::declared::{self, PARCEL_UNDECLARED, checksum};
+use super::entries::{Form, Rule};
+use super::import::{self, Header};
+use super::parcel::{Parcel, ParcelReader};
+use super::types::{
+    ParcelBorder as Border, ParcelCause as Cause, ParcelDeclaration, ParcelDeclarations, ParcelDeclareMode as Mode,
+    ParcelDeclared, ParcelEntryGroup, ParcelException,
+};
+use super::{export, sheet};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::translate;
+use customs::export_declaration::retail::{our_firm, review_header};
+use customs::export_declaration::types::DeclarationBox;
+use customs::filings::{element_label, xml_file};
+use customs::messages::ceb::{self, Message, Part};
+use customs::packs::Packs;
+use customs::trade_documents::{DeclarationDocument, NamedParty};
+use formats::decimal::Decimal;
+use formats::list_file::Cell;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::records::details::{self, Change};
+
+/// What a run leaves to be written and signed.
+#[derive(Default)]
+pub(super) struct Output {
+    pub(super) summary: ParcelDeclarations,
+    pub(super) changes: Vec<Change>,
+    /// Orders, waybills and lists.
+    pub(super) messages: [Vec<Part>; 3],
+    pub(super) files: Vec<(String, Vec<u8>)>,
+    pub(super) declared_rows: Vec<Vec<Cell>>,
+    /// Of parcels that cannot have an H7.
+    pub(super) broker_rows: Vec<Vec<Cell>>,
+}
+
+struct Run<'a> {
+    form: Form<'a>,
+    mode: Mode,
+    packs: &'a Packs,
+    borders: &'a [Border],
+    boxes: BTreeMap<DeclarationBox, String>,
+    us: NamedParty,
+    header: Option<Header>,
+    parcels: ParcelReader,
+    exceptions: Exceptions,
+    output: Output,
+}
+
+/// Orders by cause, border and detail.
+#[derive(Default)]
+struct Exceptions(BTreeMap<(Cause, Option<Border>, String), BTreeSet<Subject>>);
+
+impl Exceptions {
+    fn add(&mut self, order: &ConsumerOrder, cause: Cause, border: Option<Border>, detail: &str) {
+        self.0
+            .entry((cause, border, detail.to_owned()))
+            .or_default()
+            .insert(order.order.clone());
+    }
+}
+
+pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) -> Result<Output> {
+    let (mut form, packs) = (Form::new(workspace)?, customs::cases::packs(workspace)?);
+    let scopes = Rule::Choice(&["both", "export", "import"]);
+    let borders: &[Border] = match form
+        .ask(&form.firm(ParcelEntryGroup::General), "scope", "both", scopes)?
+        .as_str()
+    {
+        "export" => &[Border::Export],
+        "import" => &[Border::Import],
+        _ => &Border::BOTH,
+    };
+    let mut selected: BTreeSet<Subject> = orders
+        .into_iter()
+        .flatten()
+        .map(|order| parse_subject(order))
+        .collect::<Result<_>>()?;
+    for border in borders.iter().filter(|_| orders.is_none()) {
+        selected.extend(PARCEL_UNDECLARED.subjects(workspace, border.target())?);
+    }
+    let (mut orders, mut exceptions) = (Vec::new(), Exceptions::default());
+    for order in selected {
+        match consumers::require(&form.pending, &order) {
+            Err(error) if error.code == ErrorCode::DetailsNotHere => {
+                let key = (Cause::Format, None, error.message(form.language));
+                exceptions.0.entry(key).or_default().insert(order);
+            }
+            read => orders.push(read?),
+        }
+    }
+    let mut uses: BTreeMap<&Option<String>, u32> = BTreeMap::new();
+    for order in orders.iter().filter(|order| order.shipment.is_some()) {
+        *uses.entry(&order.numbers.tracking).or_default() += 1;
+    }
+    let (boxes, us) = our_firm(&form.pending)?;
+    let mut run = Run {
+        form,
+        mode,
+        packs: &packs,
+        borders,
+        boxes,
+        us,
+        header: None,
+        parcels: ParcelReader::default(),
+        exceptions,
+        output: Output::default(),
+    };
+    for order in &orders {
+        run.add(order, uses.get(&order.numbers.tracking) > Some(&1))?;
+    }
+    Ok(run.finish())
+}
+
+impl Run<'_> {
+    fn add(&mut self, order: &ConsumerOrder, shares_number: bool) -> Result<()> {
+        if matches!(order.stage, ParcelStage::Cancelled | ParcelStage::ShippedElsewhere) {
+            return Ok(());
+        }
+        let workspace = self.form.pending.workspace;
+        let before = ParcelDeclared::read(&self.form.pending, &order.order)?;
+        self.output.summary.declared_before += u32::from(before != ParcelDeclared::default());
+        let mut declared = before.clone();
+        let due = self.due_borders(order, &mut declared);
+        if due.is_empty() {
+            return Ok(());
+        }
+        let obstacles = [
+            (order.shipment.is_none(), Cause::NotShipped),
+            (order.consumer.is_none(), Cause::Erased),
+            (order.sale.is_cancelled, Cause::Cancelled),
+            (order.numbers.tracking.is_none(), Cause::NoTracking),
+            (shares_number, Cause::SharedTracking),
+        ];
+        if let Some((_, cause)) = obstacles.into_iter().find(|(applies, _)| *applies) {
+            self.exceptions.add(order, cause, None, "");
+            return Ok(());
+        }
+        self.form.is_faulty = false;
+        let parcel = self.parcels.read(&mut self.form, order)?;
+        let lacks_common_details = self.form.is_faulty;
+        for border in due {
+            self.form.is_faulty = lacks_common_details;
+            let known = declared.at(border);
+            let document = match border {
+                Border::Export => self.export(&parcel, self.mode == Mode::Amend && known.is_some())?,
+                Border::Import => self.import(&parcel, known.as_ref().is_some_and(|known| known.stated.is_none()))?,
+            };
+            if self.form.is_faulty {
+                self.exceptions.add(order, Cause::Details, Some(border), "");
+            }
+            let stated = document.map(|document| declared::stated(document, checksum(order, border)));
+            if stated.is_some() && known.as_ref().is_none_or(|known| known.stated != stated) {
+                *known = Some(ParcelDeclaration {
+                    at: workspace.clock.now(),
+                    stated,
+                });
+            }
+        }
+        if declared != before {
+            self.output
+                .changes
+                .push(details::change(workspace, &order.order, &declared)?);
+        }
+        Ok(())
+    }
+
+    fn due_borders(&mut self, order: &ConsumerOrder, declared: &mut ParcelDeclared) -> Vec<Border> {
+        let mut due = Vec::new();
+        for &border in self.borders {
+            let known = declared.at(border).as_ref().map(|known| known.stated.as_ref());
+            let is_due = match known {
+                None => true,
+                Some(_) if self.mode == Mode::New => false,
+                // An import that is left to a broker has its rows in the sheet.
+                Some(stated) => stated.is_some() || border == Border::Import,
+            };
+            let has_changed = known
+                .flatten()
+                .is_some_and(|stated| stated.checksum != checksum(order, border));
+            if is_due && border.is_crossed(&order.sale.country) {
+                due.push(border);
+            } else if is_due && border == Border::Import {
+                self.exceptions.add(order, Cause::OutsideEu, Some(border), "");
+            } else if has_changed && order.consumer.is_some() {
+                self.exceptions.add(order, Cause::Changed, None, "");
+            }
+        }
+        due
+    }
+
+    fn export(&mut self, parcel: &Parcel<'_>, is_change: bool) -> Result<Option<DeclarationDocument>> {
+        let particulars = export::particulars(&mut self.form, &self.boxes, parcel)?;
+        let documents = export::documents(&mut self.form, parcel, &particulars)?;
+        if self.form.is_faulty {
+            return Ok(None);
+        }
+        let parts = [Message::Order, Message::Waybill, Message::Declaration]
+            .map(|message| ceb::write_part(message, &documents, &particulars, is_change));
+        match parts.into_iter().collect::<Result<Vec<_>, _>>() {
+            Ok(parts) => {
+                self.output
+                    .messages
+                    .iter_mut()
+                    .zip(parts)
+                    .for_each(|(all, part)| all.push(part));
+                self.output.summary.exports += 1;
+                Ok(documents.declaration)
+            }
+            Err(errors) => {
+                for error in errors {
+                    let detail = format!(
+                        "{}: {}",
+                        error.field,
+                        UserError::from(error.clone()).message(self.form.language)
+                    );
+                    self.exceptions
+                        .add(parcel.order, Cause::Format, Some(Border::Export), &detail);
+                }
+                Ok(None)
+            }
+        }
+    }
+
+    fn import(&mut self, parcel: &Parcel<'_>, is_elsewhere: bool) -> Result<Option<DeclarationDocument>> {
+        let (order, language) = (parcel.order, self.form.language);
+        let header = match &mut self.header {
+            Some(header) => header,
+            none => none.insert(Header::ask(&mut self.form, &self.us, self.packs)?),
+        };
+        let mut list = |cause, detail: &str| self.exceptions.add(order, cause, Some(Border::Import), detail);
+        let (document, obstacle) = import::document(&mut self.form, parcel, header, self.packs)?;
+        if is_elsewhere || obstacle.is_some() {
+            if let Some(cause) = obstacle.filter(|_| !is_elsewhere) {
+                list(cause, "");
+            }
+            if !self.form.is_faulty {
+                self.output.broker_rows.extend(sheet::rows(order, &document));
+            }
+            return Ok(None);
+        }
+        self.form.is_faulty |= header.is_faulty;
+        let importer = import::importer(&order.consumer.clone().unwrap_or_default(), &order.sale.country);
+        let mut reviewed = review_header(importer.clone(), self.packs).into_iter();
+        // Some platforms export names and streets masked with stars.
+        if let Some(wrong) = reviewed
+            .find(|one| one.name.starts_with("consignee") && (one.problem.is_some() || one.value.contains("**")))
+        {
+            list(Cause::Address, &element_label(&wrong, language));
+            return Ok(None);
+        }
+        if self.form.is_faulty {
+            return Ok(None);
+        }
+        match xml_file(
+            &header.complete(&document, importer)?,
+            header.format,
+            self.packs,
+            language,
+        ) {
+            Ok(content) => self
+                .output
+                .files
+                .push((format!("H7-{}.xml", declared::reference(&order.order)), content)),
+            Err(error) => {
+                list(Cause::Format, &error.message(language));
+                return Ok(None);
+            }
+        }
+        if document.ioss.is_some() && order.sale.amounts.vat == 0 {
+            list(Cause::NoVat, "");
+        }
+        self.output.declared_rows.extend(sheet::rows(order, &document));
+        self.output.summary.imports += 1;
+        Ok(Some(document))
+    }
+
+    fn finish(mut self) -> Output {
+        let limit = self
+            .packs
+            .eu
+            .low_value
+            .iter()
+            .find(|limit| limit.rule.is_in_force(self.form.today));
+        let limit = Decimal::from_minor(limit.map_or(0, |limit| limit.cents), 2).to_string();
+        for ((cause, border, detail), orders) in self.exceptions.0 {
+            let key = format!(
+                "parcel-customs.causes.{}",
+                serde_json::json!(cause).as_str().unwrap_or_default()
+            );
+            self.output.summary.exceptions.push(ParcelException {
+                cause,
+                border,
+                is_blocking: !matches!(cause, Cause::Changed | Cause::NoVat | Cause::OutsideEu | Cause::Erased),
+                reason: translate(self.form.language, &key, &[("detail", &detail), ("limit", &limit)]),
+                orders: orders.iter().map(|order| (order.clone(), number_of(order))).collect(),
+            });
+        }
+        self.output.summary.entries = self.form.entries;
+        self.output.summary.units = ceb::known_units().to_vec();
+        self.output
+    }
+}

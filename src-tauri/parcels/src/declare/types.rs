@@ -1,0 +1,149 @@
+//! Types of the calls that declare parcels.
+
+use base::error::UserError;
+use base::replies::GeneratedFile;
+use customs::messages::ceb::KnownUnit;
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use ts_rs::TS;
+
+/// What becomes of parcels that are declared already.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelDeclareMode {
+    /// They are passed over.
+    New,
+    /// Their files are written again under the same references.
+    Again,
+    /// Likewise, with China's messages marked as changes.
+    Amend,
+}
+
+/// One of a parcel's two declarations.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelBorder {
+    /// From China, under 9610.
+    Export,
+    /// Into the EU, with the data set H7.
+    Import,
+}
+
+/// Where an entry is asked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelEntryGroup {
+    General,
+    Export,
+    Import,
+    Shop,
+    Goods,
+}
+
+/// A detail that is entered once, about our firm, a shop or a product.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelCustomsEntry {
+    pub group: ParcelEntryGroup,
+    #[ts(type = "string")]
+    pub about: Subject,
+    /// The shop's code or the article number; empty for our firm.
+    pub owner: String,
+    pub name: String,
+    pub label: String,
+    /// As entered or proposed.
+    pub value: String,
+    /// The values to choose from, with their labels.
+    pub options: Vec<(String, String)>,
+    pub problem: Option<UserError>,
+}
+
+/// A new value of an entry. An empty one restores the proposal.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct ParcelCustomsValue {
+    #[ts(type = "string")]
+    pub about: Subject,
+    pub name: String,
+    pub value: String,
+}
+
+/// Why parcels are listed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelCause {
+    Details,
+    NotShipped,
+    Cancelled,
+    NoTracking,
+    SharedTracking,
+    Address,
+    AboveLimit,
+    Excise,
+    Territory,
+    OtherState,
+    Format,
+    Changed,
+    NoVat,
+    OutsideEu,
+    Erased,
+}
+
+/// The parcels that have one cause.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelException {
+    pub cause: ParcelCause,
+    /// The declaration concerned; none for both.
+    pub border: Option<ParcelBorder>,
+    /// Whether a declaration stays open because of it.
+    pub is_blocking: bool,
+    /// With the remedy, in the user's language.
+    pub reason: String,
+    /// Each order with our number of it.
+    #[ts(type = "Array<[string, string]>")]
+    pub orders: Vec<(Subject, String)>,
+}
+
+/// What declaring a selection does, or did.
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct ParcelDeclarations {
+    pub exports: u32,
+    pub imports: u32,
+    /// Parcels that had a declaration before.
+    pub declared_before: u32,
+    pub exceptions: Vec<ParcelException>,
+    /// The details that these parcels need.
+    pub entries: Vec<ParcelCustomsEntry>,
+    /// China's units.
+    pub units: Vec<KnownUnit>,
+    /// Empty in a preview.
+    pub files: Vec<GeneratedFile>,
+}
+
+/// The details `parcel_declared` of an order. They name no person and no tracking number.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(default)]
+pub struct ParcelDeclared {
+    pub export: Option<ParcelDeclaration>,
+    pub import: Option<ParcelDeclaration>,
+}
+
+/// One declaration of a parcel.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ParcelDeclaration {
+    #[ts(type = "string")]
+    pub at: Time,
+    /// None if the carrier or a broker declares.
+    pub stated: Option<ParcelStated>,
+}
+
+/// What a declaration stated.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ParcelStated {
+    pub reference: String,
+    pub currency: String,
+    /// Tariff code, quantity and value.
+    pub lines: Vec<[String; 3]>,
+    pub ioss: Option<String>,
+    /// Of the order at the time.
+    pub checksum: String,
+}
