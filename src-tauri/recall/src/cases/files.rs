@@ -2,6 +2,7 @@
 
 use super::render::{RecallPapers, needs_spreadsheet};
 use super::types::{RecallHolding, RecallPage, RecallPaper};
+use super::wording::Wording;
 use super::{holdings, page};
 use crate::impact::impact;
 use crate::impact::types::ImpactLine;
@@ -170,6 +171,23 @@ fn letter(
     Ok(files)
 }
 
+/// The notice for consumers in each of these languages, as a PDF and as the text of an e-mail.
+pub fn consumer_notices(
+    workspace: &Workspace,
+    page: &RecallPage,
+    languages: &[String],
+) -> Result<Vec<(String, Vec<u8>)>> {
+    let (papers, mut files) = (papers(workspace, page)?, Vec::new());
+    for language in languages {
+        files.push((format!("notice-{language}.pdf"), papers.notice(Wording(language))?));
+        files.push((
+            format!("mail-{language}.txt"),
+            papers.mail(Wording(language)).into_bytes(),
+        ));
+    }
+    Ok(files)
+}
+
 fn archive(number: &str, files: Vec<(String, Vec<u8>)>) -> Result<(String, Vec<u8>)> {
     let content = zip_files(files).map_err(|error| ErrorCode::ProgramFault.with("what", error))?;
     Ok((file_name("recall-letters", number, "zip"), content))
@@ -188,7 +206,7 @@ pub(crate) fn paper(
     let (mut customers, chosen) = (page.holdings.customers.iter(), language.unwrap_or_default());
     let named = |kind: &str| file_name(kind, &format!("{number}-{}", chosen.tag()), "pdf");
     let (name, content) = match (paper, customer) {
-        (RecallPaper::Notice, _) => (named("recall-notice"), papers.notice(chosen)?),
+        (RecallPaper::Notice, _) => (named("recall-notice"), papers.notice(Wording(chosen.tag()))?),
         (RecallPaper::Report, _) => (named("recall-report"), papers.report(chosen)?),
         (RecallPaper::Letters, Some(id)) => {
             let customer = customers.find(|customer| customer.id == id);

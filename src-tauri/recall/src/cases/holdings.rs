@@ -8,9 +8,10 @@ use base::error::{ErrorCode, Result};
 use goods::supply_chain::recall_types::{RecallAnswer, RecallProgress};
 use std::collections::BTreeMap;
 use systems::shared::goods::{PartyRef, Quantity, Unit};
-use trade::sales;
+use trade::{consumers, sales};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::reads::if_here;
 
 /// The sums of valid quantities by unit, without zeros.
 pub(super) fn by_unit<'a>(quantities: impl IntoIterator<Item = &'a Quantity>) -> Vec<Quantity> {
@@ -80,7 +81,12 @@ fn holding(workspace: &Workspace, holder: ImpactHolder) -> Result<RecallHolding>
     // A notice counts only for a shipment of the ledger, so a delivery in EPCIS events needs a letter.
     let mut shipments = holder.lines.iter().filter_map(|line| line.shipment.as_ref());
     let is_on_ledger = shipments.all(|one| one.subject.starts_with("shipment:"));
+    let shop = match holder_ref(&holder.id) {
+        Some(PartyRef::Partner(partner)) => if_here(consumers::shop(workspace, &partner))?.flatten(),
+        _ => None,
+    };
     Ok(RecallHolding {
+        is_shop: shop.map(|_| true),
         language: language_of(workspace, &holder.id, &country)?,
         has_app: is_on_ledger && mail::party_of(workspace, &holder.id)?.is_some(),
         amounts: amounts(&holder.lines),

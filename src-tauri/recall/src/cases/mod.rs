@@ -2,13 +2,14 @@
 
 pub mod calls;
 mod customers;
-mod files;
+pub mod files;
 mod holdings;
 pub mod mail;
 pub mod page;
 mod render;
 mod templates;
 pub mod types;
+pub mod wording;
 
 use crate::impact::impact;
 use crate::impact::types::RecallImpact;

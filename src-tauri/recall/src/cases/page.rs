@@ -145,7 +145,7 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], an
 }
 
 /// The page of a recall or notice, with serial numbers.
-pub(super) fn read(workspace: &Workspace, id: &str) -> Result<RecallPage> {
+pub fn read(workspace: &Workspace, id: &str) -> Result<RecallPage> {
     let notices = mail::notices(workspace)?;
     if let Some(case) = recall_cases::find(workspace, id)? {
         return of_case(workspace, &case, &notices, &Answers::read(workspace)?);

@@ -2,6 +2,7 @@
 //! Article 36) and the report.
 
 use super::types::{RecallAmount, RecallHolding, RecallPage, RecallTotals};
+use super::wording::Wording;
 use crate::impact::types::ImpactLine;
 use base::error::Result;
 use base::i18n::{Language, translate};
@@ -15,7 +16,6 @@ use print::picture::Picture;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, Quantity, Unit};
-use systems::supply_chain::records::Hazard;
 use trade::papers::render::Stationery;
 
 /// The greatest width and height of pictures, in points.
@@ -145,8 +145,12 @@ fn reported_text(f: &LocaleFormat, totals: &RecallTotals) -> String {
 impl RecallPapers<'_> {
     /// The letter to a customer, followed by the notice for its own customers. Neither shows what others received.
     pub(crate) fn letter(&self, customer: &RecallHolding, to: &Letterhead, language: Language) -> Result<Vec<u8>> {
-        let f = &LocaleFormat::new(language);
-        let mut sheet = self.start(f, self.headline());
+        let (f, wording) = (&LocaleFormat::new(language), Wording(language.tag()));
+        let notice = self.notice_sheet(wording, &customer.lines);
+        if customer.is_shop.is_some() {
+            return form::to_pdf(&notice, language, self.time, None);
+        }
+        let mut sheet = self.start(f, &wording.title(&self.page.summary.terms));
         let facts = f.labelled_cell("recall.number", self.page.summary.number.as_str());
         let facts = facts.with_lines_of(f.labelled_cell("date", f.local_date(self.time)));
         sheet.add_parties([to.to_cell(f), facts.aligned(Align::Right)]);
@@ -164,18 +168,17 @@ impl RecallPapers<'_> {
         let reply = ["recall.reply-stock", "recall.reply-sold", "recall.reply-signed"];
         sheet.add_boxes(&[1.0, 1.0, 1.4], reply.map(blank).into());
         self.add_signature(&mut sheet, f);
-        let notice = self.notice_sheet(f, customer.lines.iter());
         form::all_to_pdf(&[sheet, notice], language, self.time, None)
     }
 
     /// The notice about all goods that have left us. It names no customer and no quantity.
-    pub(crate) fn notice(&self, language: Language) -> Result<Vec<u8>> {
+    pub(crate) fn notice(&self, wording: Wording<'_>) -> Result<Vec<u8>> {
         let holdings = &self.page.holdings;
         // A shop records no sales, so for it the goods are those in its stock.
         let own = holdings.customers.is_empty() || self.page.summary.supplier.is_some();
         let holders = holdings.customers.iter().chain(own.then_some(&holdings.own));
-        let sheet = self.notice_sheet(&LocaleFormat::new(language), holders.flat_map(|holder| &holder.lines));
-        form::to_pdf(&sheet, language, self.time, None)
+        let sheet = self.notice_sheet(wording, holders.flat_map(|holder| &holder.lines));
+        form::to_pdf(&sheet, wording.language(), self.time, None)
     }
 
     /// The report on the progress so far, which becomes the closing report.
@@ -185,7 +188,7 @@ impl RecallPapers<'_> {
             .closing
             .as_ref()
             .map_or("recall.report", |_| "recall.closing-report");
-        let mut sheet = self.start(f, title);
+        let mut sheet = self.start(f, &f.message(title));
         let day = |time: &str| time.parse().map(|time| f.local_date(time)).unwrap_or_default();
         let hazard = named(f, "values.hazard", page.summary.terms.hazard);
         let status = named(f, "recall.status", page.summary.status);
@@ -246,24 +249,26 @@ impl RecallPapers<'_> {
         progress_table(f, sums.values())
     }
 
-    /// The regulation prescribes the headline of a recall for safety.
-    fn headline(&self) -> &'static str {
-        match self.page.summary.terms.hazard {
-            Hazard::Quality => "recall.quality-title",
-            Hazard::Serious | Hazard::Other => "recall.title",
-        }
-    }
-
     /// An empty sheet with our letterhead and a title.
     fn start(&self, f: &LocaleFormat, title: &str) -> Sheet {
-        let mut sheet = Sheet::form(&f.message(title), &self.page.summary.number, Paper::Portrait);
+        let mut sheet = Sheet::form(title, &self.page.summary.number, Paper::Portrait);
         let logo = Cell::default().with_picture(self.stationery.logo.as_ref(), LOGO_BOUNDS);
         let name = Cell::new(Style::Heading, f.localize(&self.firm.name))
             .with_line(Style::Compact, self.firm.address.as_deref().unwrap_or_default())
             .aligned(Align::Centre);
         sheet.add_row(SectionKind::Text, &[1.0, 5.0, 1.0], vec![logo, name]);
-        sheet.add_form_title(Cell::new(Style::Title, f.message(title)));
+        sheet.add_form_title(Cell::new(Style::Title, title));
         sheet
+    }
+
+    fn contact(&self, f: &LocaleFormat) -> String {
+        let given = [&self.page.summary.terms.contact, &self.stationery.contact]
+            .into_iter()
+            .find(|text| !text.is_empty());
+        let address = self.firm.address.iter().cloned().chain([f.country(&self.firm.country)]);
+        let postal = address.collect::<Vec<_>>().join(", ");
+        let contact = [f.localize(&self.firm.name), given.unwrap_or(&postal).as_str()];
+        contact.join("\n").trim_end().to_owned()
     }
 
     fn add_terms(&self, sheet: &mut Sheet, f: &LocaleFormat) {
@@ -272,17 +277,11 @@ impl RecallPapers<'_> {
             .remedies
             .iter()
             .map(|one| format!("• {}", f.enum_name("recall.remedy", one)));
-        let given = [&terms.contact, &self.stationery.contact]
-            .into_iter()
-            .find(|text| !text.is_empty());
-        let address = self.firm.address.iter().cloned().chain([f.country(&self.firm.country)]);
-        let postal = address.collect::<Vec<_>>().join(", ");
-        let contact = [f.localize(&self.firm.name), given.unwrap_or(&postal).as_str()];
         let sections = [
             ("recall.why", f.localize(&terms.reason).to_owned()),
             ("recall.what", f.localize(&terms.instruction).to_owned()),
             ("recall.remedies", remedies.collect::<Vec<_>>().join("\n")),
-            ("recall.contact", contact.join("\n").trim_end().to_owned()),
+            ("recall.contact", self.contact(f)),
         ];
         for (heading, body) in sections.into_iter().filter(|(_, body)| !body.is_empty()) {
             sheet.add_heading(f.message(heading));
@@ -299,27 +298,54 @@ impl RecallPapers<'_> {
         sheet.add_text(signed);
     }
 
-    fn notice_sheet<'l>(&self, f: &LocaleFormat, lines: impl Iterator<Item = &'l ImpactLine>) -> Sheet {
-        let mut products: BTreeMap<&String, Vec<&ImpactLine>> = BTreeMap::new();
-        for line in lines {
-            products.entry(&line.goods.product).or_default().push(line);
-        }
+    /// The lot numbers by which consumers recognise the goods.
+    fn marks(&self, lines: &[&ImpactLine]) -> String {
         let partial = self.page.holdings.partial_lots();
-        let row = |(product, lines): (&String, Vec<&ImpactLine>)| {
-            let mut lots: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
-            for line in &lines {
-                let serials = lots.entry(&line.goods.number).or_default();
-                // Serial numbers matter only where the rest of their lot is sound.
-                if partial.contains(&line.goods.lot) {
-                    serials.extend(&line.serials);
-                }
+        let mut lots: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
+        for line in lines {
+            let serials = lots.entry(&line.goods.number).or_default();
+            // Serial numbers matter only where the rest of their lot is sound.
+            if partial.contains(&line.goods.lot) {
+                serials.extend(&line.serials);
             }
-            // A consumer has no spreadsheet, so the notice has every range.
-            let marks = lots.into_iter().map(|(number, serials)| match serials.is_empty() {
-                true => number.clone(),
-                false => format!("{number} ({})", ranges(serials).join(", ")),
-            });
-            let marks = marks.collect::<Vec<_>>().join(", ");
+        }
+        // A consumer has no spreadsheet, so the notice has every range.
+        let marks = lots.into_iter().map(|(number, serials)| match serials.is_empty() {
+            true => number.clone(),
+            false => format!("{number} ({})", ranges(serials).join(", ")),
+        });
+        marks.collect::<Vec<_>>().join(", ")
+    }
+
+    /// The notice as an e-mail to our shops' consumers. Its first line is the subject.
+    pub(crate) fn mail(&self, wording: Wording<'_>) -> String {
+        let (f, terms) = (&LocaleFormat::new(wording.language()), &self.page.summary.terms);
+        let mut paragraphs = vec![wording.title(terms), wording.message("bought")];
+        paragraphs.extend(wording.warning(terms));
+        let shops = self.holders().filter(|holder| holder.is_shop.is_some());
+        for lines in by_product(shops.flat_map(|shop| &shop.lines)).into_values() {
+            let (label, marks) = (wording.message("lots"), self.marks(&lines));
+            let goods = lines.first().map(|line| &line.goods);
+            paragraphs
+                .extend(goods.map(|one| format!("{} ({})\n{label}: {marks}", f.localize(&one.name), one.article)));
+        }
+        let sections = wording.sections(terms, &self.contact(f)).into_iter();
+        paragraphs.extend(sections.map(|(heading, text)| format!("{heading}\n{text}")));
+        paragraphs.join("\n\n") + "\n"
+    }
+
+    fn notice_sheet<'l>(&self, wording: Wording<'_>, lines: impl IntoIterator<Item = &'l ImpactLine>) -> Sheet {
+        let (f, terms) = (&LocaleFormat::new(wording.language()), &self.page.summary.terms);
+        // Months have names only in the window's languages.
+        let date = |day: &String| {
+            if wording.is_further() {
+                day.clone()
+            } else {
+                f.long_date(day)
+            }
+        };
+        let row = |(product, lines): (&String, Vec<&ImpactLine>)| {
+            let marks = self.marks(&lines);
             let name = lines
                 .first()
                 .map(|line| product_cell(f, &line.goods.name, &line.goods.article));
@@ -329,26 +355,43 @@ impl RecallPapers<'_> {
                 name.unwrap_or_default()
                     .with_line(Style::Compact, gtin.unwrap_or_default()),
                 Cell::new(Style::Strong, marks),
-                text(day_text(f, lines.iter().copied().filter_map(day_of).min())),
+                text(
+                    lines
+                        .iter()
+                        .copied()
+                        .filter_map(day_of)
+                        .min()
+                        .map(date)
+                        .unwrap_or_default(),
+                ),
             ]
         };
         let columns = vec![
             (left_column(1.0), String::new()),
-            f.left_column(1.5, "recall.product"),
-            f.left_column(1.5, "lot"),
-            (fitted_column(false), f.message("recall.sold-since")),
+            (left_column(1.5), wording.message("product")),
+            (left_column(1.5), wording.message("lots")),
+            (fitted_column(false), wording.message("sold-since")),
         ];
-        let mut sheet = self.start(f, self.headline());
-        sheet.add_text(Cell::new(Style::Muted, f.local_date(self.time)).aligned(Align::Centre));
-        if self.page.summary.terms.hazard != Hazard::Quality {
-            sheet.add_text(Cell::new(Style::FormTitle, f.message("recall.stop")).aligned(Align::Centre));
+        let mut sheet = self.start(f, &wording.title(terms));
+        sheet.add_text(Cell::new(Style::Muted, date(&f.local_day(self.time))).aligned(Align::Centre));
+        if let Some(warning) = wording.warning(terms) {
+            sheet.add_text(Cell::new(Style::FormTitle, warning).aligned(Align::Centre));
         }
-        sheet.add_table(Section::grid(columns, products.into_iter().map(row).collect()));
-        self.add_terms(&mut sheet, f);
-        sheet.add_heading(f.message("recall.share"));
-        sheet.add_text(f.message("recall.share-text"));
+        sheet.add_table(Section::grid(columns, by_product(lines).into_iter().map(row).collect()));
+        for (heading, body) in wording.sections(terms, &self.contact(f)) {
+            sheet.add_heading(heading);
+            sheet.add_text(body);
+        }
         sheet
     }
+}
+
+fn by_product<'l>(lines: impl IntoIterator<Item = &'l ImpactLine>) -> BTreeMap<&'l String, Vec<&'l ImpactLine>> {
+    let mut products: BTreeMap<&String, Vec<&ImpactLine>> = BTreeMap::new();
+    for line in lines {
+        products.entry(&line.goods.product).or_default().push(line);
+    }
+    products
 }
 
 fn progress_table<'a>(f: &LocaleFormat, amounts: impl Iterator<Item = &'a RecallAmount>) -> Section {

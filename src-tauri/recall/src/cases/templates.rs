@@ -11,7 +11,7 @@ use systems::supply_chain::records::{Hazard, RecallRemedy};
 use workspace::open_ledger::Workspace;
 
 /// The codes of the messages `recall.risk.CODE` and `recall.reason.CODE`.
-const RISKS: [(&str, Hazard); 8] = [
+pub(super) const RISKS: [(&str, Hazard); 8] = [
     ("shock", Hazard::Serious),
     ("fire", Hazard::Serious),
     ("chemical", Hazard::Serious),

@@ -62,6 +62,10 @@ pub struct RecallHolding {
     pub language: String,
     /// Whether notices reach it in the application.
     pub has_app: bool,
+    /// True for one of our web shops, whose consumers get the notice and no dealer's letter.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_shop: Option<bool>,
     /// By product.
     pub amounts: Vec<RecallAmount>,
     /// By lot and shipment. Their serial numbers are only in files.
