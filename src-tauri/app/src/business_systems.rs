@@ -23,6 +23,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &trade::billing::Billing,
     &finance::account::Accounts,
     &trade::papers::issued::IssuedPapers,
+    &parcels::after_sale::AfterSale,
     &Customs,
     &parcels::declare::ParcelCustoms,
     &customs::sanctions::derive::Sanctions,

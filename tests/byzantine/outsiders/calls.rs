@@ -40,6 +40,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
     found-network apply decide erase proxy set-proxy test-connection mailbox-quota message-send messages-read \
+    parcel-return parcel-return-correct parcels-erase parcels-retention parcels-retention-set \
     updates set-automatic-updates check-update download-update install-update \
     daily-backup set-daily-backup note-add note-share note-remove review-lot";
 
@@ -137,6 +138,10 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "stock-export", "subject": subject, "language": "en" }),
         json!({ "call": "recall-preview", "scope": { "subjects": [subject] } }),
         json!({ "call": "recall-list", "scope": { "subjects": [subject] }, "language": "en" }),
+        json!({ "call": "parcel-return-preview", "order": subject, "entry": {} }),
+        json!({ "call": "parcels-erase-preview", "person": subject }),
+        json!({ "call": "parcels-recall", "id": subject }),
+        json!({ "call": "parcels-recall-mailing", "id": subject, "language": "en" }),
         json!({ "call": "recall-case", "id": subject }),
         json!({ "call": "recall-paper", "id": subject, "paper": "report" }),
         json!({ "call": "recall-impact", "scope": { "subjects": [subject] } }),

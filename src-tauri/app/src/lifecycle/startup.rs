@@ -273,6 +273,11 @@ fn assemble_workspace(
             "start the daily backups",
             started.map(|task| workspace.add_background(task)),
         );
+        let started = parcels::after_sale::retention::start(Arc::downgrade(&workspace));
+        warn_on_error(
+            "watch the retention period",
+            started.map(|task| workspace.add_background(task)),
+        );
         let started = feeds::start(Arc::downgrade(&workspace));
         warn_on_error(
             "start the status feeds",

@@ -1,1 +1,54 @@
 //! Returns, refunds, recalls to consumers and erasure.
+
+pub mod calls;
+mod erasure;
+mod persons;
+mod recalls;
+mod restock;
+pub mod retention;
+mod returns;
+pub mod types;
+
+pub use recalls::{ConsumerNotice, recall_notice};
+pub use returns::money_text;
+
+use base::error::{ErrorCode, Result};
+use trade::consumers::{self, types::ConsumerOrder};
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::read_model::Derivation;
+use workspace::signing::correction::{Correction, Step};
+
+/// Lists consumers for erasure, and takes the goods of a void return out of stock.
+pub struct AfterSale;
+
+impl BusinessSystem for AfterSale {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["order"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        persons::derive(derivation)
+    }
+
+    fn before_void(&self, workspace: &Workspace, correction: &mut Correction, original: &Step) -> Result<()> {
+        returns::take_back_goods(workspace, correction, original)
+    }
+}
+
+/// The one consumer's order with this subject, number or tracking number.
+fn find_order(pending: &PendingView<'_>, text: &str) -> Result<ConsumerOrder> {
+    let mut found = match text.parse() {
+        Ok(subject) => vec![subject],
+        Err(_) => consumers::by_number(pending.workspace, text)?,
+    };
+    if found.is_empty() {
+        found.extend(consumers::by_tracking(pending.workspace, text)?);
+    }
+    let order = match found.as_slice() {
+        [only] => consumers::read(pending, only)?,
+        _ => None,
+    };
+    order.ok_or_else(|| ErrorCode::AfterSaleOrder.at("order").with("value", text))
+}

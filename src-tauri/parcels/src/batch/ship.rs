@@ -45,7 +45,7 @@ fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
     Some(match order.stage {
         ParcelStage::Unpaid => "parcel-batch.unpaid",
         ParcelStage::Cancelled => "parcel-batch.cancelled",
-        ParcelStage::Shipped | ParcelStage::Delivered | ParcelStage::ShippedElsewhere => {
+        ParcelStage::Shipped | ParcelStage::Delivered | ParcelStage::Returned | ParcelStage::ShippedElsewhere => {
             ErrorCode::ParcelShippedBefore.as_str()
         }
         ParcelStage::ToShip if order.consumer.is_none() => "parcel-batch.erased",

@@ -21,7 +21,8 @@ fn void(workspace: &Workspace, shipment: &Subject) -> Result<Signed> {
 /// The goods of such a parcel are not on the shelf, and a recall must still reach its consumer.
 fn has_left(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
     let events = crate::tracking::events(pending, order)?;
-    Ok(order.stage == ParcelStage::Delivered || events.iter().any(|event| event.status != ParcelStatus::Announced))
+    Ok(matches!(order.stage, ParcelStage::Delivered | ParcelStage::Returned)
+        || events.iter().any(|event| event.status != ParcelStatus::Announced))
 }
 
 pub(super) fn unship(workspace: &Workspace, orders: &[Subject], force: bool) -> Result<UnshippedParcels> {

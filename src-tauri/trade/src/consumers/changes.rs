@@ -133,6 +133,7 @@ pub fn update(
 ) -> Result<Vec<Change>> {
     let sale = ShopSale {
         page_token: known.sale.page_token.clone(),
+        refunded_here: known.sale.refunded_here,
         ..sale.clone()
     };
     let mut private = PrivateValues::new();

@@ -20,5 +20,7 @@ pub const NUMBERS_FIELD: &str = "parcel_numbers";
 pub const EVENTS_FIELD: &str = "parcel_events";
 /// The places and the carrier's wording of the events in the same record.
 pub const PLACES_FIELD: &str = "parcel_places";
+/// One return or refund. All that are not void count.
+pub const RETURN_FIELD: &str = "parcel_return";
 /// What erasing a consumer destroys. No other field may lead to a person.
 pub const PERSONAL_FIELDS: [&str; 3] = [CONSUMER_FIELD, NUMBERS_FIELD, PLACES_FIELD];

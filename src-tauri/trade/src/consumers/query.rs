@@ -2,7 +2,7 @@
 
 use super::roles::{PARCEL_PAGE, PARCEL_STAGE, PARCEL_TRACKING};
 use super::types::{ConsumerOrder, ParcelStage, Shop, ShopSale};
-use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, shops};
+use super::{CONSUMER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
@@ -26,6 +26,7 @@ impl ParcelStage {
             Self::ToShip => "to-ship",
             Self::Shipped => "shipped",
             Self::Delivered => "delivered",
+            Self::Returned => "returned",
             Self::ShippedElsewhere => "shipped-elsewhere",
             Self::Cancelled => "cancelled",
         }
@@ -139,6 +140,13 @@ impl<'a> Versions<'a> {
     }
 }
 
+/// What an order takes from a return.
+#[derive(serde::Deserialize)]
+struct ReturnTotals {
+    refund: i64,
+    is_whole: bool,
+}
+
 /// A consumer's order; `None` if the subject is anything else, or void.
 pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Option<ConsumerOrder>> {
     pending
@@ -156,9 +164,16 @@ pub fn read_found(pending: &PendingView<'_>, order: &Subject, found: &PendingSub
     let (State::Order(state), Some(versions)) = (&*found.entry.state, Versions::read(pending, order, found)?) else {
         return Ok(None);
     };
-    let sale: ShopSale = versions.newest(SALE_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
+    let mut sale: ShopSale = versions.newest(SALE_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
+    let returns: Vec<Option<ReturnTotals>> = versions.of(RETURN_FIELD).collect::<Result<_>>()?;
+    sale.refunded_here = returns
+        .iter()
+        .flatten()
+        .map(|one| one.refund)
+        .fold(0, i64::saturating_add);
     let parcel = parcel_of(pending, found, &state.buyer)?;
     let stage = match &parcel {
+        _ if returns.iter().flatten().any(|one| one.is_whole) => ParcelStage::Returned,
         Some((.., stage)) => *stage,
         None if sale.is_called_off() => ParcelStage::Cancelled,
         None if sale.is_shipped_elsewhere => ParcelStage::ShippedElsewhere,

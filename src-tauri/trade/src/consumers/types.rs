@@ -61,7 +61,7 @@ pub struct ShopSale {
     pub is_shipped_elsewhere: bool,
     /// All that the shop's newest export calls refunded.
     pub refunded_in_shop: i64,
-    /// All refunds entered here. An export repeats them, so the greater of the two counts.
+    /// The sum of its returns, when it is read. An export repeats them, so the greater of the two counts.
     pub refunded_here: i64,
     /// The marketplace's IOSS number, if the export has one.
     pub ioss: Option<String>,
@@ -147,6 +147,8 @@ pub enum ParcelStage {
     ToShip,
     Shipped,
     Delivered,
+    /// All its goods have come back.
+    Returned,
     ShippedElsewhere,
     /// Cancelled or wholly refunded, without a parcel.
     Cancelled,

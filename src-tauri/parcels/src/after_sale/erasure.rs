@@ -1,0 +1,101 @@
+//! Erases what orders hold about their consumers. Goods, amounts, countries and statuses stay.
+
+use base::convert::{parse_subject, saturating_u32};
+use base::error::{ErrorCode, Result};
+use ledger::{Record, Subject};
+use membership::sealed::{self, types::FieldId};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::annotation::notes_subject;
+use trade::consumers::{PERSONAL_FIELDS, is_shop_subject};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::pieces::field_of;
+
+/// Notes, the reasons of corrections, and the addresses on issued documents.
+const TEXT_FIELDS: [&str; 3] = ["text", "note", "paper_persons"];
+
+/// All records about an order, its shipments and invoices, void and rejected ones included.
+fn records_of(
+    pending: &PendingView<'_>,
+    order: &Subject,
+    rejected: &BTreeMap<Subject, Vec<Record>>,
+) -> Result<Vec<Record>> {
+    let history = |subject: &Subject| -> Result<Vec<Record>> {
+        let signed = pending
+            .signed_history(subject)?
+            .into_iter()
+            .map(|decoded| decoded.stored.record);
+        Ok(signed
+            .chain(rejected.get(subject).into_iter().flatten().cloned())
+            .collect())
+    };
+    let mut records = history(order)?;
+    let named = records.iter().flat_map(Record::subjects);
+    let papers: BTreeSet<Subject> = named
+        .filter(|one| matches!(one.type_name(), "shipment" | "invoice"))
+        .cloned()
+        .collect();
+    for subject in &papers {
+        records.extend(history(subject)?);
+    }
+    for subject in papers.iter().chain([order]) {
+        for is_shared in [false, true] {
+            records.extend(history(&notes_subject(&pending.workspace.party(), subject, is_shared))?);
+        }
+    }
+    Ok(records)
+}
+
+/// Returns how many of the orders had anything to erase.
+pub(super) fn erase(workspace: &Workspace, orders: Vec<Subject>) -> Result<u32> {
+    // Two devices that import the same export leave one rejected copy of each order.
+    let mut rejected = BTreeMap::<Subject, Vec<Record>>::new();
+    for one in workspace.node.rejected_records()? {
+        for subject in one.record.subjects() {
+            rejected.entry(subject.clone()).or_default().push(one.record.clone());
+        }
+    }
+    let (pending, us, mut found) = (PendingView::new(workspace), workspace.party(), Vec::new());
+    for order in orders {
+        let mut fields = BTreeSet::new();
+        for record in records_of(&pending, &order, &rejected)?
+            .iter()
+            .filter(|record| *record.party() == us)
+        {
+            let names = || record.commits().iter().map(|field| field.name.as_str());
+            // The other fields of a note are its files.
+            let is_note = names().any(|name| name == "text");
+            for name in names() {
+                let is_personal = is_note
+                    || PERSONAL_FIELDS
+                        .iter()
+                        .chain(&TEXT_FIELDS)
+                        .any(|one| *one == field_of(name));
+                if is_personal && !workspace.private.is_erased(&record.id(), name)? {
+                    fields.insert(FieldId {
+                        name: name.to_owned(),
+                        record: record.id(),
+                    });
+                }
+            }
+        }
+        if !fields.is_empty() {
+            found.push((order, Vec::from_iter(fields)));
+        }
+    }
+    let count = saturating_u32(found.len() as u64);
+    sealed::erase_from_orders(workspace, found)?;
+    Ok(count)
+}
+
+pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u32> {
+    let pending = PendingView::new(workspace);
+    let orders = orders.iter().map(|text| {
+        let order = parse_subject(text)?;
+        match order.type_name() == "order" && is_shop_subject(&pending, &order)? {
+            true => Ok(order),
+            false => Err(ErrorCode::AfterSaleOrder.at("orders").with("value", text)),
+        }
+    });
+    erase(workspace, Vec::from_iter(orders.collect::<Result<BTreeSet<_>>>()?))
+}

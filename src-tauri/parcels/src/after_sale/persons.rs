@@ -1,0 +1,187 @@
+//! Finds the orders of one consumer. A name alone never makes two orders one person's.
+
+use super::find_order;
+use super::types::{ParcelErasure, ParcelPerson};
+use base::error::{ErrorCode, Result};
+use formats::spelling::tokenize;
+use ledger::{Hash, Subject, Time};
+use std::collections::BTreeSet;
+use trade::consumers::{
+    self, CONSUMER_FIELD,
+    types::{Consumer, ParcelStage},
+};
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{end_of, parse_day};
+use workspace::query::names::number_of;
+use workspace::query::pending::{PendingSubject, PendingView};
+use workspace::read_model::{Derivation, Role};
+use workspace::records::private::read_private_field;
+
+/// Orders by the [`bucket`] of their consumer's e-mail address and name.
+const PARCEL_PERSON: Role = Role::new("parcel-person", &["order"]);
+/// Under [`ALL`], the orders with a consumer that need no shipping, by the time from which they are kept.
+pub(super) const PARCEL_PERSONAL: Role = Role::new("parcel-personal", &["order"]);
+pub(super) const ALL: &str = "all";
+/// An e-mail address with more names is a platform's or a shop's, and not that of somebody who sends gifts.
+const MAX_NAMES: usize = 3;
+const MIN_PHONE_DIGITS: usize = 7;
+
+/// So short a hash fits many people, and so tells nothing about one.
+fn bucket(key: &str) -> String {
+    let bytes = *Hash::of(key.as_bytes()).as_bytes();
+    format!("{:02x}{:x}", bytes[0], bytes[1] >> 4)
+}
+
+/// What recognises a consumer. What is empty, or masked by the platform, is `None`.
+struct Keys {
+    email: Option<String>,
+    name: Option<String>,
+    phone: Option<String>,
+    address: Option<String>,
+}
+
+fn agree(one: Option<&String>, other: Option<&String>) -> Option<bool> {
+    Some(one? == other?)
+}
+
+impl Keys {
+    fn of(consumer: &Consumer) -> Self {
+        let key = |text: &str| Some(tokenize(text).concat()).filter(|key| !key.is_empty() && !text.contains('*'));
+        let email = consumer.email.trim().to_lowercase();
+        Self {
+            email: (email.contains('@') && !email.contains('*')).then_some(email),
+            name: key(&consumer.name),
+            phone: key(&consumer.phone).filter(|key| key.matches(char::is_numeric).count() >= MIN_PHONE_DIGITS),
+            address: key(&consumer.street.join(" "))
+                .map(|street| street + &key(&consumer.postcode).unwrap_or_default()),
+        }
+    }
+
+    fn buckets(&self) -> BTreeSet<String> {
+        self.email.iter().chain(&self.name).map(|key| bucket(key)).collect()
+    }
+
+    /// Whether both are certainly one person; `None` if nothing but the name suggests it.
+    fn is_same(&self, other: &Self, is_email_shared: bool) -> Option<bool> {
+        let email = agree(self.email.as_ref(), other.email.as_ref());
+        let phone = agree(self.phone.as_ref(), other.phone.as_ref());
+        let is_near = phone == Some(true) || agree(self.address.as_ref(), other.address.as_ref()) == Some(true);
+        let is_alike = is_near && agree(self.name.as_ref(), other.name.as_ref()) == Some(true);
+        match email {
+            Some(true) => Some(is_alike || !is_email_shared),
+            _ => is_alike.then_some(email.is_none() && phone != Some(false)),
+        }
+    }
+}
+
+/// The consumer of an order, and from when the period for keeping them runs; not while it waits to be shipped.
+fn consumer_of(
+    pending: &PendingView<'_>,
+    order: &Subject,
+    found: &PendingSubject,
+) -> Result<Option<(Consumer, Option<Time>)>> {
+    if let Some(order) = consumers::read_found(pending, order, found)? {
+        let ordered = || parse_day(&order.sale.ordered_on, "ordered").and_then(end_of);
+        let since = (order.stage != ParcelStage::ToShip).then_some(order.shipped_at.map_or_else(ordered, Ok)?);
+        return Ok(order.consumer.map(|who| (who, since)));
+    }
+    if found.has_voids {
+        // The void order of an import that was undone still holds its consumer.
+        for decoded in pending.signed_history(order)?.iter().rev() {
+            if let Some(who) = read_private_field(pending.workspace, &decoded.stored.record.id(), CONSUMER_FIELD)? {
+                return Ok(Some((who, Some(decoded.stored.time))));
+            }
+        }
+    }
+    Ok(None)
+}
+
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    // Other derivations report an order that cannot be read.
+    if let Ok(Some(found)) = derivation.found()
+        && let Some((who, since)) = consumer_of(derivation.pending, derivation.subject, found)?
+    {
+        for bucket in Keys::of(&who).buckets() {
+            derivation.relate_ranked(PARCEL_PERSON, &bucket, 0, None);
+        }
+        if let Some(since) = since {
+            derivation.relate_ranked(PARCEL_PERSONAL, ALL, since.millis(), None);
+        }
+    }
+    Ok(())
+}
+
+/// The orders that share a bucket with a person, each with its own keys.
+fn candidates(
+    pending: &PendingView<'_>,
+    person: &Keys,
+    mut orders: BTreeSet<Subject>,
+) -> Result<Vec<(Keys, ParcelPerson)>> {
+    for bucket in person.buckets() {
+        orders.extend(PARCEL_PERSON.subjects(pending.workspace, &bucket)?);
+    }
+    let mut found = Vec::new();
+    for subject in orders {
+        let Some(order) = pending.find_with_outbox(&subject)? else {
+            continue;
+        };
+        let Some((who, since)) = consumer_of(pending, &subject, &order)? else {
+            continue;
+        };
+        let keys = Keys::of(&who);
+        let values = [
+            who.name,
+            who.street.join(" "),
+            who.postcode,
+            who.town,
+            who.email,
+            who.phone,
+        ];
+        found.push((
+            keys,
+            ParcelPerson {
+                order: subject.to_string(),
+                number: number_of(&subject),
+                values: values.into_iter().filter(|value| !value.is_empty()).collect(),
+                is_certain: false,
+                is_open: since.is_none(),
+            },
+        ));
+    }
+    Ok(found)
+}
+
+/// The orders of the consumer with this e-mail address or order.
+pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
+    let (pending, nobody) = (PendingView::new(workspace), || {
+        ErrorCode::AfterSalePerson.at("person").with("value", text)
+    });
+    let by_email = Keys::of(&Consumer {
+        email: text.to_owned(),
+        ..Consumer::default()
+    });
+    let (person, chosen) = if by_email.email.is_some() {
+        let mut all = candidates(&pending, &by_email, BTreeSet::new())?
+            .into_iter()
+            .map(|(keys, _)| keys);
+        (all.find(|keys| keys.email == by_email.email).ok_or_else(nobody)?, None)
+    } else {
+        let order = find_order(&pending, text)?;
+        (Keys::of(&order.consumer.ok_or_else(nobody)?), Some(order.order))
+    };
+    let all = candidates(&pending, &person, chosen.iter().cloned().collect())?;
+    let same_email = all.iter().filter(|(keys, _)| keys.email == person.email);
+    let is_email_shared = same_email.map(|(keys, _)| &keys.name).collect::<BTreeSet<_>>().len() > MAX_NAMES;
+    let orders = all.into_iter().filter_map(|(keys, one)| {
+        let is_certain = match &chosen {
+            Some(chosen) => chosen.as_str() == one.order || person.is_same(&keys, is_email_shared)?,
+            // The name and address at hand may be those of somebody who got a gift.
+            None => person.is_same(&keys, is_email_shared)? && !is_email_shared && keys.email == person.email,
+        };
+        Some(ParcelPerson { is_certain, ..one })
+    });
+    Ok(ParcelErasure {
+        orders: orders.collect(),
+        backups: membership::sealed::backups_here(workspace)?,
+    })
+}

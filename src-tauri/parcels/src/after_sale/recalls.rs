@@ -1,0 +1,203 @@
+//! Takes a recall to consumers: the notice on a parcel's page, and the mailing list.
+
+use super::types::ParcelRecall;
+use crate::language_of;
+use base::convert::{in_language, parse_language};
+use base::error::{ErrorCode, Result, UserError};
+use base::i18n::translate;
+use base::platform::file_name;
+use base::replies::GeneratedFile;
+use formats::list_file::{self, Cell, Sheet};
+use goods::supply_chain::recall_cases;
+use goods::supply_chain::recall_types::{RecallStatus, RecallTerms};
+use ledger::Subject;
+use recall::cases::types::{RecallHolding, RecallPage};
+use recall::cases::wording::Wording;
+use recall::impact::types::ImpactLine;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::supply_chain::records::Hazard;
+use trade::consumers::{self, types::ConsumerOrder};
+use trade::papers::set::zip_files;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::recalls::collect_recalls;
+use workspace::records::private::find_record;
+use workspace::records::subjects::parse_payload;
+
+/// The headings of the mailing list, under `after-sale.list`.
+const COLUMNS: [&str; 12] = [
+    "email", "name", "language", "street", "postcode", "town", "country", "phone", "shop", "order", "ordered", "goods",
+];
+
+/// A recall in a consumer's language.
+#[derive(Clone, Debug, Serialize)]
+pub struct ConsumerNotice {
+    pub title: String,
+    pub paragraphs: Vec<String>,
+}
+
+/// The terms of all recalls that reach these lots.
+fn terms_of(workspace: &Workspace, lots: &[Subject]) -> Result<Vec<RecallTerms>> {
+    let (mut all, mut goods) = (Vec::new(), lots.to_vec());
+    for lot in lots {
+        goods.extend(workspace.try_state(lot)?.map(|state| state.links()).unwrap_or_default());
+    }
+    // Ours first: they name our contact, and one of a supplier's goods is not on the ledger.
+    for case in recall_cases::all(workspace)? {
+        let is_named = |one: &Subject| case.details.scope.subjects.iter().any(|named| named == one.as_str());
+        if case.status() != RecallStatus::Withdrawn && goods.iter().any(is_named) {
+            all.push(case.details.terms);
+        }
+    }
+    for view in collect_recalls(workspace, lots)? {
+        if all.iter().any(|known| known.reason == view.reason) {
+            continue;
+        }
+        let record = view.record.parse().map_or(Ok(None), |id| find_record(workspace, &id))?;
+        let (remedies, contact) = match record.as_ref().and_then(parse_payload) {
+            Some(Payload::Recalled(body)) => (body.remedies, body.contact),
+            _ => (None, None),
+        };
+        all.push(RecallTerms {
+            hazard: view.hazard,
+            reason: view.reason,
+            instruction: view.instruction,
+            remedies: remedies.unwrap_or_default(),
+            contact: contact.unwrap_or_default(),
+        });
+    }
+    all.sort_by_key(|terms| terms.hazard == Hazard::Quality);
+    Ok(all)
+}
+
+/// What a consumer with goods of these lots is told; `None` if they are not recalled.
+pub fn recall_notice(workspace: &Workspace, lots: &[Subject], language: &str) -> Result<Option<ConsumerNotice>> {
+    let (all, wording) = (terms_of(workspace, lots)?, Wording(language));
+    let sections = all.iter().flat_map(|terms| wording.sections(terms, &terms.contact));
+    let sections = sections.map(|(heading, text)| format!("{heading}: {text}"));
+    Ok(all.first().map(|gravest| ConsumerNotice {
+        title: wording.title(gravest),
+        paragraphs: wording.warning(gravest).into_iter().chain(sections).collect(),
+    }))
+}
+
+/// An order whose consumer has recalled goods, or is about to get them.
+struct Recipient<'a> {
+    shop: &'a RecallHolding,
+    order: ConsumerOrder,
+    lines: Vec<&'a ImpactLine>,
+}
+
+fn recipients<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<Vec<Recipient<'a>>> {
+    let (pending, mut found) = (PendingView::new(workspace), Vec::new());
+    for shop in page.holdings.customers.iter().filter(|holder| holder.is_shop.is_some()) {
+        let mut orders = BTreeMap::<&String, Vec<&ImpactLine>>::new();
+        for line in shop.lines.iter().filter(|line| line.quantity.value > 0) {
+            for number in line.shipment.iter().flat_map(|shipment| &shipment.orders) {
+                orders.entry(number).or_default().push(line);
+            }
+        }
+        for (number, lines) in orders {
+            let subject = Subject::owned("order", &workspace.party(), number).map_err(UserError::bad_reply)?;
+            found.extend(consumers::read(&pending, &subject)?.map(|order| Recipient { shop, order, lines }));
+        }
+    }
+    Ok(found)
+}
+
+fn languages(recipients: &[Recipient<'_>]) -> Vec<String> {
+    let countries: BTreeSet<&str> = recipients.iter().map(|one| one.order.sale.country.as_str()).collect();
+    let mut all: BTreeSet<&str> = countries.iter().map(|country| language_of(country)).collect();
+    for (country, further) in [("BE", "fr"), ("CH", "fr"), ("CH", "it"), ("LU", "de")] {
+        all.extend(countries.contains(country).then_some(further));
+    }
+    all.into_iter().map(str::to_owned).collect()
+}
+
+pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
+    let page = recall::cases::page::read(workspace, id)?;
+    let recipients = recipients(workspace, &page)?;
+    let languages = languages(&recipients);
+    let untranslated = languages
+        .iter()
+        .filter(|language| !Wording(language).is_translated(&page.summary.terms));
+    let mut summary = ParcelRecall {
+        untranslated: untranslated.cloned().collect(),
+        languages,
+        ..ParcelRecall::default()
+    };
+    for consumer in recipients.iter().map(|one| one.order.consumer.as_ref()) {
+        summary.orders += 1;
+        summary.erased += u32::from(consumer.is_none());
+        summary.without_email +=
+            u32::from(consumer.is_some_and(|who| !who.email.contains('@') || who.email.contains('*')));
+    }
+    Ok(summary)
+}
+
+/// An erased consumer keeps a row: the shop may still reach them by the order's number.
+pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result<GeneratedFile> {
+    let (language, page) = (parse_language(language)?, recall::cases::page::read(workspace, id)?);
+    if page.summary.status == RecallStatus::Withdrawn {
+        return Err(ErrorCode::RecallWithdrawn.with("value", page.summary.number));
+    }
+    let mut recipients = recipients(workspace, &page)?;
+    if recipients.is_empty() {
+        return Err(ErrorCode::RecallNoCustomer.into());
+    }
+    recipients.sort_by_key(|one| language_of(&one.order.sale.country));
+    let mut files = recall::cases::files::consumer_notices(workspace, &page, &languages(&recipients))?;
+    let row = |Recipient { shop, order, lines }| {
+        let (who, sale) = (order.consumer.unwrap_or_default(), order.sale);
+        let wording = Wording(language_of(&sale.country));
+        let goods = lines.iter().map(|line| {
+            let (quantity, name) = (
+                line.quantity.to_string(),
+                in_language(&line.goods.name, wording.language()),
+            );
+            format!(
+                "{} × {name} ({})",
+                quantity.split(' ').next().unwrap_or_default(),
+                line.goods.number
+            )
+        });
+        let street = [who.company]
+            .into_iter()
+            .chain(who.street)
+            .filter(|line| !line.is_empty());
+        let cells = [
+            who.email,
+            who.name,
+            wording.0.to_owned(),
+            street.collect::<Vec<_>>().join(", "),
+            who.postcode,
+            who.town,
+            sale.country,
+            who.phone,
+            in_language(&shop.name, language).to_owned(),
+            sale.number,
+            sale.ordered_on,
+            goods.collect::<Vec<_>>().join("; "),
+        ];
+        Vec::from(cells.map(Cell::Text))
+    };
+    let sheet = Sheet {
+        title: translate(language, "recall.title", &[]),
+        headers: COLUMNS
+            .map(|name| translate(language, &format!("after-sale.list.{name}"), &[]))
+            .into(),
+        rows: recipients.into_iter().map(row).collect(),
+    };
+    files.push((
+        "consumers.xlsx".to_owned(),
+        list_file::xlsx(&sheet).map_err(UserError::bad_reply)?,
+    ));
+    files.push(("consumers.csv".to_owned(), list_file::csv(&sheet, language)));
+    let name = file_name("recall-consumers", &page.summary.number, "zip");
+    Ok(GeneratedFile::inline(
+        name,
+        &zip_files(files).map_err(UserError::bad_reply)?,
+    ))
+}

@@ -1,0 +1,114 @@
+//! Erases all consumers after the period that the firm has set.
+
+use super::erasure;
+use super::persons::{ALL, PARCEL_PERSONAL};
+use super::types::ParcelRetention;
+use base::background::BackgroundTask;
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result};
+use base::logging::warn_on_error;
+use ledger::{Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::ops::RangeInclusive;
+use std::sync::Weak;
+use std::sync::mpsc::RecvTimeoutError;
+use std::time::Duration;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use workspace::open_ledger::Workspace;
+use workspace::query::days::{day_of, start_of, today};
+use workspace::reads::if_here;
+use workspace::records::details::{self, Details};
+use workspace::signing::review::sign_changes;
+
+/// A shorter period would erase parcels that are under way.
+const DAYS: RangeInclusive<u32> = 30..=7_300;
+const DAY_MILLIS: i64 = 24 * 60 * 60 * 1000;
+const PAGE_SIZE: u32 = 1_000;
+/// A terminal command ends before the first look.
+const CHECK_INTERVAL: Duration = Duration::from_secs(300);
+
+/// Details about our firm: the period in days, or 0.
+#[derive(Serialize, Deserialize)]
+struct Period(u32);
+
+impl Details for Period {
+    const NAME: &'static str = "consumer_retention";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+fn saved(workspace: &Workspace) -> Result<u32> {
+    Ok(details::read(workspace, &Subject::party(&workspace.party()))?.map_or(0, |period: Period| period.0))
+}
+
+fn older_orders(workspace: &Workspace, days: u32, now: Time) -> Result<Vec<Subject>> {
+    let mut orders = Vec::new();
+    if days == 0 {
+        return Ok(orders);
+    }
+    if !DAYS.contains(&days) {
+        let error = ErrorCode::AfterSalePeriod.at("days").with("value", days);
+        return Err(error.with("least", DAYS.start()).with("most", DAYS.end()));
+    }
+    // By whole days, since each erasure rewrites the databases.
+    let before = start_of(day_of(now))?.time.millis() - i64::from(days) * DAY_MILLIS;
+    loop {
+        let known = orders.len();
+        let page = PARCEL_PERSONAL.page(workspace, ALL, saturating_u32(known as u64), PAGE_SIZE)?;
+        orders.extend(
+            page.rows
+                .into_iter()
+                .take_while(|row| row.rank < before)
+                .map(|row| row.subject),
+        );
+        if orders.len() < known + PAGE_SIZE as usize {
+            return Ok(orders);
+        }
+    }
+}
+
+pub(super) fn preview(workspace: &Workspace, days: Option<u32>) -> Result<ParcelRetention> {
+    let days = days.map_or_else(|| saved(workspace), Ok)?;
+    let orders = saturating_u32(older_orders(workspace, days, workspace.clock.now())?.len() as u64);
+    Ok(ParcelRetention { days, orders })
+}
+
+pub(super) fn set(workspace: &Workspace, days: u32) -> Result<ParcelRetention> {
+    let older = older_orders(workspace, days, workspace.clock.now())?;
+    if days != saved(workspace)? {
+        let change = details::change(workspace, &Subject::party(&workspace.party()), &Period(days))?;
+        sign_changes(workspace, vec![change])?;
+    }
+    Ok(ParcelRetention {
+        days,
+        orders: erasure::erase(workspace, older)?,
+    })
+}
+
+/// Erases what the saved period no longer covers.
+pub fn erase_expired(workspace: &Workspace) -> Result<()> {
+    let Some((days, head)) = if_here(saved(workspace))?.zip(workspace.node.head()) else {
+        return Ok(());
+    };
+    // A clock that has jumped ahead must erase nobody. Blocks take no such time unasked.
+    let now = workspace.clock.now().min(head.time.plus_millis(7 * DAY_MILLIS));
+    let older = older_orders(workspace, days, now)?;
+    if !older.is_empty() {
+        erasure::erase(workspace, older)?;
+    }
+    Ok(())
+}
+
+/// Starts the thread that does so once a day, while the keys are unlocked.
+pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
+    BackgroundTask::spawn("retention", move |shutdown| {
+        let mut last = None;
+        while shutdown.recv_timeout(CHECK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            let Some(workspace) = workspace.upgrade() else { return };
+            let day = today(&workspace);
+            if !workspace.is_locked() && last.replace(day) != Some(day) {
+                warn_on_error("erase consumers after their period", erase_expired(&workspace));
+            }
+        }
+    })
+}

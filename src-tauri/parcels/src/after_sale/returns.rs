@@ -1,0 +1,280 @@
+//! Proposes, books and corrects the returns and refunds of a consumer's order.
+
+use super::types::{
+    ParcelReturn, ParcelReturnEntry, ParcelReturnLine, ParcelReturnReason as Reason, ParcelReturnable, ParcelReturns,
+};
+use super::{find_order, restock};
+use crate::{batch, page, tracking};
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Hash, Subject};
+use serde::Deserialize;
+use serde_json::json;
+use std::collections::BTreeSet;
+use systems::Payload;
+use systems::shared::annotation::{Annotation, notes_subject};
+use systems::shared::money::minor_digits;
+use systems::shared::void::Void;
+use trade::consumers::RETURN_FIELD;
+use trade::consumers::types::{ConsumerOrder, ParcelStatus, ShopLine, ShopSale};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::details::{self, Details};
+use workspace::records::private::read_private_field;
+use workspace::signing::correction::{Correction, Step};
+use workspace::signing::review;
+use workspace::signing::types::SignResult;
+
+/// Unlike other details, all that are not void count.
+impl Details for ParcelReturn {
+    const NAME: &'static str = RETURN_FIELD;
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+/// The returns of an order with their records, oldest first.
+fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, ParcelReturn)>> {
+    let (workspace, mut found) = (pending.workspace, Vec::<(Hash, ParcelReturn)>::new());
+    for decoded in pending.history(&notes_subject(&workspace.party(), order, false))? {
+        let record = decoded.stored.record;
+        if record.commits().iter().any(|field| field.name == RETURN_FIELD) {
+            let one = read_private_field(workspace, &record.id(), RETURN_FIELD)?;
+            found.push((record.id(), one.ok_or(ErrorCode::DetailsNotHere)?));
+        }
+    }
+    found.sort_by_key(|(_, one)| one.at);
+    Ok(found)
+}
+
+fn returnable(
+    pending: &PendingView<'_>,
+    order: &ConsumerOrder,
+    booked: &[(Hash, ParcelReturn)],
+) -> Result<Vec<ParcelReturnable>> {
+    let contents = match order.shipment {
+        Some(_) => batch::contents(pending, order)?,
+        None if order.sale.is_shipped_elsewhere => Vec::new(),
+        None => return Ok(Vec::new()),
+    };
+    let lines = (0..).zip(&order.sale.lines).filter_map(|(line, sold)| {
+        let product = sold.product.as_ref()?;
+        let back = booked
+            .iter()
+            .flat_map(|(_, one)| &one.lines)
+            .filter(|back| back.line == line);
+        let lots = contents.iter().filter(|content| content.product == *product);
+        Some(ParcelReturnable {
+            line,
+            sku: sold.sku.clone(),
+            title: sold.title.clone(),
+            left: back.fold(sold.quantity, |left, back| left.saturating_sub(back.quantity)),
+            lots: Vec::from_iter(lots.map(|content| number_of(&content.lot)).collect::<BTreeSet<_>>()),
+        })
+    });
+    Ok(lines.collect())
+}
+
+/// What the consumer has announced, or else everything.
+fn proposal(
+    pending: &PendingView<'_>,
+    order: &ConsumerOrder,
+    open: &[ParcelReturnable],
+) -> Result<(Reason, Vec<ParcelReturnLine>)> {
+    let events = tracking::events(pending, order)?;
+    let has = |status| events.iter().any(|event| event.status == status);
+    let is_undelivered = !has(ParcelStatus::Delivered) && (has(ParcelStatus::Returning) || has(ParcelStatus::Returned));
+    let request = page::return_request(pending, &order.order)?.filter(|_| !is_undelivered);
+    let reason = match &request {
+        Some(request) => Reason::deserialize(json!(request.reason)).map_err(UserError::bad_reply)?,
+        None if is_undelivered => Reason::Undelivered,
+        None => Reason::Withdrawal,
+    };
+    let is_lost = events.last().is_some_and(|event| event.status == ParcelStatus::Lost);
+    let lines = open.iter().filter(|_| !is_lost).filter_map(|open| {
+        let quantity = match &request {
+            Some(request) => request.lines.iter().find(|(line, _)| *line == open.line)?.1,
+            None => open.left,
+        };
+        Some(ParcelReturnLine {
+            line: open.line,
+            quantity: quantity.min(open.left),
+            restock: None,
+            lot: None,
+        })
+    });
+    Ok((reason, lines.collect()))
+}
+
+/// What was paid for so many of a line, with VAT. Differences of it add up to the line without a rounding error.
+fn paid_for(line: &ShopLine, quantity: u32) -> i64 {
+    let share = (i128::from(line.net) + i128::from(line.vat)) * i128::from(quantity) / i128::from(line.quantity.max(1));
+    i64::try_from(share).unwrap_or(i64::MAX)
+}
+
+/// Checks the lines, and returns what was paid for them.
+fn value_of(sale: &ShopSale, open: &[ParcelReturnable], lines: &[ParcelReturnLine]) -> Result<i64> {
+    let (mut seen, mut sum) = (BTreeSet::new(), 0_i64);
+    for back in lines {
+        if open.is_empty() {
+            return Err(ErrorCode::AfterSaleNotShipped.at("lines").with("value", &sale.number));
+        }
+        let known = open
+            .iter()
+            .find(|open| open.line == back.line)
+            .filter(|_| seen.insert(back.line));
+        let (left, sold) = (known.map_or(0, |open| open.left), sale.lines.get(back.line as usize));
+        let Some((known, sold)) = known.zip(sold).filter(|_| back.quantity <= left) else {
+            let name = sold.map_or_else(|| back.line.to_string(), |sold| sold.title.clone());
+            let error = ErrorCode::AfterSaleQuantity.at("lines").with("name", name);
+            return Err(error.with("value", back.quantity).with("most", left));
+        };
+        if let Some(lot) = back.lot.as_ref().filter(|lot| !known.lots.contains(lot)) {
+            return Err(ErrorCode::UnknownChoice
+                .at("lot")
+                .with("value", lot)
+                .with("expected", known.lots.join(", ")));
+        }
+        sum = sum.saturating_add(paid_for(sold, left) - paid_for(sold, left - back.quantity));
+    }
+    Ok(sum)
+}
+
+/// An amount with a decimal point and its currency.
+pub fn money_text(amount: i64, currency: &str) -> String {
+    let digits = usize::from(minor_digits(currency));
+    let mut text = format!("{:01$}", amount.unsigned_abs(), digits + 1);
+    if digits > 0 {
+        text.insert(text.len() - digits, '.');
+    }
+    format!("{}{text} {currency}", if amount < 0 { "-" } else { "" })
+}
+
+fn check_refund(refund: i64, most: i64, currency: &str) -> Result<i64> {
+    if (0..=most).contains(&refund) {
+        return Ok(refund);
+    }
+    let error = ErrorCode::AfterSaleRefund
+        .at("refund")
+        .with("value", money_text(refund, currency));
+    Err(error.with("most", money_text(most, currency)))
+}
+
+fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
+    let (sale, booked) = (&order.sale, booked(pending, &order.order)?);
+    let open = returnable(pending, order, &booked)?;
+    let (reason, lines) = proposal(pending, order, &open)?;
+    let (reason, mut lines) = (entry.reason.unwrap_or(reason), entry.lines.clone().unwrap_or(lines));
+    lines.retain(|back| back.quantity > 0);
+    for back in &mut lines {
+        back.restock
+            .get_or_insert(!matches!(reason, Reason::Defect | Reason::Recall));
+    }
+    let goods = value_of(sale, &open, &lines)?;
+    let is_back = |open: &ParcelReturnable| {
+        open.left == 0
+            || lines
+                .iter()
+                .any(|back| (back.line, back.quantity) == (open.line, open.left))
+    };
+    let is_whole = !lines.is_empty() && open.iter().all(is_back);
+    // Directive 2011/83/EU, Article 13: all payments, delivery included. Who keeps a part would have paid that anyway.
+    let of_lines = sale.lines.iter().map(|line| paid_for(line, line.quantity));
+    let delivery = of_lines.fold(sale.amounts.total, i64::saturating_sub) * i64::from(is_whole);
+    let paid = sale.amounts.total * i64::from(sale.is_paid || sale.refunded_in_shop > 0);
+    let most = (paid - sale.refunded_here).max(0);
+    let refund = entry
+        .refund
+        .unwrap_or_else(|| goods.saturating_add(delivery).clamp(0, most));
+    let after = booked.iter().map(|(_, one)| one.at.plus_millis(1));
+    Ok(ParcelReturns {
+        currency: sale.currency.clone(),
+        paid,
+        refunded: sale.refunded(),
+        only_in_shop: (sale.refunded_in_shop - sale.refunded_here).max(0),
+        next: ParcelReturn {
+            at: after.fold(pending.workspace.clock.now(), Ord::max),
+            reason,
+            lines,
+            refund: check_refund(refund, most, &sale.currency)?,
+            is_whole,
+            records: Vec::new(),
+        },
+        lines: open,
+        booked,
+        delivery: delivery.clamp(0, most),
+    })
+}
+
+pub(super) fn preview(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
+    let pending = PendingView::new(workspace);
+    plan(&pending, &find_order(&pending, order)?, entry)
+}
+
+fn sign(workspace: &Workspace, steps: Correction, order: Subject) -> Result<SignResult> {
+    let signed = review::sign(workspace, &steps.review(workspace)?.review, None)?;
+    // A whole refund calls off an order without a parcel.
+    trade::consumers::align(workspace, &[order])?;
+    Ok(signed)
+}
+
+pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry, seen: u32) -> Result<SignResult> {
+    let pending = PendingView::new(workspace);
+    let order = find_order(&pending, order)?;
+    if booked(&pending, &order.order)?.len() != seen as usize {
+        return Err(ErrorCode::AfterSaleChanged.into());
+    }
+    let mut next = plan(&pending, &order, entry)?.next;
+    if next.lines.is_empty() && next.refund == 0 {
+        return Err(ErrorCode::AfterSaleNothing.with("value", &order.sale.number));
+    }
+    let (dismissal, mut steps) = (page::dismissal(&pending, &order.order)?, Correction::begin(None)?);
+    next.records = restock::bring_back(workspace, &mut steps, &order, &next)?;
+    let note = details::change(workspace, &order.order, &next)?;
+    steps.add(workspace, dismissal.into_iter().chain([note]).collect())?;
+    sign(workspace, steps, order.order)
+}
+
+pub(super) fn correct(workspace: &Workspace, order: &str, record: &str, refund: Option<i64>) -> Result<SignResult> {
+    let pending = PendingView::new(workspace);
+    let ConsumerOrder { order, sale, .. } = find_order(&pending, order)?;
+    let found = booked(&pending, &order)?
+        .into_iter()
+        .find(|(id, _)| id.to_string() == record);
+    let ((id, mut wrong), mut steps) = (found.ok_or(ErrorCode::AfterSaleChanged)?, Correction::begin(None)?);
+    if let Some(refund) = refund {
+        wrong.refund = check_refund(
+            refund,
+            sale.amounts.total - sale.refunded_here + wrong.refund,
+            &sale.currency,
+        )?;
+        // A plain void, which leaves the goods where they are.
+        steps.add_void(workspace, Void::of(&Step::read(workspace, &id)?.record)?)?;
+        steps.add(workspace, vec![details::change(workspace, &order, &wrong)?])?;
+    } else {
+        steps.target = Some(id);
+        steps.take_back(workspace, &id)?;
+    }
+    sign(workspace, steps, order)
+}
+
+/// Takes back the records that were signed with a return.
+pub(super) fn take_back_goods(workspace: &Workspace, steps: &mut Correction, original: &Step) -> Result<()> {
+    let Some((note, value)) = original.payload.annotation().zip(original.private.get(RETURN_FIELD)) else {
+        return Ok(());
+    };
+    let wrong = ParcelReturn::deserialize(value).map_err(UserError::bad_reply)?;
+    let all = booked(&PendingView::new(workspace), &note.about)?;
+    if !wrong.lines.is_empty() && all.iter().any(|(_, one)| one.at > wrong.at && !one.lines.is_empty()) {
+        return Err(ErrorCode::AfterSaleStands.into());
+    }
+    let taken = wrong
+        .records
+        .iter()
+        .rev()
+        .try_for_each(|id| steps.take_back(workspace, id));
+    taken.map_err(|error| match error.values.get("blocker_number") {
+        Some(number) if error.code.as_str() == "logistics.void-used" => {
+            ErrorCode::AfterSaleResold.with("value", number)
+        }
+        _ => error,
+    })
+}
