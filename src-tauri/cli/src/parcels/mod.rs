@@ -1,5 +1,6 @@
 //! `sealroad parcels`: consumers' orders, from the day's batch to the return.
 
+mod after_sale;
 mod orders;
 
 use crate::CliContext;
@@ -17,6 +18,12 @@ pub(super) enum ParcelsCommand {
     Edit(Box<orders::EditArgs>),
     /// Mark orders as paid, cancelled or shipped elsewhere, or take that back.
     Mark(orders::MarkArgs),
+    /// Book the return and refund of an order, or correct the last one.
+    Return(after_sale::ReturnArgs),
+    /// Erase one consumer's personal data from all their orders.
+    Erase(after_sale::EraseArgs),
+    /// Show or set the period after which all consumers' data is erased.
+    Retention(after_sale::RetentionArgs),
     /// List the shops, or change the settings of one.
     Shop(orders::ShopArgs),
 }
@@ -55,6 +62,9 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
         ParcelsCommand::List(args) => orders::list(context, args),
         ParcelsCommand::Edit(args) => orders::edit(context, args),
         ParcelsCommand::Mark(args) => orders::mark(context, args),
+        ParcelsCommand::Return(args) => after_sale::book_return(context, args),
+        ParcelsCommand::Erase(args) => after_sale::erase(context, args),
+        ParcelsCommand::Retention(args) => after_sale::retention(context, args),
         ParcelsCommand::Shop(args) => orders::shop(context, args),
     }
 }
