@@ -1,1 +1,178 @@
-//! Tests shipping a selection, its tracking numbers and the confirmation for the shop.
+//! Shipping a selection, tracking numbers and confirmations.
+
+use super::fixtures::{ShopFixture, consumer};
+use crate::testing::sign;
+use base::convert::{decode_base64, encode_base64};
+use ledger::Subject;
+use serde_json::{Value, json};
+use trade::consumers::types::ParcelStage;
+use workspace::query::days::day_of;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+
+fn ship(firm: &ShopFixture, orders: &[Subject], make_lots: bool) -> Value {
+    firm.call(json!({ "call": "parcels-ship", "orders": orders, "make_lots": make_lots }))
+}
+
+fn packed(firm: &ShopFixture, order: &Subject) -> Vec<String> {
+    let contents = parcels::batch::contents(&PendingView::new(&firm.workspace()), &firm.read(order)).unwrap();
+    contents
+        .iter()
+        .map(|content| format!("{} {}", content.quantity.value, number_of(&content.lot)))
+        .collect()
+}
+
+fn left_out(reply: &Value) -> Vec<&str> {
+    let problems = reply["problems"].as_array().unwrap().iter();
+    let mut numbers: Vec<&str> = problems.map(|problem| problem["number"].as_str().unwrap()).collect();
+    numbers.sort_unstable();
+    numbers
+}
+
+#[test]
+fn oldest_orders_get_oldest_lots_and_no_lot_is_made_unasked() {
+    let firm = ShopFixture::new();
+    firm.lot("OLD", "LAMP", 3, 30);
+    let mut unpaid = firm.sale("#12", &[("LAMP", 1)]);
+    unpaid.is_paid = false;
+    let orders = [
+        firm.order("#10", &[("LAMP", 1), ("LAMP", 1)]),
+        firm.order("#9", &[("LAMP", 2)]),
+        firm.order("#11", &[("CABLE", 100), ("LAMP", 104)]),
+        firm.enter(&unpaid, &consumer("Jan Novak")),
+    ];
+    let preview = firm.call(json!({ "call": "parcels-ship-preview", "orders": orders }));
+    assert_eq!(ship(&firm, &orders, false), preview);
+    assert_eq!(left_out(&preview), ["#11", "#12"]);
+    assert_eq!(packed(&firm, &orders[1]), ["2 OLD"]);
+    assert_eq!(packed(&firm, &orders[0]), ["1 OLD", "1 LAMP-1"]);
+
+    assert_eq!(ship(&firm, &orders, true)["shipped"], json!([orders[2]]));
+    let lots = packed(&firm, &orders[2]);
+    assert_eq!(lots[..2], ["100 CABLE-1", "99 LAMP-1"]);
+    assert!(lots[2].starts_with("5 "), "{lots:?}");
+}
+
+#[test]
+fn blocked_lots_are_neither_packed_nor_replaced_by_a_new_one() {
+    let firm = ShopFixture::new();
+    let [recalled, failed, expired] = ["RECALLED", "FAILED", "EXPIRED"].map(|number| firm.lot(number, "LAMP", 5, 30));
+    let days_ago = |days: i64| firm.workspace().clock.now().plus_millis(-days * 86_400_000);
+    let recall = json!({ "about": [recalled], "hazard": "serious", "reason": { "en": "Overheats" }, "instruction": { "en": "Unplug it" } });
+    sign(&firm.app, json!({ "kind": "supply-chain.recalled.1", "body": recall }));
+    let at = json!({ "time": days_ago(20), "zone": "+08:00" });
+    let certificate = json!({ "standard": "EN 60598", "number": "7", "issuer": "Lab", "valid_from": days_ago(25), "valid_until": days_ago(2) });
+    for body in [
+        json!({ "about": failed, "outcome": "failed", "at": at }),
+        json!({ "about": expired, "outcome": "passed", "at": at, "certificate": certificate }),
+    ] {
+        sign(&firm.app, json!({ "kind": "supply-chain.inspected.1", "body": body }));
+    }
+    let orders = [
+        firm.order("#1", &[("LAMP", 100)]),
+        firm.order("#2", &[("LAMP", 1), ("CABLE", 101)]),
+    ];
+    let reply = ship(&firm, &orders, true);
+    assert_eq!(left_out(&reply), ["#2"]);
+    assert_eq!(packed(&firm, &orders[0]), ["100 LAMP-1"]);
+    assert!(
+        reply["shortages"][1]["text"]
+            .as_str()
+            .unwrap()
+            .contains("EXPIRED, FAILED, RECALLED")
+    );
+    let cables = goods::supply_chain::stock::on_hand(&firm.workspace(), [&firm.subject("product", "CABLE")]);
+    assert_eq!(cables.unwrap().len(), 1);
+}
+
+#[test]
+fn two_clerks_ship_once_and_unshipping_frees_the_goods() {
+    let firm = ShopFixture::new();
+    let orders = ["#1", "#1-2"].map(|number| firm.order(number, &[("LAMP", 50)]));
+    let count = || ship(&firm, &orders, true)["shipped"].as_array().unwrap().len();
+    std::thread::scope(|scope| {
+        let colleague = scope.spawn(count);
+        assert_eq!(count() + colleague.join().unwrap(), 2);
+    });
+    let reply = firm.call(json!({ "call": "parcels-unship", "orders": orders }));
+    assert_eq!(reply["unshipped"], json!(orders), "{reply}");
+    assert_eq!(firm.read(&orders[0]).stage, ParcelStage::ToShip);
+    assert_eq!(count(), 2);
+    for order in &orders {
+        assert_eq!(packed(&firm, order), ["50 LAMP-1"]);
+    }
+}
+
+#[test]
+fn doubtful_numbers_are_refused_and_wrong_ones_are_replaced_on_request() {
+    let firm = ShopFixture::new();
+    let orders = ["#1", "#2", "#3", "#4", "#5", "#6"].map(|number| firm.order(number, &[("LAMP", 1)]));
+    let read = |sheet: &str, replace: bool| {
+        firm.call(json!({ "call": "parcels-numbers", "content": encode_base64(sheet.as_bytes()), "replace": replace }))
+    };
+    let numbers = || [0, 1].map(|at| firm.read(&orders[at]).numbers.tracking.unwrap_or_default());
+    let sheet = "云途订单;;\n客户单号;运单号;跟踪号\n1;yt 2600 01;'00340434161094042557\nLUMA-2;;RR473124829CN\n#3;3,40434E+17;\n\
+        #4;RR473124820CN;\n#5;YT260005;\n#6;YT260005;\n#7;YT260007;\n";
+    assert_eq!(left_out(&read(sheet, false)), ["#3", "#4", "#5", "#6", "#7"]);
+    assert_eq!(numbers(), ["YT260001", "RR473124829CN"]);
+    assert_eq!(
+        firm.read(&orders[0]).numbers.last_mile_tracking.unwrap(),
+        "00340434161094042557"
+    );
+    assert_eq!(read(sheet, false)["unchanged"], 2);
+
+    let swapped = "#1,RR473124829CN\n#2,YT260001\n";
+    assert_eq!(read(swapped, false)["conflicts"], 2);
+    assert_eq!(numbers(), ["YT260001", "RR473124829CN"]);
+    read(swapped, true);
+    assert_eq!(numbers(), ["RR473124829CN", "YT260001"]);
+
+    let slip = format!("https://luma.example/parcel/{}/", firm.read(&orders[0]).sale.page_token);
+    let entries = json!([{ "order": slip, "tracking": "YT260001" }, { "order": "#3", "tracking": "LUMA-4" }]);
+    let reply = firm.call(json!({ "call": "parcels-numbers", "entries": entries, "replace": true }));
+    assert_eq!(left_out(&reply), ["#3"]);
+    assert_eq!(numbers(), ["YT260001", ""]);
+}
+
+#[test]
+fn each_shop_gets_its_own_confirmation() {
+    let mut firm = ShopFixture::new();
+    let mut orders = vec![firm.order("#1", &[("LAMP", 1)]), firm.order("#2", &[("LAMP", 1)])];
+    (firm.shop.code, firm.shop.name, firm.shop.platform) = ("AMZ".into(), "Amazon".into(), "amazon".into());
+    let (partner, changes) = trade::consumers::new_shop(&firm.workspace(), &firm.shop).unwrap();
+    firm.sign(changes);
+    firm.partner = partner;
+    let mut sale = firm.sale("1", &[("LAMP", 2), ("CABLE", 1)]);
+    (sale.lines[0].line_id, sale.lines[1].line_id) = (Some("071".into()), Some("072".into()));
+    orders.push(firm.enter(&sale, &consumer("Jan Novak")));
+
+    let entries = json!([{ "order": "1", "tracking": "YT260009" }, { "order": "LUMA-1", "tracking": "YT260001", "carrier": "=A,B" }]);
+    assert_eq!(
+        left_out(&firm.call(json!({ "call": "parcels-numbers", "entries": entries }))),
+        ["1"]
+    );
+    ship(&firm, &orders, false);
+    firm.call(json!({ "call": "parcels-numbers", "entries": [entries[0]], "shop": firm.partner }));
+
+    let reply = firm.call(json!({ "call": "parcels-confirmation", "orders": orders, "carrier": "dhl" }));
+    assert_eq!(left_out(&reply), ["#2"]);
+    let rows = |shop: &str, order: &Subject| {
+        let file = reply["files"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|file| file["shop"] == shop)
+            .unwrap();
+        let text = String::from_utf8(decode_base64(file["file"]["content"].as_str().unwrap(), "").unwrap()).unwrap();
+        let day = day_of(firm.read(order).shipped_at.unwrap()).to_string();
+        Vec::from_iter(text.lines().skip(1).map(|line| line.replace(&day, "DAY")))
+    };
+    assert_eq!(rows("Luma Home", &orders[0]), ["#1,YT260001,\"'=A,B\",DAY"]);
+    assert_eq!(
+        rows("Amazon", &orders[2]),
+        [
+            "1\t071\t2\tDAY\tDHL\t\tYT260009\tStandard",
+            "1\t072\t1\tDAY\tDHL\t\tYT260009\tStandard"
+        ]
+    );
+}
