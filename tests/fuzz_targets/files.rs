@@ -105,6 +105,13 @@ pub fn fuzz_payment_terms(bytes: &[u8]) {
     }
 }
 
+/// Reads a sheet of tracking numbers; an empty cell never removes an order's number.
+pub fn fuzz_tracking_numbers(bytes: &[u8]) {
+    for (entry, defect) in fuzzing::parse_tracking_numbers(bytes).unwrap_or_default() {
+        assert!(defect.is_some() || !entry.tracking.trim().is_empty());
+    }
+}
+
 /// Reads pasted order lines.
 pub fn fuzz_order_lines(bytes: &[u8]) {
     if let Ok(read) = fuzzing::parse_order_lines(&String::from_utf8_lossy(bytes)) {

@@ -14,6 +14,7 @@ use import::epcis_api;
 use import::files::ParsedImport;
 use ledger::{Hash, Party};
 use membership::sealed::statements::{Receipt, Request, Signed};
+pub use parcels::batch::number_sheet::read as parse_tracking_numbers;
 use print::picture::Picture;
 use serde::Deserialize as _;
 use shipping::temperature::logger;

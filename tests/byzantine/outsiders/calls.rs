@@ -28,6 +28,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     status-resolve \
     count-scan count-change count-sign count-correct \
     temperature-save \
+    parcels-ship parcels-unship parcels-numbers \
     declarations-open declarations-remove declaration-decide mrn-save risk-model risk-train risk-model-remove \
     bank-account-review save-draft drafts discard-draft sign verify set-usual-packing \
     pin-network unpin-network pinned import-preview import-template \
@@ -145,6 +146,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "recall-case", "id": subject }),
         json!({ "call": "recall-paper", "id": subject, "paper": "report" }),
         json!({ "call": "recall-impact", "scope": { "subjects": [subject] } }),
+        json!({ "call": "parcels-ship-preview", "orders": [subject] }),
+        json!({ "call": "parcels-confirmation", "orders": [subject] }),
         json!({ "call": "epc", "id": subject }),
         json!({ "call": "temperature", "subject": subject }),
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),

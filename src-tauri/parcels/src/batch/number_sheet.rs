@@ -67,7 +67,7 @@ impl Columns {
 
 /// A code without what keeps a spreadsheet from reading it as a number: `'0034`, `="0034"`.
 fn code(cell: &Cell) -> String {
-    cell.text.trim_matches(['\'', '`', '=', '"']).to_owned()
+    cell.text.trim_matches(['\'', '`', '=', '"']).trim().to_owned()
 }
 
 /// The entries of a file, each with the message key of its defect, if any.
