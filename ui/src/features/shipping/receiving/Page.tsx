@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import type { Row, SearchResults, SightingAct } from "../../../api/generated";
 import { call } from "../../../api/host";
 import { Link, Soft } from "../../../components/Blocks";
+import { playScanSound } from "../../../components/scanSound";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { ScannedContents } from "../../../shared/Epcis";
 import { joinParts, useLocale } from "../../../shared/format";
@@ -13,7 +14,6 @@ import { subjectUrl } from "../../../shared/route";
 import { ScanWarnings } from "../../../shared/ScanWarnings";
 import { OUTCOME_ICONS, ScanCounter, ScanField, type ScanOutcome, ScanPanel } from "./ScanField";
 import { isRecorded, type SightingChoice, SightingOptions, useSightingChoice } from "./SightingOptions";
-import { playScanSound } from "./sound";
 
 interface Scan {
   text: string;

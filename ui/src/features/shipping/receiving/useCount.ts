@@ -4,9 +4,9 @@ import { useQueryClient } from "@tanstack/react-query";
 import { useRef, useState } from "react";
 import type { CountChange, CountOf, CountSheet, ScanAnswer } from "../../../api/generated";
 import { call } from "../../../api/host";
+import { playScanSound } from "../../../components/scanSound";
 import { navigate } from "../../../shared/route";
 import type { ScanOutcome } from "./ScanField";
-import { playScanSound } from "./sound";
 
 const OUTCOMES = { counted: "ok", moved: "ok", repeated: "double", foreign: "unknown" } as const;
 
