@@ -57,6 +57,7 @@ export default defineConfig({
       allow: [
         ".",
         "../assets/reference",
+        "../assets/consumers",
         "../locales",
         "../docs",
         ...["../CHANGELOG.md", "../SECURITY.md"].flatMap((file) => [file, `${file}?raw`]),

@@ -1,7 +1,7 @@
 // Vite configuration of the standalone verifier and the passport page, each a single HTML file, and of the Node script.
 
 import { createHash } from "node:crypto";
-import { defineConfig, type Plugin } from "vite";
+import { defineConfig, type Plugin, type UserConfig } from "vite";
 
 /** The Content Security Policy hash source of an inline script or style. */
 function cspHashSource(text: string): string {
@@ -49,8 +49,19 @@ function inlineAssets(page: string, script: string, style: string, reach: string
     .replace("</body>", () => `<script type="module">${script}</script>\n</body>`);
 }
 
+/** `--mode parcel`: the script that all parcels' pages share. Unlike a module, it also loads from a folder. */
+const PARCEL: UserConfig = {
+  build: {
+    emptyOutDir: false,
+    copyPublicDir: false,
+    target: "es2022",
+    lib: { entry: "src/verify/parcel/main.ts", formats: ["iife"], name: "parcel", fileName: () => "parcel.js" },
+  },
+};
+
 /** `--mode passport` builds the passport page, and `--mode cli` the verifier for Node, as `dist-verify/cli.js`. */
 export default defineConfig(({ mode }) => {
+  if (mode === "parcel") return PARCEL;
   const file = mode === "passport" ? "passport.html" : "verify.html";
   return mode === "cli"
     ? {

@@ -36,6 +36,7 @@ function findViolations(path: string, text: string): string[] {
     if (path.startsWith("verify/page/") && target === "shared/places") continue;
     if (layer === "verify" && /^\.\.\/\.\.\/locales\/\w+\/goods\/(verifier|passport-page)\.json$/.test(target))
       continue;
+    if (layer === "verify" && target === "../../assets/consumers/page.json") continue;
     // Tests render the whole app and share fixtures, but those of the verifier stand alone as it does.
     if (isTestCode(path) && layer !== "verify" && (layer === "test" || to === "app" || isTestCode(target))) continue;
     if (isTestCode(target) || !ALLOWED_IMPORTS[layer]?.includes(to)) found.push(`${path}: ${from}`);

@@ -1,0 +1,77 @@
+// Renders how to withdraw and, on a served page, the form for a return request and its receipt.
+
+import { element } from "../page/dom";
+import { icon, paragraph, row, rows } from "../passport/parts";
+import { joined } from "../passport/translator";
+import type { Parcel, ParcelData, Returns } from "./data";
+import { contactView } from "./goods-view";
+import type { Texts } from "./texts";
+
+/** Directive 2011/83/EU, Article 9. A shop can only give more. */
+const LEGAL_DAYS = 14;
+
+/** Rejects unless the shop has stored the request. A preview has none. */
+type Send = ((form: URLSearchParams) => Promise<void>) | undefined;
+
+function formView({ text }: Texts, parcel: Parcel, returns: Returns, reasons: string[], send: Send): HTMLElement {
+  const open = returns.is_open ? returns.requests.at(-1) : undefined;
+  const quantities = parcel.lines.map(({ index, title, quantity }) => {
+    const value = open ? (new Map(open.lines).get(index) ?? 0) : quantity;
+    const field = { name: `${index}`, type: "number", min: "0", max: `${quantity}`, value: `${value}` };
+    return element("label", {}, element("span", {}, title), element("input", field));
+  });
+  const options = reasons.map((value) => element("option", { value }, text(`reason.${value}`)));
+  const reason = element("select", { "aria-label": text("form.reason") }, ...options);
+  if (open && reasons.includes(open.reason)) reason.value = open.reason;
+  const [button, problem] = [element("button", { class: "action" }), element("p", { class: "bad", role: "alert" })];
+  const label = () => button.replaceChildren(text(reason.value === "withdrawal" ? "form.confirm" : "form.send"));
+  label();
+  reason.addEventListener("change", label);
+  button.disabled = !send;
+  const form = element("form", {}, ...quantities, reason, button, problem);
+  form.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    const chosen = [...form.querySelectorAll("input")].filter((input) => input.valueAsNumber > 0);
+    if (chosen.length === 0) return problem.replaceChildren(text("form.empty"));
+    const lines = chosen.map((input) => [input.name, `${input.valueAsNumber}`]);
+    button.disabled = true;
+    const fail = () => problem.replaceChildren(text("form.failed"));
+    await send?.(new URLSearchParams([["reason", reason.value], ...lines])).catch(fail);
+    button.disabled = false;
+  });
+  return element(
+    "details",
+    {},
+    element("summary", { class: "action" }, text(open ? "form.change" : "form.open")),
+    form,
+  );
+}
+
+function receiptView({ text, time }: Texts, parcel: Parcel, { requests, is_open }: Returns): HTMLElement | null {
+  const title = (index: number) => parcel.lines.find((line) => line.index === index)?.title ?? "";
+  const entries = requests.map(({ at, reason, lines }) => {
+    const goods = lines.map(([index, quantity]) => `${quantity} × ${title(index)}`);
+    return row(text("received", { time: time(at) }), joined(text(`reason.${reason}`), ...goods));
+  });
+  const state = paragraph(text(is_open ? "received.open" : "received.closed"));
+  return entries.length > 0 ? element("div", { id: "receipt", tabindex: "-1" }, state, rows(entries.reverse())) : null;
+}
+
+export function returnsView(texts: Texts, data: ParcelData, isRecalled: boolean, send: Send): HTMLElement {
+  const [{ text }, { parcel, returns }, shop] = [texts, data, data.parts?.[data.shop]];
+  const days = Math.max(shop?.withdrawal_days ?? 0, parcel.can_withdraw ? LEGAL_DAYS : 0);
+  const reasons = [isRecalled ? "recall" : [], days > 0 ? "withdrawal" : [], "defect", "wrong", "description"].flat();
+  return element(
+    "section",
+    { class: "card", id: "returns" },
+    element("h2", {}, icon("contacts"), text("returns")),
+    paragraph(days > 0 && text("withdraw.right", { days })),
+    returns ? receiptView(texts, parcel, returns) : null,
+    returns?.takes_more && !["cancelled", "returned"].includes(parcel.stage)
+      ? formView(texts, parcel, returns, reasons, send)
+      : paragraph(text("withdraw.write", { number: parcel.number })),
+    paragraph(parcel.can_withdraw && text("withdraw.refund"), "soft"),
+    contactView(text("shop"), shop?.name, null, shop?.contact),
+    contactView(text("return-address"), null, shop?.return_address),
+  );
+}

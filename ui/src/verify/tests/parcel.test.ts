@@ -1,0 +1,65 @@
+// Tests the page of a parcel: its languages, what it trusts, and its return form.
+
+// @vitest-environment jsdom
+import { expect, test, vi } from "vitest";
+import { type ParcelData, verifyLots } from "../parcel/data";
+import { chooseLanguage, MESSAGES } from "../parcel/texts";
+import { showParcel } from "../parcel/view";
+import { readSample } from "./samples";
+
+const time = "2027-03-01T12:00:00.000Z";
+const recalled = new TextDecoder().decode(readSample("piece-for-public.json"));
+
+function show(evidence: string, language: string, send = vi.fn()): HTMLElement {
+  const lines = [{ index: 1, title: "<b>Lamp</b>", quantity: 2 }];
+  const events = [{ at: time, status: "at-pickup-point", country: "DE" }];
+  const data: ParcelData = {
+    parcel: {
+      number: "#1",
+      language: "de",
+      can_withdraw: true,
+      stage: "shipped",
+      shipped_at: time,
+      carrier: null,
+      events,
+      lines,
+    },
+    time,
+    shop: "s",
+    lots: ["l"],
+    parts: { s: { withdrawal_days: 7 }, l: { passport: { evidence } } },
+    returns: { requests: [], is_open: false, takes_more: true },
+  };
+  const root = document.createElement("div");
+  showParcel(root, { data, lots: verifyLots(data), language, send });
+  return root;
+}
+
+test("all eight languages have the same messages and placeholders", () => {
+  const shapes = Object.values(MESSAGES).map((all) =>
+    Object.entries(all).map(([key, text]) => [key, text.match(/\{\w+\}/g)]),
+  );
+  expect(shapes).toEqual(Array(8).fill(shapes[0]));
+  expect(chooseLanguage(["sv-SE", "nl-BE", "de"])).toBe("nl");
+});
+
+test("a recall in the evidence comes first, and altered evidence proves nothing", () => {
+  expect(show(recalled, "fr").querySelector("h1")?.textContent).toBe("Un produit de ce colis est rappelé");
+  const { textContent } = show(recalled.replaceAll("recall", "rebate"), "en");
+  for (const text of ["Ready for pickup · Germany", "could not be checked", "<b>Lamp</b>", "withdraw within 14 days"])
+    expect(textContent).toContain(text);
+  expect(textContent).not.toContain("No recall");
+});
+
+test("a request has a receipt only once the shop has stored it", async () => {
+  const stored = { requests: [{ at: time, reason: "withdrawal", lines: [[1, 2]] }], is_open: true, takes_more: true };
+  const send = vi.fn().mockRejectedValueOnce(new Error("429")).mockResolvedValue(stored);
+  const root = show("", "en", send);
+  const submit = () => root.querySelector("form")?.dispatchEvent(new Event("submit"));
+  submit();
+  await expect.poll(() => root.textContent).toContain("has not confirmed");
+  expect(root.querySelector("#receipt")).toBeNull();
+  submit();
+  await expect.poll(() => root.querySelector("#receipt")?.textContent).toContain("2 × <b>Lamp</b>");
+  expect(String(send.mock.lastCall)).toBe("reason=withdrawal&1=2");
+});
