@@ -502,6 +502,7 @@ fn passport_seeds() -> Vec<Vec<u8>> {
     let seeds = [
         "/01/09521000000018/10/L7/21/SN5\nzone=Europe%2FBerlin",
         "/p/l/3f9a1c-2026_2F11/\ns=%E6%89%B97\ncode=7K2M-9QXD&zone=Asia%2FShanghai&new=1",
+        "/t/0123456789abcdef0123456789abcdef.html\n\nreason=withdrawal&0=2&1=0",
         r#"<script id="passport-data">{"evidence":"{}","serial":"SN5","proofs":[]}</script>"#,
     ];
     seeds.map(|seed| seed.as_bytes().to_vec()).into()

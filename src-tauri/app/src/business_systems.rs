@@ -35,5 +35,6 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &membership::consent::Consents,
     &membership::mailbox::messages::UnreadMessages,
     &alliance::Alliance,
+    &parcels::page::derive::ParcelPages,
     &crate::home::answers::Answers,
 ];

@@ -93,6 +93,7 @@ route!(
     finance::account::calls,
     recall::cases::calls,
     recall::impact::calls,
+    parcels::page::calls,
     parcels::after_sale::calls,
     parcels::batch::calls,
     parcels::declare::calls,

@@ -15,6 +15,7 @@ use import::files::ParsedImport;
 use ledger::{Hash, Party};
 use membership::sealed::statements::{Receipt, Request, Signed};
 pub use parcels::batch::number_sheet::read as parse_tracking_numbers;
+use parcels::page::served;
 use print::picture::Picture;
 use serde::Deserialize as _;
 use shipping::temperature::logger;
@@ -205,6 +206,7 @@ pub fn parse_passport_request(bytes: &[u8]) -> Option<String> {
     let text = String::from_utf8_lossy(bytes);
     let mut lines = text.splitn(3, '\n');
     let [path, query, body] = std::array::from_fn(|_| lines.next().unwrap_or_default());
+    let _parcel = (served::file_name(path), served::ReturnForm::parse(body));
     ParsedRequest::parse(path, query, body)?.label.serial
 }
 

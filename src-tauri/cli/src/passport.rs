@@ -41,7 +41,7 @@ pub(super) enum PassportCommand {
         #[arg(long)]
         json: bool,
     },
-    /// Serve the current passports of labelled and published goods, for an HTTPS proxy; prints one JSON line {url}.
+    /// Serve parcels' pages and the passports of labelled and published goods, for an HTTPS proxy; prints one JSON line {url}.
     Serve(passport_server::ServeArgs),
 }
 

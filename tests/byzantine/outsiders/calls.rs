@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample step-into unlock tariff places locate \
     letterhead-save \
     passport-save passport-journey passport-publish \
+    parcels-pages parcels-site parcels-site-save parcels-responsible parcel-request-set \
     feeds-check feed-folder feed-save feed-remove \
     sanctions-import sanctions-remove sanctions-clear sanctions-export \
     customs-receipts-import customs-rules customs-rules-change customs-rules-file \
@@ -153,6 +154,8 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),
         json!({ "call": "audiences", "subject": subject }),
         json!({ "call": "passport", "subject": subject }),
+        json!({ "call": "parcel-page", "order": subject }),
+        json!({ "call": "parcel-page-preview", "order": subject }),
         json!({ "call": "passport-file", "subject": subject }),
         json!({ "call": "export", "subject": subject, "record": null, "as": "evidence", "for": "public" }),
         json!({ "call": "search", "text": subject, "limit": 100 }),

@@ -3,9 +3,9 @@
 use super::app::App;
 use base::background::BackgroundTask;
 use base::error::Result;
-use goods::sightings;
 use goods::sightings::served::PassportReply;
 use node::FolderLink;
+use parcels::page::served;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, TryRecvError};
 use std::time::Duration;
 
@@ -29,7 +29,7 @@ fn answer_all(app: &App, mut link: FolderLink, shutdown: &Receiver<()>) -> std::
             continue;
         };
         let request = serde_json::from_str(&line)?;
-        let reply = app.workspace().and_then(|open| sightings::answer(&open, &request));
+        let reply = app.workspace().and_then(|open| served::answer(&open, &request));
         let reply = reply.unwrap_or_else(|error| {
             tracing::debug!(code = error.code, "no passport served");
             PassportReply::Unavailable

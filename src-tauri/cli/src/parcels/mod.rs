@@ -2,6 +2,7 @@
 
 mod after_sale;
 mod orders;
+mod page;
 
 use crate::CliContext;
 use crate::client::Client;
@@ -16,6 +17,8 @@ pub(super) enum ParcelsCommand {
     List(orders::ListArgs),
     /// Correct an order's address or lines.
     Edit(Box<orders::EditArgs>),
+    /// Write the consumers' pages that are new or have changed into a folder for any web host.
+    Pages(page::PagesArgs),
     /// Mark orders as paid, cancelled or shipped elsewhere, or take that back.
     Mark(orders::MarkArgs),
     /// Book the return and refund of an order, or correct the last one.
@@ -61,6 +64,7 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
     match command {
         ParcelsCommand::List(args) => orders::list(context, args),
         ParcelsCommand::Edit(args) => orders::edit(context, args),
+        ParcelsCommand::Pages(args) => page::pages(context, args),
         ParcelsCommand::Mark(args) => orders::mark(context, args),
         ParcelsCommand::Return(args) => after_sale::book_return(context, args),
         ParcelsCommand::Erase(args) => after_sale::erase(context, args),

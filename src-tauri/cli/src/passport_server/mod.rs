@@ -1,4 +1,4 @@
-//! `sealroad passport serve`: the public listener for passports. It has no route to the application's calls.
+//! `sealroad passport serve`: the public listener for passports and parcels' pages. It has no route to the calls.
 
 mod ledger_link;
 mod limits;

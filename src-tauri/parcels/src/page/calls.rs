@@ -1,0 +1,121 @@
+//! The calls of `page`.
+
+use super::gaps::{self, GapFinder};
+use super::types::{ParcelPageStatus, ParcelSite, ParcelSiteStatus};
+use super::{address, content, set_base_url, site};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::passport::types::PassportContact;
+use trade::consumers;
+use workspace::calls;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+
+fn page_status(workspace: &Workspace, order: &str) -> Result<ParcelPageStatus> {
+    let (pending, mut gaps) = (PendingView::new(workspace), GapFinder::default());
+    let order = consumers::require(&pending, &parse_subject(order)?)?;
+    let requests = super::requests::read(&pending, &order.order)?;
+    gaps.add(&order);
+    Ok(ParcelPageStatus {
+        url: address(workspace, &order.sale.page_token)?,
+        is_outdated: site::target(workspace)?.is_some() && site::is_outdated(&pending, &order)?,
+        gaps: gaps.finish(workspace)?,
+        titles: order
+            .sale
+            .lines
+            .iter()
+            .map(|line| content::title(line).to_owned())
+            .collect(),
+        requests: requests.all,
+        is_request_open: requests.is_open,
+    })
+}
+
+calls!(
+    /// The address of a consumer's page, what it lacks, and its return requests.
+    fn parcel_page(
+        workspace: &Workspace,
+        /// The order.
+        order: String,
+    ) -> Result<ParcelPageStatus> {
+        page_status(workspace, &order)
+    }
+
+    /// The data of a consumer's page as of now, as JSON text.
+    fn parcel_page_preview(
+        workspace: &Workspace,
+        /// The order.
+        order: String,
+    ) -> Result<String> {
+        let pending = PendingView::new(workspace);
+        let mut data = content::current(&pending, &consumers::require(&pending, &parse_subject(&order)?)?)?;
+        if site::target(workspace)?.is_some() {
+            data["returns"] = serde_json::Value::Null;
+        }
+        Ok(data.to_string())
+    }
+
+    /// Close the return request of an order without a return, or open it again.
+    fn parcel_request_set(
+        workspace: &Workspace,
+        /// The order.
+        order: String,
+        /// Whether it still needs an answer.
+        is_open: bool,
+    ) -> Result<ParcelPageStatus> {
+        super::requests::set_open(workspace, &parse_subject(&order)?, is_open)?;
+        page_status(workspace, &order)
+    }
+
+    /// Name the responsible person in the EU in the passports of our products.
+    fn parcels_responsible(
+        workspace: &Workspace,
+        /// The products.
+        products: Vec<String>,
+        /// All three members are required.
+        responsible: PassportContact,
+    ) -> Result<()> {
+        gaps::set_responsible(workspace, &products, &responsible)
+    }
+
+    /// Where the consumers' pages are.
+    fn parcels_site(workspace: &Workspace) -> Result<ParcelSiteStatus> {
+        site::status(workspace)
+    }
+
+    /// Set the address of the firm's website, for packing slips and labels.
+    fn parcels_site_save(
+        workspace: &Workspace,
+        /// The address.
+        base_url: String,
+        /// Whether `passport serve` answers there, so that Home no longer asks for static pages.
+        #[ts(optional)]
+        is_served: Option<bool>,
+    ) -> Result<ParcelSiteStatus> {
+        set_base_url(workspace, &base_url)?;
+        if is_served == Some(true) {
+            site::forget(workspace)?;
+        }
+        site::status(workspace)
+    }
+
+    /// Write the consumers' pages that are missing or out of date as a static site.
+    fn parcels_pages(
+        workspace: &Workspace,
+        /// The folder to write into, absolute. Without it the reply holds a ZIP archive.
+        #[ts(optional)]
+        out: Option<String>,
+        /// The address of the site, which becomes the firm's.
+        #[ts(optional)]
+        base_url: Option<String>,
+        /// Also write those that have not changed.
+        #[ts(optional)]
+        all: Option<bool>,
+    ) -> Result<ParcelSite> {
+        if workspace.is_locked() {
+            return Err(ErrorCode::Locked.into());
+        }
+        base_url.map(|typed| set_base_url(workspace, &typed)).transpose()?;
+        site::write(workspace, out.as_deref(), all == Some(true))
+    }
+);

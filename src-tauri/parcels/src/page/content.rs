@@ -1,0 +1,122 @@
+//! Chooses what a page holds. Members are copied one by one, so that nothing about a person can slip in.
+//!
+//! What many parcels share, a shop or a lot, is a *part*. A static site has one file for each, so that a recall reaches
+//! all parcels of a lot with one upload.
+
+use super::{SCRIPT, requests};
+use crate::{after_sale, batch, language_of, tracking};
+use base::assets;
+use base::error::{ErrorCode, Result};
+use base::logging::warn_on_error;
+use goods::passport::copy::PassportCopy;
+use ledger::Subject;
+use serde_json::{Map, Value, json};
+use std::collections::BTreeSet;
+use systems::marketplace::view::EU_COUNTRIES;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, Shop, ShopLine};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+
+const LANGUAGES: [&str; 8] = ["en", "zh", "de", "fr", "it", "es", "pl", "nl"];
+/// Countries outside the EU with its right of withdrawal.
+const SAME_WITHDRAWAL: [&str; 4] = ["GB", "IS", "LI", "NO"];
+const POLICY: &str = "default-src 'none'; script-src 'self' file:; style-src 'unsafe-inline'; img-src data:; \
+    connect-src 'self'; base-uri 'none'; form-action 'none'";
+
+/// The name of the part of a shop or lot: a safe file name.
+pub(super) fn part_name(subject: &Subject) -> String {
+    subject.index_key().to_string().chars().take(20).collect()
+}
+
+pub(super) fn title(line: &ShopLine) -> &str {
+    if line.title.is_empty() { &line.sku } else { &line.title }
+}
+
+pub(super) fn lots(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<BTreeSet<Subject>> {
+    Ok(batch::contents(pending, order)?
+        .into_iter()
+        .map(|content| content.lot)
+        .collect())
+}
+
+/// What the page says of the parcel itself. It reads no lot, so a derivation may call it.
+pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Value> {
+    let (sale, numbers) = (&order.sale, &order.numbers);
+    let goods = sale.lines.iter().enumerate().filter(|(_, line)| line.product.is_some());
+    let lines = goods.map(|(index, line)| json!({ "index": index, "title": title(line), "quantity": line.quantity }));
+    let events = tracking::events(pending, order)?.into_iter();
+    let events = events.map(|event| json!({ "at": event.at, "status": event.status, "country": event.country }));
+    let country = sale.country.as_str();
+    Ok(json!({
+        "number": sale.number,
+        "language": language_of(country),
+        "can_withdraw": EU_COUNTRIES.contains(&country) || SAME_WITHDRAWAL.contains(&country),
+        "stage": order.stage,
+        "shipped_at": order.shipped_at,
+        "carrier": numbers.last_mile_carrier.as_ref().or(numbers.carrier.as_ref()),
+        "events": Vec::from_iter(events),
+        "lines": Vec::from_iter(lines),
+    }))
+}
+
+/// The data of a page without its parts.
+pub(super) fn data(workspace: &Workspace, order: &ConsumerOrder, parcel: &Value, lots: &BTreeSet<Subject>) -> Value {
+    let lots = Vec::from_iter(lots.iter().map(part_name));
+    json!({ "parcel": parcel, "time": workspace.clock.now(), "shop": part_name(&order.shop), "lots": lots })
+}
+
+pub(super) fn shop_part(shop: &Shop) -> Value {
+    json!({ "name": shop.name, "contact": shop.contact, "return_address": shop.return_address,
+        "withdrawal_days": shop.withdrawal_days })
+}
+
+pub(super) fn lot_part(workspace: &Workspace, lot: &Subject, passport: Option<&PassportCopy>) -> Result<Value> {
+    let mut notices = Map::new();
+    for language in LANGUAGES {
+        let Some(notice) = after_sale::recall_notice(workspace, std::slice::from_ref(lot), language)? else {
+            break;
+        };
+        notices.insert(
+            language.to_owned(),
+            json!({ "title": notice.title, "paragraphs": notice.paragraphs }),
+        );
+    }
+    Ok(json!({ "passport": passport, "notices": notices }))
+}
+
+/// The data of a page with its parts and its return requests, as of now.
+pub(super) fn current(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Value> {
+    let (workspace, lots, mut parts) = (pending.workspace, lots(pending, order)?, Map::new());
+    parts.extend(consumers::shop(workspace, &order.shop)?.map(|shop| (part_name(&order.shop), shop_part(&shop))));
+    for lot in &lots {
+        // Unreachable validators must not hide the tracking or our own recall. The page says what is unchecked.
+        let passport = PassportCopy::of(workspace, lot);
+        parts.insert(
+            part_name(lot),
+            lot_part(workspace, lot, passport.as_ref().ok().and_then(Option::as_ref))?,
+        );
+        warn_on_error("fetch the evidence of a parcel", passport);
+    }
+    let mut data = data(workspace, order, &parcel(pending, order)?, &lots);
+    data["parts"] = parts.into();
+    data["returns"] = requests::read(pending, &order.order)?.receipt();
+    Ok(data)
+}
+
+pub(super) fn html(data: &Value) -> String {
+    // Without `<`, no text can end the script element.
+    let json = data.to_string().replace('<', "\\u003c");
+    format!(
+        r#"<!doctype html><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="{POLICY}">
+<meta name="viewport" content="width=device-width, initial-scale=1"><meta name="robots" content="noindex">
+<meta name="referrer" content="no-referrer"><link rel="icon" href="data:,"><title>📦</title>
+<body><noscript>Please turn on JavaScript. · Bitte JavaScript einschalten. · 请启用 JavaScript。</noscript>
+<script type="application/json" id="parcel-data">{json}</script><script src="{SCRIPT}"></script>"#
+    )
+}
+
+pub(super) fn script() -> Result<String> {
+    let script = assets::page("parcel.js").ok_or(ErrorCode::PassportNoPage)?;
+    Ok(String::from_utf8_lossy(&script).into_owned())
+}

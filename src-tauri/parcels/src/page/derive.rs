@@ -1,0 +1,86 @@
+//! Puts return requests on Home, and lists the static pages that are out of date.
+
+use super::{return_request, site};
+use base::error::Result;
+use goods::passport::copy::CopyVersion;
+use goods::passport::types::PassportChange;
+use trade::consumers::derive::{derived_order, is_consumer_order};
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::hooks::system::{BusinessSystem, HomeColumn};
+use workspace::open_ledger::Workspace;
+use workspace::read_model::{Derivation, Role};
+
+/// Under `any`.
+pub(super) const OUTDATED_PAGE: Role = Role::new("outdated-parcel-page", &["order"]);
+/// Under `any`, and under `recall` if one began or ended.
+pub(super) const OUTDATED_LOT: Role = Role::new("outdated-parcel-lot", &["lot"]);
+
+pub struct ParcelPages;
+
+impl BusinessSystem for ParcelPages {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["order", "lot"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        match derivation.subject.type_name() {
+            "lot" => derive_lot(derivation),
+            _ => derive_order(derivation),
+        }
+    }
+}
+
+fn derive_order(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation {
+        workspace,
+        pending,
+        subject,
+        ..
+    } = *derivation;
+    if !is_consumer_order(derivation) {
+        return Ok(());
+    }
+    if let Some(request) = return_request(pending, subject)? {
+        let entry = home_entry("parcel-return-request", None, Some(request.at.to_string()), &[]);
+        derivation.add_task(HomeColumn::Now, entry);
+    }
+    if site::target(workspace)?.is_some()
+        && let Some(order) = derived_order(derivation)?
+        && site::is_outdated(pending, &order)?
+    {
+        derivation.relate(OUTDATED_PAGE, "any");
+    }
+    Ok(())
+}
+
+fn derive_lot(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation { workspace, subject, .. } = *derivation;
+    if let Some(written) = workspace
+        .local_store
+        .get_as::<CopyVersion>(site::WRITTEN, subject.as_str())?
+        && let Some(change) = written.change(workspace, subject)?
+    {
+        derivation.relate(OUTDATED_LOT, "any");
+        if change == PassportChange::Recall {
+            derivation.relate(OUTDATED_LOT, "recall");
+        }
+    }
+    Ok(())
+}
+
+/// Adds one entry if the static pages must be written again.
+pub fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    if site::target(workspace)?.is_none() {
+        return Ok(());
+    }
+    if OUTDATED_LOT.first(workspace, "recall")?.is_some() {
+        home.now.insert(0, home_entry("parcel-pages-recall", None, None, &[]));
+    } else if OUTDATED_PAGE.first(workspace, "any")?.is_some()
+        || OUTDATED_LOT.first(workspace, "any")?.is_some()
+        || site::have_shops_changed(workspace)?
+    {
+        home.watch.push(home_entry("parcel-pages-outdated", None, None, &[]));
+    }
+    Ok(())
+}

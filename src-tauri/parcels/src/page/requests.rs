@@ -1,0 +1,127 @@
+//! Keeps consumers' return requests as sealed details of the order, so that they reach every computer of the firm.
+
+use super::types::ParcelReturnRequest;
+use base::error::Result;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::marketplace::records::ReturnReason;
+use systems::shared::annotation::Annotation;
+use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::details::{self, Change, Details, DetailsReader};
+use workspace::signing::review::sign_changes;
+
+/// Requests of one order, which bounds what the holder of a slip can make us store.
+const MAX_REQUESTS: usize = 5;
+
+/// Earlier requests are kept, because the time of the first decides whether a withdrawal was in time.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Requests {
+    pub(super) all: Vec<ParcelReturnRequest>,
+    pub(super) is_open: bool,
+}
+
+impl Details for Requests {
+    const NAME: &'static str = "return_requests";
+    const KIND: fn(Annotation) -> Payload = Payload::MarketplaceAnnotated;
+}
+
+impl Requests {
+    fn open(&self) -> Option<&ParcelReturnRequest> {
+        self.all.last().filter(|_| self.is_open)
+    }
+
+    /// What the consumer is shown.
+    pub(super) fn receipt(&self) -> Value {
+        json!({ "requests": self.all, "is_open": self.is_open, "takes_more": self.all.len() < MAX_REQUESTS })
+    }
+}
+
+pub(super) fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Requests> {
+    Ok(DetailsReader::sharing(pending)?.read(order)?.unwrap_or_default())
+}
+
+/// The open request of an order.
+pub fn return_request(pending: &PendingView<'_>, order: &Subject) -> Result<Option<ParcelReturnRequest>> {
+    Ok(read(pending, order)?.open().cloned())
+}
+
+/// The record that closes the open request of an order, if it has one.
+pub fn dismissal(pending: &PendingView<'_>, order: &Subject) -> Result<Option<Change>> {
+    open_change(pending, order, false)
+}
+
+fn open_change(pending: &PendingView<'_>, order: &Subject, is_open: bool) -> Result<Option<Change>> {
+    let known = read(pending, order)?;
+    if known.all.is_empty() || known.is_open == is_open {
+        return Ok(None);
+    }
+    details::change(pending.workspace, order, &Requests { is_open, ..known }).map(Some)
+}
+
+pub(super) fn set_open(workspace: &Workspace, order: &Subject, is_open: bool) -> Result<()> {
+    if let Some(change) = open_change(&PendingView::new(workspace), order, is_open)? {
+        sign_changes(workspace, vec![change])?;
+    }
+    Ok(())
+}
+
+/// A posted form, such as `reason=defect&0=2`: quantities by line. It has no free text, and so no personal data.
+pub struct ReturnForm {
+    reason: ReturnReason,
+    lines: Vec<(u32, u32)>,
+}
+
+impl ReturnForm {
+    pub fn parse(body: &str) -> Option<Self> {
+        let (mut reason, mut lines) = (None, BTreeMap::<u32, u32>::new());
+        for pair in body.split('&') {
+            let is_repeated = match pair.split_once('=')? {
+                ("reason", code) => reason
+                    .replace(serde_json::from_value::<ReturnReason>(json!(code)).ok()?)
+                    .is_some(),
+                (line, quantity) => lines.insert(line.parse().ok()?, quantity.parse().ok()?).is_some(),
+            };
+            if is_repeated {
+                return None;
+            }
+        }
+        let lines = Vec::from_iter(lines.into_iter().filter(|(_, quantity)| *quantity > 0));
+        reason
+            .filter(|_| !lines.is_empty())
+            .map(|reason| Self { reason, lines })
+    }
+}
+
+/// Stores a request and returns its receipt; `None` if it is refused. A late one is taken: the seller decides.
+pub(super) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
+    let was_sold = |&(index, quantity): &(u32, u32)| {
+        let line = order.sale.lines.get(index as usize);
+        line.is_some_and(|line| line.product.is_some() && quantity <= line.quantity)
+    };
+    let is_valid = |form: &ReturnForm| {
+        !matches!(order.stage, ParcelStage::Cancelled | ParcelStage::Returned) && form.lines.iter().all(was_sold)
+    };
+    let Some(ReturnForm { reason, lines }) = ReturnForm::parse(body).filter(is_valid) else {
+        return Ok(None);
+    };
+    let (workspace, mut requests) = (pending.workspace, read(pending, &order.order)?);
+    if requests
+        .open()
+        .is_some_and(|open| open.reason == reason && open.lines == lines)
+    {
+        return Ok(Some(requests.receipt()));
+    }
+    if requests.all.len() >= MAX_REQUESTS {
+        return Ok(None);
+    }
+    let at = workspace.clock.now();
+    requests.all.push(ParcelReturnRequest { at, reason, lines });
+    requests.is_open = true;
+    sign_changes(workspace, vec![details::change(workspace, &order.order, &requests)?])?;
+    Ok(Some(requests.receipt()))
+}

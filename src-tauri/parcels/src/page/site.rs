@@ -1,0 +1,166 @@
+//! Writes the pages as files for any web host, and remembers them, so that a day's run writes only what has changed.
+
+use super::derive::{OUTDATED_LOT, OUTDATED_PAGE};
+use super::gaps::GapFinder;
+use super::types::{ParcelSite, ParcelSiteStatus};
+use super::{DIRECTORY, SCRIPT, content, is_token, path};
+use base::convert::saturating_u32;
+use base::error::Result;
+use goods::labels::address::{base_url, require_base_url};
+use goods::passport::copy::{CopyVersion, PassportCopy};
+use goods::passport::site::add_did_document;
+use goods::passport::site_files::SiteFiles;
+use ledger::Hash;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+use std::collections::BTreeSet;
+use trade::consumers;
+use trade::consumers::types::ConsumerOrder;
+use workspace::destination::resolve_destination;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+
+/// The local store's namespace for the [`Target`].
+const SITE: &str = "parcel-site";
+/// That for what was written there: by order a hash, by lot its version, and the parts of all shops.
+pub(super) const WRITTEN: &str = "parcel-pages";
+const SHOPS: &str = "shops";
+
+#[derive(PartialEq, Serialize, Deserialize)]
+pub(super) struct Target {
+    base_url: String,
+    folder: Option<String>,
+}
+
+/// Where this computer writes pages; `None` if it does not.
+pub(super) fn target(workspace: &Workspace) -> Result<Option<Target>> {
+    Ok(workspace.local_store.get_as(SITE, &workspace.party().to_string())?)
+}
+
+pub(super) fn status(workspace: &Workspace) -> Result<ParcelSiteStatus> {
+    let target = target(workspace)?;
+    Ok(ParcelSiteStatus {
+        base_url: base_url(workspace)?,
+        is_static: target.is_some(),
+        folder: target.and_then(|target| target.folder),
+    })
+}
+
+pub(super) fn forget(workspace: &Workspace) -> Result<()> {
+    workspace.local_store.clear(SITE)?;
+    Ok(workspace.local_store.clear(WRITTEN)?)
+}
+
+/// The shipment stands for the lots.
+fn version(order: &ConsumerOrder, parcel: &Value) -> Value {
+    json!(Hash::of(json!([order.shipment, parcel]).to_string().as_bytes()))
+}
+
+/// Whether a parcel has no page yet, or its page says something else.
+pub(super) fn is_outdated(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    Ok(
+        match pending.workspace.local_store.get(WRITTEN, order.order.as_str())? {
+            Some(written) => written != version(order, &content::parcel(pending, order)?),
+            None => order.shipment.is_some() && is_token(&order.sale.page_token),
+        },
+    )
+}
+
+fn shop_parts(workspace: &Workspace) -> Result<Map<String, Value>> {
+    let shops = consumers::shops(workspace)?;
+    Ok(shops
+        .iter()
+        .map(|(partner, shop)| (content::part_name(partner), content::shop_part(shop)))
+        .collect())
+}
+
+pub(super) fn have_shops_changed(workspace: &Workspace) -> Result<bool> {
+    Ok(workspace.local_store.get(WRITTEN, SHOPS)? != Some(Value::Object(shop_parts(workspace)?)))
+}
+
+/// A part is a script, which unlike JSON also loads when a page is opened from the folder.
+fn add_part(files: &mut SiteFiles, name: &str, part: &Value) -> Result<()> {
+    // A host may declare any encoding for scripts, but a byte order mark overrules it.
+    files.add(
+        &format!("{DIRECTORY}/{name}.js"),
+        &format!("\u{feff}sealroadParts[\"{name}\"]={part}"),
+    )
+}
+
+/// Starts with the files that all pages need. Another or an emptied target starts afresh.
+fn begin(workspace: &Workspace, wanted: &Target, all: bool) -> Result<SiteFiles> {
+    let folder = wanted
+        .folder
+        .as_deref()
+        .map(|out| resolve_destination(workspace, Some(out)));
+    let folder = folder.transpose().map_err(|error| error.at("out"))?;
+    let is_emptied = folder
+        .as_ref()
+        .is_some_and(|folder| !folder.join(DIRECTORY).join(SCRIPT).exists());
+    let mut files = SiteFiles::new(folder);
+    // Otherwise a host might list the directory, and so give away every address.
+    files.add(&format!("{DIRECTORY}/index.html"), &content::html(&json!(null)))?;
+    if all || is_emptied || target(workspace)?.as_ref() != Some(wanted) {
+        forget(workspace)?;
+        workspace
+            .local_store
+            .put(SITE, &workspace.party().to_string(), &json!(wanted))?;
+    }
+    files.add(
+        &format!("{DIRECTORY}/{SCRIPT}"),
+        &format!("\u{feff}{}", content::script()?),
+    )?;
+    add_did_document(workspace, &mut files, &wanted.base_url)?;
+    Ok(files)
+}
+
+/// Writes the pages that are missing or out of date, or `all`, into a folder or else an archive.
+pub(super) fn write(workspace: &Workspace, out: Option<&str>, all: bool) -> Result<ParcelSite> {
+    let folder = out.map(str::trim).filter(|out| !out.is_empty()).map(str::to_owned);
+    let wanted = Target {
+        base_url: require_base_url(workspace, None)?,
+        folder,
+    };
+    let mut files = begin(workspace, &wanted, all)?;
+    let mut lots = BTreeSet::from_iter(OUTDATED_LOT.subjects(workspace, "any")?);
+    let outdated = OUTDATED_PAGE.subjects(workspace, "any")?;
+    let (pending, mut gaps, mut written) = (PendingView::new(workspace), GapFinder::default(), Vec::new());
+    for subject in outdated {
+        let Some(order) = consumers::read(&pending, &subject)? else {
+            continue;
+        };
+        let (parcel, own_lots) = (content::parcel(&pending, &order)?, content::lots(&pending, &order)?);
+        let data = content::data(workspace, &order, &parcel, &own_lots);
+        files.add(&path(&order.sale.page_token), &content::html(&data))?;
+        written.push((subject.to_string(), version(&order, &parcel)));
+        lots.extend(own_lots);
+        gaps.add(&order);
+    }
+    let pages = saturating_u32(written.len() as u64);
+    for lot in &lots {
+        written.push((lot.to_string(), json!(CopyVersion::settle(workspace, lot)?)));
+        let (name, passport) = (content::part_name(lot), PassportCopy::of(workspace, lot)?);
+        add_part(
+            &mut files,
+            &name,
+            &content::lot_part(workspace, lot, passport.as_ref())?,
+        )?;
+        if let Some(passport) = passport {
+            files.add(&format!("{DIRECTORY}/passport-{name}.html"), &passport.render()?)?;
+        }
+    }
+    let shops = shop_parts(workspace)?;
+    shops
+        .iter()
+        .try_for_each(|(name, part)| add_part(&mut files, name, part))?;
+    written.push((SHOPS.to_owned(), shops.into()));
+    let (gaps, (_, archive)) = (gaps.finish(workspace)?, files.finish("parcel-pages.zip")?);
+    workspace.local_store.put_all(WRITTEN, written.into_iter())?;
+    Ok(ParcelSite {
+        base_url: wanted.base_url,
+        pages,
+        lots: saturating_u32(lots.len() as u64),
+        gaps,
+        archive,
+    })
+}
