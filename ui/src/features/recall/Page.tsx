@@ -24,6 +24,7 @@ import { joinParts, useLocale } from "../../shared/format";
 import { LANGUAGES } from "../../shared/PdfMenu";
 import { PublishPassport } from "../../shared/PublishPassport";
 import { ReviewScreen } from "../../shared/ReviewScreen";
+import { routeUrl } from "../../shared/route";
 import { saveFile } from "../../shared/saving";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { EndDialog, ProgressDialog } from "./Dialogs";
@@ -140,7 +141,8 @@ function Notice({ page }: { page: RecallPage }) {
 /** Published pages are files on the firm's own host, and say "no recall" until they are replaced. */
 function OutdatedPassports() {
   const { t } = useLocale();
-  const entry = useCall({ call: "home", limit: 1 }).data?.now.find((one) => one.code === "passport-recall");
+  const urgent = useCall({ call: "home", limit: 1 }).data?.now;
+  const entry = urgent?.find((one) => one.code === "passport-recall");
   const [subject, setSubject] = useState<string | null>(null);
   const first = entry?.row?.subject;
   return (
@@ -152,6 +154,11 @@ function OutdatedPassports() {
               {t("passport.update-open")}
             </SecondaryButton>
           </WhenUnlocked>
+        </Banner>
+      )}
+      {urgent?.some((one) => one.code === "parcel-pages-recall") && (
+        <Banner tone="late" title={t("home.entries.parcel-pages-recall")}>
+          <a href={routeUrl(["parcels"], { pages: "1" })}>{t("parcel-page.site-open")}</a>
         </Banner>
       )}
       <Dialog opened={subject !== null} onClose={() => setSubject(null)} title={t("passport.publish-title")} size="lg">

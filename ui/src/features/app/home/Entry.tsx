@@ -22,6 +22,8 @@ const ENTRY_LINKS: Record<string, string> = {
   "conformity-lost": routeUrl(["goods", "conformity"]),
   "conformity-ending": routeUrl(["goods", "conformity"]),
   "tickets-open": routeUrl(["goods", "service"]),
+  "parcel-pages-recall": routeUrl(["parcels"], { pages: "1" }),
+  "parcel-pages-outdated": routeUrl(["parcels"], { pages: "1" }),
   "mailbox-full": routeUrl(["network"]),
   "import-undoing": routeUrl(["import"]),
   "feeds-questions": routeUrl(["feeds"]),

@@ -1,0 +1,75 @@
+// Says what parcel pages cannot show, and takes the responsible person for all products that lack one.
+
+import { Button, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { errorMessage } from "../../../api/errors";
+import type { ParcelPageGaps } from "../../../api/generated";
+import { useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Hint, SecondaryButton, SubmitForm, Warning } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { routeUrl } from "../../../shared/route";
+
+type Props = { gaps: ParcelPageGaps; onSaved?: () => void };
+
+function ResponsibleForm({ gaps, onSaved }: Props) {
+  const { t } = useLocale();
+  const [responsible, setResponsible] = useState<ParcelPageGaps["proposal"] | null>(null);
+  const { mutate, error, isPending } = useRefreshingMutation<"parcels-responsible">();
+  const products = gaps.products.map(([subject]) => subject);
+  if (!responsible)
+    return (
+      <ButtonRow>
+        <SecondaryButton onClick={() => setResponsible(gaps.proposal)}>
+          {t("parcel-page.responsible-enter")}
+        </SecondaryButton>
+      </ButtonRow>
+    );
+  const submit = () => mutate({ call: "parcels-responsible", products, responsible }, { onSuccess: onSaved });
+  return (
+    <SubmitForm onSubmit={submit} className="sr-stack">
+      {(["name", "address", "online"] as const).map((member) => (
+        <TextInput
+          key={member}
+          label={t(`passport.contact.${member}`)}
+          value={responsible[member]}
+          onChange={(event) => setResponsible({ ...responsible, [member]: event.currentTarget.value })}
+          error={error?.field === `responsible.${member}` && errorMessage(t, error)}
+        />
+      ))}
+      <Hint>{t("passport.edit-why")}</Hint>
+      {!error?.field?.startsWith("responsible.") && <ErrorBanner error={error} />}
+      <ButtonRow>
+        <Button type="submit" loading={isPending} data-testid="parcel-responsible-save">
+          {t("parcel-page.save")}
+        </Button>
+      </ButtonRow>
+    </SubmitForm>
+  );
+}
+
+export function Gaps({ gaps, onSaved }: Props) {
+  const { t } = useLocale();
+  const { products, foreign_products: foreign, shops } = gaps;
+  return (
+    <>
+      {products.length > 0 && (
+        <>
+          <Warning>
+            {t("parcel-page.no-responsible", { names: products.map(([, number]) => number).join(", ") })}
+          </Warning>
+          <ResponsibleForm gaps={gaps} onSaved={onSaved} />
+        </>
+      )}
+      {foreign.length > 0 && (
+        <Warning>{t("parcel-page.no-responsible-foreign", { names: foreign.join(", ") })}</Warning>
+      )}
+      {shops.length > 0 && (
+        <Warning>
+          {t("parcel-page.no-contact", { names: shops.join(", ") })} ·{" "}
+          <a href={routeUrl(["parcels", "shops"])}>{t("parcel-page.shops")}</a>
+        </Warning>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,125 @@
+// The dialog that names the firm's website and writes the parcel pages for it.
+
+import { Button, Checkbox, SegmentedControl, TextInput } from "@mantine/core";
+import { useState } from "react";
+import type { ParcelSiteStatus } from "../../../api/generated";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton, Warning } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
+import { setQueryParameter, useRoute } from "../../../shared/route";
+import { saveFiles } from "../../../shared/saving";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { Gaps } from "./Gaps";
+
+function StaticFields({ baseUrl, folder }: { baseUrl: string; folder: string | null }) {
+  const { t, f } = useLocale();
+  const [out, setOut] = useState(folder ?? "");
+  const [all, setAll] = useState(false);
+  const { mutate, data: site, error, isPending, variables: sent } = useRefreshingMutation<"parcels-pages">();
+  // A second archive must not lack the pages of a first that was never uploaded.
+  const write = () =>
+    mutate(
+      { call: "parcels-pages", base_url: baseUrl.trim() || undefined, out, all: all || Boolean(site?.archive) },
+      { onSuccess: ({ archive }) => archive && saveFiles([archive]) },
+    );
+  return (
+    <>
+      <TextInput
+        label={t("passport.folder")}
+        description={t("passport.folder-why")}
+        value={out}
+        onChange={(event) => setOut(event.currentTarget.value)}
+        data-testid="parcel-pages-folder"
+      />
+      <Checkbox label={t("parcel-page.all")} checked={all} onChange={(event) => setAll(event.currentTarget.checked)} />
+      <ErrorBanner error={error} />
+      {site && (
+        <Paragraph role="status" data-testid="parcel-pages-written">
+          <strong>
+            {t("parcel-page.written", {
+              pages: f.number(site.pages),
+              lots: f.number(site.lots),
+              name: site.archive?.name ?? sent?.out,
+              url: site.base_url,
+            })}
+          </strong>
+        </Paragraph>
+      )}
+      {site && <Gaps gaps={site.gaps} onSaved={write} />}
+      <ButtonRow>
+        <Button onClick={write} loading={isPending} variant={site && "default"} data-testid="parcel-pages-write">
+          {t(out.trim() ? "parcel-page.write" : "parcel-page.write-zip")}
+        </Button>
+      </ButtonRow>
+    </>
+  );
+}
+
+function SiteFields({ status, close }: { status: ParcelSiteStatus; close(): void }) {
+  const { t } = useLocale();
+  const [stored] = useState(status.base_url ?? "");
+  const [baseUrl, setBaseUrl] = useState(stored);
+  const [mode, setMode] = useState("static");
+  const save = useRefreshingMutation<"parcels-site-save">();
+  const modes = [
+    { value: "static", label: t("parcel-page.static") },
+    { value: "served", label: t("parcel-page.served") },
+  ];
+  const serve = () =>
+    save.mutate({ call: "parcels-site-save", base_url: baseUrl, is_served: true }, { onSuccess: close });
+  return (
+    <div className="sr-stack">
+      <Hint>{t("parcel-page.why")}</Hint>
+      <TextInput
+        label={t("passport.base-url")}
+        description={t("parcel-page.address-why")}
+        value={baseUrl}
+        onChange={(event) => setBaseUrl(event.currentTarget.value)}
+        data-testid="parcel-pages-url"
+      />
+      {stored && baseUrl !== stored && <Warning>{t("parcel-page.address-changed", { url: stored })}</Warning>}
+      <SegmentedControl data={modes} value={mode} onChange={setMode} />
+      {mode === "static" ? (
+        <StaticFields baseUrl={baseUrl} folder={status.folder} />
+      ) : (
+        <>
+          <Hint>{t("parcel-page.served-why")}</Hint>
+          <ErrorBanner error={save.error} />
+          <ButtonRow>
+            <Button onClick={serve} loading={save.isPending}>
+              {t("parcel-page.save")}
+            </Button>
+          </ButtonRow>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** With `isLinked`, the parameter `pages` of the route opens it, as Home's entries do. */
+export function SiteButton({ isLinked = true }: { isLinked?: boolean }) {
+  const { t } = useLocale();
+  const [isPressed, setPressed] = useState(false);
+  const opened = (useRoute().query.has("pages") && isLinked) || isPressed;
+  const { data: status, error } = useCall({ call: "parcels-site" }, { enabled: opened });
+  const close = () => {
+    setPressed(false);
+    setQueryParameter("pages", "");
+  };
+  return (
+    <>
+      <SecondaryButton onClick={() => setPressed(true)} data-testid="parcel-pages-open">
+        {t("parcel-page.site-open")}
+      </SecondaryButton>
+      <Dialog opened={opened} onClose={close} title={t("parcel-page.site")} size="lg">
+        <WhenUnlocked>
+          {status ? <SiteFields status={status} close={close} /> : <ErrorBanner error={error} />}
+        </WhenUnlocked>
+        <HelpTopic page="parcel-pages" />
+      </Dialog>
+    </>
+  );
+}
