@@ -469,6 +469,9 @@ fn import_file_seeds() -> Vec<Vec<u8>> {
         b"C/No.,SKU,CTNS,Qty/CTN,Qty\n1-20,1,20,5,100 pcs\n".to_vec(),
         "Container,Event,Station,Date,Time,到达西安,ETA\nTBJU3475140,Left Brest,Dostyk,5.3.25,8:30,3月1日,45740\n"
             .into(),
+        b"Name,Financial Status,Lineitem quantity,Lineitem price,Taxes,Total\n#1,paid,2,5.95,1.90,11.90\n".to_vec(),
+        b"order_id,order_total,refund_items,line_item_1\n1,9,amount:2,sku:A|quantity:1|total:8|tax:1\n".to_vec(),
+        "订单号,付款时间,订单金额,产品信息\n1,2025-03-01,$9,【1】 灯 (商家编码:A) (产品数量:2 piece)【2】\n".into(),
         utf16.collect(),
         b"<table><tr><th>SKU<th>Name<th>Unit<tr><td>1<td>Gr\xf6\xdfe<td rowspan=2>pcs<tr><td>2<td>x</table>".to_vec(),
         include_bytes!("../fixtures/import/files/layout.xls").to_vec(),

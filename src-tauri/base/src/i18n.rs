@@ -121,6 +121,7 @@ const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "import/invoices",
     "import/questions",
     "import/report",
+    "import/shops",
     "import/tables",
     "import/undo",
     "membership/alliance",

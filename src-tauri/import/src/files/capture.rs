@@ -19,6 +19,7 @@ pub fn run(workspace: &Arc<Workspace>, name: &str, bytes: Vec<u8>, language: Lan
         content: ImportContent::Epcis(Arc::new(bytes)),
         mapping: Mapping::default(),
         options: ImportOptions::default(),
+        shop: None,
         is_unattended: true,
         asks_about_columns: false,
         answers: formats::answers::Answers::default(),

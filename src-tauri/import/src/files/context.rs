@@ -164,7 +164,7 @@ impl<'a> Context<'a> {
     }
 
     /// The products with this number, GTIN or name. `[CODE] name` is found by its code, and `CODE name` if both agree.
-    fn products_named(&self, text: &str) -> Vec<&Product> {
+    pub(super) fn products_named(&self, text: &str) -> Vec<&Product> {
         let find = |text: &str| {
             let mut keys = product_keys(text).into_iter().enumerate();
             keys.find_map(|key| self.product_index.get(&key).filter(|_| !key.1.is_empty()))

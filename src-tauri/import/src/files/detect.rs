@@ -61,6 +61,7 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
     }
     let table = table::read(bytes, choices)?;
     let sheet = wanted.unwrap_or_else(|| match SheetKind::guess(&table.headers) {
+        _ if choices.shop_layout(&table.headers).is_some() => SheetKind::Orders,
         other if status_layout::is_status_sheet(&table.headers, other) => SheetKind::Events,
         other => other,
     });

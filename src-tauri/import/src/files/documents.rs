@@ -7,6 +7,7 @@ use super::field_values::FieldValues;
 use super::groups::{self, RowGroup};
 use super::preview::MAX_PREVIEW_ROWS;
 use super::rows::{Remark, SheetReader};
+use super::shops::ImportShop;
 use super::tally::{self, Outcomes};
 use super::types::{ImportChange, ImportQuestion, ImportReport, ImportRow, ImportValues, RowProblem};
 use super::{invoice, lot, notes, order, packing, profile, questions, row_problem};
@@ -15,8 +16,11 @@ use base::error::{ErrorCode, Result, UserError};
 use base::i18n::Language;
 use formats::fields::SheetKind;
 use formats::table;
+use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use systems::Payload;
+use trade::consumers;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::PrivateValues;
@@ -49,11 +53,15 @@ pub(super) struct Document {
     pub(super) differences: Option<Vec<ImportChange>>,
     /// A partner that must exist first.
     pub(super) partner: Option<NewPartner>,
+    /// Likewise the shop of a consumer's order.
+    pub(super) shop: Option<Arc<ImportShop>>,
     pub(super) completion: Option<Completion>,
     /// None if there is nothing to sign.
     pub(super) build: Option<Build>,
     /// Records that refer to those of `build` by their ids, and so are signed after them.
     pub(super) follow_up: Option<Build>,
+    /// A consumer's order that is then cancelled or changed on the ledger, as its sale says.
+    pub(super) to_align: Option<Subject>,
 }
 
 impl Document {
@@ -234,7 +242,7 @@ fn report_remarks(group: RowGroup<'_>, language: Language, report: &mut ImportRe
 }
 
 /// `identical` counts the rows that are stored as the file has them, which those with a conflict are not.
-fn summarize(values: &ImportValues, identical: usize, language: Language, report: &mut ImportReport) {
+pub(super) fn summarize(values: &ImportValues, identical: usize, language: Language, report: &mut ImportReport) {
     report.accepted = values.new + values.changed;
     report.refused.sort_by_key(|problem| problem.row);
     report.doubtful.sort_by_key(|problem| problem.row);
@@ -259,7 +267,7 @@ fn summarize(values: &ImportValues, identical: usize, language: Language, report
 }
 
 /// Counts a document's rows and lists them. One that is stored already is listed once.
-fn add_to_preview(document: &Document, all: &mut ImportValues) {
+pub(super) fn add_to_preview(document: &Document, all: &mut ImportValues) {
     let (state, count) = match (&document.differences, &document.build) {
         (None, _) => ("new", &mut all.new),
         (Some(_), Some(_)) => ("changed", &mut all.changed),
@@ -295,7 +303,7 @@ pub(super) fn batches(sheet: SheetKind, documents: &[Document]) -> impl Iterator
 }
 
 /// Moves the documents that the rules refuse to the report.
-fn keep_valid(
+pub(super) fn keep_valid(
     workspace: &Workspace,
     sheet: SheetKind,
     mut documents: Vec<Document>,
@@ -332,6 +340,12 @@ pub(super) fn changes_of(workspace: &Workspace, documents: &[Document]) -> Resul
         {
             let record = completion::completed(&new.record, &stated.remove(&new.subject).unwrap_or_default());
             changes.push((Payload::PartnerNamed(record), PrivateValues::new()));
+        }
+        if let Some(shop) = &document.shop
+            && partners.insert(&shop.partner)
+            && consumers::shop(workspace, &shop.partner)?.is_none()
+        {
+            changes.extend(shop.creation.iter().cloned());
         }
         if let Some(Completion { partner, .. }) = &document.completion
             && let Some(all) = stated.remove(partner)
@@ -404,5 +418,6 @@ fn sign_follow_ups(workspace: &Workspace, signed: &[Document]) -> Result<()> {
     if !changes.is_empty() {
         sign_changes(workspace, changes)?;
     }
-    Ok(())
+    let orders: Vec<Subject> = signed.iter().filter_map(|document| document.to_align.clone()).collect();
+    consumers::align(workspace, &orders)
 }

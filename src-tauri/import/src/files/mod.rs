@@ -65,6 +65,7 @@ mod run;
 mod sanctions;
 mod shipment;
 mod shipment_firms;
+mod shops;
 pub mod status;
 mod status_columns;
 mod status_rows;
@@ -89,6 +90,7 @@ use chrono::{DateTime, NaiveDate};
 use detect::DetectedFile;
 use formats::answers::Answers;
 use formats::fields::SheetKind;
+use formats::shop_layouts::ShopLayout;
 use formats::table::{self, MAX_FILE_BYTES, Mapping, ReadOptions, Table};
 use job::{ImportJob, PlanBasis};
 use ledger::{Hash, Party, Subject};
@@ -121,6 +123,8 @@ pub(crate) struct ImportFile {
     content: ImportContent,
     /// The mapping in use.
     mapping: Mapping,
+    /// Its layout, if it is a web shop's export. The mapping then has no columns.
+    shop: Option<&'static ShopLayout>,
     /// The user's import options.
     options: ImportOptions,
     /// Whether another system sent it, so that nobody sees its report.
@@ -250,6 +254,9 @@ pub fn parse_standalone(bytes: &[u8], party: Party) -> Result<ParsedImport> {
             });
         }
     };
+    if let Some(layout) = ShopLayout::recognize(&table.headers) {
+        shops::read_standalone(layout, &table);
+    }
     // Without a ledger there is no clock, and the result must depend on the bytes alone.
     let importer = Importer {
         party,
@@ -298,6 +305,7 @@ fn parse_file(
                 hash,
                 content,
                 mapping: Mapping::default(),
+                shop: None,
                 options,
                 is_unattended: false,
                 asks_about_columns,
@@ -305,8 +313,10 @@ fn parse_file(
             });
         }
     };
+    let shop = choices.shop_layout(&table.headers);
     let mut mapping = match choices.mapping {
         Some(mapping) => mapping.clone(),
+        None if shop.is_some() => Mapping::default(),
         None => match saved_mapping(local_store, sheet, &table.headers)? {
             Some(mapping) => mapping,
             None => {
@@ -316,8 +326,12 @@ fn parse_file(
         },
     };
     mapping.defaults.extend(options.defaults.clone().unwrap_or_default());
-    check_mapping(sheet, &table.headers, &mapping)?;
+    match shop {
+        Some(_) => shops::check_mapping(&mapping)?,
+        None => check_mapping(sheet, &table.headers, &mapping)?,
+    }
     Ok(ImportFile {
+        shop,
         name,
         hash,
         content: ImportContent::Sheet(sheet, Arc::new(table)),
@@ -381,7 +395,7 @@ fn mark_imported(workspace: &Workspace, file: &ImportFile, rows_wait: bool) -> R
     workspace
         .local_store
         .put(IMPORTED_NAMESPACE, &file.imported_file_key(), &imported)?;
-    if let ImportContent::Sheet(sheet, table) = &file.content {
+    if let (ImportContent::Sheet(sheet, table), None) = (&file.content, file.shop) {
         // The next file with these headers is for another customer or order.
         let (mut mapping, once) = (file.mapping.clone(), file.options.defaults.clone().unwrap_or_default());
         mapping.defaults.retain(|field, _| !once.contains_key(field));
@@ -430,6 +444,11 @@ fn was_completed(local_store: &LocalStore, file: &ImportFile) -> Result<bool> {
 fn build_preview(file: &ImportFile, plan: &plan::ImportPlan) -> ImportPreview {
     let (columns, fields, sample) = match &file.content {
         ImportContent::Epcis(_) | ImportContent::Events(_) => (Vec::new(), Vec::new(), Vec::new()),
+        ImportContent::Sheet(..) if file.shop.is_some() => (
+            Vec::new(),
+            shops::fields().map(|field| (field.to_owned(), false)).collect(),
+            Vec::new(),
+        ),
         ImportContent::Sheet(sheet, table) => {
             let fields = sheet
                 .fields()
@@ -451,6 +470,7 @@ fn build_preview(file: &ImportFile, plan: &plan::ImportPlan) -> ImportPreview {
         ImportContent::Epcis(_) | ImportContent::Events(_) => None,
     };
     ImportPreview {
+        platform: file.shop.map(|layout| layout.name().to_owned()),
         milestones: status::milestone_headers(file),
         sheets: source.map(|source| source.sheets.clone()),
         sheet: source.and_then(|source| source.sheet.clone()),
@@ -477,13 +497,18 @@ pub(crate) fn start(
 ) -> Result<ImportProgress> {
     let job = job::find(workspace, import)?;
     let mapping = mapping.map(table::normalize_mapping);
+    let is_shop = job.file().shop.is_some() && mapping.as_ref().is_none_or(|mapping| mapping.columns.is_empty());
     if let (Some(mapping), ImportContent::Sheet(sheet, table)) = (&mapping, &job.file().content) {
-        check_mapping(*sheet, &table.headers, mapping)?;
+        match is_shop {
+            true => shops::check_mapping(mapping)?,
+            false => check_mapping(*sheet, &table.headers, mapping)?,
+        }
     }
     if let ImportContent::Sheet(sheet, _) = &job.file().content
-        && let Some(cell) = corrections
-            .iter()
-            .find(|cell| sheet.public_field(&cell.field).is_none())
+        && let Some(cell) = corrections.iter().find(|cell| match is_shop {
+            true => shops::fields().all(|field| field != cell.field),
+            false => sheet.public_field(&cell.field).is_none(),
+        })
     {
         return Err(ErrorCode::ImportNoSuchField.at("mended").with("value", &cell.field));
     }

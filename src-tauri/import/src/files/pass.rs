@@ -38,7 +38,7 @@ pub(super) fn run<T>(
         answers: file.answers.restarted(),
         ..file.clone()
     };
-    let ImportContent::Sheet(sheet, table) = file.content.clone() else {
+    let (ImportContent::Sheet(sheet, table), None) = (file.content.clone(), file.shop) else {
         return Ok((
             read(&file)?,
             Pass {

@@ -14,7 +14,7 @@ use super::tally::{self, Outcomes};
 use super::types::{CorrectedCell, ImportQuestion, ImportReport, ImportValues};
 use super::{
     ImportContent, ImportFile, current_importer, duplicates, epcis, immutable_fields, notes, pass, preview,
-    previous_import, questions, row_problem, sanctions, status,
+    previous_import, questions, row_problem, sanctions, shops, status,
 };
 use crate::event_goods::steps::GoodsPlan;
 use base::convert::saturating_u32;
@@ -52,6 +52,17 @@ pub(super) struct ImportPlan {
 }
 
 impl ImportPlan {
+    fn of_documents(mut documents: DocumentPlan, report: ImportReport) -> Self {
+        Self {
+            questions: std::mem::take(&mut documents.questions),
+            outcomes: std::mem::take(&mut documents.outcomes),
+            values: Some(documents.values.clone()),
+            documents: Some(documents),
+            report,
+            ..Self::default()
+        }
+    }
+
     /// The number of rows ready to sign.
     pub(super) fn ready_count(&self) -> u32 {
         match &self.documents {
@@ -102,6 +113,13 @@ fn plan_pass(
             ..ImportReport::default()
         })
     };
+    if let (ImportContent::Sheet(_, table), Some(layout)) = (&file.content, file.shop) {
+        let (mut report, context) = (report()?, Context::load(workspace, file, language, false)?);
+        report.rows = saturating_u32(table.rows.len() as u64);
+        let documents = shops::plan(&context, layout, table, corrections, &mut report)?;
+        notes::add_file_notes(file, corrections, language, &mut report);
+        return Ok(ImportPlan::of_documents(documents, report));
+    }
     match &file.content {
         ImportContent::Events(_) | ImportContent::Sheet(SheetKind::Events, _) => {
             let (report, questions) = status::run(workspace, file, corrections, language, false)?;
@@ -202,15 +220,8 @@ fn plan_documents(
         language,
         super::was_completed(&workspace.local_store, file)? && !has_defaults,
     )?;
-    let mut documents = documents::plan(context, reader, &mut report)?;
-    Ok(ImportPlan {
-        questions: std::mem::take(&mut documents.questions),
-        outcomes: std::mem::take(&mut documents.outcomes),
-        values: Some(documents.values.clone()),
-        documents: Some(documents),
-        report,
-        ..ImportPlan::default()
-    })
+    let documents = documents::plan(context, reader, &mut report)?;
+    Ok(ImportPlan::of_documents(documents, report))
 }
 
 /// Plans a sheet of products or shipments. Only rows with the same number can make the rules refuse one another, and

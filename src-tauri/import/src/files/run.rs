@@ -56,6 +56,7 @@ pub(super) fn start(
     if let Some(mapping) = mapping {
         let mut file = job.file.lock();
         file.asks_about_columns &= file.options.ask_columns.unwrap_or(file.mapping == mapping);
+        file.shop = file.shop.filter(|_| mapping.columns.is_empty());
         file.mapping = mapping;
     }
     let (workspace, worker, import) = (Arc::clone(workspace), Arc::clone(job), import.to_owned());

@@ -213,6 +213,10 @@ pub struct ImportPreview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub header_row: Option<u32>,
+    /// The platform, if the file is a web shop's export. It then has no `columns`, and each order counts as one row.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub platform: Option<String>,
     /// The columns of a status sheet that are read as milestones.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<String>>", optional)]

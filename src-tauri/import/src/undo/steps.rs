@@ -11,6 +11,7 @@ use systems::shared::amendment::amended_subject;
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::private_fields;
+use workspace::query::parties::is_shop;
 use workspace::query::pending::PendingSubject;
 use workspace::records::compose::SaltedFields;
 use workspace::records::details::Change;
@@ -103,8 +104,9 @@ impl<'a> Undoing<'a> {
                 .first()
                 .is_some_and(|step| is_version(&step.payload) && !has_orders(step));
         for step in self.steps.iter().rev() {
-            // A removed partner never comes back, so its terms can stay.
-            let is_covered = is_retired && (is_version(&step.payload) || self.unit.subject.type_name() == "partner");
+            // A removed partner never comes back, so its terms can stay. A shop exists by its details.
+            let keeps_details = self.unit.subject.type_name() == "partner" && !is_shop(&self.unit.subject);
+            let is_covered = is_retired && (is_version(&step.payload) || keeps_details);
             if !is_covered && amended_subject(&step.record).is_none() {
                 correction.take_back(workspace, &step.record.id())?;
             }

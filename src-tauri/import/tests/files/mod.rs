@@ -19,6 +19,7 @@ mod places;
 mod preview;
 mod questions;
 pub(crate) mod run;
+mod shops;
 mod status;
 mod status_phrases;
 mod undo;

@@ -1,6 +1,6 @@
 //! Builds the records that enter and change a consumer's order.
 
-use super::query::{Versions, order_number};
+use super::query::order_number;
 use super::types::{Consumer, ConsumerOrder, ParcelNumbers, ParcelStage, Shop, ShopSale};
 use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, country_place, read};
 use crate::sales::change::propose;
@@ -153,50 +153,6 @@ pub fn update(
     Ok(Vec::from_iter(
         (!private.is_empty()).then(|| annotate(&known.order, private)),
     ))
-}
-
-/// Puts the present value in the place of each address, country and set of lines that the order has had before. So an
-/// export undoes neither a correction by hand nor a newer export.
-pub fn keep_corrections(
-    pending: &PendingView<'_>,
-    known: &ConsumerOrder,
-    sale: &mut ShopSale,
-    consumer: &mut Consumer,
-) -> Result<()> {
-    let Some(found) = pending.find_with_outbox(&known.order)? else {
-        return Ok(());
-    };
-    let Some(versions) = Versions::read(pending, &known.order, &found)? else {
-        return Ok(());
-    };
-    for earlier in versions.of::<ShopSale>(SALE_FIELD).skip(1) {
-        let Some(earlier) = earlier? else { continue };
-        if earlier.country == sale.country {
-            sale.country.clone_from(&known.sale.country);
-        }
-        if (&earlier.lines, &earlier.amounts) == (&sale.lines, &sale.amounts) {
-            (sale.lines, sale.amounts) = (known.sale.lines.clone(), known.sale.amounts.clone());
-        }
-    }
-    let Some(present) = &known.consumer else { return Ok(()) };
-    // A new note in the shop must not bring back the old street.
-    let without_note = |person: &Consumer| Consumer {
-        note: String::new(),
-        ..person.clone()
-    };
-    for earlier in versions.of::<Consumer>(CONSUMER_FIELD).skip(1) {
-        let Some(earlier) = earlier? else { continue };
-        let note = if earlier.note == consumer.note {
-            present.note.clone()
-        } else {
-            consumer.note.clone()
-        };
-        if without_note(&earlier) == without_note(consumer) {
-            consumer.clone_from(present);
-        }
-        consumer.note = note;
-    }
-    Ok(())
 }
 
 pub fn set_numbers(order: &Subject, numbers: &ParcelNumbers) -> Change {

@@ -147,6 +147,19 @@ struct ReturnTotals {
     is_whole: bool,
 }
 
+/// All values that a private field of an order has had, except erased and void ones.
+pub fn versions<T: DeserializeOwned>(pending: &PendingView<'_>, order: &Subject, name: &'static str) -> Result<Vec<T>> {
+    let Some(found) = pending.find_with_outbox(order)? else {
+        return Ok(Vec::new());
+    };
+    let versions = Versions::read(pending, order, &found)?;
+    versions
+        .iter()
+        .flat_map(|all| all.of(name))
+        .filter_map(Result::transpose)
+        .collect()
+}
+
 /// A consumer's order; `None` if the subject is anything else, or void.
 pub fn read(pending: &PendingView<'_>, order: &Subject) -> Result<Option<ConsumerOrder>> {
     pending

@@ -1,0 +1,267 @@
+//! Reads the amounts of an order, and divides its total into goods, shipping, VAT and duties.
+
+use super::lines::{Line, labelled_item};
+use super::sheet::OrderRows;
+use formats::currencies;
+use formats::table::Cell;
+use formats::values::{self, DecimalMark};
+use std::collections::BTreeMap;
+use systems::shared::money::minor_digits;
+use trade::consumers::types::ShopAmounts;
+use trade::pricing::apportion;
+
+/// In minor units. No sum of a file's amounts overflows.
+const MAX_AMOUNT: i64 = 100_000_000_000;
+
+/// `EUR 12.50`.
+pub(super) fn amount_text(amount: i64, currency: &str) -> String {
+    let (width, sign) = (usize::from(minor_digits(currency)), if amount < 0 { "-" } else { "" });
+    let digits = format!("{:01$}", amount.unsigned_abs(), width + 1);
+    let (whole, part) = digits.split_at(digits.len() - width);
+    format!("{currency} {sign}{whole}.{part}")
+        .trim_end_matches('.')
+        .to_owned()
+}
+
+/// How the stated tax relates to the prices and the total.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Vat {
+    Included,
+    Added,
+    /// The marketplace collects it, and leaves it out of the total.
+    Apart,
+}
+
+/// The amounts of a whole order as the file states them.
+struct Stated {
+    goods: i64,
+    line_discounts: i64,
+    order_discount: i64,
+    freight: i64,
+    freight_discount: i64,
+    freight_tax: i64,
+    tax: i64,
+    duties: i64,
+    charges: i64,
+    total: Option<i64>,
+}
+
+impl Stated {
+    fn sum(&self, discount: i64, vat: Vat) -> i64 {
+        let tax = if vat == Vat::Added { self.tax } else { 0 };
+        self.goods - discount + self.freight - self.freight_discount + tax + self.duties + self.charges
+    }
+
+    /// The discount to deduct and the place of VAT that come nearest to the total. An order's discount may add to
+    /// those of its lines, hold them, or be in the prices already.
+    fn reading(&self, modes: &[Vat]) -> (i64, Vat) {
+        let (lines, order) = (self.line_discounts, self.order_discount);
+        let discounts = [lines + order, lines.max(order), lines];
+        let readings = modes.iter().flat_map(|vat| discounts.map(|discount| (discount, *vat)));
+        let distance =
+            |(discount, vat): &(i64, Vat)| match self.total.map_or(0, |total| total - self.sum(*discount, *vat)) {
+                gap if gap != 0 && *vat == Vat::Apart => i64::MAX,
+                gap => gap.abs(),
+            };
+        readings.min_by_key(distance).unwrap_or((lines, Vat::Included))
+    }
+}
+
+impl OrderRows<'_> {
+    /// A cell's amount, taken so many times. Exports give discounts and refunds with either sign.
+    pub(super) fn money(&self, row: u32, field: &str, cell: &Cell, times: u32, currency: &str) -> Option<i64> {
+        let text = values::to_half_width(&cell.text);
+        let (is_negative, _, digits) = currencies::split_signed(&text);
+        let digits = digits.trim_start_matches('+');
+        let mark = values::decimal_mark_of(digits).or(self.export.decimal_mark);
+        let mark = mark.or((!digits.contains(['.', ','])).then_some(DecimalMark::Dot));
+        let number = match cell.is_numeric {
+            true => values::stored_decimal(digits),
+            false => values::parse_machine_number(digits).or_else(|| values::parse_decimal(digits, mark?)),
+        };
+        let amount = number.and_then(|number| {
+            let exact = i128::from(number.digits) * i128::from(times) * 10_i128.pow(minor_digits(currency).into());
+            let unit = 10_i128.pow(number.scale.into());
+            i64::try_from((exact + unit / 2) / unit)
+                .ok()
+                .filter(|amount| *amount <= MAX_AMOUNT)
+        });
+        match amount {
+            Some(amount) if !is_negative || amount == 0 || field.ends_with("discount") || field == "refunded" => {
+                Some(amount)
+            }
+            Some(amount) if field == "charges" => Some(-amount),
+            _ => {
+                self.refuse(row, field, &cell.text, "import.shop.bad-amount");
+                Some(0)
+            }
+        }
+    }
+
+    pub(super) fn sum(&self, row: u32, field: &str, cells: &[Cell], currency: &str) -> Option<i64> {
+        cells
+            .iter()
+            .filter_map(|cell| self.money(row, field, cell, 1, currency))
+            .reduce(|sum, amount| sum + amount)
+    }
+
+    /// An amount of the whole order. Its other rows repeat it, or have nothing or 0.
+    pub(super) fn once(&self, field: &str, currency: &str) -> Option<i64> {
+        let amounts = self
+            .rows
+            .iter()
+            .filter_map(|row| self.sum(row.0, field, &self.export.cells(row, field), currency));
+        amounts.max_by_key(|amount| amount.abs())
+    }
+
+    /// None if the export does not report refunds.
+    pub(super) fn refunded(&self, currency: &str) -> Option<i64> {
+        let listed = self.text("refunds").unwrap_or_default();
+        let amounts = listed
+            .split(';')
+            .filter_map(|refund| labelled_item(refund).remove("amount"));
+        let cells: Vec<Cell> = amounts.map(|amount| Cell::from_text(&amount)).collect();
+        let refunded = self
+            .once("refunded", currency)
+            .or(self.sum(self.first, "refunded", &cells, currency));
+        refunded.or((self.export.has("refunded") || self.export.has("refunds")).then_some(0))
+    }
+
+    fn stated(&self, lines: &[Line], currency: &str) -> Stated {
+        let once = |field: &str| self.once(field, currency);
+        let all = |field: &str| {
+            let of_line = format!("line_{field}");
+            let amounts = self
+                .rows
+                .iter()
+                .filter_map(|row| self.sum(row.0, field, &self.export.cells(row, &of_line), currency));
+            once(field).unwrap_or_else(|| amounts.sum())
+        };
+        let freight_tax = all("freight_tax");
+        Stated {
+            goods: once("subtotal").unwrap_or_else(|| lines.iter().filter_map(|line| line.amount).sum()),
+            line_discounts: lines.iter().map(|line| line.discount).sum(),
+            order_discount: all("order_discount"),
+            freight: all("freight"),
+            freight_discount: all("freight_discount"),
+            freight_tax,
+            tax: once("total_tax").unwrap_or_else(|| freight_tax + lines.iter().map(|line| line.tax).sum::<i64>()),
+            duties: all("duties"),
+            charges: all("charges"),
+            total: once("total"),
+        }
+    }
+
+    fn vat_modes(&self, currency: &str) -> &'static [Vat] {
+        match (
+            self.export.layout.has_trait("vat-added"),
+            self.export.layout.has_trait("vat-included"),
+        ) {
+            (true, _) => &[Vat::Added, Vat::Apart],
+            // North America's sales tax is never in a price.
+            (_, true) if matches!(currency, "USD" | "CAD") => &[Vat::Added],
+            (_, true) => &[Vat::Included],
+            _ => &[Vat::Included, Vat::Added],
+        }
+    }
+
+    /// Gives each line its net amount and VAT, so that all parts add up to the file's total. None if it has no prices.
+    pub(super) fn reconcile(&self, lines: &mut [Line], currency: &str) -> Option<ShopAmounts> {
+        let (stated, has_prices) = (
+            self.stated(lines, currency),
+            lines.iter().all(|line| line.amount.is_some()),
+        );
+        if lines.is_empty() || (!has_prices && stated.total.is_none()) {
+            return None;
+        }
+        let (discount, vat) = stated.reading(self.vat_modes(currency));
+        let total = stated.total.unwrap_or(stated.sum(discount, vat));
+        let (mut goods, mut freight) = (stated.goods - discount, stated.freight - stated.freight_discount);
+        // A code for free shipping is among the order's discounts.
+        let shifted = self
+            .once("discounted_subtotal", currency)
+            .map_or(0, |subtotal| (subtotal - goods).min(freight).min(discount).max(0));
+        (goods, freight) = (goods + shifted, freight - shifted);
+        let gap = total - stated.sum(discount, vat);
+        let rounding = 1 + lines.iter().map(|line| i64::from(line.sold.quantity)).sum::<i64>() / 2;
+        let is_explained = gap.abs() <= rounding || (!has_prices && stated.goods == 0);
+        if is_listed_twice(lines, gap < -rounding) {
+            self.refuse(self.first, "", &self.number, "import.shop.listed-twice");
+        } else if !is_explained {
+            let code = if gap < 0 {
+                "import.shop.total-lower"
+            } else {
+                "import.shop.total-higher"
+            };
+            self.warn("total", &amount_text(gap.abs(), currency), code);
+        }
+        if is_explained || gap < 0 {
+            goods += gap;
+        }
+        (goods, freight) = (goods.max(0), (freight + goods.min(0)).max(0));
+        if !has_prices && lines.len() > 1 {
+            self.warn("", "", "import.shop.no-line-prices");
+        }
+        let weight = |line: &Line| {
+            line.amount
+                .filter(|_| has_prices)
+                .map_or(line.sold.quantity.into(), |amount| amount - line.discount)
+        };
+        let mut parts = apportion(goods, &lines.iter().map(weight).collect::<Vec<_>>());
+        parts.push(freight);
+        let taxes = tax_shares(&stated, vat, lines, &parts);
+        let net = |at: usize| parts[at] - if vat == Vat::Included { taxes[at] } else { 0 };
+        for (at, line) in lines.iter_mut().enumerate() {
+            (line.sold.net, line.sold.vat) = (net(at), taxes[at]);
+        }
+        let (net, shipping, vat) = (
+            (0..lines.len()).map(net).sum::<i64>(),
+            net(lines.len()),
+            taxes.iter().sum::<i64>(),
+        );
+        let hidden_discount = if is_explained { 0 } else { (-gap).max(0) };
+        Some(ShopAmounts {
+            net,
+            discount: discount.max(stated.order_discount) + stated.freight_discount + hidden_discount,
+            shipping,
+            vat,
+            duties: stated.duties,
+            other: total - net - shipping - vat - stated.duties,
+            total,
+        })
+    }
+}
+
+/// Whether all lines are repeated, as in two exports pasted together, and either their keys or the total show it.
+fn is_listed_twice(lines: &[Line], exceeds_total: bool) -> bool {
+    let mut counts = BTreeMap::<_, u32>::new();
+    for Line { sold, .. } in lines {
+        *counts
+            .entry((&sold.line_id, &sold.sku, &sold.title, sold.quantity))
+            .or_default() += 1;
+    }
+    counts
+        .iter()
+        .all(|((id, ..), count)| *count > 1 && (exceeds_total || id.is_some()))
+}
+
+/// The VAT in or on each of `parts`, which are the lines and then the freight, after discounts.
+fn tax_shares(stated: &Stated, vat: Vat, lines: &[Line], parts: &[i64]) -> Vec<i64> {
+    let own: Vec<i64> = lines.iter().map(|line| line.tax).chain([stated.freight_tax]).collect();
+    let has_own = lines.iter().any(|line| line.tax > 0);
+    match vat {
+        Vat::Apart => vec![0; parts.len()],
+        Vat::Added => apportion(stated.tax, if has_own { &own } else { parts }),
+        // Amazon states the VAT in a price before its promotion.
+        Vat::Included if has_own => {
+            let prices = lines
+                .iter()
+                .map(|line| line.amount.unwrap_or_default())
+                .chain([stated.freight]);
+            let share =
+                |((tax, part), price): ((&i64, &i64), i64)| apportion(*tax, &[*part, price - part])[0].min(*part);
+            own.iter().zip(parts).zip(prices).map(share).collect()
+        }
+        Vat::Included => apportion(stated.tax.min(parts.iter().sum()), parts),
+    }
+}

@@ -1,0 +1,191 @@
+//! Finds the shop that an export belongs to, or makes a new one.
+
+use super::head::Head;
+use super::sheet::{OrderRows, question};
+use base::error::Result;
+use formats::answers::{Question, normalize};
+use formats::shop_layouts::ShopLayout;
+use ledger::Subject;
+use std::sync::Arc;
+use trade::consumers;
+use trade::consumers::types::{Consumer, ConsumerOrder, Shop};
+use workspace::query::pending::PendingView;
+use workspace::records::details::Change;
+
+pub(in crate::files) struct ImportShop {
+    pub(in crate::files) partner: Subject,
+    /// Empty if it exists.
+    pub(in crate::files) creation: Vec<Change>,
+    pub(super) details: Shop,
+}
+
+impl ImportShop {
+    pub(super) fn stored(&self, pending: &PendingView<'_>, number: &str) -> Result<Option<ConsumerOrder>> {
+        // A number that no order can have is refused when it is entered.
+        match consumers::order_subject(pending.workspace, &self.details, number) {
+            Ok(order) => consumers::read(pending, &order),
+            Err(_) => Ok(None),
+        }
+    }
+}
+
+/// Whether the stored order only has the same number.
+pub(super) fn is_another_order(
+    pending: &PendingView<'_>,
+    rows: &OrderRows<'_>,
+    head: &Head,
+    known: &ConsumerOrder,
+) -> Result<bool> {
+    if !rows.export.layout.has_trait("own-numbers") {
+        return Ok(false);
+    }
+    if let (Some(id), Some(stored)) = (&head.platform_id, &known.sale.platform_id)
+        && id != stored
+    {
+        return Ok(true);
+    }
+    let (new, is_same_day) = (
+        &head.consumer,
+        head.day.as_ref().is_none_or(|day| *day == known.sale.ordered_on),
+    );
+    let fits = |old: &Consumer| {
+        let is_alike = new.name.is_empty() || old.name.is_empty() || new.name == old.name || new.street == old.street;
+        (!new.email.is_empty() && new.email == old.email) || (is_same_day && is_alike)
+    };
+    Ok(match &known.consumer {
+        Some(old) => {
+            !fits(old)
+                && !consumers::versions(pending, &known.order, consumers::CONSUMER_FIELD)?
+                    .iter()
+                    .any(fits)
+        }
+        None => !is_same_day,
+    })
+}
+
+pub(super) struct Directory<'a> {
+    pending: PendingView<'a>,
+    shops: Vec<Arc<ImportShop>>,
+    /// The shops that the file's rows name, normalised.
+    named: Vec<String>,
+}
+
+impl<'a> Directory<'a> {
+    pub(super) fn load(pending: &PendingView<'a>, named: Vec<String>) -> Result<Self> {
+        let stored = |(partner, details)| {
+            Arc::new(ImportShop {
+                partner,
+                details,
+                creation: Vec::new(),
+            })
+        };
+        let shops = consumers::shops(pending.workspace)?.into_iter().map(stored).collect();
+        Ok(Self {
+            pending: pending.clone(),
+            shops,
+            named,
+        })
+    }
+
+    fn find(&self, name: &str) -> Option<Arc<ImportShop>> {
+        let is_named = |shop: &&Arc<ImportShop>| normalize(&shop.details.name) == normalize(name);
+        let has_code = |shop: &&Arc<ImportShop>| shop.details.code == name;
+        self.shops
+            .iter()
+            .find(is_named)
+            .or(self.shops.iter().find(has_code))
+            .cloned()
+    }
+
+    /// The shop of orders whose rows name the shop `stated`, or none. Returns none while that is an open question.
+    pub(super) fn shop_of(
+        &mut self,
+        stated: &str,
+        chosen: Option<&str>,
+        orders: &[(OrderRows<'_>, Head)],
+    ) -> Result<Option<Arc<ImportShop>>> {
+        let Some((first, _)) = orders.first() else {
+            return Ok(None);
+        };
+        let layout = first
+            .text("platform")
+            .and_then(|name| ShopLayout::named(&name))
+            .unwrap_or(first.export.layout);
+        let mut candidates = self.shops.clone();
+        candidates.retain(|shop| {
+            shop.details.platform == layout.platform && !self.named.contains(&normalize(&shop.details.name))
+        });
+        let mut choices: Vec<&str> = candidates.iter().map(|shop| shop.details.name.as_str()).collect();
+        let ask = |asked: Question<'_>| {
+            orders.iter().fold(None, |_, (rows, _)| {
+                rows.ask("shop", asked, |name| Some(name.to_owned()))
+            })
+        };
+        let name = match (stated, chosen) {
+            ("", Some(chosen)) => Some(chosen.to_owned()),
+            ("", None) if candidates.is_empty() => Some(layout.name().to_owned()),
+            ("", None) => match self.recognize(&candidates, orders)? {
+                Some(shop) => return Ok(Some(shop)),
+                None => ask(Question {
+                    is_remembered: false,
+                    ..question("shop", layout.name(), &choices)
+                }),
+            },
+            _ if candidates.is_empty() || self.find(stated).is_some() => Some(stated.to_owned()),
+            // Its orders may have come from the platform's own export, and would be shipped twice.
+            _ => {
+                choices.push(stated);
+                ask(question("shop-name", stated, &choices))
+            }
+        };
+        name.map(|name| self.find(&name).map_or_else(|| self.add(&name, layout), Ok))
+            .transpose()
+    }
+
+    /// The one shop that has orders of the file, or the only shop unless its numbers are other orders'.
+    fn recognize(
+        &self,
+        shops: &[Arc<ImportShop>],
+        orders: &[(OrderRows<'_>, Head)],
+    ) -> Result<Option<Arc<ImportShop>>> {
+        let mut fitting = Vec::new();
+        for shop in shops {
+            let (mut same, mut other) = (0, 0);
+            for (rows, head) in orders {
+                match shop.stored(&self.pending, &rows.number)? {
+                    Some(known) if is_another_order(&self.pending, rows, head, &known)? => other += 1,
+                    Some(_) => same += 1,
+                    None => {}
+                }
+            }
+            if same > other || (shops.len() == 1 && other == 0) {
+                fitting.push(Arc::clone(shop));
+            }
+        }
+        Ok(fitting.pop().filter(|_| fitting.is_empty()))
+    }
+
+    fn add(&mut self, name: &str, layout: &ShopLayout) -> Result<Arc<ImportShop>> {
+        let stem = consumers::free_code(self.pending.workspace, name)?;
+        // Another new shop of the file may have it.
+        let (mut code, mut count) = (stem.clone(), 1);
+        while self.shops.iter().any(|shop| shop.details.code == code) {
+            count += 1;
+            code = format!("{stem}{count}");
+        }
+        let details = Shop {
+            name: name.to_owned(),
+            code,
+            platform: layout.platform.to_owned(),
+            ..Shop::default()
+        };
+        let (partner, creation) = consumers::new_shop(self.pending.workspace, &details)?;
+        let shop = Arc::new(ImportShop {
+            partner,
+            creation,
+            details,
+        });
+        self.shops.push(Arc::clone(&shop));
+        Ok(shop)
+    }
+}

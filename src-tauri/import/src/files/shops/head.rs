@@ -1,0 +1,229 @@
+//! Reads what an export says of an order as a whole: its day, its status and its recipient.
+
+use super::sheet::{OrderRows, SheetRow, question, sense};
+use crate::files::rows::Remark;
+use formats::answers::Question;
+use formats::table::Cell;
+use formats::values::{self, CodeWarning};
+use formats::{countries, dates};
+use trade::consumers::types::{Consumer, ParcelNumbers, ShopSale};
+
+/// Countries whose postcodes have five digits and may begin with the zeros that spreadsheets drop.
+const FIVE_DIGIT_POSTCODES: [&str; 8] = ["DE", "ES", "FI", "FR", "IT", "LT", "SK", "US"];
+
+/// In the order in which an order passes through them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Status {
+    Unpaid,
+    Paid,
+    Shipped,
+    Cancelled,
+}
+
+impl Status {
+    pub(super) const ALL: [Self; 4] = [Self::Unpaid, Self::Paid, Self::Shipped, Self::Cancelled];
+
+    pub(super) const fn name(self) -> &'static str {
+        ["unpaid", "paid", "shipped", "cancelled"][self as usize]
+    }
+
+    pub(super) const fn of(sale: &ShopSale) -> Self {
+        match (sale.is_cancelled, sale.is_shipped_elsewhere, sale.is_paid) {
+            (true, ..) => Self::Cancelled,
+            (_, true, _) => Self::Shipped,
+            (.., true) => Self::Paid,
+            _ => Self::Unpaid,
+        }
+    }
+
+    pub(super) fn apply(self, sale: &mut ShopSale) {
+        sale.is_cancelled = self == Self::Cancelled;
+        if !sale.is_cancelled {
+            (sale.is_paid, sale.is_shipped_elsewhere) = (self != Self::Unpaid, self == Self::Shipped);
+        }
+    }
+}
+
+pub(super) struct Head {
+    pub(super) platform_id: Option<String>,
+    pub(super) day: Option<String>,
+    pub(super) status: Status,
+    /// Its status says that all was paid back.
+    pub(super) is_refunded: bool,
+    pub(super) country: Option<String>,
+    pub(super) consumer: Consumer,
+    pub(super) numbers: ParcelNumbers,
+    pub(super) ioss: Option<String>,
+}
+
+fn has_lost_digits(cell: &Cell) -> bool {
+    values::whole_digits(&cell.text).is_none() && values::parse_code(cell).1 == Some(CodeWarning::Scientific)
+}
+
+impl OrderRows<'_> {
+    pub(super) fn head(&self) -> Head {
+        for (topic, value, column) in self.export.answers.holds(self.first) {
+            self.errors
+                .borrow_mut()
+                .push((self.first, Remark::open_question("", topic, &value, &column)));
+        }
+        match self.cell("number") {
+            None => self.refuse(self.first, "number", "", "import.missing"),
+            Some(cell) if has_lost_digits(&cell) => {
+                self.refuse(self.first, "number", &cell.text, "import.shop.number-rounded")
+            }
+            Some(_) => {}
+        }
+        let is_billing = self.cell("address").is_none() && self.cell("billing_address").is_some();
+        let prefix = if is_billing { "billing_" } else { "" };
+        let country = self.text(&format!("{prefix}country")).and_then(|text| {
+            countries::parse_cell(&text)
+                .or_else(|| self.ask("country", question("country", &text, &[]), countries::parse_cell))
+        });
+        // An order in several parcels is only as far as the last of them.
+        let statuses = self.rows.iter().filter_map(|row| self.status(row));
+        let (status, is_refunded) = statuses.min().unwrap_or_else(|| {
+            self.refuse(self.first, "status", "", "import.missing");
+            (Status::Unpaid, false)
+        });
+        Head {
+            platform_id: self.code(self.cell("platform_id")),
+            day: self.day(),
+            status,
+            is_refunded,
+            consumer: self.consumer(prefix, country.as_deref().unwrap_or_default()),
+            country,
+            numbers: self.numbers(),
+            ioss: self.text("ioss").filter(|text| trade::consumers::is_ioss_number(text)),
+        }
+    }
+
+    /// A code that an order can do without.
+    pub(super) fn code(&self, cell: Option<Cell>) -> Option<String> {
+        let cell = cell.filter(|cell| !cell.broken && !cell.text.contains("**"))?;
+        if has_lost_digits(&cell) {
+            self.warn("", &cell.text, "import.shop.code-rounded");
+            return None;
+        }
+        Some(values::whole_digits(&cell.text).unwrap_or(cell.text))
+    }
+
+    fn day(&self) -> Option<String> {
+        let cell = self.cell("ordered")?;
+        let date = dates::parse_cell(&cell).filter(|date| date.has_year);
+        let code = if date.is_some() {
+            "import.date-ambiguous"
+        } else {
+            "import.bad-date"
+        };
+        let day = date.and_then(|date| date.day(&self.export.date_orders));
+        if day.is_none() {
+            self.refuse(self.first, "ordered", &cell.text, code);
+        }
+        day.map(|day| day.to_string())
+    }
+
+    fn status_sense(&self, word: &str) -> Option<&'static str> {
+        let choices = Status::ALL.map(Status::name);
+        let is_status = |sense: &&str| choices.contains(sense) || ["neutral", "closed", "refunded"].contains(sense);
+        let asked = Question {
+            accepts_text: false,
+            ..question("shop-status", word, &choices)
+        };
+        sense(word)
+            .filter(is_status)
+            .or_else(|| self.ask("status", asked, sense))
+    }
+
+    /// None if this row leaves the status to another.
+    fn status(&self, row: &SheetRow) -> Option<(Status, bool)> {
+        let words = self.export.cells(row, "status");
+        if words.is_empty() && self.export.has("status") {
+            return None;
+        }
+        let senses: Vec<&str> = words.iter().filter_map(|word| self.status_sense(&word.text)).collect();
+        let (says, has) = (
+            |sense: &str| senses.contains(&sense),
+            |field: &str| self.cell(field).is_some(),
+        );
+        let is_by_platform = self
+            .text("fulfilled_by")
+            .is_some_and(|text| sense(&text) == Some("platform"));
+        let is_unpaid = !has("paid_at") && self.export.has("paid_at");
+        let was_never_sent = is_unpaid || (!has("shipped_at") && self.export.has("shipped_at"));
+        let status = if says("cancelled") || has("cancelled_at") || (says("closed") && was_never_sent) {
+            Status::Cancelled
+        } else if says("shipped") || says("closed") || has("shipped_at") || is_by_platform {
+            Status::Shipped
+        } else if says("unpaid") || (is_unpaid && !says("paid")) {
+            Status::Unpaid
+        } else {
+            Status::Paid
+        };
+        Some((status, says("refunded")))
+    }
+
+    fn consumer(&self, prefix: &str, country: &str) -> Consumer {
+        let parts = |field: &str| -> Vec<String> {
+            let cells = self.cells(&format!("{prefix}{field}"));
+            if let Some(cell) = cells.iter().find(|cell| cell.broken) {
+                self.refuse(
+                    self.first,
+                    field.trim_end_matches("_2"),
+                    &cell.text,
+                    "import.cell-unreadable",
+                );
+            }
+            // Marketplaces mask the recipient of an order that is not to be shipped now.
+            cells
+                .into_iter()
+                .map(|cell| cell.text)
+                .filter(|text| !text.contains("**"))
+                .collect()
+        };
+        let text = |field: &str| parts(field).join(" ");
+        let (mut first, house, mut street) = (text("address"), text("house"), parts("address_2"));
+        if !first.is_empty() {
+            if !house.is_empty() && !first.split([' ', ',']).any(|word| word == house) {
+                first = format!("{first} {house}");
+            }
+            street.insert(0, first);
+        }
+        let mut postcode = text("postcode")
+            .trim_start_matches('\'')
+            .trim_end_matches(".0")
+            .to_owned();
+        if FIVE_DIGIT_POSTCODES.contains(&country) && postcode.parse::<u16>().is_ok() {
+            postcode = format!("{postcode:0>5}");
+        }
+        Consumer {
+            name: text("recipient"),
+            company: text("company"),
+            street,
+            postcode,
+            town: text("city"),
+            region: text("state"),
+            email: self.code(self.cell("email")).unwrap_or_default(),
+            phone: self.code(self.cell("phone")).unwrap_or_default(),
+            note: self
+                .text("remarks")
+                .unwrap_or_default()
+                .replace(char::REPLACEMENT_CHARACTER, "?"),
+        }
+    }
+
+    fn numbers(&self) -> ParcelNumbers {
+        let Some(text) = self.code(self.cell("tracking")) else {
+            return ParcelNumbers::default();
+        };
+        let (carrier, number) = match text.split_once([':', '：']) {
+            Some((carrier, rest)) => (Some(carrier.trim().to_owned()), rest.split_whitespace().next()),
+            None => (self.text("carrier"), text.split([',', ';']).next()),
+        };
+        ParcelNumbers {
+            carrier,
+            tracking: number.map(str::to_owned),
+            ..ParcelNumbers::default()
+        }
+    }
+}

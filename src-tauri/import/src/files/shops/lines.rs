@@ -1,0 +1,169 @@
+//! Reads the lines of an order, from its rows or from cells that hold whole lines.
+
+use super::head::Status;
+use super::sheet::{OrderRows, SheetRow, sense};
+use formats::table::Cell;
+use formats::values::{self, DecimalMark};
+use std::collections::BTreeMap;
+use trade::consumers::types::ShopLine;
+
+const MAX_QUANTITY: u32 = 100_000;
+
+/// A line with its amounts as the file states them.
+pub(super) struct Line {
+    pub(super) row: u32,
+    /// Without product and amounts.
+    pub(super) sold: ShopLine,
+    pub(super) amount: Option<i64>,
+    pub(super) discount: i64,
+    pub(super) tax: i64,
+    pub(super) is_physical: bool,
+    /// The shop has shipped this line, but not the whole order.
+    pub(super) is_sent: bool,
+}
+
+/// The values of one line by field.
+type Item = BTreeMap<&'static str, String>;
+
+/// `name:Lamp|sku:L-1|quantity:2`.
+pub(super) fn labelled_item(text: &str) -> Item {
+    let pairs = text.rsplit('|').filter_map(|pair| pair.split_once(':'));
+    pairs
+        .filter_map(|(label, value)| Some((sense(label)?, value.trim().to_owned())))
+        .collect()
+}
+
+/// `【1】 Lamp (商家编码:L-1) (产品数量:2 piece) 【2】 …`. Titles and codes may have brackets of their own.
+fn numbered_items(text: &str) -> Vec<Item> {
+    let text = text.replace('（', "(").replace('）', ")").replace('：', ":");
+    let (mut items, mut rest) = (Vec::new(), text.trim_start_matches("【1】"));
+    while !rest.is_empty() {
+        let (own, next) = rest
+            .split_once(&format!("【{}】", items.len() + 2))
+            .unwrap_or((rest, ""));
+        let (mut item, mut end, mut bracket) = (Item::new(), own.len(), own.len());
+        for (at, _) in own.rmatch_indices('(') {
+            if let Some((label, _)) = own[at + 1..bracket].split_once(':')
+                && let Some(field) = sense(label)
+            {
+                let value = own[at + label.len() + 2..end].trim();
+                item.insert(field, value.strip_suffix(')').unwrap_or(value).to_owned());
+                end = at;
+            }
+            bracket = at;
+        }
+        item.insert("name", own[..end].trim().to_owned());
+        items.push(item);
+        rest = next;
+    }
+    items
+}
+
+/// What a buyer has had engraved or printed may name a person.
+fn title(name: &str, variant: &str) -> String {
+    match variant
+        .split("Personali")
+        .next()
+        .unwrap_or_default()
+        .trim_matches([' ', ','])
+    {
+        variant if variant == "Default" || name.contains(variant) => name.to_owned(),
+        variant => format!("{name} ({variant})"),
+    }
+}
+
+impl OrderRows<'_> {
+    pub(super) fn lines(&self, status: Status, currency: &str) -> Vec<Line> {
+        let (export, mut lines, mut promotions) = (self.export, Vec::new(), Vec::new());
+        let has = |row: &SheetRow, fields: &[&str]| fields.iter().any(|field| export.cell(row, field).is_some());
+        for row in &self.rows {
+            for cell in export.cells(row, "items") {
+                let items = match cell.text.starts_with('【') {
+                    true => numbered_items(&cell.text),
+                    false => vec![labelled_item(&cell.text)],
+                };
+                for item in items {
+                    let cells = |field: &str| match export.cells(row, field) {
+                        corrected if !corrected.is_empty() => corrected,
+                        _ => Vec::from_iter(
+                            item.get(field)
+                                .filter(|text| !text.is_empty())
+                                .map(|text| Cell::from_text(text)),
+                        ),
+                    };
+                    lines.push(self.line(row.0, &cells, status, currency));
+                }
+            }
+            if export.has("items") {
+                continue;
+            }
+            // eBay sums an order up in a row without a listing.
+            let is_summary = self.rows.len() > 1 && export.has("listing_id") && !has(row, &["listing_id"]);
+            if has(row, &["product", "name"]) || (has(row, &["quantity"]) && !is_summary) {
+                lines.push(self.line(row.0, &|field| export.cells(row, field), status, currency));
+            } else {
+                promotions.push(row);
+            }
+        }
+        for row in promotions {
+            let id = export.cell(row, "line_id").map(|cell| cell.text);
+            let at = lines.iter().position(|line| line.sold.line_id == id);
+            if let Some(line) = lines.get_mut(at.unwrap_or_default()) {
+                line.discount += self
+                    .sum(row.0, "discount", &export.cells(row, "discount"), currency)
+                    .unwrap_or_default();
+            }
+        }
+        lines
+    }
+
+    fn line(&self, row: u32, cells: &dyn Fn(&str) -> Vec<Cell>, status: Status, currency: &str) -> Line {
+        let cell = |field: &str| cells(field).into_iter().next();
+        let text = |field: &str| {
+            cell(field)
+                .unwrap_or_default()
+                .text
+                .replace(char::REPLACEMENT_CHARACTER, "?")
+        };
+        let sum = |field: &str| self.sum(row, field, &cells(field), currency);
+        let (own_status, is_open) = (sense(&text("line_status")), status < Status::Shipped);
+        let quantity = match own_status == Some("cancelled") && status != Status::Cancelled {
+            true => 0,
+            false => self.quantity(row, &text("quantity")),
+        };
+        Line {
+            row,
+            amount: sum("amount").or_else(|| self.money(row, "price", &cell("price")?, quantity, currency)),
+            discount: sum("discount").unwrap_or_default(),
+            tax: sum("tax").unwrap_or_default(),
+            is_physical: sense(&text("is_physical")) != Some("no"),
+            is_sent: is_open && own_status == Some("shipped"),
+            sold: ShopLine {
+                sku: text("product"),
+                title: title(&text("name"), &text("variant")),
+                line_id: self.code(cell("line_id")),
+                listing_id: self.code(cell("listing_id")),
+                quantity,
+                ..ShopLine::default()
+            },
+        }
+    }
+
+    fn quantity(&self, row: u32, text: &str) -> u32 {
+        let narrow = values::to_half_width(text);
+        let digits = values::split_unit(&narrow).0.replace(',', ".");
+        // `1,000` may be one or a thousand.
+        let number = values::parse_machine_number(&narrow)
+            .or_else(|| values::parse_decimal(&digits, DecimalMark::Dot).filter(|_| !digits.ends_with(".000")));
+        let whole = number.and_then(|number| {
+            let unit = 10_i64.pow(number.scale.into());
+            u32::try_from(number.digits / unit)
+                .ok()
+                .filter(|whole| number.digits % unit == 0 && *whole <= MAX_QUANTITY)
+        });
+        if whole.is_none() {
+            self.refuse(row, "quantity", text, "import.shop.bad-quantity");
+        }
+        whole.unwrap_or(1)
+    }
+}

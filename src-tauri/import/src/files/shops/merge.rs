@@ -1,0 +1,247 @@
+//! Applies a later export to a stored order. Exports carry no time, so a step back or an earlier value is a conflict.
+
+use super::amounts::amount_text;
+use super::head::Status;
+use super::sale::{FileSale, SaleReader};
+use super::summary::{address_text, goods_text, status_text};
+use crate::files::types::ImportChange;
+use base::error::Result;
+use formats::cell_value::ImportValue;
+use serde::de::DeserializeOwned;
+use trade::consumers::types::{Consumer, ConsumerOrder, ParcelNumbers, ShopSale};
+use trade::consumers::{self, CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD};
+use workspace::query::pending::PendingView;
+use workspace::records::details::Change;
+
+/// The file's person, with what its layout leaves out.
+fn completed(new: &Consumer, old: &Consumer) -> Consumer {
+    let or_old = |new: &String, old: &String| if new.is_empty() { old.clone() } else { new.clone() };
+    // A spreadsheet drops the plus and the leading zeros of a phone number.
+    let phone = if old.phone.ends_with(&new.phone) {
+        &old.phone
+    } else {
+        &new.phone
+    };
+    Consumer {
+        email: or_old(&new.email, &old.email),
+        phone: phone.clone(),
+        note: or_old(&new.note, &old.note),
+        ..new.clone()
+    }
+}
+
+/// Whether two sales agree in their total and lines. Products are compared only if the file's were looked up.
+fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
+    let [ones, others] = [one, other].map(|sale| {
+        let lines = sale.lines.iter().map(|line| match by_product {
+            true => (
+                line.product.as_ref().map_or("", |product| product.as_str()),
+                line.quantity,
+            ),
+            false => (line.sku.trim_start_matches('0'), line.quantity),
+        });
+        let mut lines: Vec<_> = lines.collect();
+        lines.sort_unstable();
+        (lines, sale.amounts.total, &sale.currency)
+    });
+    ones == others
+}
+
+pub(super) struct Merge<'a> {
+    reader: &'a SaleReader<'a>,
+    pending: &'a PendingView<'a>,
+    known: &'a ConsumerOrder,
+    /// The file's status or refund is behind the stored one, so its other values are doubtful too.
+    is_older: bool,
+    pub(super) sale: ShopSale,
+    pub(super) differences: Vec<ImportChange>,
+}
+
+impl<'a> Merge<'a> {
+    pub(super) fn new(reader: &'a SaleReader<'a>, pending: &'a PendingView<'a>, known: &'a ConsumerOrder) -> Self {
+        Self {
+            reader,
+            pending,
+            known,
+            is_older: false,
+            sale: known.sale.clone(),
+            differences: Vec::new(),
+        }
+    }
+
+    /// The records that bring the order up to date.
+    pub(super) fn changes(&mut self, file: &FileSale) -> Result<Vec<Change>> {
+        self.merge_status(file)?;
+        if file.has_goods {
+            self.merge_goods(&file.sale)?;
+        }
+        let (consumer, numbers) = (self.merge_consumer()?, self.merge_numbers()?);
+        if self.differences.iter().all(|difference| !difference.applied) {
+            return Ok(Vec::new());
+        }
+        // One of Amazon's two reports lacks the keys that its confirmation needs.
+        let mut keyed: Vec<_> = file.sale.lines.iter().collect();
+        for line in self.sale.lines.iter_mut().filter(|line| line.line_id.is_none()) {
+            let at = keyed
+                .iter()
+                .position(|own| own.sku == line.sku && own.quantity == line.quantity);
+            line.line_id = at.and_then(|at| keyed.remove(at).line_id.clone());
+        }
+        self.sale.ioss = self.sale.ioss.take().or(file.sale.ioss.clone());
+        let mut changes = consumers::update(self.pending, self.known, &self.sale, consumer.as_ref())?;
+        changes.extend(numbers.map(|numbers| consumers::set_numbers(&self.known.order, &numbers)));
+        Ok(changes)
+    }
+
+    /// Whether any version of a private field fits.
+    fn has_had<T: DeserializeOwned>(&self, name: &'static str, fits: impl Fn(&T) -> bool) -> Result<bool> {
+        Ok(consumers::versions(self.pending, &self.known.order, name)?
+            .iter()
+            .any(fits))
+    }
+
+    /// Notes a difference, and returns whether the file's value is taken.
+    fn takes(&mut self, field: &str, [old, new]: [String; 2], conflict: bool) -> bool {
+        let applied = !conflict || self.reader.context.overwrites(self.reader.rows.first, field);
+        let (old, new) = (Some(ImportValue::Text(old)), Some(ImportValue::Text(new)));
+        self.differences.push(ImportChange {
+            field: field.to_owned(),
+            old,
+            new,
+            conflict,
+            applied,
+        });
+        applied
+    }
+
+    fn merge_status(&mut self, file: &FileSale) -> Result<()> {
+        let (stored, language) = (&self.known.sale, self.reader.context.language);
+        let (old, new) = (Status::of(stored), Status::of(&file.sale));
+        if new != old {
+            self.is_older = new < old;
+            let conflict = self.is_older || self.has_had(SALE_FIELD, |sale| Status::of(sale) == new)?;
+            if self.takes(
+                "status",
+                [old, new].map(|status| status_text(status, language)),
+                conflict,
+            ) {
+                new.apply(&mut self.sale);
+                if new == Status::Cancelled && self.known.shipment.is_some() {
+                    self.reader.rows.warn("", "", "import.shop.cancelled-late");
+                }
+            }
+        }
+        let (old, new) = (stored.refunded_in_shop, file.sale.refunded_in_shop);
+        if file.states_refunds && new != old {
+            self.is_older |= new < old;
+            if self.takes(
+                "refunded",
+                [old, new].map(|amount| amount_text(amount, &stored.currency)),
+                new < old,
+            ) {
+                self.sale.refunded_in_shop = new;
+            }
+        }
+        Ok(())
+    }
+
+    fn merge_goods(&mut self, new: &ShopSale) -> Result<()> {
+        let (old, has_products) = (&self.known.sale, new.lines.iter().any(|line| line.product.is_some()));
+        if has_same_goods(old, new, has_products) {
+            return Ok(());
+        }
+        let is_earlier = self.has_had(SALE_FIELD, |sale| has_same_goods(sale, new, has_products))?;
+        if self.known.shipment.is_some() {
+            if !is_earlier && new.refunded_in_shop == 0 {
+                self.reader
+                    .rows
+                    .warn("goods", &goods_text(new), "import.shop.changed-late");
+            }
+            return Ok(());
+        }
+        let mut lines = new.lines.clone();
+        for line in &mut lines {
+            let stored = old
+                .lines
+                .iter()
+                .find(|stored| stored.sku == line.sku && (!line.sku.is_empty() || stored.title == line.title));
+            line.line_id = line.line_id.take().or(stored.and_then(|stored| stored.line_id.clone()));
+            if !has_products {
+                line.product = stored.and_then(|stored| stored.product.clone());
+            }
+        }
+        let text = |sale: &ShopSale| {
+            format!(
+                "{} · {}",
+                goods_text(sale),
+                amount_text(sale.amounts.total, &sale.currency)
+            )
+        };
+        if lines.iter().any(|line| line.product.is_some())
+            && self.takes("goods", [old, new].map(text), self.is_older || is_earlier)
+        {
+            (self.sale.lines, self.sale.amounts, self.sale.currency) =
+                (lines, new.amounts.clone(), new.currency.clone());
+        }
+        Ok(())
+    }
+
+    /// An erased person stays erased, and a masked or missing address replaces none.
+    fn merge_consumer(&mut self) -> Result<Option<Consumer>> {
+        let (known, head) = (self.known, self.reader.head);
+        let is_stated = !head.consumer.name.is_empty() && !head.consumer.street.is_empty();
+        let (Some(old), Some(country), true) = (&known.consumer, &head.country, is_stated) else {
+            return Ok(None);
+        };
+        let new = completed(&head.consumer, old);
+        if new == *old && *country == known.sale.country {
+            return Ok(None);
+        }
+        // A new note or phone number in the shop must not bring back the old street.
+        let has_address = |one: &Consumer| {
+            (&one.name, &one.street, &one.postcode, &one.town) == (&new.name, &new.street, &new.postcode, &new.town)
+        };
+        let fits = |earlier: &Consumer| {
+            completed(&head.consumer, earlier) == *earlier || (has_address(earlier) && !has_address(old))
+        };
+        let is_earlier = self.has_had(CONSUMER_FIELD, fits)?
+            && self.has_had(SALE_FIELD, |sale: &ShopSale| sale.country == *country)?;
+        if known.shipment.is_some() {
+            if !is_earlier && (&new.street, &new.postcode) != (&old.street, &old.postcode) {
+                self.reader.rows.warn("ship_to", "", "import.shop.changed-late");
+            }
+            return Ok(None);
+        }
+        let texts = [address_text(old, &known.sale.country), address_text(&new, country)];
+        let is_taken = self.takes(
+            "ship_to",
+            texts,
+            is_earlier || (self.is_older && !old.street.is_empty()),
+        );
+        if is_taken {
+            self.sale.country.clone_from(country);
+        }
+        Ok(is_taken.then_some(new))
+    }
+
+    fn merge_numbers(&mut self) -> Result<Option<ParcelNumbers>> {
+        let (old, new) = (&self.known.numbers, &self.reader.head.numbers);
+        if self.known.consumer.is_none() || [&None, &old.tracking, &old.last_mile_tracking].contains(&&new.tracking) {
+            return Ok(None);
+        }
+        let conflict = old.tracking.is_some()
+            || self.has_had(NUMBERS_FIELD, |earlier: &ParcelNumbers| {
+                earlier.tracking == new.tracking
+            })?;
+        let is_taken = self.takes(
+            "tracking",
+            [old, new].map(|numbers| numbers.tracking.clone().unwrap_or_default()),
+            conflict,
+        );
+        Ok(is_taken.then(|| ParcelNumbers {
+            carrier: new.carrier.clone().or(old.carrier.clone()),
+            tracking: new.tracking.clone(),
+            ..old.clone()
+        }))
+    }
+}

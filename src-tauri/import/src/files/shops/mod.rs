@@ -1,0 +1,252 @@
+//! Plans the import of a web shop's export: each order becomes a document that enters it or brings it up to date.
+
+mod amounts;
+mod directory;
+mod head;
+mod lines;
+mod merge;
+mod sale;
+mod sheet;
+mod summary;
+
+pub(super) use directory::ImportShop;
+
+use super::context::Context;
+use super::documents::{self, Document, DocumentPlan, REFUSED_WHOLE};
+use super::rows::Remark;
+use super::tally::{self, Outcomes};
+use super::types::{CorrectedCell, ImportOptions, ImportReport, ImportValues};
+use super::{ImportFile, notes, questions, row_problem};
+use base::error::{ErrorCode, Result};
+use directory::Directory;
+use formats::answers::{Answers, normalize};
+use formats::fields::SheetKind;
+use formats::shop_layouts::ShopLayout;
+use formats::table::{Mapping, Table};
+use head::{Head, Status};
+use merge::Merge;
+use sale::SaleReader;
+use sheet::{Export, OrderRows};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use summary::Summary;
+use trade::consumers;
+use trade::consumers::types::ShopSale;
+use workspace::query::pending::PendingView;
+use workspace::records::details::Change;
+
+/// The columns of the preview in their order, and then the other fields whose cells can be corrected.
+const FIELDS: &str = "number ordered status currency total goods_value freight total_tax duties charges refunded \
+    recipient country goods product quantity price amount discount tax order_discount address postcode city";
+
+pub(super) fn fields() -> impl Iterator<Item = &'static str> {
+    FIELDS.split(' ')
+}
+
+/// The values for all rows that an export has no use for.
+fn unused_defaults(mapping: &Mapping) -> impl Iterator<Item = &String> {
+    mapping
+        .defaults
+        .keys()
+        .filter(|field| !["shop", "currency"].contains(&field.as_str()))
+}
+
+pub(super) fn check_mapping(mapping: &Mapping) -> Result<()> {
+    match unused_defaults(mapping).find(|field| SheetKind::Orders.public_field(field).is_none()) {
+        Some(field) => Err(ErrorCode::ImportNoSuchField.at("mapping").with("value", field)),
+        None => Ok(()),
+    }
+}
+
+fn default_of<'a>(file: &'a ImportFile, field: &str) -> Option<&'a str> {
+    file.mapping
+        .defaults
+        .get(field)
+        .map(|value| value.trim())
+        .filter(|value| !value.is_empty())
+}
+
+/// Runs the parsers that need no ledger, for fuzzing.
+pub(super) fn read_standalone(layout: &'static ShopLayout, table: &Table) {
+    let answers = Answers::default();
+    let export = Export::new(layout, table, &answers, &[], &ImportOptions::default());
+    for rows in export.orders(None) {
+        rows.reconcile(&mut rows.lines(rows.head().status, "EUR"), "EUR");
+        rows.refunded("EUR");
+    }
+}
+
+/// An order counts as its first row; the others are its parts.
+pub(super) fn plan(
+    context: &Context<'_>,
+    layout: &'static ShopLayout,
+    table: &Table,
+    corrections: &[CorrectedCell],
+    report: &mut ImportReport,
+) -> Result<DocumentPlan> {
+    let (file, language) = (context.file, context.language);
+    let mut export = Export::new(layout, table, &file.answers, corrections, &file.options);
+    export.ask_for_columns(language);
+    // The layout says which columns matter.
+    table.headers.iter().for_each(|header| file.answers.mark_read(header));
+    let all = read_orders(context, &export, report)?;
+    if !export.has("total_tax") && !export.has("tax") {
+        report
+            .notes
+            .push(notes::import_note("import.shop.no-vat", "", language));
+    }
+    let unused =
+        unused_defaults(&file.mapping).map(|field| notes::import_note("import.shop.default-unused", field, language));
+    report.notes.extend(unused);
+    let (unchecked, stored): (Vec<_>, Vec<_>) = all.into_iter().partition(|document| document.build.is_some());
+    let ready = documents::keep_valid(context.workspace, SheetKind::Orders, unchecked, language, report)?;
+    let (mut values, mut outcomes) = (ImportValues::default(), Outcomes::new());
+    for document in ready.iter().chain(&stored) {
+        let outcome = match document.build {
+            Some(_) => tally::IMPORTED,
+            None => tally::of_stored(document.differences.as_deref().unwrap_or_default()),
+        };
+        outcomes.extend(document.rows.iter().map(|row| (*row, outcome)));
+        documents::add_to_preview(document, &mut values);
+    }
+    let questions = Vec::from_iter(export.date_question.clone());
+    questions::explain_warnings(&questions, language, &mut report.refused);
+    documents::summarize(&values, 0, language, report);
+    Ok(DocumentPlan {
+        ready,
+        values,
+        questions,
+        outcomes,
+    })
+}
+
+fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportReport) -> Result<Vec<Document>> {
+    let (pending, mut by_shop) = (PendingView::new(context.workspace), BTreeMap::<String, Vec<_>>::new());
+    for rows in export.orders(Some(context.file)) {
+        let head = rows.head();
+        by_shop
+            .entry(rows.text("shop").unwrap_or_default())
+            .or_default()
+            .push((rows, head));
+    }
+    let mut directory = Directory::load(&pending, by_shop.keys().map(|name| normalize(name)).collect())?;
+    let mut all = Vec::new();
+    for (name, orders) in &by_shop {
+        let shop = directory.shop_of(name, default_of(context.file, "shop"), orders)?;
+        let mut summary = Summary::default();
+        for (rows, head) in orders {
+            if let Some(shop) = &shop {
+                all.extend(read_order(context, &pending, shop, (rows, head), &mut summary)?);
+            }
+            report_remarks(context, rows, report);
+        }
+        report
+            .notes
+            .extend(shop.map(|shop| summary.note(&shop.details.name, context.language)));
+    }
+    Ok(all)
+}
+
+fn read_order(
+    context: &Context<'_>,
+    pending: &PendingView<'_>,
+    shop: &Arc<ImportShop>,
+    (rows, head): (&OrderRows<'_>, &Head),
+    summary: &mut Summary,
+) -> Result<Option<Document>> {
+    if !rows.export.answers.holds(rows.first).is_empty() {
+        return Ok(None);
+    }
+    let known = shop.stored(pending, &rows.number)?;
+    if let Some(known) = &known
+        && directory::is_another_order(pending, rows, head, known)?
+    {
+        rows.refuse(rows.first, "", &shop.details.name, "import.shop.number-taken");
+    }
+    let reader = SaleReader {
+        context,
+        rows,
+        head,
+        known: known.as_ref(),
+    };
+    let file = reader.read(&shop.details);
+    if rows.has_errors() || (known.is_none() && !can_enter(rows, head, &file.sale)) {
+        return Ok(None);
+    }
+    let mut document = Document {
+        id: rows.number.clone(),
+        rows: vec![rows.first],
+        shop: Some(Arc::clone(shop)),
+        ..Document::default()
+    };
+    let changes = if let Some(known) = &known {
+        let (mut merge, of_file) = (Merge::new(&reader, pending, known), rows.warnings.take());
+        let changes = merge.changes(&file);
+        // The others were given when the order came.
+        if known.shipment.is_none()
+            && merge.differences.iter().any(|difference| difference.applied)
+            && !merge.sale.is_cancelled
+        {
+            rows.warnings.borrow_mut().extend(of_file);
+        }
+        summary.add(&merge.sale, known.shipment.is_some());
+        document.differences = Some(merge.differences);
+        changes
+    } else {
+        summary.add(&file.sale, false);
+        document.values = vec![summary::preview_values(&file.sale, &head.consumer, context.language)];
+        enter(pending, shop, &file.sale, head)
+    };
+    if known.is_some() || file.sale.is_called_off() {
+        document.to_align = consumers::order_subject(context.workspace, &shop.details, &rows.number).ok();
+    }
+    if !changes.as_ref().is_ok_and(Vec::is_empty) {
+        document.build = Some(Box::new(move |_| changes.clone()));
+    }
+    Ok(Some(document))
+}
+
+/// Downloads and sales over the counter are left out.
+fn can_enter(rows: &OrderRows<'_>, head: &Head, sale: &ShopSale) -> bool {
+    let status = Status::of(sale);
+    if sale.lines.iter().all(|line| line.product.is_none()) || (sale.country.is_empty() && status != Status::Paid) {
+        rows.export.answers.leave_out(rows.first, "nothing-to-ship");
+        return false;
+    }
+    if sale.country.is_empty() {
+        rows.refuse(rows.first, "country", "", "import.missing");
+    } else if status == Status::Cancelled {
+        rows.warnings.take();
+    } else if status == Status::Paid && (head.consumer.name.is_empty() || head.consumer.street.is_empty()) {
+        rows.warn("", "", "import.shop.no-address");
+    }
+    !rows.has_errors()
+}
+
+fn enter(pending: &PendingView<'_>, shop: &ImportShop, sale: &ShopSale, head: &Head) -> Result<Vec<Change>> {
+    let mut changes = consumers::enter(pending, &shop.partner, &shop.details, sale, &head.consumer)?;
+    if let Some((_, private)) = changes.first_mut().filter(|_| head.numbers.tracking.is_some()) {
+        private.insert(consumers::NUMBERS_FIELD.to_owned(), serde_json::json!(head.numbers));
+    }
+    Ok(changes)
+}
+
+fn report_remarks(context: &Context<'_>, rows: &OrderRows<'_>, report: &mut ImportReport) {
+    let (mut errors, mut warnings) = (rows.errors.take(), rows.warnings.take());
+    let refused: BTreeSet<u32> = errors.iter().map(|(row, _)| *row).collect();
+    for (row, _) in rows.rows.iter().filter(|(row, _)| !refused.contains(row)) {
+        if !refused.is_empty() {
+            errors.push((*row, Remark::new("", &rows.number, REFUSED_WHOLE)));
+        } else if *row != rows.first {
+            rows.export.answers.leave_out(*row, "part");
+        }
+    }
+    warnings.retain(|_| refused.is_empty());
+    let mut seen = BTreeSet::new();
+    for (remarks, problems) in [(errors, &mut report.refused), (warnings, &mut report.doubtful)] {
+        let remarks = remarks
+            .iter()
+            .filter(|(row, remark)| seen.insert((*row, remark.code, remark.field.clone(), remark.value.clone())));
+        problems.extend(remarks.map(|(row, remark)| row_problem(*row, &rows.number, remark, context.language)));
+    }
+}

@@ -1,0 +1,198 @@
+//! Turns the rows of an order into a sale: finds its currency and products, and settles its status.
+
+use super::amounts::amount_text;
+use super::head::{Head, Status};
+use super::lines::Line;
+use super::sheet::{OrderRows, question};
+use crate::files::context::Context;
+use formats::answers::{Question, question_id};
+use formats::currencies::{self, Currency};
+use formats::table::Symbol;
+use ledger::Subject;
+use trade::consumers::types::{ConsumerOrder, Shop, ShopSale};
+
+/// Offered for an export that names no currency; the first is assumed until that is answered.
+const CURRENCIES: [&str; 4] = ["EUR", "USD", "GBP", "CNY"];
+const PRODUCT_TOPIC: &str = "shop-product";
+const NOT_SHIPPED: &str = "not-shipped";
+
+/// An order as the file has it.
+pub(super) struct FileSale {
+    pub(super) sale: ShopSale,
+    /// Whether its lines and amounts are complete, and may replace stored ones.
+    pub(super) has_goods: bool,
+    pub(super) states_refunds: bool,
+}
+
+pub(super) struct SaleReader<'a> {
+    pub(super) context: &'a Context<'a>,
+    pub(super) rows: &'a OrderRows<'a>,
+    pub(super) head: &'a Head,
+    pub(super) known: Option<&'a ConsumerOrder>,
+}
+
+impl SaleReader<'_> {
+    pub(super) fn read(&self, shop: &Shop) -> FileSale {
+        let (rows, head, currency) = (self.rows, self.head, self.currency(shop));
+        let (mut lines, total) = (rows.lines(head.status, &currency), rows.once("total", &currency));
+        let is_emptied = rows.export.layout.has_trait("net-total") && total == Some(0);
+        let is_repaid = total > Some(0) && rows.refunded(&currency) >= total;
+        let has_none_left = !lines.is_empty() && lines.iter().all(|line| line.sold.quantity == 0);
+        let status = self.status(head.is_refunded || is_repaid || is_emptied || has_none_left);
+        if has_none_left {
+            // It is entered all the same, or an older export would make work of it.
+            lines.iter_mut().for_each(|line| line.sold.quantity = 1);
+        }
+        lines.retain(|line| line.sold.quantity > 0);
+        let amounts = rows.reconcile(&mut lines, &currency);
+        let needs_prices = self.known.is_none_or(|known| known.sale.amounts.total == 0);
+        if needs_prices && status == Status::Paid && amounts.is_none() {
+            rows.refuse(rows.first, "price", "", "import.shop.no-prices");
+        }
+        // No open question about a product holds back a cancellation.
+        let needs_products = self
+            .known
+            .is_none_or(|known| known.shipment.is_none() && status < Status::Shipped);
+        for line in lines.iter_mut().filter(|line| line.is_physical && needs_products) {
+            match line.is_sent {
+                true => rows.warn("", &line.sold.title, "import.shop.line-sent"),
+                false => line.sold.product = self.product(line),
+            }
+        }
+        let mut sale = ShopSale {
+            number: rows.number.clone(),
+            platform_id: head.platform_id.clone().filter(|id| *id != rows.number),
+            ordered_on: head.day.clone().unwrap_or_else(|| self.context.today.to_string()),
+            country: head.country.clone().unwrap_or_default(),
+            currency,
+            lines: lines.into_iter().map(|line| line.sold).collect(),
+            amounts: amounts.clone().unwrap_or_default(),
+            ioss: head.ioss.clone(),
+            ..ShopSale::default()
+        };
+        status.apply(&mut sale);
+        let refunded = self.refunded(&sale);
+        sale.refunded_in_shop = refunded.unwrap_or_default();
+        let is_news = self
+            .known
+            .is_none_or(|known| known.shipment.is_none() && known.sale.refunded_in_shop < sale.refunded_in_shop);
+        if status == Status::Paid && is_news && (1..sale.amounts.total).contains(&sale.refunded_in_shop) {
+            rows.warn(
+                "",
+                &amount_text(sale.refunded_in_shop, &sale.currency),
+                "import.shop.partly-refunded",
+            );
+        }
+        let keeps_total = self.known.is_some() && rows.export.layout.has_trait("net-total") && refunded.is_some();
+        let has_goods = amounts.is_some() && !has_none_left && !keeps_total && status != Status::Cancelled;
+        FileSale {
+            sale,
+            has_goods,
+            states_refunds: refunded.is_some(),
+        }
+    }
+
+    /// A whole refund cancels what has not left. What the shop calls shipped is our own parcel, if there is one.
+    fn status(&self, is_refunded: bool) -> Status {
+        match (self.head.status, self.known) {
+            (Status::Cancelled, _) => Status::Cancelled,
+            (_, Some(known)) if known.shipment.is_some() && (is_refunded || self.head.status > Status::Unpaid) => {
+                Status::Paid
+            }
+            (_, Some(known)) if known.sale.is_shipped_elsewhere && is_refunded => Status::Shipped,
+            (Status::Unpaid | Status::Paid, _) if is_refunded => Status::Cancelled,
+            (status, _) => status,
+        }
+    }
+
+    fn refunded(&self, sale: &ShopSale) -> Option<i64> {
+        let (rows, stored) = (self.rows, self.known.map(|known| &known.sale));
+        if rows.export.layout.has_trait("net-total") {
+            let lowered = stored.filter(|stored| stored.is_paid)?.amounts.total - rows.once("total", &sale.currency)?;
+            return Some(lowered.max(0));
+        }
+        match rows.refunded(&sale.currency) {
+            None | Some(0) if self.head.is_refunded => Some(stored.unwrap_or(sale).amounts.total),
+            stated => stated,
+        }
+    }
+
+    fn currency(&self, shop: &Shop) -> String {
+        let (rows, export) = (self.rows, self.rows.export);
+        let parse = |text: &str| {
+            let code = currencies::parse(text);
+            code.or_else(|| rows.ask("currency", question("currency", text, &[]), currencies::parse))
+                .unwrap_or_default()
+        };
+        if let Some(text) = rows.text("currency") {
+            return parse(&text);
+        }
+        let chosen = super::default_of(self.context.file, "currency")
+            .map(parse)
+            .or(shop.currency.clone());
+        let mut amounts = ["total", "amount", "price"]
+            .into_iter()
+            .filter_map(|field| rows.cell(field));
+        if let Some(sign) =
+            amounts.find_map(|cell| Currency::split(&cell.text).0.or(cell.symbol.and_then(Symbol::currency)))
+        {
+            return chosen
+                .filter(|code| sign.fits(code))
+                .unwrap_or_else(|| sign.likeliest().to_owned());
+        }
+        let stored = self.known.map(|known| known.sale.currency.clone());
+        // Amazon's pending and cancelled orders have neither prices nor a currency.
+        let has_amounts = ["total", "amount", "price"]
+            .iter()
+            .any(|field| rows.cell(field).is_some());
+        let asked = || {
+            let asked = Question {
+                row: Some(rows.first),
+                ..question("shop-currency", &shop.name, &CURRENCIES)
+            };
+            let code = currencies::parse(&export.answers.ask(asked)?);
+            if code.is_none() {
+                export.answers.reject(asked.topic, asked.value);
+            }
+            code
+        };
+        chosen
+            .or_else(|| has_amounts.then(asked).flatten())
+            .or(stored)
+            .unwrap_or_else(|| CURRENCIES[0].to_owned())
+    }
+
+    /// By its SKU, or by its title if it has none.
+    fn product(&self, line: &Line) -> Option<Subject> {
+        let (rows, sold) = (self.rows, &line.sold);
+        let text = if sold.sku.is_empty() { &sold.title } else { &sold.sku };
+        let find = |text: &str| match self.context.products_named(text)[..] {
+            [only] => Some(only.subject.clone()),
+            _ => None,
+        };
+        if text.is_empty() {
+            rows.refuse(line.row, "product", "", "import.missing");
+            return None;
+        }
+        find(text).or_else(|| {
+            // A colleague has answered on another computer.
+            let mut stored = self.known.iter().flat_map(|known| &known.sale.lines);
+            if let Some(stored) = stored.find(|stored| stored.sku == sold.sku && stored.title == sold.title)
+                && !rows.export.answers.has_answer(&question_id(PRODUCT_TOPIC, text))
+            {
+                return stored.product.clone();
+            }
+            let asked = Question {
+                row: Some(line.row),
+                ..question(PRODUCT_TOPIC, text, &[NOT_SHIPPED])
+            };
+            rows.ask("product", asked, |answer| {
+                if answer == NOT_SHIPPED {
+                    Some(None)
+                } else {
+                    find(answer).map(Some)
+                }
+            })?
+        })
+    }
+}

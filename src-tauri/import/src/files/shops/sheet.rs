@@ -1,0 +1,277 @@
+//! Groups the rows of a shop's export into orders, and reads their cells by field.
+
+use crate::files::existing::field_label;
+use crate::files::rows::Remark;
+use crate::files::types::{CorrectedCell, ImportOptions, ImportQuestion};
+use crate::files::{ImportFile, questions};
+use base::i18n::Language;
+use formats::answers::{Answers, Question};
+use formats::dates::{self, DateOrder};
+use formats::shop_layouts::ShopLayout;
+use formats::spelling::spelling_key;
+use formats::table::{Cell, Row, Table};
+use formats::values::{self, DecimalMark};
+use formats::{currencies, vocabulary};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// The fields whose column is asked for if the layout has one and the file does not.
+const NEEDED_FIELDS: &str = "product quantity freight total recipient address postcode city country";
+
+/// The sense of a word in `assets/import/shop-words.tsv`.
+pub(super) fn sense(word: &str) -> Option<&'static str> {
+    static SENSES: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {
+        let mut all = BTreeMap::new();
+        for cells in vocabulary::split_lines(include_str!("../../../../../assets/import/shop-words.tsv")) {
+            let words = cells[1..].iter().flat_map(|cell| cell.split('|'));
+            all.extend(words.map(|word| (spelling_key(word), cells[0])));
+        }
+        all
+    });
+    // WooCommerce stores its statuses with this prefix.
+    SENSES.get(&spelling_key(word.trim_start_matches("wc-"))).copied()
+}
+
+/// A row with its number in the sheet.
+pub(super) type SheetRow = (u32, Row);
+
+pub(super) struct Export<'a> {
+    pub(super) layout: &'static ShopLayout,
+    pub(super) answers: &'a Answers,
+    pub(super) date_orders: Vec<DateOrder>,
+    pub(super) date_question: Option<ImportQuestion>,
+    /// For amounts such as `1,250`.
+    pub(super) decimal_mark: Option<DecimalMark>,
+    table: &'a Table,
+    columns: BTreeMap<&'static str, Vec<usize>>,
+    corrections: &'a [CorrectedCell],
+}
+
+impl<'a> Export<'a> {
+    pub(super) fn new(
+        layout: &'static ShopLayout,
+        table: &'a Table,
+        answers: &'a Answers,
+        corrections: &'a [CorrectedCell],
+        options: &ImportOptions,
+    ) -> Self {
+        let mut export = Self {
+            layout,
+            answers,
+            date_orders: Vec::new(),
+            date_question: None,
+            decimal_mark: None,
+            table,
+            columns: layout.columns(&table.headers),
+            corrections,
+        };
+        if !export.has("ordered") {
+            export.columns.insert("ordered", export.columns("paid_at").to_vec());
+        }
+        let mark_of = |cell: Cell| values::decimal_mark_of(currencies::split(&cell.text).1);
+        let mark = ["total", "amount", "price"]
+            .into_iter()
+            .find_map(|field| export.column(field).find_map(mark_of));
+        export.decimal_mark = questions::chosen_decimal_mark(options, "total").or(mark);
+        export.infer_date_order(options);
+        export
+    }
+
+    /// A spreadsheet may have rewritten the dates, so the layout's order counts only if all of them fit it.
+    fn infer_date_order(&mut self, options: &ImportOptions) {
+        let all: Vec<_> = self
+            .column("ordered")
+            .filter_map(|cell| Some((dates::parse_cell(&cell)?, cell.text)))
+            .collect();
+        let mut orders = vec![DateOrder::Dmy, DateOrder::Mdy];
+        for (date, _) in all.iter().filter(|(date, _)| date.separator.is_some()) {
+            orders.retain(|order| date.days.iter().any(|(own, _)| own == order));
+        }
+        for (name, order) in [("dmy", DateOrder::Dmy), ("mdy", DateOrder::Mdy)] {
+            if self.layout.has_trait(name) && orders.contains(&order) {
+                orders = vec![order];
+            }
+        }
+        let unclear = all.into_iter().find(|(date, _)| date.day(&orders).is_none());
+        self.date_question = unclear.map(|(date, text)| {
+            questions::date_question("ordered", self.header("ordered"), (&text, date), &orders, options)
+        });
+        self.date_orders = questions::chosen_order(options, "ordered").map_or(orders, |order| vec![order]);
+    }
+
+    /// Shops rename and translate headers, and some let their users choose the columns.
+    pub(super) fn ask_for_columns(&mut self, language: Language) {
+        let headers = &self.table.headers;
+        let choices: Vec<&str> = ["ignore"]
+            .into_iter()
+            .chain(headers.iter().map(String::as_str))
+            .collect();
+        for field in NEEDED_FIELDS.split(' ') {
+            if let Some(columns) = self.columns.get_mut(field).filter(|columns| columns.is_empty()) {
+                let answer = self.answers.require(Question {
+                    topic: "shop-column",
+                    value: &format!("{}/{field}", self.layout.platform),
+                    column: &field_label(field, language),
+                    choices: &choices,
+                    is_remembered: true,
+                    ..Question::default()
+                });
+                columns.extend(headers.iter().position(|header| Some(header) == answer.as_ref()));
+            }
+        }
+    }
+
+    fn columns(&self, field: &str) -> &[usize] {
+        self.columns.get(field).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn has(&self, field: &str) -> bool {
+        !self.columns(field).is_empty()
+    }
+
+    fn header(&self, field: &str) -> &str {
+        self.columns(field)
+            .first()
+            .map_or("", |column| &self.table.headers[*column])
+    }
+
+    /// The filled cells of a field in all rows.
+    pub(super) fn column(&self, field: &str) -> impl Iterator<Item = Cell> {
+        self.table.rows.iter().filter_map(move |row| self.cell(row, field))
+    }
+
+    /// The filled cells of a field in one row.
+    pub(super) fn cells(&self, (number, row): &SheetRow, field: &str) -> Vec<Cell> {
+        let corrected = self
+            .corrections
+            .iter()
+            .find(|cell| cell.row == *number && cell.field == field);
+        let mut cells: Vec<Cell> = match corrected {
+            Some(cell) => vec![Cell::from_text(&cell.value)],
+            None => self
+                .columns(field)
+                .iter()
+                .filter_map(|column| row.get(*column))
+                .collect(),
+        };
+        cells.retain(|cell| !["", "-", "--", "N/A", "n/a", "NULL", "null"].contains(&cell.text.as_str()));
+        cells
+    }
+
+    pub(super) fn cell(&self, row: &SheetRow, field: &str) -> Option<Cell> {
+        self.cells(row, field).into_iter().next()
+    }
+
+    pub(super) fn text(&self, row: &SheetRow, field: &str) -> String {
+        self.cell(row, field).unwrap_or_default().text
+    }
+
+    /// The orders, wherever sorting has put their rows. One with a visible row is read whole.
+    pub(super) fn orders(&self, file: Option<&ImportFile>) -> Vec<OrderRows<'_>> {
+        let (mut orders, mut places, mut above) = (Vec::<OrderRows<'_>>::new(), BTreeMap::new(), None);
+        for row in &self.table.rows {
+            let (number, text) = (self.text(row, "number"), |field: &str| self.text(row, field));
+            // Descriptions of the columns, and footers.
+            if !["number", "quantity", "items"]
+                .iter()
+                .any(|field| text(field).contains(char::is_numeric))
+            {
+                self.answers.leave_out(row.0, "no-data");
+                continue;
+            }
+            let place = match number.is_empty() {
+                // Merged cells that were saved as CSV.
+                true => above.filter(|_| {
+                    ["total", "recipient", "ordered"]
+                        .iter()
+                        .all(|field| text(field).is_empty())
+                }),
+                false => Some(*places.entry((text("shop"), number.clone())).or_insert(orders.len())),
+            };
+            let place = *above.insert(place.unwrap_or(orders.len()));
+            match orders.get_mut(place) {
+                Some(order) => order.rows.push(row),
+                None => orders.push(OrderRows {
+                    export: self,
+                    number: values::whole_digits(&number).unwrap_or(number),
+                    first: row.0,
+                    rows: vec![row],
+                    errors: RefCell::default(),
+                    warnings: RefCell::default(),
+                }),
+            }
+        }
+        orders.retain(|order| !file.is_some_and(|file| order.rows.iter().all(|row| file.hides(self.table, row.0))));
+        orders
+    }
+}
+
+/// The rows of one order, with the remarks on them.
+pub(super) struct OrderRows<'a> {
+    pub(super) export: &'a Export<'a>,
+    pub(super) number: String,
+    pub(super) first: u32,
+    pub(super) rows: Vec<&'a SheetRow>,
+    pub(super) errors: RefCell<Vec<(u32, Remark)>>,
+    pub(super) warnings: RefCell<Vec<(u32, Remark)>>,
+}
+
+impl OrderRows<'_> {
+    /// The cells of a field of the whole order, from the first row that has any.
+    pub(super) fn cells(&self, field: &str) -> Vec<Cell> {
+        let mut filled = self.rows.iter().map(|row| self.export.cells(row, field));
+        filled.find(|cells| !cells.is_empty()).unwrap_or_default()
+    }
+
+    pub(super) fn cell(&self, field: &str) -> Option<Cell> {
+        self.cells(field).into_iter().next()
+    }
+
+    pub(super) fn text(&self, field: &str) -> Option<String> {
+        self.cell(field).map(|cell| cell.text)
+    }
+
+    pub(super) fn refuse(&self, row: u32, field: &str, value: &str, code: &'static str) {
+        self.errors.borrow_mut().push((row, Remark::new(field, value, code)));
+    }
+
+    pub(super) fn warn(&self, field: &str, value: &str, code: &'static str) {
+        self.warnings
+            .borrow_mut()
+            .push((self.first, Remark::new(field, value, code)));
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        !self.errors.borrow().is_empty()
+    }
+
+    /// What `parse` makes of the answer to a question. Until there is one, the order waits.
+    pub(super) fn ask<T>(&self, field: &str, question: Question<'_>, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
+        let (row, column) = (question.row.unwrap_or(self.first), self.export.header(field));
+        let answer = self.export.answers.ask(Question {
+            row: Some(row),
+            column,
+            ..question
+        });
+        let parsed = answer.as_deref().and_then(parse);
+        if parsed.is_none() {
+            self.export.answers.reject(question.topic, question.value);
+            let open = Remark::open_question("", question.topic, question.value, column);
+            self.errors.borrow_mut().push((row, open));
+        }
+        parsed
+    }
+}
+
+/// A question whose answer is chosen or typed, and remembered.
+pub(super) fn question<'a>(topic: &'static str, value: &'a str, choices: &'a [&'a str]) -> Question<'a> {
+    Question {
+        topic,
+        value,
+        choices,
+        accepts_text: true,
+        is_remembered: true,
+        ..Question::default()
+    }
+}

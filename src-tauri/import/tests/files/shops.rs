@@ -1,0 +1,232 @@
+//! Tests the import of web shops' exports.
+
+use super::documents::{assert_accepted, look, note_values, problems, run, with_products};
+use super::run::{import, preview};
+use super::undo::undo;
+use crate::lifecycle::app::App;
+use crate::testing::{TestFolder, app_with_firm};
+use serde_json::{Value, json};
+use std::path::Path;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use workspace::query::pending::PendingView;
+
+const SHOPIFY: &str = "Name,Email,Financial Status,Fulfillment Status,Cancelled at,Created at,Currency,Subtotal,Shipping,\
+Taxes,Total,Discount Amount,Refunded Amount,Lineitem quantity,Lineitem name,Lineitem price,Lineitem sku,Shipping Name,\
+Shipping Address1,Shipping Zip,Shipping City,Shipping Country
+#1,a@example.com,paid,unfulfilled,,2025-03-01,EUR,47.60,5.95,8.55,53.55,11.90,0.00,2,Lamp,11.90,007,Eva Roth,Weg 1,1067,Dresden,DE
+#1,,,,,,,,,,,,,1,Pendant,35.70,L-2,,,,,
+#2,b@example.com,pending,unfulfilled,,2025-03-01,EUR,10.00,5.00,1.90,11.90,5.00,0.00,1,Lamp,10.00,007,Eva Roth,Ring 2,50667,Köln,DE
+#3,c@example.com,paid,fulfilled,,2025-03-01,EUR,12.00,0.00,2.00,12.00,0.00,0,1,Lamp,12.00,007,Luc Noir,3 rue Neuve,'06000,Nice,FR
+";
+
+fn orders(app: &App, number: &str) -> Vec<ConsumerOrder> {
+    let workspace = app.workspace().unwrap();
+    let (found, pending) = (
+        consumers::by_number(&workspace, number).unwrap(),
+        PendingView::new(&workspace),
+    );
+    found
+        .iter()
+        .filter_map(|order| consumers::read(&pending, order).unwrap())
+        .collect()
+}
+
+#[track_caller]
+fn order(app: &App, number: &str) -> ConsumerOrder {
+    let mut found = orders(app, number);
+    assert_eq!(found.len(), 1, "{number}");
+    found.remove(0)
+}
+
+/// Net, shipping, VAT and total.
+fn amounts(app: &App, number: &str) -> [i64; 4] {
+    let amounts = order(app, number).sale.amounts;
+    [amounts.net, amounts.shipping, amounts.vat, amounts.total]
+}
+
+#[test]
+fn later_exports_update_orders_and_older_ones_undo_nothing() {
+    use ParcelStage::{Cancelled, ShippedElsewhere, ToShip, Unpaid};
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let state = || {
+        let stages = ["#1", "#2", "#3"].map(|number| order(&app, number).stage);
+        (
+            stages,
+            order(&app, "#2").consumer.unwrap().street.concat(),
+            order(&app, "#3").sale.refunded(),
+        )
+    };
+    let twice = look(&app, "orders", &SHOPIFY.repeat(2), json!({}));
+    assert_eq!(twice["report"]["tally"]["refused"], 8);
+    let report = run(&app, "orders", SHOPIFY, json!({}));
+    assert_accepted(&report, 3);
+    assert_eq!(note_values(&report, "import.shop.summary"), ["EUR 65.55"]);
+    assert_eq!(amounts(&app, "#1"), [4000, 500, 855, 5355]);
+    // Its VAT comes on top, and its discount is free shipping.
+    assert_eq!(amounts(&app, "#2"), [1000, 0, 190, 1190]);
+    assert_eq!(order(&app, "#1").consumer.unwrap().postcode, "01067");
+    let first = ([ToShip, Unpaid, ShippedElsewhere], "Ring 2".to_owned(), 0);
+    assert_eq!(state(), first);
+
+    let later = SHOPIFY
+        .replace("paid,unfulfilled,", "paid,unfulfilled,2025-03-02")
+        .replace("pending", "paid");
+    let later = later.replace("Ring 2", "Ring 22").replace("0.00,0,1", "0.00,4.00,1");
+    assert_accepted(&run(&app, "orders", &later, json!({})), 3);
+    for again in [SHOPIFY, &later, &later.replace("Ring 22", "Ring 2")] {
+        assert_accepted(&run(&app, "orders", again, json!({})), 0);
+        assert_eq!(
+            state(),
+            ([Cancelled, ToShip, ShippedElsewhere], "Ring 22".to_owned(), 400)
+        );
+    }
+
+    undo(&app, 3);
+    assert_eq!(state(), first);
+    undo(&app, 2);
+    assert_eq!(consumers::shops(&app.workspace().unwrap()).unwrap(), []);
+    assert_accepted(&run(&app, "orders", &later, json!({})), 3);
+    assert_accepted(&run(&app, "orders", SHOPIFY, json!({ "overwrite_all": true })), 3);
+    assert_eq!(state(), first);
+    undo(&app, 5);
+    undo(&app, 4);
+    assert_eq!(orders(&app, "#1"), []);
+}
+
+#[test]
+fn a_second_shop_and_unknown_goods_are_asked_about_once() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    run(&app, "orders", SHOPIFY, json!({}));
+    let other = SHOPIFY
+        .replace("@example.com", "@example.org")
+        .replace("03-01", "04-01");
+    let other = other.replace(",007,", ",X-9,").replace(",L-2,", ",,");
+    let asked = |options: Value| {
+        let report = look(&app, "orders", &other, options)["report"].take();
+        assert_eq!(report["tally"], json!({ "waiting": 4 }));
+        Value::from_iter(
+            report["questions"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|question| question["id"].clone()),
+        )
+    };
+    assert_eq!(asked(json!({})), json!(["shop:shopify"]));
+    assert_eq!(
+        asked(json!({ "defaults": { "shop": "Outlet" } })),
+        json!(["shop-product:x-9", "shop-product:pendant"])
+    );
+    let answers = json!({ "shop:shopify": "Outlet", "shop-product:x-9": "007", "shop-product:pendant": "not-shipped" });
+    assert_accepted(&run(&app, "orders", &other, json!({ "answers": answers })), 3);
+    assert_eq!(orders(&app, "#1").len(), 2);
+    assert_accepted(&run(&app, "orders", &other.replace("#3", "#4"), json!({})), 1);
+    assert!(order(&app, "#4").order.as_str().ends_with("OUTLET-4"));
+    let wrong = run(&app, "orders", &other, json!({ "defaults": { "shop": "Shopify" } }));
+    assert_eq!(problems(&wrong["refused"])[0], "2  import.shop.number-taken Shopify");
+}
+
+#[test]
+fn marketplaces_exports_are_read_in_german_and_chinese() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let ebay = "Verkaufsprotokollnummer;Bestellnummer;Name des Empfängers;Adresse 1 des Empfängers;Versand nach - Ort;\
+        Versand nach - PLZ;Versand nach - Land;Artikelnummer;Bestandseinheit;Anzahl;Verkauft für;Verpackung und Versand;\
+        Gesamtbetrag;Verkauft am;Zahlungsdatum\n\
+        7;01-1;Eva Roth;Weg 1;Wien;1010;Österreich;39;007;2;600,00 €;4,90 €;1.204,90 €;10-Dez-24;10-Dez-24\n\
+        1;Verkaufsprotokoll(e) heruntergeladen;\n";
+    for text in [ebay, &ebay.replace("1.204,90", "1.200,00")] {
+        assert_accepted(&run(&app, "orders", text, json!({})), 1);
+        assert_eq!(amounts(&app, "01-1"), [120_000, 490, 0, 120_490]);
+    }
+    assert_eq!(order(&app, "01-1").sale.refunded(), 490);
+
+    let row = "等待您发货,2025-03-01 01:17,$30.00,$2.00,$32.00,【1】 灯 (大) (商家编码:007) (产品数量:3 piece),Ana Gil,C/ Sol 3,08001,Barcelona,西班牙";
+    let text = format!(
+        "订单号,订单状态,付款时间,产品总金额,物流费用,订单金额,产品信息,收货人名称,地址,邮编,城市,目的地\n81,{row}\n3.05E+15,{row}\n"
+    );
+    assert_eq!(run(&app, "orders", &text, json!({}))["accepted"], 0);
+    let report = run(
+        &app,
+        "orders",
+        &text,
+        json!({ "answers": { "shop-column:aliexpress/country": "目的地" } }),
+    );
+    assert_eq!(
+        problems(&report["refused"]),
+        ["3 number import.shop.number-rounded 3.05E+15"]
+    );
+    let sale = order(&app, "81").sale;
+    assert_eq!(
+        (
+            &*sale.country,
+            &*sale.lines[0].title,
+            sale.lines[0].quantity,
+            sale.lines[0].net
+        ),
+        ("ES", "灯 (大)", 3, 3000)
+    );
+
+    let amazon = "amazon-order-id,order-status,fulfillment-channel,sku,quantity,currency,item-price,item-tax,\
+        item-promotion-discount,ship-city,ship-postal-code,ship-country\n302-1,Pending,Amazon,007,2,EUR,23.80,3.80,11.90,Ulm,89073,DE\n";
+    assert_accepted(&run(&app, "orders", amazon, json!({})), 1);
+    assert_eq!(amounts(&app, "302-1"), [1000, 0, 190, 1190]);
+    assert_eq!(order(&app, "302-1").stage, ParcelStage::ShippedElsewhere);
+}
+
+#[test]
+#[ignore = "needs SEALROAD_CORPUS: reads ../cases/shops"]
+fn each_shops_export_gives_its_expected_totals() {
+    let cases = Path::new(&std::env::var_os("SEALROAD_CORPUS").unwrap()).join("../cases/shops");
+    let read = |name: &str| std::fs::read(cases.join(name)).unwrap();
+    let minor = |amount: &Value| {
+        amount
+            .as_str()
+            .map_or(0, |text| text.replace('.', "").parse::<i64>().unwrap())
+    };
+    let all: Value = serde_json::from_slice(&read("expected.json")).unwrap();
+    for (name, expected) in all.as_object().unwrap() {
+        let folder = TestFolder::new();
+        let app = app_with_firm(&folder);
+        let load = |name: &str| import(&app, &preview(&app, name, &read(name), None), json!([]))["report"].take();
+        load("products.csv");
+        let (report, mut count) = (load(name), 0);
+        assert_eq!(report["refused"], json!([]), "{name}");
+        for (number, total) in expected["orders"].as_object().unwrap() {
+            let ConsumerOrder { sale, consumer, .. } = order(&app, number);
+            let currency = expected["other_currency"].get(number).unwrap_or(&expected["currency"]);
+            assert_eq!(
+                json!([
+                    sale.amounts.total,
+                    sale.currency,
+                    sale.refunded(),
+                    consumer.unwrap().postcode
+                ]),
+                json!([
+                    minor(total),
+                    currency,
+                    minor(&expected["refunded"][number]),
+                    expected["postcodes"][number]
+                ]),
+                "{name} {number}"
+            );
+            assert!(
+                sale.is_paid && !sale.is_cancelled && sale.amounts.other == 0,
+                "{sale:?}"
+            );
+            assert_eq!(sale.ordered_on, "2026-12-07", "{name}");
+            count += 1;
+        }
+        for stage in [ParcelStage::Cancelled, ParcelStage::Unpaid] {
+            for number in expected[stage.name()].as_array().unwrap() {
+                assert_eq!(order(&app, number.as_str().unwrap()).stage, stage, "{name} {number}");
+                count += 1;
+            }
+        }
+        assert_accepted(&report, count);
+        assert_eq!(load(name)["tally"]["unchanged"], count, "{name}");
+    }
+}
