@@ -1,0 +1,134 @@
+//! A parcel's reported events, and what they mean together. They form a set, so neither the order of files nor a
+//! colleague's import of the same file changes the result.
+
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::annotation::notes_subject;
+use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStatus};
+use trade::consumers::{EVENTS_FIELD, PLACES_FIELD};
+use workspace::query::pending::PendingView;
+use workspace::records::private::read_private_field;
+
+/// An element of the private field `parcel_events`. A stored form.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Entry {
+    pub(super) at: Time,
+    pub(super) status: ParcelStatus,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(super) country: Option<String>,
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(super) by_hand: bool,
+    /// The highest counts. An odd one removes the event, also from the files that repeat it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(super) revision: u32,
+    /// The place and the carrier's words: the element of `parcel_places` with the same index.
+    #[serde(skip)]
+    pub(super) wording: (String, String),
+    /// The record that holds it; none until it is signed.
+    #[serde(skip)]
+    pub(super) record: Option<Hash>,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
+#[derive(Default)]
+pub(super) struct History {
+    pub(super) entries: BTreeMap<(Time, ParcelStatus), Entry>,
+    /// The delivery on the ledger, if it was signed for a status.
+    pub(super) delivery: Option<Hash>,
+}
+
+impl History {
+    pub(super) fn read(pending: &PendingView<'_>, order: &ConsumerOrder, with_wording: bool) -> Result<Self> {
+        let (workspace, mut history) = (pending.workspace, Self::default());
+        let mut records = pending.history(&notes_subject(&workspace.party(), &order.order, false))?;
+        if let Some(shipment) = &order.shipment {
+            records.extend(pending.history(shipment)?);
+        }
+        for decoded in &records {
+            let record = &decoded.stored.record;
+            if *record.party() != workspace.party() || record.commits().iter().all(|field| field.name != EVENTS_FIELD) {
+                continue;
+            }
+            let id = record.id();
+            if matches!(decoded.payload, Payload::Delivered(_)) {
+                history.delivery = Some(id);
+            }
+            let entries: Vec<Entry> =
+                read_private_field(workspace, &id, EVENTS_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
+            let wordings: Option<Vec<(String, String)>> = match with_wording {
+                true => read_private_field(workspace, &id, PLACES_FIELD)?,
+                false => None,
+            };
+            let mut wordings = wordings.into_iter().flatten();
+            for entry in entries {
+                history.insert(Entry {
+                    wording: wordings.next().unwrap_or_default(),
+                    record: Some(id),
+                    ..entry
+                });
+            }
+        }
+        Ok(history)
+    }
+
+    /// Returns whether it was unknown, or a later revision.
+    pub(super) fn insert(&mut self, entry: Entry) -> bool {
+        let key = (entry.at, entry.status);
+        let is_new = self
+            .entries
+            .get(&key)
+            .is_none_or(|known| known.revision < entry.revision);
+        if is_new {
+            self.entries.insert(key, entry);
+        }
+        is_new
+    }
+
+    /// The entries that are not removed, by time.
+    pub(super) fn standing(&self) -> impl Iterator<Item = &Entry> {
+        self.entries.values().filter(|entry| entry.revision.is_multiple_of(2))
+    }
+
+    /// Each standing entry with what it means after those before it; none if it came too late to mean anything.
+    pub(super) fn interpreted(&self) -> Vec<(&Entry, Option<ParcelStatus>)> {
+        use ParcelStatus::{Announced, Delivered, Lost, Returned, Returning};
+        let (mut current, mut all) = (None, Vec::new());
+        for entry in self.standing() {
+            let meaning = match (current, entry.status) {
+                (_, status) if entry.by_hand => Some(status),
+                (Some(Returned), _) => None,
+                (_, status @ (Returning | Returned | Lost)) => Some(status),
+                // Carriers report the way back in the words of the way there.
+                (Some(Returning), Delivered) => Some(Returned),
+                (Some(Returning), _) => Some(Returning),
+                (Some(Delivered), _) | (Some(_), Announced) => None,
+                (_, status) => Some(status),
+            };
+            current = meaning.or(current);
+            all.push((entry, meaning));
+        }
+        all
+    }
+
+    pub(super) fn events(&self) -> Vec<ParcelEvent> {
+        let event = |(entry, status): (&Entry, Option<ParcelStatus>)| {
+            Some(ParcelEvent {
+                at: entry.at,
+                status: status?,
+                country: entry.country.clone(),
+            })
+        };
+        self.interpreted().into_iter().filter_map(event).collect()
+    }
+}
+
+/// A parcel's events by time. The last is its status.
+pub fn events(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelEvent>> {
+    Ok(History::read(pending, order, false)?.events())
+}
