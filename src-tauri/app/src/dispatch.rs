@@ -73,6 +73,7 @@ route!(
     trade::packing::calls,
     trade::papers::calls,
     trade::sales::calls,
+    parcels::orders::calls,
     shipping::bulk::calls,
     shipping::eta::calls,
     shipping::freight::calls,

@@ -38,6 +38,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
     bulk-sign sign-again edit-conflict-seen \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
+    shop-save parcel-edit parcels-mark \
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \
     aside-done document-attach document-detach picture-keep kit-make kit-try kit-forget next-root recover promise about \
@@ -117,6 +118,10 @@ fn general_calls(desktop: &Desktop) -> Vec<Value> {
         json!({ "call": "order-products" }),
         json!({ "call": "order-lines", "source": { "text": "Duvet cover\t5" } }),
         json!({ "call": "price-lists" }),
+        json!({ "call": "shops" }),
+        json!({ "call": "parcels-list", "filter": {}, "offset": 0, "limit": 100 }),
+        json!({ "call": "parcels-select", "filter": {} }),
+        json!({ "call": "parcels-export", "filter": {}, "format": "csv", "language": "en" }),
         json!({ "call": "sales-report", "query": { "by": "product" } }),
         json!({ "call": "sales-export", "query": { "by": "customer" }, "format": "csv", "language": "en" }),
         json!({ "call": "lending-export", "format": "csv", "language": "en" }),
@@ -231,6 +236,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
             json!({ "call": "parcel-declared", "order": subject }),
             json!({ "call": "parcels-declare-preview", "orders": [subject], "mode": "again" }),
             json!({ "call": "paper-options", "subject": subject }),
+            json!({ "call": "parcel", "order": subject }),
             json!({ "call": "order-sheet", "order": subject }),
             json!({ "call": "order-step-review", "orders": [subject], "step": "cancel" }),
             json!({ "call": "contract-templates", "order": subject }),

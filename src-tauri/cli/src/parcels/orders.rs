@@ -163,7 +163,7 @@ fn print_order(context: &CliContext, number: String, order: &Value) {
     print_columns(&[
         number,
         text_field(sale, "ordered_on"),
-        context.translate(&format!("parcels.stage.{}", text_field(order, "stage")), &[]),
+        context.translate(&format!("states.{}", text_field(order, "stage")), &[]),
         format!("{total} {currency}"),
         text_field(sale, "country"),
         text_field(&order["consumer"], "name"),

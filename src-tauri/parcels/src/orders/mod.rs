@@ -1,1 +1,8 @@
 //! The list of consumers' orders, their editing and the shops' settings.
+
+pub mod calls;
+mod edit;
+mod list;
+pub mod types;
+
+pub use list::add_home_entries;

@@ -1,0 +1,147 @@
+//! Corrects an order's address and lines, and marks orders by hand.
+
+use super::types::{ParcelEdit, ParcelLineEdit, ParcelMark, ParcelSheet, ParcelsMarked};
+use base::convert::any_language;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Hash, Subject};
+use serde_json::json;
+use std::collections::BTreeSet;
+use trade::consumers;
+use trade::consumers::types::{Consumer, ConsumerOrder, ShopSale};
+use trade::sales::terms::check_text;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+
+/// Orders whose records are submitted together.
+const BATCH_ORDERS: usize = 200;
+
+fn version_of(order: &ConsumerOrder) -> String {
+    Hash::of(json!([order.sale, order.consumer]).to_string().as_bytes()).to_string()
+}
+
+pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelSheet> {
+    let order = consumers::require(&PendingView::new(workspace), order)?;
+    let products: BTreeSet<&Subject> = order
+        .sale
+        .lines
+        .iter()
+        .filter_map(|line| line.product.as_ref())
+        .collect();
+    let products = products
+        .into_iter()
+        .map(|product| names::row(workspace, product))
+        .collect::<Result<_>>()?;
+    Ok(ParcelSheet {
+        products,
+        version: version_of(&order),
+        order,
+    })
+}
+
+fn shipped_error(order: &ConsumerOrder) -> UserError {
+    ErrorCode::ConsumerShipped.with("number", &order.sale.number)
+}
+
+fn checked_address(mut person: Consumer) -> Result<Consumer> {
+    person.street.retain(|line| !line.trim().is_empty());
+    let fields = [
+        ("name", &mut person.name),
+        ("company", &mut person.company),
+        ("postcode", &mut person.postcode),
+        ("town", &mut person.town),
+        ("region", &mut person.region),
+        ("email", &mut person.email),
+        ("phone", &mut person.phone),
+    ];
+    for (field, text) in fields
+        .into_iter()
+        .chain(person.street.iter_mut().map(|line| ("street", line)))
+    {
+        *text = text.trim().to_owned();
+        check_text(Some(text.as_str()).filter(|text| !text.is_empty()), 200, field)?;
+    }
+    Ok(person)
+}
+
+fn edit_line(workspace: &Workspace, sale: &mut ShopSale, edit: &ParcelLineEdit) -> Result<()> {
+    let no_line = ErrorCode::BadLimit
+        .at("line")
+        .with("value", edit.line)
+        .with("expected", sale.lines.len());
+    let line = sale
+        .lines
+        .get_mut((edit.line as usize).wrapping_sub(1))
+        .ok_or(no_line)?;
+    let Some(text) = edit.product.as_ref().filter(|_| edit.quantity > 0) else {
+        line.product = None;
+        return Ok(());
+    };
+    let unknown = || ErrorCode::UnknownSubject.at("product").with("value", text);
+    let product = text
+        .parse::<Subject>()
+        .or_else(|_| Subject::owned("product", &workspace.party(), text))
+        .map_err(|_| unknown())?;
+    workspace
+        .pending_state(&product)?
+        .filter(|state| state.product().is_some())
+        .ok_or_else(unknown)?;
+    if line.product.as_ref() != Some(&product) {
+        // The packing slip must name what is in the parcel.
+        let row = names::row(workspace, &product)?;
+        (line.title, line.sku, line.product) = (any_language(&row.name).to_owned(), row.number, Some(product));
+    }
+    line.quantity = edit.quantity;
+    Ok(())
+}
+
+pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> Result<ParcelSheet> {
+    let pending = PendingView::new(workspace);
+    let known = consumers::require(&pending, order)?;
+    if edit.version.is_some_and(|seen| seen != version_of(&known)) {
+        return Err(ErrorCode::ConsumerChanged.into());
+    }
+    if edit.consumer.is_some() && known.consumer.is_none() {
+        return Err(ErrorCode::ConsumerErased.into());
+    }
+    let mut sale = known.sale.clone();
+    if let Some(country) = edit.country {
+        sale.country = country.trim().to_uppercase();
+    }
+    for line in edit.lines.iter().flatten() {
+        edit_line(workspace, &mut sale, line)?;
+    }
+    if known.shipment.is_some() && sale != known.sale {
+        return Err(shipped_error(&known));
+    }
+    let person = edit.consumer.map(checked_address).transpose()?;
+    let changes = consumers::update(&pending, &known, &sale, person.as_ref())?;
+    consumers::sign_aligned(workspace, vec![(order.clone(), changes)])?;
+    sheet(workspace, order)
+}
+
+pub(super) fn mark(workspace: &Workspace, mut orders: Vec<Subject>, mark: ParcelMark) -> Result<ParcelsMarked> {
+    orders.sort();
+    orders.dedup();
+    let mut marked = ParcelsMarked::default();
+    for batch in orders.chunks(BATCH_ORDERS) {
+        let (pending, mut updates) = (PendingView::new(workspace), Vec::new());
+        for order in batch {
+            let known = consumers::require(&pending, order)?;
+            let mut sale = known.sale.clone();
+            match mark {
+                ParcelMark::Paid | ParcelMark::Unpaid => sale.is_paid = mark == ParcelMark::Paid,
+                ParcelMark::Reopened => (sale.is_cancelled, sale.is_shipped_elsewhere) = (false, false),
+                _ if known.shipment.is_some() => marked.refused.push(shipped_error(&known)),
+                ParcelMark::Cancelled => sale.is_cancelled = true,
+                ParcelMark::ShippedElsewhere => sale.is_shipped_elsewhere = true,
+            }
+            if sale != known.sale {
+                updates.push((order.clone(), consumers::update(&pending, &known, &sale, None)?));
+                marked.changed += 1;
+            }
+        }
+        consumers::sign_aligned(workspace, updates)?;
+    }
+    Ok(marked)
+}

@@ -1,0 +1,118 @@
+//! Types of the list of parcels and of an order's page.
+
+use base::error::UserError;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::view::Row;
+use trade::consumers::types::{Consumer, ConsumerOrder, ParcelStage, ParcelStatus, Shop};
+use ts_rs::TS;
+use workspace::query::list_types::ListPeriod;
+
+/// Which consumers' orders, in which order. All conditions apply.
+#[derive(Clone, Debug, Default, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct ParcelFilter {
+    pub stage: Option<ParcelStage>,
+    /// The carrier's latest status, or `stuck`.
+    pub status: Option<String>,
+    /// The declaration that it lacks: `9610` or `h7`.
+    pub undeclared: Option<String>,
+    /// A shop's code, name or partner.
+    pub shop: Option<String>,
+    /// The day of shipping.
+    pub day: Option<String>,
+    /// The days of ordering.
+    pub period: Option<ListPeriod>,
+    /// Part of a number, SKU, name, postcode, town, mail address or telephone number.
+    pub text: Option<String>,
+    /// Order or tracking numbers. One that names no order, or several, is an error.
+    pub numbers: Option<Vec<String>>,
+    /// `date` (the default), `number` or `amount`.
+    pub sort: Option<String>,
+    pub descending: Option<bool>,
+}
+
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelRow {
+    pub subject: String,
+    /// Our number.
+    pub number: String,
+    /// The shop's name.
+    pub shop: String,
+    /// Null if it cannot be read.
+    pub order: Option<ConsumerOrder>,
+    pub status: Option<ParcelStatus>,
+    pub unreadable: Option<UserError>,
+}
+
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelRows {
+    pub rows: Vec<ParcelRow>,
+    /// How many pass the filter.
+    pub total: u32,
+    /// The orders of each stage, whatever the filter; likewise `statuses` and `undeclared`.
+    pub stages: BTreeMap<String, u32>,
+    pub statuses: BTreeMap<String, u32>,
+    /// By the day of shipping.
+    pub days: BTreeMap<String, u32>,
+    pub undeclared: BTreeMap<String, u32>,
+}
+
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelSheet {
+    pub order: ConsumerOrder,
+    /// The products of its lines.
+    pub products: Vec<Row>,
+    /// Changes with the sale and the address.
+    pub version: String,
+}
+
+/// Corrections of an order; what is absent stays.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct ParcelEdit {
+    /// The version that the user has seen. If the order has changed since, nothing is saved.
+    pub version: Option<String>,
+    pub consumer: Option<Consumer>,
+    pub country: Option<String>,
+    pub lines: Option<Vec<ParcelLineEdit>>,
+}
+
+/// What is shipped for a line. Its amount stays what the shop has charged.
+#[derive(Clone, Debug, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct ParcelLineEdit {
+    /// From 1.
+    pub line: u32,
+    /// A subject or our product number; null ships nothing.
+    pub product: Option<String>,
+    pub quantity: u32,
+}
+
+/// What is said of an order by hand. `reopened` takes back `cancelled` and `shipped-elsewhere`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelMark {
+    Paid,
+    Unpaid,
+    Cancelled,
+    ShippedElsewhere,
+    Reopened,
+}
+
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct ParcelsMarked {
+    pub changed: u32,
+    /// Why orders were passed over.
+    pub refused: Vec<UserError>,
+}
+
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ShopEntry {
+    #[ts(type = "string")]
+    pub partner: Subject,
+    pub shop: Shop,
+}
