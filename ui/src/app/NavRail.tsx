@@ -6,6 +6,7 @@ import { useMainPages } from "../shared/authority";
 import type { NavEntry } from "../shared/feature";
 import { useLocale } from "../shared/format";
 import { routeUrl, useRoute } from "../shared/route";
+import { useHasShops } from "../shared/shops";
 import { NAV_ENTRIES } from "./features";
 
 /** Number of rail entries with a digit shortcut, which is their position. */
@@ -15,7 +16,8 @@ const named = (names: string[]) => names.flatMap((name) => NAV_ENTRIES.filter((e
 
 /** The entries above More, which have digit shortcuts. */
 export function useMainEntries(): NavEntry[] {
-  return named(["home", ...useMainPages()]).slice(0, SHORTCUT_COUNT);
+  const parcels = useHasShops() ? ["parcels"] : [];
+  return named(["home", ...parcels, ...useMainPages()]).slice(0, SHORTCUT_COUNT);
 }
 
 const isAt = (entry: NavEntry, page: string) => page === (entry.path[0] ?? "home") || entry.subpages?.includes(page);

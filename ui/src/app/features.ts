@@ -17,6 +17,7 @@ import { consent } from "../features/membership/consent";
 import { grants } from "../features/membership/grants";
 import { parties } from "../features/membership/parties";
 import { keys } from "../features/membership/parties/keys";
+import { parcels } from "../features/parcels";
 import { recall } from "../features/recall";
 import { logistics } from "../features/shipping/logistics";
 import { scan } from "../features/shipping/receiving";
@@ -36,6 +37,7 @@ const DECLARATIONS = [
   contracts,
   account,
   orders,
+  parcels,
   logistics,
   customs,
   credit,

@@ -61,6 +61,8 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   unreadable: ["late", IconQuestionMark],
   ok: ["confirmed", IconCircleCheck],
   planned: ["draft", IconFlag],
+  "to-ship": ["signed", IconPackage],
+  shipped: ["agreed", IconArrowNarrowRight],
   packed: ["signed", IconPackage],
   "under-way": ["agreed", IconArrowNarrowRight],
   "at-place": ["agreed", IconMapPin],

@@ -299,6 +299,7 @@ function cannedKeysReply(request: Call): unknown {
     case "passport":
     case "opinions":
       return null;
+    case "shops":
     case "similar-partners":
       return [];
     case "import-answers":

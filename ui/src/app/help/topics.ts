@@ -57,6 +57,7 @@ const SCREENS: Record<string, Screens> = {
     subjects: ["contract", "dispute"],
     forms: ["contracts."],
   },
+  parcels: { routes: ["parcels"] },
   packing: { forms: ["logistics.packed"] },
   board: { routes: ["shipments"] },
   logistics: { subjects: ["shipment"], forms: ["logistics."] },

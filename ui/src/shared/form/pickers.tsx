@@ -114,12 +114,13 @@ export function PartiesField(c: FieldControl & { me: string; preferredRole?: str
   );
 }
 
+/** Archived rows and shops' orders are not offered; a cancelled order is. */
+const PICKED_CHIPS: Partial<Record<Table, string>> = { products: "active", parties: "active", orders: "business" };
 const NEWEST_FIRST = { call: "list", sort: "at", descending: true, offset: 0, limit: 30 } as const;
 
 /** The rows with exactly this number, however old, and the newest that contain the text. */
 function useTableSearch(table: Table | undefined, text: string, by?: string) {
-  // Only these can be archived; a cancelled order may still be chosen.
-  const chip = table === "products" || table === "parties" ? "active" : "all";
+  const chip = (table && PICKED_CHIPS[table]) ?? "all";
   const request = { ...NEWEST_FIRST, table: table ?? "lots", text, chip, by };
   const newest = useCall(request, { keepPrevious: true, enabled: table !== undefined });
   const hasMore = text !== "" && (newest.data?.total ?? 0) > NEWEST_FIRST.limit;

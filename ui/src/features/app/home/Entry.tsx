@@ -13,6 +13,7 @@ import { EditConflict } from "./EditConflict";
 /** Link targets for entries that concern no single subject. */
 const ENTRY_LINKS: Record<string, string> = {
   "customs-cases": routeUrl(["customs", "desk"]),
+  "parcels-to-ship": routeUrl(["parcels"]),
   unsent: routeUrl(["ledger"]),
   "entries-damaged": routeUrl(["settings"]),
   "erasures-damaged": routeUrl(["settings"]),

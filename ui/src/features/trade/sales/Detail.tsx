@@ -1,11 +1,17 @@
 // Picks the detail view for an order or an invoice.
 
+import { useContext } from "react";
 import type { DetailProps } from "../../../shared/SubjectLoader";
+import { useSession } from "../../../shared/session";
+import { ConsumerOrderPage, isConsumerOrder } from "../../../shared/shops";
 import { InvoicePage } from "../billing/Invoice";
 import { OrderPage } from "./Order";
 
 export function OrdersDetail(props: DetailProps) {
   const { view } = props.detail;
+  const ConsumerPage = useContext(ConsumerOrderPage);
+  const { party } = useSession();
+  if (ConsumerPage && isConsumerOrder(props.detail, party)) return <ConsumerPage {...props} />;
   if (view.type === "order") return <OrderPage {...props} view={view} />;
   return view.type === "invoice" ? <InvoicePage {...props} view={view} /> : null;
 }

@@ -79,7 +79,7 @@ export function OrdersPage(props: { tab: string }) {
         columns={COLUMNS[tab]}
         empty={t(`orders.empty-${tab}`)}
         emptyAction={tab === "orders" && <CreateFirstButton kind={primary} />}
-        occasionalChips={tab === "orders" ? ["closed", "cancelled"] : undefined}
+        occasionalChips={tab === "orders" ? ["closed", "cancelled", "business"] : undefined}
         selectionBar={({ subjects }) =>
           tab === "orders" && (
             <WhenUnlocked>

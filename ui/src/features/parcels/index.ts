@@ -1,0 +1,19 @@
+// Declares the feature for consumers' orders and their shops.
+
+import { IconPackage } from "@tabler/icons-react";
+import { createElement } from "react";
+import { type Feature, lazyComponent } from "../../shared/feature";
+import { routeUrl } from "../../shared/route";
+
+const ParcelsPage = lazyComponent(async () => (await import("./orders/Page")).ParcelsPage);
+const ShopsPage = lazyComponent(async () => (await import("./orders/Shops")).ShopsPage);
+export const ParcelDetail = lazyComponent(async () => (await import("./orders/Detail")).ParcelDetail);
+
+export const parcels = {
+  pages: {
+    parcels: () => createElement(ParcelsPage),
+    "parcels/shops": () => createElement(ShopsPage),
+  },
+  nav: { name: "parcels", path: ["parcels"], icon: IconPackage },
+  tabs: [{ key: "shops", labelKey: "parcels.shops.title", href: routeUrl(["parcels", "shops"]) }],
+} satisfies Feature;

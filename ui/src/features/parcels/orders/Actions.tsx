@@ -1,0 +1,55 @@
+// The actions on one order or on a selection: those of the other folders, and marking by hand.
+
+import { Button, Menu } from "@mantine/core";
+import type { ParcelMark } from "../../../api/generated";
+import { useRefreshingMutation } from "../../../api/hooks";
+import { Soft } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import type { ParcelExtension } from "../extensions";
+
+export const EXTENSIONS = Object.values(
+  import.meta.glob<ParcelExtension>("../*/extension.{ts,tsx}", { eager: true, import: "extension" }),
+).sort((a, b) => a.rank - b.rank);
+
+const MARKS: ParcelMark[] = ["paid", "unpaid", "cancelled", "shipped-elsewhere", "reopened"];
+
+export function ParcelActions(props: { orders: string[]; onDone(): void; applies?: Record<ParcelMark, boolean> }) {
+  const { orders, onDone, applies } = props;
+  const { t } = useLocale();
+  const marking = useRefreshingMutation<"parcels-mark">();
+  const isCurrent = marking.variables?.orders.join() === orders.join();
+  const marked = isCurrent ? marking.data : undefined;
+  return (
+    <WhenUnlocked>
+      {EXTENSIONS.map(
+        ({ rank, SelectionActions }) =>
+          SelectionActions && <SelectionActions key={rank} orders={orders} onDone={onDone} />,
+      )}
+      <Menu>
+        <Menu.Target>
+          <Button size="compact-sm" variant="default" loading={marking.isPending} data-testid="parcels-mark">
+            {t("parcels.mark.title")}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {MARKS.filter((mark) => applies?.[mark] ?? true).map((mark) => (
+            <Menu.Item
+              key={mark}
+              onClick={() => marking.mutate({ call: "parcels-mark", orders, mark }, { onSuccess: onDone })}
+              data-testid={`parcels-mark-${mark}`}
+            >
+              {t(`parcels.mark.${mark}`)}
+            </Menu.Item>
+          ))}
+        </Menu.Dropdown>
+      </Menu>
+      {marked && !applies && <Soft role="status">{t("parcels.mark.done", { n: marked.changed })}</Soft>}
+      {marked && marked.refused.length > 1 && (
+        <Soft>{t("parcels.mark.passed-over", { n: marked.refused.length })}</Soft>
+      )}
+      <ErrorBanner error={isCurrent && (marking.error ?? marked?.refused[0])} />
+    </WhenUnlocked>
+  );
+}

@@ -1,0 +1,134 @@
+// The page of a consumer's order: recipient, goods and amounts, and the sections of the other folders.
+
+import { useState } from "react";
+import type { ConsumerOrder, ParcelMark, ShopSale } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
+import {
+  Banner,
+  ButtonRow,
+  DetailPage,
+  DetailTop,
+  Facts,
+  Link,
+  PageHead,
+  SecondaryButton,
+  Section,
+  StateRow,
+  Subline,
+} from "../../../components/Blocks";
+import { QueryStatus } from "../../../shared/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
+import { subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import type { DetailProps } from "../../../shared/SubjectLoader";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { EXTENSIONS, ParcelActions } from "./Actions";
+import { EditDialog } from "./EditDialog";
+
+const marksOf = ({ sale, shipment, stage }: ConsumerOrder): Record<ParcelMark, boolean> => ({
+  paid: !sale.is_paid,
+  unpaid: sale.is_paid,
+  cancelled: !shipment && stage !== "cancelled",
+  "shipped-elsewhere": stage === "to-ship",
+  reopened: sale.is_cancelled || sale.is_shipped_elsewhere,
+});
+
+function Amounts({ sale }: { sale: ShopSale }) {
+  const { t, f } = useLocale();
+  const money = (amount: number) => f.money({ amount, currency: sale.currency });
+  const sums = { ...sale.amounts, refunded: Math.max(sale.refunded_here, sale.refunded_in_shop) };
+  const shown = (["shipping", "vat", "duties", "other", "total", "discount", "refunded"] as const).filter(
+    (name) => sums[name] !== 0 || name === "total",
+  );
+  return (
+    <table className="sr-prices sr-prices-disclosed" data-testid="parcel-amounts">
+      <tbody>
+        {sale.lines.map(({ product, quantity, sku, title, net }, at) => (
+          <tr key={at}>
+            <th scope="row">
+              {quantity} ×{" "}
+              {product ? <Link href={subjectUrl(product)}>{joinParts(sku, title)}</Link> : joinParts(sku, title)}
+              {!product && <Subline>{t("parcels.order.not-shipped")}</Subline>}
+            </th>
+            <td>{money(net)}</td>
+          </tr>
+        ))}
+      </tbody>
+      <tfoot>
+        {shown.map((name) => (
+          <tr key={name}>
+            <th scope="row">{t(`parcels.field.${name}`)}</th>
+            <td>{name === "total" ? <strong>{money(sums.total)}</strong> : money(sums[name])}</td>
+          </tr>
+        ))}
+      </tfoot>
+    </table>
+  );
+}
+
+function OrderFacts({ order: { consumer: to, sale, numbers, shipment, shipped_at } }: { order: ConsumerOrder }) {
+  const { t, f } = useLocale();
+  const address = to ? [to.company, ...to.street, `${to.postcode} ${to.town}`.trim(), to.region] : [];
+  return (
+    <Facts
+      items={[
+        [t("parcels.field.name"), to?.name ?? t("parcels.order.erased")],
+        [t("parcels.field.address"), [...address, f.country(sale.country)].filter(Boolean).join(", ")],
+        [t("parcels.field.email"), to?.email],
+        [t("parcels.field.phone"), to?.phone],
+        [t("parcels.field.note"), to?.note],
+        [t("parcels.field.date"), f.date(sale.ordered_on)],
+        [
+          t("parcels.field.shipped"),
+          shipment && (
+            <Link key="shipment" href={subjectUrl(shipment)}>
+              {f.day(shipped_at)}
+            </Link>
+          ),
+        ],
+        [
+          t("parcels.field.tracking"),
+          joinParts(numbers.carrier, numbers.tracking, numbers.last_mile_carrier, numbers.last_mile_tracking),
+        ],
+      ]}
+    />
+  );
+}
+
+export function ParcelDetail({ detail: { row } }: DetailProps) {
+  const { t, f } = useLocale();
+  const sheet = useCall({ call: "parcel", order: row.subject });
+  const [edited, setEdited] = useState<string>();
+  if (!sheet.isSuccess) return <QueryStatus query={sheet} />;
+  const { order } = sheet.data;
+  return (
+    <DetailPage key={row.subject} subject={row.subject}>
+      <HelpTopic page="parcels" />
+      <PageHead title={order.sale.number} subtitle={f.local(row.other)} />
+      <StateRow>
+        <StateChip state={order.stage} />
+        {order.shipment && !order.sale.is_paid && <StateChip state="unpaid" />}
+      </StateRow>
+      <DetailTop>
+        <ButtonRow>
+          <ParcelActions orders={[row.subject]} onDone={() => sheet.refetch()} applies={marksOf(order)} />
+          <WhenUnlocked>
+            <SecondaryButton onClick={() => setEdited(row.subject)} data-testid="parcel-edit">
+              {t("parcels.order.edit")}
+            </SecondaryButton>
+          </WhenUnlocked>
+        </ButtonRow>
+        {order.shipment && order.sale.is_cancelled && (
+          <Banner tone="late" title={t("home.entries.parcel-cancelled", { number: order.sale.number })} />
+        )}
+        <OrderFacts order={order} />
+      </DetailTop>
+      <Section title={t("parcels.field.goods")}>
+        <Amounts sale={order.sale} />
+      </Section>
+      {EXTENSIONS.map(({ rank, OrderSection }) => OrderSection && <OrderSection key={rank} order={row.subject} />)}
+      {edited === row.subject && <EditDialog sheet={sheet.data} onClose={() => setEdited(undefined)} />}
+    </DetailPage>
+  );
+}

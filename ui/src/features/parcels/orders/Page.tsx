@@ -1,0 +1,138 @@
+// The list of consumers' orders, with the bar of actions on the ticked ones.
+
+import { useQueryClient } from "@tanstack/react-query";
+import { useMemo } from "react";
+import type { ConsumerOrder, ParcelRow } from "../../../api/generated";
+import { EmptyState, PageFrame, PageHead, QuietButton, SecondaryButton, Warning } from "../../../components/Blocks";
+import { useShortcuts } from "../../../components/shortcuts";
+import { type Column, Table } from "../../../components/Table";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { ImportButton } from "../../../shared/ImportButton";
+import "../../../shared/list/list.css";
+import { navigate } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import { PanelControls, SubjectLoader } from "../../../shared/SubjectLoader";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { EXTENSIONS, ParcelActions } from "./Actions";
+import { ParcelDetail } from "./Detail";
+import { Chips, Controls } from "./Filters";
+import { useParcelFilter, useParcelRows, useParcelSelection } from "./list";
+
+function useColumns(isNarrow: boolean): Column<ParcelRow>[] {
+  const { t, f } = useLocale();
+  const column = (key: string, least: number, cell: Column<ParcelRow>["cell"]) => ({
+    key,
+    label: t(`parcels.field.${key}`),
+    width: `minmax(${least}px, ${least}fr)`,
+    cell,
+  });
+  const sealed = (key: string, least: number, text: (order: ConsumerOrder) => string | null) =>
+    column(key, least, ({ order }) => order && text(order));
+  const columns: Column<ParcelRow>[] = [
+    { ...column("number", 140, (row) => row.order?.sale.number ?? row.number), always: true, sortable: true },
+    sealed("name", 120, ({ consumer }) => consumer?.name ?? t("parcels.order.erased")),
+    column("stage", 110, (row) => <StateChip state={(!row.unreadable && row.order?.stage) || "unreadable"} />),
+    { ...sealed("date", 80, ({ sale }) => f.shortDate(sale.ordered_on)), sortable: true },
+    sealed("country", 56, ({ sale }) => sale.country),
+    sealed("goods", 130, ({ sale }) =>
+      sale.lines.map((line) => `${line.quantity} × ${line.sku || line.title}`).join(", "),
+    ),
+    {
+      ...sealed("total", 90, ({ sale }) => f.money({ amount: sale.amounts.total, currency: sale.currency })),
+      key: "amount",
+      right: true,
+      sortable: true,
+    },
+    sealed("tracking", 130, ({ numbers }) => numbers.tracking),
+    column("status", 100, ({ status }) => status && t(`parcels.status.${status}`)),
+    column("shop", 70, (row) => row.shop),
+  ];
+  return isNarrow ? columns.slice(0, 3) : columns;
+}
+
+function SelectionBar({ selection }: { selection: ReturnType<typeof useParcelSelection> }) {
+  const { t } = useLocale();
+  const client = useQueryClient();
+  const orders = useMemo(() => [...selection.ticked], [selection.ticked]);
+  const onDone = () => {
+    selection.markUsed();
+    client.invalidateQueries({ queryKey: ["parcels-list"] });
+  };
+  if (orders.length === 0) return null;
+  return (
+    <section className="sr-selection" aria-label={t("lists.selection.title")} data-testid="selection">
+      <strong role="status" data-testid="selection-count">
+        {t("lists.selection.count", { count: orders.length })}
+      </strong>
+      <ParcelActions orders={orders} onDone={onDone} />
+      <QuietButton ml="auto" size="xs" onClick={selection.clear} data-testid="selection-clear">
+        {t("lists.selection.clear")}
+      </QuietButton>
+    </section>
+  );
+}
+
+export function ParcelsPage() {
+  const { t } = useLocale();
+  const choices = useParcelFilter();
+  const { filter, open, show, sort, setSort } = choices;
+  const { page, rowAt, onRange } = useParcelRows(filter);
+  const selection = useParcelSelection(filter);
+  const columns = useColumns(open !== null);
+  useShortcuts({ Escape: () => show({}) });
+  return (
+    <PageFrame layout="list">
+      <PageHead title={t("nav.parcels")}>
+        <WhenUnlocked>
+          <ImportButton label={t("parcels.list.import")} as="orders" />
+          {EXTENSIONS.map(({ rank, ListActions }) => ListActions && <ListActions key={rank} />)}
+        </WhenUnlocked>
+        <SecondaryButton size="sm" onClick={() => navigate(["parcels", "shops"])} data-testid="shops">
+          {t("parcels.shops.title")}
+        </SecondaryButton>
+      </PageHead>
+      <div className={open ? "sr-split sr-split-open" : "sr-split"}>
+        <div className="sr-list">
+          <div className="sr-list-tools">
+            <Chips choices={choices} counts={page.data} />
+            <Controls choices={choices} counts={page.data} />
+          </div>
+          <QueryStatus query={page} lines={10} />
+          {page.data?.total === 0 && (
+            <EmptyState>{t(page.data.stages.all ? "lists.nothing" : "parcels.list.empty")}</EmptyState>
+          )}
+          {page.data?.stages.unreadable && (
+            <Warning>{t("parcels.list.unreadable", { n: page.data.stages.unreadable })}</Warning>
+          )}
+          {page.data && page.data.total > 0 && (
+            <Table
+              id="parcels"
+              label={t("nav.parcels")}
+              columnsLabel={t("lists.columns")}
+              columns={columns}
+              count={page.data.total}
+              rowAt={rowAt}
+              keyOf={(row) => row.subject}
+              selected={open}
+              sort={sort}
+              onSort={(key) => setSort({ key, descending: sort.key === key && !sort.descending })}
+              onSelect={(row) => show({ open: row.subject })}
+              onOpen={(row) => navigate(["subject", row.subject])}
+              onRange={onRange}
+              ticks={{ ...selection, rowLabel: t("lists.selection.row"), allLabel: t("lists.selection.all") }}
+            />
+          )}
+          <ErrorBanner error={selection.error} />
+          <SelectionBar selection={selection} />
+        </div>
+        {open && (
+          <aside className="sr-side-panel" aria-label={t("lists.beside")} data-testid="beside">
+            <PanelControls subject={open} onClose={() => show({})} />
+            <SubjectLoader subject={open}>{(detail) => <ParcelDetail detail={detail} full={false} />}</SubjectLoader>
+          </aside>
+        )}
+      </div>
+    </PageFrame>
+  );
+}

@@ -1,0 +1,28 @@
+// Tests the selection in the list of parcels.
+
+import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { ME, READY_SESSION } from "../../../test/mock-core";
+import { renderApp, requestsOf } from "../../../test/render";
+
+it("selects all matching orders, loaded or not, and keeps them after they have left the list", async () => {
+  const orders = Array.from({ length: 300 }, (_, n) => `order:${ME}:LUMA-${n}`);
+  let total = orders.length;
+  const core = renderApp(READY_SESSION, "#/parcels?stage=unpaid", {
+    "parcels-list": () => ({ rows: [], total, stages: { all: 300 }, statuses: {}, undeclared: {}, days: {} }),
+    "parcels-select": () => orders,
+    "parcels-mark": () => {
+      total = 0;
+      return { changed: 300, refused: [] };
+    },
+  });
+  fireEvent.click(await screen.findByRole("checkbox"));
+  fireEvent.click(await screen.findByTestId("parcels-mark"));
+  fireEvent.click(await screen.findByTestId("parcels-mark-paid"));
+  await waitFor(() => expect(screen.queryByRole("checkbox")).toBeNull());
+  expect(requestsOf(core, "parcels-select")[0]?.filter.stage).toBe("unpaid");
+  expect(requestsOf(core, "parcels-mark")).toEqual([{ call: "parcels-mark", orders, mark: "paid" }]);
+  expect(screen.getByTestId("selection-count").textContent).toContain("300");
+  fireEvent.click(screen.getByTestId("chip-shipped"));
+  await waitFor(() => expect(screen.queryByTestId("selection")).toBeNull());
+});
