@@ -1,1 +1,268 @@
-//! Tests returns, refunds, recalls to consumers and erasure.
+//! Tests returns, recalls to consumers and erasure.
+
+use super::fixtures::{ShopFixture, consumer};
+use crate::testing::call_error_code;
+use crate::testing::pdf::read_pages;
+use base::convert::{decode_base64, encode_base64};
+use ledger::Subject;
+use serde_json::{Value, json};
+use std::io::{Cursor, Read as _};
+use std::path::Path;
+use trade::consumers::types::{Consumer, ParcelNumbers, ParcelStage};
+use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
+use workspace::query::days::today;
+use workspace::query::pending::PendingView;
+
+fn ship(firm: &ShopFixture, orders: &[&Subject]) {
+    assert_eq!(
+        firm.call(json!({ "call": "parcels-ship", "orders": orders }))["problems"],
+        json!([])
+    );
+}
+
+fn lamps(firm: &ShopFixture) -> Value {
+    firm.call(json!({ "call": "stock-on-hand", "subject": firm.subject("product", "LAMP") }))["totals"][0]["value"]
+        .take()
+}
+
+fn returns(firm: &ShopFixture) -> Value {
+    firm.call(json!({ "call": "parcel-return-preview", "order": "#1", "entry": {} }))
+}
+
+fn booking(entry: &Value, booked: u32) -> Value {
+    json!({ "call": "parcel-return", "order": "#1", "entry": entry, "booked": booked })
+}
+
+fn correction(firm: &ShopFixture, at: usize, refund: Option<i64>) -> Value {
+    json!({ "call": "parcel-return-correct", "order": "#1", "record": returns(firm)["booked"][at][0], "refund": refund })
+}
+
+fn report_status(firm: &ShopFixture, order: &Subject, status: &str) {
+    let events = json!([{ "at": firm.workspace().clock.now(), "status": status, "country": "DE" }]);
+    let places = json!([["Kiosk Zobelstrasse", ""]]);
+    firm.sign(vec![consumers::annotate(
+        order,
+        [(EVENTS_FIELD.to_owned(), events), (PLACES_FIELD.to_owned(), places)].into(),
+    )]);
+}
+
+/// What importing the shop's next export does to an order.
+fn export_again(firm: &ShopFixture, order: &Subject, refunded: i64, who: &Consumer) {
+    let (workspace, known) = (firm.workspace(), firm.read(order));
+    let mut sale = known.sale.clone();
+    (sale.refunded_in_shop, sale.refunded_here) = (refunded, 0);
+    firm.sign(consumers::update(&PendingView::new(&workspace), &known, &sale, Some(who)).unwrap());
+}
+
+#[test]
+fn returns_restock_and_refund_once_and_can_be_corrected() {
+    let firm = ShopFixture::new();
+    let order = firm.order("#1", &[("LAMP", 2), ("CABLE", 1)]);
+    let refusal = |call: Value| call_error_code(&firm.app, call);
+    let of_lamps = |quantity: u32| json!({ "lines": [{ "line": 0, "quantity": quantity }] });
+    let books = || json!([lamps(&firm), returns(&firm)["refunded"], firm.read(&order).stage]);
+    assert_eq!(refusal(booking(&of_lamps(1), 0)), "after-sale.not-shipped");
+    ship(&firm, &[&order]);
+    firm.call(booking(&of_lamps(1), 0));
+    export_again(&firm, &order, 2380, &consumer("Anna Weber"));
+    assert_eq!(books(), json!([99, 2380, "delivered"]));
+    assert_eq!(refusal(booking(&of_lamps(1), 0)), "after-sale.changed");
+    assert_eq!(refusal(booking(&of_lamps(2), 1)), "after-sale.quantity");
+    assert_eq!(refusal(booking(&json!({ "refund": 3452 }), 1)), "after-sale.refund");
+
+    assert_eq!(returns(&firm)["delivery"], 476);
+    firm.call(booking(&json!({ "reason": "defect" }), 1));
+    assert_eq!(books(), json!([99, 5831, "returned"]));
+    assert!(!firm.call(json!({ "call": "home" })).to_string().contains("LUMA-1"));
+    firm.call(correction(&firm, 0, Some(2000)));
+    assert_eq!(books(), json!([99, 5451, "returned"]));
+    assert_eq!(refusal(correction(&firm, 0, None)), "after-sale.stands");
+    firm.call(correction(&firm, 1, None));
+    firm.call(correction(&firm, 0, None));
+    assert_eq!(books(), json!([98, 2380, "shipped"]));
+    firm.call(booking(&json!({}), 0));
+    assert_eq!(books(), json!([100, 5831, "returned"]));
+}
+
+#[test]
+fn undelivered_parcel_comes_back_and_its_goods_are_sold_again() {
+    let firm = ShopFixture::new();
+    let order = firm.order("#1", &[("LAMP", 100)]);
+    ship(&firm, &[&order]);
+    report_status(&firm, &order, "returning");
+    firm.call(booking(&json!({}), 0));
+    assert_eq!(returns(&firm)["booked"][0][1]["reason"], "undelivered");
+    firm.call(correction(&firm, 0, None));
+    assert_eq!(firm.read(&order).stage, ParcelStage::Shipped);
+    firm.call(booking(&json!({}), 0));
+    assert_eq!(firm.read(&order).stage, ParcelStage::Returned);
+    ship(&firm, &[&firm.order("#2", &[("LAMP", 3)])]);
+    assert_eq!(lamps(&firm), 97);
+    assert_eq!(
+        call_error_code(&firm.app, correction(&firm, 0, None)),
+        "after-sale.resold"
+    );
+}
+
+#[test]
+fn recall_reaches_those_who_still_have_the_goods_in_their_language() {
+    let firm = ShopFixture::new();
+    let buyers = [
+        ("#1", "Ida Back", "DE", "LAMP"),
+        ("#2", "Zofia Nowak", "PL", "LAMP"),
+        ("#3", "Eva Gone", "FR", "LAMP"),
+        ("#4", "Ugo Other", "IT", "CABLE"),
+    ];
+    let orders = buyers.map(|(number, name, country, sku)| {
+        let mut sale = firm.sale(number, &[(sku, 2)]);
+        sale.country = country.to_owned();
+        firm.enter(&sale, &consumer(name))
+    });
+    ship(&firm, &orders.each_ref());
+    firm.call(json!({ "call": "parcels-erase", "orders": [orders[2]] }));
+    let (lot, terms) = (
+        firm.subject("lot", "LAMP-1"),
+        firm.call(json!({ "call": "recall-templates" }))[1]["terms"].take(),
+    );
+    let recall = firm.call(json!({ "call": "recall-review", "scope": { "subjects": [lot] }, "terms": terms }));
+    firm.call(json!({ "call": "sign", "review": recall["review"]["review"] }));
+    firm.call(booking(&json!({ "reason": "recall" }), 0));
+
+    let expected =
+        json!({ "orders": 2, "without_email": 0, "erased": 1, "languages": ["fr", "pl"], "untranslated": [] });
+    assert_eq!(
+        firm.call(json!({ "call": "parcels-recall", "id": recall["id"] })),
+        expected
+    );
+    let page = firm.call(json!({ "call": "recall-case", "id": recall["id"] }));
+    let amount = &page["holdings"]["customers"][0]["amounts"][0];
+    assert_eq!([&amount["affected"]["value"], &amount["recovered"]["value"]], [6, 2]);
+    let file = firm.call(json!({ "call": "parcels-recall-mailing", "id": recall["id"], "language": "en" }));
+    let bytes = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
+    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+    let [list, mail, notice] = ["consumers.csv", "mail-fr.txt", "notice-pl.pdf"].map(|name| {
+        let mut content = Vec::new();
+        archive.by_name(name).unwrap().read_to_end(&mut content).unwrap();
+        content
+    });
+    let [list, mail] = [list, mail].map(|text| String::from_utf8(text).unwrap());
+    assert!(
+        list.contains("zofia.nowak@example.org") && list.lines().count() == 3,
+        "{list}"
+    );
+    for part in ["Cessez immédiatement", "prendre feu", "LAMP-1", "Remboursement"] {
+        assert!(mail.contains(part), "{mail}");
+    }
+    assert!(format!("{:?}", read_pages(&notice)).contains("przegrzać"));
+    let shown = ::parcels::after_sale::recall_notice(&firm.workspace(), &[lot], "en")
+        .unwrap()
+        .unwrap();
+    let text = shown.paragraphs.concat();
+    assert!(text.contains("catch fire") && !text.contains("selling"), "{text}");
+}
+
+/// Whether any file under a path holds this lower-case text, in any case.
+fn holds(path: &Path, text: &str) -> bool {
+    match std::fs::read_dir(path) {
+        Ok(mut entries) => entries.any(|entry| holds(&entry.unwrap().path(), text)),
+        Err(_) => String::from_utf8_lossy(&std::fs::read(path).unwrap_or_default().to_ascii_lowercase()).contains(text),
+    }
+}
+
+#[test]
+fn erasure_leaves_no_byte_of_the_person_and_spares_namesakes() {
+    let firm = ShopFixture::new();
+    let person = |street: &str, email: &str| Consumer {
+        street: vec![street.to_owned()],
+        email: email.to_owned(),
+        ..consumer("Anna Weber")
+    };
+    let (meant, namesake) = (
+        person("Zinnoberweg 7", "quandt@example.org"),
+        person("Ockerweg 1", "other@example.org"),
+    );
+    let (moved, daughter) = (
+        person("Ahornweg 2", "QUANDT@example.org"),
+        person("Ahornweg 2", "junior@example.org"),
+    );
+    let orders = [("#1", &meant), ("#2", &moved), ("#3", &namesake), ("#4", &daughter)];
+    let orders = orders.map(|(number, who)| firm.enter(&firm.sale(number, &[("LAMP", 1)]), who));
+    let numbers = ParcelNumbers {
+        tracking: Some("YT7700123456".to_owned()),
+        ..ParcelNumbers::default()
+    };
+    firm.sign(vec![consumers::set_numbers(&orders[0], &numbers)]);
+    export_again(&firm, &orders[0], 0, &person("Purpurweg 8", &meant.email));
+    ship(&firm, &orders.each_ref());
+    report_status(&firm, &orders[0], "at-pickup-point");
+    let file = firm.call(json!({ "call": "document-attach", "name": "complaint.txt", "media_type": "text/plain", "file": encode_base64(b"Signed, Annchen") }));
+    firm.call(json!({ "call": "note-add", "subject": orders[0], "text": "Ring at Pfeffinger", "attached": [file["id"]], "shared": false }));
+
+    let found = firm.call(json!({ "call": "parcels-erase-preview", "person": "#2" }));
+    let listed = found["orders"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|one| json!([one["number"], one["is_certain"]]));
+    assert_eq!(
+        Value::from_iter(listed),
+        json!([["LUMA-1", true], ["LUMA-2", true], ["LUMA-4", false]])
+    );
+    let secrets = [
+        "zinnoberweg",
+        "purpurweg",
+        "quandt",
+        "yt7700123456",
+        "zobelstrasse",
+        "pfeffinger",
+        "complaint.txt",
+    ];
+    let traces = || Vec::from_iter(secrets.into_iter().filter(|text| holds(&firm.folder.0, text)));
+    // Attached files are encrypted, so no search finds them.
+    let files = || {
+        firm.workspace()
+            .attachments()
+            .unwrap()
+            .documents()
+            .list()
+            .unwrap()
+            .len()
+    };
+    assert_eq!((traces(), files()), (secrets.to_vec(), 1));
+    assert_eq!(firm.call(json!({ "call": "parcels-erase", "orders": orders[..2] })), 2);
+    export_again(&firm, &orders[0], 100, &meant);
+    assert_eq!((traces(), files()), (Vec::new(), 0));
+    assert_eq!(
+        orders.each_ref().map(|order| firm.read(order).consumer),
+        [None, None, Some(namesake), Some(daughter)]
+    );
+    firm.call(booking(&json!({}), 0));
+    assert_eq!(firm.call(json!({ "call": "erasures" }))[0]["row"]["number"], "LUMA-1");
+    assert_eq!(firm.call(json!({ "call": "fsck" }))["faults"], json!([]));
+}
+
+#[test]
+fn retention_erases_old_orders_that_need_no_shipping() {
+    let firm = ShopFixture::new();
+    let enter = |(number, age, is_shipped): (&str, u64, bool)| {
+        let mut sale = firm.sale(number, &[("LAMP", 1)]);
+        sale.ordered_on = (today(&firm.workspace()) - chrono::Days::new(age)).to_string();
+        sale.is_shipped_elsewhere = is_shipped;
+        firm.enter(&sale, &consumer("Anna Weber"))
+    };
+    let orders = [("#1", 100, true), ("#2", 100, false), ("#3", 80, true)].map(enter);
+    let set = |days: u32| json!({ "call": "parcels-retention-set", "days": days });
+    assert_eq!(call_error_code(&firm.app, set(3)), "after-sale.period");
+    assert_eq!(firm.call(set(90))["orders"], 1);
+    let later = enter(("#4", 95, true));
+    assert_eq!(
+        firm.call(json!({ "call": "parcels-retention" })),
+        json!({ "days": 90, "orders": 1 })
+    );
+    ::parcels::after_sale::retention::erase_expired(&firm.workspace()).unwrap();
+    assert_eq!(firm.read(&later).consumer, None);
+    assert_eq!(
+        orders.map(|order| firm.read(&order).consumer.is_some()),
+        [false, true, true]
+    );
+}
