@@ -161,12 +161,20 @@ fn print_preview(context: &CliContext, preview: &ErasurePreview, mentions: Menti
 
 fn print_lines(context: &CliContext, lines: &[ErasureLine]) {
     for line in lines {
-        let code = if line.contact {
+        let code = if line.row.subject.starts_with("order:") {
+            "after-sale.erasure-title"
+        } else if line.contact {
             "erasure.of-contact"
         } else {
             "erasure.of-partner"
         };
-        let title = context.translate(code, &[("name", in_language(&line.row.name, context.language))]);
+        let title = context.translate(
+            code,
+            &[
+                ("name", in_language(&line.row.name, context.language)),
+                ("number", &line.row.number),
+            ],
+        );
         outln!("{}  {title}  ({})", line.time, in_language(&line.by, context.language));
         for holder in &line.holders {
             let name = in_language(&holder.name, context.language);

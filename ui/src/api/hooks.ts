@@ -17,6 +17,8 @@ const LEDGER_CALLS = [
   "recall-templates",
   "recall-cases",
   "recall-case",
+  "parcel-return-preview",
+  "parcels-recall",
   "epc",
   "paper-options",
   "letterhead",

@@ -76,7 +76,13 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
           {n === 0 && (
             <th scope="rowgroup" rowSpan={amounts.length} className="sr-recall-holder">
               <strong>{isOwn ? t("recall.our-stock") : f.local(holder.name)}</strong>
-              {!isOwn && <Subline>{joinParts(holder.country && f.country(holder.country), way)}</Subline>}
+              {!isOwn && (
+                <Subline>
+                  {holder.is_shop
+                    ? t("after-sale.consumers")
+                    : joinParts(holder.country && f.country(holder.country), way)}
+                </Subline>
+              )}
               <Lines holder={holder} />
               {holder.reported && <Reported totals={holder.reported} />}
               {holder.note && <Subline>{holder.note}</Subline>}

@@ -27,6 +27,7 @@ import { ReviewScreen } from "../../shared/ReviewScreen";
 import { routeUrl } from "../../shared/route";
 import { saveFile } from "../../shared/saving";
 import { WhenUnlocked } from "../../shared/Unlock";
+import { Consumers } from "./Consumers";
 import { EndDialog, ProgressDialog } from "./Dialogs";
 import { AffectedLots, Holders } from "./Holdings";
 import { RecallStatusChip } from "./List";
@@ -182,7 +183,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
   ];
   const buttons = (
     <>
-      {customers.length > 0 && stage === "open" && (
+      {customers.some((one) => !one.is_shop) && stage === "open" && (
         <Button size="sm" onClick={() => save("letters")} loading={made.isPending} data-testid="recall-letters">
           {t("recall.letters", { count: customers.length })}
         </Button>
@@ -205,7 +206,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
             {t("recall.progress")}
           </SecondaryButton>
         </WhenUnlocked>
-        {one !== own && (
+        {one !== own && !one.is_shop && (
           <MenuButton
             label={t("recall.letter")}
             id="recall-letter"
@@ -218,6 +219,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
   const status = (
     <>
       <OutdatedPassports />
+      {!isWithdrawn && customers.some((one) => one.is_shop) && <Consumers id={id} />}
       {stage === "open" && (
         <ChineseNames goods={[own, ...customers].flatMap((one) => one.amounts.map(({ name }) => name))} />
       )}

@@ -27,7 +27,10 @@ function HolderLine({ holder }: { holder: CopyHolder }) {
 
 function Erasure({ line }: { line: ErasureLine }) {
   const { t, f } = useLocale();
-  const title = t(line.contact ? "erasure.of-contact" : "erasure.of-partner", { name: f.local(line.row.name) });
+  const title =
+    line.row.type === "order"
+      ? t("after-sale.erasure-title", { number: line.row.number })
+      : t(line.contact ? "erasure.of-contact" : "erasure.of-partner", { name: f.local(line.row.name) });
   const signed = line.holders.flatMap((holder) => holder.receipts.map((receipt) => receipt.signed));
   const copy = signed.length > 0 && (
     <CopyTextButton

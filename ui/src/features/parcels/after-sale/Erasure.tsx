@@ -1,0 +1,111 @@
+// Erases one consumer, and sets the period after which all are erased.
+
+import { Button, Checkbox, NumberInput } from "@mantine/core";
+import { useState } from "react";
+import type { ParcelPerson } from "../../../api/generated";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { Hint, Paragraph, SecondaryButton, Warning } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { joinParts, useLocale } from "../../../shared/format";
+import { WhenUnlocked } from "../../../shared/Unlock";
+
+export function EraseDialog({ order, onClose }: { order: string; onClose(): void }) {
+  const { t } = useLocale();
+  const erase = useRefreshingMutation<"parcels-erase">();
+  const preview = useCall({ call: "parcels-erase-preview", person: order }, { fresh: true, enabled: erase.isIdle });
+  const [ticked, setTicked] = useState<Record<string, boolean>>({});
+  const found = preview.error ? undefined : preview.data;
+  const isChosen = (one: ParcelPerson) => !one.is_open && (ticked[one.order] ?? one.is_certain);
+  const orders = found?.orders.filter(isChosen).map((one) => one.order) ?? [];
+  return (
+    <Dialog opened onClose={onClose} title={t("after-sale.erase").replace("…", "")} size="lg">
+      {!found && <QueryStatus query={preview} />}
+      {erase.isSuccess && <Paragraph role="status">{t("after-sale.erased", { orders: erase.data })}</Paragraph>}
+      {found && !erase.isSuccess && (
+        <div className="sr-stack">
+          <Paragraph>{t("after-sale.erase-why")}</Paragraph>
+          {found.orders.map((one) => (
+            <Checkbox
+              key={one.order}
+              label={joinParts(one.number, one.values.join(", "))}
+              description={one.is_open ? t("after-sale.erase-open") : !one.is_certain && t("after-sale.erase-unsure")}
+              checked={isChosen(one)}
+              disabled={one.is_open}
+              onChange={(event) => setTicked({ ...ticked, [one.order]: event.currentTarget.checked })}
+            />
+          ))}
+          {found.backups > 0 && <Warning>{t("erasure.backups", { backups: found.backups })}</Warning>}
+          <Hint>{t("after-sale.erase-limits")}</Hint>
+          <ErrorBanner error={erase.error} />
+          <Button
+            size="sm"
+            color="red"
+            disabled={orders.length === 0 || preview.isFetching}
+            loading={erase.isPending}
+            onClick={() => erase.mutate({ call: "parcels-erase", orders })}
+            data-testid="parcel-erase-confirm"
+          >
+            {t("after-sale.erase-confirm", { orders: orders.length })}
+          </Button>
+        </div>
+      )}
+    </Dialog>
+  );
+}
+
+function RetentionForm({ onClose }: { onClose(): void }) {
+  const { t } = useLocale();
+  const [typed, setTyped] = useState<number>();
+  const { data, error, isFetching } = useCall({ call: "parcels-retention", days: typed }, { fresh: true });
+  const save = useRefreshingMutation<"parcels-retention-set">();
+  const [days, orders] = [typed ?? data?.days ?? 0, data?.orders ?? 0];
+  return (
+    <div className="sr-stack">
+      <NumberInput
+        label={t("after-sale.retention-days")}
+        description={t("after-sale.retention-why")}
+        value={days || ""}
+        onChange={(value) => setTyped(Number(value) || 0)}
+        allowDecimal={false}
+        allowNegative={false}
+        maxLength={5}
+        hideControls
+        data-testid="retention-days"
+      />
+      {data && (
+        <Paragraph>{t(days ? "after-sale.retention-due" : "after-sale.retention-none", { days, orders })}</Paragraph>
+      )}
+      <Hint>{t("after-sale.erase-limits")}</Hint>
+      <ErrorBanner error={error ?? save.error} />
+      <WhenUnlocked>
+        <Button
+          size="sm"
+          color={orders ? "red" : undefined}
+          disabled={!data || isFetching}
+          loading={save.isPending}
+          onClick={() => save.mutate({ call: "parcels-retention-set", days }, { onSuccess: onClose })}
+          data-testid="retention-save"
+        >
+          {orders ? t("after-sale.erase-confirm", { orders }) : t("forms.save")}
+        </Button>
+      </WhenUnlocked>
+    </div>
+  );
+}
+
+export function Retention() {
+  const { t } = useLocale();
+  const [opened, setOpened] = useState(false);
+  const [label, onClose] = [t("after-sale.retention"), () => setOpened(false)];
+  return (
+    <>
+      <SecondaryButton size="sm" onClick={() => setOpened(true)} data-testid="parcels-retention">
+        {label}
+      </SecondaryButton>
+      <Dialog {...{ opened, onClose }} title={label.replace("…", "")}>
+        <RetentionForm onClose={onClose} />
+      </Dialog>
+    </>
+  );
+}

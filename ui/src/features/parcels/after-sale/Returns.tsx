@@ -1,0 +1,237 @@
+// Lists an order's returns and refunds, and books and corrects them.
+
+import { Button, Checkbox, NativeSelect, NumberInput, TextInput } from "@mantine/core";
+import { useState } from "react";
+import type {
+  ParcelReturn,
+  ParcelReturnable,
+  ParcelReturnEntry,
+  ParcelReturnLine,
+  ParcelReturnReason,
+  ParcelReturns,
+} from "../../../api/generated";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import {
+  ButtonRow,
+  Hint,
+  Paragraph,
+  PlainList,
+  SecondaryButton,
+  Section,
+  Subline,
+  SubmitForm,
+  Warning,
+} from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { joinParts, useLocale } from "../../../shared/format";
+import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { EraseDialog } from "./Erasure";
+
+const REASONS: ParcelReturnReason[] = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered"];
+
+interface DialogProps {
+  order: string;
+  known: ParcelReturns;
+  onClose(): void;
+}
+
+/** The field of a refund, which follows the proposal until it is typed in. */
+function useRefund(proposed: number, currency: string) {
+  const { t } = useLocale();
+  const [typed, setTyped] = useState<string | null>(null);
+  const parsed = typed === null ? proposed : parseMinorUnits(typed, currency);
+  const field = (
+    <TextInput
+      label={`${t("after-sale.refund")} (${currency})`}
+      value={typed ?? toMoneyInput({ amount: proposed, currency }).text}
+      onChange={(event) => setTyped(event.currentTarget.value)}
+      error={typeof parsed === "string" && t(`errors.${parsed}`)}
+      data-testid="return-refund"
+    />
+  );
+  return { field, amount: typeof parsed === "number" ? parsed : undefined };
+}
+
+function LineFields(props: {
+  open: ParcelReturnable;
+  line: ParcelReturnLine;
+  restock: boolean;
+  onChange(line: ParcelReturnLine): void;
+}) {
+  const { t } = useLocale();
+  const { open, line, onChange } = props;
+  const hasStock = line.quantity > 0 && open.lots.length > 0;
+  return (
+    <>
+      <NumberInput
+        label={t("after-sale.quantity", { name: joinParts(open.sku, open.title), most: open.left })}
+        value={line.quantity || ""}
+        placeholder="0"
+        onChange={(value) => onChange({ ...line, quantity: Number(value) || 0 })}
+        allowDecimal={false}
+        allowNegative={false}
+        hideControls
+        data-testid={`return-quantity-${open.line}`}
+      />
+      {hasStock && open.lots.length > 1 && line.quantity < open.left && (
+        <NativeSelect
+          required
+          label={t("fields.lot")}
+          data={["", ...open.lots]}
+          value={line.lot ?? ""}
+          onChange={(event) => onChange({ ...line, lot: event.currentTarget.value || null })}
+        />
+      )}
+      {hasStock && (
+        <Checkbox
+          label={t("after-sale.restock")}
+          checked={line.restock ?? props.restock}
+          onChange={(event) => onChange({ ...line, restock: event.currentTarget.checked })}
+        />
+      )}
+    </>
+  );
+}
+
+function ReturnDialog({ order, onClose, ...props }: DialogProps) {
+  const { t, f } = useLocale();
+  // As it was opened, so that a colleague's return in the meantime refuses this one.
+  const [known] = useState(props.known);
+  const [reason, setReason] = useState(known.next.reason);
+  const [lines, setLines] = useState<ParcelReturnLine[]>(
+    known.next.lines.map(({ line, quantity }) => ({ line, quantity })),
+  );
+  const entry: ParcelReturnEntry = { reason, lines };
+  const book = useRefreshingMutation<"parcel-return">();
+  const preview = useCall(
+    { call: "parcel-return-preview", order, entry },
+    { keepPrevious: true, enabled: !book.isPending },
+  );
+  const { next, delivery, currency, only_in_shop } = preview.data ?? known;
+  const refund = useRefund(next.refund, currency);
+  const money = (amount: number) => ({ amount: f.money({ amount, currency }) });
+  const isReady = preview.isSuccess && !preview.isPlaceholderData && refund.amount !== undefined;
+  const booked = known.booked.length;
+  const submit = () =>
+    book.mutate(
+      { call: "parcel-return", order, entry: { ...entry, refund: refund.amount }, booked },
+      { onSuccess: onClose },
+    );
+  const returnable = known.lines.filter((open) => open.left > 0);
+  return (
+    <Dialog opened onClose={onClose} title={t("fields.parcel_return")}>
+      <SubmitForm className="sr-stack" onSubmit={submit}>
+        {returnable.length > 0 && (
+          <NativeSelect
+            label={t("after-sale.why")}
+            value={reason}
+            data={REASONS.map((value) => ({ value, label: t(`after-sale.reason.${value}`) }))}
+            onChange={(event) => setReason(event.currentTarget.value as ParcelReturnReason)}
+          />
+        )}
+        {returnable.map((open) => (
+          <LineFields
+            key={open.line}
+            open={open}
+            line={lines.find((one) => one.line === open.line) ?? { line: open.line, quantity: 0 }}
+            restock={next.lines.find((one) => one.line === open.line)?.restock ?? true}
+            onChange={(line) => setLines([...lines.filter((one) => one.line !== open.line), line])}
+          />
+        ))}
+        {refund.field}
+        {delivery > 0 && refund.amount === next.refund && <Hint>{t("after-sale.delivery", money(delivery))}</Hint>}
+        {only_in_shop > 0 && <Warning>{t("after-sale.in-shop", money(only_in_shop))}</Warning>}
+        <Hint>{t("after-sale.pay-in-shop")}</Hint>
+        {reason !== "withdrawal" && <Hint>{t("after-sale.resend")}</Hint>}
+        <ErrorBanner error={book.error ?? preview.error} />
+        <Button type="submit" size="sm" disabled={!isReady} loading={book.isPending} data-testid="return-book">
+          {t("after-sale.book")}
+        </Button>
+      </SubmitForm>
+    </Dialog>
+  );
+}
+
+function CorrectDialog({
+  order,
+  known,
+  booked: [record, wrong],
+  onClose,
+}: DialogProps & { booked: [string, ParcelReturn] }) {
+  const { t } = useLocale();
+  const { field, amount } = useRefund(wrong.refund, known.currency);
+  const correct = useRefreshingMutation<"parcel-return-correct">();
+  const send = (refund?: number) =>
+    correct.mutate({ call: "parcel-return-correct", order, record, refund }, { onSuccess: onClose });
+  return (
+    <Dialog opened onClose={onClose} title={t("fields.parcel_return")}>
+      <SubmitForm className="sr-stack" onSubmit={() => amount !== undefined && send(amount)}>
+        {field}
+        <ErrorBanner error={correct.error} />
+        <ButtonRow>
+          <Button type="submit" size="sm" loading={correct.isPending}>
+            {t("forms.save")}
+          </Button>
+          <SecondaryButton size="sm" onClick={() => send()} disabled={correct.isPending} data-testid="return-undo">
+            {t("after-sale.undo")}
+          </SecondaryButton>
+        </ButtonRow>
+      </SubmitForm>
+    </Dialog>
+  );
+}
+
+export function Returns({ order }: { order: string }) {
+  const { t, f } = useLocale();
+  const { data: known, error } = useCall({ call: "parcel-return-preview", order, entry: {} }, { fresh: true });
+  const [dialog, setDialog] = useState<"return" | "erase" | [string, ParcelReturn] | null>(null);
+  if (!known) return <ErrorBanner error={error} />;
+  const money = (amount: number) => f.money({ amount, currency: known.currency });
+  const shared = { order, known, onClose: () => setDialog(null) };
+  const goods = ({ line, quantity, restock }: ParcelReturnLine) =>
+    joinParts(
+      `${quantity} × ${known.lines.find((one) => one.line === line)?.title ?? ""}`,
+      restock ? null : t("stock.written-off"),
+    );
+  return (
+    <Section title={t("after-sale.title")} id="parcel-returns">
+      <PlainList>
+        {known.booked.map(([record, one]) => (
+          <li key={record}>
+            {joinParts(
+              f.day(one.at),
+              t(one.lines.length ? `after-sale.reason.${one.reason}` : "after-sale.refund"),
+              money(one.refund),
+            )}{" "}
+            <WhenUnlocked>
+              <SecondaryButton onClick={() => setDialog([record, one])} data-testid="return-correct">
+                {t("after-sale.correct")}
+              </SecondaryButton>
+            </WhenUnlocked>
+            {one.lines.map((line) => (
+              <Subline key={line.line}>{goods(line)}</Subline>
+            ))}
+          </li>
+        ))}
+      </PlainList>
+      {known.refunded > 0 && (
+        <Paragraph>{t("after-sale.refunded", { refunded: money(known.refunded), paid: money(known.paid) })}</Paragraph>
+      )}
+      <ButtonRow>
+        <WhenUnlocked>
+          <SecondaryButton onClick={() => setDialog("return")} data-testid="parcel-return">
+            {t("after-sale.return")}
+          </SecondaryButton>
+          <SecondaryButton onClick={() => setDialog("erase")} data-testid="parcel-erase">
+            {t("after-sale.erase")}
+          </SecondaryButton>
+        </WhenUnlocked>
+      </ButtonRow>
+      {dialog === "return" && <ReturnDialog {...shared} />}
+      {dialog === "erase" && <EraseDialog {...shared} />}
+      {Array.isArray(dialog) && <CorrectDialog {...shared} booked={dialog} />}
+    </Section>
+  );
+}

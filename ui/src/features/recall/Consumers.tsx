@@ -1,0 +1,39 @@
+// Shows how many of our shops' consumers a recall reaches, and saves their mailing list with the notices.
+
+import { Button } from "@mantine/core";
+import { useCall, useCallMutation } from "../../api/hooks";
+import { ButtonRow, Paragraph, Section, Warning } from "../../components/Blocks";
+import { ErrorBanner } from "../../shared/CallStatus";
+import { useLocale } from "../../shared/format";
+import { saveFile } from "../../shared/saving";
+
+export function Consumers({ id }: { id: string }) {
+  const { t, f } = useLocale();
+  const { language } = f;
+  const { data, error } = useCall({ call: "parcels-recall", id }, { fresh: true });
+  const made = useCallMutation<"parcels-recall-mailing">((file) => saveFile(file.name, file.content));
+  if (!data?.orders) return <ErrorBanner error={error} />;
+  const names = new Intl.DisplayNames(language, { type: "language" });
+  const list = (tags: string[]) => tags.map((tag) => names.of(tag)).join(", ");
+  return (
+    <Section title={t("after-sale.consumers")} id="recall-consumers">
+      <Paragraph>{t("after-sale.mailing-why", { orders: data.orders, languages: list(data.languages) })}</Paragraph>
+      {data.without_email > 0 && <Warning>{t("after-sale.mailing-no-email", { orders: data.without_email })}</Warning>}
+      {data.erased > 0 && <Warning>{t("after-sale.mailing-erased", { orders: data.erased })}</Warning>}
+      {data.untranslated.length > 0 && (
+        <Warning>{t("after-sale.mailing-untranslated", { languages: list(data.untranslated) })}</Warning>
+      )}
+      <ErrorBanner error={made.error} />
+      <ButtonRow>
+        <Button
+          size="sm"
+          onClick={() => made.mutate({ call: "parcels-recall-mailing", id, language })}
+          loading={made.isPending}
+          data-testid="recall-mailing"
+        >
+          {t("after-sale.mailing")}
+        </Button>
+      </ButtonRow>
+    </Section>
+  );
+}
