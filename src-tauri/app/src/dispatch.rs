@@ -97,6 +97,7 @@ route!(
     parcels::page::calls,
     parcels::after_sale::calls,
     parcels::batch::calls,
+    parcels::papers::calls,
     parcels::declare::calls,
     import::feeds::calls,
     import::files::calls,

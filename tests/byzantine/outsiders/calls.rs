@@ -154,6 +154,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "recall-impact", "scope": { "subjects": [subject] } }),
         json!({ "call": "parcels-ship-preview", "orders": [subject] }),
         json!({ "call": "parcels-confirmation", "orders": [subject] }),
+        json!({ "call": "parcels-print", "orders": [subject] }),
         json!({ "call": "epc", "id": subject }),
         json!({ "call": "temperature", "subject": subject }),
         json!({ "call": "temperature-preview", "input": { "subject": subject } }),

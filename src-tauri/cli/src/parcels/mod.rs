@@ -3,6 +3,7 @@
 mod after_sale;
 mod orders;
 mod page;
+mod papers;
 
 use crate::CliContext;
 use crate::client::Client;
@@ -19,6 +20,8 @@ pub(super) enum ParcelsCommand {
     Edit(Box<orders::EditArgs>),
     /// Write the consumers' pages that are new or have changed into a folder for any web host.
     Pages(page::PagesArgs),
+    /// Write pick list, packing slips, and CN22 or CN23; by default for the parcels shipped today.
+    Print(papers::PrintArgs),
     /// Mark orders as paid, cancelled or shipped elsewhere, or take that back.
     Mark(orders::MarkArgs),
     /// Book the return and refund of an order, or correct the last one.
@@ -65,6 +68,7 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
         ParcelsCommand::List(args) => orders::list(context, args),
         ParcelsCommand::Edit(args) => orders::edit(context, args),
         ParcelsCommand::Pages(args) => page::pages(context, args),
+        ParcelsCommand::Print(args) => papers::print(context, args),
         ParcelsCommand::Mark(args) => orders::mark(context, args),
         ParcelsCommand::Return(args) => after_sale::book_return(context, args),
         ParcelsCommand::Erase(args) => after_sale::erase(context, args),

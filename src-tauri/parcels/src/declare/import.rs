@@ -196,7 +196,7 @@ fn vat_scheme(form: &mut Form<'_>, parcel: &Parcel<'_>) -> Result<(String, Optio
     Ok((procedure, number.transpose()?))
 }
 
-fn describe_goods(
+pub(super) fn describe_goods(
     form: &mut Form<'_>,
     parcel: &Parcel<'_>,
     document: &mut DeclarationDocument,

@@ -9,6 +9,7 @@ mod entries;
 mod export;
 mod import;
 mod parcel;
+pub(crate) mod postal;
 mod run;
 mod sheet;
 pub mod types;

@@ -24,7 +24,7 @@ const DIRECTORY: &str = "t";
 /// The script's name in it.
 const SCRIPT: &str = "page.js";
 
-fn path(token: &str) -> String {
+pub(crate) fn path(token: &str) -> String {
     format!("{DIRECTORY}/{token}.html")
 }
 

@@ -1,1 +1,127 @@
-//! Pick lists, packing slips, CN22 and CN23.
+//! The pick list, packing slips, and CN22 or CN23 of a selection. No copy is kept, since they name persons.
+
+pub mod calls;
+mod pick_list;
+mod postal;
+mod printer;
+mod slip;
+pub mod types;
+
+use crate::batch;
+use base::error::Result;
+use base::i18n::Language;
+use ledger::Subject;
+use print::format::LocaleFormat;
+use printer::Printer;
+use shipping::waybills::types::LabelStock;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::shared::goods::Quantity;
+use systems::supply_chain::view::ProductView;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStage};
+use types::{ParcelPaper, ParcelPapers};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+
+type Products = BTreeMap<Subject, ProductView>;
+
+struct Parcel {
+    order: ConsumerOrder,
+    /// Product, lot and quantity. Lots are chosen by shipping.
+    goods: Vec<(Subject, Option<Subject>, Quantity)>,
+}
+
+impl Parcel {
+    fn read(pending: &PendingView<'_>, order: ConsumerOrder) -> Result<Self> {
+        let goods = if order.shipment.is_some() {
+            let packed = batch::contents(pending, &order)?.into_iter();
+            packed.map(|one| (one.product, Some(one.lot), one.quantity)).collect()
+        } else {
+            let ordered = consumers::ledger_lines(pending, &order.sale)?.into_iter();
+            ordered.map(|line| (line.product, None, line.quantity)).collect()
+        };
+        Ok(Self { order, goods })
+    }
+
+    /// The consumer's name and address, with the country in English for the post.
+    fn address(&self) -> String {
+        let Some(person) = &self.order.consumer else {
+            return String::new();
+        };
+        let town = format!("{} {}", person.postcode, person.town);
+        let country = LocaleFormat::new(Language::En).country(&self.order.sale.country);
+        let lines = [&person.name, &person.company]
+            .into_iter()
+            .chain(&person.street)
+            .chain([&town, &person.region, &country]);
+        lines
+            .map(|line| line.trim())
+            .filter(|line| !line.is_empty())
+            .collect::<Vec<_>>()
+            .join("\n")
+    }
+}
+
+/// Why an order gets no papers: they would send out goods that must stay.
+fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
+    match order.stage {
+        _ if order.sale.is_called_off() => Some("cancelled"),
+        ParcelStage::Cancelled => Some("cancelled"),
+        ParcelStage::Unpaid => Some("unpaid"),
+        ParcelStage::ShippedElsewhere => Some("elsewhere"),
+        _ => order.consumer.is_none().then_some("erased"),
+    }
+}
+
+fn products(pending: &PendingView<'_>, parcels: &[Parcel]) -> Result<Products> {
+    let all = parcels.iter().flat_map(|parcel| &parcel.goods).map(|goods| &goods.0);
+    let mut products = Products::new();
+    for subject in all.collect::<BTreeSet<_>>() {
+        if let Some(View::Product(view)) = pending.signed_view(subject)? {
+            products.insert(subject.clone(), view);
+        }
+    }
+    Ok(products)
+}
+
+fn print(
+    workspace: &Workspace,
+    orders: &[Subject],
+    papers: &[ParcelPaper],
+    stock: LabelStock,
+    language: Language,
+) -> Result<ParcelPapers> {
+    let (pending, mut printer) = (PendingView::new(workspace), Printer::new(workspace, language)?);
+    let (mut parcels, mut seen) = (Vec::new(), BTreeSet::new());
+    for subject in orders.iter().filter(|subject| seen.insert(*subject)) {
+        let order = consumers::require(&pending, subject)?;
+        match obstacle(&order).map(|code| printer.text(code, &[])) {
+            Some(reason) => printer.reply.problems.push(ParcelProblem {
+                order: order.order,
+                number: order.sale.number,
+                reason,
+            }),
+            None => parcels.push(Parcel::read(&pending, order)?),
+        }
+    }
+    if parcels.is_empty() {
+        return Ok(printer.reply);
+    }
+    printer.note(
+        "unshipped",
+        parcels.iter().filter(|parcel| parcel.order.shipment.is_none()).count(),
+    );
+    let products = products(&pending, &parcels)?;
+    if papers.contains(&ParcelPaper::PickList) {
+        pick_list::print(&mut printer, &parcels, &products)?;
+    }
+    if papers.contains(&ParcelPaper::Slips) {
+        slip::print(&mut printer, &parcels, &products, stock)?;
+    }
+    let is_parcel_post = papers.contains(&ParcelPaper::Cn23);
+    if is_parcel_post || papers.contains(&ParcelPaper::Customs) {
+        postal::print(&mut printer, &parcels, is_parcel_post)?;
+    }
+    Ok(printer.reply)
+}

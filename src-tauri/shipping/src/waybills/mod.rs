@@ -6,7 +6,7 @@ pub mod query;
 pub mod render;
 pub mod sscc;
 mod status;
-mod types;
+pub mod types;
 mod units;
 
 use crate::receiving;

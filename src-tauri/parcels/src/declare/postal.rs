@@ -1,0 +1,81 @@
+//! What CN22 and CN23 state of a parcel. It comes from the same entries as H7, so that the two agree.
+
+use super::entries::{Form, not_latin};
+use super::import::describe_goods;
+use super::parcel::ParcelReader;
+use super::types::{ParcelCustomsEntry, ParcelEntryGroup};
+use base::error::{ErrorCode, Result};
+use customs::packs::Packs;
+use customs::trade_documents::DeclarationDocument;
+use trade::consumers::types::ConsumerOrder;
+use workspace::open_ledger::Workspace;
+
+/// The entries that a postal form cannot do without.
+const NEEDED: [&str; 8] = [
+    "exporter_name",
+    "exporter_address",
+    "packaging-grams",
+    "net-grams",
+    "free-value",
+    "eu-code",
+    "description",
+    "made-in",
+];
+
+pub(crate) struct PostalReader<'a> {
+    form: Form<'a>,
+    parcels: ParcelReader,
+    packs: &'a Packs,
+}
+
+impl<'a> PostalReader<'a> {
+    pub(crate) fn new(workspace: &'a Workspace, packs: &'a Packs) -> Result<Self> {
+        Ok(Self {
+            form: Form::new(workspace)?,
+            parcels: ParcelReader::default(),
+            packs,
+        })
+    }
+
+    /// A value or mass that is not known is zero, and the gross mass is absent without that of the packaging.
+    pub(crate) fn read(&mut self, order: &ConsumerOrder) -> Result<DeclarationDocument> {
+        let parcel = self.parcels.read(&mut self.form, order)?;
+        let mut document = parcel.document.clone();
+        describe_goods(&mut self.form, &parcel, &mut document, self.packs)?;
+        let packaging = self.form.entries.iter().find(|entry| entry.name == "packaging-grams");
+        document.gross = document
+            .gross
+            .filter(|_| packaging.is_some_and(|entry| entry.problem.is_none()));
+        Ok(document)
+    }
+
+    /// The exporter of H7, which is in Latin letters; until that is entered, the name and address of our profile.
+    pub(crate) fn sender(&mut self, name: &str, address: &str) -> Result<String> {
+        let (firm, mut lines) = (self.form.firm(ParcelEntryGroup::Import), Vec::new());
+        for (entry, proposed) in [("exporter_name", name), ("exporter_address", address)] {
+            let value = self.form.value(&firm.about, entry, proposed)?;
+            let missing = value.is_empty().then(|| ErrorCode::DeclarationMissing.into());
+            self.form
+                .show(&firm, entry, &value, &[], || missing.or_else(|| not_latin(&value)));
+            lines.push(value);
+        }
+        let mut sender = lines.join("\n");
+        for entry in ["exporter_postcode", "exporter_city"] {
+            let value = self.form.value(&firm.about, entry, "")?;
+            if !lines[1].contains(&value) {
+                sender = format!("{sender}, {value}");
+            }
+        }
+        Ok(sender)
+    }
+
+    /// What the parcels read so far lack.
+    pub(crate) fn gaps(self) -> Vec<ParcelCustomsEntry> {
+        let is_needed = |entry: &ParcelCustomsEntry| NEEDED.iter().any(|name| entry.name.starts_with(name));
+        self.form
+            .entries
+            .into_iter()
+            .filter(|entry| entry.problem.is_some() && is_needed(entry))
+            .collect()
+    }
+}

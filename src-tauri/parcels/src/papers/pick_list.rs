@@ -1,0 +1,58 @@
+//! The pick list: how much to take of each product and lot.
+
+use super::printer::{CodedSheet, Printer};
+use super::{Parcel, Products};
+use base::error::Result;
+use formats::decimal::Decimal;
+use print::format::LocaleFormat;
+use print::page::{Cell, Paper, Section, Sheet, Style, fitted_column, left_column};
+use std::collections::{BTreeMap, BTreeSet};
+use workspace::query::names::number_of;
+
+pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], products: &Products) -> Result<()> {
+    let f = LocaleFormat::new(printer.language);
+    let mut sums = BTreeMap::<_, (Decimal, BTreeSet<usize>)>::new();
+    for (at, parcel) in parcels.iter().enumerate() {
+        for (product, lot, quantity) in &parcel.goods {
+            let sum = sums
+                .entry((number_of(product), product, lot, quantity.unit))
+                .or_default();
+            sum.0 = sum.0 + Decimal::from_minor(quantity.value, quantity.scale.into());
+            sum.1.insert(at);
+        }
+    }
+    let rows = sums
+        .into_iter()
+        .map(|((number, product, lot, unit), (quantity, parcels))| {
+            let quantity = quantity.to_string().replace('.', f.pick([".", ".", ","]));
+            vec![
+                Cell::new(Style::Strong, number),
+                products.get(product).map_or("", |view| f.localize(&view.name)).into(),
+                Cell::new(Style::Strong, lot.as_ref().map(number_of).unwrap_or_default()),
+                Cell::new(
+                    Style::Strong,
+                    format!("{quantity} {}", f.message(&format!("unit.{unit:?}"))),
+                ),
+                parcels.len().to_string().into(),
+                Cell::default(),
+            ]
+        });
+    let (text, figure) = (fitted_column(false), fitted_column(true));
+    let head = ["sku", "product", "lot", "quantity", "parcels", "picked"];
+    let head = head.map(|name| Cell::new(Style::CompactStrong, printer.text(&format!("columns.{name}"), &[])));
+    let (title, time) = (printer.text("pick-list", &[]), f.date_time(printer.time));
+    let mut sheet = Sheet::form(&title, "", Paper::Portrait);
+    sheet.add_form_title(Cell::new(Style::FormTitle, title));
+    sheet.add_text(printer.text("pick-summary", &[("parcels", &parcels.len().to_string())]));
+    sheet.add_table(Section::ruled(
+        vec![text, left_column(1.0), text, figure, figure, text],
+        head.into(),
+        rows.collect(),
+    ));
+    printer.write("pick-list", f.language, &[sheet], |sheet| CodedSheet {
+        sheet: sheet.clone(),
+        footer: time.clone(),
+        barcode: None,
+        qr: None,
+    })
+}

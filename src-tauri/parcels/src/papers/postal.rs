@@ -1,0 +1,212 @@
+//! The Universal Postal Union's customs declarations CN22 and CN23, in English, which every post accepts.
+//!
+//! The IOSS number is not printed: whoever reads it could import on the shop's account.
+
+use super::Parcel;
+use super::printer::{CodedSheet, Printer, barcode_room};
+use crate::declare::postal::PostalReader;
+use base::error::Result;
+use base::i18n::Language;
+use customs::trade_documents::{DeclarationDocument, DeclaredLine};
+use formats::decimal::Decimal;
+use print::format::LocaleFormat;
+use print::page::{Cell, Paper, Section, SectionKind, Sheet, Style, fitted_column, left_column};
+use systems::shared::goods::PartyRef;
+use systems::shared::money::minor_digits;
+use trade::papers::consignment::letterhead;
+use workspace::query::names::number_of;
+
+/// CN22 covers letter post up to 300 SDR. These amounts are rounded well down, since rates move and CN23 is never wrong.
+#[rustfmt::skip]
+const CN22_VALUES: [(&str, u32); 14] = [
+    ("EUR", 330), ("USD", 380), ("GBP", 280), ("CHF", 300), ("CNY", 2_600), ("PLN", 1_350), ("SEK", 3_400),
+    ("DKK", 2_450), ("NOK", 3_500), ("CZK", 7_800), ("HUF", 115_000), ("RON", 1_650), ("CAD", 500), ("AUD", 530),
+];
+const CN22_KILOGRAMS: u32 = 2;
+/// More would not fit the label.
+const CN22_LINES: usize = 5;
+const CERTIFICATION: &str = "I, the undersigned, whose name and address are given on the item, certify that the \
+    particulars given in this declaration are correct and that this item does not contain any dangerous article or \
+    articles prohibited by legislation or by postal or customs regulations.";
+
+pub(super) fn print(printer: &mut Printer<'_>, parcels: &[Parcel], is_parcel_post: bool) -> Result<()> {
+    let (workspace, f) = (printer.workspace, LocaleFormat::new(Language::En));
+    let (us, packs) = (
+        letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
+        customs::cases::packs(workspace)?,
+    );
+    let is_member = |country: &str| packs.eu.vat_rates.iter().any(|rate| rate.country == country);
+    let (mut reader, mut forms, mut inland) = (PostalReader::new(workspace, &packs)?, Vec::new(), 0);
+    for parcel in parcels.iter().filter(|parcel| parcel.order.shipment.is_some()) {
+        let country = &parcel.order.sale.country;
+        if !is_parcel_post && (*country == us.country || is_member(country) && is_member(&us.country)) {
+            inland += 1;
+        } else {
+            forms.push((parcel, reader.read(&parcel.order)?));
+        }
+    }
+    printer.note("no-border", inland);
+    if forms.is_empty() {
+        return Ok(());
+    }
+    let sender = reader.sender(f.localize(&us.name), us.address.as_deref().unwrap_or_default())?;
+    let sender = format!("{sender}\n{}", f.country(&us.country));
+    printer.reply.gaps = reader.gaps();
+    let (small, large): (Vec<_>, Vec<_>) = forms
+        .into_iter()
+        .partition(|form| !is_parcel_post && fits_cn22(&form.1));
+    for (name, paper, forms) in [("CN22", Paper::Label, small), ("CN23", Paper::Portrait, large)] {
+        let more = if paper == Paper::Label { 0 } else { 4 };
+        let [small, plain] = [12, 15].map(|size| Style::Label(size + more, false));
+        let layout = Layout {
+            name,
+            paper,
+            sender: &sender,
+            f,
+            small,
+            plain,
+        };
+        printer.write(name, Language::En, &forms, |(parcel, document)| {
+            layout.sheet(parcel, document)
+        })?;
+    }
+    Ok(())
+}
+
+fn fits_cn22(document: &DeclarationDocument) -> bool {
+    let limit = CN22_VALUES
+        .iter()
+        .find(|limit| document.currency.as_deref() == Some(limit.0));
+    limit.is_some_and(|limit| document.goods <= Some(limit.1.into()))
+        && document.gross.or(document.net) <= Some(CN22_KILOGRAMS.into())
+        && document.lines.len() <= CN22_LINES
+}
+
+fn known(value: Option<Decimal>) -> Option<Decimal> {
+    value.filter(|value| *value > Decimal::ZERO)
+}
+
+struct Layout<'a> {
+    name: &'a str,
+    paper: Paper,
+    sender: &'a str,
+    f: LocaleFormat,
+    small: Style,
+    plain: Style,
+}
+
+impl Layout<'_> {
+    /// A box; an empty one has room to be filled in by hand.
+    fn field(&self, label: &str, value: &str) -> Cell {
+        Cell::new(self.small, label).with_line(self.plain, if value.is_empty() { " " } else { value })
+    }
+
+    fn figure(&self, value: Option<Decimal>, digits: u8) -> String {
+        let minor = known(value).and_then(|value| value.rounded(digits.into()).to_minor(digits.into()));
+        minor
+            .map(|minor| self.f.decimal(minor.into(), digits.into(), true))
+            .unwrap_or_default()
+    }
+
+    fn sheet(&self, parcel: &Parcel, document: &DeclarationDocument) -> CodedSheet {
+        let (order, sale) = (&parcel.order, &parcel.order.sale);
+        let (number, tracking) = (number_of(&order.order), order.numbers.tracking.clone());
+        let mut sheet = Sheet::form(self.name, &number, self.paper);
+        let title = Cell::new(Style::Label(24, true), format!("CUSTOMS DECLARATION {}", self.name));
+        sheet.add_row(
+            SectionKind::Title,
+            &[1.0],
+            vec![title.with_line(self.small, "May be opened officially")],
+        );
+        if let Some(tracking) = &tracking {
+            sheet.add_text(barcode_room().with_line(self.plain, format!("Item no. {tracking}")));
+        }
+        sheet.add_boxes(
+            &[1.0; 2],
+            vec![self.field("From", self.sender), self.field("To", &parcel.address())],
+        );
+        sheet.add_boxes(
+            &[1.0; 2],
+            vec![
+                self.field("Category of item", "Sale of goods"),
+                self.field("Sender's reference", &number),
+            ],
+        );
+        sheet.add_table(self.contents(document, &sale.currency));
+        // A total is left blank if one of its parts is.
+        let has_all =
+            |part: fn(&DeclaredLine) -> Option<Decimal>| document.lines.iter().all(|line| known(part(line)).is_some());
+        let gross = self.figure(document.gross.filter(|_| has_all(|line| line.net)), 3);
+        let value = self.figure(
+            document.goods.filter(|_| has_all(|line| line.total)),
+            minor_digits(&sale.currency),
+        );
+        let totals = vec![
+            self.field("Total gross weight (kg)", &gross),
+            self.field(&format!("Total value ({})", sale.currency), &value),
+        ];
+        sheet.add_boxes(&[1.0; 2], totals);
+        if self.paper != Paper::Label {
+            let contact = order.consumer.as_ref().map_or("", |person| &person.phone);
+            let postage = self.f.money(sale.amounts.shipping, &sale.currency);
+            for row in [
+                [("Postal charges/fees", &*postage), ("Addressee's telephone", contact)],
+                [
+                    ("Comments (quarantine, inspection or other restrictions)", ""),
+                    ("Office of origin/date of posting", ""),
+                ],
+                [
+                    ("Numbers of licences, certificates and invoice", ""),
+                    ("Importer's reference", ""),
+                ],
+            ] {
+                sheet.add_boxes(&[1.0; 2], row.map(|(label, value)| self.field(label, value)).into());
+            }
+        }
+        let day = order.shipped_at.map(|time| self.f.local_day(time)).unwrap_or_default();
+        let signature = Cell::new(self.small, CERTIFICATION)
+            .with_lines_of(self.field("Date and sender's signature", &format!(" \n{day}")));
+        sheet.add_boxes(&[1.0], vec![signature]);
+        CodedSheet {
+            sheet,
+            footer: number,
+            barcode: tracking,
+            qr: None,
+        }
+    }
+
+    fn contents(&self, document: &DeclarationDocument, currency: &str) -> Section {
+        let row = |line: &DeclaredLine| {
+            let unit = line.unit.as_deref().filter(|unit| *unit != "H87");
+            let unit = unit.map(|unit| format!(" {}", self.f.message(&format!("unit.{unit}"))));
+            let cells = [
+                line.description.clone().unwrap_or_default(),
+                line.quantity.unwrap_or_default().to_string() + &unit.unwrap_or_default(),
+                self.figure(line.net, 3),
+                self.figure(line.total, minor_digits(currency)),
+                line.tariff.clone().unwrap_or_default(),
+                line.origin.clone().unwrap_or_default(),
+            ];
+            cells.map(|text| Cell::new(self.plain, text)).into()
+        };
+        let (text, figure, value) = (
+            fitted_column(false),
+            fitted_column(true),
+            format!("Value\n({currency})"),
+        );
+        let head = [
+            "Detailed description of contents",
+            "Qty",
+            "Net\n(kg)",
+            &value,
+            "HS tariff\nnumber",
+            "Origin",
+        ];
+        let head = head.map(|name| Cell::new(self.small, name));
+        Section::ruled(
+            vec![left_column(1.0), figure, figure, figure, text, text],
+            head.into(),
+            document.lines.iter().map(row).collect(),
+        )
+    }
+}

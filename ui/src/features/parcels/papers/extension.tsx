@@ -1,0 +1,131 @@
+// Saves the pick list, packing slips and customs forms of a selection, and asks for what they lack.
+
+import { Button, Checkbox, TextInput } from "@mantine/core";
+import { useLocalStorage } from "@mantine/hooks";
+import { useState } from "react";
+import { errorMessage } from "../../../api/errors";
+import type { ParcelCustomsEntry, ParcelPaper, ParcelPapers } from "../../../api/generated";
+import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Hint, SecondaryButton, SubmitForm, Warning } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
+import { saveFiles } from "../../../shared/saving";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import type { ParcelExtension } from "../extensions";
+
+const PAPERS: ParcelPaper[] = ["pick-list", "slips", "customs", "cn23"];
+const MAX_LISTED = 20;
+
+type Typed = Record<string, string>;
+const keyOf = ({ about, name }: ParcelCustomsEntry) => `${about} ${name}`;
+
+function Outcome({ made, typed, setTyped }: { made: ParcelPapers; typed: Typed; setTyped(typed: Typed): void }) {
+  const { t } = useLocale();
+  const skipped = [...new Set(made.problems.map(({ reason }) => reason))].map((reason) => {
+    const numbers = made.problems.filter((one) => one.reason === reason).map(({ number }) => number);
+    const more = numbers.length > MAX_LISTED ? ` … (${numbers.length})` : "";
+    return `${reason} ${numbers.slice(0, MAX_LISTED).join(", ")}${more}`;
+  });
+  return (
+    <>
+      {[...skipped, ...made.notes].map((text) => (
+        <Warning key={text}>{text}</Warning>
+      ))}
+      {made.gaps.length > 0 && <Warning>{t("parcel-papers.gaps")}</Warning>}
+      {made.gaps.map((gap) => (
+        <TextInput
+          key={keyOf(gap)}
+          label={[gap.owner, gap.label].filter(Boolean).join(" · ")}
+          value={typed[keyOf(gap)] ?? gap.value}
+          error={gap.value && gap.problem && errorMessage(t, gap.problem)}
+          onChange={(event) => setTyped({ ...typed, [keyOf(gap)]: event.currentTarget.value })}
+        />
+      ))}
+    </>
+  );
+}
+
+function PrintForm({ orders }: { orders: string[] }) {
+  const { t, f } = useLocale();
+  const [papers, setPapers] = useLocalStorage({ key: "sealroad-parcel-papers", defaultValue: PAPERS.slice(0, 3) });
+  const [thermal, setThermal] = useLocalStorage({ key: "sealroad-thermal-slips", defaultValue: false });
+  const [website, setWebsite] = useState("");
+  const [typed, setTyped] = useState<Typed>({});
+  const site = useCall({ call: "parcels-site" }).data;
+  const saveSite = useRefreshingMutation<"parcels-site-save">();
+  const saveEntries = useCallMutation<"parcels-customs-save">();
+  const print = useCallMutation<"parcels-print">(({ files }) => saveFiles(files));
+  const asksWebsite = site && !site.base_url && papers.includes("slips");
+  const submit = async () => {
+    const entries = (print.data?.gaps ?? [])
+      .map((gap) => ({ about: gap.about, name: gap.name, value: typed[keyOf(gap)] ?? "" }))
+      .filter(({ value }) => value);
+    try {
+      if (asksWebsite && website.trim())
+        await saveSite.mutateAsync({ call: "parcels-site-save", base_url: website.trim() });
+      if (entries.length > 0) await saveEntries.mutateAsync({ call: "parcels-customs-save", entries });
+    } catch {
+      // The banner shows the error.
+      return;
+    }
+    print.mutate({ call: "parcels-print", orders, papers, stock: thermal ? "thermal" : "a4", language: f.language });
+  };
+  const toggle = (paper: ParcelPaper) => setPapers(PAPERS.filter((one) => papers.includes(one) !== (one === paper)));
+  return (
+    <SubmitForm onSubmit={submit} className="sr-stack">
+      {PAPERS.map((paper) => (
+        <Checkbox
+          key={paper}
+          label={t(`parcel-papers.${paper}`)}
+          checked={papers.includes(paper)}
+          onChange={() => toggle(paper)}
+        />
+      ))}
+      <Checkbox label={t("parcel-papers.thermal")} checked={thermal} onChange={() => setThermal(!thermal)} />
+      {asksWebsite && (
+        <TextInput
+          label={t("parcel-papers.website")}
+          description={t("parcel-page.no-address")}
+          value={website}
+          onChange={(event) => setWebsite(event.currentTarget.value)}
+        />
+      )}
+      <Hint>{t("parcel-papers.why")}</Hint>
+      {print.data && <Outcome made={print.data} typed={typed} setTyped={setTyped} />}
+      <ErrorBanner error={print.error ?? saveEntries.error ?? saveSite.error} />
+      <ButtonRow>
+        <Button
+          type="submit"
+          disabled={papers.length === 0}
+          loading={print.isPending || saveSite.isPending || saveEntries.isPending}
+          data-autofocus
+          data-testid="parcels-print-save"
+        >
+          {t("parcel-papers.save")}
+        </Button>
+      </ButtonRow>
+    </SubmitForm>
+  );
+}
+
+export function PrintButton({ orders }: { orders: string[] }) {
+  const { t } = useLocale();
+  const [opened, setOpened] = useState(false);
+  return (
+    <>
+      <SecondaryButton onClick={() => setOpened(true)} data-testid="parcels-print">
+        {t("parcel-papers.print")}
+      </SecondaryButton>
+      <Dialog opened={opened} onClose={() => setOpened(false)} title={t("parcel-papers.print")} size="lg">
+        <WhenUnlocked>
+          <PrintForm orders={orders} />
+        </WhenUnlocked>
+        <HelpTopic page="parcel-papers" />
+      </Dialog>
+    </>
+  );
+}
+
+export const extension: ParcelExtension = { rank: 20, SelectionActions: PrintButton };
