@@ -1,6 +1,7 @@
 //! `sealroad parcels`: consumers' orders, from the day's batch to the return.
 
 mod after_sale;
+mod batch;
 mod orders;
 mod page;
 mod papers;
@@ -32,6 +33,14 @@ pub(super) enum ParcelsCommand {
     Retention(after_sale::RetentionArgs),
     /// List the shops, or change the settings of one.
     Shop(orders::ShopArgs),
+    /// Ship all paid, unshipped orders from the oldest lots, and write their documents.
+    Ship(batch::ShipArgs),
+    /// Take back parcels that have not left, which puts their goods back into stock.
+    Unship(batch::UnshipArgs),
+    /// Save tracking numbers, before or after shipping.
+    Numbers(batch::NumbersArgs),
+    /// Write each shop's confirmation file, by default of the parcels shipped today.
+    Confirm(batch::ConfirmArgs),
 }
 
 /// The orders that a verb applies to.
@@ -74,5 +83,9 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
         ParcelsCommand::Erase(args) => after_sale::erase(context, args),
         ParcelsCommand::Retention(args) => after_sale::retention(context, args),
         ParcelsCommand::Shop(args) => orders::shop(context, args),
+        ParcelsCommand::Ship(args) => batch::ship(context, args),
+        ParcelsCommand::Unship(args) => batch::unship(context, args),
+        ParcelsCommand::Numbers(args) => batch::numbers(context, args),
+        ParcelsCommand::Confirm(args) => batch::confirm(context, args),
     }
 }

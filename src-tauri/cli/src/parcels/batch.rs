@@ -1,0 +1,273 @@
+//! `sealroad parcels ship`, `unship`, `numbers` and `confirm`. Each exits with 1 if it has left out an order.
+
+use super::Selection;
+use crate::client::Client;
+use crate::governance::{list_field, text_field};
+use crate::output::errln;
+use crate::{CliContext, print_output};
+use app::{Result, UserError};
+use base::convert::{decode_base64, encode_base64};
+use base::files::{read_file, write_file};
+use base::platform::unused_path;
+use clap::{ArgGroup, Args};
+use node::Clock as _;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+#[derive(Debug, Args)]
+pub(crate) struct ShipArgs {
+    #[command(flatten)]
+    selection: Selection,
+    /// The folder for the pick list, packing slips, CN22 or CN23, and the confirmation of parcels that have a number.
+    #[arg(long, value_name = "DIR", required_unless_present = "dry_run")]
+    out: Option<PathBuf>,
+    /// Record a new lot for what the stock does not cover.
+    #[arg(long)]
+    make_lots: bool,
+    /// Lay out the packing slips for labels of 100 × 150 mm instead of A4.
+    #[arg(long)]
+    thermal: bool,
+    /// Only say what would be shipped.
+    #[arg(long)]
+    dry_run: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Debug, Args)]
+#[command(group(ArgGroup::new("named").args(["numbers", "day"]).required(true).multiple(true)))]
+pub(crate) struct UnshipArgs {
+    #[command(flatten)]
+    selection: Selection,
+    /// Also the parcels that are declared to customs.
+    #[arg(long)]
+    force: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct NumbersArgs {
+    /// A sheet of order and tracking numbers.
+    #[arg(required_unless_present = "set")]
+    file: Option<PathBuf>,
+    /// The number of one order. An empty one removes it.
+    #[arg(long, value_name = "ORDER=NUMBER", value_parser = parse_entry)]
+    set: Vec<Value>,
+    /// The carrier of rows that name none.
+    #[arg(long)]
+    carrier: Option<String>,
+    /// The code or name of the shop, if several use the same order numbers.
+    #[arg(long)]
+    shop: Option<String>,
+    /// Replace an order's number, and take a number from the order that has it.
+    #[arg(long)]
+    replace: bool,
+    /// Also write the shops' confirmations of these orders into this folder.
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct ConfirmArgs {
+    #[command(flatten)]
+    selection: Selection,
+    /// The folder for the files.
+    #[arg(long, value_name = "DIR")]
+    out: PathBuf,
+    /// The carrier of parcels for which neither they nor their shop name one.
+    #[arg(long)]
+    carrier: Option<String>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+fn parse_entry(text: &str) -> std::result::Result<Value, &'static str> {
+    let (order, tracking) = text.rsplit_once('=').ok_or("write it like 1001=YT2600000001")?;
+    Ok(json!({ "order": order, "tracking": tracking }))
+}
+
+fn make_folder(folder: &Path) -> Result<()> {
+    std::fs::create_dir_all(folder).map_err(|error| UserError::file(folder, &error))
+}
+
+fn count(reply: &Value, list: &str) -> usize {
+    list_field(reply, list).count()
+}
+
+/// Adds the items of a list of another reply.
+fn append(reply: &mut Value, other: &Value, list: &str) {
+    reply[list] = list_field(reply, list)
+        .chain(list_field(other, list))
+        .cloned()
+        .collect();
+}
+
+/// Prints a reply with its summary, and returns the exit code. `hint` names the flag that resolves problems.
+fn report(
+    context: &CliContext,
+    reply: &Value,
+    as_json: bool,
+    (summary, number): (&str, usize),
+    hint: Option<&str>,
+) -> Result<u8> {
+    print_output(reply, as_json, |_| {
+        for (list, title) in [
+            ("problems", "parcel-batch.left-out"),
+            ("warnings", "parcel-batch.to-check"),
+        ] {
+            if count(reply, list) > 0 {
+                context.eprint(title, &[("number", &count(reply, list).to_string())]);
+            }
+            for problem in list_field(reply, list) {
+                let line = format!("  {}: {}", text_field(problem, "number"), text_field(problem, "reason"));
+                errln!("{}", line.replace(char::is_control, " "));
+            }
+        }
+        list_field(reply, "shortages").for_each(|shortage| errln!("{}", text_field(shortage, "text")));
+        if let Some(hint) = hint {
+            context.eprint(hint, &[]);
+        }
+        context.print(
+            summary,
+            &[
+                ("number", &number.to_string()),
+                ("unchanged", &text_field(reply, "unchanged")),
+            ],
+        );
+        for path in list_field(reply, "files").filter_map(Value::as_str) {
+            context.print("terminal.written", &[("path", path)]);
+        }
+    })?;
+    Ok(u8::from(count(reply, "problems") > 0))
+}
+
+/// Returns the paths. The files of an earlier batch stay.
+fn save<'a>(files: impl Iterator<Item = &'a Value>, folder: &Path) -> Result<Value> {
+    let mut paths = Vec::new();
+    for file in files {
+        let path = unused_path(folder, &text_field(file, "name"));
+        write_file(&path, &decode_base64(&text_field(file, "content"), "content")?)?;
+        paths.push(path.display().to_string());
+    }
+    Ok(json!(paths))
+}
+
+fn write_confirmations(client: &Client, orders: &Value, carrier: Option<&str>, folder: &Path) -> Result<Value> {
+    let mut reply = client.call(json!({ "call": "parcels-confirmation", "orders": orders, "carrier": carrier }))?;
+    reply["files"] = save(list_field(&reply, "files").map(|shop| &shop["file"]), folder)?;
+    Ok(reply)
+}
+
+fn write_documents(
+    context: &CliContext,
+    client: &Client,
+    reply: &mut Value,
+    stock: Option<&str>,
+    folder: &Path,
+) -> Result<()> {
+    let mut papers = client
+        .call(json!({ "call": "parcels-print", "orders": reply["shipped"], "stock": stock, "language": context.language.tag() }))?;
+    reply["files"] = save(list_field(&papers, "files"), folder)?;
+    append(reply, &papers, "problems");
+    papers["problems"].take();
+    super::papers::report(context, &papers);
+    // Most parcels get their numbers later, which is no problem.
+    let confirmations = write_confirmations(client, &reply["shipped"], None, folder)?;
+    append(reply, &confirmations, "files");
+    Ok(())
+}
+
+pub(super) fn ship(context: &CliContext, args: &ShipArgs) -> Result<u8> {
+    let folder = args.out.as_deref().filter(|_| !args.dry_run);
+    let (client, call, summary) = match folder {
+        Some(_) => (Client::open_unlocked(context)?, "parcels-ship", "parcel-batch.shipped"),
+        None => (
+            Client::open_readable(context)?,
+            "parcels-ship-preview",
+            "parcel-batch.ship-why",
+        ),
+    };
+    let orders = args.selection.orders(&client, Some("to-ship"))?;
+    folder.map(make_folder).transpose()?;
+    let mut reply = client.call(json!({ "call": call, "orders": orders, "make_lots": args.make_lots }))?;
+    let shipped = count(&reply, "shipped");
+    if let Some(folder) = folder.filter(|_| shipped > 0) {
+        write_documents(context, &client, &mut reply, args.thermal.then_some("thermal"), folder)
+            .inspect_err(|_| context.eprint("parcel-batch.hint-print", &[]))?;
+    }
+    let can_make = !args.make_lots && list_field(&reply, "shortages").any(|shortage| shortage["can_make"] == true);
+    report(
+        context,
+        &reply,
+        args.json,
+        (summary, shipped),
+        can_make.then_some("parcel-batch.hint-make-lots"),
+    )
+}
+
+pub(super) fn unship(context: &CliContext, args: &UnshipArgs) -> Result<u8> {
+    let client = Client::open_unlocked(context)?;
+    let orders = args.selection.orders(&client, None)?;
+    let reply = client.call(json!({ "call": "parcels-unship", "orders": orders, "force": args.force }))?;
+    let hint = (count(&reply, "forceable") > 0).then_some("parcel-batch.hint-force");
+    report(
+        context,
+        &reply,
+        args.json,
+        ("parcel-batch.unshipped", count(&reply, "unshipped")),
+        hint,
+    )
+}
+
+pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
+    let content = args
+        .file
+        .as_deref()
+        .map(read_file)
+        .transpose()?
+        .map(|bytes| encode_base64(&bytes));
+    let client = Client::open_unlocked(context)?;
+    args.out.as_deref().map(make_folder).transpose()?;
+    let mut reply = client.call(
+        json!({ "call": "parcels-numbers", "entries": args.set, "content": content,
+        "carrier": args.carrier, "shop": args.shop, "replace": args.replace }),
+    )?;
+    if let Some(folder) = &args.out {
+        let confirmations = write_confirmations(&client, &reply["orders"], None, folder)?;
+        append(&mut reply, &confirmations, "files");
+        append(&mut reply, &confirmations, "problems");
+    }
+    let unchanged = text_field(&reply, "unchanged").parse().unwrap_or(0);
+    let hint = (reply["conflicts"] != 0).then_some("parcel-batch.hint-replace");
+    report(
+        context,
+        &reply,
+        args.json,
+        (
+            "parcel-batch.numbered",
+            count(&reply, "orders").saturating_sub(unchanged),
+        ),
+        hint,
+    )
+}
+
+pub(super) fn confirm(context: &CliContext, args: &ConfirmArgs) -> Result<u8> {
+    let (client, mut filter) = (Client::open_readable(context)?, args.selection.filter(None));
+    let is_today = filter["numbers"].is_null() && filter["day"].is_null();
+    if is_today {
+        filter["day"] = json!(node::calendar::day_of(node::SystemClock.now()).to_string());
+    }
+    let orders: Vec<String> = client.call_as(json!({ "call": "parcels-select", "filter": filter }))?;
+    make_folder(&args.out)?;
+    let reply = write_confirmations(&client, &json!(orders), args.carrier.as_deref(), &args.out)?;
+    let confirmed = orders.len().saturating_sub(count(&reply, "problems"));
+    let hint = (is_today && orders.is_empty()).then_some("parcel-batch.hint-day");
+    report(context, &reply, args.json, ("parcel-batch.confirmed", confirmed), hint)
+}
