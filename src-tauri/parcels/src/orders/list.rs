@@ -31,7 +31,7 @@ const FILE_COLUMNS: [&str; 15] = [
 ];
 
 /// The shops that a code, name or partner means; all without one.
-fn shops_named(workspace: &Workspace, text: Option<&str>) -> Result<Vec<(Subject, Shop)>> {
+pub(crate) fn shops_named(workspace: &Workspace, text: Option<&str>) -> Result<Vec<(Subject, Shop)>> {
     let mut shops = consumers::shops(workspace)?;
     let Some(text) = text else { return Ok(shops) };
     let codes = Vec::from_iter(shops.iter().map(|(_, shop)| shop.code.as_str())).join(", ");

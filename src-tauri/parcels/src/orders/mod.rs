@@ -2,7 +2,7 @@
 
 pub mod calls;
 mod edit;
-mod list;
+pub(crate) mod list;
 pub mod types;
 
 pub use list::add_home_entries;

@@ -1,0 +1,53 @@
+// Saves the files with which the shops mark their orders as shipped.
+
+import { Button, TextInput, type TextInputProps } from "@mantine/core";
+import { useInputState } from "@mantine/hooks";
+import { useCallMutation } from "../../../api/hooks";
+import { ButtonRow } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { saveFiles } from "../../../shared/saving";
+import { Problems } from "./Problems";
+
+export function CarrierInput(props: TextInputProps) {
+  const { t } = useLocale();
+  return (
+    <TextInput
+      label={t("parcel-batch.carrier")}
+      placeholder={t("parcel-batch.carrier-hint")}
+      maxLength={100}
+      data-testid="batch-carrier"
+      {...props}
+    />
+  );
+}
+
+export function SaveConfirmation(props: { orders: string[]; carrier: string }) {
+  const { t } = useLocale();
+  const write = useCallMutation<"parcels-confirmation">(({ files }) => saveFiles(files.map(({ file }) => file)));
+  return (
+    <>
+      <ButtonRow>
+        <Button
+          onClick={() => write.mutate({ call: "parcels-confirmation", ...props })}
+          loading={write.isPending}
+          data-testid="batch-save-confirmation"
+        >
+          {t("parcel-batch.confirm-save")}
+        </Button>
+      </ButtonRow>
+      <ErrorBanner error={write.error} />
+      <Problems problems={write.data?.problems} />
+    </>
+  );
+}
+
+export function Confirmation({ orders }: { orders: string[] }) {
+  const [carrier, setCarrier] = useInputState("");
+  return (
+    <>
+      <CarrierInput value={carrier} onChange={setCarrier} />
+      <SaveConfirmation orders={orders} carrier={carrier} />
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+// Ships a selection and leads on to its documents, numbers and confirmation; or takes the shipping back.
+
+import { Button, Checkbox } from "@mantine/core";
+import { useState } from "react";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Paragraph, Section, Warning } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
+import { PrintButton } from "../papers/extension";
+import { Numbers } from "./Numbers";
+import { Problems } from "./Problems";
+
+export function Ship({ orders }: { orders: string[] }) {
+  const { t } = useLocale();
+  const [makeLots, setMakeLots] = useState(false);
+  const ship = useRefreshingMutation<"parcels-ship">();
+  const request = { orders, make_lots: makeLots };
+  const preview = useCall(
+    { call: "parcels-ship-preview", ...request },
+    { enabled: ship.isIdle || ship.isError, fresh: true, keepPrevious: true },
+  );
+  const plan = ship.data ?? preview.data;
+  if (!plan) return <QueryStatus query={preview} lines={3} />;
+  const number = plan.shipped.length;
+  const submit = () => {
+    ship.mutate({ call: "parcels-ship", ...request });
+  };
+  return (
+    <>
+      <Paragraph role="status" data-testid={ship.data && "batch-shipped"}>
+        {t(ship.data ? "parcel-batch.shipped" : "parcel-batch.ship-why", { number })}
+      </Paragraph>
+      <Problems problems={plan.problems} />
+      <Problems problems={plan.warnings} title="parcel-batch.to-check" />
+      {!ship.data && (
+        <>
+          {plan.shortages.map(({ product, text }) => (
+            <Warning key={product}>{text}</Warning>
+          ))}
+          {plan.shortages.some((shortage) => shortage.can_make) && (
+            <Checkbox
+              label={t("parcel-batch.make-lots")}
+              checked={makeLots}
+              onChange={(event) => setMakeLots(event.currentTarget.checked)}
+              data-testid="batch-make-lots"
+            />
+          )}
+          <ErrorBanner error={ship.error ?? preview.error} />
+          <ButtonRow>
+            <Button
+              onClick={submit}
+              disabled={number === 0}
+              loading={ship.isPending || preview.isFetching}
+              data-testid="batch-sign"
+            >
+              {t("parcel-batch.ship-count", { number })}
+            </Button>
+          </ButtonRow>
+        </>
+      )}
+      {ship.data && number > 0 && (
+        <>
+          <ButtonRow>
+            <PrintButton orders={plan.shipped} />
+          </ButtonRow>
+          <Section title={t("parcel-batch.numbers")}>
+            <Numbers orders={plan.shipped} />
+          </Section>
+        </>
+      )}
+    </>
+  );
+}
+
+export function Unship({ orders }: { orders: string[] }) {
+  const { t } = useLocale();
+  const unship = useRefreshingMutation<"parcels-unship">();
+  const [number, setNumber] = useState(0);
+  const done = unship.data;
+  const left = done?.forceable ?? orders;
+  const submit = () => {
+    unship.mutate(
+      { call: "parcels-unship", orders: left, force: Boolean(done) },
+      { onSuccess: (reply) => setNumber(number + reply.unshipped.length) },
+    );
+  };
+  return (
+    <>
+      <Paragraph role="status">
+        {done ? t("parcel-batch.unshipped", { number }) : t("parcel-batch.unship-why", { number: orders.length })}
+      </Paragraph>
+      <Problems problems={done?.problems} />
+      <ErrorBanner error={unship.error} />
+      {left.length > 0 && (
+        <ButtonRow>
+          <Button onClick={submit} loading={unship.isPending} data-testid="batch-sign">
+            {t(done ? "parcel-batch.unship-force" : "parcel-batch.unship")}
+          </Button>
+        </ButtonRow>
+      )}
+    </>
+  );
+}

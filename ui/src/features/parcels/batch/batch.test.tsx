@@ -1,0 +1,43 @@
+// Tests the way from a selection to the shop's confirmation.
+
+import { fireEvent, screen, waitFor } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { ME, READY_SESSION } from "../../../test/mock-core";
+import { renderApp, requestsOf } from "../../../test/render";
+
+it("ships without making lots, and keeps a refused scan in sight while the next are saved", async () => {
+  const orders = [1, 2, 3].map((n) => `order:${ME}:LUMA-${n}`);
+  const shortages = [{ product: "LAMP", text: "LAMP is short", can_make: true }];
+  const plan = { shipped: orders.slice(0, 2), problems: [], warnings: [], shortages };
+  const saved = { orders: [], unchanged: 0, problems: [], conflicts: 0 };
+  const refusals = [{ ...saved, problems: [{ number: "1", reason: "Has a number" }], conflicts: 1 }];
+  const core = renderApp(READY_SESSION, "#/parcels", {
+    "parcels-list": () => ({ rows: [], total: 3, stages: { all: 3 }, statuses: {}, undeclared: {}, days: {} }),
+    "parcels-select": () => orders,
+    "parcels-ship-preview": () => plan,
+    "parcels-ship": () => plan,
+    "parcels-numbers": () => refusals.pop() ?? saved,
+    "parcels-confirmation": () => ({ files: [], problems: [] }),
+    shops: () => [],
+  });
+  const click = async (id: string) => fireEvent.click(await screen.findByTestId(id));
+  fireEvent.click(await screen.findByRole("checkbox"));
+  await click("batch-ship");
+  await click("batch-sign");
+  const field = await screen.findByTestId("batch-scan");
+  expect(requestsOf(core, "parcels-ship")).toEqual([{ call: "parcels-ship", orders, make_lots: false }]);
+  for (const value of ["LUMA-1", "LUMA-1", "YT260001", "LUMA-2", "YT260002"]) {
+    fireEvent.change(field, { target: { value } });
+    fireEvent.submit(field);
+  }
+  await screen.findByText(/LUMA-2/);
+  await click("batch-replace");
+  await click("batch-save-confirmation");
+  await waitFor(() => expect(requestsOf(core, "parcels-confirmation")[0]?.orders).toEqual(plan.shipped));
+  const sent = requestsOf(core, "parcels-numbers").map(({ entries, replace }) => [entries?.[0]?.tracking, replace]);
+  expect(sent).toEqual([
+    ["YT260001", undefined],
+    ["YT260002", undefined],
+    ["YT260001", true],
+  ]);
+});

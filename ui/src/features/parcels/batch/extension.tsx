@@ -1,0 +1,69 @@
+// The buttons of the day's batch, each with its dialog.
+
+import { useState } from "react";
+import { useCall } from "../../../api/hooks";
+import { SecondaryButton } from "../../../components/Blocks";
+import { Dialog } from "../../../shared/controls";
+import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import type { ParcelExtension } from "../extensions";
+import { Confirmation } from "./Confirmation";
+import { EditNumbers, Numbers } from "./Numbers";
+import { Ship, Unship } from "./Ship";
+
+const BODIES = { ship: Ship, unship: Unship, numbers: Numbers, edit: EditNumbers, confirm: Confirmation };
+
+/** An open dialog keeps its orders, and stays when its button no longer applies. */
+function Action(props: { name: keyof typeof BODIES; orders: string[]; hidden?: boolean }) {
+  const { t } = useLocale();
+  const [orders, setOrders] = useState<string[] | null>(null);
+  const Body = BODIES[props.name];
+  const title = t(`parcel-batch.${props.name}`);
+  return (
+    <>
+      {!props.hidden && (
+        <SecondaryButton
+          size={props.name === "numbers" ? "sm" : "compact-sm"}
+          variant={props.name === "ship" ? "filled" : "default"}
+          onClick={() => setOrders(props.orders)}
+          data-testid={`batch-${props.name}`}
+        >
+          {title}
+        </SecondaryButton>
+      )}
+      {orders && (
+        <Dialog opened onClose={() => setOrders(null)} title={title} size="lg" closeOnClickOutside={false}>
+          <HelpTopic page="parcel-batch" />
+          <div className="sr-stack">
+            <Body orders={orders} />
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** The selection stays, since printing and declaring follow. */
+function SelectionActions(props: { orders: string[] }) {
+  const isOne = props.orders.length === 1;
+  const one = useCall({ call: "parcel", order: props.orders[0] ?? "" }, { enabled: isOne }).data?.order;
+  return (
+    <>
+      <WhenUnlocked>
+        <Action name="ship" hidden={isOne && one?.stage !== "to-ship"} {...props} />
+        <Action name="edit" hidden={!isOne || !one?.consumer} {...props} />
+        <Action name="unship" hidden={isOne && one?.stage !== "shipped"} {...props} />
+      </WhenUnlocked>
+      <Action name="confirm" hidden={isOne && !one?.shipment} {...props} />
+    </>
+  );
+}
+
+const ListActions = () => (
+  <WhenUnlocked>
+    <Action name="numbers" orders={[]} />
+  </WhenUnlocked>
+);
+
+export const extension: ParcelExtension = { rank: 10, SelectionActions, ListActions };
