@@ -2,6 +2,7 @@
 
 mod after_sale;
 mod batch;
+mod declare;
 mod orders;
 mod page;
 mod papers;
@@ -23,6 +24,8 @@ pub(super) enum ParcelsCommand {
     Pages(page::PagesArgs),
     /// Write pick list, packing slips, and CN22 or CN23; by default for the parcels shipped today.
     Print(papers::PrintArgs),
+    /// Write the 9610 messages and H7 files; by default for all shipped, undeclared parcels. Exit code 1 if some stay open.
+    Declare(declare::DeclareArgs),
     /// Mark orders as paid, cancelled or shipped elsewhere, or take that back.
     Mark(orders::MarkArgs),
     /// Book the return and refund of an order, or correct the last one.
@@ -78,6 +81,7 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
         ParcelsCommand::Edit(args) => orders::edit(context, args),
         ParcelsCommand::Pages(args) => page::pages(context, args),
         ParcelsCommand::Print(args) => papers::print(context, args),
+        ParcelsCommand::Declare(args) => declare::run(context, args),
         ParcelsCommand::Mark(args) => orders::mark(context, args),
         ParcelsCommand::Return(args) => after_sale::book_return(context, args),
         ParcelsCommand::Erase(args) => after_sale::erase(context, args),

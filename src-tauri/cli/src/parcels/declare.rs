@@ -1,0 +1,175 @@
+//! `sealroad parcels declare`.
+
+use super::Selection;
+use crate::client::Client;
+use crate::governance::{list_field, text_field};
+use crate::output::outln;
+use crate::{CliContext, print_output};
+use app::{ErrorCode, Result, UserError};
+use base::convert::decode_base64;
+use base::i18n::translate;
+use clap::Args;
+use serde::Deserialize as _;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+/// Further orders of an exception are only counted.
+const MAX_NAMED: usize = 20;
+
+#[derive(Debug, Args)]
+pub(crate) struct DeclareArgs {
+    #[command(flatten)]
+    selection: Selection,
+    /// The folder for the files. Without it nothing is declared, and all details and exceptions are listed.
+    #[arg(long, value_name = "DIR")]
+    out: Option<PathBuf>,
+    /// Remember a detail, named as in the list: office=5314, or LAMP-01:code=9405210000.
+    #[arg(long, value_name = "NAME=VALUE")]
+    set: Vec<String>,
+    /// Write the files of declared parcels again, under the same references.
+    #[arg(long, group = "repeat", requires = "Selection")]
+    again: bool,
+    /// Like --again, with China's messages marked as changes.
+    #[arg(long, group = "repeat", requires = "Selection")]
+    amend: bool,
+    /// Leave the open declarations of the named orders to the carrier or a broker.
+    #[arg(long, group = "repeat", requires_all = ["Selection", "out"])]
+    elsewhere: bool,
+    /// Mark the named orders as undeclared.
+    #[arg(long, group = "repeat", requires = "Selection")]
+    reopen: bool,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+fn entry_name(entry: &Value) -> String {
+    match (text_field(entry, "owner"), text_field(entry, "name")) {
+        (owner, name) if owner.is_empty() => name,
+        (owner, name) => format!("{owner}:{name}"),
+    }
+}
+
+/// One value may bring up further entries, so this goes in rounds.
+fn set_details(client: &Client, preview: &Value, mut pairs: Vec<String>) -> Result<()> {
+    while let Some(first) = pairs.first().cloned() {
+        let (reply, mut entries) = (client.call(preview.clone())?, Vec::new());
+        for entry in list_field(&reply, "entries") {
+            let start = format!("{}=", entry_name(entry));
+            let values = pairs.iter().filter_map(|pair| pair.strip_prefix(&start));
+            entries
+                .extend(values.map(|value| json!({ "about": entry["about"], "name": entry["name"], "value": value })));
+            pairs.retain(|pair| !pair.starts_with(&start));
+        }
+        if entries.is_empty() {
+            return Err(ErrorCode::DeclarationUnknownEntry.with("value", first));
+        }
+        client.call(json!({ "call": "parcels-customs-save", "entries": entries }))?;
+    }
+    Ok(())
+}
+
+/// Parcels count as declared once the call returns, so the folder is tried before.
+fn prepare_folder(folder: &Path) -> std::io::Result<()> {
+    let probe = folder.join(format!(".sealroad-{}", std::process::id()));
+    std::fs::create_dir_all(folder)?;
+    std::fs::write(&probe, "")?;
+    node::fs::remove_file(&probe)
+}
+
+fn write_files(folder: &Path, files: &Value) -> Result<Vec<String>> {
+    let write = |file: &Value| {
+        let path = folder.join(base::platform::portable_name(&text_field(file, "name")));
+        let content = decode_base64(&text_field(file, "content"), "content")?;
+        std::fs::write(&path, content).map_err(|error| UserError::file(&path, &error))?;
+        Ok(path.display().to_string())
+    };
+    files.as_array().into_iter().flatten().map(write).collect()
+}
+
+pub(super) fn run(context: &CliContext, args: &DeclareArgs) -> Result<u8> {
+    let (client, selection) = (Client::open_unlocked(context)?, &args.selection);
+    let is_chosen = !selection.numbers.is_empty() || selection.shop.is_some() || selection.day.is_some();
+    let orders = is_chosen
+        .then(|| selection.orders(&client, Some("shipped")))
+        .transpose()?;
+    let mode = match (args.again, args.amend) {
+        (true, _) => "again",
+        (_, true) => "amend",
+        _ => "new",
+    };
+    if let Some(folder) = &args.out {
+        prepare_folder(folder).map_err(|error| UserError::file(folder, &error))?;
+    }
+    let preview = json!({ "call": "parcels-declare-preview", "orders": orders, "mode": mode });
+    set_details(&client, &preview, args.set.clone())?;
+    let mark = json!({ "call": "parcels-customs-mark", "orders": orders, "border": null, "elsewhere": args.elsewhere });
+    let sheets = (args.elsewhere || args.reopen).then(|| client.call(mark)).transpose()?;
+    let reply = match &args.out {
+        Some(folder) => {
+            let sheets = write_files(folder, &sheets.unwrap_or_default())?;
+            let mut reply =
+                client.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false }))?;
+            reply["files"] = json!([sheets, write_files(folder, &reply["files"])?].concat());
+            reply
+        }
+        None => client.call(preview)?,
+    };
+    print_output(&reply, args.json, |reply| print(context, reply, args.out.is_some()))?;
+    Ok(list_field(&reply, "exceptions")
+        .any(|one| one["is_blocking"] == true)
+        .into())
+}
+
+fn print(context: &CliContext, reply: &Value, is_written: bool) {
+    let text =
+        |key: &str, values: &[(&str, &str)]| translate(context.language, &format!("parcel-customs.{key}"), values);
+    let [exports, imports, before] = ["exports", "imports", "declared_before"].map(|name| text_field(reply, name));
+    outln!(
+        "{}",
+        text(
+            if is_written { "done" } else { "ready" },
+            &[("exports", &exports), ("imports", &imports)]
+        )
+    );
+    if before != "0" {
+        outln!("{}", text("before", &[("n", &before)]));
+    }
+    if list_field(reply, "files").next().is_some() {
+        outln!("{}", text("next", &[]));
+    }
+    for exception in list_field(reply, "exceptions") {
+        let numbers: Vec<&str> = list_field(exception, "orders")
+            .filter_map(|order| order[1].as_str())
+            .collect();
+        let border = exception["border"]
+            .as_str()
+            .map(|border| text(&format!("groups.{border}"), &[]) + ": ");
+        outln!("\n{}{}", border.unwrap_or_default(), text_field(exception, "reason"));
+        let (named, more) = numbers.split_at(numbers.len().min(MAX_NAMED));
+        let count = text("parcels", &[("n", &numbers.len().to_string())]);
+        outln!(
+            "  {count} ({}{})",
+            named.join(", "),
+            if more.is_empty() { "" } else { ", …" }
+        );
+    }
+    let shown = list_field(reply, "entries").filter(|entry| !is_written || !entry["problem"].is_null());
+    for (at, entry) in shown.enumerate() {
+        if at == 0 {
+            outln!("\n{}", text("set-hint", &[]));
+        }
+        let problem =
+            UserError::deserialize(&entry["problem"]).map(|problem| format!(": {}", problem.message(context.language)));
+        let pair = format!("{}={}", entry_name(entry), text_field(entry, "value"));
+        outln!(
+            "  {pair:<32} {}{}",
+            text_field(entry, "label"),
+            problem.unwrap_or_default()
+        );
+        for option in list_field(entry, "options") {
+            let [code, label] = [0, 1].map(|at| option[at].as_str().unwrap_or_default());
+            outln!("      {code}: {label}");
+        }
+    }
+}
