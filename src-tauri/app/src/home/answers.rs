@@ -2,7 +2,7 @@
 
 use base::error::Result;
 use systems::shared::goods::PartyRef;
-use trade::consumers::derive::is_consumer_order;
+use trade::consumers::is_shop_subject;
 use workspace::hooks;
 use workspace::hooks::home_entries::entry_with_party;
 use workspace::hooks::system::{BusinessSystem, HomeColumn};
@@ -34,7 +34,10 @@ impl BusinessSystem for Answers {
         let Derivation { workspace, row, .. } = *derivation;
         // An invoice that was never written, or a penalty that was never paid, stays due.
         let can_lapse = !matches!(&*row.r#type, "order" | "contract");
-        if !derivation.is_open() || (can_lapse && derivation.is_dormant()) || is_consumer_order(derivation) {
+        if !derivation.is_open()
+            || (can_lapse && derivation.is_dormant())
+            || is_shop_subject(derivation.pending, derivation.subject)?
+        {
             return Ok(());
         }
         let Some(view) = derivation.view()? else { return Ok(()) };

@@ -117,10 +117,27 @@ pub fn apply(views: &Connection, query: &RowQuery) -> Result<(Option<IdSet>, Vec
         selection.keep_where("rows", "type = 'shipment' AND day BETWEEN ? AND ?", values)?;
     }
     selection.keep_offers(&query.offers, &query.now)?;
+    selection.hide_partners(query.hidden_partners)?;
     Ok((selection.ids, not_found))
 }
 
 impl Selection<'_> {
+    fn hide_partners(&mut self, prefix: Option<&str>) -> Result<()> {
+        let Some(prefix) = prefix else { return Ok(()) };
+        let sql = "SELECT subject FROM rows WHERE type = 'partner' AND number BETWEEN ?1 AND ?1 || char(1114111)";
+        let partners: Vec<String> = self.views.query_column(sql, [prefix])?;
+        for partner in partners {
+            let hidden = IdSet::query(
+                self.views,
+                "SELECT id FROM keys WHERE key = ?",
+                [shipments::party_key(&partner)],
+            )?;
+            let last: u32 = self.views.query_value("SELECT max(id) FROM rows", [])?;
+            self.keep(IdSet::covering(last).without(&hidden));
+        }
+        Ok(())
+    }
+
     fn keep(&mut self, ids: IdSet) {
         self.ids = Some(ids.within(self.ids.as_ref()));
     }

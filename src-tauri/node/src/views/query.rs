@@ -34,6 +34,8 @@ pub struct RowQuery {
     pub filter: RowFilter,
     /// Partners that count as the party of the filter.
     pub party_aliases: Vec<String>,
+    /// Leaves out the shipments of partners whose numbers begin like this.
+    pub hidden_partners: Option<&'static str>,
     /// Only shipments whose [`date`](systems::view::RowTransport::date) is from the first of these days to the second.
     pub days: Option<[String; 2]>,
     /// Only rows whose last change is from the first of these times to the second.

@@ -19,6 +19,10 @@ pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
         customers::derive_partner(derivation);
         return Ok(());
     }
+    // A parcel's tasks and delays are those of its order.
+    if trade::consumers::is_shop_subject(pending, derivation.subject)? {
+        return Ok(());
+    }
     if let Some(facts) = derivation.or_mark(facts::read(pending, row))? {
         derivation.set_facts(facts, facts::delay_grows_after(row));
     }

@@ -1,7 +1,7 @@
 //! Finds the rows of shipments by number, conveyance or party. Unconfirmed records are included.
 
 use super::list_types::ListQuery;
-use super::parties::include_linked_partners;
+use super::parties::{SHOP_PREFIX, include_linked_partners};
 use super::pending::PendingView;
 use super::view_types::View;
 use crate::open_ledger::Workspace;
@@ -49,9 +49,18 @@ const SEALED: SealedIndex = SealedIndex {
     ],
 };
 
+/// Parcels to consumers have their own list, and show among shipments only when they are asked for.
+fn hide_parcels(query: &mut RowQuery) {
+    let filter = &query.filter;
+    let names_some =
+        filter.party.is_some() || filter.numbers.is_some() || filter.subjects.is_some() || query.among.is_some();
+    query.hidden_partners = (query.text.is_empty() && !names_some).then_some(SHOP_PREFIX);
+}
+
 /// A page of shipments, with their sealed numbers and the chips of their containers. After a large import it waits for
 /// the read model only if the tables have no answer.
 pub fn board(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
+    hide_parcels(&mut query);
     let is_sealed_order = query.sort != "expected" && SEALED.sort_keys.contains(&query.sort.as_str());
     let is_behind = read_model::is_far_behind(workspace, NUMBERED.types)?;
     if is_behind && !is_sealed_order && !SEALED_CHIPS.contains(&query.chip.as_str()) {
@@ -131,7 +140,8 @@ fn by_number(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -
 /// # Errors
 /// On storage errors.
 pub fn matching(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -> Result<RowPage> {
-    let query = by_number(workspace, filter, chip, limit);
+    let mut query = by_number(workspace, filter, chip, limit);
+    hide_parcels(&mut query);
     Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?)
 }
 
