@@ -15,6 +15,7 @@ pub fn seeds() -> Vec<Vec<u8>> {
     let texts = [
         "VD - 'EVER ACE 012W' departed Ningbo, ETA Hamburg Sun 20 Dec 08:00 CET\nNingbo",
         "已到达乌西站，等待换装\n乌西",
+        "Delivered to local carrier, 退件签收",
         "Leercontainerrückgabe 3 von 5",
     ];
     texts.map(|text| text.as_bytes().to_vec()).into()

@@ -133,7 +133,8 @@ pub fn parse_dcsa(bytes: &[u8]) -> Option<Vec<StatusEvent>> {
 /// Whether a status text is understood in a row with this place.
 #[must_use]
 pub fn understands_status(text: &str, place: &str) -> bool {
-    use formats::status_words::{Context, read};
+    use formats::status_words::{Context, parcels, read};
+    let is_of_parcel = parcels::read(text, &[place]).meaning.or(parcels::code(text)).is_some();
     read(
         text,
         &Context {
@@ -143,6 +144,7 @@ pub fn understands_status(text: &str, place: &str) -> bool {
     )
     .kind()
     .is_some()
+        || is_of_parcel
 }
 
 /// Whether a file can be a logo, stamp or signature.

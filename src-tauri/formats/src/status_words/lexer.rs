@@ -106,6 +106,7 @@ fn segment(text: &str, context: &Context<'_>) -> Vec<Token> {
             is_joined &= last == start || gap_senses(&text[units[last - 1].end..units[last].start]) == 0;
             let written = &text[units[start].start..units[last].end];
             let word = if last == start { inflected(&key) } else { listed(&key) };
+            let word = context.is_parcel.then(|| of_parcel(&key)).flatten().or(word);
             let is_place = || places.contains(&key) || !gazetteer::trade_places_named(&key).is_empty();
             let senses = match word.filter(|_| is_joined) {
                 Some(senses) => Some(senses),

@@ -10,6 +10,7 @@ mod kinds;
 mod lexer;
 mod meaning;
 mod names;
+pub mod parcels;
 mod qualifiers;
 mod senses;
 mod statements;
@@ -43,6 +44,8 @@ pub struct Context<'a> {
     pub code_list: Option<&'a str>,
     /// Any name in the slot of a place is one.
     pub trusts_names: bool,
+    /// The words of parcel carriers count first.
+    pub is_parcel: bool,
 }
 
 /// One event of a text. Names and dates are as written.
@@ -77,19 +80,24 @@ pub struct Phrase {
     tokens: Vec<lexer::Token>,
 }
 
+fn pattern_of(text: &str, tokens: &[lexer::Token]) -> String {
+    let mut pattern = text.to_owned();
+    // An unknown code must not pass for any other.
+    let has_words = tokens.iter().any(|token| token.has(EVENT | UNKNOWN));
+    for token in tokens
+        .iter()
+        .rev()
+        .filter(|token| has_words && token.has(PLACE | DATE | NUMBER | ID | VESSEL | NAME))
+    {
+        pattern.replace_range(token.span.clone(), "...");
+    }
+    pattern
+}
+
 impl Phrase {
     fn of_words(text: &str, context: &Context<'_>) -> Self {
         let tokens = lexer::tokens(text, context);
-        let mut pattern = text.to_owned();
-        // An unknown code must not pass for any other.
-        let has_words = tokens.iter().any(|token| token.has(EVENT | UNKNOWN));
-        for token in tokens
-            .iter()
-            .rev()
-            .filter(|token| has_words && token.has(PLACE | DATE | NUMBER | ID | VESSEL | NAME))
-        {
-            pattern.replace_range(token.span.clone(), "...");
-        }
+        let pattern = pattern_of(text, &tokens);
         Self {
             statements: statements::read(text, tokens.clone()).unwrap_or_default(),
             assumed: tokens

@@ -32,6 +32,8 @@ senses! {
     AT FROM TO BY VIA AND BREAK BECAUSE CONDITION UNTIL SPAN OF LABEL SIGNER FILLER NOTE REMARK VAGUE
     // Shades of another sense: the way through a gate, the PORT of a railway, a NOT or FAIL that somebody decided.
     INWARD OUTWARD STATION REFUSED
+    // Of parcels: a label, a step on the way, the local carrier, its ROUND, a pickup POINT, a failed attempt, a return, a loss.
+    ANNOUNCE ONWARD LAST_MILE ROUND POINT ABSENT BACK GONE
     // What the lexer finds. GERMAN marks the words of that column.
     PLACE COUNTRY DATE NUMBER ID VESSEL NAME UNKNOWN GERMAN
 }
@@ -59,7 +61,11 @@ impl Has for Senses {
 
 /// Each word of the lexicon with its senses.
 pub(super) fn entries() -> impl Iterator<Item = (&'static str, Senses)> {
-    vocabulary::split_lines(include_str!("../../../../assets/import/statuses.tsv")).flat_map(|cells| {
+    entries_of(include_str!("../../../../assets/import/statuses.tsv"))
+}
+
+fn entries_of(table: &'static str) -> impl Iterator<Item = (&'static str, Senses)> {
+    vocabulary::split_lines(table).flat_map(|cells| {
         let names = cells[0].to_uppercase().replace('-', "_");
         let sense = |name: &str| {
             NAMES
@@ -73,9 +79,16 @@ pub(super) fn entries() -> impl Iterator<Item = (&'static str, Senses)> {
     })
 }
 
-static LEXICON: LazyLock<HashMap<String, Senses>> = LazyLock::new(|| {
+static LEXICON: LazyLock<HashMap<String, Senses>> = LazyLock::new(|| lexicon(entries()));
+static OF_PARCELS: LazyLock<HashMap<String, Senses>> = LazyLock::new(|| {
+    lexicon(entries_of(include_str!(
+        "../../../../assets/import/parcel-statuses.tsv"
+    )))
+});
+
+fn lexicon(entries: impl Iterator<Item = (&'static str, Senses)>) -> HashMap<String, Senses> {
     let mut lexicon = HashMap::new();
-    for (word, senses) in entries() {
+    for (word, senses) in entries {
         lexicon.insert(spelling_key(word), senses);
         if senses.has(GERMAN) && !word.is_ascii() {
             let plain = word
@@ -87,7 +100,20 @@ static LEXICON: LazyLock<HashMap<String, Senses>> = LazyLock::new(|| {
         }
     }
     lexicon
-});
+}
+
+/// The senses that a word or idiom has only when it is said of a parcel.
+pub(super) fn of_parcel(key: &str) -> Option<Senses> {
+    let stem = |ending: &str| {
+        OF_PARCELS
+            .get(key.strip_suffix(ending)?)
+            .filter(|senses| senses.has(GERMAN))
+    };
+    OF_PARCELS
+        .get(key)
+        .or_else(|| ["e", "n", "en"].into_iter().find_map(stem))
+        .copied()
+}
 
 /// The senses of a word or idiom, by its spelling key.
 pub(super) fn listed(key: &str) -> Option<Senses> {
