@@ -23,6 +23,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &trade::billing::Billing,
     &finance::account::Accounts,
     &trade::papers::issued::IssuedPapers,
+    &parcels::tracking::ParcelTracking,
     &parcels::after_sale::AfterSale,
     &Customs,
     &parcels::declare::ParcelCustoms,

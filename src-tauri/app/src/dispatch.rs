@@ -96,6 +96,7 @@ route!(
     recall::impact::calls,
     parcels::page::calls,
     parcels::after_sale::calls,
+    parcels::tracking::calls,
     parcels::batch::calls,
     parcels::papers::calls,
     parcels::declare::calls,

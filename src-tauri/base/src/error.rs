@@ -494,6 +494,8 @@ error_codes! {
     ParcelNumberOrder = "parcel-number-order",
     ParcelNumberShops = "parcel-number-shops",
     ParcelShippedBefore = "parcel-shipped-before",
+    ParcelStatusEarly = "parcel-status-early",
+    ParcelStatusUnshipped = "parcel-status-unshipped",
     PartiesRootOnly = "parties.root-only",
     PassphraseShort = "passphrase-short",
     PassportContactIncomplete = "passport.contact-incomplete",

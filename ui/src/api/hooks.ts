@@ -24,6 +24,7 @@ const LEDGER_CALLS = [
   "letterhead",
   "passport",
   "parcel-page",
+  "parcel-events",
   "parcel-page-preview",
   "parcels-site",
   "packing-draft",

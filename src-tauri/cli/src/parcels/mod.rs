@@ -6,9 +6,11 @@ mod declare;
 mod orders;
 mod page;
 mod papers;
+mod tracking;
 
 use crate::CliContext;
 use crate::client::Client;
+use crate::import_export::{ImportArgs, import};
 use app::Result;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
@@ -28,6 +30,11 @@ pub(super) enum ParcelsCommand {
     Declare(declare::DeclareArgs),
     /// Mark orders as paid, cancelled or shipped elsewhere, or take that back.
     Mark(orders::MarkArgs),
+    /// Import a carrier's sheet of statuses: exit 0 all rows good, 1 some refused, 2 unreadable.
+    #[command(mut_args(hide_unless_for_statuses))]
+    Status(Box<ImportArgs>),
+    /// Show the events of parcels, or enter or remove a status by hand.
+    Track(tracking::TrackArgs),
     /// Book the return and refund of an order, or correct the last one.
     Return(after_sale::ReturnArgs),
     /// Erase one consumer's personal data from all their orders.
@@ -44,6 +51,14 @@ pub(super) enum ParcelsCommand {
     Numbers(batch::NumbersArgs),
     /// Write each shop's confirmation file, by default of the parcels shipped today.
     Confirm(batch::ConfirmArgs),
+}
+
+fn hide_unless_for_statuses(flag: clap::Arg) -> clap::Arg {
+    match flag.get_id().as_str() {
+        "kind" => flag.required(false).default_value("events").hide(true),
+        "decimal" | "mode" | "weights" | "overwrite" | "events_only" => flag.hide(true),
+        _ => flag,
+    }
 }
 
 /// The orders that a verb applies to.
@@ -83,6 +98,8 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
         ParcelsCommand::Print(args) => papers::print(context, args),
         ParcelsCommand::Declare(args) => declare::run(context, args),
         ParcelsCommand::Mark(args) => orders::mark(context, args),
+        ParcelsCommand::Status(args) => import(context, args),
+        ParcelsCommand::Track(args) => tracking::track(context, args),
         ParcelsCommand::Return(args) => after_sale::book_return(context, args),
         ParcelsCommand::Erase(args) => after_sale::erase(context, args),
         ParcelsCommand::Retention(args) => after_sale::retention(context, args),

@@ -140,7 +140,7 @@ fn given(flags: &impl Serialize) -> Vec<(String, Value)> {
 }
 
 /// What consumers have typed must neither break the line nor steer the terminal.
-fn print_columns(columns: &[String]) {
+pub(super) fn print_columns(columns: &[String]) {
     outln!(
         "{}",
         Vec::from_iter(columns.iter().map(|text| text.replace(char::is_control, " "))).join("\t")

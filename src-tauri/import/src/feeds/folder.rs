@@ -2,14 +2,17 @@
 
 use super::types::{FeedFile, FeedRun};
 use super::{NAMESPACE, apply, load, new_run, require_keys, store};
+use crate::files::parcel_status::SheetParcels;
 use crate::files::status;
 use base::error::{ErrorCode, Result, UserError};
 use base::files::read_file;
 use base::replies::GeneratedFile;
 use serde::{Deserialize, Serialize};
+use shipping::tracking::types::StatusReport;
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::{Duration, SystemTime};
+use workspace::local::import_history;
 use workspace::local::import_history::{ANSWERS_NAMESPACE, IMPORTED_NAMESPACE, RUNS_NAMESPACE};
 use workspace::open_ledger::Workspace;
 use workspace::reads::discard_if_damaged;
@@ -178,9 +181,11 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
 fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp) -> SeenFile {
     let (mut run, mut questions) = (new_run(workspace), 0);
     let (failed, is_final) = match read_file(path).map(|bytes| status::read_file(workspace, name, &bytes)) {
-        Ok(Ok((events, open))) => {
-            questions = open;
-            (apply(workspace, name, &events, &mut run).err(), false)
+        Ok(Ok((events, parcels, open))) => {
+            let applied = apply(workspace, name, &events, &mut run)
+                .and_then(|()| apply_parcels(workspace, name, &parcels, &mut run));
+            questions = open.max(u32::from(matches!(applied, Ok(false))));
+            (applied.err(), false)
         }
         Ok(Err(error)) => (Some(error), true),
         Err(error) => {
@@ -193,6 +198,19 @@ fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp) -> SeenF
         run: FeedRun { failed, ..run },
         questions,
     }
+}
+
+/// Returns whether all were accepted.
+fn apply_parcels(workspace: &Workspace, name: &str, parcels: &SheetParcels, run: &mut FeedRun) -> Result<bool> {
+    if parcels.is_empty() {
+        return Ok(true);
+    }
+    let mut counts = StatusReport::default();
+    let sign = || parcels.take_in(workspace, true, &mut counts);
+    let intake = import_history::record(workspace, name, "events", None, sign)?;
+    run.new += counts.new;
+    run.repeats += counts.repeats;
+    Ok(intake.refused.is_empty())
 }
 
 /// Deletes the choice of the folder and its list of files, where damaged.

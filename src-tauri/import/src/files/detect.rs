@@ -1,6 +1,6 @@
 //! Detects a file's type from its content: a table, an EPCIS document, or a Sealroad file that cannot be imported.
 
-use super::status;
+use super::{parcel_rows, status};
 use base::error::{ErrorCode, Result, UserError};
 use formats::fields::SheetKind;
 use formats::table::{self, ReadOptions, Table};
@@ -63,6 +63,7 @@ pub(super) fn detect(name: &str, bytes: &[u8], choices: &ReadOptions<'_>) -> Res
     let sheet = wanted.unwrap_or_else(|| match SheetKind::guess(&table.headers) {
         _ if choices.shop_layout(&table.headers).is_some() => SheetKind::Orders,
         other if status_layout::is_status_sheet(&table.headers, other) => SheetKind::Events,
+        other if !other.has_required_fields(&table.headers) && parcel_rows::fits(&table.headers) => SheetKind::Events,
         other => other,
     });
     Ok(DetectedFile::Table(sheet, Box::new(table)))

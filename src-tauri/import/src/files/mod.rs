@@ -46,6 +46,8 @@ mod packing;
 mod packing_rows;
 mod packing_totals;
 mod packing_weights;
+mod parcel_rows;
+pub(crate) mod parcel_status;
 mod partners;
 mod pass;
 mod plan;

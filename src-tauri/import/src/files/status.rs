@@ -1,5 +1,6 @@
 //! Reads status events from sheets and documents for `shipping::tracking`, and reports on them as an import.
 
+use super::parcel_status::SheetParcels;
 use super::rows::{Importer, QUESTION_OPEN, Remark};
 use super::status_columns::{milestone_columns, with_place_column};
 use super::status_rows::NAMES_ASSUMED;
@@ -28,8 +29,8 @@ pub(super) fn read_document(bytes: &[u8]) -> Option<Result<Vec<StatusEvent>>> {
 }
 
 /// The events of a file that nobody previews, and the number of its open questions. Rows that cannot be read are among
-/// the events, with their error; rows that wait for an answer are not.
-pub fn read_file(workspace: &Workspace, name: &str, bytes: &[u8]) -> Result<(Vec<StatusEvent>, u32)> {
+/// the events, with their error; rows that wait for an answer are not. Refused rows of parcels count as one question.
+pub fn read_file(workspace: &Workspace, name: &str, bytes: &[u8]) -> Result<(Vec<StatusEvent>, SheetParcels, u32)> {
     if bytes.len() > MAX_FILE_BYTES {
         return Err(ErrorCode::ImportTooLarge.with("expected", MAX_FILE_BYTES));
     }
@@ -58,10 +59,11 @@ pub fn read_file(workspace: &Workspace, name: &str, bytes: &[u8]) -> Result<(Vec
         .filter(|asked| asked.answer.is_none());
     let open = match was_completed(&workspace.local_store, &file)? {
         true => 0,
-        false => saturating_u32((open.count() + read.questions.len()) as u64),
+        false => saturating_u32((open.count() + read.questions.len() + usize::from(read.parcels.has_errors())) as u64),
     };
     read.unread.retain(|(_, remark)| remark.code != QUESTION_OPEN);
     if read.events.is_empty()
+        && read.parcels.is_empty()
         && matches!(&file.content, ImportContent::Sheet(_, table) if !status_layout::fits(&table.headers))
     {
         return Err(ErrorCode::StatusNotASheet.into());
@@ -76,7 +78,7 @@ pub fn read_file(workspace: &Workspace, name: &str, bytes: &[u8]) -> Result<(Vec
         event.error = Some(code.with("value", remark.value));
         read.events.push(event);
     }
-    Ok((read.events, open))
+    Ok((read.events, read.parcels, open))
 }
 
 fn read(workspace: &Workspace, file: &ImportFile, corrections: &[CorrectedCell]) -> Result<SheetEvents> {
@@ -143,6 +145,7 @@ pub(super) fn run(
     if signs && matches!(file.content, ImportContent::Sheet(..)) {
         tracking::problems::forget_reread(workspace, &file.name, &status.lines)?;
     }
+    let intake = read.parcels.take_in(workspace, signs, &mut status)?;
     let rows = match &file.content {
         ImportContent::Sheet(_, table) => table.rows.len(),
         _ => read.events.len(),
@@ -169,6 +172,8 @@ pub(super) fn run(
     report.refused.extend(read.unread.iter().map(unread));
     report.doubtful.extend(read.doubtful.iter().map(unread));
     report.notes.extend(reading_notes(file, &read, language));
+    let mut outcomes = outcomes(file, &read.events, &status.lines);
+    outcomes.extend(read.parcels.report(intake, language, &mut report));
     questions::explain_warnings(&read.questions, language, &mut report.refused);
     let problems = status.lines.iter().filter(|line| line.is_problem());
     report.refused.extend(problems.map(|line| line_problem(line, language)));
@@ -178,7 +183,6 @@ pub(super) fn run(
         .notes
         .extend(notes::from_cell_remarks(&read.notes, &file.mapping, language));
     add_inferred_notes(&status.lines, language, &mut report);
-    let outcomes = outcomes(file, &read.events, &status.lines);
     pass.complete(outcomes, language, &mut report);
     let mut listed = [0; 4];
     status.lines.retain(|line| {

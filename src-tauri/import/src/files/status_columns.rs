@@ -254,7 +254,8 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    pub(super) fn find(source: &Source<'_>, answers: &Answers) -> Self {
+    /// Another reader has the columns that are `taken`.
+    pub(super) fn find(source: &Source<'_>, answers: &Answers, taken: &[usize]) -> Self {
         let table = source.table;
         let texts = |index: usize| table.rows.iter().map(move |(_, cells)| cells.text(index));
         let list = |index: usize| status_words::code_list(&table.headers[index], texts(index));
@@ -275,11 +276,12 @@ impl Columns {
         };
         columns.time.zone = header("clock").zone.or(columns.time.zone);
         for (index, header) in table.headers.iter().enumerate() {
-            let is_taken = source
-                .mapping
-                .columns
-                .get(header)
-                .is_some_and(|field| !matches!(field.as_str(), "code" | "planned_time"));
+            let is_taken = taken.contains(&index)
+                || source
+                    .mapping
+                    .columns
+                    .get(header)
+                    .is_some_and(|field| !matches!(field.as_str(), "code" | "planned_time"));
             let values: BTreeSet<&str> = texts(index)
                 .filter(|text| !is_taken && (!is_placeholder(text) || yes_or_no(text).is_some()))
                 .collect();

@@ -2,6 +2,7 @@
 //! milestone column.
 
 use super::container;
+use super::parcel_rows::ParcelRow;
 use super::rows::Remark;
 use super::status_columns::{Columns, TimeHeader, further_status, split_time, time_qualifier};
 use super::status_sheet::Source;
@@ -67,6 +68,8 @@ pub(super) struct Draft {
     /// Without a place it concerns an end of the route.
     pub(super) is_end: bool,
     pub(super) warning: Option<Remark>,
+    /// Set if it is about a consumer's parcel, and not about freight.
+    pub(super) parcel: Option<ParcelRow>,
 }
 
 pub(super) struct Drafter<'a> {
@@ -85,7 +88,7 @@ pub(super) struct Drafter<'a> {
 }
 
 impl<'a> Drafter<'a> {
-    pub(super) fn new(source: &'a Source<'a>, answers: &'a Answers) -> Self {
+    pub(super) fn new(source: &'a Source<'a>, answers: &'a Answers, taken: &[usize]) -> Self {
         let has_numbers = NUMBER_FIELDS
             .iter()
             .any(|field| source.column(field).is_some() || source.mapping.defaults.contains_key(*field));
@@ -93,7 +96,7 @@ impl<'a> Drafter<'a> {
         Self {
             source,
             answers,
-            columns: Columns::find(source, answers),
+            columns: Columns::find(source, answers, taken),
             heading: (!has_numbers).then(|| titles.flat_map(|title| container::numbers_in(title)).collect()),
             phrases: HashMap::new(),
             routes: HashMap::new(),
@@ -332,6 +335,7 @@ impl<'a> Drafter<'a> {
             code,
             code_list: self.columns.code_list,
             trusts_names,
+            is_parcel: false,
         };
         status_words::read(text, &context)
     }
@@ -430,7 +434,7 @@ impl<'a> Drafter<'a> {
     }
 
     /// Adds a draft with the zone and the qualifiers of its row, header and time.
-    fn push(&mut self, row: &(u32, Row), mut draft: Draft, mut qualifiers: Vec<(Qualifier, String)>) {
+    pub(super) fn push(&mut self, row: &(u32, Row), mut draft: Draft, mut qualifiers: Vec<(Qualifier, String)>) {
         let zone = self
             .columns
             .zone

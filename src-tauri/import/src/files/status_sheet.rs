@@ -1,5 +1,7 @@
 //! Reads the status events of a table: parses the numbers, places and times of the drafts of `status_rows`.
 
+use super::parcel_rows::ParcelRows;
+use super::parcel_status::SheetParcels;
 use super::rows::{Importer, Remark, RowParser, SheetReader};
 use super::status_rows::{Draft, Drafter, NAMES_ASSUMED};
 use super::types::{CorrectedCell, ImportOptions, ImportQuestion};
@@ -7,7 +9,7 @@ use super::{container, notes};
 use base::error::{ErrorCode, Result};
 use base::i18n::Language;
 use chrono::NaiveTime;
-use formats::answers::Question;
+use formats::answers::{Answers, Question};
 use formats::fields::{self, SheetKind};
 use formats::status_layout::NUMBER_FIELDS;
 use formats::status_words::{self, StatusKind};
@@ -24,6 +26,7 @@ use workspace::open_ledger::Workspace;
 #[derive(Default)]
 pub(super) struct SheetEvents {
     pub(super) events: Vec<StatusEvent>,
+    pub(super) parcels: SheetParcels,
     /// Events that lack something, each with its first error.
     pub(super) unread: Vec<(StatusEvent, Remark)>,
     /// Events whose words are not understood.
@@ -127,21 +130,24 @@ impl Source<'_> {
         (Table { headers, rows, source }, mapping)
     }
 
-    pub(super) fn read(&self, importer: &Importer) -> Result<SheetEvents> {
-        let limit = |count: usize| {
-            if count > MAX_EVENTS {
-                Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS))
-            } else {
-                Ok(())
-            }
-        };
-        let mut drafter = Drafter::new(self, &importer.answers);
+    fn drafted<'a>(&'a self, answers: &'a Answers) -> Result<Drafter<'a>> {
+        let mut parcels = ParcelRows::new(self, answers)?;
+        let taken = parcels.as_ref().map(|parcels| parcels.statuses.as_slice());
+        let mut drafter = Drafter::new(self, answers, taken.unwrap_or_default());
         let is_shown =
             |row: &&(u32, Row)| self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(&row.0);
         for row in self.table.rows.iter().filter(is_shown) {
-            drafter.add_row(row)?;
+            match parcels.as_mut().and_then(|parcels| parcels.draft(row)) {
+                Some(draft) => drafter.push(row, draft, Vec::new()),
+                None => drafter.add_row(row)?,
+            }
             limit(drafter.drafts.len())?;
         }
+        Ok(drafter)
+    }
+
+    pub(super) fn read(&self, importer: &Importer) -> Result<SheetEvents> {
+        let drafter = self.drafted(&importer.answers)?;
         let (table, mapping) = self.unpivot(&drafter.drafts);
         let mut reader = SheetReader::new(SheetKind::Events, &table, &mapping, &[], self.options, importer);
         record_years(&mut reader, &drafter.drafts);
@@ -157,6 +163,10 @@ impl Source<'_> {
         let mut ranks = Vec::new();
         for ((row, cells), draft) in table.rows.iter().zip(&drafter.drafts) {
             let mut parser = reader.row(*row, cells);
+            if let Some(parcel) = &draft.parcel {
+                read.parcels.add(parcel, draft, parser);
+                continue;
+            }
             let containers = parser.parse_event_containers();
             let event = parser.parse_event(draft, self.header("place"));
             let [errors, warnings, notes] = parser.into_remarks();
@@ -192,6 +202,13 @@ impl Source<'_> {
             question.column.clone_from(&draft.header.text);
         }
         Ok(read)
+    }
+}
+
+fn limit(count: usize) -> Result<()> {
+    match count > MAX_EVENTS {
+        true => Err(ErrorCode::StatusTooMany.with("most", MAX_EVENTS)),
+        false => Ok(()),
     }
 }
 
@@ -361,7 +378,7 @@ impl RowParser<'_> {
     }
 
     /// The time as a [`StatusEvent`] states it. The zone of its place may depend on the shipment, and is not applied here.
-    fn parse_event_time(&mut self, draft: &Draft) -> Option<String> {
+    pub(super) fn parse_event_time(&mut self, draft: &Draft) -> Option<String> {
         self.require("time")?;
         let (day, written) = self.parse_written_day("time")?;
         let time = written.time.unwrap_or(NaiveTime::MIN);

@@ -7,14 +7,15 @@ use formats::table::{Cell, join_names, raw};
 use formats::values::{CodeWarning, parse_code};
 
 // Headers as spelling keys, the most telling first.
-const ORDER: &str = "客户单号 客户订单号 平台订单号 平台单号 customerordernumber customerorderno ordernumber orderno orderid amazonorderid \
+pub const ORDER: &str = "客户单号 客户订单号 平台订单号 平台单号 customerordernumber customerorderno ordernumber orderno orderid amazonorderid \
     订单号 订单编号 bestellnummer bestellnr sendungsreferenz kundenreferenz auftragsnummer auftragsnr order bestellung \
     orderreference customerreference referencenumber referenceno reference refno referenznummer referenz 客户参考号 参考号";
-const WAYBILL: &str = "运单号 运单编号 云途单号 4px单号 waybillnumber waybillno waybill deliveryorderno";
-const TRACKING: &str = "trackingnumber trackingno trackingid trackingcode tracking 跟踪号 跟踪单号 追踪号 物流跟踪号 物流单号 \
+pub const WAYBILL: &str = "运单号 运单编号 云途单号 4px单号 waybillnumber waybillno waybill deliveryorderno";
+pub const TRACKING: &str = "trackingnumber trackingno trackingid trackingcode tracking 跟踪号 跟踪单号 追踪号 物流跟踪号 物流单号 \
     国际物流单号 快递单号 邮件号 sendungsnummer sendungsnr sendungsverfolgungsnummer trackingnummer paketnummer \
     paketscheinnummer parcelnumber shipmentnumber mailno";
-const LAST_MILE: &str = "lastmiletrackingnumber lastmiletracking lastmilenumber 尾程单号 尾程跟踪号 转单号 服务商单号";
+pub const LAST_MILE: &str =
+    "lastmiletrackingnumber lastmiletracking lastmilenumber 尾程单号 尾程跟踪号 转单号 服务商单号";
 const CARRIER: &str = "carriername carrier shippingcarrier shippingcarrierused trackingprovider trackingcompany shippingprovider \
     courier carriercode 承运商 物流商 物流公司 快递公司 versanddienstleister versanddienst paketdienst";
 /// Rows that may stand above the header.
@@ -66,7 +67,7 @@ impl Columns {
 }
 
 /// A code without what keeps a spreadsheet from reading it as a number: `'0034`, `="0034"`.
-fn code(cell: &Cell) -> String {
+pub fn code(cell: &Cell) -> String {
     cell.text.trim_matches(['\'', '`', '=', '"']).trim().to_owned()
 }
 

@@ -28,7 +28,7 @@ pub(crate) struct Exclusive(pub(crate) parking_lot::Mutex<()>);
 /// Records with their private fields.
 pub(crate) type Signed = (Vec<Record>, Vec<SaltedFields>);
 
-pub(super) fn problem(order: &ConsumerOrder, reason: String) -> ParcelProblem {
+pub(crate) fn problem(order: &ConsumerOrder, reason: String) -> ParcelProblem {
     ParcelProblem {
         order: order.order.clone(),
         number: order.sale.number.clone(),
@@ -46,14 +46,14 @@ pub(crate) fn sign(workspace: &Workspace, composer: &mut Composer<'_>, changes: 
 }
 
 /// One action on a selection.
-pub(super) struct Run<'a> {
-    pub(super) workspace: &'a Workspace,
-    pub(super) language: Language,
-    pub(super) problems: Vec<ParcelProblem>,
+pub(crate) struct Run<'a> {
+    pub(crate) workspace: &'a Workspace,
+    pub(crate) language: Language,
+    pub(crate) problems: Vec<ParcelProblem>,
 }
 
 impl<'a> Run<'a> {
-    pub(super) fn new(workspace: &'a Workspace) -> Result<Self> {
+    pub(crate) fn new(workspace: &'a Workspace) -> Result<Self> {
         Ok(Self {
             workspace,
             language: settings::language(&workspace.local_store)?,
@@ -61,16 +61,16 @@ impl<'a> Run<'a> {
         })
     }
 
-    pub(super) fn text(&self, key: &str, values: &[(&str, &str)]) -> String {
+    pub(crate) fn text(&self, key: &str, values: &[(&str, &str)]) -> String {
         translate(self.language, key, values)
     }
 
-    pub(super) fn skip(&mut self, order: &ConsumerOrder, key: &str) {
+    pub(crate) fn skip(&mut self, order: &ConsumerOrder, key: &str) {
         self.problems.push(problem(order, self.text(key, &[])));
     }
 
     /// The message of an error about one order. A missing key or a failing disk ends the whole action instead.
-    pub(super) fn reason(&self, error: UserError) -> Result<String> {
+    pub(crate) fn reason(&self, error: UserError) -> Result<String> {
         let lacks_key = error.code == ErrorCode::Locked || error.code == ErrorCode::NoKey;
         match lacks_key || error.is_storage_failure() || error.code.starts_with("node.") {
             true => Err(error),
@@ -79,7 +79,7 @@ impl<'a> Run<'a> {
     }
 
     /// The orders, each once and oldest first.
-    pub(super) fn read(&mut self, pending: &PendingView<'_>, orders: &[Subject]) -> Result<Vec<ConsumerOrder>> {
+    pub(crate) fn read(&mut self, pending: &PendingView<'_>, orders: &[Subject]) -> Result<Vec<ConsumerOrder>> {
         let mut found = Vec::new();
         for order in BTreeSet::from_iter(orders) {
             let reason = match consumers::read(pending, order) {
@@ -98,7 +98,7 @@ impl<'a> Run<'a> {
     }
 
     /// Returns the orders of which all records were accepted. The others become problems.
-    pub(super) fn submit(&mut self, orders: Vec<(&ConsumerOrder, Result<Signed>)>) -> Result<Vec<Subject>> {
+    pub(crate) fn submit(&mut self, orders: Vec<(&ConsumerOrder, Result<Signed>)>) -> Result<Vec<Subject>> {
         let (mut records, mut salted, mut ranges) = (Vec::new(), Vec::new(), Vec::new());
         for (order, signed) in orders {
             match signed {

@@ -1,10 +1,22 @@
 //! What carriers report of a parcel, and which parcels need attention.
 
+mod by_hand;
+pub mod calls;
+mod derive;
 mod history;
+mod intake;
+mod records;
 
+pub use derive::{PARCEL_STATUS, ParcelTracking, add_home_entries};
 pub use history::events;
+pub use intake::{ParcelIntake, ParcelReport, take_in};
 
-use workspace::read_model::Role;
+use trade::consumers::types::ParcelStatus;
 
-/// By the name of its newest status, and under `stuck`, `unreported`, `coming-back` or `to-settle`.
-pub const PARCEL_STATUS: Role = Role::new("parcel-status", &["order"]);
+/// The name of a status in filters and message keys.
+pub fn status_name(status: ParcelStatus) -> String {
+    serde_json::json!(status).as_str().unwrap_or_default().to_owned()
+}
+
+const MINUTE_MILLIS: i64 = 60_000;
+const DAY_MILLIS: i64 = 86_400_000;

@@ -19,7 +19,7 @@ pub mod problems;
 pub mod query;
 mod rollovers;
 mod sequence;
-pub(crate) mod times;
+pub mod times;
 pub mod types;
 
 pub use matching::{flies_from, stop_names};

@@ -12,7 +12,7 @@ pub(crate) const DAY_MILLIS: i64 = 86_400_000;
 const SAME_MILLIS: i64 = 60_000;
 
 /// The time of a status event, local to the first of these places whose zone is known. A day is its last moment.
-pub(crate) fn resolve(text: &str, places: &[&Place]) -> Option<EventTime> {
+pub fn resolve(text: &str, places: &[&Place]) -> Option<EventTime> {
     let zone = places
         .iter()
         .find_map(|place| gazetteer::possible_zones(place).first().copied());

@@ -1,0 +1,131 @@
+//! Hands the parcels' rows of a status sheet to `parcels::tracking`, and reports on them.
+
+use super::notes::import_note;
+use super::parcel_rows::ParcelRow;
+use super::row_problem;
+use super::rows::{QUESTION_OPEN, Remark, RowParser};
+use super::status_rows::Draft;
+use super::tally::{self, Outcomes};
+use super::types::{ImportReport, RowProblem};
+use base::convert::saturating_u32;
+use base::error::Result;
+use base::i18n::{Language, translate};
+use formats::gazetteer;
+use formats::table::join_names;
+use parcels::tracking::{self, ParcelIntake, ParcelReport, status_name};
+use shipping::tracking::types::StatusReport;
+use trade::consumers::types::ParcelStatus;
+use workspace::open_ledger::Workspace;
+
+/// The rows of a sheet that are about parcels. None is stored as an open problem, where no erasure would reach it.
+#[derive(Default)]
+pub struct SheetParcels {
+    reports: Vec<ParcelReport>,
+    /// Rows that tell no status.
+    idle: Vec<u32>,
+    /// Each with its row and number.
+    refused: Vec<(u32, String, Remark)>,
+}
+
+impl SheetParcels {
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.reports.is_empty() && self.idle.is_empty() && self.refused.is_empty()
+    }
+
+    pub(super) fn add(&mut self, parcel: &ParcelRow, draft: &Draft, mut parser: RowParser<'_>) {
+        let (row, number, place) = (draft.row, draft.numbers[1].text.clone(), draft.place.text.clone());
+        let (order, status) = match parcel.clone() {
+            ParcelRow::Status(order, status) => (order, status),
+            ParcelRow::Idle => return self.idle.push(row),
+            ParcelRow::Refused(remark) => return self.refused.push((row, number, remark)),
+        };
+        // The last mile lies in the country of destination, whatever else bears the name of its village.
+        let is_far = !place.is_empty() && !(ParcelStatus::WithLastMile..=ParcelStatus::Delivered).contains(&status);
+        let found = is_far.then(|| parser.conventions.place(&place, false).0);
+        let country = found.as_ref().and_then(gazetteer::country_of).map(str::to_owned);
+        let (time, text) = (
+            parser.parse_event_time(draft).unwrap_or_default(),
+            draft.text.text.clone(),
+        );
+        let [errors, warnings, _] = parser.into_remarks();
+        match errors.into_iter().chain(warnings).next() {
+            Some(remark) if remark.code == "import.not-a-date" => self.refused.push((
+                row,
+                number,
+                Remark {
+                    code: "import.bad-date",
+                    ..remark
+                },
+            )),
+            Some(remark) => self.refused.push((row, number, remark)),
+            None => self.reports.push(ParcelReport {
+                row,
+                order,
+                status,
+                time,
+                country,
+                place,
+                text,
+            }),
+        }
+    }
+
+    /// Previews or signs them, and adds the new and the repeated ones to the counts.
+    pub(crate) fn take_in(
+        &self,
+        workspace: &Workspace,
+        signs: bool,
+        counts: &mut StatusReport,
+    ) -> Result<ParcelIntake> {
+        if self.reports.is_empty() {
+            return Ok(ParcelIntake::default());
+        }
+        let intake = tracking::take_in(workspace, &self.reports, signs)?;
+        counts.new += saturating_u32(intake.new.len() as u64);
+        counts.repeats += saturating_u32(
+            self.reports
+                .len()
+                .saturating_sub(intake.new.len() + intake.refused.len()) as u64,
+        );
+        Ok(intake)
+    }
+
+    /// Whether rows were refused for another reason than an open question.
+    pub(super) fn has_errors(&self) -> bool {
+        self.refused.iter().any(|(.., remark)| remark.code != QUESTION_OPEN)
+    }
+
+    pub(super) fn report(&self, intake: ParcelIntake, language: Language, report: &mut ImportReport) -> Outcomes {
+        report.refused.extend(
+            self.refused
+                .iter()
+                .map(|(row, number, remark)| row_problem(*row, number, remark, language)),
+        );
+        report
+            .refused
+            .extend(intake.refused.into_iter().map(|(row, (id, reason))| RowProblem {
+                row,
+                id,
+                reason,
+                field: String::new(),
+                value: String::new(),
+                code: "import.parcel-refused".to_owned(),
+            }));
+        let counts = intake.statuses.iter().map(|(status, count)| {
+            let name = translate(language, &format!("parcels.status.{}", status_name(*status)), &[]);
+            format!("{name} {count}")
+        });
+        let notes = [
+            ("import.parcel-statuses", Vec::from_iter(counts).join(" · ")),
+            ("import.parcel-unshipped", join_names(intake.unshipped.into_iter())),
+        ];
+        let notes = notes.iter().filter(|(_, value)| !value.is_empty());
+        report
+            .notes
+            .extend(notes.map(|(code, value)| import_note(code, value, language)));
+        let mut outcomes = Outcomes::from_iter(self.idle.iter().map(|row| (*row, "no-status")));
+        outcomes.extend(self.reports.iter().map(|known| (known.row, tally::UNCHANGED)));
+        outcomes.extend(intake.new.iter().map(|row| (*row, tally::IMPORTED)));
+        outcomes
+    }
+}

@@ -1,0 +1,134 @@
+//! Shows a parcel's events, and enters or removes one by hand.
+
+use super::history::{Entry, History};
+use super::intake::{resolve, to_minute};
+use super::records;
+use crate::batch::run::{CHUNK, Exclusive, Run};
+use base::error::{ErrorCode, Result};
+use ledger::{Subject, Time};
+use serde::Serialize;
+use trade::consumers;
+use trade::consumers::types::{ConsumerOrder, ParcelProblem, ParcelStatus};
+use ts_rs::TS;
+use workspace::open_ledger::Workspace;
+use workspace::query::days;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::Composer;
+
+/// An event of a parcel, for the firm's own eyes.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct ParcelEventLine {
+    #[ts(type = "string")]
+    pub at: Time,
+    pub reported: ParcelStatus,
+    /// What it means after the events before it; none if it changes nothing.
+    pub status: Option<ParcelStatus>,
+    /// Empty once erased, as is the text.
+    pub place: String,
+    pub text: String,
+    pub by_hand: bool,
+}
+
+pub(super) fn lines(workspace: &Workspace, order: &Subject) -> Result<Vec<ParcelEventLine>> {
+    let pending = PendingView::new(workspace);
+    let history = History::read(&pending, &consumers::require(&pending, order)?, true)?;
+    let line = |(entry, status): (&Entry, _)| {
+        let (place, text) = entry.wording.clone();
+        ParcelEventLine {
+            at: entry.at,
+            reported: entry.status,
+            status,
+            place,
+            text,
+            by_hand: entry.by_hand,
+        }
+    };
+    Ok(history.interpreted().into_iter().map(line).collect())
+}
+
+/// Signs the entry that `change` makes for each order.
+fn apply(
+    workspace: &Workspace,
+    orders: &[Subject],
+    change: impl Fn(&ConsumerOrder, &History) -> Result<Entry>,
+) -> Result<Vec<ParcelProblem>> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let (_held, mut run) = (exclusive.0.lock(), Run::new(workspace)?);
+    let pending = PendingView::new(workspace);
+    for orders in run.read(&pending, orders)?.chunks(CHUNK) {
+        let mut composer = Composer::new(workspace);
+        let mut sign = |order: &ConsumerOrder| {
+            let mut history = History::read(&pending, order, true)?;
+            history.insert(change(order, &history)?);
+            records::sign(&pending, &mut composer, order, &history)
+        };
+        run.submit(orders.iter().map(|order| (order, sign(order))).collect())?;
+    }
+    workspace.node.wait_for_views();
+    Ok(run.problems)
+}
+
+fn entry(at: Time, status: ParcelStatus, revision: u32) -> Entry {
+    Entry {
+        at,
+        status,
+        country: None,
+        by_hand: true,
+        revision,
+        wording: Default::default(),
+        record: None,
+    }
+}
+
+pub(super) fn set(
+    workspace: &Workspace,
+    orders: &[Subject],
+    status: ParcelStatus,
+    day: Option<&str>,
+) -> Result<Vec<ParcelProblem>> {
+    let (day, today) = (
+        day.map(|day| days::parse_day(day, "day")).transpose()?,
+        days::today(workspace),
+    );
+    if day > Some(today) {
+        return Err(ErrorCode::StatusFuture.at("day"));
+    }
+    apply(workspace, orders, |order, history| {
+        if order.shipment.is_none() && !order.sale.is_shipped_elsewhere {
+            return Err(ErrorCode::ParcelStatusUnshipped.into());
+        }
+        let at = match day.filter(|day| *day < today) {
+            Some(day) => resolve(workspace, order, &format!("{day}T12:00:00"), None)?,
+            None => to_minute(workspace.clock.now()),
+        };
+        // It is meant to be the parcel's status, so it follows all that is known.
+        let at = history
+            .standing()
+            .last()
+            .map_or(at, |last| at.max(last.at.plus_millis(1)));
+        let removed = history.entries.get(&(at, status));
+        Ok(entry(
+            at,
+            status,
+            removed.map_or(0, |known| known.revision.saturating_add(1)),
+        ))
+    })
+}
+
+pub(super) fn remove(
+    workspace: &Workspace,
+    order: Subject,
+    at: Time,
+    reported: ParcelStatus,
+) -> Result<Vec<ParcelProblem>> {
+    apply(workspace, &[order], |_, history| {
+        let known = history
+            .standing()
+            .find(|known| (known.at, known.status) == (at, reported));
+        Ok(entry(
+            at,
+            reported,
+            known.ok_or(ErrorCode::StatusGone)?.revision.saturating_add(1),
+        ))
+    })
+}

@@ -1,0 +1,97 @@
+//! Lists parcels by their status, and counts on Home those that need attention.
+
+use super::{DAY_MILLIS, events, status_name};
+use base::error::Result;
+use trade::consumers::derive::{derived_order, is_consumer_order};
+use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::read_model::{Derivation, Role};
+
+/// By the name of its newest status, and under `stuck`, `unreported`, `coming-back` or `to-settle`.
+pub const PARCEL_STATUS: Role = Role::new("parcel-status", &["order"]);
+const UNREPORTED: &str = "unreported";
+/// Without any news for this long, a parcel is stuck.
+const SILENT_DAYS: i64 = 7;
+/// Pickup points commonly send a parcel back after a week, so there is still time to write to the consumer.
+const WAITING_DAYS: i64 = 4;
+/// For how long Home shows what may have been settled elsewhere, or was sent without tracking.
+const REMINDER_DAYS: i64 = 30;
+
+pub struct ParcelTracking;
+
+impl BusinessSystem for ParcelTracking {
+    fn derived_types(&self) -> &'static [&'static str] {
+        PARCEL_STATUS.types
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        if is_consumer_order(derivation)
+            && let Some(order) = derived_order(derivation)?
+        {
+            let events = events(derivation.pending, &order)?;
+            if let Some(last) = events.last() {
+                derivation.relate(PARCEL_STATUS, &status_name(last.status));
+            }
+            if let Some(concern) = concern(derivation, &order, &events) {
+                derivation.relate(PARCEL_STATUS, concern);
+            }
+        }
+        Ok(())
+    }
+}
+
+fn concern(derivation: &Derivation<'_>, order: &ConsumerOrder, events: &[ParcelEvent]) -> Option<&'static str> {
+    use ParcelStatus::{AtPickupPoint, AttemptFailed, Delivered, InCustoms, Lost, Returned, Returning};
+    let is_older = |time: ledger::Time, days: i64| derivation.is_past(time.plus_millis(days * DAY_MILLIS));
+    let is_open = !order.sale.is_called_off();
+    let Some(last) = events.last() else {
+        let shipped = order
+            .shipped_at
+            .filter(|_| is_open && order.stage == ParcelStage::Shipped)?;
+        return (is_older(shipped, SILENT_DAYS) && !is_older(shipped, REMINDER_DAYS)).then_some(UNREPORTED);
+    };
+    let is_followed = match order.stage {
+        ParcelStage::Shipped => true,
+        ParcelStage::ShippedElsewhere => !is_older(last.at, REMINDER_DAYS),
+        _ => false,
+    };
+    // Daily reminders from a pickup point are no progress.
+    let since = events
+        .iter()
+        .rev()
+        .take_while(|event| event.status == last.status)
+        .last()?
+        .at;
+    match last.status {
+        _ if !is_followed => None,
+        Delivered => None,
+        Returning | Returned => (is_open || !is_older(last.at, REMINDER_DAYS)).then_some("coming-back"),
+        _ if !is_open => None,
+        Lost => (!is_older(last.at, REMINDER_DAYS)).then_some("to-settle"),
+        InCustoms | AtPickupPoint | AttemptFailed => is_older(since, WAITING_DAYS).then_some("stuck"),
+        _ => is_older(last.at, SILENT_DAYS).then_some("stuck"),
+    }
+}
+
+/// Adds one entry with a count for each concern.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let counts = PARCEL_STATUS.targets(workspace, "")?;
+    for (target, count) in &counts {
+        let column = match target.as_str() {
+            "stuck" | "coming-back" | "to-settle" => &mut home.now,
+            // A firm that follows its parcels elsewhere has no status for any.
+            UNREPORTED if counts.len() > 1 => &mut home.watch,
+            _ => continue,
+        };
+        column.push(home_entry(
+            &format!("parcels-{target}"),
+            None,
+            None,
+            &[("count", count.to_string())],
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,183 @@
+//! Takes in what a carrier reports of many parcels.
+
+use super::history::{Entry, History};
+use super::{DAY_MILLIS, MINUTE_MILLIS, records};
+use crate::batch::run::{CHUNK, Exclusive, Run};
+use base::error::{ErrorCode, Result};
+use ledger::{Subject, Time};
+use shipping::tracking::times;
+use std::collections::{BTreeMap, BTreeSet};
+use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus};
+use trade::consumers::{self, country_place};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::Composer;
+
+/// Characters kept of a place or a text.
+const MAX_CHARS: usize = 200;
+/// New events of one parcel in one file.
+const MAX_NEW: usize = 40;
+/// A time may be a whole day, and of another zone than assumed.
+const SLACK_MILLIS: i64 = 2 * DAY_MILLIS;
+
+/// A row of a carrier's sheet.
+pub struct ParcelReport {
+    pub row: u32,
+    pub order: Subject,
+    pub status: ParcelStatus,
+    /// With an offset, or local, or a day.
+    pub time: String,
+    /// That of its place, if known.
+    pub country: Option<String>,
+    pub place: String,
+    pub text: String,
+}
+
+#[derive(Default)]
+pub struct ParcelIntake {
+    /// The rows that are signed.
+    pub new: BTreeSet<u32>,
+    /// By row: the shop's number of the order, and the reason.
+    pub refused: BTreeMap<u32, (String, String)>,
+    /// How many of the reported parcels have each status afterwards.
+    pub statuses: BTreeMap<ParcelStatus, u32>,
+    /// The shop's numbers of orders that travel although they are not shipped here.
+    pub unshipped: Vec<String>,
+}
+
+/// Spreadsheets drop the seconds when they save, and the row must remain the same event.
+pub(super) fn to_minute(time: Time) -> Time {
+    time.plus_millis(-time.millis().rem_euclid(MINUTE_MILLIS))
+}
+
+/// The time of an event, local to its country or else to the destination.
+pub(super) fn resolve(workspace: &Workspace, order: &ConsumerOrder, text: &str, country: Option<&str>) -> Result<Time> {
+    let place = country_place(country.unwrap_or(&order.sale.country));
+    let at = times::resolve(text, &[&place])
+        .ok_or_else(|| ErrorCode::StatusTime.with("value", text))?
+        .time;
+    if at > workspace.clock.now().plus_millis(SLACK_MILLIS) {
+        return Err(ErrorCode::StatusFuture.into());
+    }
+    match times::resolve(&order.sale.ordered_on, &[&place]) {
+        Some(ordered) if at.plus_millis(SLACK_MILLIS) < ordered.time => Err(ErrorCode::ParcelStatusEarly
+            .with("value", text)
+            .with("ordered", &order.sale.ordered_on)),
+        _ => Ok(to_minute(at)),
+    }
+}
+
+/// Of events in a row with one status, the first says since when, and the last how fresh the news is.
+fn drop_repeats(history: &mut History) {
+    let (all, mut repeats) = (Vec::from_iter(history.standing()), Vec::new());
+    for run in all.chunk_by(|a, b| a.status == b.status) {
+        let is_final = matches!(
+            run[0].status,
+            ParcelStatus::Delivered | ParcelStatus::Returned | ParcelStatus::Lost
+        );
+        let inner = run.iter().take(run.len() - usize::from(!is_final)).skip(1);
+        repeats.extend(
+            inner
+                .filter(|entry| entry.record.is_none())
+                .map(|entry| (entry.at, entry.status)),
+        );
+    }
+    for key in repeats {
+        history.entries.remove(&key);
+    }
+}
+
+impl ParcelIntake {
+    /// Adds reports to a history, and returns the rows for which something is to be signed.
+    fn add(
+        &mut self,
+        run: &Run<'_>,
+        order: &ConsumerOrder,
+        history: &mut History,
+        reports: &[&ParcelReport],
+    ) -> Vec<u32> {
+        let (mut added, cut) = (Vec::new(), |text: &str| String::from_iter(text.chars().take(MAX_CHARS)));
+        for report in reports {
+            let (status, country) = (report.status, report.country.clone());
+            match resolve(run.workspace, order, &report.time, country.as_deref()) {
+                Ok(at) => {
+                    let wording = (cut(&report.place), cut(&report.text));
+                    let entry = Entry {
+                        at,
+                        status,
+                        country,
+                        by_hand: false,
+                        revision: 0,
+                        wording,
+                        record: None,
+                    };
+                    added.extend(history.insert(entry).then_some((report.row, (at, status))));
+                }
+                Err(error) => {
+                    self.refused
+                        .insert(report.row, (order.sale.number.clone(), error.message(run.language)));
+                }
+            }
+        }
+        drop_repeats(history);
+        added.retain(|(_, key)| history.entries.contains_key(key));
+        let (events, mut rows) = (history.events(), Vec::from_iter(added.into_iter().map(|(row, _)| row)));
+        if let Some(last) = events.last() {
+            *self.statuses.entry(last.status).or_default() += 1;
+            if last.status != ParcelStatus::Announced && order.shipment.is_none() && !order.sale.is_shipped_elsewhere {
+                self.unshipped.push(order.sale.number.clone());
+            }
+        }
+        // It was reported as delivered before it was shipped here.
+        if rows.is_empty() && order.stage == ParcelStage::Shipped && records::is_delivered(&events) {
+            rows.extend(reports.last().map(|report| report.row));
+        }
+        rows
+    }
+}
+
+/// Finds the reports that are new, and signs them if `signs`. Taking them in again changes nothing.
+pub fn take_in(workspace: &Workspace, reports: &[ParcelReport], signs: bool) -> Result<ParcelIntake> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let (_held, mut run) = (signs.then(|| exclusive.0.lock()), Run::new(workspace)?);
+    let (mut by_order, mut intake) = (BTreeMap::<&Subject, Vec<&ParcelReport>>::new(), ParcelIntake::default());
+    for report in reports {
+        by_order.entry(&report.order).or_default().push(report);
+    }
+    for chunk in Vec::from_iter(&by_order).chunks(CHUNK) {
+        let (pending, mut composer, mut signed) = (PendingView::new(workspace), Composer::new(workspace), Vec::new());
+        let orders = chunk.iter().map(|(order, _)| consumers::require(&pending, order));
+        let orders = orders.collect::<Result<Vec<_>>>()?;
+        for (order, (_, reports)) in orders.iter().zip(chunk) {
+            let history = History::read(&pending, order, signs).and_then(|mut history| {
+                let rows = intake.add(&run, order, &mut history, reports);
+                match rows.len() > MAX_NEW {
+                    true => Err(ErrorCode::StatusTooMany.with("most", MAX_NEW)),
+                    false => Ok((history, rows)),
+                }
+            });
+            match history {
+                Ok((history, rows)) => {
+                    if signs && !rows.is_empty() {
+                        signed.push((order, records::sign(&pending, &mut composer, order, &history)));
+                    }
+                    intake.new.extend(rows);
+                }
+                Err(error) => signed.push((order, Err(error))),
+            }
+        }
+        run.submit(signed)?;
+    }
+    for problem in run.problems {
+        for report in by_order.get(&problem.order).into_iter().flatten() {
+            intake.new.remove(&report.row);
+            intake
+                .refused
+                .insert(report.row, (problem.number.clone(), problem.reason.clone()));
+        }
+    }
+    if signs {
+        workspace.node.wait_for_views();
+    }
+    Ok(intake)
+}

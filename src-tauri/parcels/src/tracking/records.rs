@@ -1,0 +1,129 @@
+//! Signs a parcel's new entries. They ride on its departure or delivery where one is due, else on one annotation.
+
+use super::history::{Entry, History};
+use crate::batch::run::{self, Signed};
+use base::error::Result;
+use serde_json::json;
+use systems::logistics::plan::plan_of;
+use systems::logistics::records::{Arrived, Delivered, Departed};
+use systems::logistics::state::Stage;
+use systems::shared::goods::EventTime;
+use systems::{Payload, State};
+use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
+use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
+use workspace::query::pending::PendingView;
+use workspace::records::compose::{Composer, PrivateValues};
+use workspace::signing::correction::Correction;
+
+/// An erased consumer gets no new places.
+fn fields(order: &ConsumerOrder, entries: &[&Entry]) -> PrivateValues {
+    let mut private = PrivateValues::new();
+    private.insert(EVENTS_FIELD.to_owned(), json!(entries));
+    let wordings = Vec::from_iter(entries.iter().map(|entry| &entry.wording));
+    if order.consumer.is_some()
+        && wordings
+            .iter()
+            .any(|(place, text)| !place.is_empty() || !text.is_empty())
+    {
+        private.insert(PLACES_FIELD.to_owned(), json!(wordings));
+    }
+    private
+}
+
+pub(super) fn is_delivered(events: &[ParcelEvent]) -> bool {
+    events
+        .last()
+        .is_some_and(|event| event.status == ParcelStatus::Delivered)
+}
+
+/// What the shipment lacks. The places are those of its plan, which names only countries.
+fn movements(pending: &PendingView<'_>, order: &ConsumerOrder, events: &[ParcelEvent]) -> Result<Vec<Payload>> {
+    let event = match is_delivered(events) {
+        true => events.last(),
+        false => events.iter().find(|event| event.status != ParcelStatus::Announced),
+    };
+    let (Some(shipment), Some(event), ParcelStage::Shipped) = (order.shipment.clone(), event, order.stage) else {
+        return Ok(Vec::new());
+    };
+    let Some(found) = pending.find_with_outbox(&shipment)? else {
+        return Ok(Vec::new());
+    };
+    let leg = found
+        .records
+        .iter()
+        .rev()
+        .find_map(|decoded| plan_of(&decoded.payload)?.legs.last());
+    let (State::Shipment(state), Some(leg)) = (&*found.entry.state, leg) else {
+        return Ok(Vec::new());
+    };
+    // A parcel may be entered after it has left, and the rules keep a shipment's records in order.
+    let time = event.at.min(pending.workspace.clock.now());
+    let at = EventTime {
+        time: time.max(state.last.unwrap_or(time)),
+        zone: "+00:00".to_owned(),
+    };
+    let (mode, reported, packages) = (leg.mode, Some(true), state.packages);
+    Ok(if is_delivered(events) {
+        let place = leg.to.clone();
+        let arrived = Arrived {
+            shipment: shipment.clone(),
+            place: place.clone(),
+            at: at.clone(),
+            mode,
+            reported,
+        };
+        vec![
+            Payload::Arrived(arrived),
+            Payload::Delivered(Delivered {
+                shipment,
+                place,
+                at,
+                packages,
+            }),
+        ]
+    } else if state.stage == Stage::Packed {
+        let place = leg.from.clone();
+        vec![Payload::Departed(Departed {
+            shipment,
+            place,
+            at,
+            mode,
+            conveyance: None,
+            seals: Vec::new(),
+            reported,
+        })]
+    } else {
+        Vec::new()
+    })
+}
+
+/// The records of the unsigned entries. A delivery that no longer holds is voided, and its entries are kept.
+pub(super) fn sign(
+    pending: &PendingView<'_>,
+    composer: &mut Composer<'_>,
+    order: &ConsumerOrder,
+    history: &History,
+) -> Result<Signed> {
+    let (workspace, events) = (pending.workspace, history.events());
+    let wrong = history
+        .delivery
+        .filter(|_| order.stage == ParcelStage::Delivered && !is_delivered(&events));
+    let entries = history
+        .entries
+        .values()
+        .filter(|entry| entry.record.is_none() || entry.record == wrong);
+    let private = fields(order, &Vec::from_iter(entries));
+    if let Some(delivery) = wrong {
+        let mut correction = Correction::begin(None)?;
+        correction.take_back(workspace, &delivery)?;
+        correction.add(workspace, vec![consumers::annotate(&order.order, private)])?;
+        return correction.into_records(workspace);
+    }
+    let movements = movements(pending, order, &events)?.into_iter();
+    let mut changes = Vec::from_iter(movements.map(|payload| (payload, PrivateValues::new())));
+    match changes.last_mut() {
+        Some(last) => last.1 = private,
+        None => changes.push(consumers::annotate(&order.order, private)),
+    }
+    run::sign(workspace, composer, &changes)
+}
