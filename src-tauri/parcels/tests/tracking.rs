@@ -1,1 +1,199 @@
-//! Tests carriers' statuses of parcels.
+//! Tests carriers' statuses of parcels. The phrases are model-labelled.
+
+use super::fixtures::{ShopFixture, consumer};
+use crate::tests::import::files::preview::{import_with, preview_with};
+use formats::status_words::parcels::read;
+use ledger::Subject;
+use serde_json::{Value, json};
+use trade::consumers::types::{ParcelNumbers, ParcelStage};
+use workspace::query::days;
+
+const PHRASES: &str = "\
+announced: Shipment information received|Shipping label created, awaiting item|快件电子信息已收到|Die Sendung wurde elektronisch angekündigt.
+in-transit: Arrived at origin facility|Departed from sort facility|Shipment picked up|Delivered to airline|Hand over to airline.|仓库已签收
+in-transit: Clearance processing completed - Import|清关完成|航班起飞|4PX received shipment.|Shipment is in transit to next facility|已揽收
+in-transit: Die Sendung wurde im Start-Paketzentrum bearbeitet.|Leaving from departure country/region|Departed from Shenzhen|运输途中
+in-customs: Import customs clearance started|Held by customs|清关中|海关查验|Customs clearance not completed
+with-last-mile: Delivered to local carrier|Handed over to last mile carrier|Delivered to DHL|已交付尾程派送商|Received by local delivery company
+with-last-mile: An den Zustellpartner übergeben|已交给当地邮政
+out-for-delivery: Out for delivery|派送中|Die Sendung wurde in das Zustellfahrzeug geladen.
+at-pickup-point: Delivered to pickup point|Delivered, parcel locker|Available for pickup|到达待取|自提点签收|Zugestellt an Packstation
+at-pickup-point: Die Sendung liegt in der Filiale zur Abholung bereit.|Recipient not at home, delivered to parcel shop
+attempt-failed: Delivery attempt failed|Delivery attempted - recipient not at home|投递失败|Empfänger nicht angetroffen|Refused by recipient|客户拒收
+delivered: Delivered|Package delivered|已签收|成功签收|Die Sendung wurde erfolgreich zugestellt.|Delivered by DHL|Delivered to neighbour
+delivered: Collected by recipient from parcel shop|Delivered, signed by Weber|Delivered, in mailbox|Successful delivery|投递成功
+returning: Returned to sender|Return to sender|退件中|Rücksendung eingeleitet|Not collected, returning to sender|退回寄件人
+returned: 退件签收|Return delivered|Delivered to sender|Delivered back to shipper|Retoure zugestellt|Delivered (return)|An den Absender zugestellt
+lost: Parcel lost|包裹丢失|Sendung verloren
+other: To be delivered|Not delivered yet|Will be delivered tomorrow|Flight delayed|未签收|Estimated delivery
+?: Livré|Returned to depot|Return cancelled|Parcel may be lost|Picked up from parcel shop|Partially delivered|Delivered?|Delivered, wrong address|77";
+
+#[test]
+fn a_phrase_is_understood_whole_or_not_at_all() {
+    let mut wrong = Vec::new();
+    for (expected, texts) in PHRASES.lines().filter_map(|line| line.split_once(": ")) {
+        let found = texts
+            .split('|')
+            .map(|text| (text, read(text, &[]).meaning.unwrap_or("?")));
+        wrong.extend(found.filter(|(_, meaning)| *meaning != expected));
+    }
+    assert_eq!(wrong, []);
+}
+
+fn day(shop: &ShopFixture, ago: u64) -> String {
+    (days::today(&shop.workspace()) - chrono::Days::new(ago)).to_string()
+}
+
+/// Orders `#1`… of 20 days ago, shipped under `YT1`… and `LM1`….
+fn shipped(count: u32) -> (ShopFixture, Vec<Subject>) {
+    let shop = ShopFixture::new();
+    let orders = Vec::from_iter((1..=count).map(|n| {
+        let mut sale = shop.sale(&format!("#{n}"), &[("LAMP", 1)]);
+        sale.ordered_on = day(&shop, 20);
+        let order = shop.enter(&sale, &consumer("Anna Weber"));
+        let numbers = ParcelNumbers {
+            tracking: Some(format!("YT{n}")),
+            last_mile_tracking: Some(format!("LM{n}")),
+            ..ParcelNumbers::default()
+        };
+        shop.sign(vec![trade::consumers::set_numbers(&order, &numbers)]);
+        order
+    }));
+    shop.call(json!({ "call": "parcels-ship", "orders": orders }));
+    (shop, orders)
+}
+
+/// `@3` is a time three days ago.
+fn dated(shop: &ShopFixture, sheet: &str) -> String {
+    (1..=30).rev().fold(sheet.to_owned(), |sheet, ago| {
+        sheet.replace(&format!("@{ago}"), &format!("{} 10:15:30", day(shop, ago)))
+    })
+}
+
+fn import(shop: &ShopFixture, sheet: &str) -> Value {
+    import_with(&shop.app, dated(shop, sheet), json!({}))["report"].take()
+}
+
+fn events(shop: &ShopFixture, order: &Subject) -> Vec<Value> {
+    serde_json::from_value(shop.call(json!({ "call": "parcel-events", "order": order }))).unwrap()
+}
+
+fn statuses(shop: &ShopFixture, orders: &[Subject]) -> String {
+    let last = |order| {
+        events(shop, order)
+            .iter()
+            .rev()
+            .find_map(|event| event["status"].as_str())
+            .unwrap_or("-")
+            .to_owned()
+    };
+    Vec::from_iter(orders.iter().map(last)).join(" ")
+}
+
+#[test]
+fn a_sheet_tells_which_parcels_are_stuck_or_coming_back() {
+    let (shop, orders) = shipped(6);
+    let sheet = "Order number,Tracking number,Status,Location,Time\n,LM1,Delivered,Radebeul,@2\n,YT1,Departed,Shenzhen,@9\n\
+        ,yt1,Departed,Shenzhen,@9\n#2,,Delivered to local carrier,,@9\n,YT3,Delivered,,@2\n,YT3,Return to sender,,@5\n\
+        LUMA-4,,Available for pickup,,@6\n4,,Available for pickup,,@2\n,YT5,Parcel lost,,@2\n,YT6,Flight delayed,,@2\n\
+        ,YT99,Delivered,,@2\n#5,YT6,Delivered,,@2\n,YT6,Delivered,,@30\n";
+    let report = import(&shop, sheet);
+    assert_eq!(
+        report["tally"],
+        json!({ "imported": 8, "unchanged": 1, "no-status": 1, "refused": 3 }),
+        "{report}"
+    );
+    assert_eq!(
+        statuses(&shop, &orders),
+        "delivered with-last-mile returned at-pickup-point lost -"
+    );
+    assert_eq!(
+        [0, 2].map(|n| shop.read(&orders[n]).stage),
+        [ParcelStage::Delivered, ParcelStage::Shipped]
+    );
+    let home = shop.call(json!({ "call": "home" }));
+    let count = |code: &str| {
+        home["now"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|entry| entry["code"] == code)
+            .map(|entry| entry["values"]["count"].clone())
+    };
+    let counts = [
+        "parcels-stuck",
+        "parcels-coming-back",
+        "parcels-to-settle",
+        "status-problems",
+    ]
+    .map(count);
+    assert_eq!(json!(counts), json!(["2", "1", "1", null]), "{home}");
+    assert!(!home.to_string().contains("shipment:"), "{home}");
+    assert_eq!(
+        shop.call(json!({ "call": "parcels-select", "filter": { "status": "coming-back" } })),
+        json!([orders[2]])
+    );
+    let board = |text| {
+        workspace::query::shipments::containing(&shop.workspace(), text, 10)
+            .unwrap()
+            .total
+    };
+    assert_eq!([board(""), board("LUMA")], [0, 6]);
+
+    let resaved = dated(&shop, sheet).replace(":15:30", ":15");
+    assert_eq!(import(&shop, &resaved)["accepted"], 0);
+    assert_eq!(events(&shop, &orders[0])[1]["place"], "Radebeul");
+    shop.call(json!({ "call": "parcels-erase", "orders": orders }));
+    let erased = &events(&shop, &orders[0])[1];
+    assert_eq!([&erased["place"], &erased["status"]], ["", "delivered"]);
+}
+
+#[test]
+fn codes_count_before_words_and_unknown_words_are_asked_once() {
+    let (shop, orders) = shipped(6);
+    let millis = shop.workspace().clock.now().millis();
+    for sheet in [
+        "WayBillNumber,TrackingNumber,ProcessDate,ProcessLocation,ProcessContent,TrackingStatus\nYT1,LM1,@2,Lyon,Livré,50\n",
+        "deliveryOrderNo,occurDatetime,timeZone,businessLinkCode,trackingContent\nYT2,@2,UTC+08:00,FPX_S_OK,退件签收\n",
+        &format!("mailNo,time,actionCode,desc\nYT3,{millis},GTMS_STA_SIGNED,Delivered\n"),
+        "Tracking number,status,sub_status,Latest event,Latest event time\nYT4,Exception,Exception_Returned,Delivered,@2\n",
+    ] {
+        let report = import(&shop, sheet);
+        assert_eq!(report["tally"], json!({ "imported": 1 }), "{sheet} {report}");
+    }
+    assert!(events(&shop, &orders[1])[0]["at"].as_str().unwrap().contains("T02:15"));
+    let sheet = dated(&shop, "订单号,状态,时间\n5,Colis en instance,@2\n");
+    let asked = preview_with(&shop.app, &sheet, json!({}))["report"].take();
+    assert_eq!(asked["tally"], json!({ "waiting": 1 }), "{asked}");
+    let id = asked["questions"][0]["id"].as_str().unwrap();
+    import_with(&shop.app, sheet, json!({ "answers": { id: "at-pickup-point" } }));
+    import(&shop, "Sendungsnummer;Status;Datum\nLM6;Colis en instance;@2\n");
+    assert_eq!(
+        statuses(&shop, &orders),
+        "delivered returned at-pickup-point returned at-pickup-point at-pickup-point"
+    );
+}
+
+#[test]
+fn a_wrong_delivery_is_taken_back_and_stays_so() {
+    let (shop, orders) = shipped(2);
+    let sheet = "Tracking number,Status,Time\nYT1,In transit,@5\nYT1,Delivered,@3\nYT2,Delivered,@3\n";
+    import(&shop, sheet);
+    let at = &events(&shop, &orders[0])[1]["at"];
+    assert_eq!(
+        shop.call(json!({ "call": "parcel-remove-event", "order": orders[0], "at": at, "reported": "delivered" })),
+        json!([])
+    );
+    assert_eq!(import(&shop, &format!("{sheet}YT2,Returning,@4\n"))["accepted"], 1);
+    let stages = || Vec::from_iter(orders.iter().map(|order| shop.read(order).stage));
+    assert_eq!(statuses(&shop, &orders), "in-transit returned");
+    assert_eq!(stages(), [ParcelStage::Shipped; 2]);
+    for (status, stage) in [("delivered", ParcelStage::Delivered), ("lost", ParcelStage::Shipped)] {
+        assert_eq!(
+            shop.call(json!({ "call": "parcels-set-status", "orders": orders, "status": status })),
+            json!([])
+        );
+        assert_eq!(statuses(&shop, &orders), format!("{status} {status}"));
+        assert_eq!(stages(), [stage; 2]);
+    }
+}

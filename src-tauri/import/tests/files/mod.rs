@@ -16,7 +16,7 @@ mod orders;
 mod packing_lists;
 mod partner_lists;
 mod places;
-mod preview;
+pub(crate) mod preview;
 mod questions;
 pub(crate) mod run;
 mod shops;
