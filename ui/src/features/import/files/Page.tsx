@@ -105,7 +105,7 @@ function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirm
   const { state, change, reset } = props.controller;
   const { started } = state;
   if (!started) return null;
-  const as = state.preview?.as ?? "";
+  const as = state.preview?.platform ? "parcels" : (state.preview?.as ?? "");
   const end = (last: ImportProgress) => {
     if (state.ended) return;
     client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== "import-progress" });

@@ -18,6 +18,7 @@ import { MappingGrid } from "./Mapping";
 import { affectedRows, countCorrectedRows, countUnlisted, ImportProblems } from "./Problems";
 import { ImportQuestions } from "./Questions";
 import { ImportNotes } from "./ReadOptions";
+import { ShopSummary } from "./ShopSummary";
 import { RowTally } from "./Tally";
 import { Conflicts, ImportValueTables, unchangedRows } from "./Values";
 
@@ -61,7 +62,8 @@ function RowCounts({ preview, correctedRows }: { preview: ImportPreview; correct
   );
 }
 
-function startLabel({ as, report }: ImportPreview, count: number): string {
+function startLabel({ as, platform, report }: ImportPreview, count: number): string {
+  if (platform) return "import.shop.start";
   if (as !== "epcis") return "import.start";
   return count === 0 && hasGoodsToSign(report) ? "mapping.start" : "import.start-events";
 }
@@ -88,6 +90,7 @@ export function Preview(props: {
     ({ code, field }) => code !== "import.refused-whole" && (code !== "import.question-open" || field),
   );
   const hasOpenQuestions = questions.some((question) => !question.chosen);
+  const Defaults = preview.platform ? ShopSummary : CommonValues;
   const renderProblems = (title: string, items: RowProblem[], warnings = false) =>
     items.length > 0 && (
       <ImportProblems
@@ -104,7 +107,7 @@ export function Preview(props: {
   return (
     <>
       {preview.columns.length > 0 && <MappingGrid preview={preview} onChange={props.onMapping} />}
-      <CommonValues preview={preview} values={props.choices.defaults} onChange={(defaults) => onChoose({ defaults })} />
+      <Defaults preview={preview} values={props.choices.defaults} onChange={(defaults) => onChoose({ defaults })} />
       {report.already_imported && (
         <Banner tone="late" title={t("import.before", { time: f.time(report.already_imported) })} id="import-before">
           {t("import.before-why")}

@@ -21,6 +21,7 @@ const RESULT_LISTS: Record<string, [labelKey: string, path: string[]]> = {
   lots: ["goods", ["goods", "lots"]],
   partners: ["parties", ["parties"]],
   orders: ["import.result.orders", ["orders"]],
+  parcels: ["import.result.parcels", ["parcels"]],
   invoices: ["import.result.invoices", ["orders", "invoices"]],
   packing: ["shipments", ["shipments"]],
 };

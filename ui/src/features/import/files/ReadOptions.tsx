@@ -85,9 +85,14 @@ export function ReadOptions({
 }
 
 /** Notes whose content is shown elsewhere on the page. */
-const NOTES_SHOWN_ELSEWHERE = ["answers-unused", "columns-unread", "rows-amended", "rows-edited", "rows-unchanged"].map(
-  (name) => `import.${name}`,
-);
+const NOTES_SHOWN_ELSEWHERE = [
+  "answers-unused",
+  "columns-unread",
+  "rows-amended",
+  "rows-edited",
+  "rows-unchanged",
+  "shop.summary",
+].map((name) => `import.${name}`);
 
 export function ImportNotes(props: { report: ImportReport; onHiddenRows(read: boolean): void }) {
   const { t } = useTranslation();

@@ -59,3 +59,19 @@ it("a remembered answer is forgotten by one click", async () => {
   await userEvent.click(await screen.findByText("Forget"));
   expect(await screen.findByText("No answers found.")).toBeVisible();
 });
+
+it("a shop's export shows its total, and can be given to another shop", async () => {
+  const notes = [{ code: "import.shop.summary", value: "", reason: "Total: EUR 65.55" }];
+  const report = { rows: 4, accepted: 3, refused: [], doubtful: [], already_imported: null, notes };
+  const mapping = { columns: {}, defaults: {} };
+  const preview: ImportPreview = { import: "i", as: "orders", columns: [], fields: [], mapping, sample: [], report };
+  const transport = renderApp(READY_SESSION, "#/import?watched=b.csv", {
+    "feed-file": () => ({ name: "b.csv", content: "YQ==", path: null, size: 1 }),
+    "import-preview": () => ({ ...preview, platform: "Shopify" }),
+  });
+  expect(await screen.findByText("Total: EUR 65.55")).toBeVisible();
+  expect(screen.getByText("Sign and import 3 orders")).toBeVisible();
+  await userEvent.type(screen.getByLabelText(/another shop/), "Outlet{Enter}");
+  const sent = () => requestsOf(transport, "import-preview").at(-1);
+  await waitFor(() => expect(sent()).toMatchObject({ mapping: null, options: { defaults: { shop: "Outlet" } } }));
+});
