@@ -4,7 +4,7 @@
 mod sheet;
 
 use super::BenchArgs;
-use super::measure::{cpu_ms, peak_resident_bytes, round_to_thousandths};
+use super::measure::{cpu_ms, in_own_process, peak_resident_bytes, round_to_thousandths};
 use super::network::bench_error;
 use super::solo::scratch_path;
 use app::{App, Options, UserError};
@@ -13,7 +13,6 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use sheet::Sheet;
 use std::path::Path;
-use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 const PASSPHRASE: &str = "only to measure";
@@ -33,31 +32,20 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
 
 fn measure(path: &Path, rows: usize) -> Result<Value, UserError> {
     let sheet = |rows: usize, is_next_day: bool| Sheet { rows, is_next_day };
-    let tenth = in_own_process(&path.join("tenth"), sheet(rows.div_ceil(10), false).csv())?;
-    let mut report = in_own_process(&path.join("csv"), sheet(rows, false).csv())?;
-    report["next_day"] = in_own_process(&path.join("csv"), sheet(rows, true).csv())?;
-    report["xlsx"] = in_own_process(&path.join("xlsx"), sheet(rows, false).xlsx()?)?;
+    let tenth = import_apart(&path.join("tenth"), sheet(rows.div_ceil(10), false).csv())?;
+    let mut report = import_apart(&path.join("csv"), sheet(rows, false).csv())?;
+    report["next_day"] = import_apart(&path.join("csv"), sheet(rows, true).csv())?;
+    report["xlsx"] = import_apart(&path.join("xlsx"), sheet(rows, false).xlsx()?)?;
     let seconds = |report: &Value| report["seconds"].as_f64().unwrap_or_default();
     report["ratio"] = json!(round_to_thousandths(seconds(&report) / seconds(&tenth)));
     report["tenth"] = tenth;
     Ok(report)
 }
 
-fn in_own_process(folder: &Path, file: Vec<u8>) -> Result<Value, UserError> {
+fn import_apart(folder: &Path, file: Vec<u8>) -> Result<Value, UserError> {
     std::fs::create_dir_all(folder).map_err(bench_error)?;
     std::fs::write(folder.join(SHEET_FILE), file).map_err(bench_error)?;
-    let output = Command::new(std::env::current_exe().map_err(bench_error)?)
-        .args(["bench", "import", "--json", "--folder"])
-        .arg(folder)
-        // The allocator's default, which `sealroad import` has too.
-        .env("MIMALLOC_PURGE_DELAY", "1000")
-        .stderr(Stdio::inherit())
-        .output()
-        .map_err(bench_error)?;
-    if !output.status.success() {
-        return Err(bench_error(String::from_utf8_lossy(&output.stdout)));
-    }
-    serde_json::from_slice(&output.stdout).map_err(bench_error)
+    in_own_process(&["import"], folder)
 }
 
 /// Imports the sheet in a folder into the ledger beside it, which is created if there is none.

@@ -20,6 +20,7 @@ mod market;
 mod measure;
 mod network;
 mod pacer;
+mod parcels;
 mod reading;
 mod recall;
 mod served_chain;
@@ -36,7 +37,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// credit-proof, flood, reading, board, firm, recall, exports, soak.
+    /// credit-proof, flood, reading, board, firm, recall, exports, parcels, soak.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -71,8 +72,14 @@ pub struct BenchArgs {
     /// firm: how many orders, at least 10.
     #[arg(long, default_value_t = 30_000)]
     pub orders: usize,
+    /// parcels: how many on each day.
+    #[arg(long, default_value_t = 3_000)]
+    pub parcels: usize,
+    /// parcels: how many days.
+    #[arg(long, default_value_t = 10)]
+    pub days: usize,
     /// board, firm, market: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
-    /// soak: a new folder in which the data folders and logs are kept.
+    /// soak, parcels: a new folder in which the data folders and logs are kept.
     #[arg(long)]
     pub keep: Option<std::path::PathBuf>,
     /// recall: how many processing steps lie between the faulty lot and the finished goods.
@@ -81,7 +88,7 @@ pub struct BenchArgs {
     /// recall: how many units are affected.
     #[arg(long, default_value_t = 100_000)]
     pub units: usize,
-    /// Internal: the folder of a benchmark validator, or of one measured import.
+    /// Internal: the folder of a benchmark validator, or of one measured import or day.
     #[arg(long, hide = true)]
     pub folder: Option<std::path::PathBuf>,
     /// Internal: index of a benchmark validator.
@@ -117,6 +124,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "order" => large_order::run(),
         "board" => board::run(bench),
         "firm" => firm::run(bench),
+        "parcels" => parcels::run(bench),
         "soak" => soak::run(bench),
         "recall" => recall::run(bench),
         other => Err(UserError::new(ErrorCode::BenchUnknown).with("value", other)),

@@ -1,6 +1,10 @@
 //! Measurement helpers for benchmarks: CPU time, memory, file size and quantiles.
 
+use super::network::bench_error;
+use app::UserError;
+use serde_json::Value;
 use std::path::Path;
+use std::process::{Command, Stdio};
 
 /// Processor time of this process so far, in milliseconds. Linux counts in hundredths of a second; elsewhere it is
 /// NaN, which reports show as `null`.
@@ -41,6 +45,24 @@ pub fn process_resident_bytes(process: u32) -> f64 {
         .and_then(|pages| pages.parse::<f64>().ok())
         .unwrap_or(0.0)
         * 4096.0
+}
+
+/// Runs a benchmark on a folder in a new process, whose peak of memory is then its own.
+pub fn in_own_process(args: &[&str], folder: &Path) -> Result<Value, UserError> {
+    let output = Command::new(std::env::current_exe().map_err(bench_error)?)
+        .arg("bench")
+        .args(args)
+        .args(["--json", "--folder"])
+        .arg(folder)
+        // The allocator's default, which `sealroad import` has too.
+        .env("MIMALLOC_PURGE_DELAY", "1000")
+        .stderr(Stdio::inherit())
+        .output()
+        .map_err(bench_error)?;
+    if !output.status.success() {
+        return Err(bench_error(String::from_utf8_lossy(&output.stdout)));
+    }
+    serde_json::from_slice(&output.stdout).map_err(bench_error)
 }
 
 /// The size of a file in bytes, 0 if it is not there.

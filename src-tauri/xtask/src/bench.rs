@@ -151,6 +151,14 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/slowest_ms", 100.0),
         at_most("/highest_ratio", 2.0),
     ]),
+    ("parcels", Fast("parcels"), &[
+        at_least("/days/9/declared", 3000.0),
+        at_most("/slowest_seconds", 60.0),
+        at_most("/peak_mb", 500.0),
+        at_most("/ratio", 1.3),
+        at_least("/delivered/parcels", 3000.0),
+        at_most("/delivered/bytes_each", 30_000.0),
+    ]),
     ("recall", Fast("recall --tiers 7 --units 100000"), &[
         at_least("/items/units", 100_000.0),
         at_least("/items/exact", 1.0),
