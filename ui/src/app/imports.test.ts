@@ -18,7 +18,7 @@ const ALLOWED_IMPORTS: Record<string, string[]> = {
 };
 
 /** The one other feature that a feature may import, as its crate does. */
-const BUILDS_ON: Record<string, string> = { shipping: "trade", recall: "goods" };
+const BUILDS_ON: Record<string, string> = { shipping: "trade", recall: "goods", parcels: "customs" };
 
 const isTestCode = (path: string) => /^test\/|\.test(\.tsx?)?$|[./]fixtures(\.ts)?$/.test(path);
 

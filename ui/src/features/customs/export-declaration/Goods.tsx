@@ -1,7 +1,7 @@
 // The grid in which commodity codes, declaration elements and statutory units are entered for all products at once.
 
 import { useMemo, useState } from "react";
-import type { DeclarationCell, DeclarationDraft, DeclarationRow, UserError } from "../../../api/generated";
+import type { CebUnit, Quantity, UserError } from "../../../api/generated";
 import { Hint, SecondaryButton } from "../../../components/Blocks";
 import { useLocale } from "../../../shared/format";
 import { splitBlock } from "../../../shared/grid/block";
@@ -9,22 +9,29 @@ import { Grid, type GridColumn, type GridRow } from "../../../shared/grid/Grid";
 import { forEditing, isDecimal, type Typed } from "./input";
 
 const UNIT_LIST = "statutory-units";
-const WIDTHS: Partial<Record<DeclarationCell, number>> = { code: 120, name: 170 };
+const WIDTHS: Partial<Record<string, number>> = { code: 120, name: 170, description: 170, taric: 120 };
 /** The cells that goods under one HS code often have in common. */
 const COMMON_CELLS = ["code", "elements", "first-unit", "second-unit"];
 const NO_CELLS: GridRow = {};
 
 type Goods = Typed["goods"];
 
+interface Product {
+  product: string;
+  number: string;
+  quantity?: Quantity;
+  cells: GridRow;
+}
+
 interface GoodsProps {
-  draft: DeclarationDraft;
+  draft: { columns: string[]; labels?: Record<string, string>; rows: Product[]; units: CebUnit[] };
   goods: Goods;
   problems: UserError[];
   set(goods: Goods): void;
 }
 
 /** Builds a product's row, and the same object again while nothing is typed into it. */
-function rowCache(row: DeclarationRow, quantity: string): (typed: GridRow) => GridRow {
+function rowCache(row: Product, quantity: string): (typed: GridRow) => GridRow {
   const cells = Object.entries(row.cells).map(([cell, text]) => [cell, forEditing(cell, text)]);
   const known: GridRow = { ...Object.fromEntries(cells), number: row.number, quantity };
   let last: [GridRow, GridRow] = [NO_CELLS, known];
@@ -73,29 +80,43 @@ function pasteByNumber(rows: GridRow[], text: string, keys: string[]): GridRow[]
   });
 }
 
-function useColumns(cells: DeclarationCell[]): GridColumn[] {
+function useColumns({ columns: cells, labels, rows }: GoodsProps["draft"]): GridColumn[] {
+  const hasQuantities = rows.some((row) => row.quantity);
   const { t } = useLocale();
   return useMemo(
     () => [
       { key: "number", label: t("declaration.article"), width: 110, show: (row) => row.number },
-      { key: "quantity", label: t("fields.quantity"), width: 90, numeric: true, show: (row) => row.quantity },
+      ...(hasQuantities
+        ? [
+            {
+              key: "quantity",
+              label: t("fields.quantity"),
+              width: 90,
+              numeric: true,
+              show: (row: GridRow) => row.quantity,
+            },
+          ]
+        : []),
       ...cells.map((key) => ({
         key,
-        label: t(`declaration.cells.${key}`),
+        label: labels?.[key] ?? t(`declaration.cells.${key}`),
         width: key === "elements" ? undefined : (WIDTHS[key] ?? 96),
         numeric: isDecimal(key),
         list: key.endsWith("-unit") ? UNIT_LIST : undefined,
       })),
     ],
-    [cells, t],
+    [cells, labels, hasQuantities, t],
   );
 }
 
 export function GoodsGrid({ draft, goods, problems, set }: GoodsProps) {
   const { t, f } = useLocale();
   const [notice, setNotice] = useState("");
-  const columns = useColumns(draft.columns);
-  const builders = useMemo(() => draft.rows.map((row) => rowCache(row, f.quantity(row.quantity))), [draft.rows, f]);
+  const columns = useColumns(draft);
+  const builders = useMemo(
+    () => draft.rows.map((row) => rowCache(row, row.quantity ? f.quantity(row.quantity) : "")),
+    [draft.rows, f],
+  );
   const rows = draft.rows.map(({ product }, n) => builders[n]?.(goods[product] ?? NO_CELLS) ?? NO_CELLS);
   const change = (next: GridRow[]) => {
     const changed = draft.rows.flatMap(({ product }, n) => {

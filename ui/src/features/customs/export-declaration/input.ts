@@ -33,7 +33,7 @@ function toDecimal(text: string | undefined): string {
   return problem ? `${text}?` : String(value ?? "");
 }
 
-function convert(texts: GridRow, isNumber: (name: string) => boolean): Record<string, string> {
+export function convert(texts: GridRow, isNumber: (name: string) => boolean): Record<string, string> {
   const entries = Object.entries(texts).map(([name, text]) => [name, isNumber(name) ? toDecimal(text) : (text ?? "")]);
   return Object.fromEntries(entries);
 }

@@ -1,0 +1,97 @@
+// Declares a selection: shows its exceptions, takes the missing details, and saves the files.
+
+import { Button, Checkbox, NativeSelect } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import type { ParcelDeclareMode } from "../../../api/generated";
+import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { Banner, ButtonRow, Paragraph } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
+import { saveFiles } from "../../../shared/saving";
+import { changedEntries, Entries, type Typed } from "./Entries";
+import { Exceptions } from "./Exceptions";
+
+function useDeclaring(orders: string[]) {
+  const client = useQueryClient();
+  const [mode, setMode] = useState<ParcelDeclareMode>("new");
+  const [typed, setTyped] = useState<Typed>({});
+  const preview = useCall({ call: "parcels-declare-preview", orders, mode }, { fresh: true, keepPrevious: true });
+  const saving = useRefreshingMutation<"parcels-customs-save">();
+  const declaring = useCallMutation<"parcels-declare">(({ files }) => {
+    saveFiles(files);
+    setMode("new");
+    client.invalidateQueries();
+  });
+  const entries = changedEntries(typed);
+  const save = (then?: () => void) => {
+    const onSuccess = () => {
+      // What was typed meanwhile stays.
+      setTyped((now) => (now === typed ? {} : now));
+      then?.();
+    };
+    saving.mutate({ call: "parcels-customs-save", entries }, { onSuccess });
+  };
+  return { mode, setMode, typed, setTyped, preview, saving, declaring, save, isEdited: entries.length > 0 };
+}
+
+export default function DeclareDialog({ orders, onClose }: { orders: string[]; onClose(): void }) {
+  const { t } = useLocale();
+  const { mode, setMode, typed, setTyped, preview, saving, declaring, save, isEdited } = useDeclaring(orders);
+  const [showsAll, setShowsAll] = useState(false);
+  const [data, done] = [preview.data, declaring.data];
+  const isReady = Boolean(data?.exports || data?.imports);
+  const close = () => (isEdited && !saving.error ? save(onClose) : onClose());
+  return (
+    <Dialog opened onClose={close} closeOnClickOutside={false} size="80rem" title={t("parcel-customs.title")}>
+      <HelpTopic page="parcel-customs" />
+      <QueryStatus query={preview} lines={3} />
+      {data && (
+        <div className="sr-stack">
+          {done && (
+            <Banner
+              tone="agreed"
+              id="parcels-declared"
+              title={t("parcel-customs.done", { exports: done.exports, imports: done.imports })}
+            >
+              {t("parcel-customs.next")}
+            </Banner>
+          )}
+          {(isReady || !done) && (
+            <Paragraph>{t("parcel-customs.ready", { exports: data.exports, imports: data.imports })}</Paragraph>
+          )}
+          {data.declared_before > 0 && (
+            <NativeSelect
+              label={t("parcel-customs.before", { n: data.declared_before })}
+              data={["new", "again", "amend"].map((value) => ({ value, label: t(`parcel-customs.modes.${value}`) }))}
+              value={mode}
+              onChange={(event) => setMode(event.currentTarget.value as ParcelDeclareMode)}
+            />
+          )}
+          <Exceptions all={data.exceptions} onMended={() => preview.refetch()} />
+          <Checkbox
+            label={t("parcel-customs.all-details")}
+            checked={showsAll}
+            onChange={() => setShowsAll(!showsAll)}
+          />
+          <Entries preview={data} showsAll={showsAll} typed={typed} set={setTyped} />
+          <ErrorBanner error={saving.error ?? declaring.error} />
+          <ButtonRow>
+            <Button
+              disabled={!isEdited && !isReady && mode === "new"}
+              loading={saving.isPending || declaring.isPending || preview.isFetching}
+              onClick={() =>
+                isEdited ? save() : declaring.mutate({ call: "parcels-declare", orders, mode, archive: true })
+              }
+              data-testid={isEdited ? "parcels-customs-save" : "parcels-declare-write"}
+            >
+              {t(isEdited ? "parcel-customs.save" : "parcel-customs.write")}
+            </Button>
+          </ButtonRow>
+        </div>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,60 @@
+// The button that declares a selection, and an order's declarations.
+
+import { lazy, Suspense, useState } from "react";
+import type { ParcelBorder, ParcelDeclaration } from "../../../api/generated";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { Facts, Hint, SecondaryButton, Section } from "../../../components/Blocks";
+import { ErrorBanner } from "../../../shared/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format";
+import type { ParcelExtension } from "../extensions";
+
+const DeclareDialog = lazy(() => import("./DeclareDialog"));
+
+function SelectionActions({ orders }: { orders: string[] }) {
+  const { t } = useLocale();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <SecondaryButton size="compact-sm" onClick={() => setOpen(true)} data-testid="parcels-declare">
+        {t("parcel-customs.open")}
+      </SecondaryButton>
+      <Suspense>{isOpen && <DeclareDialog orders={orders} onClose={() => setOpen(false)} />}</Suspense>
+    </>
+  );
+}
+
+function OrderSection({ order }: { order: string }) {
+  const { t, f } = useLocale();
+  const { data, error } = useCall({ call: "parcel-declared", order });
+  const mark = useRefreshingMutation<"parcels-customs-mark">();
+  if (!data?.export && !data?.import) return <ErrorBanner error={error} />;
+  const describe = (border: ParcelBorder, { at, stated }: ParcelDeclaration) => (
+    <>
+      {joinParts(f.stamp(at), stated?.reference ?? t("parcel-customs.elsewhere"), stated?.ioss)}{" "}
+      <SecondaryButton
+        size="compact-xs"
+        onClick={() => mark.mutate({ call: "parcels-customs-mark", orders: [order], border, elsewhere: false })}
+      >
+        {t("parcel-customs.reopen")}
+      </SecondaryButton>
+      {stated?.lines.map(([tariff, quantity, value], n) => (
+        <Hint key={n}>
+          {joinParts(`${f.number(Number(quantity))} × ${tariff}`, `${stated.currency} ${f.number(Number(value))}`)}
+        </Hint>
+      ))}
+    </>
+  );
+  return (
+    <Section title={t("parcel-customs.title")} id="parcel-declared">
+      <Facts
+        items={[
+          [t("parcel-customs.groups.export"), data.export && describe("export", data.export)],
+          [t("parcel-customs.groups.import"), data.import && describe("import", data.import)],
+        ]}
+      />
+      <ErrorBanner error={mark.error} />
+    </Section>
+  );
+}
+
+export const extension: ParcelExtension = { rank: 30, SelectionActions, OrderSection };
