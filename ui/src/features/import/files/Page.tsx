@@ -105,7 +105,8 @@ function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirm
   const { state, change, reset } = props.controller;
   const { started } = state;
   if (!started) return null;
-  const as = state.preview?.platform ? "parcels" : (state.preview?.as ?? "");
+  const tracksParcels = state.preview?.report.notes?.some((note) => note.code === "import.parcel-statuses");
+  const as = state.preview?.platform || tracksParcels ? "parcels" : (state.preview?.as ?? "");
   const end = (last: ImportProgress) => {
     if (state.ended) return;
     client.invalidateQueries({ predicate: (query) => query.queryKey[0] !== "import-progress" });

@@ -1,0 +1,159 @@
+// A parcel's events, and the dialogs that enter or remove one.
+
+import { Button, NativeSelect, TextInput } from "@mantine/core";
+import { useState } from "react";
+import type { ParcelEventLine, ParcelStatus } from "../../../api/generated";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, SecondaryButton, Section, SoftParagraph, Subline, TableHead } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { Dialog } from "../../../shared/controls";
+import { useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
+import { ImportButton } from "../../../shared/ImportButton";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { Problems } from "../batch/Problems";
+import type { ParcelExtension } from "../extensions";
+
+const STATUSES: ParcelStatus[] = [
+  "announced",
+  "in-transit",
+  "in-customs",
+  "with-last-mile",
+  "out-for-delivery",
+  "at-pickup-point",
+  "attempt-failed",
+  "delivered",
+  "returning",
+  "returned",
+  "lost",
+];
+
+/** A dialog stays open to show what was passed over. */
+const closing = (onClose: () => void) => ({ onSuccess: (problems: unknown[]) => problems.length === 0 && onClose() });
+
+function SetStatus({ orders, onClose }: { orders: string[]; onClose(): void }) {
+  const { t } = useLocale();
+  const [status, setStatus] = useState<ParcelStatus>();
+  const [day, setDay] = useState("");
+  const set = useRefreshingMutation<"parcels-set-status">();
+  const sign = () =>
+    status && set.mutate({ call: "parcels-set-status", orders, status, day: day || undefined }, closing(onClose));
+  return (
+    <Dialog opened onClose={onClose} title={t("parcel-tracking.set")}>
+      <HelpTopic page="parcel-tracking" />
+      <div className="sr-stack">
+        <NativeSelect
+          label={t("columns.status")}
+          value={status ?? ""}
+          onChange={(event) => setStatus(STATUSES.find((one) => one === event.currentTarget.value))}
+          data={["", ...STATUSES.map((value) => ({ value, label: t(`parcels.status.${value}`) }))]}
+          data-autofocus
+          data-testid="parcel-status"
+        />
+        <TextInput
+          label={t("parcel-tracking.day")}
+          placeholder={t("parcel-tracking.day-form")}
+          value={day}
+          onChange={(event) => setDay(event.currentTarget.value.trim())}
+        />
+        <ErrorBanner error={set.error} />
+        <Problems problems={set.data} />
+        <ButtonRow>
+          <Button disabled={!status} loading={set.isPending} onClick={sign} data-testid="parcel-status-sign">
+            {t("parcel-tracking.sign", { count: orders.length })}
+          </Button>
+        </ButtonRow>
+      </div>
+    </Dialog>
+  );
+}
+
+function SelectionActions(props: { orders: string[] }) {
+  const { t } = useLocale();
+  const [orders, setOrders] = useState<string[]>();
+  return (
+    <WhenUnlocked>
+      <SecondaryButton onClick={() => setOrders(props.orders)} data-testid="parcel-set-status">
+        {t("parcel-tracking.set")}
+      </SecondaryButton>
+      {orders && <SetStatus orders={orders} onClose={() => setOrders(undefined)} />}
+    </WhenUnlocked>
+  );
+}
+
+function RemoveEvent({ order, line, onClose }: { order: string; line: ParcelEventLine; onClose(): void }) {
+  const { t } = useLocale();
+  const remove = useRefreshingMutation<"parcel-remove-event">();
+  const { at, reported } = line;
+  return (
+    <Dialog opened onClose={onClose} title={t("parcel-tracking.remove")}>
+      <div className="sr-stack">
+        <p>{t("parcel-tracking.remove-lead", { status: line.text || t(`parcels.status.${reported}`) })}</p>
+        <ErrorBanner error={remove.error} />
+        <Problems problems={remove.data} />
+        <ButtonRow>
+          <Button
+            loading={remove.isPending}
+            onClick={() => remove.mutate({ call: "parcel-remove-event", order, at, reported }, closing(onClose))}
+          >
+            {t("parcel-tracking.remove-sign")}
+          </Button>
+        </ButtonRow>
+      </div>
+    </Dialog>
+  );
+}
+
+const COLUMNS = [
+  "parcel-tracking.head.time",
+  "columns.status",
+  "parcel-tracking.head.report",
+  "parcel-tracking.head.correct",
+];
+
+function OrderSection({ order }: { order: string }) {
+  const { t, f } = useLocale();
+  const query = useCall({ call: "parcel-events", order });
+  const [wrong, setWrong] = useState<ParcelEventLine>();
+  const lines = [...(query.data ?? [])].reverse();
+  return (
+    <Section title={t("parcel-tracking.title")} id="parcel-tracking">
+      {!query.data && <QueryStatus query={query} />}
+      {query.data?.length === 0 && <SoftParagraph>{t("parcel-tracking.none")}</SoftParagraph>}
+      {lines.length > 0 && (
+        <table className="sr-grid">
+          <TableHead columns={COLUMNS.map((key) => t(key))} />
+          <tbody>
+            {lines.map((line) => (
+              <tr key={line.at + line.reported}>
+                <td>{f.time(line.at)}</td>
+                <td>{t(line.status ? `parcels.status.${line.status}` : "parcel-tracking.late")}</td>
+                <td>
+                  {line.by_hand ? t("parcel-tracking.by-hand") : line.text}
+                  <Subline>{line.place}</Subline>
+                </td>
+                <td>
+                  <WhenUnlocked>
+                    <SecondaryButton onClick={() => setWrong(line)}>{t("parcel-tracking.remove")}</SecondaryButton>
+                  </WhenUnlocked>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      {wrong && <RemoveEvent order={order} line={wrong} onClose={() => setWrong(undefined)} />}
+    </Section>
+  );
+}
+
+function ListActions() {
+  const { t } = useLocale();
+  return (
+    <WhenUnlocked>
+      <ImportButton label={t("parcel-tracking.import")} as="events" />
+    </WhenUnlocked>
+  );
+}
+
+export const extension: ParcelExtension = { rank: 40, SelectionActions, ListActions, OrderSection };
