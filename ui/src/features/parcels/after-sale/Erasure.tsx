@@ -8,6 +8,7 @@ import { Hint, Paragraph, SecondaryButton, Warning } from "../../../components/B
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { WhenUnlocked } from "../../../shared/Unlock";
 
 export function EraseDialog({ order, onClose }: { order: string; onClose(): void }) {
@@ -24,6 +25,7 @@ export function EraseDialog({ order, onClose }: { order: string; onClose(): void
       {erase.isSuccess && <Paragraph role="status">{t("after-sale.erased", { orders: erase.data })}</Paragraph>}
       {found && !erase.isSuccess && (
         <div className="sr-stack">
+          <HelpTopic page="parcel-returns" />
           <Paragraph>{t("after-sale.erase-why")}</Paragraph>
           {found.orders.map((one) => (
             <Checkbox
@@ -62,6 +64,7 @@ function RetentionForm({ onClose }: { onClose(): void }) {
   const [days, orders] = [typed ?? data?.days ?? 0, data?.orders ?? 0];
   return (
     <div className="sr-stack">
+      <HelpTopic page="parcel-returns" />
       <NumberInput
         label={t("after-sale.retention-days")}
         description={t("after-sale.retention-why")}

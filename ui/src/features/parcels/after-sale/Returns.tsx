@@ -25,6 +25,7 @@ import {
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
 import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { EraseDialog } from "./Erasure";
@@ -123,6 +124,7 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
   return (
     <Dialog opened onClose={onClose} title={t("fields.parcel_return")}>
       <SubmitForm className="sr-stack" onSubmit={submit}>
+        <HelpTopic page="parcel-returns" />
         {returnable.length > 0 && (
           <NativeSelect
             label={t("after-sale.why")}

@@ -7,6 +7,7 @@ import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { createQueryClient } from "../../../api/hooks";
 import { setTransport } from "../../../api/host";
+import { SessionProvider } from "../../../shared/session";
 import { mockTransport, READY_SESSION } from "../../../test/mock-core";
 import { requestsOf } from "../../../test/render";
 import { Returns } from "./Returns";
@@ -42,7 +43,9 @@ it("books a partial return and erases only the certain orders", async () => {
   render(
     <MantineProvider env="test">
       <QueryClientProvider client={createQueryClient()}>
-        <Returns order="A" />
+        <SessionProvider session={READY_SESSION}>
+          <Returns order="A" />
+        </SessionProvider>
       </QueryClientProvider>
     </MantineProvider>,
   );
