@@ -13,6 +13,7 @@ announced: Shipment information received|Shipping label created, awaiting item|�
 in-transit: Arrived at origin facility|Departed from sort facility|Shipment picked up|Delivered to airline|Hand over to airline.|仓库已签收
 in-transit: Clearance processing completed - Import|清关完成|航班起飞|4PX received shipment.|Shipment is in transit to next facility|已揽收
 in-transit: Die Sendung wurde im Start-Paketzentrum bearbeitet.|Leaving from departure country/region|Departed from Shenzhen|运输途中
+in-transit: Received for delivery|Picked up from customer|Sendung zur Zustellung übergeben|Departed for delivery to recipient
 in-customs: Import customs clearance started|Held by customs|清关中|海关查验|Customs clearance not completed
 with-last-mile: Delivered to local carrier|Handed over to last mile carrier|Delivered to DHL|已交付尾程派送商|Received by local delivery company
 with-last-mile: An den Zustellpartner übergeben|已交给当地邮政
@@ -165,6 +166,11 @@ fn codes_count_before_words_and_unknown_words_are_asked_once() {
     let sheet = dated(&shop, "订单号,状态,时间\n5,Colis en instance,@2\n");
     let asked = preview_with(&shop.app, &sheet, json!({}))["report"].take();
     assert_eq!(asked["tally"], json!({ "waiting": 1 }), "{asked}");
+    let unclear = import(
+        &shop,
+        "Tracking number,Status,Time\nYT6,Delivered,@2\nYT6,Zwrot do nadawcy,@4\n",
+    );
+    assert_eq!(unclear["tally"], json!({ "waiting": 2 }));
     let id = asked["questions"][0]["id"].as_str().unwrap();
     import_with(&shop.app, sheet, json!({ "answers": { id: "at-pickup-point" } }));
     import(&shop, "Sendungsnummer;Status;Datum\nLM6;Colis en instance;@2\n");

@@ -143,7 +143,19 @@ fn meaning(tokens: &[lexer::Token]) -> Option<&'static str> {
             rest.take_while(|token| !token.has(PREPOSITION))
                 .fold(0, |all, token| all | token.senses)
         };
-        let said = lexer::senses_of(words);
+        let mut said = lexer::senses_of(words);
+        // The tense of `received for delivery` or `delivery has been assigned` is not that of a delivery.
+        if said.has(DELIVER) && !said.has(FAIL) && !words.iter().any(|token| token.has(DELIVER) && token.has(PAST)) {
+            said &= if said.has(MOVEMENT | NOTE) {
+                !(DELIVER | CONSIGNEE | SHIPPER)
+            } else {
+                !PAST
+            };
+        }
+        // To a carrier, the customer from whom it has a parcel is the sender. German `von` also means `by`.
+        if words.iter().any(|token| token.has(FROM) && !token.has(GERMAN)) {
+            said &= !(after(FROM) & CONSIGNEE);
+        }
         found.push(match said.has(SIGNER) && !said.has(EVENT) && whole.has(DELIVER) {
             true => OTHER,
             false => clause(said, after(TO | AT), after(BY | FROM))?,

@@ -28,6 +28,8 @@ pub(super) enum ParcelRow {
     Status(Subject, ParcelStatus),
     /// It tells no status, or the user leaves it out.
     Idle,
+    /// Its words have to be asked about.
+    Unclear(Subject, Remark),
     Refused(Remark),
 }
 
@@ -316,12 +318,10 @@ impl<'a> ParcelRows<'a> {
             match MEANINGS.into_iter().find(|meaning| answer.as_deref() == Some(*meaning)) {
                 Some(meaning) => said.push(meaning),
                 None => {
-                    return ParcelRow::Refused(Remark::open_question(
-                        "event",
-                        question.topic,
-                        pattern,
-                        question.column,
-                    ));
+                    return ParcelRow::Unclear(
+                        order.order.clone(),
+                        Remark::open_question("event", question.topic, pattern, question.column),
+                    );
                 }
             }
         }

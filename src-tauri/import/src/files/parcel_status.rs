@@ -12,8 +12,10 @@ use base::error::Result;
 use base::i18n::{Language, translate};
 use formats::gazetteer;
 use formats::table::join_names;
+use ledger::Subject;
 use parcels::tracking::{self, ParcelIntake, ParcelReport, status_name};
 use shipping::tracking::types::StatusReport;
+use std::collections::BTreeMap;
 use trade::consumers::types::ParcelStatus;
 use workspace::open_ledger::Workspace;
 
@@ -25,6 +27,8 @@ pub struct SheetParcels {
     idle: Vec<u32>,
     /// Each with its row and number.
     refused: Vec<(u32, String, Remark)>,
+    /// By order: its number and an open question.
+    unclear: BTreeMap<Subject, (String, Remark)>,
 }
 
 impl SheetParcels {
@@ -36,6 +40,10 @@ impl SheetParcels {
         let (row, number, place) = (draft.row, draft.numbers[1].text.clone(), draft.place.text.clone());
         let (order, status) = match parcel.clone() {
             ParcelRow::Status(order, status) => (order, status),
+            ParcelRow::Unclear(order, remark) => {
+                self.unclear.insert(order, (number.clone(), remark.clone()));
+                return self.refused.push((row, number, remark));
+            }
             ParcelRow::Idle => return self.idle.push(row),
             ParcelRow::Refused(remark) => return self.refused.push((row, number, remark)),
         };
@@ -68,6 +76,19 @@ impl SheetParcels {
                 text,
             }),
         }
+    }
+
+    /// Words that are not understood may tell of a return, so their parcel's delivery waits with them.
+    pub(super) fn hold_deliveries(&mut self) {
+        self.reports.retain(|report| {
+            let open = self
+                .unclear
+                .get(&report.order)
+                .filter(|_| report.status == ParcelStatus::Delivered);
+            self.refused
+                .extend(open.cloned().map(|(number, remark)| (report.row, number, remark)));
+            open.is_none()
+        });
     }
 
     /// Previews or signs them, and adds the new and the repeated ones to the counts.

@@ -197,6 +197,7 @@ impl Source<'_> {
             ranks.resize(read.events.len(), rank);
             limit(read.events.len())?;
         }
+        read.parcels.hold_deliveries();
         keep_main_movements(&mut read.events, &ranks);
         if let (Some(question), Some(draft)) = (read.questions.first_mut(), drafter.drafts.first()) {
             question.column.clone_from(&draft.header.text);
