@@ -47,7 +47,11 @@ fn stock_change(workspace: &Workspace, stock: &Stock) -> Result<SigningEffect> {
         Err(error) if error.code == ErrorCode::UnknownSubject => Quantity::from_millionths(0, state.unit),
         before => before?,
     };
-    let after = on_hand()?;
+    let after = match on_hand() {
+        // The correction also takes back the shipment that brought the stock.
+        Err(error) if error.code == ErrorCode::StockNotHeld => Quantity::from_millionths(0, state.unit),
+        after => after?,
+    };
     let code = match state.found_with {
         _ if state.void => "consequence.stock-void",
         Some(_) if before.value == 0 && state.is_untouched() => "consequence.stock-surplus",
