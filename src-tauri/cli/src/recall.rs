@@ -9,6 +9,7 @@ use base::convert::{decode_base64, in_language};
 use base::files::write_file;
 use clap::Args;
 use goods::supply_chain::recall_types::RecallScope;
+use parcels::after_sale::types::ParcelRecall;
 use recall::cases::types::{RecallPage, RecallTemplate};
 use recall::impact::types::{ImpactHolder, RecallImpact};
 use serde_json::{Value, json};
@@ -69,6 +70,9 @@ pub(super) struct RecallArgs {
     /// Write a letter for each customer into this ZIP file.
     #[arg(long, value_name = "FILE.zip")]
     letters: Option<PathBuf>,
+    /// Write the mailing list of your shops' consumers and their notices into this ZIP file.
+    #[arg(long, value_name = "FILE.zip", conflicts_with = "dry_run")]
+    consumers: Option<PathBuf>,
     /// Write who has how much to this workbook.
     #[arg(long, value_name = "FILE.xlsx")]
     list: Option<PathBuf>,
@@ -114,6 +118,7 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
         return print_output(&impact, args.json, |impact| print_impact(context, impact));
     }
     args.letters.as_deref().map(require_file_path).transpose()?;
+    args.consumers.as_deref().map(require_file_path).transpose()?;
     let page = match known {
         Some(page) => page,
         None => {
@@ -140,6 +145,21 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
             save(&client, call, path)?;
         }
         None => {}
+    }
+    if let Some(path) = &args.consumers {
+        let id = &page.summary.id;
+        let reached: ParcelRecall = client.call_as(json!({ "call": "parcels-recall", "id": id }))?;
+        if !reached.untranslated.is_empty() {
+            context.eprint(
+                "after-sale.mailing-untranslated",
+                &[("languages", &reached.untranslated.join(", "))],
+            );
+        }
+        let call = json!({ "call": "parcels-recall-mailing", "id": id, "language": context.language.tag() });
+        match reached.orders {
+            0 => context.eprint("errors.recall.no-customer", &[]),
+            _ => save(&client, call, path)?,
+        }
     }
     Ok(code)
 }
