@@ -14,7 +14,7 @@ in-transit: Arrived at origin facility|Departed from sort facility|Shipment pick
 in-transit: Clearance processing completed - Import|清关完成|航班起飞|4PX received shipment.|Shipment is in transit to next facility|已揽收
 in-transit: Die Sendung wurde im Start-Paketzentrum bearbeitet.|Leaving from departure country/region|Departed from Shenzhen|运输途中
 in-transit: Received for delivery|Picked up from customer|Sendung zur Zustellung übergeben|Departed for delivery to recipient
-in-customs: Import customs clearance started|Held by customs|清关中|海关查验|Customs clearance not completed
+in-customs: Start Customs Clearence|Import customs clearance started|Held by customs|清关中|海关查验|Customs clearance not completed
 with-last-mile: Delivered to local carrier|Handed over to last mile carrier|Delivered to DHL|已交付尾程派送商|Received by local delivery company
 with-last-mile: An den Zustellpartner übergeben|已交给当地邮政
 out-for-delivery: Out for delivery|派送中|Die Sendung wurde in das Zustellfahrzeug geladen.
@@ -23,10 +23,11 @@ at-pickup-point: Die Sendung liegt in der Filiale zur Abholung bereit.|Recipient
 attempt-failed: Delivery attempt failed|Delivery attempted - recipient not at home|投递失败|Empfänger nicht angetroffen|Refused by recipient|客户拒收
 delivered: Delivered|Package delivered|已签收|成功签收|Die Sendung wurde erfolgreich zugestellt.|Delivered by DHL|Delivered to neighbour
 delivered: Collected by recipient from parcel shop|Delivered, signed by Weber|Delivered, in mailbox|Successful delivery|投递成功
-returning: Returned to sender|Return to sender|退件中|Rücksendung eingeleitet|Not collected, returning to sender|退回寄件人
+returning: 退件已到达海外仓|Returned to sender|Return to sender|退件中|Rücksendung eingeleitet|Not collected, returning to sender|退回寄件人
 returned: 退件签收|Return delivered|Delivered to sender|Delivered back to shipper|Retoure zugestellt|Delivered (return)|An den Absender zugestellt
 lost: Parcel lost|包裹丢失|Sendung verloren
 other: To be delivered|Not delivered yet|Will be delivered tomorrow|Flight delayed|未签收|Estimated delivery
+?: Awaiting pickup
 ?: Livré|Returned to depot|Return cancelled|Parcel may be lost|Picked up from parcel shop|Partially delivered|Delivered?|Delivered, wrong address|77";
 
 #[test]

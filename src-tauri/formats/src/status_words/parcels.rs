@@ -76,7 +76,7 @@ fn way_back(said: Senses) -> Option<&'static str> {
         !said.has(UNSURE | TRANSIT) && (said.has(DONE) || (said.has(DELIVER | RECEIVE | ARRIVE) && said.has(PAST)));
     match (is_elsewhere, has_ended) {
         // `Returned to depot` may be tried again tomorrow.
-        (true, _) => None,
+        (true, _) => said.has(MOVEMENT).then_some("returning"),
         (false, true) => Some("returned"),
         // Carriers write `Returned to sender` when it sets out.
         (false, false) => Some("returning"),
@@ -123,6 +123,8 @@ fn clause(said: Senses, to: Senses, by: Senses) -> Option<&'static str> {
             return (!said.has(REMARK | TOPIC | PARTIAL | ASIDE | DISCHARGE_PORT)).then_some("delivered");
         }
         _ if is_handed && said.has(CONSIGNEE) => return None,
+        // `Awaiting pickup` is said at both ends of the way.
+        _ if said.has(PICK_UP) && !said.has(!(PICK_UP | PENDING | GOODS | GERMAN)) => return None,
         _ if !is_real => OTHER,
         _ if said.has(LAST_MILE) && said.has(MOVEMENT | DELIVER) && !said.has(TRANSIT) => "with-last-mile",
         _ if said.has(MOVEMENT) || is_handed || (said.has(SITE) && said.has(AT)) => "in-transit",

@@ -19,6 +19,9 @@ use std::collections::BTreeMap;
 use trade::consumers::types::ParcelStatus;
 use workspace::open_ledger::Workspace;
 
+/// Orders that a note names.
+const MAX_NAMED: usize = 10;
+
 /// The rows of a sheet that are about parcels. None is stored as an open problem, where no erasure would reach it.
 #[derive(Default)]
 pub struct SheetParcels {
@@ -136,9 +139,11 @@ impl SheetParcels {
             let name = translate(language, &format!("parcels.status.{}", status_name(*status)), &[]);
             format!("{name} {count}")
         });
+        let more = (intake.unshipped.len() > MAX_NAMED).then(|| format!("… ({})", intake.unshipped.len()));
+        let unshipped = intake.unshipped.into_iter().take(MAX_NAMED).chain(more);
         let notes = [
             ("import.parcel-statuses", Vec::from_iter(counts).join(" · ")),
-            ("import.parcel-unshipped", join_names(intake.unshipped.into_iter())),
+            ("import.parcel-unshipped", join_names(unshipped)),
         ];
         let notes = notes.iter().filter(|(_, value)| !value.is_empty());
         report
