@@ -177,6 +177,9 @@ pub fn read_found(pending: &PendingView<'_>, order: &Subject, found: &PendingSub
     let (State::Order(state), Some(versions)) = (&*found.entry.state, Versions::read(pending, order, found)?) else {
         return Ok(None);
     };
+    if state.void {
+        return Ok(None);
+    }
     let mut sale: ShopSale = versions.newest(SALE_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
     let returns: Vec<Option<ReturnTotals>> = versions.of(RETURN_FIELD).collect::<Result<_>>()?;
     sale.refunded_here = returns
