@@ -12,6 +12,7 @@ use trade::consumers::types::{Consumer, ParcelNumbers, ParcelStage};
 use trade::consumers::{self, EVENTS_FIELD, PLACES_FIELD};
 use workspace::query::days::today;
 use workspace::query::pending::PendingView;
+use workspace::signing::correction::Correction;
 
 fn ship(firm: &ShopFixture, orders: &[&Subject]) {
     assert_eq!(
@@ -265,4 +266,22 @@ fn retention_erases_old_orders_that_need_no_shipping() {
         orders.map(|order| firm.read(&order).consumer.is_some()),
         [false, true, true]
     );
+}
+
+#[test]
+fn consumer_of_a_void_order_is_erased_and_not_entered_again() {
+    let firm = ShopFixture::new();
+    let (order, workspace) = (firm.order("#1", &[("LAMP", 1)]), firm.workspace());
+    let entered = PendingView::new(&workspace).history(&order).unwrap()[0]
+        .stored
+        .record
+        .id();
+    let mut undo = Correction::begin(None).unwrap();
+    undo.take_back(&workspace, &entered).unwrap();
+    firm.call(json!({ "call": "sign", "review": undo.review(&workspace).unwrap().review }));
+    let found = firm.call(json!({ "call": "parcels-erase-preview", "person": "anna.weber@example.org" }));
+    assert_eq!(found["orders"][0]["is_open"], false);
+    assert_eq!(firm.call(json!({ "call": "parcels-erase", "orders": [order] })), 1);
+    firm.order("#1", &[("LAMP", 1)]);
+    assert!(!holds(&firm.folder.0, "weber"));
 }

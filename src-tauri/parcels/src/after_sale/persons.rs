@@ -6,6 +6,7 @@ use base::error::{ErrorCode, Result};
 use formats::spelling::tokenize;
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
+use systems::State;
 use trade::consumers::{
     self, CONSUMER_FIELD,
     types::{Consumer, ParcelStage},
@@ -85,7 +86,7 @@ fn consumer_of(
         let since = (order.stage != ParcelStage::ToShip).then_some(order.shipped_at.map_or_else(ordered, Ok)?);
         return Ok(order.consumer.map(|who| (who, since)));
     }
-    if found.has_voids {
+    if matches!(&*found.entry.state, State::Order(state) if state.void) {
         // The void order of an import that was undone still holds its consumer.
         for decoded in pending.signed_history(order)?.iter().rev() {
             if let Some(who) = read_private_field(pending.workspace, &decoded.stored.record.id(), CONSUMER_FIELD)? {

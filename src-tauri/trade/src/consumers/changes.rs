@@ -71,6 +71,22 @@ pub fn ledger_lines(pending: &PendingView<'_>, sale: &ShopSale) -> Result<Vec<Li
     Ok(lines)
 }
 
+/// Whether the consumer of a void order with this number was erased.
+fn was_erased(pending: &PendingView<'_>, order: &Subject) -> Result<bool> {
+    if pending.signed_state(order)?.is_some() {
+        for decoded in pending.signed_history(order)? {
+            if pending
+                .workspace
+                .private
+                .is_erased(&decoded.stored.record.id(), CONSUMER_FIELD)?
+            {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
 /// The record of a new order. If it is cancelled already, [`align`] it afterwards.
 pub fn enter(
     pending: &PendingView<'_>,
@@ -106,6 +122,12 @@ pub fn enter(
     let sale = ShopSale {
         page_token,
         ..sale.clone()
+    };
+    let nobody = Consumer::default();
+    let consumer = if was_erased(pending, &super::order_subject(pending.workspace, shop, &sale.number)?)? {
+        &nobody
+    } else {
+        consumer
     };
     let private = [
         (SALE_FIELD.to_owned(), json!(sale)),
