@@ -1696,7 +1696,8 @@ offers?: OfferFilter,
  * Filter chip: `all`, `active` (neither archived nor cancelled), `pending`, `recalled`, `single-sourced` for goods, `late` /
  * `exception` / `discrepancy` / `open` / `departing` / `in-transit` / `arriving` / `in-house` / `held` / `carrier-held` /
  * `rolled` / `last-free-day` / `demurrage` / `empty-to-return` for shipments,
- * `expired` for certificates, `unpaid` for invoices, else a status.
+ * `expired` for certificates, `unpaid` for invoices, `business` / `consumer` / `unpaid` / `to-ship` / `shipped` for orders,
+ * else a status.
  */
 chip: string, 
 /**
@@ -2848,6 +2849,66 @@ replaces?: string,
  * The list to add.
  */
 list?: PriceList, }
+| { "call": "parcels-list", 
+/**
+ * Which orders.
+ */
+filter: ParcelFilter, 
+/**
+ * First row, from 0.
+ */
+offset: number, 
+/**
+ * 1–500.
+ */
+limit: number, }
+| { "call": "parcels-select", 
+/**
+ * Which orders.
+ */
+filter: ParcelFilter, }
+| { "call": "parcels-export", 
+/**
+ * Which orders.
+ */
+filter: ParcelFilter, 
+/**
+ * The type of file.
+ */
+format: ListFormat, 
+/**
+ * The language of its headers: `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "parcel", 
+/**
+ * Its subject.
+ */
+order: string, }
+| { "call": "parcel-edit", 
+/**
+ * Its subject.
+ */
+order: string, 
+/**
+ * What changes.
+ */
+changes: ParcelEdit, }
+| { "call": "parcels-mark", 
+/**
+ * Their subjects.
+ */
+orders: Array<string>, 
+/**
+ * What is said of them.
+ */
+mark: ParcelMark, }
+| { "call": "shops", }
+| { "call": "shop-save", 
+/**
+ * Its code says which; an empty one adds a shop.
+ */
+shop: Shop, }
 | { "call": "bulk-draft", 
 /**
  * The shipments.
@@ -3632,6 +3693,276 @@ allowed: boolean, }
  * The faulty goods.
  */
 scope: RecallScope, }
+| { "call": "parcel-page", 
+/**
+ * The order.
+ */
+order: string, }
+| { "call": "parcel-page-preview", 
+/**
+ * The order.
+ */
+order: string, }
+| { "call": "parcel-request-set", 
+/**
+ * The order.
+ */
+order: string, 
+/**
+ * Whether it still needs an answer.
+ */
+is_open: boolean, }
+| { "call": "parcels-responsible", 
+/**
+ * The products.
+ */
+products: Array<string>, 
+/**
+ * All three members are required.
+ */
+responsible: PassportContact, }
+| { "call": "parcels-site", }
+| { "call": "parcels-site-save", 
+/**
+ * The address.
+ */
+base_url: string, 
+/**
+ * Whether `passport serve` answers there, so that Home no longer asks for static pages.
+ */
+is_served?: boolean, }
+| { "call": "parcels-pages", 
+/**
+ * The folder to write into, absolute. Without it the reply holds a ZIP archive.
+ */
+out?: string, 
+/**
+ * The address of the site, which becomes the firm's.
+ */
+base_url?: string, 
+/**
+ * Also write those that have not changed.
+ */
+all?: boolean, }
+| { "call": "parcel-return-preview", 
+/**
+ * Its subject, number or tracking number.
+ */
+order: string, 
+/**
+ * What differs from the proposal.
+ */
+entry: ParcelReturnEntry, }
+| { "call": "parcel-return", 
+/**
+ * The order's subject, number or tracking number.
+ */
+order: string, 
+/**
+ * What differs from the proposal.
+ */
+entry: ParcelReturnEntry, 
+/**
+ * How many returns the preview showed, so that a colleague's is not booked again.
+ */
+booked: number, }
+| { "call": "parcel-return-correct", 
+/**
+ * The order's subject, number or tracking number.
+ */
+order: string, 
+/**
+ * The return's record.
+ */
+record: string, 
+/**
+ * The right amount in minor units; without it, the return is taken back.
+ */
+refund?: number, }
+| { "call": "parcels-recall", 
+/**
+ * Its id or number.
+ */
+id: string, }
+| { "call": "parcels-recall-mailing", 
+/**
+ * Its id or number.
+ */
+id: string, 
+/**
+ * Of the list's headings: `en`, `zh` or `de`.
+ */
+language: string, }
+| { "call": "parcels-erase-preview", 
+/**
+ * An e-mail address, or the subject, number or tracking number of one order.
+ */
+person: string, }
+| { "call": "parcels-erase", 
+/**
+ * Their subjects.
+ */
+orders: Array<string>, }
+| { "call": "parcels-retention", 
+/**
+ * A period to try instead of the saved one.
+ */
+days?: number, }
+| { "call": "parcels-retention-set", 
+/**
+ * 30 to 7,300, or 0 to keep all.
+ */
+days: number, }
+| { "call": "parcel-events", 
+/**
+ * The consumer's order.
+ */
+order: string, }
+| { "call": "parcels-set-status", 
+/**
+ * The orders.
+ */
+orders: Array<string>, 
+/**
+ * Their status.
+ */
+status: ParcelStatus, 
+/**
+ * Since when; defaults to now. The time of a parcel's newest event counts if that is later.
+ */
+day?: string, }
+| { "call": "parcel-remove-event", 
+/**
+ * The consumer's order.
+ */
+order: string, 
+/**
+ * The time of the event.
+ */
+at: string, 
+/**
+ * Its status as reported.
+ */
+reported: ParcelStatus, }
+| { "call": "parcels-ship-preview", 
+/**
+ * The orders.
+ */
+orders: Array<string>, 
+/**
+ * As if a lot were recorded for what is short.
+ */
+make_lots?: boolean, }
+| { "call": "parcels-ship", 
+/**
+ * The orders.
+ */
+orders: Array<string>, 
+/**
+ * Record a lot for what is short.
+ */
+make_lots?: boolean, }
+| { "call": "parcels-unship", 
+/**
+ * The orders.
+ */
+orders: Array<string>, 
+/**
+ * Also those that are declared to customs.
+ */
+force?: boolean, }
+| { "call": "parcels-numbers", 
+/**
+ * Typed or scanned numbers.
+ */
+entries?: Array<ParcelNumberEntry>, 
+/**
+ * A sheet of order and tracking numbers, base64.
+ */
+content?: string, 
+/**
+ * The carrier of entries that name none.
+ */
+carrier?: string, 
+/**
+ * A shop's code, name or partner, if several use the same order numbers.
+ */
+shop?: string, 
+/**
+ * Replace an order's number, and take a number from the order that has it.
+ */
+replace?: boolean, }
+| { "call": "parcels-confirmation", 
+/**
+ * The orders.
+ */
+orders: Array<string>, 
+/**
+ * The carrier of parcels for which neither they nor their shop name one.
+ */
+carrier?: string, }
+| { "call": "parcels-print", 
+/**
+ * The orders.
+ */
+orders: Array<string>, 
+/**
+ * Without it: pick list, slips, and CN22 or CN23.
+ */
+papers?: Array<ParcelPaper>, 
+/**
+ * The paper of the slips: a page of A4 each, the default, or a thermal label.
+ */
+stock?: LabelStock, 
+/**
+ * Of the pick list and the messages; without it, the user's.
+ */
+language?: string, }
+| { "call": "parcels-declare-preview", 
+/**
+ * Consumers' orders; null for all that are shipped and undeclared.
+ */
+orders: Array<string> | null, 
+/**
+ * What becomes of those that are declared already.
+ */
+mode: ParcelDeclareMode, }
+| { "call": "parcels-declare", 
+/**
+ * Consumers' orders; null for all that are shipped and undeclared.
+ */
+orders: Array<string> | null, 
+/**
+ * What becomes of those that are declared already.
+ */
+mode: ParcelDeclareMode, 
+/**
+ * Whether the files come in one ZIP archive.
+ */
+archive: boolean, }
+| { "call": "parcels-customs-save", 
+/**
+ * The entries that change.
+ */
+entries: Array<ParcelCustomsValue>, }
+| { "call": "parcels-customs-mark", 
+/**
+ * Consumers' orders.
+ */
+orders: Array<string>, 
+/**
+ * Which declaration; null for both.
+ */
+border: ParcelBorder | null, 
+/**
+ * Whether somebody else declares; false opens them again.
+ */
+elsewhere: boolean, }
+| { "call": "parcel-declared", 
+/**
+ * A consumer's order.
+ */
+order: string, }
 | { "call": "feeds", }
 | { "call": "feeds-check", }
 | { "call": "feed-file", 
@@ -5060,6 +5391,22 @@ record: string,
  * The voids by which that firm would lose, 1–200.
  */
 voids: Array<AskedVoid>, };
+
+export type Consumer = { name: string, company: string, street: Array<string>, postcode: string, town: string, region: string, email: string, phone: string, note: string, };
+
+export type ConsumerOrder = { order: string, 
+/**
+ * The shop's partner.
+ */
+shop: string, sale: ShopSale, 
+/**
+ * `None` once erased.
+ */
+consumer: Consumer | null, numbers: ParcelNumbers, 
+/**
+ * Its packed shipment.
+ */
+shipment: string | null, shipped_at: string | null, stage: ParcelStage, };
 
 export type ContactLine = { 
 /**
@@ -8709,7 +9056,7 @@ missing: Array<string>,
  */
 ways: Array<ExportModes>, };
 
-export type FilingFormat = "wco" | "sheet" | "ens" | "ens-sheet";
+export type FilingFormat = "wco" | "dms" | "sheet" | "ens" | "ens-sheet";
 
 export type FilingInput = { 
 /**
@@ -10262,6 +10609,10 @@ encoding?: string,
  * The row on which the header of a table starts.
  */
 header_row?: number, 
+/**
+ * The platform, if the file is a web shop's export. It then has no `columns`, and each order counts as one row.
+ */
+platform?: string, 
 /**
  * The columns of a status sheet that are read as milestones.
  */
@@ -12911,6 +13262,20 @@ readers: Array<LocalText>, };
 
 export type NoticeKind = "recall" | "revocation" | "voiding" | "correction";
 
+export type NumberedParcels = { 
+/**
+ * The orders that now have the given numbers.
+ */
+orders: Array<string>, 
+/**
+ * How many of them had these before.
+ */
+unchanged: number, problems: Array<ParcelNumberProblem>, 
+/**
+ * How many of the problems `replace` resolves.
+ */
+conflicts: number, };
+
 export type ObligationMet = { 
 /**
  * The contract.
@@ -14912,6 +15277,466 @@ certificates: Array<PaperCertificate>,
  */
 earlier: Array<EarlierDeclaration>, };
 
+export type ParcelBorder = "export" | "import";
+
+export type ParcelCause = "details" | "not-shipped" | "cancelled" | "no-tracking" | "shared-tracking" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "changed" | "no-vat" | "outside-eu" | "erased";
+
+export type ParcelCustomsEntry = { group: ParcelEntryGroup, about: string, 
+/**
+ * The shop's code or the article number; empty for our firm.
+ */
+owner: string, name: string, label: string, 
+/**
+ * As entered or proposed.
+ */
+value: string, 
+/**
+ * The values to choose from, with their labels.
+ */
+options: Array<[string, string]>, problem: UserError | null, };
+
+export type ParcelCustomsValue = { about: string, name: string, value: string, };
+
+export type ParcelDeclaration = { at: string, 
+/**
+ * None if the carrier or a broker declares.
+ */
+stated: ParcelStated | null, };
+
+export type ParcelDeclarations = { exports: number, imports: number, 
+/**
+ * Parcels that had a declaration before.
+ */
+declared_before: number, exceptions: Array<ParcelException>, 
+/**
+ * The details that these parcels need.
+ */
+entries: Array<ParcelCustomsEntry>, 
+/**
+ * China's units.
+ */
+units: Array<CebUnit>, 
+/**
+ * Empty in a preview.
+ */
+files: Array<GeneratedFile>, };
+
+export type ParcelDeclareMode = "new" | "again" | "amend";
+
+export type ParcelDeclared = { export: ParcelDeclaration | null, import: ParcelDeclaration | null, };
+
+export type ParcelEdit = { 
+/**
+ * The version that the user has seen. If the order has changed since, nothing is saved.
+ */
+version?: string, consumer?: Consumer, country?: string, lines?: Array<ParcelLineEdit>, };
+
+export type ParcelEntryGroup = "general" | "export" | "import" | "shop" | "goods";
+
+export type ParcelErasure = { orders: Array<ParcelPerson>, 
+/**
+ * Backups in the data folder, which are not changed.
+ */
+backups: number, };
+
+export type ParcelEventLine = { at: string, reported: ParcelStatus, 
+/**
+ * What it means after the events before it; none if it changes nothing.
+ */
+status: ParcelStatus | null, 
+/**
+ * Empty once erased, as is the text.
+ */
+place: string, text: string, by_hand: boolean, };
+
+export type ParcelException = { cause: ParcelCause, 
+/**
+ * The declaration concerned; none for both.
+ */
+border: ParcelBorder | null, 
+/**
+ * Whether a declaration stays open because of it.
+ */
+is_blocking: boolean, 
+/**
+ * With the remedy, in the user's language.
+ */
+reason: string, 
+/**
+ * Each order with our number of it.
+ */
+orders: Array<[string, string]>, };
+
+export type ParcelFilter = { stage?: ParcelStage, 
+/**
+ * The carrier's latest status, or `stuck`.
+ */
+status?: string, 
+/**
+ * The declaration that it lacks: `9610` or `h7`.
+ */
+undeclared?: string, 
+/**
+ * A shop's code, name or partner.
+ */
+shop?: string, 
+/**
+ * The day of shipping.
+ */
+day?: string, 
+/**
+ * The days of ordering.
+ */
+period?: ListPeriod, 
+/**
+ * Part of a number, SKU, name, postcode, town, mail address or telephone number.
+ */
+text?: string, 
+/**
+ * Order or tracking numbers. One that names no order, or several, is an error.
+ */
+numbers?: Array<string>, 
+/**
+ * `date` (the default), `number` or `amount`.
+ */
+sort?: string, descending?: boolean, };
+
+export type ParcelLineEdit = { 
+/**
+ * From 1.
+ */
+line: number, 
+/**
+ * A subject or our product number; null ships nothing.
+ */
+product: string | null, quantity: number, };
+
+export type ParcelMark = "paid" | "unpaid" | "cancelled" | "shipped-elsewhere" | "reopened";
+
+export type ParcelNumberEntry = { 
+/**
+ * The order's subject, our or the shop's number, or the address on its packing slip.
+ */
+order: string, 
+/**
+ * An empty one removes the order's numbers.
+ */
+tracking: string, 
+/**
+ * This and the following are kept if absent, and removed if empty.
+ */
+carrier?: string, last_mile_tracking?: string, };
+
+export type ParcelNumberProblem = { 
+/**
+ * The order's number.
+ */
+number: string, 
+/**
+ * In the user's language.
+ */
+reason: string, };
+
+export type ParcelNumbers = { carrier: string | null, tracking: string | null, last_mile_carrier: string | null, last_mile_tracking: string | null, };
+
+export type ParcelPageGaps = { 
+/**
+ * Our products that go to the EU without a responsible person: subject and article number.
+ */
+products: Array<[string, string]>, 
+/**
+ * The article numbers of such products of other firms, which only they can complete.
+ */
+foreign_products: Array<string>, 
+/**
+ * The responsible person that was saved last.
+ */
+proposal: PassportContact, 
+/**
+ * The names of the shops without a contact or a return address.
+ */
+shops: Array<string>, };
+
+export type ParcelPageStatus = { 
+/**
+ * Its address; null until the firm has named its website.
+ */
+url: string | null, 
+/**
+ * Whether this computer writes static pages, and this one is missing or out of date.
+ */
+is_outdated: boolean, 
+/**
+ * What it cannot show.
+ */
+gaps: ParcelPageGaps, 
+/**
+ * The titles of the sale's lines.
+ */
+titles: Array<string>, 
+/**
+ * All return requests, the oldest first. Each replaces an open one before it.
+ */
+requests: Array<ParcelReturnRequest>, 
+/**
+ * Whether the last of them is still open.
+ */
+is_request_open: boolean, };
+
+export type ParcelPaper = "pick-list" | "slips" | "customs" | "cn23";
+
+export type ParcelPapers = { 
+/**
+ * PDF files.
+ */
+files: Array<GeneratedFile>, 
+/**
+ * The orders that got no papers.
+ */
+problems: Array<ParcelProblem>, 
+/**
+ * What the papers lack, in the user's language.
+ */
+notes: Array<string>, 
+/**
+ * The entries that the customs forms lack; `parcels-customs-save` takes them.
+ */
+gaps: Array<ParcelCustomsEntry>, 
+/**
+ * The slips have no QR code, because the firm has not named its website.
+ */
+needs_website: boolean, };
+
+export type ParcelPerson = { order: string, number: string, 
+/**
+ * Name, address, e-mail address and telephone.
+ */
+values: Array<string>, 
+/**
+ * False if it may be of somebody else, such as a relative of the same name.
+ */
+is_certain: boolean, 
+/**
+ * It waits to be shipped, which needs the address.
+ */
+is_open: boolean, };
+
+export type ParcelProblem = { order: string, 
+/**
+ * The shop's number.
+ */
+number: string, 
+/**
+ * In the user's language.
+ */
+reason: string, };
+
+export type ParcelRecall = { orders: number, 
+/**
+ * Those of them that need a letter or the platform's messages.
+ */
+without_email: number, 
+/**
+ * Those whose consumer was erased.
+ */
+erased: number, languages: Array<string>, 
+/**
+ * The languages in which our own reason or instruction is missing.
+ */
+untranslated: Array<string>, };
+
+export type ParcelRetention = { 
+/**
+ * Days after shipping, or after an order without a parcel; 0 keeps it.
+ */
+days: number, 
+/**
+ * The orders that are older.
+ */
+orders: number, };
+
+export type ParcelReturn = { at: string, reason: ParcelReturnReason, lines: Array<ParcelReturnLine>, refund: number, 
+/**
+ * With it, all goods of the order are back.
+ */
+is_whole: boolean, 
+/**
+ * The records that brought the goods back.
+ */
+records: Array<string>, };
+
+export type ParcelReturnEntry = { reason?: ParcelReturnReason, 
+/**
+ * Without them, what the consumer has announced, or else all. Empty for a refund alone.
+ */
+lines?: Array<ParcelReturnLine>, refund?: number, };
+
+export type ParcelReturnLine = { 
+/**
+ * Its position in the order, from 0.
+ */
+line: number, quantity: number, 
+/**
+ * False writes the goods off. Without it, only defective and recalled goods are written off.
+ */
+restock?: boolean | null, 
+/**
+ * The number of the lot that came back, if the parcel held several.
+ */
+lot?: string | null, };
+
+export type ParcelReturnReason = "withdrawal" | "defect" | "wrong" | "description" | "recall" | "undelivered";
+
+export type ParcelReturnRequest = { 
+/**
+ * When it was received.
+ */
+at: string, 
+/**
+ * Why the goods go back.
+ */
+reason: ReturnReason, 
+/**
+ * The index of a line of the sale, and its quantity.
+ */
+lines: Array<[number, number]>, };
+
+export type ParcelReturnable = { line: number, sku: string, title: string, 
+/**
+ * How many the consumer still has.
+ */
+left: number, 
+/**
+ * The numbers of its lots; none if it was not shipped from our stock.
+ */
+lots: Array<string>, };
+
+export type ParcelReturns = { currency: string, 
+/**
+ * What the consumer has paid.
+ */
+paid: number, 
+/**
+ * The greater of what was entered here and what the shop reports.
+ */
+refunded: number, 
+/**
+ * What the shop reports beyond the refunds entered here. The next one is taken to be part of it.
+ */
+only_in_shop: number, lines: Array<ParcelReturnable>, 
+/**
+ * Each with its record, oldest first.
+ */
+booked: Array<[string, ParcelReturn]>, next: ParcelReturn, 
+/**
+ * The delivery costs, duties and fees that are due with `next`.
+ */
+delivery: number, };
+
+export type ParcelRow = { subject: string, 
+/**
+ * Our number.
+ */
+number: string, 
+/**
+ * The shop's name.
+ */
+shop: string, 
+/**
+ * Null if it cannot be read.
+ */
+order: ConsumerOrder | null, status: ParcelStatus | null, unreadable: UserError | null, };
+
+export type ParcelRows = { rows: Array<ParcelRow>, 
+/**
+ * How many pass the filter.
+ */
+total: number, 
+/**
+ * The orders of each stage, whatever the filter; likewise `statuses` and `undeclared`.
+ */
+stages: { [key in string]: number }, statuses: { [key in string]: number }, 
+/**
+ * By the day of shipping.
+ */
+days: { [key in string]: number }, undeclared: { [key in string]: number }, };
+
+export type ParcelSheet = { order: ConsumerOrder, 
+/**
+ * The products of its lines.
+ */
+products: Array<Row>, 
+/**
+ * Changes with the sale and the address.
+ */
+version: string, };
+
+export type ParcelShortage = { product: string, 
+/**
+ * What is missing and what can be done, or which lot was made; in the user's language.
+ */
+text: string, 
+/**
+ * Whether `make_lots` covers it.
+ */
+can_make: boolean, };
+
+export type ParcelSite = { 
+/**
+ * Where they must be uploaded.
+ */
+base_url: string, 
+/**
+ * The number of parcels' pages.
+ */
+pages: number, 
+/**
+ * The number of lots whose origin and recalls were renewed, for all their parcels.
+ */
+lots: number, 
+/**
+ * What these pages cannot show.
+ */
+gaps: ParcelPageGaps, 
+/**
+ * The archive, if no folder was given.
+ */
+archive: GeneratedFile | null, };
+
+export type ParcelSiteStatus = { 
+/**
+ * The address of the firm's website.
+ */
+base_url: string | null, 
+/**
+ * The folder that was written last; null for an archive.
+ */
+folder: string | null, 
+/**
+ * Whether pages were written, so that Home tells when they are out of date.
+ */
+is_static: boolean, };
+
+export type ParcelStage = "unpaid" | "to-ship" | "shipped" | "delivered" | "returned" | "shipped-elsewhere" | "cancelled";
+
+export type ParcelStated = { reference: string, currency: string, 
+/**
+ * Tariff code, quantity and value.
+ */
+lines: Array<[string, string, string]>, ioss: string | null, 
+/**
+ * Of the order at the time.
+ */
+checksum: string, };
+
+export type ParcelStatus = "announced" | "in-transit" | "in-customs" | "with-last-mile" | "out-for-delivery" | "at-pickup-point" | "attempt-failed" | "delivered" | "returning" | "returned" | "lost";
+
+export type ParcelsMarked = { changed: number, 
+/**
+ * Why orders were passed over.
+ */
+refused: Array<UserError>, };
+
 export type PartnerLinked = { 
 /**
  * The partner we named.
@@ -16438,6 +17263,10 @@ language: string,
  */
 has_app: boolean, 
 /**
+ * True for one of our web shops, whose consumers get the notice and no dealer's letter.
+ */
+is_shop?: boolean, 
+/**
  * By product.
  */
 amounts: Array<RecallAmount>, 
@@ -17231,6 +18060,14 @@ export type Replies = {
 "customer-terms-save": SignResult,
 "price-lists": PriceLists,
 "price-list-save": SignResult,
+"parcels-list": ParcelRows,
+"parcels-select": Array<string>,
+"parcels-export": GeneratedFile,
+"parcel": ParcelSheet,
+"parcel-edit": ParcelSheet,
+"parcels-mark": ParcelsMarked,
+"shops": Array<ShopEntry>,
+"shop-save": ShopEntry,
 "bulk-draft": BulkDraft,
 "trains": Array<Train>,
 "train-page": TrainPage,
@@ -17323,6 +18160,36 @@ export type Replies = {
 "recall-end": Review,
 "recall-allow": SignResult,
 "recall-impact": RecallImpact,
+"parcel-page": ParcelPageStatus,
+"parcel-page-preview": string,
+"parcel-request-set": ParcelPageStatus,
+"parcels-responsible": null,
+"parcels-site": ParcelSiteStatus,
+"parcels-site-save": ParcelSiteStatus,
+"parcels-pages": ParcelSite,
+"parcel-return-preview": ParcelReturns,
+"parcel-return": SignResult,
+"parcel-return-correct": SignResult,
+"parcels-recall": ParcelRecall,
+"parcels-recall-mailing": GeneratedFile,
+"parcels-erase-preview": ParcelErasure,
+"parcels-erase": number,
+"parcels-retention": ParcelRetention,
+"parcels-retention-set": ParcelRetention,
+"parcel-events": Array<ParcelEventLine>,
+"parcels-set-status": Array<ParcelProblem>,
+"parcel-remove-event": Array<ParcelProblem>,
+"parcels-ship-preview": ShippedParcels,
+"parcels-ship": ShippedParcels,
+"parcels-unship": UnshippedParcels,
+"parcels-numbers": NumberedParcels,
+"parcels-confirmation": ShopConfirmations,
+"parcels-print": ParcelPapers,
+"parcels-declare-preview": ParcelDeclarations,
+"parcels-declare": ParcelDeclarations,
+"parcels-customs-save": Done,
+"parcels-customs-mark": Array<GeneratedFile>,
+"parcel-declared": ParcelDeclared,
 "feeds": FeedsPage,
 "feeds-check": FeedsPage,
 "feed-file": GeneratedFile,
@@ -19290,6 +20157,16 @@ shipped: Quantity,
  */
 open: Quantity, };
 
+export type ShippedParcels = { 
+/**
+ * The orders, oldest first.
+ */
+shipped: Array<string>, problems: Array<ParcelProblem>, 
+/**
+ * What to check about orders that are shipped.
+ */
+warnings: Array<ParcelProblem>, shortages: Array<ParcelShortage>, };
+
 export type ShippedPart = { 
 /**
  * The shipment.
@@ -19321,6 +20198,108 @@ count: number,
  * Each a serial number, or `FIRST..LAST`.
  */
 runs: Array<string>, };
+
+export type Shop = { name: string, 
+/**
+ * Begins our numbers of its orders, and never changes.
+ */
+code: string, 
+/**
+ * The platform that its exports' layouts name, such as `shopify`.
+ */
+platform: string, 
+/**
+ * For exports that state none.
+ */
+currency: string | null, ioss: string | null, carrier: string | null, 
+/**
+ * Where consumers reach the shop: mail or web address.
+ */
+contact: string | null, return_address: string | null, 
+/**
+ * Without it, 14.
+ */
+withdrawal_days: number | null, };
+
+export type ShopAmounts = { 
+/**
+ * The sum of the lines' `net`.
+ */
+net: number, 
+/**
+ * Already deducted.
+ */
+discount: number, 
+/**
+ * Without VAT.
+ */
+shipping: number, 
+/**
+ * On lines and shipping.
+ */
+vat: number, duties: number, 
+/**
+ * Tips, fees and whatever else the export's total holds.
+ */
+other: number, total: number, };
+
+export type ShopConfirmation = { 
+/**
+ * The shop's name.
+ */
+shop: string, parcels: number, file: GeneratedFile, };
+
+export type ShopConfirmations = { files: Array<ShopConfirmation>, problems: Array<ParcelProblem>, };
+
+export type ShopEntry = { partner: string, shop: Shop, };
+
+export type ShopLine = { 
+/**
+ * `None` for what is not shipped, such as a gift card.
+ */
+product: string | null, sku: string, title: string, 
+/**
+ * The platform's keys of the line and of its listing, for confirmations.
+ */
+line_id: string | null, listing_id: string | null, quantity: number, 
+/**
+ * Of the whole line, after its share of all discounts and without VAT: its intrinsic value.
+ */
+net: number, vat: number, };
+
+export type ShopSale = { 
+/**
+ * The shop's number, as exported.
+ */
+number: string, 
+/**
+ * The platform's key for confirmations, if it is not the number.
+ */
+platform_id: string | null, ordered_on: string, 
+/**
+ * Of the destination, ISO 3166-1 alpha-2.
+ */
+country: string, currency: string, lines: Array<ShopLine>, amounts: ShopAmounts, is_paid: boolean, is_cancelled: boolean, 
+/**
+ * The shop had shipped it before we had a parcel, so it is no work.
+ */
+is_shipped_elsewhere: boolean, 
+/**
+ * All that the shop's newest export calls refunded.
+ */
+refunded_in_shop: number, 
+/**
+ * The sum of its returns, when it is read. An export repeats them, so the greater of the two counts.
+ */
+refunded_here: number, 
+/**
+ * The marketplace's IOSS number, if the export has one.
+ */
+ioss: string | null, 
+/**
+ * The address of the consumer's page: 128 random bits in hex.
+ */
+page_token: string, };
 
 export type ShownCorrection = { 
 /**
@@ -20699,6 +21678,12 @@ codes: Array<string>,
  * Their number.
  */
 rows: number, };
+
+export type UnshippedParcels = { unshipped: Array<string>, problems: Array<ParcelProblem>, 
+/**
+ * The orders among the problems that `force` takes back.
+ */
+forceable: Array<string>, };
 
 export type UpdateBackup = { 
 /**
