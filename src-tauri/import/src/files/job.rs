@@ -35,7 +35,8 @@ pub(super) struct PlanBasis {
 impl PlanBasis {
     /// None if the plan depends on more, or the state can change without a new block.
     pub(super) fn now(workspace: &Workspace, file: &ImportFile, corrections: &[CorrectedCell]) -> Result<Option<Self>> {
-        let has_rows = matches!(&file.content, ImportContent::Sheet(sheet, _) if !sheet.has_documents());
+        let has_rows =
+            matches!(&file.content, ImportContent::Sheet(sheet, _) if !sheet.has_documents() || file.shop.is_some());
         if !has_rows || file.content.is_status() || workspace.is_alliance() || !workspace.node.outbox()?.is_empty() {
             return Ok(None);
         }

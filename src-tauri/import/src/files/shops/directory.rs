@@ -12,6 +12,9 @@ use trade::consumers::types::{Consumer, ConsumerOrder, Shop};
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
+/// Stored orders that suffice to recognise a shop. Each order is checked again when it is read.
+const COMPARED_ORDERS: u32 = 50;
+
 pub(in crate::files) struct ImportShop {
     pub(in crate::files) partner: Subject,
     /// Empty if it exists.
@@ -156,6 +159,9 @@ impl<'a> Directory<'a> {
                     Some(known) if is_another_order(&self.pending, rows, head, &known)? => other += 1,
                     Some(_) => same += 1,
                     None => {}
+                }
+                if same + other == COMPARED_ORDERS {
+                    break;
                 }
             }
             if same > other || (shops.len() == 1 && other == 0) {
