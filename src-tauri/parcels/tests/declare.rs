@@ -125,6 +125,10 @@ fn a_parcel_is_declared_once_at_its_intrinsic_value() {
     let shop = ShopFixture::new();
     // 150.00 net, and 183.26 with freight and VAT.
     let orders = ship(&shop, &[shop.sale("1", &[("LAMP", 7), ("CABLE", 2)])]);
+    shop.sign(vec![consumers::set_numbers(&orders[0], &ParcelNumbers::default())]);
+    // CN22 needs this detail before there is a number.
+    assert_has(&preview(&shop).to_string(), &["no-tracking", "packaging-grams"]);
+    track(&shop, &orders, "YT0");
     let early = declare(&shop, &orders, "new");
     assert_eq!(
         (exceptions(&early), files(&early, "").len()),

@@ -16,6 +16,7 @@ use systems::shared::money::minor_digits;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, Shop, ShopSale};
 use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 
 pub(super) struct Parcel<'a> {
@@ -64,18 +65,7 @@ impl ParcelReader {
         let (pending, sale) = (form.pending.clone(), &order.sale);
         let mut packed: BTreeMap<(Subject, Option<String>), Decimal> = BTreeMap::new();
         for content in batch::contents(&pending, order)? {
-            let origin = cached(&mut self.origins, &content.lot, || {
-                Ok(match pending.signed_state(&content.lot)?.as_deref() {
-                    Some(State::Lot(lot)) => lot
-                        .origin
-                        .clone()
-                        .or_else(|| lot.place.locode.as_ref()?.get(..2).map(str::to_owned)),
-                    _ => match pending.signed_view(&content.lot)? {
-                        Some(View::Disclosed(lot)) => lot.facts.and_then(|facts| facts.origin),
-                        _ => None,
-                    },
-                })
-            })?;
+            let origin = cached(&mut self.origins, &content.lot, || origin_of(&pending, &content.lot))?;
             let sum = packed.entry((content.product, origin)).or_default();
             *sum = *sum + Decimal::from_minor(content.quantity.value, content.quantity.scale.into());
         }
@@ -133,6 +123,19 @@ impl ParcelReader {
             document,
         })
     }
+}
+
+fn origin_of(pending: &PendingView<'_>, subject: &Subject) -> Result<Option<String>> {
+    Ok(match pending.signed_state(subject)?.as_deref() {
+        Some(State::Lot(lot)) => lot
+            .origin
+            .clone()
+            .or_else(|| lot.place.locode.as_ref()?.get(..2).map(str::to_owned)),
+        _ => match pending.signed_view(subject)? {
+            Some(View::Disclosed(lot)) => lot.facts.and_then(|facts| facts.origin),
+            _ => None,
+        },
+    })
 }
 
 fn kilograms(grams: Decimal) -> Decimal {

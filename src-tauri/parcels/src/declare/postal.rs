@@ -71,11 +71,14 @@ impl<'a> PostalReader<'a> {
 
     /// What the parcels read so far lack.
     pub(crate) fn gaps(self) -> Vec<ParcelCustomsEntry> {
-        let is_needed = |entry: &ParcelCustomsEntry| NEEDED.iter().any(|name| entry.name.starts_with(name));
-        self.form
-            .entries
+        self.entries()
             .into_iter()
-            .filter(|entry| entry.problem.is_some() && is_needed(entry))
+            .filter(|entry| entry.problem.is_some())
             .collect()
+    }
+
+    pub(super) fn entries(self) -> Vec<ParcelCustomsEntry> {
+        let is_needed = |entry: &ParcelCustomsEntry| NEEDED.iter().any(|name| entry.name.starts_with(name));
+        self.form.entries.into_iter().filter(is_needed).collect()
     }
 }

@@ -1,9 +1,10 @@
 //! Goes through a selection, and collects its files, records and exceptions. A preview does the same and keeps nothing.
 
 use super::declared::{self, PARCEL_UNDECLARED, checksum};
-use super::entries::{Form, Rule};
+use super::entries::{Form, Owner, Rule};
 use super::import::{self, Header};
 use super::parcel::{Parcel, ParcelReader};
+use super::postal::PostalReader;
 use super::types::{
     ParcelBorder as Border, ParcelCause as Cause, ParcelDeclaration, ParcelDeclarations, ParcelDeclareMode as Mode,
     ParcelDeclared, ParcelEntryGroup, ParcelException,
@@ -116,6 +117,7 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
     for order in &orders {
         run.add(order, uses.get(&order.numbers.tracking) > Some(&1))?;
     }
+    run.add_postal_entries(&orders)?;
     Ok(run.finish())
 }
 
@@ -168,6 +170,28 @@ impl Run<'_> {
             self.output
                 .changes
                 .push(details::change(workspace, &order.order, &declared)?);
+        }
+        Ok(())
+    }
+
+    /// CN22 takes its details from this form, also for parcels that get no H7 or have no number yet.
+    fn add_postal_entries(&mut self, orders: &[ConsumerOrder]) -> Result<()> {
+        let mut postal = PostalReader::new(self.form.pending.workspace, self.packs)?;
+        let [name, address] = [&self.us.name, &self.us.address].map(|text| text.as_deref().unwrap_or_default());
+        for order in orders.iter().filter(|order| order.stage == ParcelStage::Shipped) {
+            let has_h7 = self.borders.contains(&Border::Import) && Border::Import.is_crossed(&order.sale.country);
+            if !has_h7 || order.numbers.tracking.is_none() {
+                postal.read(order)?;
+                postal.sender(name, address)?;
+            }
+        }
+        for entry in postal.entries() {
+            let owner = Owner {
+                group: entry.group,
+                about: entry.about,
+                name: entry.owner,
+            };
+            self.form.show(&owner, &entry.name, &entry.value, &[], || entry.problem);
         }
         Ok(())
     }
@@ -303,6 +327,9 @@ impl Run<'_> {
                 orders: orders.iter().map(|order| (order.clone(), number_of(order))).collect(),
             });
         }
+        self.form
+            .entries
+            .sort_by_cached_key(|entry| (entry.group as u8, entry.owner.clone()));
         self.output.summary.entries = self.form.entries;
         self.output.summary.units = ceb::known_units().to_vec();
         self.output

@@ -47,7 +47,6 @@ function Products({ preview, showsAll, typed, set }: Props) {
   const { t } = useLocale();
   const { draft, problems } = useMemo(() => {
     const products = shownGroups(preview.entries, showsAll).filter(([{ group }]) => group === "goods");
-    products.sort(([a], [b]) => a.owner.localeCompare(b.owner));
     const labels = Object.fromEntries(products.flat().map(({ name, label }) => [columnOf(name), label]));
     const columns = [...new Set([...FIRST_COLUMNS.filter((name) => name in labels), ...Object.keys(labels)])];
     const rows = products.map((entries) => ({
