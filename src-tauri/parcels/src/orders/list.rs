@@ -79,8 +79,14 @@ fn check_choices(filter: &ParcelFilter) -> Result<()> {
         filter.undeclared.as_deref(),
         filter.sort.as_deref(),
     ) {
-        (Some(status), ..) if status != "stuck" && serde_json::from_value::<ParcelStatus>(json!(status)).is_err() => {
-            unknown("status", status, "stuck, in-transit, delivered, returning, lost …")
+        (Some(status), ..)
+            if !tracking::is_concern(status) && serde_json::from_value::<ParcelStatus>(json!(status)).is_err() =>
+        {
+            unknown(
+                "status",
+                status,
+                "stuck, coming-back, in-transit, delivered, returning, lost …",
+            )
         }
         (_, Some(kind), _) if !matches!(kind, "9610" | "h7") => unknown("undeclared", kind, "9610, h7"),
         (.., Some(sort)) if !matches!(sort, "date" | "number" | "amount") => {

@@ -20,6 +20,11 @@ const WAITING_DAYS: i64 = 4;
 /// For how long Home shows what may have been settled elsewhere, or was sent without tracking.
 const REMINDER_DAYS: i64 = 30;
 
+/// Whether it is a target of [`PARCEL_STATUS`] beside the statuses.
+pub(crate) fn is_concern(name: &str) -> bool {
+    matches!(name, "stuck" | "coming-back" | "to-settle" | UNREPORTED)
+}
+
 pub struct ParcelTracking;
 
 impl BusinessSystem for ParcelTracking {

@@ -7,6 +7,7 @@ mod history;
 mod intake;
 mod records;
 
+pub(crate) use derive::is_concern;
 pub use derive::{PARCEL_STATUS, ParcelTracking, add_home_entries};
 pub use history::events;
 pub use intake::{ParcelIntake, ParcelReport, take_in};
