@@ -135,6 +135,9 @@ fn a_parcel_is_declared_once_at_its_intrinsic_value() {
         (vec!["details 1".to_owned(); 2], 0)
     );
     fill_gaps(&shop);
+    set(&shop, &shop.subject("product", "LAMP"), "name", "商品");
+    assert_eq!(exceptions(&preview(&shop)), ["details 1"]);
+    set(&shop, &shop.subject("product", "LAMP"), "name", "台灯");
     let first = declare(&shop, &orders, "new");
     assert_eq!(first["exceptions"], json!([]));
     assert_has(&files(&first, "CEB303")[0], &["goodsValue>150<", "freight>4<"]);

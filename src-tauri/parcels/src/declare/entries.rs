@@ -90,10 +90,14 @@ impl Rule<'_> {
             Self::Country => unless(country_name(text).is_some(), ErrorCode::DeclarationOrigin),
             Self::Ioss => like(is_ioss_number(text), "IM2760000001"),
             Self::Description(packs) => not_latin(text)
-                .or_else(|| unless(are_vague(&[text], packs) == [false], ErrorCode::FilingsStopWord))
+                .or_else(|| too_vague(text, packs))
                 .or_else(|| Self::Text(512).problem(text)),
         }
     }
+}
+
+pub(super) fn too_vague(text: &str, packs: &Packs) -> Option<UserError> {
+    (are_vague(&[text], packs) == [true]).then(|| ErrorCode::FilingsStopWord.with("value", text))
 }
 
 pub(super) fn not_latin(text: &str) -> Option<UserError> {

@@ -1,12 +1,13 @@
 //! A parcel's order, waybill and declaration list for China's customs, under 9610.
 
 use super::declared::digest;
-use super::entries::{Form, Rule};
+use super::entries::{Form, Rule, too_vague};
 use super::parcel::{Parcel, product_owner};
 use super::types::ParcelEntryGroup;
 use base::error::Result;
 use customs::export_declaration::types::{DeclarationBox as B, DeclarationCell};
 use customs::messages::ceb::{Particulars, country_code, knows_currency};
+use customs::packs::Packs;
 use customs::trade_documents::{
     DeclarationDocument, DeclaredLine, NamedParty, Order, OrderLine, TradeDocuments, Waybill,
 };
@@ -115,7 +116,12 @@ fn item_number(number: &str) -> String {
     }
 }
 
-pub(super) fn documents(form: &mut Form<'_>, parcel: &Parcel<'_>, particulars: &Particulars) -> Result<TradeDocuments> {
+pub(super) fn documents(
+    form: &mut Form<'_>,
+    parcel: &Parcel<'_>,
+    particulars: &Particulars,
+    packs: &Packs,
+) -> Result<TradeDocuments> {
     let (sale, mut list) = (&parcel.order.sale, parcel.document.clone());
     let currency = if knows_currency(&sale.currency) {
         &sale.currency
@@ -130,7 +136,9 @@ pub(super) fn documents(form: &mut Form<'_>, parcel: &Parcel<'_>, particulars: &
     let convert = |amount: Option<Decimal>| amount.map(|amount| amount.times(rate).rounded(2));
     for (line, product) in list.lines.iter_mut().zip(&parcel.products) {
         for (name, text, problem) in product.checked_cells(line) {
-            form.show(&product_owner(product), &name, text, &[], || problem);
+            form.show(&product_owner(product), &name, text, &[], || {
+                problem.or_else(|| too_vague(text, packs).filter(|_| name == "name"))
+            });
         }
         product.complete_export(line);
         line.item = line.item.as_deref().map(item_number);

@@ -222,7 +222,7 @@ impl Run<'_> {
 
     fn export(&mut self, parcel: &Parcel<'_>, is_change: bool) -> Result<Option<DeclarationDocument>> {
         let particulars = export::particulars(&mut self.form, &self.boxes, parcel)?;
-        let documents = export::documents(&mut self.form, parcel, &particulars)?;
+        let documents = export::documents(&mut self.form, parcel, &particulars, self.packs)?;
         if self.form.is_faulty {
             return Ok(None);
         }
