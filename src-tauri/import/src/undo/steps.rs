@@ -8,11 +8,12 @@ use serde_json::Value;
 use systems::Payload;
 use systems::logistics::plan::plan_of;
 use systems::shared::amendment::amended_subject;
+use trade::consumers;
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::amendment::private_fields;
 use workspace::query::parties::is_shop;
-use workspace::query::pending::PendingSubject;
+use workspace::query::pending::{PendingSubject, PendingView};
 use workspace::records::compose::SaltedFields;
 use workspace::records::details::Change;
 use workspace::signing::correction::{Correction, Step};
@@ -27,6 +28,8 @@ pub(super) struct Undoing<'a> {
     steps: Vec<Step>,
     /// Whether the import created the subject, or brought it back.
     pub(super) is_new: bool,
+    /// Whether it changed a consumer's order, which then follows its restored sale.
+    is_shop_update: bool,
     /// Set if a later edit keeps a value from being restored.
     pub(super) edited: Option<UserError>,
 }
@@ -43,11 +46,16 @@ impl<'a> Undoing<'a> {
         let is_new = steps
             .iter()
             .any(|step| step.payload.creates(step.record.party(), &unit.subject));
+        let shop_order = match !is_new && unit.subject.type_name() == "order" {
+            true => consumers::read(&PendingView::new(workspace), &unit.subject)?,
+            false => None,
+        };
         let (mut undoing, unused) = (
             Self {
                 unit,
                 steps,
                 is_new,
+                is_shop_update: shop_order.is_some(),
                 edited: None,
             },
             Uses::default(),
@@ -65,7 +73,9 @@ impl<'a> Undoing<'a> {
                 undoing.edited = Some(ErrorCode::ImportUndoEdited.into());
             }
         }
-        let mut blocker = uses.any.filter(|_| undoing.is_new);
+        // A parcel rests on the address and the lines that its order had.
+        let has_parcel = shop_order.is_some_and(|order| order.shipment.is_some());
+        let mut blocker = uses.any.filter(|_| undoing.is_new || has_parcel);
         for step in undoing.steps.iter().filter(|step| !is_version(&step.payload)) {
             // Later details are a whole copy, so they hold what the import put there.
             let mut names = step.record.commits().iter();
@@ -107,9 +117,13 @@ impl<'a> Undoing<'a> {
             // A removed partner never comes back, so its terms can stay. A shop exists by its details.
             let keeps_details = self.unit.subject.type_name() == "partner" && !is_shop(&self.unit.subject);
             let is_covered = is_retired && (is_version(&step.payload) || keeps_details);
-            if !is_covered && amended_subject(&step.record).is_none() {
+            let is_alignment = self.is_shop_update && step.payload.annotation().is_none();
+            if !is_covered && !is_alignment && amended_subject(&step.record).is_none() {
                 correction.take_back(workspace, &step.record.id())?;
             }
+        }
+        if self.is_shop_update {
+            consumers::add_alignment(workspace, &mut correction, &self.unit.subject)?;
         }
         let amendments = self.amendments();
         if is_retired || !amendments.is_empty() {

@@ -74,6 +74,7 @@ fn later_exports_update_orders_and_older_ones_undo_nothing() {
         .replace("paid,unfulfilled,", "paid,unfulfilled,2025-03-02")
         .replace("pending", "paid");
     let later = later.replace("Ring 2", "Ring 22").replace("0.00,0,1", "0.00,4.00,1");
+    let later = later.replace("1,Lamp,10.00,007", "1,Pendant,10.00,L-2");
     assert_accepted(&run(&app, "orders", &later, json!({})), 3);
     for again in [SHOPIFY, &later, &later.replace("Ring 22", "Ring 2")] {
         assert_accepted(&run(&app, "orders", again, json!({})), 0);

@@ -182,7 +182,7 @@ pub fn set_numbers(order: &Subject, numbers: &ParcelNumbers) -> Change {
 }
 
 /// Adds the changes by which the ledger's order follows its sale. One with a parcel stays as it was shipped.
-fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: &Subject) -> Result<()> {
+pub fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: &Subject) -> Result<()> {
     let pending = PendingView::new(workspace);
     let Some(known) = read(&pending, order)?.filter(|known| known.shipment.is_none()) else {
         return Ok(());
