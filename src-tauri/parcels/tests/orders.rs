@@ -6,7 +6,7 @@ use crate::testing::{call_error_code, list_table};
 use base::convert::decode_base64;
 use serde_json::{Value, json};
 use trade::consumers;
-use trade::consumers::types::{ParcelStage, ShopSale};
+use trade::consumers::types::{Consumer, ParcelStage, ShopSale};
 use workspace::query::pending::PendingView;
 
 fn file_text(file: &Value) -> String {
@@ -61,8 +61,8 @@ fn lists_exports_and_sales_have_the_shops_amounts() {
     assert_eq!(sales["total"]["net"], 3_300);
 
     assert_eq!(
-        ["late", "business", "consumer"].map(|chip| list_table(&firm.app, "orders", chip)["total"].clone()),
-        [0, 0, 2]
+        ["late", "agreed", "business", "consumer"].map(|chip| list_table(&firm.app, "orders", chip)["total"].clone()),
+        [0, 0, 0, 2]
     );
     let home = firm.call(json!({ "call": "home" })).to_string();
     assert!(home.contains("parcels-to-ship") && !home.contains("LUMA-100"), "{home}");
@@ -132,4 +132,50 @@ fn two_shops_may_use_the_same_number() {
         "consumer.number-ambiguous"
     );
     assert_eq!(firm.call(select(json!("LUMA"))), json!([first]));
+}
+
+#[test]
+fn edits_of_the_same_state_merge_and_a_conflict_holds_the_parcel() {
+    let firm = ShopFixture::new();
+    let (order, workspace) = (firm.order("#1", &[("LAMP", 1)]), firm.workspace());
+    let seen = firm.read(&order);
+    let edit = |change: fn(&mut ShopSale, &mut Consumer)| {
+        let (mut sale, mut person) = (seen.sale.clone(), seen.consumer.clone().unwrap());
+        change(&mut sale, &mut person);
+        firm.sign(consumers::update(&PendingView::new(&workspace), &seen, &sale, Some(&person)).unwrap());
+    };
+    let is_on_home = || {
+        firm.call(json!({ "call": "home" }))
+            .to_string()
+            .contains("parcel-conflict")
+    };
+    let ship = || {
+        parcels::batch::ship(&workspace, std::slice::from_ref(&order), false)
+            .unwrap()
+            .shipped
+            .len()
+    };
+    edit(|sale, person| (sale.lines[0].quantity, person.town) = (2, "Pirna".to_owned()));
+    edit(|sale, person| (sale.refunded_in_shop, person.phone) = (100, "0351".to_owned()));
+    assert!(!is_on_home());
+    edit(|sale, person| (sale.lines[0].quantity, person.postcode) = (3, "01069".to_owned()));
+    let now = json!(firm.read(&order));
+    let (sale, person) = (&now["sale"], &now["consumer"]);
+    assert_eq!(
+        json!([
+            sale["lines"][0]["quantity"],
+            sale["refunded_in_shop"],
+            person["postcode"],
+            person["town"],
+            person["phone"]
+        ]),
+        json!([2, 100, "01067", "Pirna", "0351"])
+    );
+    assert_eq!(
+        now["conflicts"],
+        json!([{ "part": "goods", "dropped": "3 × LAMP" }, { "part": "address", "dropped": "Lindenweg 12, 01069, Dresden" }])
+    );
+    assert_eq!((is_on_home(), ship()), (true, 0));
+    firm.call(json!({ "call": "parcel-edit", "order": order, "changes": {} }));
+    assert_eq!((is_on_home(), ship()), (false, 1));
 }

@@ -27,7 +27,7 @@ fn remembered(app: &App) -> Value {
     )
 }
 
-fn request(file: &[u8], mapping: &Value, answers: Value) -> Value {
+pub(super) fn request(file: &[u8], mapping: &Value, answers: Value) -> Value {
     json!({ "call": "import-preview", "name": "a", "file": encode_base64(file), "as": "orders", "mapping": mapping,
         "options": options(answers) })
 }

@@ -1,10 +1,11 @@
 //! Tests the import of web shops' exports.
 
 use super::documents::{assert_accepted, look, note_values, problems, run, with_products};
-use super::run::{import, preview};
+use super::questions::request;
+use super::run::import;
 use super::undo::undo;
 use crate::lifecycle::app::App;
-use crate::testing::{TestFolder, app_with_firm};
+use crate::testing::{TestFolder, app_with_firm, call_ok};
 use serde_json::{Value, json};
 use std::path::Path;
 use trade::consumers;
@@ -192,7 +193,10 @@ fn each_shops_export_gives_its_expected_totals() {
     for (name, expected) in all.as_object().unwrap() {
         let folder = TestFolder::new();
         let app = app_with_firm(&folder);
-        let load = |name: &str| import(&app, &preview(&app, name, &read(name), None), json!([]))["report"].take();
+        let load = |name: &str| {
+            let request = request(&read(name), &Value::Null, json!({ "shop-currency:woocommerce": "EUR" }));
+            import(&app, &call_ok(&app, request), json!([]))["report"].take()
+        };
         load("products.csv");
         let (report, mut count) = (load(name), 0);
         assert_eq!(report["refused"], json!([]), "{name}");
@@ -230,4 +234,90 @@ fn each_shops_export_gives_its_expected_totals() {
         assert_accepted(&report, count);
         assert_eq!(load(name)["tally"]["unchanged"], count, "{name}");
     }
+}
+
+#[test]
+fn numbers_that_do_not_continue_a_shops_are_asked_about() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let file = |start: &str, day: &str| SHOPIFY.replace('#', start).replace("03-01", day);
+    run(&app, "orders", &file("#100", "03-05"), json!({}));
+    for (start, day, is_asked) in [
+        ("#101", "03-06", false),
+        ("#99", "03-04", false),
+        ("#101", "03-01", true),
+        ("#99", "03-08", true),
+        ("#540", "03-06", true),
+        ("#UK101", "03-06", true),
+    ] {
+        let seen = look(&app, "orders", &file(start, day), json!({}));
+        assert_eq!(
+            seen["report"]["tally"] == json!({ "waiting": 4 }),
+            is_asked,
+            "{start} {day}"
+        );
+    }
+}
+
+#[test]
+fn orders_wait_for_their_currency_and_keep_added_lines() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let file = SHOPIFY.replace("EUR", "");
+    assert_eq!(run(&app, "orders", &file, json!({}))["tally"], json!({ "waiting": 4 }));
+    assert_accepted(
+        &run(
+            &app,
+            "orders",
+            &file,
+            json!({ "answers": { "shop-currency:shopify": "GBP" } }),
+        ),
+        3,
+    );
+    let changes = json!({ "lines": [{ "line": 2, "product": "L-2", "quantity": 1 }] });
+    call_ok(
+        &app,
+        json!({ "call": "parcel-edit", "order": order(&app, "#2").order, "changes": changes }),
+    );
+    assert_eq!(run(&app, "orders", &file, json!({}))["tally"]["unchanged"], 3);
+    assert_accepted(
+        &run(&app, "orders", &file.replace("1,Lamp,10.00", "2,Lamp,5.00"), json!({})),
+        1,
+    );
+    let sale = order(&app, "#2").sale;
+    let lines = Vec::from_iter(sale.lines.iter().map(|line| (&*line.sku, line.quantity, line.net)));
+    assert_eq!((&*sale.currency, lines), ("GBP", vec![("007", 2, 1000), ("L-2", 1, 0)]));
+}
+
+#[test]
+fn struck_orders_and_lines_are_asked_about() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let mut book = rust_xlsxwriter::Workbook::new();
+    let (sheet, struck) = (
+        book.add_worksheet(),
+        rust_xlsxwriter::Format::new().set_font_strikethrough(),
+    );
+    for (row, line) in (0..).zip(SHOPIFY.lines()) {
+        sheet.write_row(row, 0, line.split(',')).unwrap();
+    }
+    sheet.write_with_format(2, 16, "L-2", &struck).unwrap();
+    sheet.write_with_format(3, 0, "#2", &struck).unwrap();
+    let bytes = book.save_to_buffer().unwrap();
+    let answer = |answers: Value| call_ok(&app, request(&bytes, &Value::Null, answers));
+    assert_eq!(
+        answer(json!({}))["report"]["tally"],
+        json!({ "imported": 1, "waiting": 3 })
+    );
+    assert_eq!(
+        answer(json!({ "struck:rows": "import" }))["report"]["tally"]["imported"],
+        3
+    );
+    import(&app, &answer(json!({ "struck:rows": "skip" })), json!([]));
+    assert_eq!(orders(&app, "#2"), []);
+    assert_eq!(
+        Vec::from_iter(order(&app, "#1").sale.lines.iter().map(|line| line.product.is_some())),
+        [true, false]
+    );
+    assert_eq!(amounts(&app, "#1"), [4000, 500, 855, 5355]);
 }
