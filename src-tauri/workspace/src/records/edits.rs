@@ -18,7 +18,7 @@ const REJECTED_NAMESPACE: &str = "rejected-edits";
 
 /// The sealed details of which a version replaces the one before. Of the others every version counts, or they are
 /// counters or proposals, or go with a record of their own.
-const EDITED_DETAILS: [&str; 20] = [
+const EDITED_DETAILS: [&str; 21] = [
     "base_url",
     "conformity_choices",
     "conformity_pack",
@@ -33,6 +33,7 @@ const EDITED_DETAILS: [&str; 20] = [
     "repacking",
     "serials",
     "service_ticket",
+    "shop",
     "ssccs",
     "status_log",
     "supplier_claims",
