@@ -1,7 +1,7 @@
 //! Tests customs declarations for a selection.
 
 use super::fixtures::{ShopFixture, consumer};
-use base::convert::decode_base64;
+use base::convert::{decode_base64, encode_base64};
 use customs::filings::data_sets::CustomsFiles;
 use customs::packs::Packs;
 use ledger::Subject;
@@ -16,7 +16,7 @@ const ANSWERS: &str = "packaging-grams=50;credit-code=91220201MA17XRJF2E;office=
     carrier=深圳飞达物流有限公司;carrier-code=4403980001;transport=5;exporter_city=Shenzhen;exporter_postcode=518057;\
     declarant_number=DK12345678;import_office=DK005600;location_type=A;location_qualifier=V;location=DK005600;\
     LAMP code=9405210000;CABLE code=8544421100;elements=0|0|家用|无品牌;LAMP first-unit=台/千克;CABLE first-unit=千克;\
-    manufacturer=M-1;rate=0,25;country=410;free-value=1.5;taric=9405214090";
+    manufacturer=M-1;rate=0,25;country=410;free-value=1.5;taric=9405214090;incoterm=DAP;border_mode=4";
 
 fn track(shop: &ShopFixture, orders: &[Subject], prefix: &str) {
     let change = |(at, order)| {
@@ -82,8 +82,21 @@ fn set(shop: &ShopFixture, about: &Subject, name: &str, value: &str) {
     shop.call(json!({ "call": "parcels-customs-save", "entries": [{ "about": about, "name": name, "value": value }] }));
 }
 
-fn declare(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
+fn write(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
     shop.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false }))
+}
+
+fn declare(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
+    let reply = write(shop, orders, mode);
+    if reply["written"][0].is_object() {
+        shop.call(json!({ "call": "parcels-declare-saved", "written": reply["written"] }));
+    }
+    reply
+}
+
+fn choose_h1(shop: &ShopFixture) {
+    set(shop, &Subject::party(&shop.workspace().party()), "above-limit", "h1");
+    fill_gaps(shop);
 }
 
 fn files(reply: &Value, prefix: &str) -> Vec<String> {
@@ -138,6 +151,9 @@ fn a_parcel_is_declared_once_at_its_intrinsic_value() {
     set(&shop, &shop.subject("product", "LAMP"), "name", "商品");
     assert_eq!(exceptions(&preview(&shop)), ["details 1"]);
     set(&shop, &shop.subject("product", "LAMP"), "name", "台灯");
+    // Files that never reach the disk leave the parcel open.
+    write(&shop, &orders, "new");
+    assert_eq!(preview(&shop)["exports"], 1);
     let first = declare(&shop, &orders, "new");
     assert_eq!(first["exceptions"], json!([]));
     assert_has(&files(&first, "CEB303")[0], &["goodsValue>150<", "freight>4<"]);
@@ -245,6 +261,93 @@ fn exceptions_stop_only_their_own_declaration() {
 }
 
 #[test]
+fn a_parcel_above_the_limit_gets_an_h1_without_ioss() {
+    let shop = ShopFixture::new();
+    let canary = ShopSale {
+        country: "ES".to_owned(),
+        ..shop.sale("CANARY", &[("LAMP", 8)])
+    };
+    let orders = ship(&shop, &[shop.sale("1", &[("LAMP", 8)]), canary]);
+    choose_h1(&shop);
+    let reply = declare(&shop, &orders, "new");
+    assert_eq!(exceptions(&reply), ["territory CANARY", "full-declaration 1"]);
+    let h1 = files(&reply, "H1-P").concat();
+    assert_has(
+        &h1,
+        &[
+            ">H1<",
+            ">160</InvoiceAmount>",
+            ">164</StatisticalValueAmount>",
+            ">AK<",
+            ">TRC<",
+            ">DAP<",
+        ],
+    );
+    assert!(!h1.contains("IM27") && !h1.contains(">F48<"), "{h1}");
+    assert_eq!(exceptions(&preview(&shop)), ["territory CANARY"]);
+}
+
+#[test]
+fn a_rejected_parcel_is_open_until_it_is_written_again() {
+    let shop = ShopFixture::new();
+    let orders = ship(&shop, &["1", "2", "3"].map(|number| shop.sale(number, &[("LAMP", 1)])));
+    fill_gaps(&shop);
+    declare(&shop, &orders, "new");
+    let receipt = |kind: &str, member: &str, number: &str, status: i32| {
+        format!(
+            "<{kind}Return><{member}>{number}</{member}><returnStatus>{status}</returnStatus>\
+            <returnTime>20260301120000{:03}</returnTime><returnInfo>运单YT000000001有误</returnInfo></{kind}Return>",
+            status.abs()
+        )
+    };
+    let list = |at: usize, status| {
+        let stored = shop.call(json!({ "call": "parcel-declared", "order": orders[at] }));
+        receipt(
+            "Inventory",
+            "copNo",
+            stored["export"]["stated"]["reference"].as_str().unwrap(),
+            status,
+        )
+    };
+    let read = |receipts: &[String]| {
+        let content = encode_base64(format!("<Message>{}</Message>", receipts.concat()).as_bytes());
+        shop.call(json!({ "call": "customs-receipts-import", "files": [{ "name": "a.xml", "content": content }] }))
+    };
+    let open =
+        || shop.call(json!({ "call": "parcels-list", "filter": {}, "offset": 0, "limit": 1 }))["undeclared"].take();
+    let inbox = [
+        list(0, 100),
+        receipt("Logistics", "logisticsNo", "YT000000001", -1),
+        receipt("Order", "orderNo", "LUMA-3", 120),
+        list(2, 500),
+    ];
+    assert_eq!(read(&inbox)["added"], 4);
+    assert_eq!(open(), json!({ "9610": 2, "rejected": 2, "held": 1 }));
+    assert_has(
+        &shop.call(json!({ "call": "home" })).to_string(),
+        &["parcels-rejected", "parcels-held"],
+    );
+    let kept = shop
+        .call(json!({ "call": "customs-receipts", "filing": orders[1] }))
+        .to_string();
+    assert!(kept.contains("有误") && !kept.contains("YT0"), "{kept}");
+    assert_eq!(
+        exceptions(&declare(&shop, &orders, "new")),
+        ["rejected 1", "rejected 2", "held 3"]
+    );
+
+    let again = declare(&shop, &orders, "rejected");
+    let count = |name| files(&again, name).concat().matches("<ceb:guid>").count();
+    assert_eq!(
+        (["CEB303", "CEB505", "CEB603"].map(count), files(&again, "H7").len()),
+        ([0, 1, 1], 0)
+    );
+    assert_eq!(read(&inbox)["known"], 4);
+    read(&[list(2, 800)]);
+    assert_eq!(open(), json!({}));
+}
+
+#[test]
 #[ignore = "needs SEALROAD_CORPUS"]
 fn a_batch_is_valid_under_the_published_schemas() {
     let shop = ShopFixture::new();
@@ -273,7 +376,15 @@ fn a_batch_is_valid_under_the_published_schemas() {
         6,
     );
     validate("wco-denmark/xsd/H7_XSDS/DMS_H7_V1.9.xsd", files(&reply, "H7-P"), 101);
+    let dear = ship(&shop, &[shop.sale("DEAR", &[("LAMP", 8), ("CABLE", 1)])]);
+    choose_h1(&shop);
+    validate(
+        "wco-denmark/xsd/H1_XSDS/DMS_H1_V2.3.xsd",
+        files(&write(&shop, &dear, "new"), "H1-P"),
+        1,
+    );
     set(&shop, &Subject::party(&shop.workspace().party()), "layout", "wco");
+    validate("wco-hmrc/xsd/all.xsd", files(&write(&shop, &dear, "new"), "H1-P"), 1);
     validate(
         "wco-hmrc/xsd/all.xsd",
         files(&declare(&shop, &orders[..2], "again"), "H7-P"),

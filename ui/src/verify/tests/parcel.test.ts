@@ -62,4 +62,7 @@ test("a request has a receipt only once the shop has stored it", async () => {
   submit();
   await expect.poll(() => root.querySelector("#receipt")?.textContent).toContain("2 × <b>Lamp</b>");
   expect(String(send.mock.lastCall)).toBe("reason=withdrawal&1=2");
+  const file = decodeURIComponent(root.querySelector<HTMLAnchorElement>("#receipt a[download]")?.href ?? "");
+  for (const text of ["Order #1", "1 March 2027", "12:00:00 UTC", "Withdrawal", "2 × <b>Lamp</b>"])
+    expect(file).toContain(text);
 });
