@@ -68,7 +68,8 @@ pub(super) fn lines(sale: &ShopSale, head: &FieldValues) -> Vec<FieldValues> {
             ),
             ("name", text(&line.title)),
             ("quantity", Some(ImportValue::Number(line.quantity.to_string()))),
-            ("amount", money(line.net)),
+            // The first order holds the amounts of a further parcel.
+            ("amount", money(line.net).filter(|_| sale.follows.is_none())),
         ]));
         values
     };

@@ -184,18 +184,28 @@ pub fn set_numbers(order: &Subject, numbers: &ParcelNumbers) -> Change {
 /// Adds the changes by which the ledger's order follows its sale. One with a parcel stays as it was shipped.
 pub fn add_alignment(workspace: &Workspace, correction: &mut Correction, order: &Subject) -> Result<()> {
     let pending = PendingView::new(workspace);
-    let Some(known) = read(&pending, order)?.filter(|known| known.shipment.is_none()) else {
+    let Some(known) = read(&pending, order)? else {
         return Ok(());
     };
+    for further in known.related().filter(|_| known.sale.follows.is_none()) {
+        add_alignment(workspace, correction, further)?;
+    }
+    if known.shipment.is_some() {
+        return Ok(());
+    }
     let (view, mut changes) = (load_order(workspace, order)?, Vec::new());
     let was_cancelled = view.stage == OrderStage::Cancelled;
     if known.stage == ParcelStage::Cancelled {
         changes.extend((!was_cancelled).then_some(OrderChange::Cancel {}));
     } else {
         changes.extend(was_cancelled.then_some(OrderChange::Reopen {}));
-        let lines = ledger_lines(&pending, &known.sale)?;
+        let parcel = ShopSale {
+            lines: known.parcel_lines(),
+            ..known.sale.clone()
+        };
+        let lines = ledger_lines(&pending, &parcel)?;
         let ordered = view.lines.iter().map(|line| (line.product.as_str(), &line.ordered));
-        if ordered.ne(lines.iter().map(|line| (line.product.as_str(), &line.quantity))) {
+        if !lines.is_empty() && ordered.ne(lines.iter().map(|line| (line.product.as_str(), &line.quantity))) {
             changes.push(OrderChange::Lines(lines));
         }
         let place = country_place(&known.sale.country);

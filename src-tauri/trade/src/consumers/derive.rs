@@ -91,7 +91,7 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
         }
     }
     derivation.set_facts(facts_of(sale), None);
-    if sale.is_paid && order.stage != ParcelStage::Cancelled {
+    if sale.is_paid && sale.follows.is_none() && order.stage != ParcelStage::Cancelled {
         add_sales(derivation, &order, day);
     }
     Ok(())

@@ -2,6 +2,7 @@
 
 mod changes;
 pub mod derive;
+mod further;
 mod query;
 pub mod roles;
 mod shop_settings;
@@ -15,6 +16,8 @@ pub use query::{
 pub use shop_settings::{free_code, is_ioss_number, new_shop, save_shop, shop, shop_partners, shops};
 
 pub const SALE_FIELD: &str = "sale";
+/// Each version names the order of a further parcel.
+pub const FURTHER_FIELD: &str = "parcel_further";
 pub const CONSUMER_FIELD: &str = "consumer";
 pub const NUMBERS_FIELD: &str = "parcel_numbers";
 pub const EVENTS_FIELD: &str = "parcel_events";

@@ -2,7 +2,7 @@
 
 use super::roles::{PARCEL_PAGE, PARCEL_STAGE, PARCEL_TRACKING};
 use super::types::{ConsumerOrder, ParcelStage, Shop, ShopSale};
-use super::{CONSUMER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
+use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
 use ledger::{Subject, Time};
@@ -174,6 +174,21 @@ pub fn require(pending: &PendingView<'_>, order: &Subject) -> Result<ConsumerOrd
 
 /// Like [`read`], for an order whose records are at hand.
 pub fn read_found(pending: &PendingView<'_>, order: &Subject, found: &PendingSubject) -> Result<Option<ConsumerOrder>> {
+    let Some((mut order, has_others)) = read_alone(pending, order, found)? else {
+        return Ok(None);
+    };
+    if has_others {
+        super::further::join(pending, &mut order)?;
+    }
+    Ok(Some(order))
+}
+
+/// An order by its own records, and whether its sale may have other parcels.
+pub(super) fn read_alone(
+    pending: &PendingView<'_>,
+    order: &Subject,
+    found: &PendingSubject,
+) -> Result<Option<(ConsumerOrder, bool)>> {
     let (State::Order(state), Some(versions)) = (&*found.entry.state, Versions::read(pending, order, found)?) else {
         return Ok(None);
     };
@@ -197,7 +212,8 @@ pub fn read_found(pending: &PendingView<'_>, order: &Subject, found: &PendingSub
         None => ParcelStage::Unpaid,
     };
     let (shipment, shipped_at) = parcel.map(|(shipment, at, _)| (shipment, at)).unzip();
-    Ok(Some(ConsumerOrder {
+    let has_others = sale.follows.is_some() || versions.notes.iter().any(|note| has_field(note, FURTHER_FIELD));
+    let order = ConsumerOrder {
         order: order.clone(),
         shop: names::subject_of(&state.buyer),
         sale,
@@ -205,8 +221,11 @@ pub fn read_found(pending: &PendingView<'_>, order: &Subject, found: &PendingSub
         numbers: versions.newest(NUMBERS_FIELD)?.unwrap_or_default(),
         shipment,
         shipped_at,
+        first_sale: None,
+        further: Vec::new(),
         stage,
-    }))
+    };
+    Ok(Some((order, has_others)))
 }
 
 /// The newest packed shipment to the buyer, when it was planned, and how far it is.

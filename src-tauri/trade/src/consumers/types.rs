@@ -67,6 +67,33 @@ pub struct ShopSale {
     pub ioss: Option<String>,
     /// The address of the consumer's page: 128 random bits in hex.
     pub page_token: String,
+    /// Set if this is a further parcel of another order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub follows: Option<ParcelFollows>,
+}
+
+/// What a further parcel comes from.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ParcelFollows {
+    /// The order as the shop knows it.
+    #[ts(type = "string")]
+    pub first: Subject,
+    /// The order whose goods it takes over or replaces: the first, or another further parcel.
+    #[ts(type = "string")]
+    pub source: Subject,
+    pub is_replacement: bool,
+    /// These goods, whatever is later put in their place.
+    pub lines: Vec<ShopLine>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct FurtherParcel {
+    #[ts(type = "string")]
+    pub order: Subject,
+    pub number: String,
+    pub stage: ParcelStage,
+    pub follows: ParcelFollows,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, TS)]
@@ -171,6 +198,10 @@ pub struct ConsumerOrder {
     pub shipment: Option<Subject>,
     #[ts(type = "string | null")]
     pub shipped_at: Option<Time>,
+    /// Of a further parcel: the sale of the first order.
+    pub first_sale: Option<Box<ShopSale>>,
+    /// All further parcels of the sale.
+    pub further: Vec<FurtherParcel>,
     pub stage: ParcelStage,
 }
 

@@ -1,0 +1,145 @@
+//! Further parcels of an order: a part that is sent apart, or a replacement. Each is an order without amounts, whose
+//! lines keep their value for customs. The first order keeps the whole sale, as the shop's exports state it.
+
+use super::query::read_alone;
+use super::types::{ConsumerOrder, FurtherParcel, ParcelStage, ShopLine, ShopSale};
+use super::{FURTHER_FIELD, versions};
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeSet;
+use workspace::query::pending::PendingView;
+
+impl ShopLine {
+    /// So many of the line, with their share of its value.
+    #[must_use]
+    pub fn share(&self, quantity: u32) -> Self {
+        let share = |amount: i64| {
+            let share = i128::from(amount) * i128::from(quantity) / i128::from(self.quantity.max(1));
+            i64::try_from(share).unwrap_or(amount)
+        };
+        Self {
+            quantity,
+            net: share(self.net),
+            vat: share(self.vat),
+            ..self.clone()
+        }
+    }
+}
+
+/// Takes goods out of lines, which a later export may have changed. Returns whether the lines had them all.
+fn deduct<'a>(lines: &mut [ShopLine], taken: impl Iterator<Item = &'a ShopLine>) -> bool {
+    let mut is_covered = true;
+    for one in taken {
+        let mut left = one.quantity;
+        let mut alike = Vec::from_iter(lines.iter_mut().filter(|line| line.product == one.product));
+        alike.sort_by_key(|line| line.share(one.quantity) != *one);
+        for line in alike {
+            let gone = line.share(left.min(line.quantity));
+            left -= gone.quantity;
+            (line.quantity, line.net, line.vat) =
+                (line.quantity - gone.quantity, line.net - gone.net, line.vat - gone.vat);
+            line.product.take_if(|_| line.quantity == 0);
+        }
+        is_covered &= left == 0;
+    }
+    is_covered
+}
+
+impl ConsumerOrder {
+    /// The sale that holds the money: that of the first order.
+    pub fn paid_sale(&self) -> &ShopSale {
+        self.first_sale.as_deref().unwrap_or(&self.sale)
+    }
+
+    /// The goods of a cancelled part are not sent at all, whereas a cancelled replacement has replaced nothing.
+    fn taken(&self, is_replacement: bool) -> impl Iterator<Item = &ShopLine> {
+        let counts = move |one: &&FurtherParcel| {
+            one.follows.source == self.order
+                && one.follows.is_replacement == is_replacement
+                && !(is_replacement && one.stage == ParcelStage::Cancelled)
+        };
+        self.further.iter().filter(counts).flat_map(|one| &one.follows.lines)
+    }
+
+    /// The sale's lines without what was split off. A line of which nothing is left has no product.
+    pub fn parcel_lines(&self) -> Vec<ShopLine> {
+        let mut lines = self.sale.lines.clone();
+        deduct(&mut lines, self.taken(false));
+        lines
+    }
+
+    /// Whether the sale still has all that was split off.
+    pub fn covers_parts(&self) -> bool {
+        deduct(&mut self.sale.lines.clone(), self.taken(false))
+    }
+
+    /// Like [`Self::parcel_lines`], and without what was sent again.
+    pub fn unreplaced_lines(&self) -> Vec<ShopLine> {
+        let mut lines = self.parcel_lines();
+        deduct(&mut lines, self.taken(true));
+        lines
+    }
+
+    /// Whether any of the parcel's goods are sent again.
+    pub fn is_replaced(&self) -> bool {
+        self.taken(true).next().is_some()
+    }
+
+    /// The orders of the sale's other parcels.
+    pub fn related(&self) -> impl Iterator<Item = &Subject> {
+        let first = self.sale.follows.iter().map(|follows| &follows.first);
+        first
+            .chain(self.further.iter().map(|one| &one.order))
+            .filter(|one| **one != self.order)
+    }
+}
+
+/// Adds what an order takes from the other parcels of its sale. All refunds count on the first, and its payment and
+/// cancellation hold for all.
+pub(super) fn join(pending: &PendingView<'_>, order: &mut ConsumerOrder) -> Result<()> {
+    let alone = |subject: &Subject| -> Result<Option<ConsumerOrder>> {
+        let Some(found) = pending.find_with_outbox(subject)? else {
+            return Ok(None);
+        };
+        Ok(read_alone(pending, subject, &found)?.map(|(order, _)| order))
+    };
+    let first = order
+        .sale
+        .follows
+        .as_ref()
+        .map_or(&order.order, |follows| &follows.first)
+        .clone();
+    let Some(ConsumerOrder { sale: mut whole, .. }) = alone(&first)? else {
+        return Ok(());
+    };
+    for subject in BTreeSet::from_iter(versions::<Subject>(pending, &first, FURTHER_FIELD)?) {
+        if let Some(ConsumerOrder { sale, stage, .. }) = alone(&subject)?
+            && let Some(follows) = sale.follows
+        {
+            whole.refunded_here = whole.refunded_here.saturating_add(sale.refunded_here);
+            order.further.push(FurtherParcel {
+                order: subject,
+                number: sale.number,
+                stage,
+                follows,
+            });
+        }
+    }
+    for stage in order
+        .further
+        .iter_mut()
+        .map(|one| &mut one.stage)
+        .chain([&mut order.stage])
+    {
+        match stage {
+            ParcelStage::ToShip | ParcelStage::Unpaid if whole.is_called_off() => *stage = ParcelStage::Cancelled,
+            ParcelStage::ToShip if !whole.is_paid => *stage = ParcelStage::Unpaid,
+            _ => {}
+        }
+    }
+    match first == order.order {
+        true => order.sale = whole,
+        false => (order.sale.refunded_here, order.first_sale) = (0, Some(Box::new(whole))),
+    }
+    Ok(())
+}
