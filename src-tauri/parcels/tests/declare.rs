@@ -1,6 +1,8 @@
 //! Tests customs declarations for a selection.
 
 use super::fixtures::{ShopFixture, consumer};
+use crate::lifecycle::app::App;
+use crate::testing::call_ok;
 use base::convert::{decode_base64, encode_base64};
 use customs::filings::data_sets::CustomsFiles;
 use customs::packs::Packs;
@@ -16,6 +18,7 @@ const ANSWERS: &str = "packaging-grams=50;credit-code=91220201MA17XRJF2E;office=
     carrier=深圳飞达物流有限公司;carrier-code=4403980001;transport=5;exporter_city=Shenzhen;exporter_postcode=518057;\
     declarant_number=DK12345678;import_office=DK005600;location_type=A;location_qualifier=V;location=DK005600;\
     LAMP code=9405210000;CABLE code=8544421100;elements=0|0|家用|无品牌;LAMP first-unit=台/千克;CABLE first-unit=千克;\
+    SHOPIFY ioss=IM2760000742;\
     manufacturer=M-1;rate=0,25;country=410;free-value=1.5;taric=9405214090;incoterm=DAP;border_mode=4";
 
 fn track(shop: &ShopFixture, orders: &[Subject], prefix: &str) {
@@ -58,6 +61,16 @@ fn preview(shop: &ShopFixture) -> Value {
 }
 
 fn fill_gaps(shop: &ShopFixture) {
+    fill_gaps_of(&shop.app);
+}
+
+pub(super) fn fill_gaps_of(app: &App) {
+    let preview = || {
+        call_ok(
+            app,
+            json!({ "call": "parcels-declare-preview", "orders": null, "mode": "new" }),
+        )
+    };
     let answers: BTreeMap<&str, &str> = ANSWERS.split(';').filter_map(|pair| pair.split_once('=')).collect();
     let answer = |entry: &Value| {
         let name = entry["name"].as_str()?.split('.').next()?;
@@ -66,14 +79,14 @@ fn fill_gaps(shop: &ShopFixture) {
             .or(answers.get(&*format!("{} {name}", entry["owner"].as_str()?)))?;
         Some(json!({ "about": entry["about"], "name": entry["name"], "value": value }))
     };
-    let entries: Vec<Value> = preview(shop)["entries"]
+    let entries: Vec<Value> = preview()["entries"]
         .as_array()
         .unwrap()
         .iter()
         .filter_map(answer)
         .collect();
-    shop.call(json!({ "call": "parcels-customs-save", "entries": entries }));
-    for entry in preview(shop)["entries"].as_array().unwrap() {
+    call_ok(app, json!({ "call": "parcels-customs-save", "entries": entries }));
+    for entry in preview()["entries"].as_array().unwrap() {
         assert!(entry["problem"].is_null() && entry["label"] != entry["name"], "{entry}");
     }
 }

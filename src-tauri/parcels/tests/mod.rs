@@ -1,6 +1,7 @@
 //! Tests `parcels` through the application. `app` compiles this folder with its own tests.
 
 mod after_sale;
+mod alliance;
 mod batch;
 mod declare;
 pub(crate) mod fixtures;

@@ -148,13 +148,33 @@ impl TestNetwork {
 
     /// A desktop that has opened the invitation and is not admitted.
     pub fn invite(&self, name: &str, country: &str, role: &str) -> Machine {
+        self.invite_with(&profile(name, country, role))
+    }
+
+    /// Like [`Self::invite`], with a whole profile.
+    pub fn invite_with(&self, profile: &Value) -> Machine {
         let folder = TestFolder::new();
-        let (app, profile) = (folder.open(), profile(name, country, role));
+        let app = folder.open();
         let invitation = STANDARD.encode(self.invitation.to_text());
         let set_up =
             json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE, "invitation": invitation });
         call_ok(&app, set_up);
         Machine::new(app, folder)
+    }
+
+    /// Sets up a further device of a firm and grants it a mandate. The device is returned stopped, with its key.
+    pub fn add_device(&self, firm: &Machine, label: &str, kinds: &str) -> (Machine, Value) {
+        let folder = TestFolder::new();
+        let (app, invitation) = (folder.open(), STANDARD.encode(self.invitation.to_text()));
+        let join =
+            json!({ "call": "join-firm", "invitation": invitation, "party": firm.party, "passphrase": PASSPHRASE });
+        let key = call_ok(&app, join)["key"].clone();
+        let mut device = Machine::new(app, folder);
+        device.stop();
+        let mandate = json!({ "key": key, "label": label, "holder": "clerk", "kinds": [kinds] });
+        firm.sign("parties.mandate-granted.1", mandate, json!({}));
+        firm.wait_until_sent();
+        (device, key)
     }
 
     /// Every running operator votes for this standing of a party: `admitted`, `authority` or `suspended`.

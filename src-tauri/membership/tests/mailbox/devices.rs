@@ -5,20 +5,6 @@ use super::*;
 use crate::testing::call_ok;
 use crate::testing::network::PASSPHRASE;
 
-/// Sets up a further device of a firm and grants it a mandate. The device is returned stopped, with its key.
-fn add_device(network: &TestNetwork, firm: &Machine, label: &str, kinds: &str) -> (Machine, Value) {
-    let folder = TestFolder::new();
-    let (app, invitation) = (folder.open(), encode_base64(network.invitation.to_text().as_bytes()));
-    let join = json!({ "call": "join-firm", "invitation": invitation, "party": firm.party, "passphrase": PASSPHRASE });
-    let key = call_ok(&app, join)["key"].clone();
-    let mut device = Machine::new(app, folder);
-    device.stop();
-    let mandate = json!({ "key": key, "label": label, "holder": "clerk", "kinds": [kinds] });
-    firm.sign("parties.mandate-granted.1", mandate, json!({}));
-    firm.wait_until_sent();
-    (device, key)
-}
-
 fn restore(backup: &Value) -> Machine {
     let folder = TestFolder::new();
     let app = folder.open();
@@ -37,8 +23,8 @@ fn clerks_see_the_same_amounts_and_a_scanner_none() {
     let (first, record) = invoice(&seller, &buyer, "R-1", AMOUNT);
     hand_over(&seller, &buyer, &document());
     assert!(wait_for_document(&buyer) == document());
-    let (mut clerk, clerk_key) = add_device(&network, &buyer, "Purchasing 2", "*");
-    let (mut scanner, _) = add_device(&network, &buyer, "Gate", "logistics.*");
+    let (mut clerk, clerk_key) = network.add_device(&buyer, "Purchasing 2", "*");
+    let (mut scanner, _) = network.add_device(&buyer, "Gate", "logistics.*");
 
     // The counterparty seals what it sent to a new device.
     buyer.stop();
