@@ -105,6 +105,78 @@ fn undelivered_parcel_comes_back_and_its_goods_are_sold_again() {
     );
 }
 
+fn start_recall(firm: &ShopFixture, goods: &Subject) -> Value {
+    let terms = firm.call(json!({ "call": "recall-templates" }))[1]["terms"].take();
+    let mut recall = firm.call(json!({ "call": "recall-review", "scope": { "subjects": [goods] }, "terms": terms }));
+    firm.call(json!({ "call": "sign", "review": recall["review"]["review"] }));
+    recall["id"].take()
+}
+
+/// The texts of the list, an e-mail and the Polish notice.
+fn mailing(firm: &ShopFixture, id: &Value, mail: &str) -> [String; 3] {
+    let file = firm.call(json!({ "call": "parcels-recall-mailing", "id": id, "language": "en" }));
+    let bytes = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
+    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
+    let [list, mail, notice] = ["consumers.csv", mail, "notice-pl.pdf"].map(|name| {
+        let mut content = Vec::new();
+        archive.by_name(name).unwrap().read_to_end(&mut content).unwrap();
+        content
+    });
+    let [list, mail] = [list, mail].map(|text| String::from_utf8(text).unwrap());
+    [list, mail, format!("{:?}", read_pages(&notice))]
+}
+
+fn shipped_elsewhere(firm: &ShopFixture, number: &str, sku: &str, name: &str) {
+    let mut sale = firm.sale(number, &[(sku, 2)]);
+    (sale.is_shipped_elsewhere, sale.country) = (true, "PL".to_owned());
+    firm.enter(&sale, &consumer(name));
+}
+
+#[test]
+fn goods_shipped_elsewhere_go_back_into_the_chosen_lot() {
+    let firm = ShopFixture::new();
+    shipped_elsewhere(&firm, "#1", "LAMP", "Ida Back");
+    firm.call(booking(
+        &json!({ "lines": [{ "line": 0, "quantity": 1, "restock": true }] }),
+        0,
+    ));
+    assert_eq!(lamps(&firm), 101);
+    firm.lot("LAMP-2", "LAMP", 5, 1);
+    let into = |lot: Value| {
+        booking(
+            &json!({ "lines": [{ "line": 0, "quantity": 1, "restock": true, "lot": lot }] }),
+            1,
+        )
+    };
+    assert_eq!(call_error_code(&firm.app, into(Value::Null)), "after-sale.lot");
+    assert_eq!(call_error_code(&firm.app, into(json!("CABLE-1"))), "after-sale.lot");
+    firm.call(into(json!("LAMP-2")));
+    assert_eq!(lamps(&firm), 107);
+    firm.call(correction(&firm, 1, None));
+    firm.call(booking(&json!({}), 1));
+    assert_eq!(lamps(&firm), 106);
+}
+
+#[test]
+fn recall_lists_orders_whose_lot_is_unknown() {
+    let firm = ShopFixture::new();
+    shipped_elsewhere(&firm, "#1", "LAMP", "Ida Back");
+    shipped_elsewhere(&firm, "#2", "LAMP", "Zofia Nowak");
+    shipped_elsewhere(&firm, "#3", "CABLE", "Ugo Other");
+    firm.call(booking(&json!({}), 0));
+    for (kind, number, name, lots) in [
+        ("lot", "LAMP-1", "Zofia", "LAMP-1"),
+        ("product", "CABLE", "Ugo", "Wszystkie"),
+    ] {
+        let recall = start_recall(&firm, &firm.subject(kind, number));
+        let reached = firm.call(json!({ "call": "parcels-recall", "id": recall }));
+        assert_eq!([&reached["orders"], &reached["untraced"]], [1, 1]);
+        let [list, mail, notice] = mailing(&firm, &recall, "mail-pl.txt");
+        assert!(list.contains(name) && list.contains("lot unknown"), "{list}");
+        assert!(mail.contains(lots) && notice.contains(lots), "{mail}{notice}");
+    }
+}
+
 #[test]
 fn recall_reaches_those_who_still_have_the_goods_in_their_language() {
     let firm = ShopFixture::new();
@@ -121,32 +193,16 @@ fn recall_reaches_those_who_still_have_the_goods_in_their_language() {
     });
     ship(&firm, &orders.each_ref());
     firm.call(json!({ "call": "parcels-erase", "orders": [orders[2]] }));
-    let (lot, terms) = (
-        firm.subject("lot", "LAMP-1"),
-        firm.call(json!({ "call": "recall-templates" }))[1]["terms"].take(),
-    );
-    let recall = firm.call(json!({ "call": "recall-review", "scope": { "subjects": [lot] }, "terms": terms }));
-    firm.call(json!({ "call": "sign", "review": recall["review"]["review"] }));
+    let lot = firm.subject("lot", "LAMP-1");
+    let recall = start_recall(&firm, &lot);
     firm.call(booking(&json!({ "reason": "recall" }), 0));
 
-    let expected =
-        json!({ "orders": 2, "without_email": 0, "erased": 1, "languages": ["fr", "pl"], "untranslated": [] });
-    assert_eq!(
-        firm.call(json!({ "call": "parcels-recall", "id": recall["id"] })),
-        expected
-    );
-    let page = firm.call(json!({ "call": "recall-case", "id": recall["id"] }));
+    let expected = json!({ "orders": 2, "without_email": 0, "erased": 1, "untraced": 0, "languages": ["fr", "pl"], "untranslated": [] });
+    assert_eq!(firm.call(json!({ "call": "parcels-recall", "id": recall })), expected);
+    let page = firm.call(json!({ "call": "recall-case", "id": recall }));
     let amount = &page["holdings"]["customers"][0]["amounts"][0];
     assert_eq!([&amount["affected"]["value"], &amount["recovered"]["value"]], [6, 2]);
-    let file = firm.call(json!({ "call": "parcels-recall-mailing", "id": recall["id"], "language": "en" }));
-    let bytes = decode_base64(file["content"].as_str().unwrap(), "").unwrap();
-    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
-    let [list, mail, notice] = ["consumers.csv", "mail-fr.txt", "notice-pl.pdf"].map(|name| {
-        let mut content = Vec::new();
-        archive.by_name(name).unwrap().read_to_end(&mut content).unwrap();
-        content
-    });
-    let [list, mail] = [list, mail].map(|text| String::from_utf8(text).unwrap());
+    let [list, mail, notice] = mailing(&firm, &recall, "mail-fr.txt");
     assert!(
         list.contains("zofia.nowak@example.org") && list.lines().count() == 3,
         "{list}"
@@ -154,7 +210,10 @@ fn recall_reaches_those_who_still_have_the_goods_in_their_language() {
     for part in ["Cessez immédiatement", "prendre feu", "LAMP-1", "Remboursement"] {
         assert!(mail.contains(part), "{mail}");
     }
-    assert!(format!("{:?}", read_pages(&notice)).contains("przegrzać"));
+    assert!(
+        notice.contains("przegrzać") && notice.contains("Strona 1 z 1"),
+        "{notice}"
+    );
     let shown = ::parcels::after_sale::recall_notice(&firm.workspace(), &[lot], "en")
         .unwrap()
         .unwrap();
