@@ -481,7 +481,7 @@ impl Node {
     /// As [`Node::stop`], for a shared node: reads still work, and all other calls return [`NodeError::Stopped`]. The
     /// ledger can then be reopened.
     pub fn close(&self) {
-        self.submissions.lock().take();
+        let was_open = self.submissions.lock().take().is_some();
         self.views.stop();
         // A listener may hold the last reference to the node, and its thread cannot join itself.
         let other = |thread: &JoinHandle<()>| thread.thread().id() != std::thread::current().id();
@@ -489,6 +489,10 @@ impl Node {
             // The verifier exits when its channel closes and stops the writer. A panicked thread has already reported
             // its panic.
             let _ended = thread.join();
+        }
+        if was_open && self.has_views {
+            // The indexer does the same when it next writes.
+            let _ignored = self.views.truncate_log();
         }
     }
 }

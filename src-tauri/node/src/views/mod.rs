@@ -43,7 +43,7 @@ pub use writer::UNCONFIRMED_ROWS;
 use crate::chain::execute::BlockChanges;
 use crate::error::{NodeError, Result, warn_on_error};
 use crate::inputs::{self, Input};
-use crate::store::{Store, from_sql_int, open_database, open_reader, to_sql_int};
+use crate::store::{Store, from_sql_int, open_database, open_reader, open_writer, to_sql_int};
 use crate::types::CommitEvent;
 use ledger::{Hash, Record, Subject, Time};
 use parking_lot::{Condvar, Mutex, MutexGuard, RwLock};
@@ -197,6 +197,12 @@ impl Views {
         self.progress().stopped = true;
         self.progress_changed.notify_all();
         self.lock_for_writing().connection = None;
+    }
+
+    /// Frees the disk space of the write-ahead log, unless a query is running. Closing does not, as a reader is last.
+    pub fn truncate_log(&self) -> Result<()> {
+        let views = open_writer(&self.folder.join(VIEWS_FILE))?;
+        Ok(views.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
     }
 
     pub fn height(&self) -> u64 {
