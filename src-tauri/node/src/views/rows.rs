@@ -426,7 +426,11 @@ impl<'a> RowWriter<'a> {
             recall = recalls::UNKNOWN;
         }
         let names = join_languages(&row.name);
-        let after = search_text(subject, &row, &entry.state, &names, &terms, &|other| self.state(other));
+        let after = match &*entry.state {
+            // Notes have no page, and the hash in their name is what a trigram index stores worst.
+            State::Notes(_) => String::new(),
+            state => search_text(subject, &row, state, &names, &terms, &|other| self.state(other)),
+        };
         let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
         if existing.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
             let dependants = recalls::dependants(self.views, subject, &entry.state, recall)?;
