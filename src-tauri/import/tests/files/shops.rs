@@ -194,7 +194,8 @@ fn each_shops_export_gives_its_expected_totals() {
         let folder = TestFolder::new();
         let app = app_with_firm(&folder);
         let load = |name: &str| {
-            let request = request(&read(name), &Value::Null, json!({ "shop-currency:woocommerce": "EUR" }));
+            let request = json!({ "call": "import-preview", "name": name, "file": base::convert::encode_base64(&read(name)),
+                "as": null, "mapping": null, "options": { "answers": { "shop-currency:woocommerce": "EUR" } } });
             import(&app, &call_ok(&app, request), json!([]))["report"].take()
         };
         load("products.csv");

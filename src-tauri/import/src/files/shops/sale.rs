@@ -11,7 +11,7 @@ use formats::table::Symbol;
 use ledger::Subject;
 use trade::consumers::types::{ConsumerOrder, Shop, ShopSale};
 
-/// Offered for an export that names no currency; the first is assumed until that is answered.
+/// Offered for an export that names no currency. An order without amounts gets the first.
 const CURRENCIES: [&str; 4] = ["EUR", "USD", "GBP", "CNY"];
 const PRODUCT_TOPIC: &str = "shop-product";
 const NOT_SHIPPED: &str = "not-shipped";
@@ -145,19 +145,12 @@ impl SaleReader<'_> {
         let has_amounts = ["total", "amount", "price"]
             .iter()
             .any(|field| rows.cell(field).is_some());
-        let asked = || {
-            let asked = Question {
-                row: Some(rows.first),
-                ..question("shop-currency", &shop.name, &CURRENCIES)
-            };
-            let code = currencies::parse(&export.answers.ask(asked)?);
-            if code.is_none() {
-                export.answers.reject(asked.topic, asked.value);
-            }
-            code
-        };
+        let asked = question("shop-currency", &shop.name, &CURRENCIES);
+        // A stored order has a currency, and its cancellation must not wait.
+        let asks =
+            has_amounts && (stored.is_none() || export.answers.has_answer(&question_id(asked.topic, asked.value)));
         chosen
-            .or_else(|| has_amounts.then(asked).flatten())
+            .or_else(|| asks.then(|| rows.ask("currency", asked, currencies::parse)).flatten())
             .or(stored)
             .unwrap_or_else(|| CURRENCIES[0].to_owned())
     }
