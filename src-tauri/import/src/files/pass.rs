@@ -187,16 +187,21 @@ fn struck_rows(file: &ImportFile, table: &Table) -> BTreeMap<u32, &'static str> 
         .iter()
         .filter(|(row, column)| is_read(*column) && !file.hides(table, *row));
     let mut rows: BTreeMap<u32, &str> = cells.map(|(row, _)| (*row, "struck")).collect();
+    if !skips_struck(file, rows.keys().copied()) {
+        rows.clear();
+    }
+    rows
+}
+
+/// Asks whether struck rows are left out. These rows wait for the answer.
+pub(super) fn skips_struck(file: &ImportFile, rows: impl Iterator<Item = u32>) -> bool {
     let question = Question {
         topic: "struck",
         value: "rows",
         choices: &[SKIP, "import"],
         ..Question::default()
     };
-    if file.answers.require_for(question, rows.keys().copied()).as_deref() != Some(SKIP) {
-        rows.clear();
-    }
-    rows
+    file.answers.require_for(question, rows).as_deref() == Some(SKIP)
 }
 
 /// Removes rows. A removed or hidden row hands the head of its document down, or the next would join the one above.

@@ -158,6 +158,14 @@ fn read_order(
         return Ok(None);
     }
     let known = shop.stored(pending, &rows.number)?;
+    if rows.is_struck() {
+        rows.errors.take();
+        rows.warnings.take();
+        if known.is_some_and(|known| known.shipment.is_none() && Status::of(&known.sale) < Status::Shipped) {
+            rows.warn("", "", "import.shop.struck-stored");
+        }
+        return Ok(None);
+    }
     if let Some(known) = &known
         && directory::is_another_order(pending, rows, head, known)?
     {
@@ -237,6 +245,8 @@ fn report_remarks(context: &Context<'_>, rows: &OrderRows<'_>, report: &mut Impo
     for (row, _) in rows.rows.iter().filter(|(row, _)| !refused.contains(row)) {
         if !refused.is_empty() {
             errors.push((*row, Remark::new("", &rows.number, REFUSED_WHOLE)));
+        } else if rows.is_struck() {
+            rows.export.answers.leave_out(*row, "struck");
         } else if *row != rows.first {
             rows.export.answers.leave_out(*row, "part");
         }

@@ -56,6 +56,7 @@ impl SaleReader<'_> {
         for line in lines.iter_mut().filter(|line| line.is_physical && needs_products) {
             match line.is_sent {
                 true => rows.warn("", &line.sold.title, "import.shop.line-sent"),
+                false if rows.struck.contains(&line.row) => rows.warn("", &line.sold.title, "import.shop.line-struck"),
                 false => line.sold.product = self.product(line),
             }
         }

@@ -3,7 +3,7 @@
 use crate::files::existing::field_label;
 use crate::files::rows::Remark;
 use crate::files::types::{CorrectedCell, ImportOptions, ImportQuestion};
-use crate::files::{ImportFile, questions};
+use crate::files::{ImportFile, pass, questions};
 use base::i18n::Language;
 use formats::answers::{Answers, Question};
 use formats::dates::{self, DateOrder};
@@ -13,7 +13,7 @@ use formats::table::{Cell, Row, Table};
 use formats::values::{self, DecimalMark};
 use formats::{currencies, vocabulary};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 /// The fields whose column is asked for if the layout has one and the file does not.
@@ -197,13 +197,46 @@ impl<'a> Export<'a> {
                     number: values::whole_digits(&number).unwrap_or(number),
                     first: row.0,
                     rows: vec![row],
+                    struck: Vec::new(),
                     errors: RefCell::default(),
                     warnings: RefCell::default(),
                 }),
             }
         }
         orders.retain(|order| !file.is_some_and(|file| order.rows.iter().all(|row| file.hides(self.table, row.0))));
+        if let Some(file) = file.filter(|_| !self.table.source.struck.is_empty()) {
+            self.ask_about_struck(file, &mut orders);
+        }
         orders
+    }
+
+    /// Struck goods stand for their line, and any other struck cell for the whole order.
+    fn ask_about_struck(&self, file: &ImportFile, orders: &mut [OrderRows<'_>]) {
+        let cells: BTreeSet<_> = self.table.source.struck.iter().copied().collect();
+        let is_struck =
+            |row: u32, field: &str| self.columns(field).iter().any(|column| cells.contains(&(row, *column)));
+        let is_line = |row: &&SheetRow| {
+            ["product", "name"].iter().any(|field| self.cell(row, field).is_some())
+                && ["product", "name", "quantity", "price", "amount"]
+                    .iter()
+                    .any(|field| is_struck(row.0, field))
+        };
+        for order in orders {
+            let mut struck = order.rows.clone();
+            struck.retain(|row| {
+                self.columns
+                    .keys()
+                    .any(|field| *field != "remarks" && is_struck(row.0, field))
+            });
+            if !struck.is_empty() && pass::skips_struck(file, [order.first].into_iter()) {
+                let rows = if struck.iter().all(is_line) {
+                    &struck
+                } else {
+                    &order.rows
+                };
+                order.struck = rows.iter().map(|row| row.0).collect();
+            }
+        }
     }
 }
 
@@ -213,6 +246,8 @@ pub(super) struct OrderRows<'a> {
     pub(super) number: String,
     pub(super) first: u32,
     pub(super) rows: Vec<&'a SheetRow>,
+    /// The rows that the user has struck and leaves out.
+    pub(super) struck: Vec<u32>,
     pub(super) errors: RefCell<Vec<(u32, Remark)>>,
     pub(super) warnings: RefCell<Vec<(u32, Remark)>>,
 }
@@ -240,6 +275,10 @@ impl OrderRows<'_> {
         self.warnings
             .borrow_mut()
             .push((self.first, Remark::new(field, value, code)));
+    }
+
+    pub(super) fn is_struck(&self) -> bool {
+        self.struck.len() == self.rows.len()
     }
 
     pub(super) fn has_errors(&self) -> bool {
