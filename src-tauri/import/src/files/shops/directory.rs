@@ -6,6 +6,7 @@ use base::error::Result;
 use formats::answers::{Question, normalize};
 use formats::shop_layouts::ShopLayout;
 use ledger::Subject;
+use std::cmp::Ordering;
 use std::sync::Arc;
 use trade::consumers;
 use trade::consumers::types::{Consumer, ConsumerOrder, Shop};
@@ -14,6 +15,8 @@ use workspace::records::details::Change;
 
 /// Stored orders that suffice to recognise a shop. Each order is checked again when it is read.
 const COMPARED_ORDERS: u32 = 50;
+/// How far apart the numbers of two exports of one shop may be, since exports omit drafts and filtered orders.
+const MAX_NUMBER_GAP: i64 = 10;
 
 pub(in crate::files) struct ImportShop {
     pub(in crate::files) partner: Subject,
@@ -52,7 +55,10 @@ pub(super) fn is_another_order(
         head.day.as_ref().is_none_or(|day| *day == known.sale.ordered_on),
     );
     let fits = |old: &Consumer| {
-        let is_alike = new.name.is_empty() || old.name.is_empty() || new.name == old.name || new.street == old.street;
+        let is_alike = new.name.is_empty()
+            || old.name.is_empty()
+            || new.name == old.name
+            || (!new.street.is_empty() && new.street == old.street);
         (!new.email.is_empty() && new.email == old.email) || (is_same_day && is_alike)
     };
     Ok(match &known.consumer {
@@ -66,11 +72,22 @@ pub(super) fn is_another_order(
     })
 }
 
+/// A number such as `DE-0099-A` with its last digits counted on.
+fn shifted(number: &str, by: i64) -> Option<String> {
+    let (start, suffix) = number.split_at(number.rfind(|c: char| c.is_ascii_digit())? + 1);
+    let (prefix, digits) = start.split_at(start.trim_end_matches(|c: char| c.is_ascii_digit()).len());
+    let count = digits.parse::<u64>().ok()?.checked_add_signed(by)?;
+    let width = if digits.starts_with('0') { digits.len() } else { 0 };
+    Some(format!("{prefix}{count:0width$}{suffix}"))
+}
+
 pub(super) struct Directory<'a> {
     pending: PendingView<'a>,
     shops: Vec<Arc<ImportShop>>,
     /// The shops that the file's rows name, normalised.
     named: Vec<String>,
+    /// The name of the shop that was taken although it has no order of the file.
+    pub(super) assumed: Option<String>,
 }
 
 impl<'a> Directory<'a> {
@@ -87,6 +104,7 @@ impl<'a> Directory<'a> {
             pending: pending.clone(),
             shops,
             named,
+            assumed: None,
         })
     }
 
@@ -145,9 +163,9 @@ impl<'a> Directory<'a> {
             .transpose()
     }
 
-    /// The one shop that has orders of the file, or the only shop unless its numbers are other orders'.
+    /// The one shop that has orders of the file, or the only shop if the file continues its numbers.
     fn recognize(
-        &self,
+        &mut self,
         shops: &[Arc<ImportShop>],
         orders: &[(OrderRows<'_>, Head)],
     ) -> Result<Option<Arc<ImportShop>>> {
@@ -164,11 +182,33 @@ impl<'a> Directory<'a> {
                     break;
                 }
             }
-            if same > other || (shops.len() == 1 && other == 0) {
+            if same > other || (shops.len() == 1 && other == 0 && self.continues(shop, orders)?) {
+                self.assumed = (same == 0).then(|| shop.details.name.clone());
                 fitting.push(Arc::clone(shop));
             }
         }
         Ok(fitting.pop().filter(|_| fitting.is_empty()))
+    }
+
+    /// Whether the file's numbers and days adjoin those of a shop's orders. A marketplace's numbers tell nothing.
+    fn continues(&self, shop: &ImportShop, orders: &[(OrderRows<'_>, Head)]) -> Result<bool> {
+        let counted = orders
+            .iter()
+            .filter(|(rows, _)| rows.export.layout.has_trait("own-numbers") && !rows.number.is_empty());
+        let counted = counted.map(|(rows, head)| (rows.number.len(), &rows.number, &head.day));
+        let (Some(lowest), Some(highest)) = (counted.clone().min(), counted.max()) else {
+            return Ok(true);
+        };
+        for ((_, number, day), step, wrong) in [(lowest, -1, Ordering::Greater), (highest, 1, Ordering::Less)] {
+            for near in (1..=MAX_NUMBER_GAP).filter_map(|gap| shifted(number, gap * step)) {
+                if let Some(known) = shop.stored(&self.pending, &near)? {
+                    return Ok(day.as_ref().is_none_or(|day| known.sale.ordered_on.cmp(day) != wrong));
+                }
+            }
+        }
+        Ok(consumers::roles::PARCEL_SHOP
+            .first(self.pending.workspace, shop.partner.as_str())?
+            .is_none())
     }
 
     fn add(&mut self, name: &str, layout: &ShopLayout) -> Result<Arc<ImportShop>> {

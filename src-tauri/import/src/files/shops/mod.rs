@@ -133,6 +133,11 @@ fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportRe
     let mut all = Vec::new();
     for (name, orders) in &by_shop {
         let shop = directory.shop_of(name, default_of(context.file, "shop"), orders)?;
+        if let Some(shop) = directory.assumed.take() {
+            report
+                .notes
+                .push(notes::import_note("import.shop.assumed", &shop, context.language));
+        }
         let mut summary = Summary::default();
         for (rows, head) in orders {
             if let Some(shop) = &shop {
