@@ -42,6 +42,7 @@ pub(crate) struct EditArgs {
     #[arg(long)]
     country: Option<String>,
     /// Ship this product and quantity for a line, such as 2=LAMP-01:3. With the quantity 0, nothing is shipped for it.
+    /// The number after the last adds a line, free of charge.
     #[arg(long, value_name = "LINE=PRODUCT:QUANTITY", value_parser = parse_line)]
     line: Vec<Value>,
     /// Print JSON.

@@ -146,7 +146,7 @@ impl Layout {
         let lines = || {
             sale.lines
                 .iter()
-                .filter(|line| line.product.is_some() && line.quantity > 0)
+                .filter(|line| line.product.is_some() && line.quantity > 0 && line.is_added.is_none())
         };
         match lines().next().is_some() && lines().all(has_key) {
             true => lines().map(|line| row(Some(line))).collect(),

@@ -7,7 +7,7 @@ use ledger::{Hash, Subject};
 use serde_json::json;
 use std::collections::BTreeSet;
 use trade::consumers;
-use trade::consumers::types::{Consumer, ConsumerOrder, ShopSale};
+use trade::consumers::types::{Consumer, ConsumerOrder, ShopLine, ShopSale};
 use trade::sales::terms::check_text;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -65,10 +65,16 @@ fn checked_address(mut person: Consumer) -> Result<Consumer> {
 }
 
 fn edit_line(workspace: &Workspace, sale: &mut ShopSale, edit: &ParcelLineEdit) -> Result<()> {
+    if edit.line as usize == sale.lines.len() + 1 {
+        sale.lines.push(ShopLine {
+            is_added: Some(true),
+            ..ShopLine::default()
+        });
+    }
     let no_line = ErrorCode::BadLimit
         .at("line")
         .with("value", edit.line)
-        .with("expected", sale.lines.len());
+        .with("expected", sale.lines.len() + 1);
     let line = sale
         .lines
         .get_mut((edit.line as usize).wrapping_sub(1))
@@ -111,6 +117,8 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
     for line in edit.lines.iter().flatten() {
         edit_line(workspace, &mut sale, line)?;
     }
+    sale.lines
+        .retain(|line| line.is_added.is_none() || line.product.is_some());
     if known.shipment.is_some() && sale != known.sale {
         return Err(shipped_error(&known));
     }

@@ -85,7 +85,7 @@ pub struct ParcelEdit {
 #[derive(Clone, Debug, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
 pub struct ParcelLineEdit {
-    /// From 1.
+    /// From 1. The number after the last adds a line, free of charge.
     pub line: u32,
     /// A subject or our product number; null ships nothing.
     pub product: Option<String>,

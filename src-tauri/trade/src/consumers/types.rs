@@ -111,6 +111,10 @@ pub struct ShopLine {
     /// Of the whole line, after its share of all discounts and without VAT: its intrinsic value.
     pub net: i64,
     pub vat: i64,
+    /// Added here, free of charge. The shop does not know it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_added: Option<bool>,
 }
 
 /// `total` is the sum of `net`, `shipping`, `vat`, `duties` and `other`.

@@ -33,13 +33,17 @@ fn completed(new: &Consumer, old: &Consumer) -> Consumer {
 /// Whether two sales agree in their total and lines. Products are compared only if the file's were looked up.
 fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
     let [ones, others] = [one, other].map(|sale| {
-        let lines = sale.lines.iter().map(|line| match by_product {
-            true => (
-                line.product.as_ref().map_or("", |product| product.as_str()),
-                line.quantity,
-            ),
-            false => (line.sku.trim_start_matches('0'), line.quantity),
-        });
+        let lines = sale
+            .lines
+            .iter()
+            .filter(|line| line.is_added.is_none())
+            .map(|line| match by_product {
+                true => (
+                    line.product.as_ref().map_or("", |product| product.as_str()),
+                    line.quantity,
+                ),
+                false => (line.sku.trim_start_matches('0'), line.quantity),
+            });
         let mut lines: Vec<_> = lines.collect();
         lines.sort_unstable();
         (lines, sale.amounts.total, &sale.currency)
@@ -81,7 +85,12 @@ impl<'a> Merge<'a> {
         }
         // One of Amazon's two reports lacks the keys that its confirmation needs.
         let mut keyed: Vec<_> = file.sale.lines.iter().collect();
-        for line in self.sale.lines.iter_mut().filter(|line| line.line_id.is_none()) {
+        for line in self
+            .sale
+            .lines
+            .iter_mut()
+            .filter(|line| line.line_id.is_none() && line.is_added.is_none())
+        {
             let at = keyed
                 .iter()
                 .position(|own| own.sku == line.sku && own.quantity == line.quantity);
@@ -180,6 +189,7 @@ impl<'a> Merge<'a> {
         if lines.iter().any(|line| line.product.is_some())
             && self.takes("goods", [old, new].map(text), self.is_older || is_earlier)
         {
+            lines.extend(old.lines.iter().filter(|line| line.is_added.is_some()).cloned());
             (self.sale.lines, self.sale.amounts, self.sale.currency) =
                 (lines, new.amounts.clone(), new.currency.clone());
         }

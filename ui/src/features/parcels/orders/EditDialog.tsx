@@ -4,7 +4,7 @@ import { Button, Group, SimpleGrid, Stack, Textarea, TextInput } from "@mantine/
 import { useState } from "react";
 import type { Consumer, ParcelLineEdit, ParcelSheet } from "../../../api/generated";
 import { useRefreshingMutation } from "../../../api/hooks";
-import { Hint, SubmitForm } from "../../../components/Blocks";
+import { Hint, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { countryChoices } from "../../../shared/form/countries";
@@ -48,14 +48,16 @@ function LineFields({
   set(edits: ParcelLineEdit[]): void;
 }) {
   const { t } = useLocale();
-  return sheet.order.sale.lines.map(({ product, quantity, sku, title }, at) => {
-    const edit = edits.find(({ line }) => line === at + 1) ?? { line: at + 1, product, quantity };
+  const stored = sheet.order.sale.lines.map((line, at) => ({ ...line, line: at + 1 }));
+  const added = edits.filter(({ line }) => line < 0).map((edit) => ({ ...edit, sku: "", title: "" }));
+  return [...stored, ...added].map(({ line, product, quantity, sku, title }, at) => {
+    const edit = edits.find((edit) => edit.line === line) ?? { line, product, quantity };
     const change = (part: Partial<ParcelLineEdit>) =>
-      set([...edits.filter((other) => other !== edit), { ...edit, ...part }]);
+      set([...edits.filter((other) => other !== edit), { ...edit, ...part }].sort((a, b) => b.line - a.line));
     return (
       <Group key={edit.line} grow align="end">
         <SubjectField
-          label={joinParts(edit.line, sku, title)}
+          label={joinParts(at + 1, sku, title)}
           path={`lines.${at}.product`}
           required={false}
           error={undefined}
@@ -86,7 +88,11 @@ export function EditDialog({ sheet, onClose }: { sheet: ParcelSheet; onClose(): 
   const { order, version } = sheet;
   const [typed, setTyped] = useState<Partial<Consumer>>({});
   const [country, setCountry] = useState<string>();
-  const [lines, setLines] = useState<ParcelLineEdit[]>([]);
+  // New lines count from -1 downwards until they are saved, since a colleague may add one too.
+  const [edits, setEdits] = useState<ParcelLineEdit[]>([]);
+  const lines = edits.map((edit) => (edit.line < 0 ? { ...edit, line: order.sale.lines.length - edit.line } : edit));
+  const addLine = () =>
+    setEdits([...edits, { line: Math.min(0, ...edits.map(({ line }) => line)) - 1, product: null, quantity: 1 }]);
   const consumer = order.consumer ? { ...order.consumer, ...typed } : undefined;
   const save = useRefreshingMutation<"parcel-edit">();
   const submit = () =>
@@ -115,7 +121,12 @@ export function EditDialog({ sheet, onClose }: { sheet: ParcelSheet; onClose(): 
               onChange={(next) => setCountry(next ?? undefined)}
             />
           </SimpleGrid>
-          {!order.shipment && <LineFields sheet={sheet} edits={lines} set={setLines} />}
+          {!order.shipment && <LineFields sheet={sheet} edits={edits} set={setEdits} />}
+          {!order.shipment && (
+            <QuietButton mr="auto" onClick={addLine} data-testid="parcel-add-line">
+              {t("parcels.order.add-line")}
+            </QuietButton>
+          )}
           <Hint>{t(order.shipment ? "parcels.order.edit-shipped" : "parcels.order.edit-amounts")}</Hint>
           <ErrorBanner error={save.error} />
           <Button type="submit" ml="auto" loading={save.isPending} data-testid="parcel-save">
