@@ -50,6 +50,7 @@ fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
         }
         ParcelStage::ToShip if order.consumer.is_none() => "parcel-batch.erased",
         ParcelStage::ToShip if demand([order]).is_empty() => "parcel-batch.no-goods",
+        ParcelStage::ToShip if !order.conflicts.is_empty() => "parcels.order.conflict",
         ParcelStage::ToShip => return None,
     })
 }

@@ -17,7 +17,12 @@ use workspace::query::pending::PendingView;
 const BATCH_ORDERS: usize = 200;
 
 fn version_of(order: &ConsumerOrder) -> String {
-    Hash::of(json!([order.sale, order.consumer]).to_string().as_bytes()).to_string()
+    Hash::of(
+        json!([order.sale, order.consumer, order.conflicts])
+            .to_string()
+            .as_bytes(),
+    )
+    .to_string()
 }
 
 pub(super) fn sheet(workspace: &Workspace, order: &Subject) -> Result<ParcelSheet> {
@@ -123,7 +128,8 @@ pub(super) fn edit(workspace: &Workspace, order: &Subject, edit: ParcelEdit) -> 
         return Err(shipped_error(&known));
     }
     let person = edit.consumer.map(checked_address).transpose()?;
-    let changes = consumers::update(&pending, &known, &sale, person.as_ref())?;
+    let mut changes = Vec::from_iter(consumers::settle(&known));
+    changes.extend(consumers::update(&pending, &known, &sale, person.as_ref())?);
     consumers::sign_aligned(workspace, vec![(order.clone(), changes)])?;
     sheet(workspace, order)
 }

@@ -1,5 +1,6 @@
 //! Builds the records that enter and change a consumer's order.
 
+use super::concurrent::version;
 use super::query::order_number;
 use super::types::{Consumer, ConsumerOrder, ParcelNumbers, ParcelStage, Shop, ShopSale};
 use super::{CONSUMER_FIELD, NUMBERS_FIELD, SALE_FIELD, country_place, read};
@@ -164,17 +165,26 @@ pub fn update(
         if !sale.is_called_off() && ledger_lines(pending, &sale)?.is_empty() {
             return Err(ErrorCode::ConsumerNoGoods.at("lines"));
         }
-        private.insert(SALE_FIELD.to_owned(), json!(sale));
+        private.insert(SALE_FIELD.to_owned(), version(&known.sale, &sale, false));
     }
-    if consumer
-        .zip(known.consumer.as_ref())
-        .is_some_and(|(new, old)| new != old)
-    {
-        private.insert(CONSUMER_FIELD.to_owned(), json!(consumer));
+    if let Some((new, old)) = consumer.zip(known.consumer.as_ref()).filter(|(new, old)| new != old) {
+        private.insert(CONSUMER_FIELD.to_owned(), version(old, new, false));
     }
     Ok(Vec::from_iter(
         (!private.is_empty()).then(|| annotate(&known.order, private)),
     ))
+}
+
+/// The record that says that an order's conflicts were checked, if it has any.
+pub fn settle(known: &ConsumerOrder) -> Option<Change> {
+    let mut private = PrivateValues::from([(SALE_FIELD.to_owned(), version(&known.sale, &known.sale, true))]);
+    private.extend(
+        known
+            .consumer
+            .iter()
+            .map(|person| (CONSUMER_FIELD.to_owned(), version(person, person, true))),
+    );
+    (!known.conflicts.is_empty()).then(|| annotate(&known.order, private))
 }
 
 pub fn set_numbers(order: &Subject, numbers: &ParcelNumbers) -> Change {

@@ -90,6 +90,9 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
             derivation.add_task(HomeColumn::Now, home_entry("parcel-cancelled", None, None, &[]));
         }
     }
+    if !order.conflicts.is_empty() {
+        derivation.add_task(HomeColumn::Now, home_entry("parcel-conflict", None, None, &[]));
+    }
     derivation.set_facts(facts_of(sale), None);
     if sale.is_paid && sale.follows.is_none() && order.stage != ParcelStage::Cancelled {
         add_sales(derivation, &order, day);

@@ -1,6 +1,7 @@
 //! Consumers' orders: ordinary orders whose buyer is a shop, with the person and the amounts in private fields.
 
 mod changes;
+mod concurrent;
 pub mod derive;
 mod further;
 mod query;
@@ -8,7 +9,7 @@ pub mod roles;
 mod shop_settings;
 pub mod types;
 
-pub use changes::{add_alignment, align, annotate, enter, ledger_lines, set_numbers, sign_aligned, update};
+pub use changes::{add_alignment, align, annotate, enter, ledger_lines, set_numbers, settle, sign_aligned, update};
 pub use query::{
     by_number, by_number_in, by_token, by_tracking, country_place, in_stage, is_shop_subject, order_subject, read,
     read_found, require, tracking_key, versions,

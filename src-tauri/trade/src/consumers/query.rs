@@ -1,5 +1,6 @@
 //! Reads and finds consumers' orders.
 
+use super::concurrent::merged;
 use super::roles::{PARCEL_PAGE, PARCEL_STAGE, PARCEL_TRACKING};
 use super::types::{ConsumerOrder, ParcelStage, Shop, ShopSale};
 use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
@@ -195,7 +196,8 @@ pub(super) fn read_alone(
     if state.void {
         return Ok(None);
     }
-    let mut sale: ShopSale = versions.newest(SALE_FIELD)?.ok_or(ErrorCode::DetailsNotHere)?;
+    let mut conflicts = Vec::new();
+    let mut sale: ShopSale = merged(versions.of(SALE_FIELD), &mut conflicts)?.ok_or(ErrorCode::DetailsNotHere)?;
     let returns: Vec<Option<ReturnTotals>> = versions.of(RETURN_FIELD).collect::<Result<_>>()?;
     sale.refunded_here = returns
         .iter()
@@ -217,7 +219,8 @@ pub(super) fn read_alone(
         order: order.clone(),
         shop: names::subject_of(&state.buyer),
         sale,
-        consumer: versions.newest(CONSUMER_FIELD)?,
+        consumer: merged(versions.of(CONSUMER_FIELD), &mut conflicts)?,
+        conflicts,
         numbers: versions.newest(NUMBERS_FIELD)?.unwrap_or_default(),
         shipment,
         shipped_at,

@@ -197,6 +197,8 @@ pub struct ConsumerOrder {
     /// `None` once erased.
     pub consumer: Option<Consumer>,
     pub numbers: ParcelNumbers,
+    /// It is not shipped until somebody has checked these.
+    pub conflicts: Vec<ParcelConflict>,
     /// Its packed shipment.
     #[ts(type = "string | null")]
     pub shipment: Option<Subject>,
@@ -218,4 +220,12 @@ pub struct ParcelProblem {
     pub number: String,
     /// In the user's language.
     pub reason: String,
+}
+
+/// A change that does not count, because another was made to the same value at the same time.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, TS)]
+pub struct ParcelConflict {
+    /// `address`, `goods`, or a member of the sale or the person.
+    pub part: String,
+    pub dropped: String,
 }

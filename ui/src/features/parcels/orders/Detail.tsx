@@ -24,6 +24,7 @@ import { StateChip } from "../../../shared/State";
 import type { DetailProps } from "../../../shared/SubjectLoader";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { EXTENSIONS, ParcelActions } from "./Actions";
+import { Conflicts } from "./Conflicts";
 import { EditDialog } from "./EditDialog";
 
 const marksOf = ({ sale, shipment, stage }: ConsumerOrder): Record<ParcelMark, boolean> => ({
@@ -122,6 +123,7 @@ export function ParcelDetail({ detail: { row } }: DetailProps) {
         {order.shipment && order.sale.is_cancelled && (
           <Banner tone="late" title={t("home.entries.parcel-cancelled", { number: order.sale.number })} />
         )}
+        <Conflicts order={order} />
         <OrderFacts order={order} />
       </DetailTop>
       <Section title={t("parcels.field.goods")}>

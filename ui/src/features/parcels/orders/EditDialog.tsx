@@ -11,6 +11,7 @@ import { countryChoices } from "../../../shared/form/countries";
 import { SubjectField } from "../../../shared/form/pickers";
 import { joinParts, useLocale } from "../../../shared/format";
 import { revealUnpicked, SearchSelect } from "../../../shared/SearchSelect";
+import { ChangedMeanwhile, Conflicts } from "./Conflicts";
 
 const FIELDS = ["name", "company", "street", "postcode", "town", "region", "email", "phone"] as const;
 
@@ -128,6 +129,8 @@ export function EditDialog({ sheet, onClose }: { sheet: ParcelSheet; onClose(): 
             </QuietButton>
           )}
           <Hint>{t(order.shipment ? "parcels.order.edit-shipped" : "parcels.order.edit-amounts")}</Hint>
+          <Conflicts order={order} />
+          <ChangedMeanwhile order={order} />
           <ErrorBanner error={save.error} />
           <Button type="submit" ml="auto" loading={save.isPending} data-testid="parcel-save">
             {t("parcels.order.save")}
