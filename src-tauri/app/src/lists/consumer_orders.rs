@@ -4,7 +4,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use formats::cell_value::{ImportValue, money_value};
 use import::files::field_values::{self, FieldValues};
-use node::RowQuery;
+use node::{RowPage, RowQuery};
 use systems::view::Row;
 use trade::consumers;
 use trade::consumers::roles::{BUSINESS, CONSUMER, ORDER_KIND, PARCEL_STAGE, SEALED};
@@ -12,26 +12,50 @@ use trade::consumers::types::{ShopLine, ShopSale};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
+use workspace::read_model;
 
-/// Adds the chips that only the read model can tell. A firm without a shop does not wait for it.
-pub(super) fn extend_query(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
+/// The chips under which a firm looks for its business orders' next steps. Parcels would bury those.
+const BUSINESS_STEPS: [&str; 3] = ["agreed", "delivered", "received"];
+
+/// A page of orders, with the chips that only the read model can tell. A firm without a shop does not wait for it.
+pub(super) fn rows(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
     if consumers::shop_partners(workspace)?.is_empty() {
         if query.chip == BUSINESS {
             query.chip.clear();
         }
-        return Ok(());
+        return read_model::rows(workspace, &query);
     }
     query.documents.sealed = Some(SEALED);
     let role = match query.chip.as_str() {
         CONSUMER => ORDER_KIND,
         "unpaid" | "to-ship" | "shipped" => PARCEL_STAGE,
-        _ => return Ok(()),
+        _ => return with_business_steps(workspace, query),
     };
     query
         .documents
         .related
         .push((role.name, vec![std::mem::take(&mut query.chip)]));
-    Ok(())
+    read_model::rows(workspace, &query)
+}
+
+fn with_business_steps(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
+    let (is_step, limit) = (BUSINESS_STEPS.contains(&query.chip.as_str()), query.limit);
+    query.limit = if is_step { 0 } else { limit };
+    let mut page = read_model::rows(workspace, &query)?;
+    query.limit = limit - query.limit;
+    query
+        .documents
+        .related
+        .push((ORDER_KIND.name, vec![BUSINESS.to_owned()]));
+    let business = read_model::rows(workspace, &query)?;
+    for step in BUSINESS_STEPS {
+        page.chips
+            .insert(step.to_owned(), business.chips.get(step).copied().unwrap_or(0));
+    }
+    if is_step {
+        (page.rows, page.total) = (business.rows, business.total);
+    }
+    Ok(page)
 }
 
 /// If the order cannot be read, its facts say so.

@@ -112,10 +112,8 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     } else {
         query.chip.clone_from(&list.chip);
     }
-    if list.table == Table::Orders {
-        consumer_orders::extend_query(workspace, &mut query)?;
-    }
     match list.table {
+        Table::Orders => consumer_orders::rows(workspace, query),
         Table::Shipments => workspace::query::shipments::board(workspace, query),
         _ => read_model::rows(workspace, &query),
     }

@@ -1,12 +1,13 @@
 // The orders page, with tabs that list orders and invoices by status.
 
 import { useTranslation } from "react-i18next";
-import { PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
+import { Hint, Link, PageFrame, PageHead, SecondaryButton } from "../../../components/Blocks";
 import { CreateButton, CreateFirstButton, CreateMenu, OpenFormButton } from "../../../shared/CreateButton";
 import { ImportButton } from "../../../shared/ImportButton";
 import { type ColumnName, SubjectList } from "../../../shared/List";
 import { OrderTabs } from "../../../shared/PageTabs";
 import { useSession } from "../../../shared/session";
+import { useHasShops } from "../../../shared/shops";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { OrdersDetail } from "./Detail";
 import { openStep } from "./OrderSteps";
@@ -55,6 +56,7 @@ export function OrdersPage(props: { tab: string }) {
   const tab = props.tab === "invoices" ? "invoices" : "orders";
   const path = tab === "orders" ? ["orders"] : ["orders", tab];
   const sells = useSession().party_view?.profile.roles.some((role) => SELLING_ROLES.includes(role));
+  const hasShopOrders = useHasShops() && tab === "orders";
   const primary = sells ? "marketplace.order-entered" : "marketplace.enquired";
   return (
     <PageFrame layout="list">
@@ -75,11 +77,19 @@ export function OrdersPage(props: { tab: string }) {
         key={tab}
         table={tab}
         path={path}
-        chips={STATUS_FILTERS[tab]}
+        chips={hasShopOrders ? ["business", ...STATUS_FILTERS.orders] : STATUS_FILTERS[tab]}
+        searchesAll={hasShopOrders}
+        tools={
+          hasShopOrders && (
+            <Hint>
+              <Link href="#/parcels">{t("parcels.list.from-orders")}</Link>
+            </Hint>
+          )
+        }
         columns={COLUMNS[tab]}
         empty={t(`orders.empty-${tab}`)}
         emptyAction={tab === "orders" && <CreateFirstButton kind={primary} />}
-        occasionalChips={tab === "orders" ? ["closed", "cancelled", "business"] : undefined}
+        occasionalChips={tab === "orders" ? ["closed", "cancelled"] : undefined}
         selectionBar={({ subjects }) =>
           tab === "orders" && (
             <WhenUnlocked>
