@@ -172,6 +172,13 @@ fn marketplaces_exports_are_read_in_german_and_chinese() {
         ("ES", "灯 (大)", 3, 3000)
     );
 
+    let tracked = text
+        .replace("目的地", "目的地,实际发货物流:运单号")
+        .replace("西班牙", "西班牙,4PX:LP123456785CN LP000000014CN");
+    let warned = problems(&run(&app, "orders", &tracked, json!({}))["doubtful"]);
+    assert_eq!(warned, ["2  import.shop.more-tracking LP000000014CN"]);
+    assert_eq!(order(&app, "81").numbers.tracking.unwrap(), "LP123456785CN");
+
     let amazon = "amazon-order-id,order-status,fulfillment-channel,sku,quantity,currency,item-price,item-tax,\
         item-promotion-discount,ship-city,ship-postal-code,ship-country\n302-1,Pending,Amazon,007,2,EUR,23.80,3.80,11.90,Ulm,89073,DE\n";
     assert_accepted(&run(&app, "orders", amazon, json!({})), 1);

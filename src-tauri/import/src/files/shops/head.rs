@@ -6,6 +6,7 @@ use formats::answers::Question;
 use formats::table::Cell;
 use formats::values::{self, CodeWarning};
 use formats::{countries, dates};
+use std::collections::BTreeSet;
 use trade::consumers::types::{Consumer, ParcelNumbers, ShopSale};
 
 /// Countries whose postcodes have five digits and may begin with the zeros that spreadsheets drop.
@@ -52,7 +53,7 @@ pub(super) struct Head {
     pub(super) is_refunded: bool,
     pub(super) country: Option<String>,
     pub(super) consumer: Consumer,
-    pub(super) numbers: ParcelNumbers,
+    pub(super) numbers: Vec<ParcelNumbers>,
     pub(super) ioss: Option<String>,
 }
 
@@ -96,6 +97,19 @@ impl OrderRows<'_> {
             numbers: self.numbers(),
             ioss: self.text("ioss").filter(|text| trade::consumers::is_ioss_number(text)),
         }
+    }
+
+    /// A parcel has one tracking number: the first. The user is told of the others.
+    pub(super) fn first_number<'n>(
+        &self,
+        mut all: impl Iterator<Item = &'n ParcelNumbers>,
+    ) -> Option<&'n ParcelNumbers> {
+        let first = all.next();
+        let others = Vec::from_iter(all.filter_map(|one| one.tracking.as_deref()));
+        if !others.is_empty() {
+            self.warn("", &others.join(", "), "import.shop.more-tracking");
+        }
+        first
     }
 
     /// A code that an order can do without.
@@ -212,18 +226,38 @@ impl OrderRows<'_> {
         }
     }
 
-    fn numbers(&self) -> ParcelNumbers {
-        let Some(text) = self.code(self.cell("tracking")) else {
-            return ParcelNumbers::default();
-        };
-        let (carrier, number) = match text.split_once([':', '：']) {
-            Some((carrier, rest)) => (Some(carrier.trim().to_owned()), rest.split_whitespace().next()),
-            None => (self.text("carrier"), text.split([',', ';']).next()),
-        };
-        ParcelNumbers {
-            carrier,
-            tracking: number.map(str::to_owned),
-            ..ParcelNumbers::default()
+    /// Each tracking number once, from all rows.
+    fn numbers(&self) -> Vec<ParcelNumbers> {
+        let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
+        for row in &self.rows {
+            let text = self.code(self.export.cell(row, "tracking")).unwrap_or_default();
+            let mut carrier = self
+                .export
+                .cell(row, "carrier")
+                .or_else(|| self.cell("carrier"))
+                .map(|cell| cell.text);
+            for part in text.split([',', ';', '，', '；', '、', '|', '\n']) {
+                let (name, rest) = part.split_once([':', '：']).unzip();
+                carrier = name.map(|name| name.trim().to_owned()).or(carrier);
+                let numbers = tracking_numbers(rest.unwrap_or(part)).into_iter();
+                all.extend(
+                    numbers
+                        .filter(|number| !number.is_empty() && seen.insert((*number).to_owned()))
+                        .map(|number| ParcelNumbers {
+                            carrier: carrier.clone(),
+                            tracking: Some(number.to_owned()),
+                            ..ParcelNumbers::default()
+                        }),
+                );
+            }
         }
+        all
     }
+}
+
+/// Spaces separate long numbers, or the short groups of one.
+fn tracking_numbers(text: &str) -> Vec<&str> {
+    let words = text.split([' ', ':', '：']);
+    let long = Vec::from_iter(words.filter(|word| word.len() > 10 && word.contains(char::is_numeric)));
+    if long.is_empty() { vec![text.trim()] } else { long }
 }

@@ -235,10 +235,22 @@ impl<'a> Merge<'a> {
     }
 
     fn merge_numbers(&mut self) -> Result<Option<ParcelNumbers>> {
-        let (old, new) = (&self.known.numbers, &self.reader.head.numbers);
-        if self.known.consumer.is_none() || [&None, &old.tracking, &old.last_mile_tracking].contains(&&new.tracking) {
+        let (old, mut stated) = (&self.known.numbers, self.reader.head.numbers.clone());
+        if self.known.consumer.is_none() {
             return Ok(None);
         }
+        let is_of = |parcel: &ParcelNumbers, one: &ParcelNumbers| {
+            [&parcel.tracking, &parcel.last_mile_tracking].contains(&&one.tracking)
+        };
+        for other in self.known.related() {
+            let other = consumers::require(self.pending, other)?.numbers;
+            stated.retain(|one| !is_of(&other, one));
+        }
+        let own = stated.iter().find(|one| is_of(old, one));
+        let all = own.into_iter().chain(stated.iter().filter(|one| !is_of(old, one)));
+        let (Some(new), None) = (self.reader.rows.first_number(all), own) else {
+            return Ok(None);
+        };
         let conflict = old.tracking.is_some()
             || self.has_had(NUMBERS_FIELD, |earlier: &ParcelNumbers| {
                 earlier.tracking == new.tracking

@@ -208,7 +208,7 @@ fn read_order(
     } else {
         summary.add(&file.sale, false);
         document.values = vec![summary::preview_values(&file.sale, &head.consumer, context.language)];
-        enter(pending, shop, &file.sale, head)
+        enter(pending, shop, &file.sale, (rows, head))
     };
     if known.is_some() || file.sale.is_called_off() {
         document.to_align = consumers::order_subject(context.workspace, &shop.details, &rows.number).ok();
@@ -236,10 +236,15 @@ fn can_enter(rows: &OrderRows<'_>, head: &Head, sale: &ShopSale) -> bool {
     !rows.has_errors()
 }
 
-fn enter(pending: &PendingView<'_>, shop: &ImportShop, sale: &ShopSale, head: &Head) -> Result<Vec<Change>> {
+fn enter(
+    pending: &PendingView<'_>,
+    shop: &ImportShop,
+    sale: &ShopSale,
+    (rows, head): (&OrderRows<'_>, &Head),
+) -> Result<Vec<Change>> {
     let mut changes = consumers::enter(pending, &shop.partner, &shop.details, sale, &head.consumer)?;
-    if let Some((_, private)) = changes.first_mut().filter(|_| head.numbers.tracking.is_some()) {
-        private.insert(consumers::NUMBERS_FIELD.to_owned(), serde_json::json!(head.numbers));
+    if let Some(((_, private), numbers)) = changes.first_mut().zip(rows.first_number(head.numbers.iter())) {
+        private.insert(consumers::NUMBERS_FIELD.to_owned(), serde_json::json!(numbers));
     }
     Ok(changes)
 }
