@@ -176,3 +176,14 @@ fn each_shop_gets_its_own_confirmation() {
         ]
     );
 }
+
+#[test]
+fn none_of_several_numbers_is_chosen() {
+    let firm = ShopFixture::new();
+    let orders = ["#1", "#2", "#3", "#4"].map(|number| firm.order(number, &[("LAMP", 1)]));
+    let sheet = "Order number,Tracking number,Tracking number 2,Last mile number\n#1,YT2600000001 YT2600000002,,\n\
+        #2,YT260003,YT260004,\n#3,YT260005,,LM260001\n#3,YT260005,,LM260002\n#4,YT260006,,LM260003\n#4,YT260006,,\n";
+    let reply = firm.call(json!({ "call": "parcels-numbers", "content": encode_base64(sheet.as_bytes()) }));
+    assert_eq!(left_out(&reply), ["#1", "#2", "#3"]);
+    assert_eq!(firm.read(&orders[3]).numbers.last_mile_tracking.unwrap(), "LM260003");
+}

@@ -204,3 +204,46 @@ fn a_wrong_delivery_is_taken_back_and_stays_so() {
         assert_eq!(stages(), [stage; 2]);
     }
 }
+
+#[test]
+fn an_estimate_delivers_nothing() {
+    let (shop, orders) = shipped(1);
+    for rest in [
+        "Status,Time,Estimated/Actual\nYT1,In transit,@5,Actual\nYT1,Delivered,@2,Estimated",
+        "Status,Time,是否预计\nYT1,In transit,@5,否\nYT1,Delivered,@2,是",
+        "Event,Time,Status\nYT1,In transit,@5,Actual\nYT1,Delivered,@2,Planned",
+        "Event,Time,Status\nYT1,Delivered,@2,Pending",
+        "Status,Time\nYT1,Delivered,@2 (estimated)",
+        "Status,Time,Estimated time\nYT1,In transit,@5,@6\nYT1,Delivered,,@2",
+    ] {
+        let report = import(&shop, &format!("Tracking number,{rest}\n"));
+        assert_eq!(statuses(&shop, &orders), "in-transit", "{rest}");
+        assert_eq!(report["tally"]["no-status"], 1, "{rest} {report}");
+    }
+    import(
+        &shop,
+        "Tracking number,Status,Time,Estimated/Actual\nYT1,Delivered,@2,Actual\n",
+    );
+    assert_eq!(statuses(&shop, &orders), "delivered");
+}
+
+#[test]
+fn a_status_sheet_supplies_missing_numbers() {
+    let shop = ShopFixture::new();
+    let orders = ["#1", "#2", "#3"].map(|number| shop.order(number, &[("LAMP", 1)]));
+    shop.call(json!({ "call": "parcels-ship", "orders": orders }));
+    shop.call(json!({ "call": "parcels-numbers", "entries": [{ "order": "#2", "tracking": "YT260002" }] }));
+    let sheet = "Order number,Last mile tracking number,Tracking number,Status,Time\n#1,,YT260001,In transit,@1\n\
+        #1,LM260001,YT260001,Out for delivery,@1\n,LM260001,,Delivered,@1\n#2,LM260002,,In transit,@1\n\
+        #3,,YT260003,In transit,@1\n#3,,YT260004,In transit,@1\n";
+    let report = import(&shop, sheet);
+    let numbers = orders.each_ref().map(|order| shop.read(order).numbers);
+    assert_eq!(
+        json!(numbers.map(|numbers| [numbers.tracking, numbers.last_mile_tracking])),
+        json!([["YT260001", "LM260001"], ["YT260002", "LM260002"], [null, null]]),
+        "{report}"
+    );
+    assert!(report["doubtful"].to_string().contains("#3"), "{report}");
+    assert_eq!(statuses(&shop, &orders[..2]), "delivered in-transit");
+    assert_eq!(import(&shop, sheet)["accepted"], 0);
+}
