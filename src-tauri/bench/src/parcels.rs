@@ -148,6 +148,10 @@ fn declare(app: &App, orders: &Value) -> Result<u64> {
         app,
         json!({"call": "parcels-declare", "orders": orders, "mode": "new", "archive": true}),
     )?;
+    call(
+        app,
+        json!({"call": "parcels-declare-saved", "written": reply["written"]}),
+    )?;
     expect_none(&reply["exceptions"][0]["reason"])?;
     Ok(reply["exports"]
         .as_u64()

@@ -101,9 +101,7 @@ fn write(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
 
 fn declare(shop: &ShopFixture, orders: &[Subject], mode: &str) -> Value {
     let reply = write(shop, orders, mode);
-    if reply["written"][0].is_object() {
-        shop.call(json!({ "call": "parcels-declare-saved", "written": reply["written"] }));
-    }
+    shop.call(json!({ "call": "parcels-declare-saved", "written": reply["written"] }));
     reply
 }
 
@@ -258,7 +256,9 @@ fn exceptions_stop_only_their_own_declaration() {
             json!({ "call": "parcels-customs-mark", "orders": [order], "border": "import", "elsewhere": elsewhere }),
         )
     };
-    assert_has(mark(&orders[0], true)[0]["name"].as_str().unwrap(), &["for-broker"]);
+    let sheet = write(&shop, &orders, "broker");
+    assert_eq!(["", "for-broker"].map(|name| files(&sheet, name).len()), [1, 1]);
+    mark(&orders[0], true);
     mark(&orders[2], false);
     set(&shop, &shop.partner, "vat", "F49");
     fill_gaps(&shop);

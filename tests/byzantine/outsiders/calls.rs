@@ -18,7 +18,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     feeds-check feed-folder feed-save feed-remove \
     sanctions-import sanctions-remove sanctions-clear sanctions-export \
     customs-receipts-import customs-rules customs-rules-change customs-rules-file \
-    parcels-declare parcels-customs-save parcels-customs-mark \
+    parcels-declare parcels-declare-saved parcels-customs-save parcels-customs-mark \
     sscc-save reset-damaged \
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \

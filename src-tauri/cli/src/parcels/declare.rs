@@ -3,7 +3,7 @@
 use super::Selection;
 use crate::client::Client;
 use crate::governance::{list_field, text_field};
-use crate::output::outln;
+use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result, UserError};
 use base::convert::decode_base64;
@@ -69,15 +69,8 @@ fn set_details(client: &Client, preview: &Value, mut pairs: Vec<String>) -> Resu
     Ok(())
 }
 
-/// Parcels count as declared once the call returns, so the folder is tried before.
-fn prepare_folder(folder: &Path) -> std::io::Result<()> {
-    let probe = folder.join(format!(".sealroad-{}", std::process::id()));
-    std::fs::create_dir_all(folder)?;
-    std::fs::write(&probe, "")?;
-    node::fs::remove_file(&probe)
-}
-
 fn write_files(folder: &Path, files: &Value) -> Result<Vec<String>> {
+    std::fs::create_dir_all(folder).map_err(|error| UserError::file(folder, &error))?;
     let write = |file: &Value| {
         let path = folder.join(base::platform::portable_name(&text_field(file, "name")));
         let content = decode_base64(&text_field(file, "content"), "content")?;
@@ -98,19 +91,27 @@ pub(super) fn run(context: &CliContext, args: &DeclareArgs) -> Result<u8> {
         (_, true) => "amend",
         _ => "new",
     };
-    if let Some(folder) = &args.out {
-        prepare_folder(folder).map_err(|error| UserError::file(folder, &error))?;
-    }
     let preview = json!({ "call": "parcels-declare-preview", "orders": orders, "mode": mode });
     set_details(&client, &preview, args.set.clone())?;
     let mark = json!({ "call": "parcels-customs-mark", "orders": orders, "border": null, "elsewhere": args.elsewhere });
-    let sheets = (args.elsewhere || args.reopen).then(|| client.call(mark)).transpose()?;
+    if args.reopen {
+        client.call(mark.clone())?;
+    }
+    let write =
+        |mode| client.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false }));
     let reply = match &args.out {
         Some(folder) => {
-            let sheets = write_files(folder, &sheets.unwrap_or_default())?;
-            let mut reply =
-                client.call(json!({ "call": "parcels-declare", "orders": orders, "mode": mode, "archive": false }))?;
-            reply["files"] = json!([sheets, write_files(folder, &reply["files"])?].concat());
+            let mut paths = Vec::new();
+            if args.elsewhere {
+                paths = write_files(folder, &write("broker")?["files"])?;
+                client.call(mark)?;
+            }
+            let mut reply = write(mode)?;
+            paths.extend(write_files(folder, &reply["files"])?);
+            reply["files"] = json!(paths);
+            client
+                .call(json!({ "call": "parcels-declare-saved", "written": reply["written"] }))
+                .inspect_err(|_| errln!("{}", context.translate("parcel-customs.not-noted", &[])))?;
             reply
         }
         None => client.call(preview)?,

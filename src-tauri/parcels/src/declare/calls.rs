@@ -1,9 +1,11 @@
 //! The calls of `declare`.
 
-use super::types::{ParcelBorder, ParcelCustomsValue, ParcelDeclarations, ParcelDeclareMode, ParcelDeclared};
+use super::types::{
+    ParcelBorder, ParcelCustomsValue, ParcelDeclarations, ParcelDeclareMode, ParcelDeclared, ParcelWritten,
+};
 use base::convert::parse_subject;
 use base::error::Result;
-use base::replies::{Done, GeneratedFile};
+use base::replies::Done;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
 use workspace::records::details;
@@ -20,7 +22,7 @@ calls!(
         super::preview(workspace, orders.as_deref(), mode)
     }
 
-    /// Write the 9610 messages and H7 files of parcels, and note them as declared.
+    /// Write the 9610 messages and EU files of parcels. They stay undeclared until `parcels-declare-saved`.
     fn parcels_declare(
         workspace: &Workspace,
         /// Consumers' orders; null for all that are shipped and undeclared.
@@ -33,6 +35,15 @@ calls!(
         super::declare(workspace, orders.as_deref(), mode, archive)
     }
 
+    /// Note parcels as declared, once their files are saved. After a failure it can be repeated.
+    fn parcels_declare_saved(
+        workspace: &Workspace,
+        /// From the reply of `parcels-declare`.
+        written: Vec<ParcelWritten>,
+    ) -> Result<Done> {
+        super::declared::note_saved(workspace, &written).map(|()| Done {})
+    }
+
     /// Remember details for the declarations of parcels. The preview reports wrong ones.
     fn parcels_customs_save(
         workspace: &Workspace,
@@ -42,7 +53,7 @@ calls!(
         super::entries::save(workspace, entries).map(|()| Done {})
     }
 
-    /// Leave open declarations of parcels to the carrier or a broker, with a sheet for them, or open them again.
+    /// Leave open declarations of parcels to the carrier or a broker, or open them again.
     fn parcels_customs_mark(
         workspace: &Workspace,
         /// Consumers' orders.
@@ -51,8 +62,8 @@ calls!(
         border: Option<ParcelBorder>,
         /// Whether somebody else declares; false opens them again.
         elsewhere: bool,
-    ) -> Result<Vec<GeneratedFile>> {
-        super::mark(workspace, &orders, border, elsewhere)
+    ) -> Result<Done> {
+        super::declared::mark(workspace, &orders, border, elsewhere).map(|()| Done {})
     }
 
     /// The declarations of a parcel.

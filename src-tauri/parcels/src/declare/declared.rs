@@ -1,6 +1,7 @@
 //! Notes with each order what was declared, and puts undeclared parcels into the read model.
 
-use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated};
+use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated, ParcelWritten};
+use crate::batch::run::Exclusive;
 use base::convert::parse_subject;
 use base::error::Result;
 use customs::packs::Packs;
@@ -8,6 +9,7 @@ use customs::trade_documents::{DeclarationDocument, DeclaredLine};
 use formats::decimal::Decimal;
 use ledger::{Hash, Subject};
 use serde_json::json;
+use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use trade::consumers;
@@ -120,26 +122,58 @@ pub(super) fn stated(document: DeclarationDocument, checksum: String) -> ParcelS
     }
 }
 
+/// Signs the declarations of those orders in which `edit` changes something.
+fn change_all<T>(
+    workspace: &Workspace,
+    orders: BTreeMap<Subject, T>,
+    edit: impl Fn(&mut ParcelDeclared, T),
+) -> Result<()> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let _turn = exclusive.0.lock();
+    let (pending, mut changes) = (PendingView::new(workspace), Vec::new());
+    for (order, input) in orders {
+        consumers::require(&pending, &order)?;
+        let before = ParcelDeclared::read(&pending, &order)?;
+        let mut declared = before.clone();
+        edit(&mut declared, input);
+        if declared != before {
+            changes.push(details::change(workspace, &order, &declared)?);
+        }
+    }
+    super::sign(workspace, changes)
+}
+
+pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Result<()> {
+    let (at, mut orders) = (workspace.clock.now(), BTreeMap::<Subject, Vec<&ParcelWritten>>::new());
+    for one in written {
+        orders.entry(one.order.clone()).or_default().push(one);
+    }
+    change_all(workspace, orders, |declared, own| {
+        for one in own {
+            let (known, stated) = (declared.at(one.border), Some(one.stated.clone()));
+            if known.as_ref().is_none_or(|known| known.stated != stated) {
+                *known = Some(ParcelDeclaration { at, stated });
+            }
+        }
+    })
+}
+
 pub(super) fn mark(
     workspace: &Workspace,
     orders: &[String],
     only: Option<ParcelBorder>,
     is_elsewhere: bool,
 ) -> Result<()> {
-    let (pending, at, mut changes) = (PendingView::new(workspace), workspace.clock.now(), Vec::new());
+    let (at, mut chosen) = (workspace.clock.now(), BTreeMap::new());
     for order in orders {
-        let order = consumers::require(&pending, &parse_subject(order)?)?.order;
-        let before = ParcelDeclared::read(&pending, &order)?;
-        let mut declared = before.clone();
+        chosen.insert(parse_subject(order)?, ());
+    }
+    change_all(workspace, chosen, |declared, ()| {
         for border in only.map_or(ParcelBorder::BOTH.to_vec(), |border| vec![border]) {
             let known = declared.at(border).take();
             *declared.at(border) = is_elsewhere.then(|| known.unwrap_or(ParcelDeclaration { at, stated: None }));
         }
-        if declared != before {
-            changes.push(details::change(workspace, &order, &declared)?);
-        }
-    }
-    super::sign(workspace, changes)
+    })
 }
 
 /// Derives [`PARCEL_UNDECLARED`].

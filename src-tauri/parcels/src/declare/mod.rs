@@ -1,7 +1,8 @@
 //! Customs declarations for a selection: 9610 from China and H7 into the EU.
 //!
 //! They use the writers, checks and product details of filings, but a parcel has no filing record: that would show its
-//! tracking number to validators. What was declared is sealed with the order, and the files are not kept.
+//! tracking number to validators. What was declared is sealed with the order, and the files are not kept. It is
+//! signed only once the caller has saved the files, so no failure leaves a parcel declared without them.
 
 pub mod calls;
 mod declared;
@@ -16,12 +17,12 @@ pub mod types;
 
 pub use declared::{PARCEL_UNDECLARED, ParcelCustoms, is_declared};
 
-use crate::batch::run::{CHUNK, Exclusive};
+use crate::batch::run::CHUNK;
 use base::error::{Result, UserError};
 use base::replies::GeneratedFile;
 use customs::messages::ceb;
 use trade::papers::set::zip_files;
-use types::{ParcelBorder, ParcelDeclarations, ParcelDeclareMode};
+use types::{ParcelDeclarations, ParcelDeclareMode};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::Composer;
@@ -39,8 +40,6 @@ fn declare(
     mode: ParcelDeclareMode,
     is_archive: bool,
 ) -> Result<ParcelDeclarations> {
-    let exclusive = workspace.extension::<Exclusive>();
-    let _turn = exclusive.0.lock();
     let (output, language) = (
         run::run(workspace, orders, mode)?,
         settings::language(&workspace.local_store)?,
@@ -63,39 +62,18 @@ fn declare(
             zip_files(files).map_err(UserError::bad_reply)?,
         )];
     }
-    sign(workspace, output.changes)?;
     Ok(ParcelDeclarations {
         files: files
             .into_iter()
             .map(|(name, content)| GeneratedFile::inline(name, &content))
             .collect(),
+        written: output.written,
         ..output.summary
     })
 }
 
 fn file_time(workspace: &Workspace) -> String {
     workspace.clock.now().to_string().replace(['-', ':', '.'], "")
-}
-
-fn mark(
-    workspace: &Workspace,
-    orders: &[String],
-    border: Option<ParcelBorder>,
-    is_elsewhere: bool,
-) -> Result<Vec<GeneratedFile>> {
-    declared::mark(workspace, orders, border, is_elsewhere)?;
-    if !is_elsewhere || border == Some(ParcelBorder::Export) {
-        return Ok(Vec::new());
-    }
-    let rows = run::run(workspace, Some(orders), ParcelDeclareMode::Again)?.broker_rows;
-    if rows.is_empty() {
-        return Ok(Vec::new());
-    }
-    let content = sheet::write(rows, settings::language(&workspace.local_store)?)?;
-    Ok(vec![GeneratedFile::inline(
-        format!("for-broker-{}.xlsx", file_time(workspace)),
-        &content,
-    )])
 }
 
 fn sign(workspace: &Workspace, changes: Vec<Change>) -> Result<()> {

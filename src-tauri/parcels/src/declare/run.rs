@@ -1,4 +1,4 @@
-//! Goes through a selection, and collects its files, records and exceptions. A preview does the same and keeps nothing.
+//! Goes through a selection, and collects its files and exceptions. A preview does the same and keeps nothing.
 
 use super::declared::{self, PARCEL_UNDECLARED, checksum};
 use super::entries::{Form, Owner, Rule};
@@ -6,8 +6,8 @@ use super::import::{self, Header};
 use super::parcel::{Parcel, ParcelReader};
 use super::postal::PostalReader;
 use super::types::{
-    ParcelBorder as Border, ParcelCause as Cause, ParcelDeclaration, ParcelDeclarations, ParcelDeclareMode as Mode,
-    ParcelDeclared, ParcelEntryGroup, ParcelException,
+    ParcelBorder as Border, ParcelCause as Cause, ParcelDeclarations, ParcelDeclareMode as Mode, ParcelDeclared,
+    ParcelEntryGroup, ParcelException, ParcelWritten,
 };
 use super::{export, sheet};
 use base::convert::parse_subject;
@@ -27,13 +27,12 @@ use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::records::details::{self, Change};
 
-/// What a run leaves to be written and signed.
+/// What a run leaves to be written.
 #[derive(Default)]
 pub(super) struct Output {
     pub(super) summary: ParcelDeclarations,
-    pub(super) changes: Vec<Change>,
+    pub(super) written: Vec<ParcelWritten>,
     /// Orders, waybills and lists.
     pub(super) messages: [Vec<Part>; 3],
     pub(super) files: Vec<(String, Vec<u8>)>,
@@ -75,6 +74,7 @@ pub(super) fn run(workspace: &Workspace, orders: Option<&[String]>, mode: Mode) 
         .ask(&form.firm(ParcelEntryGroup::General), "scope", "both", scopes)?
         .as_str()
     {
+        _ if mode == Mode::Broker => &[Border::Import],
         "export" => &[Border::Export],
         "import" => &[Border::Import],
         _ => &Border::BOTH,
@@ -126,10 +126,8 @@ impl Run<'_> {
         if matches!(order.stage, ParcelStage::Cancelled | ParcelStage::ShippedElsewhere) {
             return Ok(());
         }
-        let workspace = self.form.pending.workspace;
-        let before = ParcelDeclared::read(&self.form.pending, &order.order)?;
-        self.output.summary.declared_before += u32::from(before != ParcelDeclared::default());
-        let mut declared = before.clone();
+        let mut declared = ParcelDeclared::read(&self.form.pending, &order.order)?;
+        self.output.summary.declared_before += u32::from(declared != ParcelDeclared::default());
         let due = self.due_borders(order, &mut declared);
         if due.is_empty() {
             return Ok(());
@@ -153,23 +151,19 @@ impl Run<'_> {
             let known = declared.at(border);
             let document = match border {
                 Border::Export => self.export(&parcel, self.mode == Mode::Amend && known.is_some())?,
-                Border::Import => self.import(&parcel, known.as_ref().is_some_and(|known| known.stated.is_none()))?,
+                Border::Import => self.import(
+                    &parcel,
+                    self.mode == Mode::Broker || known.as_ref().is_some_and(|known| known.stated.is_none()),
+                )?,
             };
             if self.form.is_faulty {
                 self.exceptions.add(order, Cause::Details, Some(border), "");
             }
-            let stated = document.map(|document| declared::stated(document, checksum(order, border)));
-            if stated.is_some() && known.as_ref().is_none_or(|known| known.stated != stated) {
-                *known = Some(ParcelDeclaration {
-                    at: workspace.clock.now(),
-                    stated,
-                });
-            }
-        }
-        if declared != before {
-            self.output
-                .changes
-                .push(details::change(workspace, &order.order, &declared)?);
+            self.output.written.extend(document.map(|document| ParcelWritten {
+                order: order.order.clone(),
+                border,
+                stated: declared::stated(document, checksum(order, border)),
+            }));
         }
         Ok(())
     }
@@ -203,6 +197,7 @@ impl Run<'_> {
             let is_due = match known {
                 None => true,
                 Some(_) if self.mode == Mode::New => false,
+                Some(stated) if self.mode == Mode::Broker => stated.is_none(),
                 // An import that is left to a broker has its rows in the sheet.
                 Some(stated) => stated.is_some() || border == Border::Import,
             };

@@ -17,6 +17,8 @@ pub enum ParcelDeclareMode {
     Again,
     /// Likewise, with China's messages marked as changes.
     Amend,
+    /// Only the sheet is written from which somebody else declares the open imports.
+    Broker,
 }
 
 /// One of a parcel's two declarations.
@@ -117,6 +119,18 @@ pub struct ParcelDeclarations {
     pub units: Vec<KnownUnit>,
     /// Empty in a preview.
     pub files: Vec<GeneratedFile>,
+    /// For `parcels-declare-saved`. Empty in a preview.
+    pub written: Vec<ParcelWritten>,
+}
+
+/// A declaration that the files hold.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+pub struct ParcelWritten {
+    #[ts(type = "string")]
+    pub order: Subject,
+    pub border: ParcelBorder,
+    pub stated: ParcelStated,
 }
 
 /// The details `parcel_declared` of an order. They name no person and no tracking number.

@@ -1,29 +1,27 @@
 // Declares a selection: shows its exceptions, takes the missing details, and saves the files.
 
 import { Button, Checkbox, NativeSelect } from "@mantine/core";
-import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ParcelDeclareMode } from "../../../api/generated";
-import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
-import { Banner, ButtonRow, Paragraph } from "../../../components/Blocks";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
-import { saveFiles } from "../../../shared/saving";
 import { changedEntries, Entries, type Typed } from "./Entries";
 import { Exceptions } from "./Exceptions";
+import { useWriting } from "./useWriting";
 
 function useDeclaring(orders: string[]) {
-  const client = useQueryClient();
   const [mode, setMode] = useState<ParcelDeclareMode>("new");
   const [typed, setTyped] = useState<Typed>({});
   const preview = useCall({ call: "parcels-declare-preview", orders, mode }, { fresh: true, keepPrevious: true });
   const saving = useRefreshingMutation<"parcels-customs-save">();
-  const declaring = useCallMutation<"parcels-declare">(({ files }) => {
-    saveFiles(files);
+  const noting = useRefreshingMutation<"parcels-declare-saved">();
+  const declaring = useWriting(({ written }) => {
+    noting.mutate({ call: "parcels-declare-saved", written });
     setMode("new");
-    client.invalidateQueries();
   });
   const entries = changedEntries(typed);
   const save = (then?: () => void) => {
@@ -34,18 +32,27 @@ function useDeclaring(orders: string[]) {
     };
     saving.mutate({ call: "parcels-customs-save", entries }, { onSuccess });
   };
-  return { mode, setMode, typed, setTyped, preview, saving, declaring, save, isEdited: entries.length > 0 };
+  return { mode, setMode, typed, setTyped, preview, saving, declaring, noting, save, isEdited: entries.length > 0 };
 }
 
 export default function DeclareDialog({ orders, onClose }: { orders: string[]; onClose(): void }) {
   const { t } = useLocale();
-  const { mode, setMode, typed, setTyped, preview, saving, declaring, save, isEdited } = useDeclaring(orders);
+  const { mode, setMode, typed, setTyped, preview, saving, declaring, noting, save, isEdited } = useDeclaring(orders);
   const [showsAll, setShowsAll] = useState(false);
-  const [data, done] = [preview.data, declaring.data];
+  const [data, done] = [
+    preview.data,
+    noting.isSuccess && noting.variables.written === declaring.data?.written && declaring.data,
+  ];
   const isReady = Boolean(data?.exports || data?.imports);
   const close = () => (isEdited && !saving.error ? save(onClose) : onClose());
   return (
-    <Dialog opened onClose={close} closeOnClickOutside={false} size="80rem" title={t("parcel-customs.title")}>
+    <Dialog
+      opened
+      onClose={() => declaring.isPending || noting.isPending || close()}
+      closeOnClickOutside={false}
+      size="80rem"
+      title={t("parcel-customs.title")}
+    >
       <HelpTopic page="parcel-customs" />
       <QueryStatus query={preview} lines={3} />
       {data && (
@@ -77,11 +84,16 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
             onChange={() => setShowsAll(!showsAll)}
           />
           <Entries preview={data} showsAll={showsAll} typed={typed} set={setTyped} />
-          <ErrorBanner error={saving.error ?? declaring.error} />
+          <ErrorBanner error={saving.error ?? declaring.error ?? noting.error} />
+          {noting.isError && (
+            <Banner tone="late" title={t("parcel-customs.not-noted")}>
+              <SecondaryButton onClick={() => noting.mutate(noting.variables)}>{t("common.again")}</SecondaryButton>
+            </Banner>
+          )}
           <ButtonRow>
             <Button
               disabled={!isEdited && !isReady && mode === "new"}
-              loading={saving.isPending || declaring.isPending || preview.isFetching}
+              loading={saving.isPending || declaring.isPending || noting.isPending || preview.isFetching}
               onClick={() =>
                 isEdited ? save() : declaring.mutate({ call: "parcels-declare", orders, mode, archive: true })
               }

@@ -4,15 +4,15 @@ import { Button, Group } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { useState } from "react";
 import type { ParcelCause, ParcelException } from "../../../api/generated";
-import { useCall, useCallMutation } from "../../../api/hooks";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Banner, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
-import { saveFiles } from "../../../shared/saving";
 import { extension as batch } from "../batch/extension";
 import { EditNumbers, Numbers } from "../batch/Numbers";
 import { EditDialog } from "../orders/EditDialog";
+import { useWriting } from "./useWriting";
 
 const FIRST_SHOWN = 12;
 const MENDED_BY_SHIPPING: ParcelCause[] = ["not-shipped", "cancelled"];
@@ -47,16 +47,41 @@ function NumbersButton({ orders, onMended }: { orders: string[]; onMended(): voi
   );
 }
 
+function LeaveButton({
+  orders,
+  border,
+  disabled,
+}: {
+  orders: string[];
+  border: ParcelException["border"];
+  disabled: boolean;
+}) {
+  const { t } = useLocale();
+  const mark = useRefreshingMutation<"parcels-customs-mark">();
+  const leave = () => mark.mutate({ call: "parcels-customs-mark", orders, border, elsewhere: true });
+  const sheet = useWriting(leave);
+  const write = () => sheet.mutate({ call: "parcels-declare", orders, mode: "broker", archive: false });
+  return (
+    <>
+      <SecondaryButton
+        size="compact-sm"
+        disabled={disabled}
+        loading={sheet.isPending || mark.isPending}
+        onClick={border === "export" ? leave : write}
+      >
+        {t("parcel-customs.leave")}
+      </SecondaryButton>
+      <ErrorBanner error={sheet.error ?? mark.error} />
+    </>
+  );
+}
+
 function Cause(props: { exception: ParcelException; lacking: Set<string>; onMended(): void }) {
   const { exception, lacking, onMended } = props;
   const { t } = useLocale();
   const { cause, border, reason, is_blocking: isBlocking } = exception;
   const [shown, setShown] = useState(FIRST_SHOWN);
   const [edited, setEdited] = useState<string>();
-  const mark = useCallMutation<"parcels-customs-mark">((files) => {
-    saveFiles(files);
-    onMended();
-  });
   const orders = exception.orders.map(([order]) => order);
   const title = joinParts(
     border && t(`parcel-customs.groups.${border}`),
@@ -82,19 +107,11 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
           )}
           {MENDED_BY_NUMBERS.includes(cause) && <NumbersButton orders={orders} onMended={onMended} />}
           {isBlocking && cause !== "not-shipped" && (
-            <SecondaryButton
-              size="compact-sm"
-              // The broker's sheet needs the details too.
-              disabled={orders.some((order) => lacking.has(order))}
-              loading={mark.isPending}
-              onClick={() => mark.mutate({ call: "parcels-customs-mark", orders, border, elsewhere: true })}
-            >
-              {t("parcel-customs.leave")}
-            </SecondaryButton>
+            // The broker's sheet needs the details too.
+            <LeaveButton {...{ orders, border }} disabled={orders.some((order) => lacking.has(order))} />
           )}
         </Group>
       )}
-      <ErrorBanner error={mark.error} />
       {edited && (
         <EditOrder
           order={edited}

@@ -1,8 +1,9 @@
 // Tests that missing details are entered in the dialog, after which the selection is declared.
 
-import { fireEvent, screen } from "@testing-library/react";
-import { expect, it } from "vitest";
+import { fireEvent, screen, within } from "@testing-library/react";
+import { expect, it, vi } from "vitest";
 import type { ParcelCustomsEntry, ParcelDeclarations } from "../../../api/generated";
+import * as host from "../../../api/host";
 import { ME, READY_SESSION } from "../../../test/mock-core";
 import { renderApp, requestsOf } from "../../../test/render";
 
@@ -14,6 +15,7 @@ const READY: ParcelDeclarations = {
   entries: [],
   units: [],
   files: [],
+  written: [],
 };
 
 const gap = (group: "export" | "goods", name: string): ParcelCustomsEntry => ({
@@ -21,7 +23,9 @@ const gap = (group: "export" | "goods", name: string): ParcelCustomsEntry => ({
   problem: { code: "declaration.missing", field: null, values: {}, retry: false },
 });
 
-it("asks for what is missing, then declares", async () => {
+it("asks for what is missing, and declares only what is saved", async () => {
+  const save = vi.fn().mockRejectedValueOnce(new Error("disk full")).mockResolvedValue("/customs.zip");
+  vi.spyOn(host, "fileSaver").mockResolvedValue(save);
   const orders = [`order:${ME}:LUMA-1`];
   let preview = {
     ...READY,
@@ -33,7 +37,8 @@ it("asks for what is missing, then declares", async () => {
     "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => orders,
     "parcels-declare-preview": () => preview,
-    "parcels-declare": () => READY,
+    "parcels-declare": () => ({ ...READY, files: [{ name: "customs.zip", content: "" }] }),
+    "parcels-declare-saved": () => ({}),
     "parcels-customs-save": () => {
       preview = READY;
       return {};
@@ -47,6 +52,9 @@ it("asks for what is missing, then declares", async () => {
   fireEvent.change(cell, { target: { value: "2" } });
   fireEvent.click(screen.getByTestId("parcels-customs-save"));
   fireEvent.click(await screen.findByTestId("parcels-declare-write"));
+  const failure = await screen.findByTestId("not-saved");
+  expect(requestsOf(core, "parcels-declare-saved")).toEqual([]);
+  fireEvent.click(within(failure).getByRole("button"));
   await screen.findByTestId("parcels-declared");
   expect(requestsOf(core, "parcels-customs-save")[0]?.entries).toEqual([
     { about: "export", name: "office", value: "5314" },
