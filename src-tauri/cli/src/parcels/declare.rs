@@ -26,6 +26,9 @@ pub(crate) struct DeclareArgs {
     /// Remember a detail, named as in the list: office=5314, or LAMP-01:code=9405210000.
     #[arg(long, value_name = "NAME=VALUE")]
     set: Vec<String>,
+    /// Also write the messages again that China's customs have rejected; see `customs receipts`.
+    #[arg(long, group = "repeat")]
+    rejected: bool,
     /// Write the files of declared parcels again, under the same references.
     #[arg(long, group = "repeat", requires = "Selection")]
     again: bool,
@@ -89,6 +92,7 @@ pub(super) fn run(context: &CliContext, args: &DeclareArgs) -> Result<u8> {
     let mode = match (args.again, args.amend) {
         (true, _) => "again",
         (_, true) => "amend",
+        _ if args.rejected => "rejected",
         _ => "new",
     };
     let preview = json!({ "call": "parcels-declare-preview", "orders": orders, "mode": mode });
@@ -147,6 +151,11 @@ fn print(context: &CliContext, reply: &Value, is_written: bool) {
             .as_str()
             .map(|border| text(&format!("groups.{border}"), &[]) + ": ");
         outln!("\n{}{}", border.unwrap_or_default(), text_field(exception, "reason"));
+        match exception["cause"].as_str() {
+            Some("rejected") => outln!("  sealroad parcels declare --rejected --out DIR"),
+            Some("above-limit") => outln!("  sealroad parcels declare --set above-limit=h1"),
+            _ => {}
+        }
         let (named, more) = numbers.split_at(numbers.len().min(MAX_NAMED));
         let count = text("parcels", &[("n", &numbers.len().to_string())]);
         outln!(

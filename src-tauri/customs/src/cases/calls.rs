@@ -54,7 +54,7 @@ calls!(
         super::messages(workspace, &filing, particulars.map(|given| *given))
     }
 
-    /// The receipts of China's system for a filing.
+    /// The receipts of China's system for a filing, or for a consumer's order.
     fn customs_receipts(
         workspace: &Workspace,
         /// The filing.
@@ -69,7 +69,7 @@ calls!(
         receipts::of_filing(workspace, &filing, handled == Some(true), remove.as_ref())
     }
 
-    /// Read receipts of China's system, and keep those of our filings.
+    /// Read receipts of China's system, and keep those of our filings and parcels.
     fn customs_receipts_import(
         workspace: &Workspace,
         /// The files.

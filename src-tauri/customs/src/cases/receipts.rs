@@ -1,4 +1,6 @@
-//! Matches the receipts of China's system with our filings, and keeps them on this computer.
+//! Matches the receipts of China's system with our filings and parcels, and keeps them on this computer.
+
+pub mod parcels;
 
 use super::derive::TYPES;
 use super::filings::find_filing;
@@ -36,20 +38,17 @@ fn is_our_export(workspace: &Workspace, filing: &FilingView) -> bool {
     filing.owner == workspace.party().to_string() && filing.declaration.regime.is_chinese()
 }
 
-/// The receipts of a filing. `is_handled` takes its rejections and holds off Home.
+/// The receipts of a filing or parcel. `is_handled` takes its rejections and holds off Home.
 pub(crate) fn of_filing(
     workspace: &Workspace,
     filing: &str,
     is_handled: bool,
     mistaken: Option<&CustomsReceipt>,
 ) -> Result<FilingReceipts> {
-    let view = find_filing(workspace, filing)?;
     // All parties of the sample share one local store.
-    let key = if is_our_export(workspace, &view) {
-        view.subject.as_str()
-    } else {
-        ""
-    };
+    let is_ours = filing.starts_with(&format!("order:{}:", workspace.party()))
+        || is_our_export(workspace, &find_filing(workspace, filing)?);
+    let key = if is_ours { filing } else { "" };
     if let Some(mistaken) = mistaken {
         let (mut all, open) = (load(workspace, ALL, key)?, load(workspace, OPEN, key)?);
         let before = standing(&all);
@@ -98,7 +97,9 @@ pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Res
         });
         for receipt in read {
             let filings = matching_filings(workspace, &receipt)?;
-            if filings.is_empty() && unmatched.insert(json!(receipt).to_string()) {
+            if let Some((order, kept)) = parcels::matching(workspace, &receipt)? {
+                matched.entry(order).or_default().push(kept);
+            } else if filings.is_empty() && unmatched.insert(json!(receipt).to_string()) {
                 result.unmatched.push(receipt.clone());
             }
             for filing in filings {
@@ -106,12 +107,27 @@ pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Res
             }
         }
     }
+    keep(workspace, matched, &mut result)?;
+    Ok(result)
+}
+
+fn keep(
+    workspace: &Workspace,
+    matched: BTreeMap<Subject, Vec<CustomsReceipt>>,
+    result: &mut CustomsReceiptsRead,
+) -> Result<()> {
+    let (mut all_rows, mut open_rows) = (Vec::new(), Vec::new());
     for (filing, read) in matched {
         let (subject, number) = (filing.to_string(), names::number_of(&filing));
         let mut all = load(workspace, ALL, &subject)?;
-        let (before, mut open) = (all.clone(), load(workspace, OPEN, &subject)?);
+        let (before, was_open) = (all.clone(), load(workspace, OPEN, &subject)?);
         for receipt in read {
-            if all.contains(&receipt) {
+            // What is cut from a parcel's remark depends on its present tracking number.
+            let is_same = |one: &CustomsReceipt| match filing.type_name() {
+                "order" => (one.answers, one.at, &one.status) == (receipt.answers, receipt.at, &receipt.status),
+                _ => *one == receipt,
+            };
+            if all.iter().any(is_same) {
                 result.known += 1;
             } else {
                 result.added += 1;
@@ -128,17 +144,22 @@ pub(crate) fn import(workspace: &Workspace, files: &[CustomsReceiptFile]) -> Res
         });
         // What the user has marked as handled stays so.
         let standing = standing(&all).into_iter();
-        open = standing
-            .filter(|one| open.contains(one) || !before.contains(one))
-            .collect();
-        match open.is_empty() {
-            true => workspace.local_store.delete(OPEN, &subject)?,
-            false => workspace.local_store.put(OPEN, &subject, &json!(open))?,
+        let mut open = Vec::from_iter(standing.filter(|one| was_open.contains(one) || !before.contains(one)));
+        if open != was_open {
+            open_rows.push((subject.clone(), json!(open)));
         }
-        workspace.local_store.put(ALL, &subject, &json!(all))?;
-        result.filings.extend(all.pop().map(|newest| (subject, number, newest)));
+        if all != before {
+            all_rows.push((subject.clone(), json!(all)));
+        }
+        let shown = if filing.type_name() == "order" {
+            open.pop()
+        } else {
+            all.pop()
+        };
+        result.filings.extend(shown.map(|receipt| (subject, number, receipt)));
     }
-    Ok(result)
+    workspace.local_store.put_all(OPEN, open_rows.into_iter())?;
+    Ok(workspace.local_store.put_all(ALL, all_rows.into_iter())?)
 }
 
 /// The rejections and holds that no later receipt for the same message has replaced. Once the goods are released, only

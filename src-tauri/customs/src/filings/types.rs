@@ -135,7 +135,7 @@ pub struct CustomsReceiptsRead {
     pub added: u32,
     /// Receipts that had been read before.
     pub known: u32,
-    /// The filings that they belong to: subject, number and newest receipt.
+    /// The filings that they belong to: subject, number and newest receipt. Of parcels, only the rejected and held.
     pub filings: Vec<(String, String, CustomsReceipt)>,
     /// Receipts that belong to none of our filings; they are not kept.
     pub unmatched: Vec<CustomsReceipt>,

@@ -4,6 +4,8 @@ use super::types::{ParcelBorder, ParcelDeclaration, ParcelDeclared, ParcelStated
 use crate::batch::run::Exclusive;
 use base::convert::parse_subject;
 use base::error::Result;
+use customs::cases::receipts::parcels as receipts;
+use customs::filings::types::CustomsOutcome;
 use customs::packs::Packs;
 use customs::trade_documents::{DeclarationDocument, DeclaredLine};
 use formats::decimal::Decimal;
@@ -14,6 +16,8 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
@@ -21,7 +25,7 @@ use workspace::read_model::{Derivation, Role};
 use workspace::records::details::{self, Details, DetailsReader};
 
 const TYPES: &[&str] = &["order"];
-/// Shipped orders by the declaration that they lack: `9610` or `h7`.
+/// Shipped orders by the declaration that they lack, `9610` or `h7`, and under `rejected` or `held` by China's customs.
 pub const PARCEL_UNDECLARED: Role = Role::new("parcel-undeclared", TYPES);
 
 impl Details for ParcelDeclared {
@@ -110,13 +114,15 @@ pub(super) fn checksum(order: &ConsumerOrder, border: ParcelBorder) -> String {
     digest(&all.to_string(), 4)
 }
 
-pub(super) fn stated(document: DeclarationDocument, checksum: String) -> ParcelStated {
+pub(super) fn stated(document: DeclarationDocument, checksum: String, is_change: bool) -> ParcelStated {
     let text = |number: Option<Decimal>| number.unwrap_or_default().to_string();
     let line = |line: DeclaredLine| [line.tariff.unwrap_or_default(), text(line.quantity), text(line.total)];
     ParcelStated {
         reference: document.number.unwrap_or_default(),
         currency: document.currency.unwrap_or_default(),
         lines: document.lines.into_iter().map(line).collect(),
+        order: document.order,
+        is_change,
         ioss: document.ioss,
         checksum,
     }
@@ -155,7 +161,9 @@ pub(super) fn note_saved(workspace: &Workspace, written: &[ParcelWritten]) -> Re
                 *known = Some(ParcelDeclaration { at, stated });
             }
         }
-    })
+    })?;
+    let exports = written.iter().filter(|one| one.border == ParcelBorder::Export);
+    receipts::settle(workspace, exports.map(|one| &one.order))
 }
 
 pub(super) fn mark(
@@ -166,14 +174,30 @@ pub(super) fn mark(
 ) -> Result<()> {
     let (at, mut chosen) = (workspace.clock.now(), BTreeMap::new());
     for order in orders {
-        chosen.insert(parse_subject(order)?, ());
+        let order = parse_subject(order)?;
+        let is_rejected = only != Some(ParcelBorder::Import) && !receipts::rejected(workspace, &order)?.is_empty();
+        chosen.insert(order, is_rejected);
     }
-    change_all(workspace, chosen, |declared, ()| {
+    change_all(workspace, chosen.clone(), |declared, is_rejected| {
+        if is_rejected {
+            declared.export = None;
+        }
         for border in only.map_or(ParcelBorder::BOTH.to_vec(), |border| vec![border]) {
             let known = declared.at(border).take();
             *declared.at(border) = is_elsewhere.then(|| known.unwrap_or(ParcelDeclaration { at, stated: None }));
         }
-    })
+    })?;
+    receipts::settle(workspace, chosen.keys().filter(|order| chosen[*order]))
+}
+
+/// Adds the numbers of parcels that China's customs have rejected or hold.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    for (prefix, code) in [("rejected", "parcels-rejected"), ("held", "parcels-held")] {
+        for (_, count) in PARCEL_UNDECLARED.targets(workspace, prefix)? {
+            home.now.push(home_entry(code, None, None, &[("n", count.to_string())]));
+        }
+    }
+    Ok(())
 }
 
 /// Derives [`PARCEL_UNDECLARED`].
@@ -190,10 +214,25 @@ impl BusinessSystem for ParcelCustoms {
             return Ok(());
         };
         let mut declared = ParcelDeclared::read(derivation.pending, &order.order)?;
+        if let Some(stated) = declared.export.as_ref().and_then(|one| one.stated.as_ref()) {
+            for number in stated.order.iter().chain([&stated.reference]) {
+                derivation.relate(receipts::QUOTED_AS, number);
+            }
+        }
+        // A parcel that has arrived was declared by somebody.
+        if order.stage != ParcelStage::Shipped {
+            return Ok(());
+        }
+        let open = receipts::open(derivation.workspace, &order.order)?;
+        if open.iter().any(|one| one.outcome == CustomsOutcome::Held) {
+            derivation.relate(PARCEL_UNDECLARED, "held");
+        }
+        if open.iter().any(|one| one.outcome == CustomsOutcome::Rejected) {
+            derivation.relate(PARCEL_UNDECLARED, "rejected");
+            declared.export = None;
+        }
         for border in ParcelBorder::BOTH {
-            // A parcel that has arrived was declared by somebody.
-            let is_open = declared.at(border).is_none() && order.stage == ParcelStage::Shipped;
-            if is_open && border.is_crossed(&order.sale.country) {
+            if declared.at(border).is_none() && border.is_crossed(&order.sale.country) {
                 derivation.relate(PARCEL_UNDECLARED, border.target());
             }
         }

@@ -15,7 +15,7 @@ mod run;
 mod sheet;
 pub mod types;
 
-pub use declared::{PARCEL_UNDECLARED, ParcelCustoms, is_declared};
+pub use declared::{PARCEL_UNDECLARED, ParcelCustoms, add_home_entries, is_declared};
 
 use crate::batch::run::CHUNK;
 use base::error::{Result, UserError};

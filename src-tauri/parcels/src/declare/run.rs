@@ -13,8 +13,10 @@ use super::{export, sheet};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;
+use customs::cases::receipts::parcels as receipts;
 use customs::export_declaration::retail::{our_firm, review_header};
 use customs::export_declaration::types::DeclarationBox;
+use customs::filings::types::{AnsweredMessage, CustomsOutcome};
 use customs::filings::{element_label, xml_file};
 use customs::messages::ceb::{self, Message, Part};
 use customs::packs::Packs;
@@ -27,6 +29,12 @@ use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+
+const ALL_MESSAGES: [AnsweredMessage; 3] = [
+    AnsweredMessage::Order,
+    AnsweredMessage::Waybill,
+    AnsweredMessage::Declaration,
+];
 
 /// What a run leaves to be written.
 #[derive(Default)]
@@ -128,7 +136,8 @@ impl Run<'_> {
         }
         let mut declared = ParcelDeclared::read(&self.form.pending, &order.order)?;
         self.output.summary.declared_before += u32::from(declared != ParcelDeclared::default());
-        let due = self.due_borders(order, &mut declared);
+        let rejected = self.add_receipts(order, &declared)?;
+        let due = self.due_borders(order, &mut declared, !rejected.is_empty());
         if due.is_empty() {
             return Ok(());
         }
@@ -149,8 +158,19 @@ impl Run<'_> {
         for border in due {
             self.form.is_faulty = lacks_common_details;
             let known = declared.at(border);
+            let (before, checksum) = (
+                known.as_ref().and_then(|known| known.stated.as_ref()),
+                checksum(order, border),
+            );
+            let repeated = before.filter(|_| self.mode == Mode::Rejected);
+            let is_change = (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|one| one.is_change);
+            // Customs reject what they have already, so only a changed order repeats its accepted messages.
+            let messages: &[AnsweredMessage] = match repeated {
+                Some(one) if one.checksum == checksum => &rejected,
+                _ => &ALL_MESSAGES,
+            };
             let document = match border {
-                Border::Export => self.export(&parcel, self.mode == Mode::Amend && known.is_some())?,
+                Border::Export => self.export(&parcel, messages, is_change)?,
                 Border::Import => self.import(
                     &parcel,
                     self.mode == Mode::Broker || known.as_ref().is_some_and(|known| known.stated.is_none()),
@@ -162,10 +182,26 @@ impl Run<'_> {
             self.output.written.extend(document.map(|document| ParcelWritten {
                 order: order.order.clone(),
                 border,
-                stated: declared::stated(document, checksum(order, border)),
+                stated: declared::stated(document, checksum, is_change),
             }));
         }
         Ok(())
+    }
+
+    /// Lists what China's customs hold or have rejected, and returns the messages that this run writes again.
+    fn add_receipts(&mut self, order: &ConsumerOrder, declared: &ParcelDeclared) -> Result<Vec<AnsweredMessage>> {
+        let mut rejected = Vec::new();
+        for receipt in receipts::open(self.form.pending.workspace, &order.order)? {
+            let detail = format!("{} ({})", receipt.info, receipt.status);
+            match receipt.outcome {
+                CustomsOutcome::Held => self.exceptions.add(order, Cause::Held, Some(Border::Export), &detail),
+                _ if self.mode != Mode::New || declared.export.is_none() => rejected.push(receipt.answers),
+                _ => self
+                    .exceptions
+                    .add(order, Cause::Rejected, Some(Border::Export), &detail),
+            }
+        }
+        Ok(rejected)
     }
 
     /// CN22 takes its details from this form, also for parcels that get no H7 or have no number yet.
@@ -190,13 +226,14 @@ impl Run<'_> {
         Ok(())
     }
 
-    fn due_borders(&mut self, order: &ConsumerOrder, declared: &mut ParcelDeclared) -> Vec<Border> {
+    fn due_borders(&mut self, order: &ConsumerOrder, declared: &mut ParcelDeclared, is_rejected: bool) -> Vec<Border> {
         let mut due = Vec::new();
         for &border in self.borders {
             let known = declared.at(border).as_ref().map(|known| known.stated.as_ref());
             let is_due = match known {
                 None => true,
                 Some(_) if self.mode == Mode::New => false,
+                Some(_) if self.mode == Mode::Rejected => is_rejected && border == Border::Export,
                 Some(stated) if self.mode == Mode::Broker => stated.is_none(),
                 // An import that is left to a broker has its rows in the sheet.
                 Some(stated) => stated.is_some() || border == Border::Import,
@@ -215,7 +252,12 @@ impl Run<'_> {
         due
     }
 
-    fn export(&mut self, parcel: &Parcel<'_>, is_change: bool) -> Result<Option<DeclarationDocument>> {
+    fn export(
+        &mut self,
+        parcel: &Parcel<'_>,
+        messages: &[AnsweredMessage],
+        is_change: bool,
+    ) -> Result<Option<DeclarationDocument>> {
         let particulars = export::particulars(&mut self.form, &self.boxes, parcel)?;
         let documents = export::documents(&mut self.form, parcel, &particulars, self.packs)?;
         if self.form.is_faulty {
@@ -225,11 +267,9 @@ impl Run<'_> {
             .map(|message| ceb::write_part(message, &documents, &particulars, is_change));
         match parts.into_iter().collect::<Result<Vec<_>, _>>() {
             Ok(parts) => {
-                self.output
-                    .messages
-                    .iter_mut()
-                    .zip(parts)
-                    .for_each(|(all, part)| all.push(part));
+                for ((all, part), kind) in self.output.messages.iter_mut().zip(parts).zip(ALL_MESSAGES) {
+                    all.extend(messages.contains(&kind).then_some(part));
+                }
                 self.output.summary.exports += 1;
                 Ok(documents.declaration)
             }
@@ -317,7 +357,10 @@ impl Run<'_> {
             self.output.summary.exceptions.push(ParcelException {
                 cause,
                 border,
-                is_blocking: !matches!(cause, Cause::Changed | Cause::NoVat | Cause::OutsideEu | Cause::Erased),
+                is_blocking: !matches!(
+                    cause,
+                    Cause::Held | Cause::Changed | Cause::NoVat | Cause::OutsideEu | Cause::Erased
+                ),
                 reason: translate(self.form.language, &key, &[("detail", &detail), ("limit", &limit)]),
                 orders: orders.iter().map(|order| (order.clone(), number_of(order))).collect(),
             });

@@ -13,6 +13,8 @@ use ts_rs::TS;
 pub enum ParcelDeclareMode {
     /// They are passed over.
     New,
+    /// The messages that China's customs have rejected are written again.
+    Rejected,
     /// Their files are written again under the same references.
     Again,
     /// Likewise, with China's messages marked as changes.
@@ -74,6 +76,8 @@ pub struct ParcelCustomsValue {
 #[serde(rename_all = "kebab-case")]
 pub enum ParcelCause {
     Details,
+    Rejected,
+    Held,
     NotShipped,
     Cancelled,
     NoTracking,
@@ -154,6 +158,12 @@ pub struct ParcelDeclaration {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
 pub struct ParcelStated {
     pub reference: String,
+    /// The order's number, as China's receipts quote it.
+    #[serde(default)]
+    pub order: Option<String>,
+    /// Whether China's messages were marked as changes.
+    #[serde(default)]
+    pub is_change: bool,
     pub currency: String,
     /// Tariff code, quantity and value.
     pub lines: Vec<[String; 3]>,

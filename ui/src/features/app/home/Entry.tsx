@@ -27,6 +27,8 @@ const ENTRY_LINKS: Record<string, string> = {
   "conformity-lost": routeUrl(["goods", "conformity"]),
   "conformity-ending": routeUrl(["goods", "conformity"]),
   "tickets-open": routeUrl(["goods", "service"]),
+  "parcels-rejected": routeUrl(["parcels"], { undeclared: "rejected" }),
+  "parcels-held": routeUrl(["parcels"], { undeclared: "held" }),
   "parcel-pages-recall": routeUrl(["parcels"], { pages: "1" }),
   "parcel-pages-outdated": routeUrl(["parcels"], { pages: "1" }),
   "mailbox-full": routeUrl(["network"]),

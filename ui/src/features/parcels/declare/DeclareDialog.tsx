@@ -45,6 +45,10 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
   ];
   const isReady = Boolean(data?.exports || data?.imports);
   const close = () => (isEdited && !saving.error ? save(onClose) : onClose());
+  const correct = () => {
+    setMode("rejected");
+    setShowsAll(true);
+  };
   return (
     <Dialog
       opened
@@ -72,12 +76,15 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
           {data.declared_before > 0 && (
             <NativeSelect
               label={t("parcel-customs.before", { n: data.declared_before })}
-              data={["new", "again", "amend"].map((value) => ({ value, label: t(`parcel-customs.modes.${value}`) }))}
+              data={["new", "rejected", "again", "amend"].map((value) => ({
+                value,
+                label: t(`parcel-customs.modes.${value}`),
+              }))}
               value={mode}
               onChange={(event) => setMode(event.currentTarget.value as ParcelDeclareMode)}
             />
           )}
-          <Exceptions all={data.exceptions} onMended={() => preview.refetch()} />
+          <Exceptions all={data.exceptions} onMended={() => preview.refetch()} onCorrect={correct} />
           <Checkbox
             label={t("parcel-customs.all-details")}
             checked={showsAll}

@@ -76,8 +76,8 @@ function LeaveButton({
   );
 }
 
-function Cause(props: { exception: ParcelException; lacking: Set<string>; onMended(): void }) {
-  const { exception, lacking, onMended } = props;
+function Cause(props: { exception: ParcelException; lacking: Set<string>; onMended(): void; onCorrect(): void }) {
+  const { exception, lacking, onMended, onCorrect } = props;
   const { t } = useLocale();
   const { cause, border, reason, is_blocking: isBlocking } = exception;
   const [shown, setShown] = useState(FIRST_SHOWN);
@@ -106,6 +106,11 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
             <batch.SelectionActions orders={orders} onDone={onMended} />
           )}
           {MENDED_BY_NUMBERS.includes(cause) && <NumbersButton orders={orders} onMended={onMended} />}
+          {cause === "rejected" && (
+            <SecondaryButton size="compact-sm" onClick={onCorrect}>
+              {t("parcel-customs.correct")}
+            </SecondaryButton>
+          )}
           {isBlocking && cause !== "not-shipped" && (
             // The broker's sheet needs the details too.
             <LeaveButton {...{ orders, border }} disabled={orders.some((order) => lacking.has(order))} />
@@ -126,10 +131,18 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
   );
 }
 
-export function Exceptions({ all, onMended }: { all: ParcelException[]; onMended(): void }) {
+export function Exceptions({
+  all,
+  onMended,
+  onCorrect,
+}: {
+  all: ParcelException[];
+  onCorrect(): void;
+  onMended(): void;
+}) {
   const details = all.find(({ cause, border }) => cause === "details" && border === "import");
   const lacking = new Set(details?.orders.map(([order]) => order));
   return all.map((exception) => (
-    <Cause key={`${exception.border} ${exception.reason}`} {...{ exception, lacking, onMended }} />
+    <Cause key={`${exception.border} ${exception.reason}`} {...{ exception, lacking, onMended, onCorrect }} />
   ));
 }

@@ -1,11 +1,14 @@
-// The button that declares a selection, and an order's declarations.
+// The buttons that declare a selection and read receipts, and an order's declarations.
 
 import { lazy, Suspense, useState } from "react";
 import type { ParcelBorder, ParcelDeclaration } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
 import { Facts, Hint, SecondaryButton, Section } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { ReceiptsButton, ReceiptsResult, useReceiptImport } from "../../../shared/CustomsReceipts";
+import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
+import { FilingReceipts } from "../../customs/filings/Receipts";
 import type { ParcelExtension } from "../extensions";
 
 const DeclareDialog = lazy(() => import("./DeclareDialog"));
@@ -19,6 +22,21 @@ function SelectionActions({ orders }: { orders: string[] }) {
         {t("parcel-customs.open")}
       </SecondaryButton>
       <Suspense>{isOpen && <DeclareDialog orders={orders} onClose={() => setOpen(false)} />}</Suspense>
+    </>
+  );
+}
+
+function ListActions() {
+  const { t } = useLocale();
+  const reader = useReceiptImport();
+  const { isSuccess, isError, reset } = reader.mutation;
+  return (
+    <>
+      <ReceiptsButton reader={reader} />
+      <Dialog opened={isSuccess || isError} onClose={reset} size="xl" title={t("filings.receipts.title")}>
+        <ReceiptsResult reader={reader} />
+        <Hint>{t("parcel-customs.receipts-why")}</Hint>
+      </Dialog>
     </>
   );
 }
@@ -45,16 +63,19 @@ function OrderSection({ order }: { order: string }) {
     </>
   );
   return (
-    <Section title={t("parcel-customs.title")} id="parcel-declared">
-      <Facts
-        items={[
-          [t("parcel-customs.groups.export"), data.export && describe("export", data.export)],
-          [t("parcel-customs.groups.import"), data.import && describe("import", data.import)],
-        ]}
-      />
-      <ErrorBanner error={mark.error} />
-    </Section>
+    <>
+      <Section title={t("parcel-customs.title")} id="parcel-declared">
+        <Facts
+          items={[
+            [t("parcel-customs.groups.export"), data.export && describe("export", data.export)],
+            [t("parcel-customs.groups.import"), data.import && describe("import", data.import)],
+          ]}
+        />
+        <ErrorBanner error={mark.error} />
+      </Section>
+      {data.export && <FilingReceipts key={order} filing={order} />}
+    </>
   );
 }
 
-export const extension: ParcelExtension = { rank: 30, SelectionActions, OrderSection };
+export const extension: ParcelExtension = { rank: 30, SelectionActions, ListActions, OrderSection };
