@@ -28,6 +28,7 @@ const REFERENCE_CHARS: usize = 35;
 pub(super) struct Header {
     elements: Vec<Element>,
     office: String,
+    pub(super) dispatch_country: String,
     pub(super) format: FilingFormat,
     pub(super) is_faulty: bool,
 }
@@ -82,6 +83,7 @@ impl Header {
         Ok(Self {
             elements,
             office,
+            dispatch_country: form.value(&firm.about, "exporter_country", country.as_deref().unwrap_or_default())?,
             format: if is_danish {
                 FilingFormat::Dms
             } else {
@@ -91,14 +93,18 @@ impl Header {
         })
     }
 
-    pub(super) fn complete(&self, document: &DeclarationDocument, importer: Vec<Element>) -> Result<Declaration> {
+    pub(super) fn complete(&self, document: &DeclarationDocument, own: Vec<Element>) -> Result<Declaration> {
         let mut declaration = eu::write(&TradeDocuments {
             declaration: Some(document.clone()),
             ..TradeDocuments::default()
         })?;
-        declaration
-            .elements
-            .extend(self.elements.iter().cloned().chain(importer));
+        declaration.elements.extend(self.elements.iter().cloned().chain(own));
+        for (item, line) in declaration.items.iter_mut().zip(&document.lines) {
+            let euros = line.customs_value.and_then(|value| document.in_euros(value));
+            item.extend(elements(
+                euros.map(|euros| ("statistical_value", euros.rounded(2).to_string())),
+            ));
+        }
         Ok(declaration)
     }
 }
@@ -143,9 +149,6 @@ pub(super) fn document(
         .low_value
         .iter()
         .find(|limit| limit.rule.is_in_force(form.today));
-    if limit.is_none_or(|limit| euros.rounded(2) > Decimal::from_minor(limit.cents, 2)) {
-        return Ok((document, Some(ParcelCause::AboveLimit)));
-    }
     let mut codes = document.lines.iter().filter_map(|line| line.tariff.as_ref());
     if codes.any(|code| EXCISE_GOODS.iter().any(|start| code.starts_with(start))) {
         return Ok((document, Some(ParcelCause::Excise)));
@@ -158,6 +161,13 @@ pub(super) fn document(
         .collect();
     if TERRITORIES.split(' ').any(|start| place.starts_with(start)) {
         return Ok((document, Some(ParcelCause::Territory)));
+    }
+    if limit.is_none_or(|limit| euros.rounded(2) > Decimal::from_minor(limit.cents, 2)) {
+        let firm = form.firm(ParcelEntryGroup::General);
+        if form.ask(&firm, "above-limit", "broker", Rule::Choice(&["broker", "h1"]))? != "h1" {
+            return Ok((document, Some(ParcelCause::AboveLimit)));
+        }
+        return Ok((super::full::document(form, parcel, document)?, None));
     }
     let procedure;
     (procedure, document.ioss) = vat_scheme(form, parcel)?;

@@ -1,4 +1,4 @@
-//! Customs declarations for a selection: 9610 from China and H7 into the EU.
+//! Customs declarations for a selection: 9610 from China and H7 or H1 into the EU.
 //!
 //! They use the writers, checks and product details of filings, but a parcel has no filing record: that would show its
 //! tracking number to validators. What was declared is sealed with the order, and the files are not kept. It is
@@ -8,6 +8,7 @@ pub mod calls;
 mod declared;
 mod entries;
 mod export;
+mod full;
 mod import;
 mod parcel;
 pub(crate) mod postal;
@@ -51,7 +52,11 @@ fn declare(
         let messages = (1_u32..).zip(ceb::bundle(&parts));
         files.extend(messages.map(|(at, one)| (format!("CEB{code}-{time}-{at}-unsigned.xml"), one.text.into_bytes())));
     }
-    for (name, rows) in [("H7-list", output.declared_rows), ("for-broker", output.broker_rows)] {
+    for (name, rows) in [
+        ("H7-list", output.declared_rows),
+        ("H1-list", output.full_rows),
+        ("for-broker", output.broker_rows),
+    ] {
         if !rows.is_empty() {
             files.push((format!("{name}-{time}.xlsx"), sheet::write(rows, language)?));
         }

@@ -9,7 +9,7 @@ use super::types::{
     ParcelBorder as Border, ParcelCause as Cause, ParcelDeclarations, ParcelDeclareMode as Mode, ParcelDeclared,
     ParcelEntryGroup, ParcelException, ParcelWritten,
 };
-use super::{export, sheet};
+use super::{export, full, sheet};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;
@@ -25,6 +25,7 @@ use formats::decimal::Decimal;
 use formats::list_file::Cell;
 use ledger::Subject;
 use std::collections::{BTreeMap, BTreeSet};
+use systems::customs::records::Regime;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
 use workspace::open_ledger::Workspace;
@@ -45,6 +46,7 @@ pub(super) struct Output {
     pub(super) messages: [Vec<Part>; 3],
     pub(super) files: Vec<(String, Vec<u8>)>,
     pub(super) declared_rows: Vec<Vec<Cell>>,
+    pub(super) full_rows: Vec<Vec<Cell>>,
     /// Of parcels that cannot have an H7.
     pub(super) broker_rows: Vec<Vec<Cell>>,
 }
@@ -306,8 +308,8 @@ impl Run<'_> {
             return Ok(None);
         }
         self.form.is_faulty |= header.is_faulty;
-        let importer = import::importer(&order.consumer.clone().unwrap_or_default(), &order.sale.country);
-        let mut reviewed = review_header(importer.clone(), self.packs).into_iter();
+        let mut own = import::importer(&order.consumer.clone().unwrap_or_default(), &order.sale.country);
+        let mut reviewed = review_header(own.clone(), self.packs).into_iter();
         // Some platforms export names and streets masked with stars.
         if let Some(wrong) = reviewed
             .find(|one| one.name.starts_with("consignee") && (one.problem.is_some() || one.value.contains("**")))
@@ -315,28 +317,32 @@ impl Run<'_> {
             list(Cause::Address, &element_label(&wrong, language));
             return Ok(None);
         }
+        let is_full = document.regime == Some(Regime::EuH1);
+        let (name, rows) = if is_full {
+            own.extend(full::header(&mut self.form, parcel, &header.dispatch_country)?);
+            ("H1", &mut self.output.full_rows)
+        } else {
+            ("H7", &mut self.output.declared_rows)
+        };
         if self.form.is_faulty {
             return Ok(None);
         }
-        match xml_file(
-            &header.complete(&document, importer)?,
-            header.format,
-            self.packs,
-            language,
-        ) {
+        match xml_file(&header.complete(&document, own)?, header.format, self.packs, language) {
             Ok(content) => self
                 .output
                 .files
-                .push((format!("H7-{}.xml", declared::reference(&order.order)), content)),
+                .push((format!("{name}-{}.xml", declared::reference(&order.order)), content)),
             Err(error) => {
                 list(Cause::Format, &error.message(language));
                 return Ok(None);
             }
         }
-        if document.ioss.is_some() && order.sale.amounts.vat == 0 {
+        if is_full {
+            list(Cause::FullDeclaration, "");
+        } else if document.ioss.is_some() && order.sale.amounts.vat == 0 {
             list(Cause::NoVat, "");
         }
-        self.output.declared_rows.extend(sheet::rows(order, &document));
+        rows.extend(sheet::rows(order, &document));
         self.output.summary.imports += 1;
         Ok(Some(document))
     }
@@ -359,7 +365,12 @@ impl Run<'_> {
                 border,
                 is_blocking: !matches!(
                     cause,
-                    Cause::Held | Cause::Changed | Cause::NoVat | Cause::OutsideEu | Cause::Erased
+                    Cause::Held
+                        | Cause::FullDeclaration
+                        | Cause::Changed
+                        | Cause::NoVat
+                        | Cause::OutsideEu
+                        | Cause::Erased
                 ),
                 reason: translate(self.form.language, &key, &[("detail", &detail), ("limit", &limit)]),
                 orders: orders.iter().map(|order| (order.clone(), number_of(order))).collect(),

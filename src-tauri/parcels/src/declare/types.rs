@@ -29,7 +29,7 @@ pub enum ParcelDeclareMode {
 pub enum ParcelBorder {
     /// From China, under 9610.
     Export,
-    /// Into the EU, with the data set H7.
+    /// Into the EU, with the data set H7 or H1.
     Import,
 }
 
@@ -88,6 +88,7 @@ pub enum ParcelCause {
     Territory,
     OtherState,
     Format,
+    FullDeclaration,
     Changed,
     NoVat,
     OutsideEu,

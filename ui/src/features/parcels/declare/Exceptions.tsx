@@ -9,6 +9,7 @@ import { Banner, Paragraph, SecondaryButton } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
+import { useSession } from "../../../shared/session";
 import { extension as batch } from "../batch/extension";
 import { EditNumbers, Numbers } from "../batch/Numbers";
 import { EditDialog } from "../orders/EditDialog";
@@ -76,6 +77,25 @@ function LeaveButton({
   );
 }
 
+function FullButton() {
+  const { t } = useLocale();
+  const { party } = useSession();
+  const { mutate, isPending, error } = useRefreshingMutation<"parcels-customs-save">();
+  const entries = [{ about: `party:${party}:self`, name: "above-limit", value: "h1" }];
+  return (
+    <>
+      <SecondaryButton
+        size="compact-sm"
+        loading={isPending}
+        onClick={() => mutate({ call: "parcels-customs-save", entries })}
+      >
+        {t("parcel-customs.codes.above-limit.h1")}
+      </SecondaryButton>
+      <ErrorBanner error={error} />
+    </>
+  );
+}
+
 function Cause(props: { exception: ParcelException; lacking: Set<string>; onMended(): void; onCorrect(): void }) {
   const { exception, lacking, onMended, onCorrect } = props;
   const { t } = useLocale();
@@ -111,6 +131,7 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
               {t("parcel-customs.correct")}
             </SecondaryButton>
           )}
+          {cause === "above-limit" && <FullButton />}
           {isBlocking && cause !== "not-shipped" && (
             // The broker's sheet needs the details too.
             <LeaveButton {...{ orders, border }} disabled={orders.some((order) => lacking.has(order))} />
