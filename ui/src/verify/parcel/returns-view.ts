@@ -3,6 +3,7 @@
 import { element } from "../page/dom";
 import { icon, paragraph, row, rows } from "../passport/parts";
 import { joined } from "../passport/translator";
+import { acknowledgement } from "./acknowledgement";
 import type { Parcel, ParcelData, Returns } from "./data";
 import { contactView } from "./goods-view";
 import type { Texts } from "./texts";
@@ -47,14 +48,19 @@ function formView({ text }: Texts, parcel: Parcel, returns: Returns, reasons: st
   );
 }
 
-function receiptView({ text, time }: Texts, parcel: Parcel, { requests, is_open }: Returns): HTMLElement | null {
+function receiptView(texts: Texts, data: ParcelData, { requests, is_open }: Returns): HTMLElement | null {
+  if (requests.length === 0) return null;
+  const [{ text, time }, { parcel }] = [texts, data];
   const title = (index: number) => parcel.lines.find((line) => line.index === index)?.title ?? "";
   const entries = requests.map(({ at, reason, lines }) => {
     const goods = lines.map(([index, quantity]) => `${quantity} × ${title(index)}`);
     return row(text("received", { time: time(at) }), joined(text(`reason.${reason}`), ...goods));
   });
   const state = paragraph(text(is_open ? "received.open" : "received.closed"));
-  return entries.length > 0 ? element("div", { id: "receipt", tabindex: "-1" }, state, rows(entries.reverse())) : null;
+  const { subject, body } = acknowledgement(texts, data, requests);
+  const href = `data:text/plain;charset=utf-8,${encodeURIComponent(`\ufeff${body}`)}`;
+  const save = element("a", { class: "action", href, download: `${subject}.txt` }, text("received.save"));
+  return element("div", { id: "receipt", tabindex: "-1" }, state, rows(entries.reverse()), save);
 }
 
 export function returnsView(texts: Texts, data: ParcelData, isRecalled: boolean, send: Send): HTMLElement {
@@ -66,7 +72,7 @@ export function returnsView(texts: Texts, data: ParcelData, isRecalled: boolean,
     { class: "card", id: "returns" },
     element("h2", {}, icon("contacts"), text("returns")),
     paragraph(days > 0 && text("withdraw.right", { days })),
-    returns ? receiptView(texts, parcel, returns) : null,
+    returns ? receiptView(texts, data, returns) : null,
     returns?.takes_more && !["cancelled", "returned"].includes(parcel.stage)
       ? formView(texts, parcel, returns, reasons, send)
       : paragraph(text("withdraw.write", { number: parcel.number })),

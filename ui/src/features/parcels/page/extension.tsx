@@ -12,6 +12,7 @@ import type { ParcelExtension } from "../extensions";
 import { Gaps } from "./Gaps";
 import { SiteButton } from "./Site";
 
+const Acknowledgement = lazy(() => import("./Acknowledgement"));
 const Preview = lazy(() => import("./Preview"));
 
 function Requests({ order, status }: { order: string; status: ParcelPageStatus }) {
@@ -35,6 +36,7 @@ function Requests({ order, status }: { order: string; status: ParcelPageStatus }
         </Paragraph>
       ))}
       {isOpen && <Hint>{t("parcel-page.request-why")}</Hint>}
+      <Suspense>{isOpen && <Acknowledgement order={order} requests={requests} />}</Suspense>
       <ErrorBanner error={error} />
       <ButtonRow>
         <SecondaryButton

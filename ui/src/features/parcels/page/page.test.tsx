@@ -15,13 +15,14 @@ const time = "2027-03-01T12:00:00.000Z";
 const proposal = { name: "Rhein", address: "Kai 1", online: "rhein.example" };
 const gaps = { products: [["P", "LAMP"]], foreign_products: [], shops: [], proposal };
 const requests = [{ at: time, reason: "defect", lines: [[0, 2]] }];
-const parcel = { number: "#1", stage: "shipped", shipped_at: time, events: [], lines: [] };
+const parcel = { number: "#1", language: "de", stage: "shipped", shipped_at: time, events: [], lines: [] };
 
 it("shows a request, takes what is missing, and previews the page", async () => {
   const core = mockTransport(READY_SESSION);
   core.overrides = {
     "parcel-page": () => ({ url: null, gaps, titles: ["Lamp"], requests, is_request_open: true }),
     "parcel-page-preview": () => JSON.stringify({ parcel, time, shop: "s", lots: [] }),
+    parcel: () => ({ order: { consumer: { email: "anna@example.org" } } }),
     "parcels-responsible": () => null,
     "parcels-site": () => ({ base_url: null, folder: "/site" }),
     "parcels-pages": () => ({ base_url: "https://luma.example", pages: 3, lots: 1, gaps, archive: null }),
@@ -37,6 +38,7 @@ it("shows a request, takes what is missing, and previews the page", async () => 
     </MantineProvider>,
   );
   expect(await screen.findByTestId("parcel-page")).toHaveTextContent(/Defective or damaged · 2 × Lamp.*no QR code/);
+  expect(await screen.findByLabelText(/anna@example.org/)).toHaveTextContent(/Eingangsbestätigung.*12:00:00 UTC/);
   fireEvent.click(screen.getByText("Enter the responsible person"));
   fireEvent.click(screen.getByTestId("parcel-responsible-save"));
   fireEvent.click(screen.getByTestId("parcel-pages-open"));
