@@ -146,7 +146,10 @@ impl Run<'_> {
         let obstacles = [
             (order.shipment.is_none(), Cause::NotShipped),
             (order.consumer.is_none(), Cause::Erased),
-            (order.sale.is_cancelled, Cause::Cancelled),
+            (
+                order.sale.is_cancelled || order.paid_sale().is_cancelled,
+                Cause::Cancelled,
+            ),
             (order.numbers.tracking.is_none(), Cause::NoTracking),
             (shares_number, Cause::SharedTracking),
         ];
@@ -339,7 +342,7 @@ impl Run<'_> {
         }
         if is_full {
             list(Cause::FullDeclaration, "");
-        } else if document.ioss.is_some() && order.sale.amounts.vat == 0 {
+        } else if document.ioss.is_some() && order.paid_sale().amounts.vat == 0 {
             list(Cause::NoVat, "");
         }
         rows.extend(sheet::rows(order, &document));

@@ -43,7 +43,8 @@ pub(super) fn lots(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<B
 /// What the page says of the parcel itself. It reads no lot, so a derivation may call it.
 pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Value> {
     let (sale, numbers) = (&order.sale, &order.numbers);
-    let goods = sale.lines.iter().enumerate().filter(|(_, line)| line.product.is_some());
+    let held = order.parcel_lines();
+    let goods = held.iter().enumerate().filter(|(_, line)| line.product.is_some());
     let lines = goods.map(|(index, line)| json!({ "index": index, "title": title(line), "quantity": line.quantity }));
     let events = tracking::events(pending, order)?.into_iter();
     let events = events.map(|event| json!({ "at": event.at, "status": event.status, "country": event.country }));

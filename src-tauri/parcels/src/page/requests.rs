@@ -99,8 +99,9 @@ impl ReturnForm {
 
 /// Stores a request and returns its receipt; `None` if it is refused. A late one is taken: the seller decides.
 pub(super) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
+    let held = order.parcel_lines();
     let was_sold = |&(index, quantity): &(u32, u32)| {
-        let line = order.sale.lines.get(index as usize);
+        let line = held.get(index as usize);
         line.is_some_and(|line| line.product.is_some() && quantity <= line.quantity)
     };
     let is_valid = |form: &ReturnForm| {
