@@ -8,6 +8,7 @@ import { Banner, ButtonRow, Paragraph, SecondaryButton } from "../../../componen
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { useLocale } from "../../../shared/format";
+import "../../../shared/form/footer.css";
 import { HelpTopic } from "../../../shared/help";
 import { changedEntries, Entries, type Typed } from "./Entries";
 import { Exceptions } from "./Exceptions";
@@ -35,20 +36,54 @@ function useDeclaring(orders: string[]) {
   return { mode, setMode, typed, setTyped, preview, saving, declaring, noting, save, isEdited: entries.length > 0 };
 }
 
+function Footer(props: ReturnType<typeof useDeclaring> & { orders: string[]; isReady: boolean }) {
+  const { t } = useLocale();
+  const { orders, isReady, mode, preview, saving, declaring, noting, save, isEdited } = props;
+  return (
+    <div className="sr-stack sr-pinned-foot">
+      <ErrorBanner error={saving.error ?? declaring.error ?? noting.error} />
+      {noting.isError && (
+        <Banner tone="late" title={t("parcel-customs.not-noted")}>
+          <SecondaryButton onClick={() => noting.mutate(noting.variables)}>{t("common.again")}</SecondaryButton>
+        </Banner>
+      )}
+      <ButtonRow>
+        <Button
+          disabled={!isEdited && !isReady && mode === "new"}
+          loading={saving.isPending || declaring.isPending || noting.isPending || preview.isFetching}
+          onClick={() =>
+            isEdited ? save() : declaring.mutate({ call: "parcels-declare", orders, mode, archive: true })
+          }
+          data-testid={isEdited ? "parcels-customs-save" : "parcels-declare-write"}
+        >
+          {t(isEdited ? "parcel-customs.save" : "parcel-customs.write")}
+        </Button>
+      </ButtonRow>
+    </div>
+  );
+}
+
 export default function DeclareDialog({ orders, onClose }: { orders: string[]; onClose(): void }) {
   const { t } = useLocale();
-  const { mode, setMode, typed, setTyped, preview, saving, declaring, noting, save, isEdited } = useDeclaring(orders);
+  const state = useDeclaring(orders);
+  const { mode, setMode, typed, setTyped, preview, saving, declaring, noting, save, isEdited } = state;
   const [showsAll, setShowsAll] = useState(false);
-  const [data, done] = [
-    preview.data,
-    noting.isSuccess && noting.variables.written === declaring.data?.written && declaring.data,
-  ];
+  const { data } = preview;
+  const done = noting.isSuccess && noting.variables.written === declaring.data?.written && declaring.data;
   const isReady = Boolean(data?.exports || data?.imports);
   const close = () => (isEdited && !saving.error ? save(onClose) : onClose());
   const correct = () => {
     setMode("rejected");
     setShowsAll(true);
   };
+  const exceptions = (ofDetails: boolean) => (
+    <Exceptions
+      all={data?.exceptions ?? []}
+      ofDetails={ofDetails}
+      onMended={() => preview.refetch()}
+      onCorrect={correct}
+    />
+  );
   return (
     <Dialog
       opened
@@ -84,31 +119,15 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
               onChange={(event) => setMode(event.currentTarget.value as ParcelDeclareMode)}
             />
           )}
-          <Exceptions all={data.exceptions} onMended={() => preview.refetch()} onCorrect={correct} />
+          {exceptions(true)}
           <Checkbox
             label={t("parcel-customs.all-details")}
             checked={showsAll}
             onChange={() => setShowsAll(!showsAll)}
           />
           <Entries preview={data} showsAll={showsAll} typed={typed} set={setTyped} />
-          <ErrorBanner error={saving.error ?? declaring.error ?? noting.error} />
-          {noting.isError && (
-            <Banner tone="late" title={t("parcel-customs.not-noted")}>
-              <SecondaryButton onClick={() => noting.mutate(noting.variables)}>{t("common.again")}</SecondaryButton>
-            </Banner>
-          )}
-          <ButtonRow>
-            <Button
-              disabled={!isEdited && !isReady && mode === "new"}
-              loading={saving.isPending || declaring.isPending || noting.isPending || preview.isFetching}
-              onClick={() =>
-                isEdited ? save() : declaring.mutate({ call: "parcels-declare", orders, mode, archive: true })
-              }
-              data-testid={isEdited ? "parcels-customs-save" : "parcels-declare-write"}
-            >
-              {t(isEdited ? "parcel-customs.save" : "parcel-customs.write")}
-            </Button>
-          </ButtonRow>
+          {exceptions(false)}
+          <Footer {...state} isReady={isReady} orders={orders} />
         </div>
       )}
     </Dialog>

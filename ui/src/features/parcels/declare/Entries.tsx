@@ -45,7 +45,7 @@ function shownGroups(entries: ParcelCustomsEntry[], showsAll: boolean) {
 
 function Products({ preview, showsAll, typed, set }: Props) {
   const { t } = useLocale();
-  const { draft, problems } = useMemo(() => {
+  const { draft, products } = useMemo(() => {
     const products = shownGroups(preview.entries, showsAll).filter(([{ group }]) => group === "goods");
     const labels = Object.fromEntries(products.flat().map(({ name, label }) => [columnOf(name), label]));
     const columns = [...new Set([...FIRST_COLUMNS.filter((name) => name in labels), ...Object.keys(labels)])];
@@ -56,13 +56,16 @@ function Products({ preview, showsAll, typed, set }: Props) {
     }));
     return {
       draft: { columns, labels, rows, units: preview.units },
-      problems: products.flatMap((entries, n) =>
-        entries.flatMap(({ name, problem }) =>
-          problem ? [{ ...problem, field: `goods.${n}.${columnOf(name)}` }] : [],
-        ),
-      ),
+      products,
     };
   }, [preview, showsAll]);
+  const problems = products.flatMap((entries, n) =>
+    entries.flatMap(({ about, name, value, problem }) =>
+      problem && (typed[about]?.[columnOf(name)] ?? value) === value
+        ? [{ ...problem, field: `goods.${n}.${columnOf(name)}` }]
+        : [],
+    ),
+  );
   if (draft.rows.length === 0) return null;
   return (
     <Section title={t("declaration.goods")}>

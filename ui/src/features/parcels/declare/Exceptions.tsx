@@ -72,6 +72,7 @@ function LeaveButton({
       >
         {t("parcel-customs.leave")}
       </SecondaryButton>
+      {disabled && t("parcel-customs.details-first")}
       <ErrorBanner error={sheet.error ?? mark.error} />
     </>
   );
@@ -152,18 +153,13 @@ function Cause(props: { exception: ParcelException; lacking: Set<string>; onMend
   );
 }
 
-export function Exceptions({
-  all,
-  onMended,
-  onCorrect,
-}: {
-  all: ParcelException[];
-  onCorrect(): void;
-  onMended(): void;
-}) {
+/** Missing details stand above their form, and the other causes below it. */
+export function Exceptions(props: { all: ParcelException[]; ofDetails: boolean; onCorrect(): void; onMended(): void }) {
+  const { all, ofDetails, onMended, onCorrect } = props;
   const details = all.find(({ cause, border }) => cause === "details" && border === "import");
   const lacking = new Set(details?.orders.map(([order]) => order));
-  return all.map((exception) => (
+  const shown = all.filter(({ cause }) => (cause === "details") === ofDetails);
+  return shown.map((exception) => (
     <Cause key={`${exception.border} ${exception.reason}`} {...{ exception, lacking, onMended, onCorrect }} />
   ));
 }

@@ -50,6 +50,7 @@ it("asks for what is missing, and declares only what is saved", async () => {
   const cell = screen.getByTestId("field-goods.0.free-value:EUR");
   expect(cell.getAttribute("aria-invalid")).toBe("true");
   fireEvent.change(cell, { target: { value: "2" } });
+  expect(cell.getAttribute("aria-invalid")).not.toBe("true");
   fireEvent.click(screen.getByTestId("parcels-customs-save"));
   fireEvent.click(await screen.findByTestId("parcels-declare-write"));
   const failure = await screen.findByTestId("not-saved");
