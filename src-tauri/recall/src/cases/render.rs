@@ -13,6 +13,7 @@ use print::format::LocaleFormat;
 use print::letterhead::Letterhead;
 use print::page::{Align, Cell, Paper, Section, SectionKind, Sheet, Style, fitted_column, left_column};
 use print::picture::Picture;
+use print::writer::{self, PdfMetadata};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::{LocalText, Quantity, Unit};
@@ -178,7 +179,13 @@ impl RecallPapers<'_> {
         let own = holdings.customers.is_empty() || self.page.summary.supplier.is_some();
         let holders = holdings.customers.iter().chain(own.then_some(&holdings.own));
         let sheet = self.notice_sheet(wording, holders.flat_map(|holder| &holder.lines));
-        form::to_pdf(&sheet, wording.language(), self.time, None)
+        let meta = PdfMetadata {
+            language: wording.language(),
+            time: self.time,
+            code: None,
+            evidence: None,
+        };
+        writer::write(&sheet, &[sheet.title.clone(), wording.translate("paper.page")], &meta)
     }
 
     /// The report on the progress so far, which becomes the closing report.

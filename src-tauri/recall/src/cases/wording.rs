@@ -34,7 +34,7 @@ impl Wording<'_> {
         FURTHER.get(self.0).is_some()
     }
 
-    fn translate(self, key: &str) -> String {
+    pub(super) fn translate(self, key: &str) -> String {
         let further = FURTHER[self.0][key].as_str();
         further.map_or_else(|| translate(self.language(), key, &[]), str::to_owned)
     }
