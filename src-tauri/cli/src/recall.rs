@@ -146,22 +146,46 @@ pub(super) fn run(context: &CliContext, args: &RecallArgs) -> Result<u8> {
         }
         None => {}
     }
-    if let Some(path) = &args.consumers {
-        let id = &page.summary.id;
-        let reached: ParcelRecall = client.call_as(json!({ "call": "parcels-recall", "id": id }))?;
-        if !reached.untranslated.is_empty() {
-            context.eprint(
-                "after-sale.mailing-untranslated",
-                &[("languages", &reached.untranslated.join(", "))],
-            );
-        }
-        let call = json!({ "call": "parcels-recall-mailing", "id": id, "language": context.language.tag() });
-        match reached.orders {
-            0 => context.eprint("errors.recall.no-customer", &[]),
-            _ => save(&client, call, path)?,
-        }
-    }
+    reach_consumers(context, &client, &page, args)?;
     Ok(code)
+}
+
+/// Says which consumers are affected, and saves their mailing list if that is asked for.
+fn reach_consumers(context: &CliContext, client: &Client, page: &RecallPage, args: &RecallArgs) -> Result<()> {
+    let id = &page.summary.id;
+    if args.consumers.is_none() && (args.json || args.case.is_some()) {
+        return Ok(());
+    }
+    let reached: ParcelRecall = client.call_as(json!({ "call": "parcels-recall", "id": id }))?;
+    let counts = [
+        ("after-sale.mailing-why", reached.orders),
+        ("after-sale.mailing-untraced", reached.untraced),
+        ("after-sale.mailing-no-email", reached.without_email),
+        ("after-sale.mailing-erased", reached.erased),
+    ];
+    for (code, orders) in counts.into_iter().filter(|(_, orders)| *orders > 0) {
+        context.eprint(
+            code,
+            &[
+                ("orders", &orders.to_string()),
+                ("languages", &reached.languages.join(", ")),
+            ],
+        );
+    }
+    if !reached.untranslated.is_empty() {
+        context.eprint(
+            "after-sale.mailing-untranslated",
+            &[("languages", &reached.untranslated.join(", "))],
+        );
+    }
+    let call = json!({ "call": "parcels-recall-mailing", "id": id, "language": context.language.tag() });
+    match (&args.consumers, reached.orders) {
+        (None, 0) => {}
+        (None, _) => context.eprint("after-sale.mailing-command", &[("number", &page.summary.number)]),
+        (Some(_), 0) => context.eprint("errors.recall.no-customer", &[]),
+        (Some(path), _) => save(client, call, path)?,
+    }
+    Ok(())
 }
 
 /// Refuses a mistyped path before anything is signed.

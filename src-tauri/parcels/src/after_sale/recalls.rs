@@ -1,5 +1,6 @@
 //! Takes a recall to consumers: the notice on a parcel's page, and the mailing list.
 
+use super::returns;
 use super::types::ParcelRecall;
 use crate::language_of;
 use base::convert::{in_language, parse_language};
@@ -11,16 +12,20 @@ use formats::list_file::{self, Cell, Sheet};
 use goods::supply_chain::recall_cases;
 use goods::supply_chain::recall_types::{RecallStatus, RecallTerms};
 use ledger::Subject;
-use recall::cases::types::{RecallHolding, RecallPage};
+use recall::cases::types::RecallPage;
+use recall::cases::untraced;
 use recall::cases::wording::Wording;
 use recall::impact::types::ImpactLine;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
+use systems::shared::goods::LocalText;
 use systems::supply_chain::records::Hazard;
+use trade::consumers::roles::PARCEL_UNTRACED;
 use trade::consumers::{self, types::ConsumerOrder};
 use trade::papers::set::zip_files;
 use workspace::open_ledger::Workspace;
+use workspace::query::names;
 use workspace::query::pending::PendingView;
 use workspace::query::recalls::collect_recalls;
 use workspace::records::private::find_record;
@@ -84,13 +89,35 @@ pub fn recall_notice(workspace: &Workspace, lots: &[Subject], language: &str) ->
 }
 
 /// An order whose consumer has recalled goods, or is about to get them.
-struct Recipient<'a> {
-    shop: &'a RecallHolding,
+struct Recipient {
+    shop: LocalText,
     order: ConsumerOrder,
-    lines: Vec<&'a ImpactLine>,
+    /// Quantities and names, each with its lot if that is known.
+    goods: Vec<(String, Option<String>)>,
 }
 
-fn recipients<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<Vec<Recipient<'a>>> {
+/// The orders of an affected product that were shipped elsewhere. None is left out for its date, since stock is often
+/// entered long after it was made.
+fn untraced_recipients(pending: &PendingView<'_>, page: &RecallPage) -> Result<Vec<Recipient>> {
+    let (workspace, products) = (pending.workspace, untraced::products(page));
+    let (mut orders, mut found) = (BTreeSet::new(), Vec::new());
+    for product in products.keys() {
+        orders.extend(PARCEL_UNTRACED.subjects(workspace, product.as_str())?);
+    }
+    for order in orders {
+        let order = consumers::require(pending, &order)?;
+        let kept = returns::kept(pending, &order)?.into_iter();
+        let affected = kept.filter(|(product, line)| line.left > 0 && products.contains_key(product));
+        let goods = Vec::from_iter(affected.map(|(_, line)| (format!("{} × {}", line.left, line.title), None)));
+        if !goods.is_empty() {
+            let shop = names::row(workspace, &order.shop)?.name;
+            found.push(Recipient { shop, order, goods });
+        }
+    }
+    Ok(found)
+}
+
+fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>> {
     let (pending, mut found) = (PendingView::new(workspace), Vec::new());
     for shop in page.holdings.customers.iter().filter(|holder| holder.is_shop.is_some()) {
         let mut orders = BTreeMap::<&String, Vec<&ImpactLine>>::new();
@@ -101,13 +128,24 @@ fn recipients<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<Vec<Rec
         }
         for (number, lines) in orders {
             let subject = Subject::owned("order", &workspace.party(), number).map_err(UserError::bad_reply)?;
-            found.extend(consumers::read(&pending, &subject)?.map(|order| Recipient { shop, order, lines }));
+            let Some(order) = consumers::read(&pending, &subject)? else {
+                continue;
+            };
+            let language = Wording(language_of(&order.sale.country)).language();
+            let goods = lines.iter().map(|line| {
+                let (quantity, name) = (line.quantity.to_string(), in_language(&line.goods.name, language));
+                let count = quantity.split(' ').next().unwrap_or_default();
+                (format!("{count} × {name}"), Some(line.goods.number.clone()))
+            });
+            let (shop, goods) = (shop.name.clone(), goods.collect());
+            found.push(Recipient { shop, order, goods });
         }
     }
+    found.extend(untraced_recipients(&pending, page)?);
     Ok(found)
 }
 
-fn languages(recipients: &[Recipient<'_>]) -> Vec<String> {
+fn languages(recipients: &[Recipient]) -> Vec<String> {
     let countries: BTreeSet<&str> = recipients.iter().map(|one| one.order.sale.country.as_str()).collect();
     let mut all: BTreeSet<&str> = countries.iter().map(|country| language_of(country)).collect();
     for (country, further) in [("BE", "fr"), ("CH", "fr"), ("CH", "it"), ("LU", "de")] {
@@ -128,7 +166,9 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
         languages,
         ..ParcelRecall::default()
     };
-    for consumer in recipients.iter().map(|one| one.order.consumer.as_ref()) {
+    for Recipient { order, .. } in &recipients {
+        let consumer = order.consumer.as_ref();
+        summary.untraced += u32::from(order.sale.is_shipped_elsewhere && order.shipment.is_none());
         summary.orders += 1;
         summary.erased += u32::from(consumer.is_none());
         summary.without_email +=
@@ -149,20 +189,13 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
     }
     recipients.sort_by_key(|one| language_of(&one.order.sale.country));
     let mut files = recall::cases::files::consumer_notices(workspace, &page, &languages(&recipients))?;
-    let row = |Recipient { shop, order, lines }| {
+    let unknown = translate(language, "after-sale.list.lot-unknown", &[]);
+    let row = |Recipient { shop, order, goods }| {
         let (who, sale) = (order.consumer.unwrap_or_default(), order.sale);
         let wording = Wording(language_of(&sale.country));
-        let goods = lines.iter().map(|line| {
-            let (quantity, name) = (
-                line.quantity.to_string(),
-                in_language(&line.goods.name, wording.language()),
-            );
-            format!(
-                "{} × {name} ({})",
-                quantity.split(' ').next().unwrap_or_default(),
-                line.goods.number
-            )
-        });
+        let goods = goods
+            .iter()
+            .map(|(what, lot)| format!("{what} ({})", lot.as_ref().unwrap_or(&unknown)));
         let street = [who.company]
             .into_iter()
             .chain(who.street)
@@ -176,7 +209,7 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
             who.town,
             sale.country,
             who.phone,
-            in_language(&shop.name, language).to_owned(),
+            in_language(&shop, language).to_owned(),
             sale.number,
             sale.ordered_on,
             goods.collect::<Vec<_>>().join("; "),

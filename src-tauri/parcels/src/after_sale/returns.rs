@@ -45,32 +45,38 @@ fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, Parce
     Ok(found)
 }
 
-fn returnable(
-    pending: &PendingView<'_>,
-    order: &ConsumerOrder,
-    booked: &[(Hash, ParcelReturn)],
-) -> Result<Vec<ParcelReturnable>> {
-    let contents = match order.shipment {
-        Some(_) => batch::contents(pending, order)?,
-        None if order.sale.is_shipped_elsewhere => Vec::new(),
-        None => return Ok(Vec::new()),
-    };
-    let lines = (0..).zip(&order.sale.lines).filter_map(|(line, sold)| {
-        let product = sold.product.as_ref()?;
+/// The lines with goods, each with its product and what is not back yet. Their lots are left out.
+pub(super) fn kept(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<(Subject, ParcelReturnable)>> {
+    let (booked, sold) = (booked(pending, &order.order)?, &order.sale.lines);
+    let lines = (0..).zip(sold.iter()).filter_map(|(line, sold)| {
         let back = booked
             .iter()
             .flat_map(|(_, one)| &one.lines)
             .filter(|back| back.line == line);
-        let lots = contents.iter().filter(|content| content.product == *product);
-        Some(ParcelReturnable {
+        let open = ParcelReturnable {
             line,
             sku: sold.sku.clone(),
-            title: sold.title.clone(),
+            title: if sold.title.is_empty() { &sold.sku } else { &sold.title }.clone(),
             left: back.fold(sold.quantity, |left, back| left.saturating_sub(back.quantity)),
-            lots: Vec::from_iter(lots.map(|content| number_of(&content.lot)).collect::<BTreeSet<_>>()),
-        })
+            lots: Vec::new(),
+        };
+        Some((sold.product.clone()?, open))
     });
     Ok(lines.collect())
+}
+
+fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelReturnable>> {
+    if order.shipment.is_none() && !order.sale.is_shipped_elsewhere {
+        return Ok(Vec::new());
+    }
+    let (contents, mut lines) = (batch::contents(pending, order)?, Vec::new());
+    for (product, mut open) in kept(pending, order)? {
+        let packed = contents.iter().filter(|content| content.product == product);
+        open.lots
+            .extend(BTreeSet::from_iter(packed.map(|content| number_of(&content.lot))));
+        lines.push(open);
+    }
+    Ok(lines)
 }
 
 /// What the consumer has announced, or else everything.
@@ -160,7 +166,7 @@ fn check_refund(refund: i64, most: i64, currency: &str) -> Result<i64> {
 
 fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
     let (sale, booked) = (&order.sale, booked(pending, &order.order)?);
-    let open = returnable(pending, order, &booked)?;
+    let open = returnable(pending, order)?;
     let (reason, lines) = proposal(pending, order, &open)?;
     let (reason, mut lines) = (entry.reason.unwrap_or(reason), entry.lines.clone().unwrap_or(lines));
     lines.retain(|back| back.quantity > 0);

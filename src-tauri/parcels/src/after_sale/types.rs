@@ -96,6 +96,8 @@ pub struct ParcelRecall {
     pub without_email: u32,
     /// Those whose consumer was erased.
     pub erased: u32,
+    /// Those that were shipped elsewhere and may hold another lot.
+    pub untraced: u32,
     pub languages: Vec<String>,
     /// The languages in which our own reason or instruction is missing.
     pub untranslated: Vec<String>,

@@ -3,7 +3,7 @@
 use super::render::{RecallPapers, needs_spreadsheet};
 use super::types::{RecallHolding, RecallPage, RecallPaper};
 use super::wording::Wording;
-use super::{holdings, page};
+use super::{holdings, page, untraced};
 use crate::impact::impact;
 use crate::impact::types::ImpactLine;
 use base::convert::{decode_base64, in_language, parse_language};
@@ -122,14 +122,19 @@ fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPaper
         let picture = Picture::parse(decode_base64(&content, "").ok()?)?;
         picture.is_printable().then(|| (product.clone(), picture))
     };
-    let products: BTreeSet<&String> = page.holdings.lots.iter().map(|lot| &lot.goods.product).collect();
+    let (untraced, lots) = (untraced::lines(workspace, page)?, page.holdings.lots.iter());
+    let goods = lots
+        .map(|lot| &lot.goods)
+        .chain(untraced.iter().map(|line| &line.goods));
+    let products: BTreeSet<String> = goods.map(|one| one.product.clone()).collect();
     Ok(RecallPapers {
         page,
         firm: consignment::letterhead(workspace, &PartyRef::Party(workspace.party()), None)?,
         stationery: letterhead::stationery(workspace)?,
-        pictures: products.iter().copied().filter_map(picture).collect(),
+        pictures: products.iter().filter_map(picture).collect(),
         gtins: Lookups::run(|lookups| products.iter().filter_map(|product| gtin(lookups, product)).collect())?,
         time: workspace.clock.now(),
+        untraced,
     })
 }
 

@@ -9,6 +9,7 @@ pub mod page;
 mod render;
 mod templates;
 pub mod types;
+pub mod untraced;
 pub mod wording;
 
 use crate::impact::impact;

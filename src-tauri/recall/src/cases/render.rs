@@ -36,6 +36,8 @@ pub(crate) struct RecallPapers<'a> {
     /// By product.
     pub(crate) gtins: BTreeMap<String, String>,
     pub(crate) time: Time,
+    /// Goods that consumers may have without a shipment of ours. A line without a lot stands for all lots.
+    pub(crate) untraced: Vec<ImpactLine>,
 }
 
 fn plus(first: &Quantity, second: &Quantity) -> Quantity {
@@ -178,7 +180,7 @@ impl RecallPapers<'_> {
         // A shop records no sales, so for it the goods are those in its stock.
         let own = holdings.customers.is_empty() || self.page.summary.supplier.is_some();
         let holders = holdings.customers.iter().chain(own.then_some(&holdings.own));
-        let sheet = self.notice_sheet(wording, holders.flat_map(|holder| &holder.lines));
+        let sheet = self.notice_sheet(wording, holders.flat_map(|holder| &holder.lines).chain(&self.untraced));
         let meta = PdfMetadata {
             language: wording.language(),
             time: self.time,
@@ -306,7 +308,10 @@ impl RecallPapers<'_> {
     }
 
     /// The lot numbers by which consumers recognise the goods.
-    fn marks(&self, lines: &[&ImpactLine]) -> String {
+    fn marks(&self, wording: Wording<'_>, lines: &[&ImpactLine]) -> String {
+        if lines.iter().any(|line| line.goods.lot.is_empty()) {
+            return wording.message("all-lots");
+        }
         let partial = self.page.holdings.partial_lots();
         let mut lots: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
         for line in lines {
@@ -330,8 +335,8 @@ impl RecallPapers<'_> {
         let mut paragraphs = vec![wording.title(terms), wording.message("bought")];
         paragraphs.extend(wording.warning(terms));
         let shops = self.holders().filter(|holder| holder.is_shop.is_some());
-        for lines in by_product(shops.flat_map(|shop| &shop.lines)).into_values() {
-            let (label, marks) = (wording.message("lots"), self.marks(&lines));
+        for lines in by_product(shops.flat_map(|shop| &shop.lines).chain(&self.untraced)).into_values() {
+            let (label, marks) = (wording.message("lots"), self.marks(wording, &lines));
             let goods = lines.first().map(|line| &line.goods);
             paragraphs
                 .extend(goods.map(|one| format!("{} ({})\n{label}: {marks}", f.localize(&one.name), one.article)));
@@ -352,7 +357,9 @@ impl RecallPapers<'_> {
             }
         };
         let row = |(product, lines): (&String, Vec<&ImpactLine>)| {
-            let marks = self.marks(&lines);
+            let marks = self.marks(wording, &lines);
+            let is_traced = self.untraced.iter().all(|line| line.goods.product != *product);
+            let since = lines.iter().copied().filter_map(day_of).min().filter(|_| is_traced);
             let name = lines
                 .first()
                 .map(|line| product_cell(f, &line.goods.name, &line.goods.article));
@@ -362,15 +369,7 @@ impl RecallPapers<'_> {
                 name.unwrap_or_default()
                     .with_line(Style::Compact, gtin.unwrap_or_default()),
                 Cell::new(Style::Strong, marks),
-                text(
-                    lines
-                        .iter()
-                        .copied()
-                        .filter_map(day_of)
-                        .min()
-                        .map(date)
-                        .unwrap_or_default(),
-                ),
+                text(since.map(date).unwrap_or_default()),
             ]
         };
         let columns = vec![

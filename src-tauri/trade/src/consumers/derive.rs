@@ -2,7 +2,8 @@
 
 use super::query::entry_of;
 use super::roles::{
-    CONSUMER, ORDER_KIND, PARCEL_PAGE, PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, PARCEL_TRACKING, PARCEL_WORDS,
+    CONSUMER, ORDER_KIND, PARCEL_PAGE, PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, PARCEL_TRACKING, PARCEL_UNTRACED,
+    PARCEL_WORDS,
 };
 use super::types::{ConsumerOrder, ParcelStage, ShopSale};
 use super::{read_found, tracking_key};
@@ -11,6 +12,7 @@ use chrono::{Datelike as _, NaiveDate};
 use ledger::Subject;
 use node::model::{MonthlySales, SalesEntry, month_number};
 use node::number_key;
+use std::collections::BTreeSet;
 use systems::shared::money::Money;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::system::HomeColumn;
@@ -92,6 +94,11 @@ pub(crate) fn order(derivation: &Derivation<'_>) -> Result<()> {
     }
     if !order.conflicts.is_empty() {
         derivation.add_task(HomeColumn::Now, home_entry("parcel-conflict", None, None, &[]));
+    }
+    if sale.is_shipped_elsewhere && order.shipment.is_none() {
+        for product in BTreeSet::from_iter(sale.lines.iter().filter_map(|line| line.product.as_ref())) {
+            relate(PARCEL_UNTRACED, product.as_str(), rank);
+        }
     }
     derivation.set_facts(facts_of(sale), None);
     if sale.is_paid && sale.follows.is_none() && order.stage != ParcelStage::Cancelled {

@@ -19,6 +19,7 @@ export function Consumers({ id }: { id: string }) {
     <Section title={t("after-sale.consumers")} id="recall-consumers">
       <Paragraph>{t("after-sale.mailing-why", { orders: data.orders, languages: list(data.languages) })}</Paragraph>
       {data.without_email > 0 && <Warning>{t("after-sale.mailing-no-email", { orders: data.without_email })}</Warning>}
+      {data.untraced > 0 && <Warning>{t("after-sale.mailing-untraced", { orders: data.untraced })}</Warning>}
       {data.erased > 0 && <Warning>{t("after-sale.mailing-erased", { orders: data.erased })}</Warning>}
       {data.untranslated.length > 0 && (
         <Warning>{t("after-sale.mailing-untranslated", { languages: list(data.untranslated) })}</Warning>

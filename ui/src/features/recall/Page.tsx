@@ -219,7 +219,7 @@ function OwnRecall({ page, onReview }: { page: RecallPage; onReview(review: Revi
   const status = (
     <>
       <OutdatedPassports />
-      {!isWithdrawn && customers.some((one) => one.is_shop) && <Consumers id={id} />}
+      {!isWithdrawn && <Consumers id={id} />}
       {stage === "open" && (
         <ChineseNames goods={[own, ...customers].flatMap((one) => one.amounts.map(({ name }) => name))} />
       )}

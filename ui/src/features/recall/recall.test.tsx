@@ -93,6 +93,7 @@ it("offers to update published passports that lack the recall", async () => {
   const entry = { code: "passport-recall", row: lotRow(0), values: { count: "1" }, names: {} };
   const transport = renderApp(READY_SESSION, "#/recall/1", {
     "recall-case": () => page,
+    "parcels-recall": () => ({ orders: 0 }) as never,
     home: () => ({ now: [entry], waiting: [], watch: [] }) as never,
     passport: () => ({ base_url: "https://example.org", folder: "/site" }) as never,
     "passport-publish": () => ({}) as never,

@@ -1,0 +1,78 @@
+//! Finds what a recall says to consumers whose lot is unknown, because their orders were shipped elsewhere.
+
+use super::types::RecallPage;
+use crate::impact::types::{ImpactGoods, ImpactLine, ImpactStage};
+use base::error::Result;
+use ledger::Subject;
+use std::collections::BTreeMap;
+use systems::shared::goods::{Quantity, Unit};
+use trade::consumers::roles::PARCEL_UNTRACED;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+/// The affected products, each with whether all its lots are, recorded or not.
+pub fn products(page: &RecallPage) -> BTreeMap<Subject, bool> {
+    let (scope, lots) = (&page.scope, page.holdings.lots.iter());
+    let mut all: BTreeMap<Subject, bool> = lots
+        .filter_map(|lot| Some((lot.goods.product.parse().ok()?, false)))
+        .collect();
+    if [&scope.supplier, &scope.site, &scope.from, &scope.to]
+        .iter()
+        .all(|limit| limit.is_none())
+    {
+        let named = scope.subjects.iter().filter_map(|text| text.parse::<Subject>().ok());
+        all.extend(
+            named
+                .filter(|one| one.type_name() == "product")
+                .map(|product| (product, true)),
+        );
+    }
+    all
+}
+
+fn line(goods: ImpactGoods) -> ImpactLine {
+    let none = || Quantity::from_millionths(0, Unit::H87);
+    ImpactLine {
+        goods,
+        stage: ImpactStage::Delivered,
+        shipment: None,
+        received: none(),
+        returned: none(),
+        passed_on: none(),
+        used: none(),
+        written_off: None,
+        quantity: none(),
+        serials: Vec::new(),
+    }
+}
+
+/// All affected goods of the products that such orders hold, wherever the books have them.
+pub(super) fn lines(workspace: &Workspace, page: &RecallPage) -> Result<Vec<ImpactLine>> {
+    let (holdings, mut lines) = (&page.holdings, Vec::new());
+    for (product, is_whole) in products(page) {
+        if PARCEL_UNTRACED.first(workspace, product.as_str())?.is_none() {
+            continue;
+        }
+        if is_whole {
+            lines.push(line(ImpactGoods {
+                product: product.to_string(),
+                article: names::number_of(&product),
+                name: names::row(workspace, &product)?.name,
+                ..ImpactGoods::default()
+            }));
+            continue;
+        }
+        let lots = holdings.lots.iter().filter(|lot| lot.goods.product == product.as_str());
+        lines.extend(lots.map(|lot| line(lot.goods.clone())));
+        let held = holdings
+            .customers
+            .iter()
+            .chain([&holdings.own])
+            .flat_map(|holder| &holder.lines);
+        lines.extend(
+            held.filter(|one| one.goods.product == product.as_str() && !one.serials.is_empty())
+                .cloned(),
+        );
+    }
+    Ok(lines)
+}
