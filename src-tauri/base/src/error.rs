@@ -44,6 +44,7 @@ error_codes! {
     AccountSetOff = "account.set-off",
     AccountSpent = "account.spent",
     AfterSaleChanged = "after-sale.changed",
+    AfterSaleLot = "after-sale.lot",
     AfterSaleNothing = "after-sale.nothing",
     AfterSaleNotShipped = "after-sale.not-shipped",
     AfterSaleOrder = "after-sale.order",

@@ -20,9 +20,12 @@ pub(crate) struct ReturnArgs {
     /// Why; defaults to the consumer's reason, the carrier's status, or withdrawal.
     #[arg(long, value_parser = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered"])]
     reason: Option<String>,
-    /// Whether the goods go back into stock; by default, unless they are defective or recalled.
+    /// Whether the goods go back into stock; by default, unless they are defective, recalled or of an unknown lot.
     #[arg(long)]
     restock: Option<bool>,
+    /// The lot that came back, if the parcel held several or was shipped elsewhere.
+    #[arg(long, conflicts_with_all = ["no_goods", "correct", "undo"])]
+    lot: Option<String>,
     /// The refund, such as 23.80; defaults to the goods' price, and the delivery costs once all are back.
     #[arg(long, value_name = "AMOUNT")]
     refund: Option<String>,
@@ -83,7 +86,7 @@ fn minor_units(text: &str, currency: &str) -> Result<i64> {
 }
 
 fn lines_of(args: &ReturnArgs, known: &ParcelReturns) -> Result<Vec<Value>> {
-    let entry = |line: u32, quantity: u32| json!({ "line": line, "quantity": quantity, "restock": args.restock });
+    let entry = |line: u32, quantity: u32| json!({ "line": line, "quantity": quantity, "restock": args.restock, "lot": args.lot });
     let proposed = known
         .next
         .lines
@@ -137,7 +140,12 @@ fn print_return(context: &CliContext, known: &ParcelReturns, one: &ParcelReturn)
             .iter()
             .find(|line| line.line == back.line)
             .map_or("", |line| &line.title);
-        let fate = (back.restock == Some(false)).then(|| context.translate("stock.written-off", &[]));
+        let code = if known.is_elsewhere {
+            "after-sale.not-restocked"
+        } else {
+            "stock.written-off"
+        };
+        let fate = (back.restock == Some(false)).then(|| context.translate(code, &[]));
         outln!("  {} × {title}  {}", back.quantity, fate.unwrap_or_default());
     }
 }
@@ -172,6 +180,9 @@ pub(super) fn book_return(context: &CliContext, args: &ReturnArgs) -> Result<u8>
                 "after-sale.in-shop",
                 &[("amount", &money_text(known.only_in_shop, &now.currency))],
             );
+        }
+        if now.is_elsewhere && args.restock.is_none() && args.lot.is_none() && !args.no_goods && !args.correct {
+            context.print("after-sale.elsewhere", &[]);
         }
         context.print("after-sale.pay-in-shop", &[]);
     })

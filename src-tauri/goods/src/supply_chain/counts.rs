@@ -191,6 +191,30 @@ impl Stock {
         }
     }
 
+    /// How much it can gain without a surplus lot.
+    fn room(&self, state: &LotState) -> i64 {
+        match self.received_in {
+            Some(_) => 0,
+            None if state.has_inputs() => state.missing,
+            None => i64::MAX,
+        }
+    }
+
+    /// The records that add goods which the books never saw leave. They state no counted total.
+    pub fn take_in(&self, workspace: &Workspace, amount: i64) -> Result<Vec<Payload>> {
+        let (change, at) = (
+            amount.min(self.room(&lot_state(workspace, &self.lot)?)),
+            self.next_time(workspace)?,
+        );
+        let mut entry = self.entry(workspace, AdjustmentReason::Count, change, &at)?;
+        if change == amount {
+            return Ok(vec![Payload::StockAdjusted(entry)]);
+        }
+        let (lot, made) = self.surplus_lot(workspace, amount - change, &at)?;
+        (entry.surplus, entry.on_hand) = (Some(lot), None);
+        Ok(vec![Payload::LotMade(made), Payload::StockAdjusted(entry)])
+    }
+
     /// Adds the records of a count, which all have its time. A shortage comes off the surplus lots first.
     pub(super) fn count(
         &self,
@@ -209,11 +233,7 @@ impl Stock {
                 change -= share;
             }
         }
-        let room = match self.received_in {
-            Some(_) => 0,
-            None if state.has_inputs() => state.missing,
-            None => i64::MAX,
-        };
+        let room = self.room(&state);
         if change > room {
             let (lot, made) = self.surplus_lot(workspace, change - room, &count.at)?;
             changes.push((Payload::LotMade(made), PrivateValues::new()));

@@ -3,6 +3,9 @@
 use super::types::{ParcelReturn, ParcelReturnReason};
 use crate::batch;
 use base::error::{ErrorCode, Result, UserError};
+use goods::serials::query::lots_of;
+use goods::supply_chain::counts::Stock;
+use goods::supply_chain::stock::on_hand;
 use ledger::{Hash, Subject};
 use std::collections::BTreeMap;
 use systems::logistics::plan::plan_of;
@@ -155,6 +158,58 @@ fn journey(
     payloads
 }
 
+/// The stocks that can take goods of an unknown lot, by the lot's number: ours, and received ones that are on hand.
+pub(super) fn stocks_of(workspace: &Workspace, product: &Subject) -> Result<BTreeMap<String, Stock>> {
+    let mut found = BTreeMap::new();
+    for held in on_hand(workspace, [product])? {
+        found.insert(number_of(&held.lot), Stock::new(&held.lot, held.received_in.as_ref()));
+    }
+    for lot in lots_of(workspace, product)? {
+        if lot.owner() == Some(workspace.party())
+            && matches!(workspace.pending_state(&lot)?.as_deref(), Some(State::Lot(state)) if !state.void)
+        {
+            found.insert(number_of(&lot), Stock::new(&lot, None));
+        }
+    }
+    Ok(found)
+}
+
+pub(super) fn lot_error(name: &str, lots: impl IntoIterator<Item = String>) -> UserError {
+    let lots = formats::table::join_names(lots.into_iter());
+    ErrorCode::AfterSaleLot
+        .at("lot")
+        .with("name", name)
+        .with("lots", if lots.is_empty() { "–" } else { &lots })
+}
+
+/// Goods that were shipped elsewhere left in no parcel of ours, so they are added to the lot that the clerk names.
+fn take_in(
+    workspace: &Workspace,
+    steps: &mut Correction,
+    order: &ConsumerOrder,
+    entry: &ParcelReturn,
+) -> Result<Vec<Hash>> {
+    let (mut amounts, mut records) = (BTreeMap::<Stock, i64>::new(), Vec::new());
+    for line in entry.lines.iter().filter(|line| line.restock == Some(true)) {
+        let sold = order.sale.lines.get(line.line as usize);
+        let Some(product) = sold.and_then(|sold| sold.product.as_ref()) else {
+            continue;
+        };
+        let mut stocks = Correction::before(|| stocks_of(workspace, product))?;
+        let stock = line.lot.as_ref().and_then(|lot| stocks.remove(lot));
+        let stock = stock.ok_or_else(|| lot_error(&number_of(product), stocks.into_keys()))?;
+        *amounts.entry(stock).or_default() += i64::from(line.quantity) * PIECE;
+    }
+    for (stock, amount) in amounts {
+        let payloads = stock.take_in(workspace, amount)?.into_iter();
+        records.extend(steps.add(
+            workspace,
+            payloads.map(|payload| (payload, PrivateValues::new())).collect(),
+        )?);
+    }
+    Ok(records)
+}
+
 /// Adds the records that bring the goods of a return into our stock, and returns their ids.
 pub(super) fn bring_back(
     workspace: &Workspace,
@@ -163,7 +218,7 @@ pub(super) fn bring_back(
     entry: &ParcelReturn,
 ) -> Result<Vec<Hash>> {
     let Some(parcel) = order.shipment.as_ref().filter(|_| !entry.lines.is_empty()) else {
-        return Ok(Vec::new());
+        return take_in(workspace, steps, order, entry);
     };
     let pending = PendingView::new(workspace);
     let (history, state) = (pending.history(parcel)?, workspace.pending_state(parcel)?);

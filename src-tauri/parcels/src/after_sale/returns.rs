@@ -74,6 +74,10 @@ fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<Pa
         let packed = contents.iter().filter(|content| content.product == product);
         open.lots
             .extend(BTreeSet::from_iter(packed.map(|content| number_of(&content.lot))));
+        if order.shipment.is_none() {
+            open.lots
+                .extend(restock::stocks_of(pending.workspace, &product)?.into_keys());
+        }
         lines.push(open);
     }
     Ok(lines)
@@ -133,11 +137,8 @@ fn value_of(sale: &ShopSale, open: &[ParcelReturnable], lines: &[ParcelReturnLin
             let error = ErrorCode::AfterSaleQuantity.at("lines").with("name", name);
             return Err(error.with("value", back.quantity).with("most", left));
         };
-        if let Some(lot) = back.lot.as_ref().filter(|lot| !known.lots.contains(lot)) {
-            return Err(ErrorCode::UnknownChoice
-                .at("lot")
-                .with("value", lot)
-                .with("expected", known.lots.join(", ")));
+        if back.lot.as_ref().is_some_and(|lot| !known.lots.contains(lot)) {
+            return Err(restock::lot_error(&known.title, known.lots.clone()));
         }
         sum = sum.saturating_add(paid_for(sold, left) - paid_for(sold, left - back.quantity));
     }
@@ -164,6 +165,21 @@ fn check_refund(refund: i64, most: i64, currency: &str) -> Result<i64> {
     Err(error.with("most", money_text(most, currency)))
 }
 
+/// Shipping elsewhere took nothing off the books, so such goods are added only on request.
+fn complete(back: &mut ParcelReturnLine, order: &ConsumerOrder, reason: Reason, open: &[ParcelReturnable]) {
+    let is_sound = !matches!(reason, Reason::Defect | Reason::Recall);
+    let is_restocked = *back
+        .restock
+        .get_or_insert(is_sound && (order.shipment.is_some() || back.lot.is_some()));
+    let lots = open
+        .iter()
+        .find(|open| open.line == back.line)
+        .map(|open| open.lots.as_slice());
+    if let Some([only]) = lots.filter(|_| is_restocked) {
+        back.lot.get_or_insert_with(|| only.clone());
+    }
+}
+
 fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
     let (sale, booked) = (&order.sale, booked(pending, &order.order)?);
     let open = returnable(pending, order)?;
@@ -171,8 +187,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     let (reason, mut lines) = (entry.reason.unwrap_or(reason), entry.lines.clone().unwrap_or(lines));
     lines.retain(|back| back.quantity > 0);
     for back in &mut lines {
-        back.restock
-            .get_or_insert(!matches!(reason, Reason::Defect | Reason::Recall));
+        complete(back, order, reason, &open);
     }
     let goods = value_of(sale, &open, &lines)?;
     let is_back = |open: &ParcelReturnable| {
@@ -204,6 +219,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
             is_whole,
             records: Vec::new(),
         },
+        is_elsewhere: order.shipment.is_none() && sale.is_shipped_elsewhere,
         lines: open,
         booked,
         delivery: delivery.clamp(0, most),

@@ -23,10 +23,10 @@ pub struct ParcelReturnLine {
     /// Its position in the order, from 0.
     pub line: u32,
     pub quantity: u32,
-    /// False writes the goods off. Without it, only defective and recalled goods are written off.
+    /// False writes the goods off. Without it, sound goods of a known lot are restocked.
     #[ts(optional = nullable)]
     pub restock: Option<bool>,
-    /// The number of the lot that came back, if the parcel held several.
+    /// The number of the lot that came back, if it may be one of several.
     #[ts(optional = nullable)]
     pub lot: Option<String>,
 }
@@ -65,7 +65,7 @@ pub struct ParcelReturnable {
     pub title: String,
     /// How many the consumer still has.
     pub left: u32,
-    /// The numbers of its lots; none if it was not shipped from our stock.
+    /// The numbers of its lots; if it was shipped elsewhere, of those that can take it.
     pub lots: Vec<String>,
 }
 
@@ -79,6 +79,8 @@ pub struct ParcelReturns {
     pub refunded: i64,
     /// What the shop reports beyond the refunds entered here. The next one is taken to be part of it.
     pub only_in_shop: i64,
+    /// It was shipped elsewhere, which took nothing out of stock.
+    pub is_elsewhere: bool,
     pub lines: Vec<ParcelReturnable>,
     /// Each with its record, oldest first.
     #[ts(type = "Array<[string, ParcelReturn]>")]

@@ -17,7 +17,7 @@ use workspace::signing::correction::{Correction, Step};
 
 /// Whether it is what the count of another lot took off this surplus lot.
 pub(super) fn is_share(entry: &StockAdjusted) -> bool {
-    entry.reason == AdjustmentReason::Count && entry.counted.is_none()
+    entry.reason == AdjustmentReason::Count && entry.counted.is_none() && entry.taken() > 0
 }
 
 /// Voids the counts of a stock that follow a time, newest first.

@@ -59,10 +59,12 @@ function LineFields(props: {
   open: ParcelReturnable;
   line: ParcelReturnLine;
   restock: boolean;
+  isElsewhere: boolean;
   onChange(line: ParcelReturnLine): void;
 }) {
   const { t } = useLocale();
   const { open, line, onChange } = props;
+  const needsLot = props.isElsewhere ? line.restock : open.lots.length > 1 && line.quantity < open.left;
   const hasStock = line.quantity > 0 && open.lots.length > 0;
   return (
     <>
@@ -76,20 +78,20 @@ function LineFields(props: {
         hideControls
         data-testid={`return-quantity-${open.line}`}
       />
-      {hasStock && open.lots.length > 1 && line.quantity < open.left && (
+      {hasStock && (
+        <Checkbox
+          label={t("after-sale.restock")}
+          checked={line.restock ?? props.restock}
+          onChange={(event) => onChange({ ...line, restock: event.currentTarget.checked })}
+        />
+      )}
+      {hasStock && needsLot && (
         <NativeSelect
           required
           label={t("fields.lot")}
           data={["", ...open.lots]}
           value={line.lot ?? ""}
           onChange={(event) => onChange({ ...line, lot: event.currentTarget.value || null })}
-        />
-      )}
-      {hasStock && (
-        <Checkbox
-          label={t("after-sale.restock")}
-          checked={line.restock ?? props.restock}
-          onChange={(event) => onChange({ ...line, restock: event.currentTarget.checked })}
         />
       )}
     </>
@@ -138,10 +140,12 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
             key={open.line}
             open={open}
             line={lines.find((one) => one.line === open.line) ?? { line: open.line, quantity: 0 }}
-            restock={next.lines.find((one) => one.line === open.line)?.restock ?? true}
+            restock={next.lines.find((one) => one.line === open.line)?.restock ?? !known.is_elsewhere}
+            isElsewhere={known.is_elsewhere}
             onChange={(line) => setLines([...lines.filter((one) => one.line !== open.line), line])}
           />
         ))}
+        {known.is_elsewhere && <Hint>{t("after-sale.elsewhere")}</Hint>}
         {refund.field}
         {delivery > 0 && refund.amount === next.refund && <Hint>{t("after-sale.delivery", money(delivery))}</Hint>}
         {only_in_shop > 0 && <Warning>{t("after-sale.in-shop", money(only_in_shop))}</Warning>}
@@ -195,7 +199,7 @@ export function Returns({ order }: { order: string }) {
   const goods = ({ line, quantity, restock }: ParcelReturnLine) =>
     joinParts(
       `${quantity} × ${known.lines.find((one) => one.line === line)?.title ?? ""}`,
-      restock ? null : t("stock.written-off"),
+      restock ? null : t(known.is_elsewhere ? "after-sale.not-restocked" : "stock.written-off"),
     );
   return (
     <Section title={t("after-sale.title")} id="parcel-returns">
