@@ -205,7 +205,7 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
         false => json!(0),
     };
     print_output(
-        &json!({ "erased": erased, "chosen": chosen, "kept": kept }),
+        &json!({ "erased": erased, "chosen": chosen, "kept": kept, "backups": found.backups }),
         args.json,
         |_| {
             chosen
@@ -223,6 +223,9 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
                 context.print("after-sale.erase-kept", &[("number", &one.number), ("why", &why)]);
             }
             context.print("after-sale.erase-limits", &[]);
+            if found.backups > 0 {
+                context.print("after-sale.erase-backups", &[("backups", &found.backups.to_string())]);
+            }
             let code = if args.yes {
                 "after-sale.erased"
             } else {
@@ -247,6 +250,9 @@ pub(super) fn retention(context: &CliContext, args: &RetentionArgs) -> Result<u8
             (_, false) => "after-sale.retention-due",
         };
         context.print(code, &[("days", &days), ("orders", &orders)]);
+        if found.days > 0 {
+            context.print("after-sale.erase-limits", &[]);
+        }
         if !args.yes && (args.days.is_some() || found.orders > 0) {
             context.print("terminal.erase-confirm", &[]);
         }

@@ -4,12 +4,21 @@ import { Button, Checkbox, NumberInput } from "@mantine/core";
 import { useState } from "react";
 import type { ParcelPerson } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { Hint, Paragraph, SecondaryButton, Warning } from "../../../components/Blocks";
+import { Paragraph, SecondaryButton, Warning } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { Dialog } from "../../../shared/controls";
 import { joinParts, useLocale } from "../../../shared/format";
 import { HelpTopic } from "../../../shared/help";
 import { WhenUnlocked } from "../../../shared/Unlock";
+
+function Copies({ backups = 0 }: { backups?: number }) {
+  const { t } = useLocale();
+  return (
+    <Warning>
+      {t("after-sale.erase-limits")} {backups > 0 && t("after-sale.erase-backups", { backups })}
+    </Warning>
+  );
+}
 
 export function EraseDialog({ order, onClose }: { order: string; onClose(): void }) {
   const { t } = useLocale();
@@ -23,6 +32,7 @@ export function EraseDialog({ order, onClose }: { order: string; onClose(): void
     <Dialog opened onClose={onClose} title={t("after-sale.erase").replace("…", "")} size="lg">
       {!found && <QueryStatus query={preview} />}
       {erase.isSuccess && <Paragraph role="status">{t("after-sale.erased", { orders: erase.data })}</Paragraph>}
+      {erase.isSuccess && <Copies backups={found?.backups} />}
       {found && !erase.isSuccess && (
         <div className="sr-stack">
           <HelpTopic page="parcel-returns" />
@@ -37,8 +47,7 @@ export function EraseDialog({ order, onClose }: { order: string; onClose(): void
               onChange={(event) => setTicked({ ...ticked, [one.order]: event.currentTarget.checked })}
             />
           ))}
-          {found.backups > 0 && <Warning>{t("erasure.backups", { backups: found.backups })}</Warning>}
-          <Hint>{t("after-sale.erase-limits")}</Hint>
+          <Copies backups={found.backups} />
           <ErrorBanner error={erase.error} />
           <Button
             size="sm"
@@ -79,7 +88,7 @@ function RetentionForm({ onClose }: { onClose(): void }) {
       {data && (
         <Paragraph>{t(days ? "after-sale.retention-due" : "after-sale.retention-none", { days, orders })}</Paragraph>
       )}
-      <Hint>{t("after-sale.erase-limits")}</Hint>
+      {days > 0 && <Copies />}
       <ErrorBanner error={error ?? save.error} />
       <WhenUnlocked>
         <Button

@@ -61,5 +61,6 @@ it("books a partial return and erases only the certain orders", async () => {
   await userEvent.click(screen.getByTestId("parcel-erase"));
   await userEvent.click(await screen.findByTestId("parcel-erase-confirm"));
   await screen.findByText(/was erased/);
+  expect(screen.getByText(/Backups and saved files still hold/)).toBeInTheDocument();
   expect(requestsOf(core, "parcels-erase")).toMatchObject([{ orders: ["A"] }]);
 });
