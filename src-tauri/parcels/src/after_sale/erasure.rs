@@ -6,11 +6,14 @@ use ledger::{Record, Subject};
 use membership::sealed::{self, types::FieldId};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::annotation::notes_subject;
-use trade::consumers::{PERSONAL_FIELDS, is_shop_subject};
+use trade::consumers::{CONSUMER_FIELD, PERSONAL_FIELDS, is_shop_subject};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
+use workspace::read_model::{Derivation, Role};
 use workspace::records::pieces::field_of;
 
+/// Under the empty target, erased orders to which a computer added personal data before it heard of the erasure.
+const ERASED_TOO_EARLY: Role = Role::new("parcel-erased-too-early", &["order"]);
 /// Notes, the reasons of corrections, and the addresses on issued documents.
 const TEXT_FIELDS: [&str; 3] = ["text", "note", "paper_persons"];
 
@@ -98,4 +101,35 @@ pub(super) fn erase_chosen(workspace: &Workspace, orders: &[String]) -> Result<u
         }
     });
     erase(workspace, Vec::from_iter(orders.collect::<Result<BTreeSet<_>>>()?))
+}
+
+pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
+    let (pending, private) = (derivation.pending, &derivation.pending.workspace.private);
+    let Ok(Some(found)) = derivation.found() else {
+        return Ok(());
+    };
+    let has = |record: &Record, name: &str| record.commits().iter().any(|field| field.name == name);
+    let mut records = found.records.iter().map(|decoded| &decoded.stored.record);
+    let entered = records.rfind(|record| has(record, CONSUMER_FIELD));
+    if !entered.map_or(Ok(false), |record| private.is_erased(&record.id(), CONSUMER_FIELD))? {
+        return Ok(());
+    }
+    for record in records_of(pending, derivation.subject, &BTreeMap::new())? {
+        for name in PERSONAL_FIELDS {
+            if has(&record, name) && !private.is_erased(&record.id(), name)? {
+                derivation.relate_ranked(ERASED_TOO_EARLY, "", 0, None);
+                return Ok(());
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Erases what has reached an order after its erasure.
+pub(super) fn erase_latecomers(workspace: &Workspace) -> Result<()> {
+    let orders = ERASED_TOO_EARLY.subjects(workspace, "")?;
+    if !orders.is_empty() {
+        erase(workspace, orders)?;
+    }
+    Ok(())
 }

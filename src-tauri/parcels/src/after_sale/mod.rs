@@ -29,6 +29,7 @@ impl BusinessSystem for AfterSale {
     }
 
     fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        erasure::derive(derivation)?;
         persons::derive(derivation)
     }
 

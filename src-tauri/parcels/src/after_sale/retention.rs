@@ -79,6 +79,7 @@ pub(super) fn set(workspace: &Workspace, days: u32) -> Result<ParcelRetention> {
         let change = details::change(workspace, &Subject::party(&workspace.party()), &Period(days))?;
         sign_changes(workspace, vec![change])?;
     }
+    erasure::erase_latecomers(workspace)?;
     Ok(ParcelRetention {
         days,
         orders: erasure::erase(workspace, older)?,
@@ -105,6 +106,12 @@ pub fn start(workspace: Weak<Workspace>) -> Result<BackgroundTask> {
         let mut last = None;
         while shutdown.recv_timeout(CHECK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
             let Some(workspace) = workspace.upgrade() else { return };
+            if !workspace.is_locked() && workspace.network().is_some() {
+                warn_on_error(
+                    "complete the erasure of consumers",
+                    erasure::erase_latecomers(&workspace),
+                );
+            }
             let day = today(&workspace);
             if !workspace.is_locked() && last.replace(day) != Some(day) {
                 warn_on_error("erase consumers after their period", erase_expired(&workspace));
