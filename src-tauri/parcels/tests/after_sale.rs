@@ -105,6 +105,21 @@ fn undelivered_parcel_comes_back_and_its_goods_are_sold_again() {
     );
 }
 
+#[test]
+fn replaced_goods_are_refunded_once_and_delivery_with_the_last_parcel() {
+    let firm = ShopFixture::new();
+    let order = firm.order("#1", &[("LAMP", 2)]);
+    ship(&firm, &[&order]);
+    let parts = json!([{ "order": order, "lines": [[0, 1]] }]);
+    let again =
+        firm.call(json!({ "call": "parcels-further", "parts": parts, "is_replacement": true }))["orders"].take();
+    firm.call(json!({ "call": "parcels-ship", "orders": again }));
+    firm.call(booking(&json!({}), 0));
+    assert_eq!(returns(&firm)["refunded"], 2380);
+    firm.call(json!({ "call": "parcel-return", "order": again[0], "entry": {}, "booked": 0 }));
+    assert_eq!(returns(&firm)["refunded"], 5236);
+}
+
 fn start_recall(firm: &ShopFixture, goods: &Subject) -> Value {
     let terms = firm.call(json!({ "call": "recall-templates" }))[1]["terms"].take();
     let mut recall = firm.call(json!({ "call": "recall-review", "scope": { "subjects": [goods] }, "terms": terms }));

@@ -168,14 +168,17 @@ pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
         (all.find(|keys| keys.email == by_email.email).ok_or_else(nobody)?, None)
     } else {
         let order = find_order(&pending, text)?;
-        (Keys::of(&order.consumer.ok_or_else(nobody)?), Some(order.order))
+        let parcels = BTreeSet::from_iter(order.related().chain([&order.order]).cloned());
+        (Keys::of(&order.consumer.ok_or_else(nobody)?), Some(parcels))
     };
-    let all = candidates(&pending, &person, chosen.iter().cloned().collect())?;
+    let all = candidates(&pending, &person, chosen.clone().unwrap_or_default())?;
     let same_email = all.iter().filter(|(keys, _)| keys.email == person.email);
     let is_email_shared = same_email.map(|(keys, _)| &keys.name).collect::<BTreeSet<_>>().len() > MAX_NAMES;
     let orders = all.into_iter().filter_map(|(keys, one)| {
         let is_certain = match &chosen {
-            Some(chosen) => chosen.as_str() == one.order || person.is_same(&keys, is_email_shared)?,
+            Some(chosen) => {
+                chosen.iter().any(|order| order.as_str() == one.order) || person.is_same(&keys, is_email_shared)?
+            }
             // The name and address at hand may be those of somebody who got a gift.
             None => person.is_same(&keys, is_email_shared)? && !is_email_shared && keys.email == person.email,
         };

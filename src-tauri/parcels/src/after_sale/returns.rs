@@ -15,7 +15,7 @@ use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::money::minor_digits;
 use systems::shared::void::Void;
 use trade::consumers::RETURN_FIELD;
-use trade::consumers::types::{ConsumerOrder, ParcelStatus, ShopLine, ShopSale};
+use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, ShopLine};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -47,7 +47,7 @@ fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, Parce
 
 /// The lines with goods, each with its product and what is not back yet. Their lots are left out.
 pub(super) fn kept(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<(Subject, ParcelReturnable)>> {
-    let (booked, sold) = (booked(pending, &order.order)?, &order.sale.lines);
+    let (booked, sold) = (booked(pending, &order.order)?, order.parcel_lines());
     let lines = (0..).zip(sold.iter()).filter_map(|(line, sold)| {
         let back = booked
             .iter()
@@ -116,12 +116,14 @@ fn proposal(
 
 /// What was paid for so many of a line, with VAT. Differences of it add up to the line without a rounding error.
 fn paid_for(line: &ShopLine, quantity: u32) -> i64 {
+    let quantity = quantity.min(line.quantity);
     let share = (i128::from(line.net) + i128::from(line.vat)) * i128::from(quantity) / i128::from(line.quantity.max(1));
     i64::try_from(share).unwrap_or(i64::MAX)
 }
 
-/// Checks the lines, and returns what was paid for them.
-fn value_of(sale: &ShopSale, open: &[ParcelReturnable], lines: &[ParcelReturnLine]) -> Result<i64> {
+/// Checks the lines, and returns what was paid for them. Goods that were sent again come back first, and for nothing.
+fn value_of(order: &ConsumerOrder, open: &[ParcelReturnable], lines: &[ParcelReturnLine]) -> Result<i64> {
+    let (sale, unreplaced) = (&order.sale, order.unreplaced_lines());
     let (mut seen, mut sum) = (BTreeSet::new(), 0_i64);
     for back in lines {
         if open.is_empty() {
@@ -131,7 +133,7 @@ fn value_of(sale: &ShopSale, open: &[ParcelReturnable], lines: &[ParcelReturnLin
             .iter()
             .find(|open| open.line == back.line)
             .filter(|_| seen.insert(back.line));
-        let (left, sold) = (known.map_or(0, |open| open.left), sale.lines.get(back.line as usize));
+        let (left, sold) = (known.map_or(0, |open| open.left), unreplaced.get(back.line as usize));
         let Some((known, sold)) = known.zip(sold).filter(|_| back.quantity <= left) else {
             let name = sold.map_or_else(|| back.line.to_string(), |sold| sold.title.clone());
             let error = ErrorCode::AfterSaleQuantity.at("lines").with("name", name);
@@ -180,8 +182,21 @@ fn complete(back: &mut ParcelReturnLine, order: &ConsumerOrder, reason: Reason, 
     }
 }
 
+/// Whether no other parcel of the sale is with the consumer or yet to be sent.
+fn is_last_out(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    for other in order.related() {
+        if let Some(other) = trade::consumers::read(pending, other)?
+            && !matches!(other.stage, ParcelStage::Returned | ParcelStage::Cancelled)
+            && other.unreplaced_lines().iter().any(|line| line.product.is_some())
+        {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
 fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
-    let (sale, booked) = (&order.sale, booked(pending, &order.order)?);
+    let (sale, booked) = (order.paid_sale(), booked(pending, &order.order)?);
     let open = returnable(pending, order)?;
     let (reason, lines) = proposal(pending, order, &open)?;
     let (reason, mut lines) = (entry.reason.unwrap_or(reason), entry.lines.clone().unwrap_or(lines));
@@ -189,7 +204,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     for back in &mut lines {
         complete(back, order, reason, &open);
     }
-    let goods = value_of(sale, &open, &lines)?;
+    let goods = value_of(order, &open, &lines)?;
     let is_back = |open: &ParcelReturnable| {
         open.left == 0
             || lines
@@ -199,7 +214,8 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
     let is_whole = !lines.is_empty() && open.iter().all(is_back);
     // Directive 2011/83/EU, Article 13: all payments, delivery included. Who keeps a part would have paid that anyway.
     let of_lines = sale.lines.iter().map(|line| paid_for(line, line.quantity));
-    let delivery = of_lines.fold(sale.amounts.total, i64::saturating_sub) * i64::from(is_whole);
+    let delivery =
+        of_lines.fold(sale.amounts.total, i64::saturating_sub) * i64::from(is_whole && is_last_out(pending, order)?);
     let paid = sale.amounts.total * i64::from(sale.is_paid || sale.refunded_in_shop > 0);
     let most = (paid - sale.refunded_here).max(0);
     let refund = entry
@@ -219,7 +235,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
             is_whole,
             records: Vec::new(),
         },
-        is_elsewhere: order.shipment.is_none() && sale.is_shipped_elsewhere,
+        is_elsewhere: order.shipment.is_none() && order.sale.is_shipped_elsewhere,
         lines: open,
         booked,
         delivery: delivery.clamp(0, most),
@@ -257,7 +273,8 @@ pub(super) fn book(workspace: &Workspace, order: &str, entry: &ParcelReturnEntry
 
 pub(super) fn correct(workspace: &Workspace, order: &str, record: &str, refund: Option<i64>) -> Result<SignResult> {
     let pending = PendingView::new(workspace);
-    let ConsumerOrder { order, sale, .. } = find_order(&pending, order)?;
+    let known = find_order(&pending, order)?;
+    let (order, sale) = (known.order.clone(), known.paid_sale());
     let found = booked(&pending, &order)?
         .into_iter()
         .find(|(id, _)| id.to_string() == record);
