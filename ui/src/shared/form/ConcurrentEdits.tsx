@@ -29,6 +29,7 @@ const LABEL_AREAS = [
   "supplier-claims",
   "tickets",
   "recall",
+  "parcels.shops",
 ];
 /** Values whose members have their labels in these areas, not among those of records. */
 const COMPOSITES = ["certificate", "emissions", "packaging", "plots"];

@@ -92,6 +92,7 @@ const NOTES_SHOWN_ELSEWHERE = [
   "rows-edited",
   "rows-unchanged",
   "shop.summary",
+  "shop.assumed",
 ].map((name) => `import.${name}`);
 
 export function ImportNotes(props: { report: ImportReport; onHiddenRows(read: boolean): void }) {
