@@ -49,9 +49,10 @@ const wholeWindow = (content: ReactNode) => (
 
 function useSettings() {
   const client = useQueryClient();
-  const query = useCall({ call: "settings" });
+  const request = { call: "settings", window_language: languageFor("system") } as const;
+  const query = useCall(request);
   const mutation = useCallMutation<"change-settings">((settings) =>
-    client.setQueryData(["settings", { call: "settings" }], settings),
+    client.setQueryData(["settings", request], settings),
   );
   const settings = mutation.variables && mutation.isPending ? mutation.variables.settings : query.data;
   const change = (next: Settings) => mutation.mutate({ call: "change-settings", settings: next });

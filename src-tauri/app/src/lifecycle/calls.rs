@@ -136,7 +136,15 @@ calls!(
     }
 
     /// Read the settings.
-    fn settings(app: &App) -> Result<Settings> {
+    fn settings(
+        app: &App,
+        /// What `system` means to the window that asks. Later replies follow it.
+        #[ts(optional)]
+        window_language: Option<String>,
+    ) -> Result<Settings> {
+        if let Some(tag) = window_language {
+            settings::set_window_language(base::convert::parse_language(&tag)?);
+        }
         settings::read(&app.local_store)
     }
 

@@ -25,6 +25,13 @@ const SETTINGS_KEY: &str = "all";
 const LANGUAGES: [&str; 4] = ["system", "en", "zh", "de"];
 const COLOUR_SCHEMES: [&str; 3] = ["system", "light", "dark"];
 
+/// What `system` means to this process's window. A browser or web view need not agree with the environment.
+static WINDOW_LANGUAGE: parking_lot::Mutex<Option<Language>> = parking_lot::Mutex::new(None);
+
+pub fn set_window_language(language: Language) {
+    *WINDOW_LANGUAGE.lock() = Some(language);
+}
+
 /// The stored settings, or the defaults.
 pub fn read(local_store: &LocalStore) -> Result<Settings> {
     let stored = local_store
@@ -62,7 +69,7 @@ pub fn language(local_store: &LocalStore) -> Result<Language> {
     }
     let setting = read(local_store)?.language;
     Ok(if setting == "system" {
-        Language::from_environment()
+        WINDOW_LANGUAGE.lock().unwrap_or_else(Language::from_environment)
     } else {
         Language::from_locale(&setting)
     })
