@@ -9,15 +9,17 @@ use std::sync::LazyLock;
 /// A text that tells no status.
 pub const OTHER: &str = "other";
 /// All meanings. Of two in one text, the later counts.
-pub const MEANINGS: [&str; 12] = [
+pub const MEANINGS: [&str; 14] = [
     OTHER,
     "announced",
     "in-transit",
     "in-customs",
+    "held-by-customs",
     "with-last-mile",
     "out-for-delivery",
     "attempt-failed",
     "at-pickup-point",
+    "damaged",
     "delivered",
     "returning",
     "returned",
@@ -58,7 +60,7 @@ pub struct Wording {
     pub meaning: Option<&'static str>,
     /// The text without its places, dates and numbers, which one answer covers.
     pub pattern: String,
-    /// Whether they speak of a return or a loss, so that no other cell may stand in for them.
+    /// Whether they speak of a return, loss or damage, so that no other cell may stand in for them.
     pub is_grave: bool,
 }
 
@@ -90,6 +92,7 @@ fn clause(said: Senses, to: Senses, by: Senses) -> Option<&'static str> {
     Some(match said {
         _ if said.has(GONE) => return (!said.has(UNSURE | TOPIC | REMARK | PARTIAL)).then_some("lost"),
         _ if said.has(BACK) => return way_back(said),
+        _ if said.has(DAMAGE) => return (!said.has(NOT | CONDITION | DELIVER)).then_some("damaged"),
         _ if said.has(ANNOUNCE) => {
             if said.has(NOT | FAIL | CANCEL) {
                 OTHER
@@ -100,6 +103,8 @@ fn clause(said: Senses, to: Senses, by: Senses) -> Option<&'static str> {
         _ if said.has(CUSTOMS | CLEAR) && !said.has(TOPIC | LAST_MILE) => {
             if said.has(FREEING | DONE | DEPART) && !said.has(UNSURE) {
                 "in-transit"
+            } else if said.has(HOLD | INSPECT | FAIL) && (!said.has(NOT) || said.has(FREEING | DONE)) {
+                "held-by-customs"
             } else {
                 "in-customs"
             }
@@ -166,7 +171,7 @@ fn meaning(tokens: &[lexer::Token]) -> Option<&'static str> {
     match found.iter().copied().max_by_key(|meaning| rank(meaning))? {
         "returning" | "lost" if whole.has(PERHAPS | CANCEL) => None,
         "returning" if found.contains(&"delivered") => Some("returned"),
-        "delivered" if whole.has(UNSURE | ABSENT | SHIPPER | ASIDE | PARTIAL | SITE | CUSTOMS) => None,
+        "delivered" if whole.has(UNSURE | ABSENT | DAMAGE | SHIPPER | ASIDE | PARTIAL | SITE | CUSTOMS) => None,
         "delivered" if found.contains(&"at-pickup-point") && !whole.has(PICK_UP) => Some("at-pickup-point"),
         "delivered" if found.len() > 1 && whole.has(LAST_MILE | CARRIER) => None,
         meaning => Some(meaning),
@@ -193,7 +198,7 @@ pub fn read(text: &str, places: &[&str]) -> Wording {
     Wording {
         meaning: meaning(&tokens),
         pattern: super::pattern_of(&text, &tokens),
-        is_grave: lexer::senses_of(&tokens).has(BACK | GONE),
+        is_grave: lexer::senses_of(&tokens).has(BACK | GONE | DAMAGE),
     }
 }
 
@@ -212,7 +217,8 @@ pub fn combine(codes: &[&'static str], words: &[&'static str]) -> &'static str {
                 .find(|meaning| ![OTHER, "delivered"].contains(meaning));
             earlier.unwrap_or(said)
         }
-        (OTHER, _) | (_, "returning" | "returned" | "lost") => said,
+        (OTHER, _) | (_, "returning" | "returned" | "lost") | ("in-customs", "held-by-customs") => said,
+        (_, "damaged") if coded != "returning" => said,
         ("in-transit" | "with-last-mile", _) if said != "delivered" => furthest(&[coded, said]),
         _ => coded,
     }

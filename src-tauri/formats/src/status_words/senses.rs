@@ -33,7 +33,7 @@ senses! {
     // Shades of another sense: the way through a gate, the PORT of a railway, a NOT or FAIL that somebody decided.
     INWARD OUTWARD STATION REFUSED
     // Of parcels: a label, a step on the way, the local carrier, its ROUND, a pickup POINT, a failed attempt, a return, a loss.
-    ANNOUNCE ONWARD LAST_MILE ROUND POINT ABSENT BACK GONE
+    ANNOUNCE ONWARD LAST_MILE ROUND POINT ABSENT BACK GONE DAMAGE
     // What the lexer finds. GERMAN marks the words of that column.
     PLACE COUNTRY DATE NUMBER ID VESSEL NAME UNKNOWN GERMAN
 }
