@@ -301,6 +301,28 @@ fn a_parcel_above_the_limit_gets_an_h1_without_ioss() {
 }
 
 #[test]
+fn gross_masses_the_platform_and_alike_goods_are_stated() {
+    let shop = ShopFixture::new();
+    let body = json!({ "number": "CORD", "name": { "en": "Charging cable", "zh": "充电线" }, "unit": "H87", "hs": "854442", "net_grams": 100 });
+    let payload = systems::Payload::ProductDefined(serde_json::from_value(body).unwrap());
+    shop.sign(vec![(payload, [("gross_kg".to_owned(), json!("0.15"))].into())]);
+    shop.lot("CORD-1", "CORD", 10, 1);
+    for (name, value) in [("code", "8544421100"), ("first-unit", "千克")] {
+        set(&shop, &shop.subject("product", "CORD"), name, value);
+    }
+    let orders = ship(&shop, &[shop.sale("1", &[("CORD", 2), ("CABLE", 1)])]);
+    fill_gaps(&shop);
+    let reply = write(&shop, &orders, "new");
+    assert_has(
+        &files(&reply, "CEB603")[0],
+        &["grossWeight>0.41<", "netWeight>0.26<", "ebpName>Shopify<"],
+    );
+    assert_eq!(exceptions(&reply), ["alike-items 1"]);
+    set(&shop, &shop.subject("product", "CABLE"), "gross-grams", "80");
+    assert_has(&files(&write(&shop, &orders, "new"), "H7-P")[0], &[">0.43<"]);
+}
+
+#[test]
 fn a_rejected_parcel_is_open_until_it_is_written_again() {
     let shop = ShopFixture::new();
     let orders = ship(&shop, &["1", "2", "3"].map(|number| shop.sale(number, &[("LAMP", 1)])));

@@ -183,3 +183,17 @@ fn static_site_is_written_as_far_as_it_has_changed() {
     assert_eq!(write(), [2, 1]);
     assert!(site.0.join(path).exists() && site.0.join("t/index.html").exists());
 }
+
+#[test]
+fn goods_that_are_back_cannot_be_requested_again() {
+    let firm = ShopFixture::new();
+    let (order, path) = parcel(&firm, "#1");
+    ask(&firm, &path, "reason=withdrawal&0=1");
+    firm.call(json!({ "call": "parcel-return", "order": order, "entry": {}, "booked": 0 }));
+    assert_eq!(ask(&firm, &path, "reason=defect&0=2"), PassportReply::Refused);
+    let data = served_data(&firm, &path);
+    assert_eq!(
+        data["returnable"],
+        json!([{ "index": 0, "left": 1, "lots": data["lots"] }])
+    );
+}

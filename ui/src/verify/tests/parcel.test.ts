@@ -10,7 +10,7 @@ import { readSample } from "./samples";
 const time = "2027-03-01T12:00:00.000Z";
 const recalled = new TextDecoder().decode(readSample("piece-for-public.json"));
 
-function show(evidence: string, language: string, send = vi.fn()): HTMLElement {
+function show(evidence: string, language: string, send = vi.fn(), edit = (_: ParcelData) => {}): HTMLElement {
   const lines = [{ index: 1, title: "<b>Lamp</b>", quantity: 2 }];
   const events = [{ at: time, status: "at-pickup-point", country: "DE" }];
   const data: ParcelData = {
@@ -28,8 +28,10 @@ function show(evidence: string, language: string, send = vi.fn()): HTMLElement {
     shop: "s",
     lots: ["l"],
     parts: { s: { withdrawal_days: 7 }, l: { passport: { evidence } } },
+    returnable: [{ index: 1, left: 2, lots: ["l"] }],
     returns: { requests: [], is_open: false, takes_more: true },
   };
+  edit(data);
   const root = document.createElement("div");
   showParcel(root, { data, lots: verifyLots(data), language, send });
   return root;
@@ -65,4 +67,23 @@ test("a request has a receipt only once the shop has stored it", async () => {
   const file = decodeURIComponent(root.querySelector<HTMLAnchorElement>("#receipt a[download]")?.href ?? "");
   for (const text of ["Order #1", "1 March 2027", "12:00:00 UTC", "Withdrawal", "2 × <b>Lamp</b>"])
     expect(file).toContain(text);
+});
+
+test("a recall proposes only the recalled goods that are not back", () => {
+  const root = show(recalled, "en", vi.fn(), (data) => {
+    data.returnable = [
+      { index: 0, left: 0, lots: ["l"] },
+      { index: 1, left: 1, lots: ["l"] },
+      { index: 2, left: 3, lots: [] },
+    ];
+  });
+  expect([...root.querySelectorAll("input")].map(({ value, max }) => `${value}/${max}`)).toEqual(["1/1", "0/3"]);
+});
+
+test("a parcel without lots does not look free of recalls", () => {
+  const elsewhere = (data: ParcelData) => {
+    data.lots = [];
+    data.parcel.stage = "shipped-elsewhere";
+  };
+  expect(show("", "en", vi.fn(), elsewhere).textContent).toContain("could not be checked");
 });
