@@ -5,7 +5,7 @@ use crate::testing::sign;
 use base::convert::{decode_base64, encode_base64};
 use ledger::Subject;
 use serde_json::{Value, json};
-use trade::consumers::types::ParcelStage;
+use trade::consumers::types::{ParcelStage, ShopSale};
 use workspace::query::days::day_of;
 use workspace::query::names::number_of;
 use workspace::query::pending::PendingView;
@@ -186,4 +186,65 @@ fn none_of_several_numbers_is_chosen() {
     let reply = firm.call(json!({ "call": "parcels-numbers", "content": encode_base64(sheet.as_bytes()) }));
     assert_eq!(left_out(&reply), ["#1", "#2", "#3"]);
     assert_eq!(firm.read(&orders[3]).numbers.last_mile_tracking.unwrap(), "LM260003");
+}
+
+fn further(firm: &ShopFixture, parts: &Value, is_replacement: bool) -> Vec<Subject> {
+    let mut reply = firm.call(json!({ "call": "parcels-further", "parts": parts, "is_replacement": is_replacement }));
+    serde_json::from_value(reply["orders"].take()).unwrap()
+}
+
+#[test]
+fn an_order_is_shipped_in_parts_and_stays_one_sale() {
+    let firm = ShopFixture::new();
+    let first = [firm.order("#1", &[("LAMP", 2), ("CABLE", 101)])];
+    let sale = firm.read(&first[0]).sale;
+    let split = |lines: Value| further(&firm, &json!([{ "order": first[0], "lines": lines }]), false);
+    assert_eq!(
+        [split(json!([[0, 3]])).len(), split(json!([[0, 2], [1, 101]])).len()],
+        [0, 0]
+    );
+    let rejoin = |orders: &[Subject]| firm.call(json!({ "call": "parcels-rejoin", "orders": orders }));
+    let reply = rejoin(&split(json!([[0, 1]])));
+    assert_eq!(reply["orders"], json!(first), "{reply}");
+
+    let cables = further(&firm, &ship(&firm, &first, false)["short_parts"], false);
+    let lamp = split(json!([[0, 1]]));
+    ship(&firm, &[first[0].clone(), lamp[0].clone()], false);
+    assert_eq!([packed(&firm, &first[0]), packed(&firm, &lamp[0])], [["1 LAMP-1"]; 2]);
+    assert_eq!(left_out(&rejoin(&cables)), ["#1-P3"]);
+    let (known, part) = (firm.read(&first[0]), firm.read(&lamp[0]).sale);
+    assert_eq!((&known.sale, part.amounts.total, part.lines[0].net), (&sale, 0, 2_000));
+
+    firm.call(json!({ "call": "parcels-numbers", "entries": [{ "order": "#1-P4", "tracking": "YT260001" }] }));
+    let reply = firm.call(json!({ "call": "parcels-confirmation", "orders": lamp, "carrier": "DHL" }));
+    let file = decode_base64(reply["files"][0]["file"]["content"].as_str().unwrap(), "").unwrap();
+    assert!(String::from_utf8(file).unwrap().contains("\n#1,YT260001,DHL"));
+
+    let waiting = || firm.call(json!({ "call": "parcels-select", "filter": { "stage": "to-ship" } }));
+    assert_eq!(waiting(), json!(cables));
+    let cancelled = ShopSale {
+        is_cancelled: true,
+        ..sale
+    };
+    firm.sign(trade::consumers::update(&PendingView::new(&firm.workspace()), &known, &cancelled, None).unwrap());
+    assert_eq!(waiting(), json!([]));
+}
+
+#[test]
+fn a_lost_parcel_is_sent_again_once_and_refunded_on_its_order() {
+    let firm = ShopFixture::new();
+    let first = [firm.order("#1", &[("LAMP", 2)])];
+    let resend = || further(&firm, &json!([{ "order": first[0] }]), true);
+    let lost = || firm.call(json!({ "call": "parcels-select", "filter": { "status": "to-settle" } }));
+    assert!(resend().is_empty());
+    ship(&firm, &first, false);
+    firm.call(json!({ "call": "parcels-set-status", "orders": first, "status": "lost" }));
+    firm.call(json!({ "call": "parcels-mark", "orders": resend(), "mark": "cancelled" }));
+    assert_eq!(lost(), json!(first));
+    let again = resend();
+    assert_eq!((resend().len(), lost()), (0, json!([])));
+    ship(&firm, &again, false);
+    assert_eq!(packed(&firm, &again[0]), ["2 LAMP-1"]);
+    firm.call(json!({ "call": "parcel-return", "order": again[0], "entry": {}, "booked": 0 }));
+    assert_eq!(firm.read(&first[0]).sale.refunded(), 5_236);
 }

@@ -29,7 +29,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     status-resolve \
     count-scan count-change count-sign count-correct \
     temperature-save \
-    parcels-ship parcels-unship parcels-numbers parcels-set-status parcel-remove-event \
+    parcels-ship parcels-unship parcels-further parcels-rejoin parcels-numbers parcels-set-status parcel-remove-event \
     declarations-open declarations-remove declaration-decide mrn-save risk-model risk-train risk-model-remove \
     bank-account-review save-draft drafts discard-draft sign verify set-usual-packing \
     pin-network unpin-network pinned import-preview import-template \
@@ -161,6 +161,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "audiences", "subject": subject }),
         json!({ "call": "passport", "subject": subject }),
         json!({ "call": "parcel-page", "order": subject }),
+        json!({ "call": "parcel-goods", "order": subject }),
         json!({ "call": "parcel-events", "order": subject }),
         json!({ "call": "parcel-page-preview", "order": subject }),
         json!({ "call": "passport-file", "subject": subject }),

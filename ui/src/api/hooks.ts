@@ -25,6 +25,7 @@ const LEDGER_CALLS = [
   "passport",
   "parcel-page",
   "parcel-events",
+  "parcel-goods",
   "parcel-page-preview",
   "parcels-site",
   "packing-draft",

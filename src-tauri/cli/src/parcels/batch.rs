@@ -1,9 +1,9 @@
-//! `sealroad parcels ship`, `unship`, `numbers` and `confirm`. Each exits with 1 if it has left out an order.
+//! `sealroad parcels ship` and the other verbs of the day's batch. Each exits with 1 if it has left out an order.
 
 use super::Selection;
 use crate::client::Client;
 use crate::governance::{list_field, text_field};
-use crate::output::errln;
+use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{Result, UserError};
 use base::convert::{decode_base64, encode_base64};
@@ -88,6 +88,37 @@ pub(crate) struct ConfirmArgs {
     json: bool,
 }
 
+#[derive(Debug, Args)]
+pub(crate) struct NamedArgs {
+    /// The orders, by the shop's number, ours, or a tracking number.
+    #[arg(value_name = "ORDER", required = true)]
+    numbers: Vec<String>,
+    /// Print JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+impl NamedArgs {
+    fn orders(&self, client: &Client) -> Result<Vec<String>> {
+        client.call_as(json!({ "call": "parcels-select", "filter": { "numbers": self.numbers } }))
+    }
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct FurtherArgs {
+    #[command(flatten)]
+    named: NamedArgs,
+    /// Only so many of this line of the order, counted from 1.
+    #[arg(long, value_name = "LINE=QUANTITY", value_parser = parse_line)]
+    line: Vec<(u32, u32)>,
+}
+
+fn parse_line(text: &str) -> std::result::Result<(u32, u32), &'static str> {
+    text.split_once('=')
+        .and_then(|(line, quantity)| Some((line.parse::<u32>().ok()?.checked_sub(1)?, quantity.parse().ok()?)))
+        .ok_or("write it like 2=1, for one piece of the second line")
+}
+
 fn parse_entry(text: &str) -> std::result::Result<Value, &'static str> {
     let (order, tracking) = text.rsplit_once('=').ok_or("write it like 1001=YT2600000001")?;
     Ok(json!({ "order": order, "tracking": tracking }))
@@ -141,6 +172,9 @@ fn report(
                 ("unchanged", &text_field(reply, "unchanged")),
             ],
         );
+        for number in list_field(reply, "numbers").filter_map(Value::as_str) {
+            outln!("  {number}");
+        }
         for path in list_field(reply, "files").filter_map(Value::as_str) {
             context.print("terminal.written", &[("path", path)]);
         }
@@ -224,6 +258,25 @@ pub(super) fn unship(context: &CliContext, args: &UnshipArgs) -> Result<u8> {
         ("parcel-batch.unshipped", count(&reply, "unshipped")),
         hint,
     )
+}
+
+pub(super) fn further(context: &CliContext, args: &FurtherArgs, is_replacement: bool) -> Result<u8> {
+    let (client, lines) = (
+        Client::open_unlocked(context)?,
+        Some(&args.line).filter(|lines| !lines.is_empty()),
+    );
+    let orders = args.named.orders(&client)?;
+    let parts = Vec::from_iter(orders.iter().map(|order| json!({ "order": order, "lines": lines })));
+    let reply = client.call(json!({ "call": "parcels-further", "parts": parts, "is_replacement": is_replacement }))?;
+    let summary = ("parcel-batch.further-made", count(&reply, "orders"));
+    report(context, &reply, args.named.json, summary, None)
+}
+
+pub(super) fn rejoin(context: &CliContext, args: &NamedArgs) -> Result<u8> {
+    let client = Client::open_unlocked(context)?;
+    let reply = client.call(json!({ "call": "parcels-rejoin", "orders": args.orders(&client)? }))?;
+    let summary = ("parcel-batch.rejoined", count(&reply, "orders"));
+    report(context, &reply, args.json, summary, None)
 }
 
 pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {

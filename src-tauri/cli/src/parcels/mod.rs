@@ -47,6 +47,13 @@ pub(super) enum ParcelsCommand {
     Ship(batch::ShipArgs),
     /// Take back parcels that have not left, which puts their goods back into stock.
     Unship(batch::UnshipArgs),
+    /// Move some goods of an unshipped order into a parcel of their own.
+    #[command(mut_arg("line", |flag| flag.required(true)))]
+    Split(batch::FurtherArgs),
+    /// Put a part back into the order that it was split off.
+    Rejoin(batch::NamedArgs),
+    /// Enter a replacement for lost, returned or damaged goods, to be shipped with the next batch.
+    Resend(batch::FurtherArgs),
     /// Save tracking numbers, before or after shipping.
     Numbers(batch::NumbersArgs),
     /// Write each shop's confirmation file, by default of the parcels shipped today.
@@ -106,6 +113,9 @@ pub(super) fn run(context: &CliContext, command: &ParcelsCommand) -> Result<u8> 
         ParcelsCommand::Shop(args) => orders::shop(context, args),
         ParcelsCommand::Ship(args) => batch::ship(context, args),
         ParcelsCommand::Unship(args) => batch::unship(context, args),
+        ParcelsCommand::Split(args) => batch::further(context, args, false),
+        ParcelsCommand::Rejoin(args) => batch::rejoin(context, args),
+        ParcelsCommand::Resend(args) => batch::further(context, args, true),
         ParcelsCommand::Numbers(args) => batch::numbers(context, args),
         ParcelsCommand::Confirm(args) => batch::confirm(context, args),
     }

@@ -1,12 +1,16 @@
 //! The calls of `batch`.
 
 use super::numbers::NumberOptions;
-use super::types::{NumberedParcels, ParcelNumberEntry, ShippedParcels, ShopConfirmations, UnshippedParcels};
+use super::types::{
+    FurtherParcels, NumberedParcels, ParcelNumberEntry, ParcelPart, ShippedParcels, ShopConfirmations, UnshippedParcels,
+};
 use base::convert::decode_base64;
 use base::error::Result;
 use ledger::Subject;
+use trade::consumers::{self, types::ShopLine};
 use workspace::calls;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 
 calls!(
     /// Which consumers' orders the stock covers, and what is short.
@@ -46,6 +50,37 @@ calls!(
         force: Option<bool>,
     ) -> Result<UnshippedParcels> {
         super::unship::unship(workspace, &orders, force == Some(true))
+    }
+
+    /// An order's lines without what was split off or sent again.
+    fn parcel_goods(
+        workspace: &Workspace,
+        /// The order.
+        #[ts(type = "string")]
+        order: Subject,
+    ) -> Result<Vec<ShopLine>> {
+        Ok(consumers::require(&PendingView::new(workspace), &order)?.unreplaced_lines())
+    }
+
+    /// Enter further parcels, which wait to be shipped.
+    fn parcels_further(
+        workspace: &Workspace,
+        /// The orders and their goods.
+        parts: Vec<ParcelPart>,
+        /// Send shipped goods again, instead of splitting off unshipped ones.
+        is_replacement: bool,
+    ) -> Result<FurtherParcels> {
+        super::further::add(workspace, &parts, is_replacement)
+    }
+
+    /// Put parts back into the orders that they were split off.
+    fn parcels_rejoin(
+        workspace: &Workspace,
+        /// The parts' orders.
+        #[ts(type = "Array<string>")]
+        orders: Vec<Subject>,
+    ) -> Result<FurtherParcels> {
+        super::further::rejoin(workspace, &orders)
     }
 
     /// Save and sign tracking numbers, before or after shipping.

@@ -114,7 +114,7 @@ fn layout_of(platform: &str) -> Layout {
 impl Layout {
     /// A row for each line if the platform knows lines by a key, else one for the order.
     fn rows(&self, order: &ConsumerOrder, carrier: &str) -> Vec<Vec<String>> {
-        let (sale, key) = (&order.sale, formats::spelling::spelling_key);
+        let (sale, key) = (order.paid_sale(), formats::spelling::spelling_key);
         let code = AMAZON_CARRIERS.into_iter().find(|code| key(code) == key(carrier));
         let value = |field: Field, line: Option<&ShopLine>| match field {
             Field::Number => Some(sale.number.clone()),
@@ -143,8 +143,9 @@ impl Layout {
                 .filter(|(_, field)| matches!(field, Field::LineKey | Field::Listing));
             keys.any(|(_, field)| value(*field, Some(line)).is_some())
         };
+        let packed = order.parcel_lines();
         let lines = || {
-            sale.lines
+            packed
                 .iter()
                 .filter(|line| line.product.is_some() && line.quantity > 0 && line.is_added.is_none())
         };
@@ -201,7 +202,15 @@ pub(super) fn write(workspace: &Workspace, orders: &[Subject], carrier: Option<&
                 .map(str::trim)
                 .find(|name| !name.is_empty())
             {
-                _ if order.sale.is_cancelled => run.skip(order, "parcel-batch.cancelled"),
+                _ if order
+                    .sale
+                    .follows
+                    .as_ref()
+                    .is_some_and(|follows| follows.is_replacement) =>
+                {
+                    run.skip(order, "parcel-batch.confirm-replacement")
+                }
+                _ if order.paid_sale().is_cancelled => run.skip(order, "parcel-batch.cancelled"),
                 _ if order.shipment.is_none() => run.skip(order, "parcel-batch.not-shipped"),
                 _ if order.numbers.tracking.is_none() => run.skip(order, "parcel-batch.no-number"),
                 None => run.skip(order, "parcel-batch.no-carrier"),

@@ -2,6 +2,7 @@
 
 pub mod calls;
 mod confirmation;
+mod further;
 pub mod number_sheet;
 mod numbers;
 pub(crate) mod run;

@@ -1,7 +1,7 @@
 //! Ships a selection: the oldest orders get the oldest lots, and an order is packed whole or not at all.
 
 use super::run::{CHUNK, Exclusive, Run, problem, sign};
-use super::types::{ParcelShortage, ShippedParcels};
+use super::types::{ParcelPart, ParcelShortage, ShippedParcels};
 use base::error::{ErrorCode, Result};
 use formats::decimal::Decimal;
 use ledger::Subject;
@@ -32,8 +32,9 @@ const MARK_PREFIX: usize = 36;
 /// Millionths of each product's unit.
 fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&'a Subject, i64> {
     let mut sums = BTreeMap::new();
-    for line in orders.into_iter().flat_map(|order| &order.sale.lines) {
-        if let Some(product) = line.product.as_ref().filter(|_| line.quantity > 0) {
+    let lines = |order: &'a ConsumerOrder| order.sale.lines.iter().zip(order.parcel_lines());
+    for (sold, line) in orders.into_iter().flat_map(lines) {
+        if let Some(product) = sold.product.as_ref().filter(|_| line.quantity > 0) {
             let sum = sums.entry(product).or_insert(0_i64);
             *sum = sum.saturating_add(i64::from(line.quantity) * 1_000_000);
         }
@@ -41,7 +42,7 @@ fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&
     sums
 }
 
-fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
+pub(super) fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
     Some(match order.stage {
         ParcelStage::Unpaid => "parcel-batch.unpaid",
         ParcelStage::Cancelled => "parcel-batch.cancelled",
@@ -56,7 +57,7 @@ fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
 }
 
 fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
-    let is_refunded = order.sale.refunded() > 0;
+    let is_refunded = order.paid_sale().refunded() > 0;
     let lacks_street = order
         .consumer
         .iter()
@@ -68,6 +69,15 @@ fn warnings(order: &ConsumerOrder) -> impl Iterator<Item = &'static str> {
     ]
     .into_iter()
     .flatten()
+}
+
+/// The shop's later changes reach only the order that a part was split off.
+fn is_outdated(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    let Some(follows) = order.sale.follows.as_ref().filter(|follows| !follows.is_replacement) else {
+        return Ok(false);
+    };
+    let source = trade::consumers::read(pending, &follows.source)?;
+    Ok(source.is_none_or(|source| !source.covers_parts() || source.consumer != order.consumer))
 }
 
 fn listed<'a>(subjects: impl IntoIterator<Item = &'a Subject>) -> String {
@@ -125,6 +135,11 @@ impl Plan {
         }
         // First without the products that get a lot, so that none is made for an order that stays behind.
         for order in orders {
+            if is_outdated(&pending, &order)? {
+                plan.report
+                    .warnings
+                    .push(problem(&order, run.text("parcel-batch.part-outdated", &[])));
+            }
             plan.allocate(run, order, &origins);
         }
         plan.make_lots(run, &origins)?;
@@ -174,9 +189,17 @@ impl Plan {
         let short = needed
             .iter()
             .filter(|(product, amount)| **amount > self.stock.held(product));
-        let short = listed(short.map(|(product, _)| *product));
+        let short = Vec::from_iter(short.map(|(product, _)| *product));
         if !short.is_empty() {
-            let reason = run.text("parcel-batch.out-of-stock", &[("products", &short)]);
+            if short.len() < demand([&order]).len() {
+                let lines = (0..).zip(order.parcel_lines());
+                let lines = lines.filter(|(_, line)| line.product.as_ref().is_some_and(|one| short.contains(&one)));
+                self.report.short_parts.push(ParcelPart {
+                    order: order.order.clone(),
+                    lines: Some(lines.map(|(at, line)| (at, line.quantity)).collect()),
+                });
+            }
+            let reason = run.text("parcel-batch.out-of-stock", &[("products", &listed(short))]);
             run.problems.push(problem(&order, reason));
             return;
         }

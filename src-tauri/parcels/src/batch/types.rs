@@ -38,6 +38,29 @@ pub struct ShippedParcels {
     /// What to check about orders that are shipped.
     pub warnings: Vec<ParcelProblem>,
     pub shortages: Vec<ParcelShortage>,
+    /// Of the orders that are partly in stock: the lines that are short.
+    pub short_parts: Vec<ParcelPart>,
+}
+
+/// The goods for a further parcel.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct ParcelPart {
+    #[ts(type = "string")]
+    pub order: Subject,
+    /// The index of a line and a quantity. Without them, all goods.
+    pub lines: Option<Vec<(u32, u32)>>,
+}
+
+#[derive(Clone, Debug, Default, Serialize, TS)]
+pub struct FurtherParcels {
+    /// The orders that now hold the goods.
+    #[ts(type = "Array<string>")]
+    pub orders: Vec<Subject>,
+    /// Of the further parcels.
+    pub numbers: Vec<String>,
+    pub problems: Vec<ParcelProblem>,
 }
 
 #[derive(Clone, Debug, Default, Serialize, TS)]

@@ -35,6 +35,7 @@ pub(super) fn unship(workspace: &Workspace, orders: &[Subject], force: bool) -> 
             match &order.shipment {
                 None => run.skip(order, "parcel-batch.not-shipped"),
                 Some(_) if has_left(&pending, order)? => run.skip(order, "parcel-batch.has-left"),
+                Some(_) if order.is_replaced() => run.skip(order, "parcel-batch.resent-before"),
                 Some(_) if !force && crate::declare::is_declared(&pending, &order.order)? => {
                     run.skip(order, "parcel-batch.declared");
                     report.forceable.push(order.order.clone());

@@ -33,7 +33,9 @@ struct Parcel {
 }
 
 impl Parcel {
-    fn read(pending: &PendingView<'_>, order: ConsumerOrder) -> Result<Self> {
+    fn read(pending: &PendingView<'_>, mut order: ConsumerOrder) -> Result<Self> {
+        // The papers know only this parcel.
+        (order.sale.lines, order.further) = (order.parcel_lines(), Vec::new());
         let goods = if order.shipment.is_some() {
             let packed = batch::contents(pending, &order)?.into_iter();
             packed.map(|one| (one.product, Some(one.lot), one.quantity)).collect()
@@ -66,7 +68,7 @@ impl Parcel {
 /// Why an order gets no papers: they would send out goods that must stay.
 fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
     match order.stage {
-        _ if order.sale.is_called_off() => Some("cancelled"),
+        _ if order.paid_sale().is_called_off() => Some("cancelled"),
         ParcelStage::Cancelled => Some("cancelled"),
         ParcelStage::Unpaid => Some("unpaid"),
         ParcelStage::ShippedElsewhere => Some("elsewhere"),

@@ -48,10 +48,16 @@ impl BusinessSystem for ParcelTracking {
     }
 }
 
+/// Refunds name no parcel, so one of several counts as refunded once they cover its goods.
+fn is_refunded_part(order: &ConsumerOrder) -> bool {
+    let value = || order.parcel_lines().iter().map(|line| line.net + line.vat).sum::<i64>();
+    !order.further.is_empty() && order.paid_sale().refunded() >= value().max(1)
+}
+
 fn concern(derivation: &Derivation<'_>, order: &ConsumerOrder, events: &[ParcelEvent]) -> Option<&'static str> {
     use ParcelStatus::{AtPickupPoint, AttemptFailed, Delivered, InCustoms, Lost, Returned, Returning};
     let is_older = |time: ledger::Time, days: i64| derivation.is_past(time.plus_millis(days * DAY_MILLIS));
-    let is_open = !order.sale.is_called_off();
+    let is_open = !order.paid_sale().is_called_off() && !order.is_replaced() && !is_refunded_part(order);
     let Some(last) = events.last() else {
         let shipped = order
             .shipped_at

@@ -2,13 +2,34 @@
 
 import { Button, Checkbox } from "@mantine/core";
 import { useState } from "react";
+import type { ParcelPart } from "../../../api/generated";
 import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { ButtonRow, Paragraph, Section, Warning } from "../../../components/Blocks";
+import { ButtonRow, Paragraph, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { useLocale } from "../../../shared/format";
 import { PrintButton } from "../papers/extension";
 import { Numbers } from "./Numbers";
 import { Problems } from "./Problems";
+
+function SplitShort({ parts, onDone }: { parts: ParcelPart[]; onDone(): void }) {
+  const { t } = useLocale();
+  const split = useRefreshingMutation<"parcels-further">();
+  const submit = () => split.mutate({ call: "parcels-further", parts, is_replacement: false }, { onSuccess: onDone });
+  return (
+    <>
+      {parts.length > 0 && (
+        <ButtonRow>
+          <SecondaryButton onClick={submit} loading={split.isPending} data-testid="batch-split-short">
+            {t("parcel-batch.split-short", { number: parts.length })}
+          </SecondaryButton>
+        </ButtonRow>
+      )}
+      {split.data && <Paragraph>{t("parcel-batch.further-made", { number: split.data.orders.length })}</Paragraph>}
+      <Problems problems={split.data?.problems} />
+      <ErrorBanner error={split.error} />
+    </>
+  );
+}
 
 export function Ship({ orders }: { orders: string[] }) {
   const { t } = useLocale();
@@ -45,6 +66,7 @@ export function Ship({ orders }: { orders: string[] }) {
               data-testid="batch-make-lots"
             />
           )}
+          <SplitShort parts={plan.short_parts} onDone={() => preview.refetch()} />
           <ErrorBanner error={ship.error ?? preview.error} />
           <ButtonRow>
             <Button

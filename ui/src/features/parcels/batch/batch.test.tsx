@@ -8,7 +8,8 @@ import { renderApp, requestsOf } from "../../../test/render";
 it("ships without making lots, and keeps a refused scan in sight while the next are saved", async () => {
   const orders = [1, 2, 3].map((n) => `order:${ME}:LUMA-${n}`);
   const shortages = [{ product: "LAMP", text: "LAMP is short", can_make: true }];
-  const plan = { shipped: orders.slice(0, 2), problems: [], warnings: [], shortages };
+  const parts = [{ order: `order:${ME}:LUMA-3` }];
+  const plan = { shipped: orders.slice(0, 2), problems: [], warnings: [], shortages, short_parts: parts };
   const saved = { orders: [], unchanged: 0, problems: [], conflicts: 0 };
   const refusals = [{ ...saved, problems: [{ number: "1", reason: "Has a number" }], conflicts: 1 }];
   const core = renderApp(READY_SESSION, "#/parcels", {
@@ -18,11 +19,16 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
     "parcels-ship": () => plan,
     "parcels-numbers": () => refusals.pop() ?? saved,
     "parcels-confirmation": () => ({ files: [], problems: [] }),
+    "parcels-further": () => ({ orders: [], numbers: [], problems: [] }),
     shops: () => [],
   });
   const click = async (id: string) => fireEvent.click(await screen.findByTestId(id));
   fireEvent.click(await screen.findByRole("checkbox"));
   await click("batch-ship");
+  await click("batch-split-short");
+  await screen.findByText(/Further parcels/);
+  expect(requestsOf(core, "parcels-further")).toEqual([{ call: "parcels-further", parts, is_replacement: false }]);
+  await waitFor(() => expect(screen.getByTestId("batch-sign").hasAttribute("disabled")).toBe(false));
   await click("batch-sign");
   const field = await screen.findByTestId("batch-scan");
   expect(requestsOf(core, "parcels-ship")).toEqual([{ call: "parcels-ship", orders, make_lots: false }]);

@@ -9,10 +9,19 @@ import { HelpTopic } from "../../../shared/help";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import type { ParcelExtension } from "../extensions";
 import { Confirmation } from "./Confirmation";
+import { FurtherParcels, Resend, Split } from "./Further";
 import { EditNumbers, Numbers } from "./Numbers";
 import { Ship, Unship } from "./Ship";
 
-const BODIES = { ship: Ship, unship: Unship, numbers: Numbers, edit: EditNumbers, confirm: Confirmation };
+const BODIES = {
+  ship: Ship,
+  unship: Unship,
+  split: Split,
+  resend: Resend,
+  numbers: Numbers,
+  edit: EditNumbers,
+  confirm: Confirmation,
+};
 
 /** An open dialog keeps its orders, and stays when its button no longer applies. */
 function Action(props: { name: keyof typeof BODIES; orders: string[]; hidden?: boolean }) {
@@ -48,10 +57,17 @@ function Action(props: { name: keyof typeof BODIES; orders: string[]; hidden?: b
 function SelectionActions(props: { orders: string[] }) {
   const isOne = props.orders.length === 1;
   const one = useCall({ call: "parcel", order: props.orders[0] ?? "" }, { enabled: isOne }).data?.order;
+  const pieces = one?.sale.lines.reduce((sum, line) => sum + (line.product ? line.quantity : 0), 0) ?? 0;
   return (
     <>
       <WhenUnlocked>
         <Action name="ship" hidden={isOne && one?.stage !== "to-ship"} {...props} />
+        <Action name="split" hidden={!isOne || one?.stage !== "to-ship" || pieces < 2} {...props} />
+        <Action
+          name="resend"
+          hidden={isOne && !(one?.consumer && (one.shipment || one.sale.is_shipped_elsewhere))}
+          {...props}
+        />
         <Action name="edit" hidden={!isOne || !one?.consumer} {...props} />
         <Action name="unship" hidden={isOne && one?.stage !== "shipped"} {...props} />
       </WhenUnlocked>
@@ -66,4 +82,4 @@ const ListActions = () => (
   </WhenUnlocked>
 );
 
-export const extension: ParcelExtension = { rank: 10, SelectionActions, ListActions };
+export const extension: ParcelExtension = { rank: 10, SelectionActions, ListActions, OrderSection: FurtherParcels };

@@ -1,0 +1,191 @@
+//! Splits goods off an order or sends them again, as a further parcel; and puts a part back.
+
+use super::run::{CHUNK, Exclusive, Run, Signed, problem};
+use super::types::{FurtherParcels, ParcelPart};
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use trade::consumers::types::{Consumer, ConsumerOrder, ParcelFollows, ParcelStage, ShopLine, ShopSale};
+use trade::consumers::{self, FURTHER_FIELD};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::subjects::creating_record;
+use workspace::signing::correction::Correction;
+
+fn first_of(order: &ConsumerOrder) -> &Subject {
+    order
+        .sale
+        .follows
+        .as_ref()
+        .map_or(&order.order, |follows| &follows.first)
+}
+
+fn obstacle(order: &ConsumerOrder, is_replacement: bool) -> Option<&'static str> {
+    match order.stage {
+        _ if !is_replacement => super::ship::obstacle(order),
+        _ if order.paid_sale().is_called_off() => Some("parcel-batch.resend-refunded"),
+        ParcelStage::Unpaid | ParcelStage::ToShip | ParcelStage::Cancelled => Some("parcel-batch.not-shipped"),
+        _ => None,
+    }
+}
+
+/// The goods of the new parcel, or the reason why there is none.
+fn goods(
+    run: &Run<'_>,
+    order: &ConsumerOrder,
+    part: &ParcelPart,
+    is_replacement: bool,
+) -> Result<Vec<ShopLine>, String> {
+    if let Some(key) = obstacle(order, is_replacement) {
+        return Err(run.text(key, &[]));
+    }
+    let mut open = order.unreplaced_lines();
+    open.retain(|line| line.product.is_some() && line.quantity > 0);
+    if open.is_empty() {
+        return Err(run.text("parcel-batch.resent-before", &[]));
+    }
+    let (all, mut taken) = (order.unreplaced_lines(), Vec::new());
+    for (at, quantity) in BTreeMap::from_iter(part.lines.iter().flatten().copied()) {
+        let line = all.get(at as usize).filter(|line| line.product.is_some());
+        let most = line.map_or(0, |line| line.quantity);
+        if quantity > most {
+            let [line, value, most] = [at.saturating_add(1), quantity, most].map(|number| number.to_string());
+            return Err(run.text(
+                "parcel-batch.part-quantity",
+                &[("line", &line), ("value", &value), ("most", &most)],
+            ));
+        }
+        taken.extend(line.filter(|_| quantity > 0).map(|line| line.share(quantity)));
+    }
+    if part.lines.is_none() {
+        taken.clone_from(&open);
+    }
+    match taken.is_empty() || (!is_replacement && taken == open) {
+        true => Err(run.text("parcel-batch.part-empty", &[])),
+        false => Ok(taken),
+    }
+}
+
+/// Every computer arrives at the same number, so the ledger refuses a colleague's second parcel.
+fn enter(
+    workspace: &Workspace,
+    order: &ConsumerOrder,
+    person: &Consumer,
+    follows: ParcelFollows,
+) -> Result<((Subject, String), Signed)> {
+    let (pending, whole) = (PendingView::new(workspace), order.paid_sale());
+    let shop = consumers::shop(workspace, &order.shop)?.ok_or(ErrorCode::DetailsNotHere)?;
+    let mut count = 1_u32;
+    let (subject, number) = loop {
+        count += 1;
+        let number = format!("{}-P{count}", whole.number);
+        let subject = consumers::order_subject(workspace, &shop, &number)?;
+        if pending.signed_state(&subject)?.is_none() {
+            break (subject, number);
+        }
+    };
+    let sale = ShopSale {
+        number: number.clone(),
+        ordered_on: whole.ordered_on.clone(),
+        country: order.sale.country.clone(),
+        currency: whole.currency.clone(),
+        lines: follows.lines.clone(),
+        is_paid: true,
+        ioss: whole.ioss.clone(),
+        follows: Some(follows),
+        ..ShopSale::default()
+    };
+    let mut changes = consumers::enter(&pending, &order.shop, &shop, &sale, person)?;
+    changes.push(consumers::annotate(
+        first_of(order),
+        [(FURTHER_FIELD.to_owned(), json!(subject))].into(),
+    ));
+    let mut correction = Correction::begin(None)?;
+    correction.add(workspace, changes)?;
+    consumers::add_alignment(workspace, &mut correction, &order.order)?;
+    Ok(((subject, number), correction.into_records(workspace)?))
+}
+
+pub(super) fn add(workspace: &Workspace, parts: &[ParcelPart], is_replacement: bool) -> Result<FurtherParcels> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let (_held, mut run, mut report) = (exclusive.0.lock(), Run::new(workspace)?, FurtherParcels::default());
+    let parts = BTreeMap::from_iter(parts.iter().map(|part| (part.order.clone(), part)));
+    let mut waiting = run.read(&PendingView::new(workspace), &Vec::from_iter(parts.keys().cloned()))?;
+    while !waiting.is_empty() {
+        // Parcels of one sale take turns, since each needs the next number.
+        let (mut firsts, mut signed, mut made) = (BTreeSet::new(), Vec::new(), BTreeMap::new());
+        let (now, later): (Vec<_>, _) = waiting
+            .into_iter()
+            .partition(|order| firsts.len() < CHUNK && firsts.insert(first_of(order).clone()));
+        for order in &now {
+            match (&order.consumer, goods(&run, order, parts[&order.order], is_replacement)) {
+                (None, _) => run.skip(order, "parcel-batch.erased"),
+                (_, Err(reason)) => run.problems.push(problem(order, reason)),
+                (Some(person), Ok(lines)) => {
+                    let (first, source) = (first_of(order).clone(), order.order.clone());
+                    let entered = enter(
+                        workspace,
+                        order,
+                        person,
+                        ParcelFollows {
+                            first,
+                            source,
+                            is_replacement,
+                            lines,
+                        },
+                    );
+                    made.extend(entered.iter().map(|(new, _)| (&order.order, new.clone())));
+                    signed.push((order, entered.map(|(_, records)| records)));
+                }
+            }
+        }
+        for (order, number) in run.submit(signed)?.iter().filter_map(|source| made.remove(source)) {
+            report.orders.push(order);
+            report.numbers.push(number);
+        }
+        waiting = later;
+    }
+    workspace.node.wait_for_views();
+    report.problems = run.problems;
+    Ok(report)
+}
+
+fn void(workspace: &Workspace, order: &Subject, source: &Subject) -> Result<Signed> {
+    let entered = creating_record(workspace, order)?.ok_or_else(|| ErrorCode::UnknownSubject.with("value", order))?;
+    let mut correction = Correction::begin(None)?;
+    correction.take_back(workspace, &entered.id())?;
+    consumers::add_alignment(workspace, &mut correction, source)?;
+    correction.into_records(workspace)
+}
+
+/// Puts a part back into the order that it was split off.
+pub(super) fn rejoin(workspace: &Workspace, orders: &[Subject]) -> Result<FurtherParcels> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let (_held, mut run, mut report) = (exclusive.0.lock(), Run::new(workspace)?, FurtherParcels::default());
+    for subject in orders {
+        let pending = PendingView::new(workspace);
+        let order = consumers::require(&pending, subject)?;
+        let Some(follows) = order.sale.follows.as_ref().filter(|follows| !follows.is_replacement) else {
+            run.skip(&order, "parcel-batch.no-part");
+            continue;
+        };
+        let has_left = |one: &ConsumerOrder| one.shipment.is_some() || one.sale.is_shipped_elsewhere;
+        if has_left(&order) || has_left(&consumers::require(&pending, &follows.source)?) {
+            run.skip(&order, "parcel-batch.rejoin-shipped");
+        } else if order.further.iter().any(|one| one.follows.source == *subject)
+            || !consumers::versions::<serde_json::Value>(&pending, subject, consumers::RETURN_FIELD)?.is_empty()
+        {
+            run.skip(&order, "parcel-batch.rejoin-used");
+        } else if !run
+            .submit(vec![(&order, void(workspace, subject, &follows.source))])?
+            .is_empty()
+        {
+            report.orders.push(follows.source.clone());
+            report.numbers.push(order.sale.number.clone());
+        }
+    }
+    workspace.node.wait_for_views();
+    report.problems = run.problems;
+    Ok(report)
+}

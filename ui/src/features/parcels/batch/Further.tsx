@@ -1,0 +1,112 @@
+// Splits goods off an order or sends them again, and lists the parcels of an order that has several.
+
+import { Button, NumberInput } from "@mantine/core";
+import { useState } from "react";
+import { useCall, useRefreshingMutation } from "../../../api/hooks";
+import { ButtonRow, Link, Paragraph, PlainList, SecondaryButton, Section, Subline } from "../../../components/Blocks";
+import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format";
+import { subjectUrl } from "../../../shared/route";
+import { StateChip } from "../../../shared/State";
+import { WhenUnlocked } from "../../../shared/Unlock";
+import { Problems } from "./Problems";
+
+function Further({ orders, name }: { orders: string[]; name: "split" | "resend" }) {
+  const { t } = useLocale();
+  const [typed, setTyped] = useState<Record<number, number>>({});
+  const isOne = orders.length === 1;
+  const goods = useCall({ call: "parcel-goods", order: orders[0] ?? "" }, { enabled: isOne, fresh: true });
+  const add = useRefreshingMutation<"parcels-further">();
+  if (isOne && !goods.data) return <QueryStatus query={goods} lines={3} />;
+  const open = (isOne && goods.data) || [];
+  const quantities = open.map((line, at) => typed[at] ?? (name === "resend" && line.product ? line.quantity : 0));
+  const submit = () => {
+    const parts = orders.map((order) => ({ order, lines: isOne ? [...quantities.entries()] : undefined }));
+    add.mutate({ call: "parcels-further", parts, is_replacement: name === "resend" });
+  };
+  const made = add.data?.numbers ?? [];
+  return (
+    <>
+      <Paragraph role="status">
+        {made.length > 0 ? t("parcel-batch.further-made", { number: made.length }) : t(`parcel-batch.${name}-why`)}
+      </Paragraph>
+      <Problems problems={add.data?.problems} />
+      {add.data?.orders.map((order, at) => (
+        <Link key={order} href={subjectUrl(order)}>
+          {made[at]}
+        </Link>
+      ))}
+      {made.length === 0 && (
+        <>
+          {open.map(
+            ({ product, sku, title, quantity }, at) =>
+              product && (
+                <NumberInput
+                  key={at}
+                  label={t("parcel-batch.part-line", { name: joinParts(sku, title), most: quantity })}
+                  value={quantities[at] || ""}
+                  placeholder="0"
+                  onChange={(value) => setTyped({ ...typed, [at]: Number(value) || 0 })}
+                  allowDecimal={false}
+                  allowNegative={false}
+                  hideControls
+                />
+              ),
+          )}
+          <ErrorBanner error={add.error} />
+          <ButtonRow>
+            <Button onClick={submit} loading={add.isPending} data-testid="batch-sign">
+              {isOne ? t(`parcel-batch.${name}`) : t("parcel-batch.resend-count", { number: orders.length })}
+            </Button>
+          </ButtonRow>
+        </>
+      )}
+    </>
+  );
+}
+
+export const Split = (props: { orders: string[] }) => <Further name="split" {...props} />;
+export const Resend = (props: { orders: string[] }) => <Further name="resend" {...props} />;
+
+export function FurtherParcels(props: { order: string }) {
+  const { t } = useLocale();
+  const order = useCall({ call: "parcel", order: props.order }).data?.order;
+  const rejoin = useRefreshingMutation<"parcels-rejoin">();
+  if (!order?.further.length) return null;
+  return (
+    <Section title={t("parcel-batch.further")}>
+      {order.sale.follows && (
+        <Paragraph>
+          <Link href={subjectUrl(order.sale.follows.first)}>
+            {t("parcel-batch.paid-with", { number: order.first_sale?.number ?? "" })}
+          </Link>
+        </Paragraph>
+      )}
+      <PlainList>
+        {order.further.map(({ order: subject, number, stage, follows }) => (
+          <li key={subject}>
+            <Link href={subjectUrl(subject)}>{number}</Link> <StateChip state={stage} />{" "}
+            {follows.source === order.order && !follows.is_replacement && !order.shipment && (
+              <WhenUnlocked>
+                <SecondaryButton
+                  size="compact-sm"
+                  loading={rejoin.isPending}
+                  onClick={() => rejoin.mutate({ call: "parcels-rejoin", orders: [subject] })}
+                >
+                  {t("parcel-batch.rejoin")}
+                </SecondaryButton>
+              </WhenUnlocked>
+            )}
+            <Subline>
+              {t(follows.is_replacement ? "parcel-batch.is-replacement" : "parcel-batch.is-part", {
+                goods: follows.lines.map((line) => `${line.quantity} × ${line.sku || line.title}`).join(", "),
+              })}
+            </Subline>
+          </li>
+        ))}
+      </PlainList>
+      <Problems problems={rejoin.data?.problems} />
+      <ErrorBanner error={rejoin.error} />
+    </Section>
+  );
+}
