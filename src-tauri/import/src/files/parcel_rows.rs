@@ -9,6 +9,7 @@ use formats::answers::{Answers, Question};
 use formats::fields::SheetKind;
 use formats::spelling::{spelling_key, tokenize};
 use formats::status_layout::is_header_of;
+use formats::status_words::Qualifier;
 use formats::status_words::parcels::{self as words, MEANINGS, OTHER, Wording};
 use formats::table::{Cell, Row};
 use formats::values::{CodeWarning, parse_code};
@@ -31,6 +32,21 @@ pub(super) enum ParcelRow {
     /// Its words have to be asked about.
     Unclear(Subject, Remark),
     Refused(Remark),
+}
+
+impl ParcelRow {
+    /// A forecast is no event. "Pending" and "failed" suit a parcel under way or in trouble, but deny an arrival.
+    pub(super) fn qualify(&mut self, qualifier: Qualifier) {
+        use ParcelStatus::{Announced, AttemptFailed, InCustoms, InTransit, Lost, Returning};
+        match (&*self, qualifier) {
+            (
+                Self::Status(_, Announced | InTransit | InCustoms | AttemptFailed | Returning | Lost),
+                Qualifier::Pending | Qualifier::Unreal,
+            ) => {}
+            (Self::Status(..), Qualifier::Estimated | Qualifier::Pending | Qualifier::Unreal) => *self = Self::Idle,
+            _ => {}
+        }
+    }
 }
 
 /// The tracking numbers and the order numbers of a row.

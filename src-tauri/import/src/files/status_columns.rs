@@ -1,6 +1,7 @@
 //! Finds what the columns of a status sheet hold besides their mapped fields: milestones, codes, zones, and words that
 //! qualify a row. Carriers head these in too many ways, so their cells decide.
 
+use super::rows::Remark;
 use super::status_sheet::Source;
 use formats::answers::{Answers, Question};
 use formats::dates::{self, DateOrder};
@@ -215,6 +216,13 @@ impl QualifierColumn {
             meanings,
             is_of_milestone,
         })
+    }
+
+    /// Why [`Self::read`] has no answer, unless the cell is empty.
+    pub(super) fn open_question(&self, (_, cells): &(u32, Row)) -> Option<Remark> {
+        let (text, _) = self.meanings.get_key_value(cells.text(self.index))?;
+        let value = format!("{}: {text}", self.header);
+        Some(Remark::open_question("event", "status-qualifier", &value, &self.header))
     }
 
     /// The qualifier of a row with its words. The row waits while a value is not understood.

@@ -166,6 +166,20 @@ impl<'a> Drafter<'a> {
         Ok(())
     }
 
+    /// Adds the draft of a parcel's row. One of its columns of `statuses` may only classify what another says.
+    pub(super) fn add_parcel(&mut self, row: &(u32, Row), mut draft: Draft, statuses: &[usize]) {
+        let texts = statuses.iter().map(|column| row.1.text(*column));
+        let mut qualifiers = Vec::from_iter(texts.filter_map(|text| Some((self.qualifier(text)?, text.to_owned()))));
+        for column in &self.columns.qualifiers {
+            match column.read(row, self.answers) {
+                Some(found) => qualifiers.push(found),
+                None => draft.parcel = column.open_question(row).map(ParcelRow::Refused).or(draft.parcel),
+            }
+        }
+        draft.header.is_estimate |= !is_filled(&draft.time) && is_filled(&self.source.cell(row, "planned_time"));
+        self.push(row, draft, qualifiers);
+    }
+
     /// What all events of a row share; none for a row that only names the container of the rows below.
     fn shared(&mut self, row: &(u32, Row)) -> Option<Draft> {
         let source = self.source;
@@ -434,7 +448,7 @@ impl<'a> Drafter<'a> {
     }
 
     /// Adds a draft with the zone and the qualifiers of its row, header and time.
-    pub(super) fn push(&mut self, row: &(u32, Row), mut draft: Draft, mut qualifiers: Vec<(Qualifier, String)>) {
+    fn push(&mut self, row: &(u32, Row), mut draft: Draft, mut qualifiers: Vec<(Qualifier, String)>) {
         let zone = self
             .columns
             .zone
@@ -461,6 +475,10 @@ impl<'a> Drafter<'a> {
         qualifiers.dedup_by_key(|found| found.0);
         for (qualifier, word) in qualifiers.into_iter().filter(|found| found.0 >= Qualifier::Empty) {
             let is_hold = matches!(draft.statement.kind, StatusKind::Held | StatusKind::CarrierHeld);
+            if let Some(parcel) = &mut draft.parcel {
+                parcel.qualify(qualifier);
+                continue;
+            }
             // A pending hold is an open one.
             if !(is_hold && qualifier == Qualifier::Pending) {
                 draft.statement.kind = qualifier.apply(draft.statement.kind);

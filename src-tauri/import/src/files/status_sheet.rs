@@ -132,13 +132,16 @@ impl Source<'_> {
 
     fn drafted<'a>(&'a self, answers: &'a Answers) -> Result<Drafter<'a>> {
         let mut parcels = ParcelRows::new(self, answers)?;
-        let taken = parcels.as_ref().map(|parcels| parcels.statuses.as_slice());
-        let mut drafter = Drafter::new(self, answers, taken.unwrap_or_default());
+        let taken = parcels
+            .as_ref()
+            .map(|parcels| parcels.statuses.clone())
+            .unwrap_or_default();
+        let mut drafter = Drafter::new(self, answers, &taken);
         let is_shown =
             |row: &&(u32, Row)| self.options.hidden_rows == Some(true) || !self.table.source.hidden.contains(&row.0);
         for row in self.table.rows.iter().filter(is_shown) {
             match parcels.as_mut().and_then(|parcels| parcels.draft(row)) {
-                Some(draft) => drafter.push(row, draft, Vec::new()),
+                Some(draft) => drafter.add_parcel(row, draft, &taken),
                 None => drafter.add_row(row)?,
             }
             limit(drafter.drafts.len())?;
