@@ -26,6 +26,8 @@ struct Columns {
     order: usize,
     /// The first that is filled holds the parcel's number, and the next that of the last mile.
     numbers: Vec<usize>,
+    /// Such as `Tracking number 2`.
+    repeated: Vec<usize>,
     carrier: Option<usize>,
 }
 
@@ -37,9 +39,15 @@ impl Columns {
                 .split_whitespace()
                 .find_map(|name| keys.iter().position(|key| key == name))
         };
+        let numbers = Vec::from_iter([WAYBILL, TRACKING, LAST_MILE].into_iter().filter_map(find));
+        let is_repeated = |at: &usize| {
+            let stem = keys[*at].trim_end_matches(char::is_numeric);
+            numbers.iter().any(|first| first != at && keys[*first] == stem)
+        };
         let columns = Self {
             order: find(ORDER)?,
-            numbers: [WAYBILL, TRACKING, LAST_MILE].into_iter().filter_map(find).collect(),
+            repeated: (0..keys.len()).filter(is_repeated).collect(),
+            numbers,
             carrier: find(CARRIER),
         };
         (!columns.numbers.is_empty()).then_some(columns)
@@ -88,9 +96,13 @@ pub fn read(bytes: &[u8]) -> Result<Vec<(ParcelNumberEntry, Option<&'static str>
                 .iter()
                 .chain(&order)
                 .any(|cell| matches!(parse_code(cell).1, Some(CodeWarning::Scientific)));
+            let has_more = columns.repeated.iter().filter_map(cell).any(|more| {
+                more.text.contains(char::is_numeric) && numbers.iter().all(|cell| code(cell) != code(more))
+            });
             let defect = match (numbers.is_empty(), order) {
                 (true, None) => continue,
                 (true, Some(_)) => Some("parcel-batch.no-number"),
+                (false, _) if has_more => Some("parcel-batch.order-twice"),
                 (false, _) => is_rounded.then_some("parcel-batch.rounded"),
             };
             let entry = ParcelNumberEntry {

@@ -20,6 +20,8 @@ use workspace::records::compose::Composer;
 const MAX_CARRIER_CHARS: usize = 100;
 /// Hex digits of the token in the address of a consumer's page.
 const TOKEN_DIGITS: usize = 32;
+/// Labels print a number in groups that are shorter.
+const MIN_LISTED_CHARS: usize = 8;
 
 pub(super) struct NumberOptions {
     pub(super) carrier: Option<String>,
@@ -34,6 +36,24 @@ fn normalise(text: &str) -> String {
     consumers::tracking_key(&to_half_width(text))
 }
 
+fn lists_several(text: &str) -> bool {
+    let parts = text.split(|c: char| !c.is_alphanumeric() && c != '-');
+    parts
+        .filter(|part| part.len() >= MIN_LISTED_CHARS && part.contains(char::is_numeric))
+        .count()
+        > 1
+}
+
+/// Adds the numbers that are missing. Returns whether the others agree.
+fn merge(numbers: &mut ParcelNumbers, other: &ParcelNumbers) -> bool {
+    let fill = |own: &mut Option<String>, other: &Option<String>| {
+        other
+            .as_ref()
+            .is_none_or(|other| own.get_or_insert_with(|| other.clone()) == other)
+    };
+    fill(&mut numbers.tracking, &other.tracking) && fill(&mut numbers.last_mile_tracking, &other.last_mile_tracking)
+}
+
 /// `None` for an empty text.
 fn parse_number(text: &str) -> Result<Option<String>> {
     let number = normalise(text);
@@ -42,7 +62,12 @@ fn parse_number(text: &str) -> Result<Option<String>> {
         return Ok(None);
     }
     let is_plain = bytes.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'-');
-    if !is_plain || !(6..=40).contains(&bytes.len()) || bytes[0] == b'-' || !bytes.iter().any(u8::is_ascii_digit) {
+    if !is_plain
+        || lists_several(text)
+        || !(6..=40).contains(&bytes.len())
+        || bytes[0] == b'-'
+        || !bytes.iter().any(u8::is_ascii_digit)
+    {
         return Err(ErrorCode::ParcelNumberForm.with("value", text));
     }
     // Private carriers use the postal form too, with other final letters and no check digit.
@@ -138,7 +163,7 @@ impl Numbering<'_> {
     fn assign(&mut self, entries: &[(ParcelNumberEntry, Option<&str>)]) -> Result<Assigned> {
         let (mut assigned, mut holders, mut doubtful) = (Assigned::new(), BTreeMap::new(), BTreeMap::new());
         for (entry, defect) in entries {
-            if let Some(key) = defect {
+            if let Some(key) = defect.or(lists_several(&entry.tracking).then_some("parcel-batch.order-twice")) {
                 self.refuse(entry, self.run.text(key, &[]));
                 continue;
             }
@@ -151,7 +176,7 @@ impl Numbering<'_> {
             match found {
                 Err(error) => self.refuse(entry, self.run.reason(error)?),
                 Ok((_, order)) if order.consumer.is_none() => self.run.skip(&order, "parcel-batch.erased"),
-                Ok((numbers, order)) => {
+                Ok((mut numbers, order)) => {
                     let subject = order.order.clone();
                     for number in both(&numbers) {
                         if let Some(other) = holders
@@ -163,7 +188,7 @@ impl Numbering<'_> {
                     }
                     if assigned
                         .get(&subject)
-                        .is_some_and(|(_, earlier)| earlier.tracking != numbers.tracking)
+                        .is_some_and(|(_, earlier)| !merge(&mut numbers, earlier))
                     {
                         doubtful.insert(subject.clone(), "parcel-batch.order-twice");
                     }
