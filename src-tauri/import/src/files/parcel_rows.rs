@@ -91,10 +91,15 @@ fn find(pending: &PendingView<'_>, shops: &[(Subject, consumers::types::Shop)], 
             break;
         }
     }
-    match tracked {
-        Some(order) if !named.is_empty() && !named.contains(&order) => return Ok(Match::None("import.parcel-mixed")),
-        Some(order) => return Ok(Match::Parcel(Rc::new(consumers::require(pending, &order)?))),
-        None => {}
+    if let Some(order) = tracked {
+        let order = consumers::require(pending, &order)?;
+        // The carrier may know a further parcel by the number of its first order.
+        let is_named = named.is_empty() || order.related().chain([&order.order]).any(|one| named.contains(one));
+        return Ok(if is_named {
+            Match::Parcel(Rc::new(order))
+        } else {
+            Match::None("import.parcel-mixed")
+        });
     }
     for (_, row) in shipments::numbered(pending.workspace, &all)?.into_iter().flatten() {
         if !consumers::is_shop_subject(pending, &base::convert::parse_subject(&row.subject)?)? {
@@ -171,6 +176,7 @@ impl<'a> ParcelRows<'a> {
                 rows.matches.insert(numbers.clone(), find(&pending, &shops, &numbers)?);
             }
         }
+        rows.match_by_other_rows();
         let has = |is_meant: fn(&Match) -> bool| rows.matches.values().any(is_meant);
         // The numbers may not have been entered yet, and such rows are no decisions about freight.
         let is_of_carrier = |number: &String| ["YT", "4PX", "LP0"].iter().any(|start| number.starts_with(start));
@@ -195,6 +201,52 @@ impl<'a> ParcelRows<'a> {
             answers.mark_read(&headers[*column]);
         }
         Ok(is_of_parcels.then_some(rows))
+    }
+
+    /// A row may have only a number that another row gives to an order.
+    fn match_by_other_rows(&mut self) {
+        let mut holders = HashMap::<String, Option<Rc<ConsumerOrder>>>::new();
+        for ([tracking, _], found) in &self.matches {
+            let Match::Parcel(order) = found else { continue };
+            for number in tracking {
+                let holder = holders
+                    .entry(tracking_key(number))
+                    .or_insert_with(|| Some(Rc::clone(order)));
+                holder.take_if(|holder| holder.order != order.order);
+            }
+        }
+        for ([tracking, references], found) in &mut self.matches {
+            if references.is_empty()
+                && matches!(found, Match::None("import.parcel-unknown"))
+                && let Some(order) = tracking
+                    .iter()
+                    .find_map(|number| holders.get(&tracking_key(number))?.clone())
+            {
+                *found = Match::Parcel(order);
+            }
+        }
+    }
+
+    /// The row's numbers under the headers of a waybill, of tracking and of the last mile.
+    fn legs(&self, row: &(u32, Row)) -> [Option<String>; 3] {
+        [WAYBILL, TRACKING, LAST_MILE].map(|names| {
+            let mut columns = self.numbers.concat();
+            columns.retain(|column| is_among(&self.source.table.headers[*column], &[names]));
+            self.cells(row, &columns).first().map(number_sheet::code)
+        })
+    }
+
+    /// The row's tracking and last-mile number, each empty unless it is new to the order.
+    fn new_numbers(&self, row: &(u32, Row), order: &ConsumerOrder) -> Option<(Subject, [String; 2])> {
+        let known = || order.numbers.tracking.iter().chain(&order.numbers.last_mile_tracking);
+        let is_new = |number: &String| known().all(|known| tracking_key(known) != tracking_key(number));
+        let [waybill, tracking, last_mile] = self.legs(row).map(|number| number.filter(is_new));
+        let own = waybill
+            .or(tracking.clone())
+            .filter(|_| order.numbers.tracking.is_none());
+        let last_mile = last_mile.or(tracking).filter(|number| Some(number) != own.as_ref());
+        (own.is_some() || last_mile.is_some())
+            .then(|| (order.order.clone(), [own, last_mile].map(Option::unwrap_or_default)))
     }
 
     /// The filled cells of these columns, as the user has corrected them.
@@ -251,6 +303,13 @@ impl<'a> ParcelRows<'a> {
             Match::Freight => return None,
             Match::None(reason) => ParcelRow::Refused(Remark::new(field, &number, reason)),
             Match::Parcel(order) => self.status(row, &order, &mut draft),
+            Match::Renumbered(order)
+                if order.numbers.last_mile_tracking.is_none()
+                    && order.further.is_empty()
+                    && matches!(self.legs(row), [None, None, Some(_)]) =>
+            {
+                self.status(row, &order, &mut draft)
+            }
             Match::Renumbered(order) => match self.answers.require(renumbered).as_deref() {
                 Some("same") => self.status(row, &order, &mut draft),
                 Some(_) => ParcelRow::Idle,
@@ -282,6 +341,7 @@ impl<'a> ParcelRows<'a> {
     }
 
     fn status(&mut self, row: &(u32, Row), order: &ConsumerOrder, draft: &mut Draft) -> ParcelRow {
+        draft.new_numbers = self.new_numbers(row, order);
         let (cells, person) = (
             self.cells(row, &self.statuses),
             order.consumer.clone().unwrap_or_default(),

@@ -13,6 +13,7 @@ use base::i18n::{Language, translate};
 use formats::gazetteer;
 use formats::table::join_names;
 use ledger::Subject;
+use parcels::batch::missing_numbers::{self, Reported};
 use parcels::tracking::{self, ParcelIntake, ParcelReport, status_name};
 use shipping::tracking::types::StatusReport;
 use std::collections::BTreeMap;
@@ -32,6 +33,9 @@ pub struct SheetParcels {
     refused: Vec<(u32, String, Remark)>,
     /// By order: its number and an open question.
     unclear: BTreeMap<Subject, (String, Remark)>,
+    numbers: Reported,
+    /// The first row of each order in `numbers`.
+    number_rows: BTreeMap<Subject, u32>,
 }
 
 impl SheetParcels {
@@ -41,6 +45,10 @@ impl SheetParcels {
 
     pub(super) fn add(&mut self, parcel: &ParcelRow, draft: &Draft, mut parser: RowParser<'_>) {
         let (row, number, place) = (draft.row, draft.numbers[1].text.clone(), draft.place.text.clone());
+        if let Some((order, numbers)) = &draft.new_numbers {
+            self.numbers.entry(order.clone()).or_default().insert(numbers.clone());
+            self.number_rows.entry(order.clone()).or_insert(row);
+        }
         let (order, status) = match parcel.clone() {
             ParcelRow::Status(order, status) => (order, status),
             ParcelRow::Unclear(order, remark) => {
@@ -101,10 +109,21 @@ impl SheetParcels {
         signs: bool,
         counts: &mut StatusReport,
     ) -> Result<ParcelIntake> {
-        if self.reports.is_empty() {
+        if self.reports.is_empty() && self.numbers.is_empty() {
             return Ok(ParcelIntake::default());
         }
-        let intake = tracking::take_in(workspace, &self.reports, signs)?;
+        let (numbered, problems) = missing_numbers::complete(workspace, &self.numbers, signs)?;
+        let mut intake = tracking::take_in(workspace, &self.reports, signs)?;
+        intake.numbered = numbered.len();
+        intake
+            .new
+            .extend(numbered.iter().filter_map(|order| self.number_rows.get(order)));
+        for problem in problems {
+            let row = self.number_rows.get(&problem.order);
+            intake
+                .unnumbered
+                .extend(row.map(|row| (*row, (problem.number, problem.reason))));
+        }
         counts.new += saturating_u32(intake.new.len() as u64);
         counts.repeats += saturating_u32(
             self.reports
@@ -125,16 +144,23 @@ impl SheetParcels {
                 .iter()
                 .map(|(row, number, remark)| row_problem(*row, number, remark, language)),
         );
-        report
-            .refused
-            .extend(intake.refused.into_iter().map(|(row, (id, reason))| RowProblem {
-                row,
-                id,
-                reason,
-                field: String::new(),
-                value: String::new(),
-                code: "import.parcel-refused".to_owned(),
-            }));
+        let problem = |code: &str, row, id, reason| RowProblem {
+            row,
+            id,
+            reason,
+            field: String::new(),
+            value: String::new(),
+            code: code.to_owned(),
+        };
+        for (row, (id, reason)) in intake.refused {
+            report.refused.push(problem("import.parcel-refused", row, id, reason));
+        }
+        for (row, (id, reason)) in intake.unnumbered {
+            let reason = translate(language, "import.parcel-unnumbered", &[("value", &reason)]);
+            report
+                .doubtful
+                .push(problem("import.parcel-unnumbered", row, id, reason));
+        }
         let counts = intake.statuses.iter().map(|(status, count)| {
             let name = translate(language, &format!("parcels.status.{}", status_name(*status)), &[]);
             format!("{name} {count}")
@@ -144,8 +170,9 @@ impl SheetParcels {
         let notes = [
             ("import.parcel-statuses", Vec::from_iter(counts).join(" · ")),
             ("import.parcel-unshipped", join_names(unshipped)),
+            ("import.parcel-numbered", intake.numbered.to_string()),
         ];
-        let notes = notes.iter().filter(|(_, value)| !value.is_empty());
+        let notes = notes.iter().filter(|(_, value)| !matches!(value.as_str(), "" | "0"));
         report
             .notes
             .extend(notes.map(|(code, value)| import_note(code, value, language)));

@@ -70,6 +70,8 @@ pub(super) struct Draft {
     pub(super) warning: Option<Remark>,
     /// Set if it is about a consumer's parcel, and not about freight.
     pub(super) parcel: Option<ParcelRow>,
+    /// The parcel's order, with a tracking or last-mile number that it does not have.
+    pub(super) new_numbers: Option<(ledger::Subject, [String; 2])>,
 }
 
 pub(super) struct Drafter<'a> {

@@ -3,6 +3,7 @@
 pub mod calls;
 mod confirmation;
 mod further;
+pub mod missing_numbers;
 pub mod number_sheet;
 mod numbers;
 pub(crate) mod run;

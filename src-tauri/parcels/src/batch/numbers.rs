@@ -45,7 +45,7 @@ fn lists_several(text: &str) -> bool {
 }
 
 /// Adds the numbers that are missing. Returns whether the others agree.
-fn merge(numbers: &mut ParcelNumbers, other: &ParcelNumbers) -> bool {
+pub(super) fn merge(numbers: &mut ParcelNumbers, other: &ParcelNumbers) -> bool {
     let fill = |own: &mut Option<String>, other: &Option<String>| {
         other
             .as_ref()
@@ -55,7 +55,7 @@ fn merge(numbers: &mut ParcelNumbers, other: &ParcelNumbers) -> bool {
 }
 
 /// `None` for an empty text.
-fn parse_number(text: &str) -> Result<Option<String>> {
+pub(super) fn parse_number(text: &str) -> Result<Option<String>> {
     let number = normalise(text);
     let bytes = number.as_bytes();
     if bytes.is_empty() {
@@ -78,7 +78,7 @@ fn parse_number(text: &str) -> Result<Option<String>> {
     Ok(Some(number))
 }
 
-fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
+pub(super) fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
     numbers
         .tracking
         .iter()

@@ -39,6 +39,10 @@ pub struct ParcelIntake {
     pub new: BTreeSet<u32>,
     /// By row: the shop's number of the order, and the reason.
     pub refused: BTreeMap<u32, (String, String)>,
+    /// Likewise for rows whose tracking number is not saved.
+    pub unnumbered: BTreeMap<u32, (String, String)>,
+    /// How many orders get a tracking number.
+    pub numbered: usize,
     /// How many of the reported parcels have each status afterwards.
     pub statuses: BTreeMap<ParcelStatus, u32>,
     /// The shop's numbers of orders that travel although they are not shipped here.

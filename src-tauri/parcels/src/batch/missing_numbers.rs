@@ -1,0 +1,86 @@
+//! Takes the numbers that orders lack from a carrier's status sheet. It replaces none.
+
+use super::numbers::{both, merge, parse_number};
+use super::run::{CHUNK, Exclusive, Run, problem, sign};
+use base::error::Result;
+use ledger::Subject;
+use std::collections::{BTreeMap, BTreeSet};
+use trade::consumers::types::{ParcelNumbers, ParcelProblem};
+use trade::consumers::{self, NUMBERS_FIELD};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::Composer;
+
+/// By order: the tracking and the last-mile number of each of its rows, empty where it has no new one.
+pub type Reported = BTreeMap<Subject, BTreeSet<[String; 2]>>;
+
+/// `None` if the rows contradict each other or what is known.
+fn merged(known: &ParcelNumbers, rows: &BTreeSet<[String; 2]>) -> Result<Option<ParcelNumbers>> {
+    let mut numbers = known.clone();
+    for [tracking, last_mile] in rows {
+        let row = ParcelNumbers {
+            tracking: parse_number(tracking)?,
+            last_mile_tracking: parse_number(last_mile)?,
+            ..ParcelNumbers::default()
+        };
+        if !merge(&mut numbers, &row) {
+            return Ok(None);
+        }
+    }
+    Ok(Some(numbers))
+}
+
+/// Returns the orders that get a number, which is signed if `signs`, and those whose numbers are doubtful.
+pub fn complete(workspace: &Workspace, reported: &Reported, signs: bool) -> Result<(Vec<Subject>, Vec<ParcelProblem>)> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let (_held, mut run) = (signs.then(|| exclusive.0.lock()), Run::new(workspace)?);
+    let (pending, mut found, mut listed) = (PendingView::new(workspace), Vec::new(), BTreeMap::new());
+    for order in run.read(&pending, &Vec::from_iter(reported.keys().cloned()))? {
+        match merged(&order.numbers, &reported[&order.order]) {
+            _ if order.consumer.is_none() => {}
+            Err(error) => run.problems.push(problem(&order, run.reason(error)?)),
+            Ok(None) => run.skip(&order, "parcel-batch.order-twice"),
+            // A number that was removed by hand stays so.
+            Ok(Some(numbers)) if consumers::versions(&pending, &order.order, NUMBERS_FIELD)?.contains(&numbers) => {}
+            Ok(Some(numbers)) => {
+                both(&numbers).for_each(|number| *listed.entry(number).or_insert(0_u32) += 1);
+                found.push((order, numbers));
+            }
+        }
+    }
+    let mut free = Vec::new();
+    for (order, numbers) in &found {
+        let mut reason = None;
+        for number in both(numbers) {
+            if let Some(holder) = consumers::by_tracking(workspace, &number)?.filter(|one| *one != order.order) {
+                reason = Some(run.text(
+                    "parcel-batch.number-taken",
+                    &[("value", &number), ("order", &number_of(&holder))],
+                ));
+            } else if listed[&number] > 1 {
+                reason = Some(run.text("parcel-batch.number-twice", &[]));
+            }
+        }
+        match reason {
+            Some(reason) => run.problems.push(problem(order, reason)),
+            None => free.push((order, [consumers::set_numbers(&order.order, numbers)])),
+        }
+    }
+    if !signs {
+        return Ok((
+            free.iter().map(|(order, _)| order.order.clone()).collect(),
+            run.problems,
+        ));
+    }
+    let mut done = Vec::new();
+    for chunk in free.chunks(CHUNK) {
+        let mut composer = Composer::new(workspace);
+        let signed = chunk
+            .iter()
+            .map(|(order, changes)| (*order, sign(workspace, &mut composer, changes)));
+        done.extend(run.submit(signed.collect())?);
+    }
+    workspace.node.wait_for_views();
+    Ok((done, run.problems))
+}
