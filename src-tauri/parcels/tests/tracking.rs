@@ -5,8 +5,9 @@ use crate::tests::import::files::preview::{import_with, preview_with};
 use formats::status_words::parcels::read;
 use ledger::Subject;
 use serde_json::{Value, json};
-use trade::consumers::types::{ParcelNumbers, ParcelStage};
+use trade::consumers::types::{ParcelNumbers, ParcelStage, ShopSale};
 use workspace::query::days;
+use workspace::query::pending::PendingView;
 
 const PHRASES: &str = "\
 announced: Shipment information received|Shipping label created, awaiting item|快件电子信息已收到|Die Sendung wurde elektronisch angekündigt.
@@ -14,7 +15,9 @@ in-transit: Arrived at origin facility|Departed from sort facility|Shipment pick
 in-transit: Clearance processing completed - Import|清关完成|航班起飞|4PX received shipment.|Shipment is in transit to next facility|已揽收
 in-transit: Die Sendung wurde im Start-Paketzentrum bearbeitet.|Leaving from departure country/region|Departed from Shenzhen|运输途中
 in-transit: Received for delivery|Picked up from customer|Sendung zur Zustellung übergeben|Departed for delivery to recipient
-in-customs: Start Customs Clearence|Import customs clearance started|Held by customs|清关中|海关查验|Customs clearance not completed
+in-customs: Start Customs Clearence|Import customs clearance started|清关中|Customs clearance not completed
+held-by-customs: Held by customs|海关查验|Customs clearance failed
+damaged: Damaged in transit|包裹破损|Sendung beschädigt
 with-last-mile: Delivered to local carrier|Handed over to last mile carrier|Delivered to DHL|已交付尾程派送商|Received by local delivery company
 with-last-mile: An den Zustellpartner übergeben|已交给当地邮政
 out-for-delivery: Out for delivery|派送中|Die Sendung wurde in das Zustellfahrzeug geladen.
@@ -27,7 +30,7 @@ returning: 退件已到达海外仓|Returned to sender|Return to sender|退件�
 returned: 退件签收|Return delivered|Delivered to sender|Delivered back to shipper|Retoure zugestellt|Delivered (return)|An den Absender zugestellt
 lost: Parcel lost|包裹丢失|Sendung verloren
 other: To be delivered|Not delivered yet|Will be delivered tomorrow|Flight delayed|未签收|Estimated delivery
-?: Awaiting pickup
+?: Awaiting pickup|Delivered, damaged|Not damaged
 ?: Livré|Returned to depot|Return cancelled|Parcel may be lost|Picked up from parcel shop|Partially delivered|Delivered?|Delivered, wrong address|77";
 
 #[test]
@@ -102,7 +105,7 @@ fn a_sheet_tells_which_parcels_are_stuck_or_coming_back() {
     let report = import(&shop, sheet);
     assert_eq!(
         report["tally"],
-        json!({ "imported": 8, "unchanged": 1, "no-status": 1, "refused": 3 }),
+        json!({ "imported": 9, "unchanged": 1, "refused": 3 }),
         "{report}"
     );
     assert_eq!(
@@ -245,5 +248,26 @@ fn a_status_sheet_supplies_missing_numbers() {
     );
     assert!(report["doubtful"].to_string().contains("#3"), "{report}");
     assert_eq!(statuses(&shop, &orders[..2]), "delivered in-transit");
+    assert_eq!(import(&shop, sheet)["accepted"], 0);
+}
+
+#[test]
+fn trouble_shows_at_once_and_a_notice_is_news() {
+    let (shop, orders) = shipped(5);
+    let known = shop.read(&orders[4]);
+    let cancelled = ShopSale {
+        is_cancelled: true,
+        ..known.sale.clone()
+    };
+    shop.sign(trade::consumers::update(&PendingView::new(&shop.workspace()), &known, &cancelled, None).unwrap());
+    let sheet = "Tracking number,Status,Time\nYT1,Damaged in transit,@3\nYT1,Delivered,@2\nYT2,海关查验,@2\n\
+        YT3,Delivery attempt failed,@2\nYT4,Departed,@12\nYT4,Will be delivered tomorrow,@2\nYT5,Delivered,@2\n";
+    import(&shop, sheet);
+    let listed = |status| shop.call(json!({ "call": "parcels-select", "filter": { "status": status } }));
+    assert_eq!(
+        json!(["exception", "stuck", "unwanted"].map(listed)),
+        json!([orders[..3], [], orders[4..]])
+    );
+    assert_eq!(statuses(&shop, &orders[3..4]), "in-transit");
     assert_eq!(import(&shop, sheet)["accepted"], 0);
 }

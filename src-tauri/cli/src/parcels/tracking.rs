@@ -17,7 +17,8 @@ pub(crate) struct TrackArgs {
     selection: Selection,
     /// Enter this status.
     #[arg(long, value_name = "STATUS", value_parser = ["announced", "in-transit", "in-customs", "with-last-mile",
-        "out-for-delivery", "at-pickup-point", "attempt-failed", "delivered", "returning", "returned", "lost"])]
+        "out-for-delivery", "at-pickup-point", "attempt-failed", "delivered", "returning", "returned", "lost",
+        "held-by-customs", "damaged"])]
     set: Option<String>,
     /// The day of that status; defaults to today.
     #[arg(long, value_name = "DAY", requires = "set")]

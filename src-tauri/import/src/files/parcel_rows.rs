@@ -37,13 +37,13 @@ pub(super) enum ParcelRow {
 impl ParcelRow {
     /// A forecast is no event. "Pending" and "failed" suit a parcel under way or in trouble, but deny an arrival.
     pub(super) fn qualify(&mut self, qualifier: Qualifier) {
-        use ParcelStatus::{Announced, AttemptFailed, InCustoms, InTransit, Lost, Returning};
+        use ParcelStatus::{AtPickupPoint, Delivered, OutForDelivery, WithLastMile};
         match (&*self, qualifier) {
-            (
-                Self::Status(_, Announced | InTransit | InCustoms | AttemptFailed | Returning | Lost),
+            (Self::Status(..), Qualifier::Estimated)
+            | (
+                Self::Status(_, WithLastMile | OutForDelivery | AtPickupPoint | Delivered),
                 Qualifier::Pending | Qualifier::Unreal,
-            ) => {}
-            (Self::Status(..), Qualifier::Estimated | Qualifier::Pending | Qualifier::Unreal) => *self = Self::Idle,
+            ) => *self = Self::Idle,
             _ => {}
         }
     }
@@ -400,6 +400,9 @@ impl<'a> ParcelRows<'a> {
                     );
                 }
             }
+        }
+        if codes.is_empty() && words::combine(&codes, &said) == OTHER {
+            return ParcelRow::Status(order.order.clone(), ParcelStatus::Notice);
         }
         serde_json::from_value(words::combine(&codes, &said).into())
             .map_or(ParcelRow::Idle, |status| ParcelRow::Status(order.order.clone(), status))

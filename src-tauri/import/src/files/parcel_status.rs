@@ -68,6 +68,7 @@ impl SheetParcels {
         );
         let [errors, warnings, _] = parser.into_remarks();
         match errors.into_iter().chain(warnings).next() {
+            Some(_) if status == ParcelStatus::Notice => self.idle.push(row),
             Some(remark) if remark.code == "import.not-a-date" => self.refused.push((
                 row,
                 number,

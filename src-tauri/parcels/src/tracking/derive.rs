@@ -1,6 +1,7 @@
 //! Lists parcels by their status, and counts on Home those that need attention.
 
-use super::{DAY_MILLIS, events, status_name};
+use super::history::History;
+use super::{DAY_MILLIS, status_name};
 use base::error::Result;
 use trade::consumers::derive::{derived_order, is_consumer_order};
 use trade::consumers::types::{ConsumerOrder, ParcelEvent, ParcelStage, ParcelStatus};
@@ -10,7 +11,7 @@ use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::read_model::{Derivation, Role};
 
-/// By the name of its newest status, and under `stuck`, `unreported`, `coming-back` or `to-settle`.
+/// By the name of its newest status, and under what needs attention.
 pub const PARCEL_STATUS: Role = Role::new("parcel-status", &["order"]);
 const UNREPORTED: &str = "unreported";
 /// Without any news for this long, a parcel is stuck.
@@ -22,7 +23,10 @@ const REMINDER_DAYS: i64 = 30;
 
 /// Whether it is a target of [`PARCEL_STATUS`] beside the statuses.
 pub(crate) fn is_concern(name: &str) -> bool {
-    matches!(name, "stuck" | "coming-back" | "to-settle" | UNREPORTED)
+    matches!(
+        name,
+        "stuck" | "coming-back" | "to-settle" | "exception" | "unwanted" | UNREPORTED
+    )
 }
 
 pub struct ParcelTracking;
@@ -36,11 +40,12 @@ impl BusinessSystem for ParcelTracking {
         if is_consumer_order(derivation)
             && let Some(order) = derived_order(derivation)?
         {
-            let events = events(derivation.pending, &order)?;
+            let history = History::read(derivation.pending, &order, false)?;
+            let events = history.events();
             if let Some(last) = events.last() {
                 derivation.relate(PARCEL_STATUS, &status_name(last.status));
             }
-            if let Some(concern) = concern(derivation, &order, &events) {
+            if let Some(concern) = concern(derivation, &order, &history, &events) {
                 derivation.relate(PARCEL_STATUS, concern);
             }
         }
@@ -54,8 +59,15 @@ fn is_refunded_part(order: &ConsumerOrder) -> bool {
     !order.further.is_empty() && order.paid_sale().refunded() >= value().max(1)
 }
 
-fn concern(derivation: &Derivation<'_>, order: &ConsumerOrder, events: &[ParcelEvent]) -> Option<&'static str> {
-    use ParcelStatus::{AtPickupPoint, AttemptFailed, Delivered, InCustoms, Lost, Returned, Returning};
+fn concern(
+    derivation: &Derivation<'_>,
+    order: &ConsumerOrder,
+    history: &History,
+    events: &[ParcelEvent],
+) -> Option<&'static str> {
+    use ParcelStatus::{
+        AtPickupPoint, AttemptFailed, Damaged, Delivered, HeldByCustoms, InCustoms, Lost, Returned, Returning,
+    };
     let is_older = |time: ledger::Time, days: i64| derivation.is_past(time.plus_millis(days * DAY_MILLIS));
     let is_open = !order.paid_sale().is_called_off() && !order.is_replaced() && !is_refunded_part(order);
     let Some(last) = events.last() else {
@@ -76,14 +88,26 @@ fn concern(derivation: &Derivation<'_>, order: &ConsumerOrder, events: &[ParcelE
         .take_while(|event| event.status == last.status)
         .last()?
         .at;
+    let heard = history.standing().last().map_or(last.at, |entry| entry.at);
+    // Later statuses do not mend the goods.
+    let is_damaged = is_open
+        && order.paid_sale().refunded() == 0
+        && history
+            .standing()
+            .any(|entry| entry.status == Damaged && !is_older(entry.at, REMINDER_DAYS));
     match last.status {
+        _ if order.stage == ParcelStage::Returned => None,
+        Delivered if order.paid_sale().is_cancelled => (!is_older(last.at, REMINDER_DAYS)).then_some("unwanted"),
+        Delivered if is_damaged => Some("exception"),
         _ if !is_followed => None,
         Delivered => None,
         Returning | Returned => (is_open || !is_older(last.at, REMINDER_DAYS)).then_some("coming-back"),
         _ if !is_open => None,
         Lost => (!is_older(last.at, REMINDER_DAYS)).then_some("to-settle"),
-        InCustoms | AtPickupPoint | AttemptFailed => is_older(since, WAITING_DAYS).then_some("stuck"),
-        _ => is_older(last.at, SILENT_DAYS).then_some("stuck"),
+        InCustoms | HeldByCustoms | AtPickupPoint | AttemptFailed if is_older(since, WAITING_DAYS) => Some("stuck"),
+        HeldByCustoms | AttemptFailed => Some("exception"),
+        _ if is_damaged => Some("exception"),
+        _ => is_older(heard, SILENT_DAYS).then_some("stuck"),
     }
 }
 
@@ -92,7 +116,7 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     let counts = PARCEL_STATUS.targets(workspace, "")?;
     for (target, count) in &counts {
         let column = match target.as_str() {
-            "stuck" | "coming-back" | "to-settle" => &mut home.now,
+            "stuck" | "coming-back" | "to-settle" | "exception" | "unwanted" => &mut home.now,
             // A firm that follows its parcels elsewhere has no status for any.
             UNREPORTED if counts.len() > 1 => &mut home.watch,
             _ => continue,

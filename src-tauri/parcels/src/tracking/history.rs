@@ -97,10 +97,11 @@ impl History {
 
     /// Each standing entry with what it means after those before it; none if it came too late to mean anything.
     pub(super) fn interpreted(&self) -> Vec<(&Entry, Option<ParcelStatus>)> {
-        use ParcelStatus::{Announced, Delivered, Lost, Returned, Returning};
+        use ParcelStatus::{Announced, Damaged, Delivered, Lost, Notice, Returned, Returning};
         let (mut current, mut all) = (None, Vec::new());
         for entry in self.standing() {
             let meaning = match (current, entry.status) {
+                (_, Notice) | (Some(Delivered), Damaged) => None,
                 (_, status) if entry.by_hand => Some(status),
                 (Some(Returned), _) => None,
                 (_, status @ (Returning | Returned | Lost)) => Some(status),

@@ -73,6 +73,11 @@ pub(super) fn resolve(workspace: &Workspace, order: &ConsumerOrder, text: &str, 
 
 /// Of events in a row with one status, the first says since when, and the last how fresh the news is.
 fn drop_repeats(history: &mut History) {
+    // A notice matters only as the latest sign of life.
+    let newest = history.standing().last().map(|entry| (entry.at, entry.status));
+    history
+        .entries
+        .retain(|key, entry| entry.status != ParcelStatus::Notice || entry.record.is_some() || Some(*key) == newest);
     let (all, mut repeats) = (Vec::from_iter(history.standing()), Vec::new());
     for run in all.chunk_by(|a, b| a.status == b.status) {
         let is_final = matches!(
@@ -104,6 +109,9 @@ impl ParcelIntake {
         for report in reports {
             let (status, country) = (report.status, report.country.clone());
             match resolve(run.workspace, order, &report.time, country.as_deref()) {
+                // Its time may be that of a forecast.
+                Ok(at) if status == ParcelStatus::Notice && at > run.workspace.clock.now() => {}
+                Err(_) if status == ParcelStatus::Notice => {}
                 Ok(at) => {
                     let wording = (cut(&report.place), cut(&report.text));
                     let entry = Entry {

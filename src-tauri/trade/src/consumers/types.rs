@@ -148,9 +148,13 @@ pub struct ParcelNumbers {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, TS)]
 #[serde(rename_all = "kebab-case")]
 pub enum ParcelStatus {
+    /// News that changes no status.
+    Notice,
     Announced,
     InTransit,
     InCustoms,
+    HeldByCustoms,
+    Damaged,
     WithLastMile,
     OutForDelivery,
     AtPickupPoint,

@@ -20,6 +20,8 @@ const ENTRY_LINKS: Record<string, string> = {
   "mail-damaged": routeUrl(["settings"]),
   incomplete: routeUrl(["settings"]),
   "parcels-stuck": routeUrl(["parcels"], { status: "stuck" }),
+  "parcels-exception": routeUrl(["parcels"], { status: "exception" }),
+  "parcels-unwanted": routeUrl(["parcels"], { status: "unwanted" }),
   "parcels-coming-back": routeUrl(["parcels"], { status: "coming-back" }),
   "parcels-to-settle": routeUrl(["parcels"], { status: "to-settle" }),
   "parcels-unreported": routeUrl(["parcels"], { status: "unreported" }),

@@ -17,7 +17,17 @@ import type { ParcelChoices } from "./list";
 const USUAL_STAGES = ["to-ship", "shipped", "delivered", "all"];
 const OTHER_STAGES = ["unpaid", "returned", "shipped-elsewhere", "cancelled"];
 /** The statuses that may need somebody. */
-const STATUSES = ["stuck", "coming-back", "to-settle", "attempt-failed", "at-pickup-point", "unreported"];
+const STATUSES = [
+  "stuck",
+  "coming-back",
+  "to-settle",
+  "exception",
+  "unwanted",
+  "held-by-customs",
+  "attempt-failed",
+  "at-pickup-point",
+  "unreported",
+];
 const NO_CHIP = { stage: undefined, status: undefined, undeclared: undefined, day: undefined };
 
 export function Chips({ choices: { filter, show }, counts }: { choices: ParcelChoices; counts?: ParcelRows }) {

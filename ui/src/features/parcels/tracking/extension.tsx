@@ -18,6 +18,7 @@ const STATUSES: ParcelStatus[] = [
   "announced",
   "in-transit",
   "in-customs",
+  "held-by-customs",
   "with-last-mile",
   "out-for-delivery",
   "at-pickup-point",
@@ -25,6 +26,7 @@ const STATUSES: ParcelStatus[] = [
   "delivered",
   "returning",
   "returned",
+  "damaged",
   "lost",
 ];
 
