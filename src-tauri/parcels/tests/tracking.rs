@@ -271,3 +271,26 @@ fn trouble_shows_at_once_and_a_notice_is_news() {
     assert_eq!(statuses(&shop, &orders[3..4]), "in-transit");
     assert_eq!(import(&shop, sheet)["accepted"], 0);
 }
+
+#[test]
+fn a_wrong_number_takes_its_statuses_along() {
+    let (shop, orders) = shipped(3);
+    import(
+        &shop,
+        "Tracking number,Status,Time\nYT1,Departed,@5\nYT1,Delivered,@3\nYT2,Delivered,@3\n",
+    );
+    let edit = |n: u32, replace: bool| {
+        let entries = json!([{ "order": format!("#{n}"), "tracking": format!("YT26000{n}") }]);
+        let request = json!({ "call": "parcels-numbers", "entries": entries, "is_edit": true, "replace": replace,
+            "keep_statuses": n == 2 });
+        shop.call(request)["conflicts"].take()
+    };
+    assert_eq!(
+        [edit(1, false), edit(1, true), edit(2, true), edit(3, false)],
+        [1, 0, 0, 0]
+    );
+    assert_eq!(statuses(&shop, &orders), "- delivered -");
+    assert_eq!(shop.read(&orders[0]).stage, ParcelStage::Shipped);
+    import(&shop, "Tracking number,Status,Time\nYT260001,Delivered,@3\n");
+    assert_eq!(shop.read(&orders[0]).stage, ParcelStage::Delivered);
+}

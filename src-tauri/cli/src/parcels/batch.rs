@@ -65,6 +65,9 @@ pub(crate) struct NumbersArgs {
     /// Replace an order's number, and take a number from the order that has it.
     #[arg(long)]
     replace: bool,
+    /// Keep the statuses of a replaced number, since it was of the same parcel.
+    #[arg(long, requires = "replace")]
+    keep_statuses: bool,
     /// Also write the shops' confirmations of these orders into this folder.
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
@@ -290,7 +293,7 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
     args.out.as_deref().map(make_folder).transpose()?;
     let mut reply = client.call(
         json!({ "call": "parcels-numbers", "entries": args.set, "content": content,
-        "carrier": args.carrier, "shop": args.shop, "replace": args.replace }),
+        "carrier": args.carrier, "shop": args.shop, "replace": args.replace, "keep_statuses": args.keep_statuses }),
     )?;
     if let Some(folder) = &args.out {
         let confirmations = write_confirmations(&client, &reply["orders"], None, folder)?;
@@ -298,7 +301,10 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
         append(&mut reply, &confirmations, "problems");
     }
     let unchanged = text_field(&reply, "unchanged").parse().unwrap_or(0);
-    let hint = (reply["conflicts"] != 0).then_some("parcel-batch.hint-replace");
+    let hint = match reply["conflicts"] != 0 {
+        true => Some("parcel-batch.hint-replace"),
+        false => (reply["has_statuses"] == true).then_some("parcel-batch.statuses-removed"),
+    };
     report(
         context,
         &reply,

@@ -101,12 +101,20 @@ calls!(
         /// Replace an order's number, and take a number from the order that has it.
         #[ts(optional)]
         replace: Option<bool>,
+        /// The user has seen the order's own number, so it needs `replace` only if it has statuses.
+        #[ts(optional)]
+        is_edit: Option<bool>,
+        /// The replaced number was of the same parcel, so the carrier's statuses stay.
+        #[ts(optional)]
+        keep_statuses: Option<bool>,
     ) -> Result<NumberedParcels> {
         let sheet = content.map(|content| decode_base64(&content, "content")).transpose()?;
         let options = NumberOptions {
             carrier,
             shop,
             replace: replace == Some(true),
+            is_edit: is_edit == Some(true),
+            keep_statuses: keep_statuses == Some(true),
         };
         super::numbers::save(workspace, entries.unwrap_or_default(), sheet.as_deref(), &options)
     }

@@ -3,6 +3,7 @@
 use super::number_sheet;
 use super::run::{CHUNK, Exclusive, Run, problem, sign};
 use super::types::{NumberedParcels, ParcelNumberEntry, ParcelNumberProblem};
+use crate::tracking::{forget_reports, is_reported};
 use base::error::{ErrorCode, Result};
 use formats::table::raw::clean_cell;
 use formats::values::to_half_width;
@@ -27,6 +28,8 @@ pub(super) struct NumberOptions {
     pub(super) carrier: Option<String>,
     pub(super) shop: Option<String>,
     pub(super) replace: bool,
+    pub(super) is_edit: bool,
+    pub(super) keep_statuses: bool,
 }
 
 /// Orders with their new numbers.
@@ -84,6 +87,10 @@ pub(super) fn both(numbers: &ParcelNumbers) -> impl Iterator<Item = String> {
         .iter()
         .chain(&numbers.last_mile_tracking)
         .map(|number| normalise(number))
+}
+
+fn lost_number(order: &ConsumerOrder, numbers: &ParcelNumbers) -> Option<String> {
+    both(&order.numbers).find(|old| both(numbers).all(|new| new != *old))
 }
 
 fn new_numbers(known: &ParcelNumbers, entry: &ParcelNumberEntry, carrier: Option<&String>) -> Result<ParcelNumbers> {
@@ -208,7 +215,9 @@ impl Numbering<'_> {
     fn settle_conflicts(&mut self, assigned: &mut Assigned) -> Result<Assigned> {
         let (mut refused, mut losers) = (BTreeSet::new(), Assigned::new());
         for (order, numbers) in assigned.values().filter(|(order, numbers)| order.numbers != *numbers) {
-            let lost = both(&order.numbers).find(|old| both(numbers).all(|new| new != *old));
+            let lost = lost_number(order, numbers);
+            let mut has_reports = lost.is_some() && is_reported(&self.pending, order)?;
+            let lost = lost.filter(|_| has_reports || !self.options.is_edit);
             let mut conflict = lost.map(|old| self.run.text("parcel-batch.has-number", &[("value", &old)]));
             for number in both(numbers) {
                 let holder = consumers::by_tracking(self.run.workspace, &number)?;
@@ -219,10 +228,9 @@ impl Numbering<'_> {
                     "parcel-batch.number-taken",
                     &[("value", &number), ("order", &number_of(&holder))],
                 ));
-                if self.options.replace
-                    && !assigned.contains_key(&holder)
-                    && let Some(other) = consumers::read(&self.pending, &holder)?
-                {
+                let other = consumers::require(&self.pending, &holder)?;
+                has_reports |= is_reported(&self.pending, &other)?;
+                if self.options.replace && !assigned.contains_key(&holder) {
                     let known = other.numbers.clone();
                     let (_, left) = losers.entry(holder).or_insert((other, known));
                     left.tracking.take_if(|old| normalise(old) == number);
@@ -232,6 +240,7 @@ impl Numbering<'_> {
             if let Some(reason) = conflict.filter(|_| !self.options.replace) {
                 self.run.problems.push(problem(order, reason));
                 self.report.conflicts += 1;
+                self.report.has_statuses |= has_reports;
                 refused.insert(order.order.clone());
             }
         }
@@ -246,9 +255,20 @@ impl Numbering<'_> {
             .partition(|(order, numbers)| order.numbers == *numbers);
         let mut done: Vec<Subject> = same.iter().map(|(order, _)| order.order.clone()).collect();
         self.report.unchanged += base::convert::saturating_u32(done.len() as u64);
-        for chunk in changed.chunks(CHUNK) {
+        let mut ready = Vec::new();
+        for (order, numbers) in changed {
+            let is_other_parcel = !self.options.keep_statuses && lost_number(order, numbers).is_some();
+            if is_other_parcel && is_reported(&self.pending, order)? {
+                if !forget_reports(&mut self.run, order)? {
+                    continue;
+                }
+                self.report.has_statuses = true;
+            }
+            ready.push((order, numbers));
+        }
+        for chunk in ready.chunks(CHUNK) {
             let (mut composer, mut signed) = (Composer::new(self.run.workspace), Vec::new());
-            for (order, numbers) in chunk {
+            for &(order, numbers) in chunk {
                 let change = consumers::set_numbers(&order.order, numbers);
                 signed.push((order, sign(self.run.workspace, &mut composer, &[change])));
             }

@@ -106,6 +106,8 @@ pub struct NumberedParcels {
     pub problems: Vec<ParcelNumberProblem>,
     /// How many of the problems `replace` resolves.
     pub conflicts: u32,
+    /// Whether `replace` would remove the statuses of an earlier number, or has done so.
+    pub has_statuses: bool,
 }
 
 /// The file that tells one shop of its parcels.

@@ -132,3 +132,26 @@ pub(super) fn remove(
         ))
     })
 }
+
+/// Whether a carrier has reported anything of the parcel.
+pub(crate) fn is_reported(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool> {
+    Ok(History::read(pending, order, false)?
+        .standing()
+        .any(|known| !known.by_hand))
+}
+
+/// Removes what carriers have reported, since it was of another parcel. Returns whether that was accepted.
+pub(crate) fn forget_reports(run: &mut Run<'_>, order: &ConsumerOrder) -> Result<bool> {
+    let pending = PendingView::new(run.workspace);
+    let mut history = History::read(&pending, order, true)?;
+    let reported = history.standing().filter(|known| !known.by_hand);
+    for removal in Vec::from_iter(reported.map(|known| entry(known.at, known.status, known.revision.saturating_add(1))))
+    {
+        history.insert(Entry {
+            by_hand: false,
+            ..removal
+        });
+    }
+    let signed = records::sign(&pending, &mut Composer::new(run.workspace), order, &history);
+    Ok(!run.submit(vec![(order, signed)])?.is_empty())
+}

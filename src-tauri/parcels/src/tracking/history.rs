@@ -21,7 +21,7 @@ pub(super) struct Entry {
     pub(super) country: Option<String>,
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) by_hand: bool,
-    /// The highest counts. An odd one removes the event, also from the files that repeat it.
+    /// The highest counts. An odd one removes the event; if by hand, also from the files that repeat it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub(super) revision: u32,
     /// The place and the carrier's words: the element of `parcel_places` with the same index.
@@ -88,6 +88,12 @@ impl History {
             self.entries.insert(key, entry);
         }
         is_new
+    }
+
+    /// The revision of a reported event. One that went with a wrong tracking number may be reported again.
+    pub(super) fn reported_revision(&self, key: (Time, ParcelStatus)) -> u32 {
+        let known = self.entries.get(&key).filter(|known| !known.by_hand);
+        known.map_or(0, |known| known.revision.saturating_add(known.revision % 2))
     }
 
     /// The entries that are not removed, by time.

@@ -119,7 +119,7 @@ impl ParcelIntake {
                         status,
                         country,
                         by_hand: false,
-                        revision: 0,
+                        revision: history.reported_revision((at, status)),
                         wording,
                         record: None,
                     };

@@ -7,6 +7,7 @@ mod history;
 mod intake;
 mod records;
 
+pub(crate) use by_hand::{forget_reports, is_reported};
 pub(crate) use derive::is_concern;
 pub use derive::{PARCEL_STATUS, ParcelTracking, add_home_entries};
 pub use history::events;

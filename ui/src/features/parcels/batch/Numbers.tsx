@@ -64,14 +64,27 @@ function Outcomes({ attempts, save }: ReturnType<typeof useAttempts>) {
       )}
       <ErrorBanner error={error} onRetry={() => save(name, input)} />
       <Problems problems={reply?.problems} />
+      {reply?.has_statuses && (
+        <Paragraph>{t(reply.conflicts ? "parcel-batch.statuses-ask" : "parcel-batch.statuses-removed")}</Paragraph>
+      )}
       {Boolean(reply?.conflicts) && (
-        <SecondaryButton
-          onMouseDown={(event) => event.preventDefault()}
-          onClick={() => save(name, { ...input, replace: true })}
-          data-testid="batch-replace"
-        >
-          {t("parcel-batch.replace")}
-        </SecondaryButton>
+        <ButtonRow>
+          <SecondaryButton
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={() => save(name, { ...input, replace: true })}
+            data-testid="batch-replace"
+          >
+            {t(reply?.has_statuses ? "parcel-batch.replace-remove" : "parcel-batch.replace")}
+          </SecondaryButton>
+          {reply?.has_statuses && (
+            <SecondaryButton
+              onMouseDown={(event) => event.preventDefault()}
+              onClick={() => save(name, { ...input, replace: true, keep_statuses: true })}
+            >
+              {t("parcel-batch.replace-keep")}
+            </SecondaryButton>
+          )}
+        </ButtonRow>
       )}
     </div>
   ));
@@ -165,7 +178,7 @@ function NumberForm({ order, name, known }: { order: string; name: string; known
     />
   );
   return (
-    <SubmitForm className="sr-stack" onSubmit={() => log.save(name, { entries: [entry] })}>
+    <SubmitForm className="sr-stack" onSubmit={() => log.save(name, { entries: [entry], is_edit: true })}>
       {field("tracking", "parcel-batch.tracking")}
       {field("carrier", "parcel-batch.carrier")}
       {field("last_mile_tracking", "parcel-batch.last-mile")}
