@@ -234,8 +234,10 @@ impl Plan {
             .stock
             .cover(run.workspace, needed, (&prefix, &origin, self.at.time))?
         {
-            self.new_lots
-                .push((lot_record(&lot, &self.place(), &self.at), PrivateValues::new()));
+            self.new_lots.push((
+                lot_record(&lot, &country_place(&lot.origin), &self.at),
+                PrivateValues::new(),
+            ));
             if let Some(shortage) = self
                 .report
                 .shortages

@@ -61,6 +61,7 @@ export function Ship({ orders }: { orders: string[] }) {
           {plan.shortages.some((shortage) => shortage.can_make) && (
             <Checkbox
               label={t("parcel-batch.make-lots")}
+              description={t("parcel-batch.make-lots-why")}
               checked={makeLots}
               onChange={(event) => setMakeLots(event.currentTarget.checked)}
               data-testid="batch-make-lots"
