@@ -17,7 +17,7 @@ export function Problems(props: { problems?: Array<{ number: string; reason: str
       <PlainList>
         {[...groups].map(([reason, numbers]) => (
           <li key={reason}>
-            <details open={numbers.length <= 20}>
+            <details open={numbers.length <= 20 && groups.size <= 4}>
               <summary>{numbers.length > 1 ? `${reason} (${numbers.length})` : reason}</summary>
               {numbers.join(", ")}
             </details>

@@ -51,13 +51,9 @@ export function Ship({ orders }: { orders: string[] }) {
       <Paragraph role="status" data-testid={ship.data && "batch-shipped"}>
         {t(ship.data ? "parcel-batch.shipped" : "parcel-batch.ship-why", { number })}
       </Paragraph>
-      <Problems problems={plan.problems} />
       <Problems problems={plan.warnings} title="parcel-batch.to-check" />
       {!ship.data && (
         <>
-          {plan.shortages.map(({ product, text }) => (
-            <Warning key={product}>{text}</Warning>
-          ))}
           {plan.shortages.some((shortage) => shortage.can_make) && (
             <Checkbox
               label={t("parcel-batch.make-lots")}
@@ -79,8 +75,12 @@ export function Ship({ orders }: { orders: string[] }) {
               {t("parcel-batch.ship-count", { number })}
             </Button>
           </ButtonRow>
+          {plan.shortages.map(({ product, text }) => (
+            <Warning key={product}>{text}</Warning>
+          ))}
         </>
       )}
+      <Problems problems={plan.problems} />
       {ship.data && number > 0 && (
         <>
           <ButtonRow>
