@@ -2,7 +2,7 @@
 
 import { Button, Checkbox, TextInput } from "@mantine/core";
 import { useLocalStorage } from "@mantine/hooks";
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { errorMessage } from "../../../api/errors";
 import type { ParcelCustomsEntry, ParcelPaper, ParcelPapers } from "../../../api/generated";
 import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
@@ -56,7 +56,11 @@ function PrintForm({ orders }: { orders: string[] }) {
   const site = useCall({ call: "parcels-site" }).data;
   const saveSite = useRefreshingMutation<"parcels-site-save">();
   const saveEntries = useCallMutation<"parcels-customs-save">();
-  const print = useCallMutation<"parcels-print">(({ files }) => saveFiles(files));
+  const hasAsked = useRef(false);
+  const print = useCallMutation<"parcels-print">(async ({ files, gaps }) => {
+    if (gaps.length === 0 || hasAsked.current) await saveFiles(files);
+    else hasAsked.current = true;
+  });
   const asksWebsite = site && !site.base_url && papers.includes("slips");
   const submit = async () => {
     const entries = (print.data?.gaps ?? [])
