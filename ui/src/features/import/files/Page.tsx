@@ -121,6 +121,7 @@ function ActiveImport(props: { controller: ReturnType<typeof useImport>; confirm
         status?.conflicts || status?.unmatched
           ? ["status"]
           : resultListFor(hasGoodsToSign(last.report) ? "lots" : as)[1],
+        { stage: tracksParcels ? "all" : undefined },
       );
     } else {
       change({ ended: true, started: { ...started, first: last } });
