@@ -216,9 +216,9 @@ fn an_order_is_shipped_in_parts_and_stays_one_sale() {
     assert_eq!((&known.sale, part.amounts.total, part.lines[0].net), (&sale, 0, 2_000));
 
     firm.call(json!({ "call": "parcels-numbers", "entries": [{ "order": "#1-P4", "tracking": "YT260001" }] }));
-    let reply = firm.call(json!({ "call": "parcels-confirmation", "orders": lamp, "carrier": "DHL" }));
+    let reply = firm.call(json!({ "call": "parcels-confirmation", "orders": lamp, "carrier": "云途物流" }));
     let file = decode_base64(reply["files"][0]["file"]["content"].as_str().unwrap(), "").unwrap();
-    assert!(String::from_utf8(file).unwrap().contains("\n#1,YT260001,DHL"));
+    assert!(String::from_utf8(file).unwrap().contains("\n#1,YT260001,YunExpress"));
 
     let waiting = || firm.call(json!({ "call": "parcels-select", "filter": { "stage": "to-ship" } }));
     assert_eq!(waiting(), json!(cables));

@@ -52,6 +52,21 @@ const AMAZON_CARRIERS: [&str; 12] = [
     "Yun Express",
 ];
 
+const LATIN_CARRIERS: [(&str, &str); 6] = [
+    ("云途", "YunExpress"),
+    ("递四方", "4PX"),
+    ("燕文", "Yanwen"),
+    ("菜鸟", "Cainiao"),
+    ("中国邮政", "China Post"),
+    ("顺丰", "SF Express"),
+];
+
+/// The name under which shops and consumers outside China know a carrier.
+pub(crate) fn latin_carrier(name: &str) -> &str {
+    let known = LATIN_CARRIERS.iter().find(|(chinese, _)| name.contains(chinese));
+    known.map_or(name, |(_, latin)| latin)
+}
+
 fn layout_of(platform: &str) -> Layout {
     use Field::{Carrier, CarrierCode, Day, Fixed, Key, LineKey, Listing, Number, OtherCarrier, Quantity, Tracking};
     match platform {
@@ -115,6 +130,8 @@ impl Layout {
     /// A row for each line if the platform knows lines by a key, else one for the order.
     fn rows(&self, order: &ConsumerOrder, carrier: &str) -> Vec<Vec<String>> {
         let (sale, key) = (order.paid_sale(), formats::spelling::spelling_key);
+        let is_chinese = self.columns.iter().any(|(header, _)| !header.is_ascii());
+        let carrier = if is_chinese { carrier } else { latin_carrier(carrier) };
         let code = AMAZON_CARRIERS.into_iter().find(|code| key(code) == key(carrier));
         let value = |field: Field, line: Option<&ShopLine>| match field {
             Field::Number => Some(sale.number.clone()),

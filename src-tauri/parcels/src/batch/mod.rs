@@ -1,7 +1,7 @@
 //! Shipping a selection, its tracking numbers and the confirmation for the shop.
 
 pub mod calls;
-mod confirmation;
+pub(crate) mod confirmation;
 mod further;
 pub mod missing_numbers;
 pub mod number_sheet;
