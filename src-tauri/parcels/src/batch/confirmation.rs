@@ -138,7 +138,7 @@ impl Layout {
             Field::Key => Some(sale.platform_id.as_ref().unwrap_or(&sale.number).clone()),
             Field::LineKey => line?.line_id.clone(),
             Field::Listing => line?.listing_id.clone(),
-            Field::Quantity => Some(line?.quantity.to_string()),
+            Field::Quantity => Some(line?.as_sold()?.1.to_string()),
             Field::Carrier => Some(carrier.to_owned()),
             Field::CarrierCode => Some(code.unwrap_or("Other").to_owned()),
             Field::OtherCarrier => code.is_none().then(|| carrier.to_owned()),
@@ -164,7 +164,7 @@ impl Layout {
         let lines = || {
             packed
                 .iter()
-                .filter(|line| line.product.is_some() && line.quantity > 0 && line.is_added.is_none())
+                .filter(|line| line.product.is_some() && line.quantity > 0 && line.as_sold().is_some())
         };
         match lines().next().is_some() && lines().all(has_key) {
             true => lines().map(|line| row(Some(line))).collect(),

@@ -2,7 +2,7 @@
 
 use super::concurrent::merged;
 use super::roles::{PARCEL_PAGE, PARCEL_STAGE, PARCEL_TRACKING};
-use super::types::{ConsumerOrder, ParcelStage, Shop, ShopSale};
+use super::types::{ConsumerOrder, ParcelStage, Shop, ShopLine, ShopSale};
 use super::{CONSUMER_FIELD, FURTHER_FIELD, NUMBERS_FIELD, RETURN_FIELD, SALE_FIELD, shops};
 use crate::sales::terms::out_of_bounds;
 use base::error::{ErrorCode, Result};
@@ -30,6 +30,18 @@ impl ParcelStage {
             Self::Returned => "returned",
             Self::ShippedElsewhere => "shipped-elsewhere",
             Self::Cancelled => "cancelled",
+        }
+    }
+}
+
+impl ShopLine {
+    /// The SKU and quantity of the shop's line that this one stands for, if any.
+    pub fn as_sold(&self) -> Option<(&str, u32)> {
+        match &self.set {
+            Some(set) => set
+                .is_first
+                .then(|| (set.sku.as_str(), self.quantity.div_ceil(set.pieces.max(1)))),
+            None => self.is_added.is_none().then_some((self.sku.as_str(), self.quantity)),
         }
     }
 }

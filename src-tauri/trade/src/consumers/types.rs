@@ -115,6 +115,20 @@ pub struct ShopLine {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub is_added: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub set: Option<ShopSet>,
+}
+
+/// The set or multipack that the shop has sold, of which a line is a part.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct ShopSet {
+    pub sku: String,
+    pub title: String,
+    /// The line's pieces in one set.
+    pub pieces: u32,
+    /// The first part stands for the shop's line.
+    pub is_first: bool,
 }
 
 /// `total` is the sum of `net`, `shipping`, `vat`, `duties` and `other`.

@@ -3,6 +3,7 @@
 use super::amounts::amount_text;
 use super::head::Status;
 use super::sale::{FileSale, SaleReader};
+use super::sets;
 use super::summary::{address_text, goods_text, status_text};
 use crate::files::types::ImportChange;
 use base::error::Result;
@@ -33,17 +34,16 @@ fn completed(new: &Consumer, old: &Consumer) -> Consumer {
 /// Whether two sales agree in their total and lines. Products are compared only if the file's were looked up.
 fn has_same_goods(one: &ShopSale, other: &ShopSale, by_product: bool) -> bool {
     let [ones, others] = [one, other].map(|sale| {
-        let lines = sale
-            .lines
-            .iter()
-            .filter(|line| line.is_added.is_none())
-            .map(|line| match by_product {
-                true => (
-                    line.product.as_ref().map_or("", |product| product.as_str()),
-                    line.quantity,
-                ),
-                false => (line.sku.trim_start_matches('0'), line.quantity),
-            });
+        let lines = sale.lines.iter().filter(|line| line.is_added.is_none());
+        let lines = lines.filter_map(|line| match by_product {
+            true => Some((
+                line.product.as_ref().map_or("", |product| product.as_str()),
+                line.quantity,
+            )),
+            false => line
+                .as_sold()
+                .map(|(sku, quantity)| (sku.trim_start_matches('0'), quantity)),
+        });
         let mut lines: Vec<_> = lines.collect();
         lines.sort_unstable();
         (lines, sale.amounts.total, &sale.currency)
@@ -168,7 +168,10 @@ impl<'a> Merge<'a> {
             }
             return Ok(());
         }
-        let mut lines = new.lines.clone();
+        let mut lines = Vec::from_iter(new.lines.iter().flat_map(|line| match sets::stored(old, line) {
+            parts if has_products || parts.is_empty() => vec![line.clone()],
+            parts => sets::divide(line, parts),
+        }));
         for line in &mut lines {
             let stored = old
                 .lines

@@ -6,6 +6,7 @@ mod head;
 mod lines;
 mod merge;
 mod sale;
+mod sets;
 mod sheet;
 mod summary;
 
@@ -73,6 +74,7 @@ pub(super) fn read_standalone(layout: &'static ShopLayout, table: &Table) {
     for rows in export.orders(None) {
         rows.reconcile(&mut rows.lines(rows.head().status, "EUR"), "EUR");
         rows.refunded("EUR");
+        sets::parse(&rows.number, &consumers::types::ShopLine::default(), |_| None);
     }
 }
 

@@ -3,13 +3,13 @@
 use super::amounts::amount_text;
 use super::head::{Head, Status};
 use super::lines::Line;
+use super::sets;
 use super::sheet::{OrderRows, question};
 use crate::files::context::Context;
 use formats::answers::{Question, question_id};
 use formats::currencies::{self, Currency};
 use formats::table::Symbol;
-use ledger::Subject;
-use trade::consumers::types::{ConsumerOrder, Shop, ShopSale};
+use trade::consumers::types::{ConsumerOrder, Shop, ShopLine, ShopSale};
 
 /// Offered for an export that names no currency. An order without amounts gets the first.
 const CURRENCIES: [&str; 4] = ["EUR", "USD", "GBP", "CNY"];
@@ -53,20 +53,17 @@ impl SaleReader<'_> {
         let needs_products = self
             .known
             .is_none_or(|known| known.shipment.is_none() && status < Status::Shipped);
-        for line in lines.iter_mut().filter(|line| line.is_physical && needs_products) {
-            match line.is_sent {
-                true => rows.warn("", &line.sold.title, "import.shop.line-sent"),
-                false if rows.struck.contains(&line.row) => rows.warn("", &line.sold.title, "import.shop.line-struck"),
-                false => line.sold.product = self.product(line),
-            }
-        }
+        let lines = lines.into_iter().flat_map(|line| {
+            let goods = (line.is_physical && needs_products).then(|| self.goods(&line));
+            goods.flatten().unwrap_or_else(|| vec![line.sold])
+        });
         let mut sale = ShopSale {
             number: rows.number.clone(),
             platform_id: head.platform_id.clone().filter(|id| *id != rows.number),
             ordered_on: head.day.clone().unwrap_or_else(|| self.context.today.to_string()),
             country: head.country.clone().unwrap_or_default(),
             currency,
-            lines: lines.into_iter().map(|line| line.sold).collect(),
+            lines: lines.collect(),
             amounts: amounts.clone().unwrap_or_default(),
             ioss: head.ioss.clone(),
             ..ShopSale::default()
@@ -156,37 +153,60 @@ impl SaleReader<'_> {
             .unwrap_or_else(|| CURRENCIES[0].to_owned())
     }
 
-    /// By its SKU, or by its title if it has none.
-    fn product(&self, line: &Line) -> Option<Subject> {
+    /// What is shipped for a line: found by its SKU, or by its title if it has none.
+    fn goods(&self, line: &Line) -> Option<Vec<ShopLine>> {
         let (rows, sold) = (self.rows, &line.sold);
+        if line.is_sent || rows.struck.contains(&line.row) {
+            rows.warn(
+                "",
+                &sold.title,
+                if line.is_sent {
+                    "import.shop.line-sent"
+                } else {
+                    "import.shop.line-struck"
+                },
+            );
+            return None;
+        }
         let text = if sold.sku.is_empty() { &sold.title } else { &sold.sku };
+        // Punctuation is ignored in a search, but `CUP*2` is not `CUP-2`.
         let find = |text: &str| match self.context.products_named(text)[..] {
-            [only] => Some(only.subject.clone()),
+            [only] if !text.contains('*') || only.label.contains('*') => Some(only),
             _ => None,
+        };
+        let whole = |product| {
+            vec![ShopLine {
+                product,
+                ..sold.clone()
+            }]
         };
         if text.is_empty() {
             rows.refuse(line.row, "product", "", "import.missing");
             return None;
         }
-        find(text).or_else(|| {
-            // A colleague has answered on another computer.
-            let mut stored = self.known.iter().flat_map(|known| &known.sale.lines);
-            if let Some(stored) = stored.find(|stored| stored.sku == sold.sku && stored.title == sold.title)
-                && !rows.export.answers.has_answer(&question_id(PRODUCT_TOPIC, text))
-            {
-                return stored.product.clone();
+        if let Some(product) = find(text) {
+            return Some(whole(Some(product.subject.clone())));
+        }
+        // A colleague has answered on another computer.
+        if let Some(known) = self.known
+            && !rows.export.answers.has_answer(&question_id(PRODUCT_TOPIC, text))
+        {
+            let (parts, mut stored) = (sets::stored(&known.sale, sold), known.sale.lines.iter());
+            if !parts.is_empty() {
+                return Some(sets::divide(sold, parts));
             }
-            let asked = Question {
-                row: Some(line.row),
-                ..question(PRODUCT_TOPIC, text, &[NOT_SHIPPED])
-            };
-            rows.ask("product", asked, |answer| {
-                if answer == NOT_SHIPPED {
-                    Some(None)
-                } else {
-                    find(answer).map(Some)
-                }
-            })?
+            if let Some(stored) = stored.find(|stored| stored.sku == sold.sku && stored.title == sold.title) {
+                return Some(whole(stored.product.clone()));
+            }
+        }
+        let asked = Question {
+            row: Some(line.row),
+            ..question(PRODUCT_TOPIC, text, &[NOT_SHIPPED])
+        };
+        rows.ask("product", asked, |answer| match find(answer) {
+            _ if answer == NOT_SHIPPED => Some(whole(None)),
+            Some(product) => Some(whole(Some(product.subject.clone()))),
+            None => Some(sets::divide(sold, sets::parse(answer, sold, find)?)),
         })
     }
 }
