@@ -156,10 +156,13 @@ impl<'a> Merge<'a> {
 
     fn merge_goods(&mut self, new: &ShopSale) -> Result<()> {
         let (old, has_products) = (&self.known.sale, new.lines.iter().any(|line| line.product.is_some()));
-        if has_same_goods(old, new, has_products) {
+        let is_same = has_same_goods(old, new, has_products);
+        // An export that states no VAT may have come first.
+        let adds_vat = old.amounts.vat == 0 && new.amounts.vat > 0 && self.known.shipment.is_none();
+        if is_same && !adds_vat {
             return Ok(());
         }
-        let is_earlier = self.has_had(SALE_FIELD, |sale| has_same_goods(sale, new, has_products))?;
+        let is_earlier = !is_same && self.has_had(SALE_FIELD, |sale| has_same_goods(sale, new, has_products))?;
         if self.known.shipment.is_some() {
             if !is_earlier && new.refunded_in_shop == 0 {
                 self.reader
@@ -183,6 +186,9 @@ impl<'a> Merge<'a> {
             }
         }
         let text = |sale: &ShopSale| {
+            if is_same {
+                return amount_text(sale.amounts.vat, &sale.currency);
+            }
             format!(
                 "{} · {}",
                 goods_text(sale),
@@ -190,7 +196,11 @@ impl<'a> Merge<'a> {
             )
         };
         if lines.iter().any(|line| line.product.is_some())
-            && self.takes("goods", [old, new].map(text), self.is_older || is_earlier)
+            && self.takes(
+                if is_same { "total_tax" } else { "goods" },
+                [old, new].map(text),
+                self.is_older || is_earlier,
+            )
         {
             lines.extend(old.lines.iter().filter(|line| line.is_added.is_some()).cloned());
             (self.sale.lines, self.sale.amounts, self.sale.currency) =

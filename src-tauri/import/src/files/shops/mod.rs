@@ -9,6 +9,7 @@ mod sale;
 mod sets;
 mod sheet;
 mod summary;
+mod vat;
 
 pub(super) use directory::ImportShop;
 
@@ -19,6 +20,7 @@ use super::tally::{self, Outcomes};
 use super::types::{CorrectedCell, ImportOptions, ImportReport, ImportValues};
 use super::{ImportFile, notes, questions, row_problem};
 use base::error::{ErrorCode, Result};
+use customs::packs::Packs;
 use directory::Directory;
 use formats::answers::{Answers, normalize};
 use formats::fields::SheetKind;
@@ -92,11 +94,6 @@ pub(super) fn plan(
     // The layout says which columns matter.
     table.headers.iter().for_each(|header| file.answers.mark_read(header));
     let all = read_orders(context, &export, report)?;
-    if !export.has("total_tax") && !export.has("tax") {
-        report
-            .notes
-            .push(notes::import_note("import.shop.no-vat", "", language));
-    }
     let unused =
         unused_defaults(&file.mapping).map(|field| notes::import_note("import.shop.default-unused", field, language));
     report.notes.extend(unused);
@@ -132,7 +129,7 @@ fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportRe
             .push((rows, head));
     }
     let mut directory = Directory::load(&pending, by_shop.keys().map(|name| normalize(name)).collect())?;
-    let mut all = Vec::new();
+    let (mut all, packs) = (Vec::new(), customs::cases::packs(context.workspace)?);
     for (name, orders) in &by_shop {
         let shop = directory.shop_of(name, default_of(context.file, "shop"), orders)?;
         if let Some(shop) = directory.assumed.take() {
@@ -143,7 +140,7 @@ fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportRe
         let mut summary = Summary::default();
         for (rows, head) in orders {
             if let Some(shop) = &shop {
-                all.extend(read_order(context, &pending, shop, (rows, head), &mut summary)?);
+                all.extend(read_order(context, &pending, &packs, shop, (rows, head), &mut summary)?);
             }
             report_remarks(context, rows, report);
         }
@@ -157,6 +154,7 @@ fn read_orders(context: &Context<'_>, export: &Export<'_>, report: &mut ImportRe
 fn read_order(
     context: &Context<'_>,
     pending: &PendingView<'_>,
+    packs: &Packs,
     shop: &Arc<ImportShop>,
     (rows, head): (&OrderRows<'_>, &Head),
     summary: &mut Summary,
@@ -184,7 +182,8 @@ fn read_order(
         head,
         known: known.as_ref(),
     };
-    let file = reader.read(&shop.details);
+    let mut file = reader.read(&shop.details);
+    vat::deduct_unstated(rows, &shop.details, packs, &mut file.sale);
     if rows.has_errors() || (known.is_none() && !can_enter(rows, head, &file.sale)) {
         return Ok(None);
     }
