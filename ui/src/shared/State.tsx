@@ -61,6 +61,7 @@ const STATE_STYLES: Record<string, [Tone, Icon]> = {
   unreadable: ["late", IconQuestionMark],
   ok: ["confirmed", IconCircleCheck],
   planned: ["draft", IconFlag],
+  "on-hold": ["late", IconAlertTriangle],
   "to-ship": ["signed", IconPackage],
   shipped: ["agreed", IconArrowNarrowRight],
   packed: ["signed", IconPackage],

@@ -18,7 +18,7 @@ pub(crate) struct ListArgs {
     #[command(flatten)]
     selection: Selection,
     /// Only the orders in this stage.
-    #[arg(long, value_parser = ["unpaid", "to-ship", "shipped", "delivered", "returned", "shipped-elsewhere", "cancelled"])]
+    #[arg(long, value_parser = ["unpaid", "on-hold", "to-ship", "shipped", "delivered", "returned", "shipped-elsewhere", "cancelled"])]
     stage: Option<String>,
     /// Only the parcels with this status of the carrier.
     #[arg(long, value_parser = ["stuck", "announced", "in-transit", "in-customs", "with-last-mile", "out-for-delivery",

@@ -83,7 +83,8 @@ fn consumer_of(
 ) -> Result<Option<(Consumer, Option<Time>)>> {
     if let Some(order) = consumers::read_found(pending, order, found)? {
         let ordered = || parse_day(&order.sale.ordered_on, "ordered").and_then(end_of);
-        let since = (order.stage != ParcelStage::ToShip).then_some(order.shipped_at.map_or_else(ordered, Ok)?);
+        let since = (!matches!(order.stage, ParcelStage::ToShip | ParcelStage::OnHold))
+            .then_some(order.shipped_at.map_or_else(ordered, Ok)?);
         return Ok(order.consumer.map(|who| (who, since)));
     }
     if matches!(&*found.entry.state, State::Order(state) if state.void) {

@@ -25,7 +25,9 @@ fn obstacle(order: &ConsumerOrder, is_replacement: bool) -> Option<&'static str>
     match order.stage {
         _ if !is_replacement => super::ship::obstacle(order),
         _ if order.paid_sale().is_called_off() => Some("parcel-batch.resend-refunded"),
-        ParcelStage::Unpaid | ParcelStage::ToShip | ParcelStage::Cancelled => Some("parcel-batch.not-shipped"),
+        ParcelStage::Unpaid | ParcelStage::OnHold | ParcelStage::ToShip | ParcelStage::Cancelled => {
+            Some("parcel-batch.not-shipped")
+        }
         _ => None,
     }
 }

@@ -44,6 +44,7 @@ fn demand<'a>(orders: impl IntoIterator<Item = &'a ConsumerOrder>) -> BTreeMap<&
 
 pub(super) fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
     Some(match order.stage {
+        ParcelStage::OnHold => "parcels.order.on-hold",
         ParcelStage::Unpaid => "parcel-batch.unpaid",
         ParcelStage::Cancelled => "parcel-batch.cancelled",
         ParcelStage::Shipped | ParcelStage::Delivered | ParcelStage::Returned | ParcelStage::ShippedElsewhere => {

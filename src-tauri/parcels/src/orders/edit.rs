@@ -145,7 +145,9 @@ pub(super) fn mark(workspace: &Workspace, mut orders: Vec<Subject>, mark: Parcel
             let mut sale = known.sale.clone();
             match mark {
                 ParcelMark::Paid | ParcelMark::Unpaid => sale.is_paid = mark == ParcelMark::Paid,
-                ParcelMark::Reopened => (sale.is_cancelled, sale.is_shipped_elsewhere) = (false, false),
+                ParcelMark::Reopened => {
+                    (sale.is_cancelled, sale.is_shipped_elsewhere, sale.is_on_hold) = (false, false, None)
+                }
                 _ if known.shipment.is_some() => marked.refused.push(shipped_error(&known)),
                 ParcelMark::Cancelled => sale.is_cancelled = true,
                 ParcelMark::ShippedElsewhere => sale.is_shipped_elsewhere = true,

@@ -70,6 +70,7 @@ fn obstacle(order: &ConsumerOrder) -> Option<&'static str> {
     match order.stage {
         _ if order.paid_sale().is_called_off() => Some("cancelled"),
         ParcelStage::Cancelled => Some("cancelled"),
+        ParcelStage::OnHold => Some("on-hold"),
         ParcelStage::Unpaid => Some("unpaid"),
         ParcelStage::ShippedElsewhere => Some("elsewhere"),
         _ => order.consumer.is_none().then_some("erased"),

@@ -132,8 +132,11 @@ pub(super) fn join(pending: &PendingView<'_>, order: &mut ConsumerOrder) -> Resu
         .chain([&mut order.stage])
     {
         match stage {
-            ParcelStage::ToShip | ParcelStage::Unpaid if whole.is_called_off() => *stage = ParcelStage::Cancelled,
+            ParcelStage::ToShip | ParcelStage::OnHold | ParcelStage::Unpaid if whole.is_called_off() => {
+                *stage = ParcelStage::Cancelled
+            }
             ParcelStage::ToShip if !whole.is_paid => *stage = ParcelStage::Unpaid,
+            ParcelStage::ToShip if whole.is_on_hold.is_some() => *stage = ParcelStage::OnHold,
             _ => {}
         }
     }

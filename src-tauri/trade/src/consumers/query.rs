@@ -24,6 +24,7 @@ impl ParcelStage {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Unpaid => "unpaid",
+            Self::OnHold => "on-hold",
             Self::ToShip => "to-ship",
             Self::Shipped => "shipped",
             Self::Delivered => "delivered",
@@ -222,6 +223,7 @@ pub(super) fn read_alone(
         Some((.., stage)) => *stage,
         None if sale.is_called_off() => ParcelStage::Cancelled,
         None if sale.is_shipped_elsewhere => ParcelStage::ShippedElsewhere,
+        None if sale.is_paid && sale.is_on_hold.is_some() && sale.follows.is_none() => ParcelStage::OnHold,
         None if sale.is_paid => ParcelStage::ToShip,
         None => ParcelStage::Unpaid,
     };

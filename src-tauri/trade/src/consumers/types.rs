@@ -57,6 +57,10 @@ pub struct ShopSale {
     pub amounts: ShopAmounts,
     pub is_paid: bool,
     pub is_cancelled: bool,
+    /// Paid, but the shop holds it back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub is_on_hold: Option<bool>,
     /// The shop had shipped it before we had a parcel, so it is no work.
     pub is_shipped_elsewhere: bool,
     /// All that the shop's newest export calls refunded.
@@ -193,6 +197,7 @@ pub struct ParcelEvent {
 #[serde(rename_all = "kebab-case")]
 pub enum ParcelStage {
     Unpaid,
+    OnHold,
     ToShip,
     Shipped,
     Delivered,

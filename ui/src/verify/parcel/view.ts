@@ -18,7 +18,12 @@ type Page = {
   send?: (form: URLSearchParams) => Promise<Returns>;
 };
 
-const STAGES: Record<string, string> = { unpaid: "ordered", "to-ship": "ordered", "shipped-elsewhere": "shipped" };
+const STAGES: Record<string, string> = {
+  unpaid: "ordered",
+  "on-hold": "ordered",
+  "to-ship": "ordered",
+  "shipped-elsewhere": "shipped",
+};
 
 function statusOf({ stage, events }: Parcel): string {
   const last = events.at(-1)?.status;

@@ -16,22 +16,24 @@ const FIVE_DIGIT_POSTCODES: [&str; 8] = ["DE", "ES", "FI", "FR", "IT", "LT", "SK
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Status {
     Unpaid,
+    Held,
     Paid,
     Shipped,
     Cancelled,
 }
 
 impl Status {
-    pub(super) const ALL: [Self; 4] = [Self::Unpaid, Self::Paid, Self::Shipped, Self::Cancelled];
+    pub(super) const ALL: [Self; 5] = [Self::Unpaid, Self::Held, Self::Paid, Self::Shipped, Self::Cancelled];
 
     pub(super) const fn name(self) -> &'static str {
-        ["unpaid", "paid", "shipped", "cancelled"][self as usize]
+        ["unpaid", "held", "paid", "shipped", "cancelled"][self as usize]
     }
 
     pub(super) const fn of(sale: &ShopSale) -> Self {
         match (sale.is_cancelled, sale.is_shipped_elsewhere, sale.is_paid) {
             (true, ..) => Self::Cancelled,
             (_, true, _) => Self::Shipped,
+            (.., true) if sale.is_on_hold.is_some() => Self::Held,
             (.., true) => Self::Paid,
             _ => Self::Unpaid,
         }
@@ -39,6 +41,7 @@ impl Status {
 
     pub(super) fn apply(self, sale: &mut ShopSale) {
         sale.is_cancelled = self == Self::Cancelled;
+        sale.is_on_hold = (self == Self::Held).then_some(true);
         if !sale.is_cancelled {
             (sale.is_paid, sale.is_shipped_elsewhere) = (self != Self::Unpaid, self == Self::Shipped);
         }
@@ -169,7 +172,9 @@ impl OrderRows<'_> {
             Status::Cancelled
         } else if says("shipped") || says("closed") || has("shipped_at") || is_by_platform {
             Status::Shipped
-        } else if says("unpaid") || (is_unpaid && !says("paid")) {
+        } else if says("held") && !says("unpaid") && (says("paid") || has("paid_at")) {
+            Status::Held
+        } else if says("unpaid") || says("held") || (is_unpaid && !says("paid")) {
             Status::Unpaid
         } else {
             Status::Paid

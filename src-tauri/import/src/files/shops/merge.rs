@@ -127,7 +127,7 @@ impl<'a> Merge<'a> {
         let (stored, language) = (&self.known.sale, self.reader.context.language);
         let (old, new) = (Status::of(stored), Status::of(&file.sale));
         if new != old {
-            self.is_older = new < old;
+            self.is_older = new < old && (old, new) != (Status::Paid, Status::Held);
             let conflict = self.is_older || self.has_had(SALE_FIELD, |sale| Status::of(sale) == new)?;
             if self.takes(
                 "status",

@@ -98,7 +98,7 @@ impl SaleReader<'_> {
                 Status::Paid
             }
             (_, Some(known)) if known.sale.is_shipped_elsewhere && is_refunded => Status::Shipped,
-            (Status::Unpaid | Status::Paid, _) if is_refunded => Status::Cancelled,
+            (Status::Unpaid | Status::Held | Status::Paid, _) if is_refunded => Status::Cancelled,
             (status, _) => status,
         }
     }

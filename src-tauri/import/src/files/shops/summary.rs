@@ -87,7 +87,7 @@ impl Summary {
     pub(super) fn add(&mut self, sale: &ShopSale, has_parcel: bool) {
         let status = Status::of(sale).max(if has_parcel { Status::Shipped } else { Status::Unpaid });
         self.counts[status as usize] += 1;
-        if matches!(status, Status::Paid | Status::Shipped) {
+        if matches!(status, Status::Held | Status::Paid | Status::Shipped) {
             let total = self.totals.entry(sale.currency.clone()).or_default();
             *total = total.saturating_add(sale.amounts.total);
         }

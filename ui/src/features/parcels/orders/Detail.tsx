@@ -32,7 +32,7 @@ const marksOf = ({ sale, shipment, stage }: ConsumerOrder): Record<ParcelMark, b
   unpaid: sale.is_paid,
   cancelled: !shipment && stage !== "cancelled",
   "shipped-elsewhere": stage === "to-ship",
-  reopened: sale.is_cancelled || sale.is_shipped_elsewhere,
+  reopened: sale.is_on_hold || sale.is_cancelled || sale.is_shipped_elsewhere,
 });
 
 function Amounts({ sale }: { sale: ShopSale }) {

@@ -15,7 +15,7 @@ import { saveFile } from "../../../shared/saving";
 import type { ParcelChoices } from "./list";
 
 const USUAL_STAGES = ["to-ship", "shipped", "delivered", "all"];
-const OTHER_STAGES = ["unpaid", "returned", "shipped-elsewhere", "cancelled"];
+const OTHER_STAGES = ["unpaid", "on-hold", "returned", "shipped-elsewhere", "cancelled"];
 /** The statuses that may need somebody. */
 const STATUSES = [
   "stuck",
