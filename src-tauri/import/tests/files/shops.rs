@@ -2,7 +2,7 @@
 
 use super::documents::{assert_accepted, look, note_values, problems, run, with_products};
 use super::questions::request;
-use super::run::import;
+use super::run::{import, preview};
 use super::undo::undo;
 use crate::lifecycle::app::App;
 use crate::testing::{TestFolder, app_with_firm, call_ok};
@@ -184,6 +184,15 @@ fn marketplaces_exports_are_read_in_german_and_chinese() {
     assert_accepted(&run(&app, "orders", amazon, json!({})), 1);
     assert_eq!(amounts(&app, "302-1"), [1000, 0, 190, 1190]);
     assert_eq!(order(&app, "302-1").stage, ParcelStage::ShippedElsewhere);
+
+    let returns = b"Order ID,Amazon RMA ID,Currency code,Merchant SKU,Refunded Amount\n\
+        302-1,A,EUR,007,5.95\n302-1,A,EUR,007,5.95\n302-1,B,EUR,007,1.00\n302-9,C,EUR,007,1.00\n";
+    let done = import(&app, &preview(&app, "returns.txt", returns, None), json!([]));
+    assert_eq!(
+        problems(&done["report"]["refused"]),
+        ["5 number import.shop.refund-unknown 302-9"]
+    );
+    assert_eq!(order(&app, "302-1").sale.refunded(), 695);
 }
 
 #[test]

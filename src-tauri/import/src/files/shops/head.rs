@@ -65,12 +65,17 @@ fn has_lost_digits(cell: &Cell) -> bool {
 }
 
 impl OrderRows<'_> {
-    pub(super) fn head(&self) -> Head {
+    /// Makes the order wait for the open questions about the file or its rows.
+    pub(super) fn note_holds(&self) {
         for (topic, value, column) in self.export.answers.holds(self.first) {
             self.errors
                 .borrow_mut()
                 .push((self.first, Remark::open_question("", topic, &value, &column)));
         }
+    }
+
+    pub(super) fn head(&self) -> Head {
+        self.note_holds();
         match self.cell("number") {
             None => self.refuse(self.first, "number", "", "import.missing"),
             Some(cell) if has_lost_digits(&cell) => {

@@ -5,6 +5,7 @@ mod directory;
 mod head;
 mod lines;
 mod merge;
+mod refunds;
 mod sale;
 mod sets;
 mod sheet;
@@ -93,7 +94,10 @@ pub(super) fn plan(
     export.ask_for_columns(language);
     // The layout says which columns matter.
     table.headers.iter().for_each(|header| file.answers.mark_read(header));
-    let all = read_orders(context, &export, report)?;
+    let all = match layout.has_trait("refunds") {
+        true => refunds::read(context, &export, report)?,
+        false => read_orders(context, &export, report)?,
+    };
     let unused =
         unused_defaults(&file.mapping).map(|field| notes::import_note("import.shop.default-unused", field, language));
     report.notes.extend(unused);
