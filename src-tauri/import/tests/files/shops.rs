@@ -338,3 +338,41 @@ fn struck_orders_and_lines_are_asked_about() {
     );
     assert_eq!(amounts(&app, "#1"), [4000, 500, 855, 5355]);
 }
+
+#[test]
+fn an_erps_export_has_sets_gross_prices_holds_and_split_orders() {
+    let folder = TestFolder::new();
+    let app = with_products(&folder);
+    let rest = "Tea,2025-03-01,EUR,0,107.10,Eva Roth,Weg 1,01067,Dresden,DE";
+    let file = format!(
+        "订单号,包裹号,订单状态,SKU,单个产品数量,产品售价,店铺账号,付款时间,币种缩写,买家支付运费,订单金额,\
+        收货人姓名,地址1,邮编,收货人城市,国家二字码\n1,A,待审核,SET,2,47.60,{rest}\n1,B,待审核,007,1,11.90,{rest}\n"
+    );
+    let load = |file: &str, answers: Value| run(&app, "orders", file, json!({ "answers": answers }));
+    let report = load(&file, json!({ "shop-product:set": "L-2@30 + 2*007@5" }));
+    assert_eq!(problems(&report["doubtful"]), ["2  import.shop.split A, B"]);
+    assert_eq!(amounts(&app, "1"), [10_710, 0, 0, 10_710]);
+    load(&file, json!({ "shop-vat:tea": "included" }));
+    assert_eq!(amounts(&app, "1"), [9000, 0, 1710, 10_710]);
+    let lines = order(&app, "1").sale.lines;
+    assert_eq!(
+        Vec::from_iter(
+            lines
+                .iter()
+                .map(|line| (&*line.sku, line.quantity, line.net, line.as_sold()))
+        ),
+        [
+            ("L-2", 2, 6000, Some(("SET", 2))),
+            ("007", 4, 2000, None),
+            ("007", 1, 1000, Some(("007", 1)))
+        ]
+    );
+    for (status, stage) in [
+        ("已搁置", ParcelStage::OnHold),
+        ("已发货", ParcelStage::ShippedElsewhere),
+    ] {
+        load(&file.replace("待审核", status), json!({}));
+        let now = order(&app, "1");
+        assert_eq!((now.stage, now.sale.is_paid, &now.sale.lines), (stage, true, &lines));
+    }
+}

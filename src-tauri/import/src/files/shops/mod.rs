@@ -35,7 +35,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use summary::Summary;
 use trade::consumers;
-use trade::consumers::types::ShopSale;
+use trade::consumers::types::{ConsumerOrder, ShopLine, ShopSale};
 use workspace::query::pending::PendingView;
 use workspace::records::details::Change;
 
@@ -77,7 +77,7 @@ pub(super) fn read_standalone(layout: &'static ShopLayout, table: &Table) {
     for rows in export.orders(None) {
         rows.reconcile(&mut rows.lines(rows.head().status, "EUR"), "EUR");
         rows.refunded("EUR");
-        sets::parse(&rows.number, &consumers::types::ShopLine::default(), |_| None);
+        sets::parse(&rows.number, &ShopLine::default(), |_| None);
     }
 }
 
@@ -168,11 +168,7 @@ fn read_order(
     }
     let known = shop.stored(pending, &rows.number)?;
     if rows.is_struck() {
-        rows.errors.take();
-        rows.warnings.take();
-        if known.is_some_and(|known| known.shipment.is_none() && Status::of(&known.sale) < Status::Shipped) {
-            rows.warn("", "", "import.shop.struck-stored");
-        }
+        leave_struck(rows, known.as_ref());
         return Ok(None);
     }
     if let Some(known) = &known
@@ -215,6 +211,7 @@ fn read_order(
         document.values = vec![summary::preview_values(&file.sale, &head.consumer, context.language)];
         enter(pending, shop, &file.sale, (rows, head))
     };
+    reader.warn_of_split(&file.sale);
     if known.is_some() || file.sale.is_called_off() {
         document.to_align = consumers::order_subject(context.workspace, &shop.details, &rows.number).ok();
     }
@@ -222,6 +219,15 @@ fn read_order(
         document.build = Some(Box::new(move |_| changes.clone()));
     }
     Ok(Some(document))
+}
+
+/// What is wrong in a struck order does not matter, but leaving it out does not cancel it.
+fn leave_struck(rows: &OrderRows<'_>, known: Option<&ConsumerOrder>) {
+    rows.errors.take();
+    rows.warnings.take();
+    if known.is_some_and(|known| known.shipment.is_none() && Status::of(&known.sale) < Status::Shipped) {
+        rows.warn("", "", "import.shop.struck-stored");
+    }
 }
 
 /// Downloads and sales over the counter are left out.

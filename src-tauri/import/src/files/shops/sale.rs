@@ -9,6 +9,7 @@ use crate::files::context::Context;
 use formats::answers::{Question, question_id};
 use formats::currencies::{self, Currency};
 use formats::table::Symbol;
+use std::collections::BTreeSet;
 use trade::consumers::types::{ConsumerOrder, Shop, ShopLine, ShopSale};
 
 /// Offered for an export that names no currency. An order without amounts gets the first.
@@ -87,6 +88,19 @@ impl SaleReader<'_> {
             sale,
             has_goods,
             states_refunds: refunded.is_some(),
+        }
+    }
+
+    /// Customs need to know what is in each parcel.
+    pub(super) fn warn_of_split(&self, sale: &ShopSale) {
+        let rows = self.rows;
+        let parcels = BTreeSet::from_iter(
+            rows.rows
+                .iter()
+                .filter_map(|row| Some(rows.export.cell(row, "parcel")?.text)),
+        );
+        if Status::of(sale) < Status::Shipped && parcels.len() > 1 + self.known.map_or(0, |known| known.further.len()) {
+            rows.warn("", &Vec::from_iter(parcels).join(", "), "import.shop.split");
         }
     }
 
