@@ -88,7 +88,9 @@ fn check_choices(filter: &ParcelFilter) -> Result<()> {
                 "stuck, coming-back, in-transit, delivered, returning, lost …",
             )
         }
-        (_, Some(kind), _) if !matches!(kind, "9610" | "h7") => unknown("undeclared", kind, "9610, h7"),
+        (_, Some(kind), _) if !matches!(kind, "9610" | "h7" | "rejected" | "held") => {
+            unknown("undeclared", kind, "9610, h7, rejected, held")
+        }
         (.., Some(sort)) if !matches!(sort, "date" | "number" | "amount") => {
             unknown("sort", sort, "date, number, amount")
         }

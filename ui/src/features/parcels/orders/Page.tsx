@@ -30,12 +30,12 @@ function useColumns(isNarrow: boolean): Column<ParcelRow>[] {
   const sealed = (key: string, least: number, text: (order: ConsumerOrder) => string | null) =>
     column(key, least, ({ order }) => order && text(order));
   const columns: Column<ParcelRow>[] = [
-    { ...column("number", 140, (row) => row.order?.sale.number ?? row.number), always: true, sortable: true },
-    sealed("name", 120, ({ consumer }) => consumer?.name ?? t("parcels.order.erased")),
-    column("stage", 110, (row) => <StateChip state={(!row.unreadable && row.order?.stage) || "unreadable"} />),
-    { ...sealed("date", 80, ({ sale }) => f.shortDate(sale.ordered_on)), sortable: true },
+    { ...column("number", 180, (row) => row.order?.sale.number ?? row.number), always: true, sortable: true },
+    sealed("name", 100, ({ consumer }) => consumer?.name ?? t("parcels.order.erased")),
+    column("stage", 104, (row) => <StateChip state={(!row.unreadable && row.order?.stage) || "unreadable"} />),
+    { ...sealed("date", 70, ({ sale }) => f.shortDate(sale.ordered_on)), sortable: true },
     sealed("country", 56, ({ sale }) => sale.country),
-    sealed("goods", 130, ({ sale }) =>
+    sealed("goods", 90, ({ sale }) =>
       sale.lines.map((line) => `${line.quantity} × ${line.sku || line.title}`).join(", "),
     ),
     {
@@ -44,9 +44,9 @@ function useColumns(isNarrow: boolean): Column<ParcelRow>[] {
       right: true,
       sortable: true,
     },
-    sealed("tracking", 130, ({ numbers }) => numbers.tracking),
-    column("status", 100, ({ status }) => status && t(`parcels.status.${status}`)),
-    column("shop", 70, (row) => row.shop),
+    sealed("tracking", 165, ({ numbers }) => numbers.tracking),
+    column("status", 96, ({ status }) => status && t(`parcels.status.${status}`)),
+    column("shop", 66, (row) => row.shop),
   ];
   return isNarrow ? columns.slice(0, 3) : columns;
 }
