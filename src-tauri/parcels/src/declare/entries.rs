@@ -63,6 +63,7 @@ pub(super) enum Rule<'a> {
     Digits(&'a str),
     /// Above zero.
     Number,
+    OptionalNumber,
     /// A whole number from this one on.
     Grams(u32),
     Country,
@@ -76,7 +77,7 @@ impl Rule<'_> {
         let like =
             |is_good, example: &str| Some(unless(is_good, ErrorCode::FilingsElementForm)?.with("expected", example));
         match self {
-            Self::Optional(_) if text.is_empty() => None,
+            Self::Optional(_) | Self::OptionalNumber if text.is_empty() => None,
             _ if text.is_empty() => Some(ErrorCode::DeclarationMissing.into()),
             Self::Text(most) | Self::Optional(most) => {
                 let found = text.chars().count();
@@ -85,7 +86,7 @@ impl Rule<'_> {
             Self::Box(name) => box_fault(name, text),
             Self::Choice(codes) => like(codes.contains(&text), &codes.join(", ")),
             Self::Digits(example) => like(is_digits(text, example.len()..=example.len()), example),
-            Self::Number => unless(number(text) > Decimal::ZERO, ErrorCode::DeclarationNumber),
+            Self::Number | Self::OptionalNumber => unless(number(text) > Decimal::ZERO, ErrorCode::DeclarationNumber),
             Self::Grams(least) => like(text.parse().is_ok_and(|grams: u32| grams >= least), "50"),
             Self::Country => unless(country_name(text).is_some(), ErrorCode::DeclarationOrigin),
             Self::Ioss => like(is_ioss_number(text), "IM2760000001"),

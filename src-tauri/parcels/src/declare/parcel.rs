@@ -50,6 +50,7 @@ pub(super) fn product_owner(product: &RetailProduct) -> Owner {
 pub(super) struct ParcelReader {
     shops: BTreeMap<Subject, Rc<Shop>>,
     products: BTreeMap<Subject, Rc<RetailProduct>>,
+    gross_grams: BTreeMap<Subject, String>,
     origins: BTreeMap<Subject, Option<String>>,
 }
 
@@ -74,22 +75,28 @@ impl ParcelReader {
             let product = cached(&mut self.products, &subject, || {
                 RetailProduct::read(&pending, &subject, None).map(Rc::new)
             })?;
+            let stated = cached(&mut self.gross_grams, &subject, || {
+                let grams = trade::packing::stated::gross_kg(&pending, &subject)?.map(|mass| mass.times(1000.into()));
+                Ok(grams.map(|grams| grams.to_string()).unwrap_or_default())
+            })?;
+            let grams = form.ask(&product_owner(&product), "gross-grams", &stated, Rule::OptionalNumber)?;
             lines.push(DeclaredLine {
                 number: Some(at),
                 origin,
+                gross: Some(kilograms(number(&grams).times(quantity))),
                 ..line(form, sale, &product, quantity)?
             });
             products.push(product);
         }
-        let masses: Vec<Decimal> = lines.iter().filter_map(|line| line.net).collect();
-        let net: Decimal = masses.iter().copied().sum();
+        let masses: Vec<Decimal> = lines.iter().filter_map(|line| line.net.max(line.gross)).collect();
+        let net: Decimal = lines.iter().filter_map(|line| line.net).sum();
         let packaging = form.ask(
             &form.firm(ParcelEntryGroup::General),
             "packaging-grams",
             "",
             Rule::Grams(0),
         )?;
-        let gross = net + kilograms(number(&packaging));
+        let gross = masses.iter().copied().sum::<Decimal>() + kilograms(number(&packaging));
         for (line, share) in lines.iter_mut().zip(apportion(gross, &masses, 3)) {
             line.gross = Some(share);
         }

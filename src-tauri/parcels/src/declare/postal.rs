@@ -11,11 +11,12 @@ use trade::consumers::types::ConsumerOrder;
 use workspace::open_ledger::Workspace;
 
 /// The entries that a postal form cannot do without.
-const NEEDED: [&str; 8] = [
+const NEEDED: [&str; 9] = [
     "exporter_name",
     "exporter_address",
     "packaging-grams",
     "net-grams",
+    "gross-grams",
     "free-value",
     "eu-code",
     "description",

@@ -24,6 +24,11 @@ pub fn origin(pending: &PendingView<'_>, product: &Subject) -> Result<Option<Str
     stated(pending, product, "origin")
 }
 
+/// The gross mass of one unit.
+pub fn gross_kg(pending: &PendingView<'_>, product: &Subject) -> Result<Option<Decimal>> {
+    stated(pending, product, "gross_kg")
+}
+
 /// The gross mass of one carton, if that of each product in it is known.
 pub(super) fn gross_grams(pending: &PendingView<'_>, cartons: &Cartons) -> Result<Option<i64>> {
     Lookups::run(|lookups| {
