@@ -16,6 +16,7 @@ use formats::decimal::Decimal;
 use std::collections::BTreeMap;
 use systems::customs::records::Regime;
 use systems::shared::goods::Mode;
+use trade::consumers::types::Shop;
 
 /// The limits of the messages, in characters.
 const NAME: Rule<'_> = Rule::Text(100);
@@ -28,6 +29,15 @@ fn party(name: String, number: String) -> NamedParty {
         name: Some(name),
         number: Some(number).filter(|number| !number.is_empty()),
         ..NamedParty::default()
+    }
+}
+
+/// A shop on its own server is its own platform. Order software such as 店小秘 is none, so the name is then asked.
+fn platform_name(shop: &Shop) -> &str {
+    let mut known = ["Shopify", "Amazon", "eBay", "Etsy", "TikTok", "AliExpress", "Temu"].into_iter();
+    match shop.platform.as_str() {
+        "woocommerce" => &shop.name,
+        other => known.find(|name| name.eq_ignore_ascii_case(other)).unwrap_or_default(),
     }
 }
 
@@ -75,7 +85,7 @@ pub(super) fn particulars(
         sender: party(us, code),
         exchange,
         platform: party(
-            form.ask(&shop, "platform", &parcel.shop.name, NAME)?,
+            form.ask(&shop, "platform", platform_name(&parcel.shop), NAME)?,
             form.ask(&shop, "platform-code", "", Rule::Optional(CODE_CHARS))?,
         ),
         carrier,

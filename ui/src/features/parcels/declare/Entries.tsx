@@ -77,7 +77,7 @@ function Products({ preview, showsAll, typed, set }: Props) {
 export function Entries(props: Props) {
   const { t } = useLocale();
   const { preview, showsAll, typed, set } = props;
-  const field = ({ about, name, label, value, options, problem }: ParcelCustomsEntry) => {
+  const field = ({ group, about, name, label, value, options, problem }: ParcelCustomsEntry) => {
     const text = typed[about]?.[name];
     const common = {
       label,
@@ -91,7 +91,7 @@ export function Entries(props: Props) {
     return options.length ? (
       <NativeSelect key={name} {...common} data={["", ...choices]} />
     ) : (
-      <TextInput key={name} {...common} placeholder={t(`filings.examples.${name}`, "")} />
+      <TextInput key={name} {...common} placeholder={group === "import" ? t(`filings.examples.${name}`, "") : ""} />
     );
   };
   const groups = shownGroups(preview.entries, showsAll).filter(([{ group }]) => group !== "goods");
