@@ -152,7 +152,9 @@ fn declare(app: &App, orders: &Value) -> Result<u64> {
         app,
         json!({"call": "parcels-declare-saved", "written": reply["written"]}),
     )?;
-    expect_none(&reply["exceptions"][0]["reason"])?;
+    if reply["exceptions"][0]["is_blocking"] == true {
+        expect_none(&reply["exceptions"][0]["reason"])?;
+    }
     Ok(reply["exports"]
         .as_u64()
         .min(reply["imports"].as_u64())

@@ -11,9 +11,10 @@ use customs::messages::eu::{self, Declaration, Element};
 use customs::packs::Packs;
 use customs::trade_documents::{DeclarationDocument, NamedParty, TradeDocuments};
 use formats::decimal::Decimal;
+use std::collections::BTreeSet;
 use systems::customs::records::Regime;
 use trade::consumers::is_ioss_number;
-use trade::consumers::types::Consumer;
+use trade::consumers::types::{Consumer, ConsumerOrder};
 use workspace::query::names;
 
 const IOSS: &str = "F48";
@@ -187,6 +188,22 @@ pub(super) fn document(
         }
     }
     Ok((document, None))
+}
+
+/// What the user should know of a declaration that is written.
+pub(super) fn notices(order: &ConsumerOrder, document: &DeclarationDocument) -> Vec<ParcelCause> {
+    let kinds = BTreeSet::from_iter(document.lines.iter().map(|line| (&line.tariff, &line.origin)));
+    let all = [
+        (document.regime == Some(Regime::EuH1), ParcelCause::FullDeclaration),
+        (
+            document.ioss.is_some() && order.paid_sale().amounts.vat == 0,
+            ParcelCause::NoVat,
+        ),
+        (kinds.len() < document.lines.len(), ParcelCause::AlikeItems),
+    ];
+    all.into_iter()
+        .filter_map(|(applies, cause)| applies.then_some(cause))
+        .collect()
 }
 
 /// The procedure code and IOSS number. A marketplace that has collected the VAT names its own number in the order.

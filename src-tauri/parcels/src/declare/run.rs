@@ -340,10 +340,8 @@ impl Run<'_> {
                 return Ok(None);
             }
         }
-        if is_full {
-            list(Cause::FullDeclaration, "");
-        } else if document.ioss.is_some() && order.paid_sale().amounts.vat == 0 {
-            list(Cause::NoVat, "");
+        for cause in import::notices(order, &document) {
+            list(cause, "");
         }
         rows.extend(sheet::rows(order, &document));
         self.output.summary.imports += 1;
@@ -371,6 +369,7 @@ impl Run<'_> {
                     Cause::Held
                         | Cause::FullDeclaration
                         | Cause::Changed
+                        | Cause::AlikeItems
                         | Cause::NoVat
                         | Cause::OutsideEu
                         | Cause::Erased

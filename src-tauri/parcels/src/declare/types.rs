@@ -91,6 +91,7 @@ pub enum ParcelCause {
     FullDeclaration,
     Changed,
     NoVat,
+    AlikeItems,
     OutsideEu,
     Erased,
 }
