@@ -10,6 +10,7 @@ mod returns;
 pub mod types;
 
 pub use recalls::{ConsumerNotice, recall_notice};
+pub(crate) use returns::kept;
 pub use returns::money_text;
 
 use base::error::{ErrorCode, Result};

@@ -46,7 +46,7 @@ fn booked(pending: &PendingView<'_>, order: &Subject) -> Result<Vec<(Hash, Parce
 }
 
 /// The lines with goods, each with its product and what is not back yet. Their lots are left out.
-pub(super) fn kept(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<(Subject, ParcelReturnable)>> {
+pub(crate) fn kept(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<(Subject, ParcelReturnable)>> {
     let (booked, sold) = (booked(pending, &order.order)?, order.parcel_lines());
     let lines = (0..).zip(sold.iter()).filter_map(|(line, sold)| {
         let back = booked

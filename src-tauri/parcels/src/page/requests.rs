@@ -99,13 +99,11 @@ impl ReturnForm {
 
 /// Stores a request and returns its receipt; `None` if it is refused. A late one is taken: the seller decides.
 pub(super) fn take(pending: &PendingView<'_>, order: &ConsumerOrder, body: &str) -> Result<Option<Value>> {
-    let held = order.parcel_lines();
-    let was_sold = |&(index, quantity): &(u32, u32)| {
-        let line = held.get(index as usize);
-        line.is_some_and(|line| line.product.is_some() && quantity <= line.quantity)
-    };
+    let kept = crate::after_sale::kept(pending, order)?;
+    let is_kept =
+        |&(index, quantity): &(u32, u32)| kept.iter().any(|(_, open)| open.line == index && quantity <= open.left);
     let is_valid = |form: &ReturnForm| {
-        !matches!(order.stage, ParcelStage::Cancelled | ParcelStage::Returned) && form.lines.iter().all(was_sold)
+        !matches!(order.stage, ParcelStage::Cancelled | ParcelStage::Returned) && form.lines.iter().all(is_kept)
     };
     let Some(ReturnForm { reason, lines }) = ReturnForm::parse(body).filter(is_valid) else {
         return Ok(None);

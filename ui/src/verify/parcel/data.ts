@@ -44,6 +44,8 @@ export type ParcelData = {
   parts?: Parts;
   /** Only a served page takes requests. */
   returns?: Returns | null;
+  /** What is not back yet of each line, and the names of its lots. */
+  returnable?: { index: number; left: number; lots: string[] }[];
 };
 
 export type Lot = LotPart & {

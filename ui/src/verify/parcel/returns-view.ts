@@ -4,7 +4,7 @@ import { element } from "../page/dom";
 import { icon, paragraph, row, rows } from "../passport/parts";
 import { joined } from "../passport/translator";
 import { acknowledgement } from "./acknowledgement";
-import type { Parcel, ParcelData, Returns } from "./data";
+import type { Lot, ParcelData, Returns } from "./data";
 import { contactView } from "./goods-view";
 import type { Texts } from "./texts";
 
@@ -14,16 +14,24 @@ const LEGAL_DAYS = 14;
 /** Rejects unless the shop has stored the request. A preview has none. */
 type Send = ((form: URLSearchParams) => Promise<void>) | undefined;
 
-function formView({ text }: Texts, parcel: Parcel, returns: Returns, reasons: string[], send: Send): HTMLElement {
+type Line = { index: number; title: string; left: number; isRecalled: boolean };
+
+function formView({ text }: Texts, goods: Line[], returns: Returns, reasons: string[], send: Send): HTMLElement {
   const open = returns.is_open ? returns.requests.at(-1) : undefined;
-  const quantities = parcel.lines.map(({ index, title, quantity }) => {
-    const value = open ? (new Map(open.lines).get(index) ?? 0) : quantity;
-    const field = { name: `${index}`, type: "number", min: "0", max: `${quantity}`, value: `${value}` };
-    return element("label", {}, element("span", {}, title), element("input", field));
-  });
   const options = reasons.map((value) => element("option", { value }, text(`reason.${value}`)));
   const reason = element("select", { "aria-label": text("form.reason") }, ...options);
   if (open && reasons.includes(open.reason)) reason.value = open.reason;
+  const quantities = goods.map(({ index, title, left, isRecalled }) => {
+    const input = element("input", { name: `${index}`, type: "number", min: "0", max: `${left}` });
+    // A default leaves what was typed alone.
+    const propose = () => {
+      const usual = reason.value === "recall" && !isRecalled ? 0 : left;
+      input.defaultValue = `${open ? Math.min(new Map(open.lines).get(index) ?? 0, left) : usual}`;
+    };
+    propose();
+    reason.addEventListener("change", propose);
+    return element("label", {}, element("span", {}, title), input);
+  });
   const [button, problem] = [element("button", { class: "action" }), element("p", { class: "bad", role: "alert" })];
   const label = () => button.replaceChildren(text(reason.value === "withdrawal" ? "form.confirm" : "form.send"));
   label();
@@ -63,9 +71,17 @@ function receiptView(texts: Texts, data: ParcelData, { requests, is_open }: Retu
   return element("div", { id: "receipt", tabindex: "-1" }, state, rows(entries.reverse()), save);
 }
 
-export function returnsView(texts: Texts, data: ParcelData, isRecalled: boolean, send: Send): HTMLElement {
+export function returnsView(texts: Texts, data: ParcelData, lots: Lot[], send: Send): HTMLElement {
   const [{ text }, { parcel, returns }, shop] = [texts, data, data.parts?.[data.shop]];
   const days = Math.max(shop?.withdrawal_days ?? 0, parcel.can_withdraw ? LEGAL_DAYS : 0);
+  const goods = (data.returnable ?? [])
+    .filter(({ left }) => left > 0)
+    .map((line) => ({
+      ...line,
+      title: parcel.lines.find(({ index }) => index === line.index)?.title ?? "",
+      isRecalled: lots.some((lot) => lot.isRecalled && line.lots.includes(lot.name)),
+    }));
+  const isRecalled = goods.some((line) => line.isRecalled);
   const reasons = [isRecalled ? "recall" : [], days > 0 ? "withdrawal" : [], "defect", "wrong", "description"].flat();
   return element(
     "section",
@@ -73,8 +89,8 @@ export function returnsView(texts: Texts, data: ParcelData, isRecalled: boolean,
     element("h2", {}, icon("contacts"), text("returns")),
     paragraph(days > 0 && text("withdraw.right", { days })),
     returns ? receiptView(texts, data, returns) : null,
-    returns?.takes_more && !["cancelled", "returned"].includes(parcel.stage)
-      ? formView(texts, parcel, returns, reasons, send)
+    returns?.takes_more && goods.length > 0 && !["cancelled", "returned"].includes(parcel.stage)
+      ? formView(texts, goods, returns, reasons, send)
       : paragraph(text("withdraw.write", { number: parcel.number })),
     paragraph(parcel.can_withdraw && text("withdraw.refund"), "soft"),
     contactView(text("shop"), shop?.name, null, shop?.contact),

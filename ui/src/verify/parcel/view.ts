@@ -79,7 +79,7 @@ export function showParcel(root: ParentNode, page: Page): void {
         ...recalls,
         trackingView(texts, data.parcel),
         ...lots.map((lot) => lotView(texts, lot)),
-        returnsView(texts, data, isRecalled, request),
+        returnsView(texts, data, lots, request),
       ]
     : [element("section", { class: "card" }, texts.text("unknown.advice"))];
   const bar = element("div", { class: "bar" }, element("span", {}, data?.parts?.[data.shop]?.name ?? null), choice);
