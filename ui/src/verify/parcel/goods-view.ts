@@ -15,6 +15,12 @@ export function contactView(role: string, ...[name, address, online]: (string | 
   return element("address", {}, ...head, paragraph(address), online ? link(online) : null);
 }
 
+/** A list begins on its own line, and a contact after its heading becomes a link. */
+function noticeParagraph(text: string): HTMLElement | null {
+  const [, heading, contact] = /^(.*:\s)(\S+)$/.exec(text) ?? [];
+  return heading && contact ? element("p", {}, heading, link(contact)) : paragraph(text.replace(": •", ":\n•"));
+}
+
 export function recallView({ text, local, language }: Texts, { notices, goods }: Lot): HTMLElement {
   const { title, paragraphs } = notices?.[language] ?? {
     title: text("reason.recall"),
@@ -25,7 +31,7 @@ export function recallView({ text, local, language }: Texts, { notices, goods }:
     goods && joined(local(goods.name), `${text("lot")} ${lotNumber(goods.lot)}`),
     "instruction",
   );
-  return element("section", { class: "card recall" }, heading, product, ...paragraphs.map((one) => paragraph(one)));
+  return element("section", { class: "card recall" }, heading, product, ...paragraphs.map(noticeParagraph));
 }
 
 function factsView({ text, local, country, day }: Texts, lot: Lot, goods: VerifiedGoods): HTMLElement {

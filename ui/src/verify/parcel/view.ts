@@ -42,7 +42,13 @@ function trackingView({ text, time, country }: Texts, { events, shipped_at, carr
   });
   if (items.length === 0) return null;
   const heading = element("h2", {}, icon("journey"), joined(text("tracking"), carrier));
-  return element("section", { class: "card" }, heading, element("ol", { class: "stops" }, ...items.reverse()));
+  return element(
+    "section",
+    { class: "card" },
+    heading,
+    element("ol", { class: "stops" }, ...items.reverse()),
+    paragraph(text("tracking.number"), "soft"),
+  );
 }
 
 function headView({ text, time }: Texts, data: ParcelData | null, isRecalled: boolean): HTMLElement {
@@ -79,6 +85,9 @@ export function showParcel(root: ParentNode, page: Page): void {
         ...recalls,
         trackingView(texts, data.parcel),
         ...lots.map((lot) => lotView(texts, lot)),
+        lots.length === 0 && !["unpaid", "to-ship", "cancelled"].includes(data.parcel.stage)
+          ? lotView(texts, { name: "", goods: null, isRecalled: false })
+          : null,
         returnsView(texts, data, lots, request),
       ]
     : [element("section", { class: "card" }, texts.text("unknown.advice"))];
