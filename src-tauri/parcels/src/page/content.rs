@@ -48,6 +48,7 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
     let lines = goods.map(|(index, line)| json!({ "index": index, "title": title(line), "quantity": line.quantity }));
     let events = tracking::events(pending, order)?.into_iter();
     let events = events.map(|event| json!({ "at": event.at, "status": event.status, "country": event.country }));
+    let carrier = numbers.last_mile_carrier.as_deref().or(numbers.carrier.as_deref());
     let country = sale.country.as_str();
     Ok(json!({
         "number": sale.number,
@@ -55,7 +56,7 @@ pub(super) fn parcel(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result
         "can_withdraw": EU_COUNTRIES.contains(&country) || SAME_WITHDRAWAL.contains(&country),
         "stage": order.stage,
         "shipped_at": order.shipped_at,
-        "carrier": numbers.last_mile_carrier.as_ref().or(numbers.carrier.as_ref()),
+        "carrier": carrier.map(batch::confirmation::latin_carrier),
         "events": Vec::from_iter(events),
         "lines": Vec::from_iter(lines),
     }))
