@@ -83,6 +83,8 @@ fn returns_restock_and_refund_once_and_can_be_corrected() {
     assert_eq!(books(), json!([98, 2380, "shipped"]));
     firm.call(booking(&json!({}), 0));
     assert_eq!(books(), json!([100, 5831, "returned"]));
+    let lots = crate::testing::list_table(&firm.app, "lots", "all");
+    assert_eq!([0, 1].map(|at| &lots["rows"][at]["quantity"]["value"]), [100, 100]);
 }
 
 #[test]

@@ -284,7 +284,7 @@ impl Reader<'_> {
             "shipment" => return self.shipment_lines(row, &subject, line),
             "product" => self.product(&subject, &row.number, &mut line)?,
             "party" | "partner" => self.firm(&subject)?,
-            "lot" => self.lot(&subject)?,
+            "lot" => self.lot(&subject, row)?,
             "listing" | "tender" => market_entries(row),
             "invoice" => self.invoice(&subject)?,
             "finance" | "loan" | "guarantee" => {
@@ -414,7 +414,7 @@ impl Reader<'_> {
         Ok([entries, usual].concat())
     }
 
-    fn lot(&self, subject: &Subject) -> Result<FieldEntries> {
+    fn lot(&self, subject: &Subject, row: &Row) -> Result<FieldEntries> {
         let Some(View::Lot(lot)) = self.pending.view_with_outbox(subject)? else {
             return Ok(Vec::new());
         };
@@ -428,7 +428,7 @@ impl Reader<'_> {
             ("number", text(plain_number(subject, &product))),
             ("product", text(product)),
             ("quantity", Some(quantity_value(&lot.made))),
-            ("left", Some(quantity_value(&lot.left))),
+            ("left", Some(quantity_value(row.quantity.as_ref().unwrap_or(&lot.left)))),
             ("unit", Some(ImportValue::Unit(lot.made.unit))),
             ("made", Some(ImportValue::Time(lot.at))),
             ("place", Some(ImportValue::Place(lot.place))),

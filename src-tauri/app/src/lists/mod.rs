@@ -115,6 +115,11 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     match list.table {
         Table::Orders => consumer_orders::rows(workspace, query),
         Table::Shipments => workspace::query::shipments::board(workspace, query),
+        Table::Lots => {
+            let mut page = read_model::rows(workspace, &query)?;
+            goods::supply_chain::stock::add_returned(workspace, &mut page.rows)?;
+            Ok(page)
+        }
         _ => read_model::rows(workspace, &query),
     }
 }

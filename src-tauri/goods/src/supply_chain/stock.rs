@@ -6,6 +6,7 @@
 
 use super::counts::Stock;
 use super::lot_records::{LotRecords, first_booked};
+use base::convert::parse_subject;
 use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
@@ -17,6 +18,7 @@ use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, CorrectionReason, StockAdjusted};
 use systems::supply_chain::state::LotState;
+use systems::view::Row;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, day_of_event, signed_at};
@@ -34,6 +36,31 @@ pub fn on_hand<'a>(workspace: &Workspace, products: impl IntoIterator<Item = &'a
         found.extend(model.stock(product)?);
     }
     Ok(found)
+}
+
+/// Adds to the rows of our lots what came back by a shipment, which a lot's own state does not count.
+pub fn add_returned(workspace: &Workspace, rows: &mut [Row]) -> Result<()> {
+    let types = ["lot", "shipment", "reservation"];
+    // A list does not wait for a rebuild.
+    let model = match read_model::is_far_behind(workspace, &types)? {
+        true => workspace.node.read_model(),
+        false => read_model::current(workspace, &types)?,
+    };
+    for row in rows {
+        let lot = parse_subject(&row.subject)?;
+        let Some(left) = row.quantity.as_mut().filter(|_| lot.owner() == Some(workspace.party())) else {
+            continue;
+        };
+        for stock in model.stock_balances(&lot, false)? {
+            if stock.lot == lot && stock.received_in.is_some() {
+                *left = Quantity::from_millionths(
+                    left.millionths_in(left.unit).saturating_add(stock.millionths),
+                    left.unit,
+                );
+            }
+        }
+    }
+    Ok(())
 }
 
 pub(super) fn product_of(lot: &LotState) -> Option<&Subject> {

@@ -58,7 +58,9 @@ impl Stock {
                 unfit.extend(until.filter(|until| *until < time).map(|_| free.lot.clone()));
             }
             lots.retain(|free| !unfit.contains(&free.lot));
-            lots.make_contiguous().sort_by_key(|free| free.made);
+            // Returns go first, since each is a stock of its own to count.
+            lots.make_contiguous()
+                .sort_by_key(|free| (free.made, free.received_in.is_none()));
             let left_out = all
                 .into_iter()
                 .map(|held| held.lot)

@@ -1,6 +1,7 @@
 // The detail view of a product, lot or serialised item: its data, inspections, trace and history.
 
 import type { Detail, InspectionView, LotView, ProductView, Row, SerialView } from "../../../api/generated";
+import { useCall } from "../../../api/hooks";
 import {
   DetailPage,
   DetailTop,
@@ -94,13 +95,21 @@ function useCurrentPlace(row: Row): string | null {
   return row.shipment && f.localPart(f.local(row.place));
 }
 
+/** The state of our own lot does not count what came back by a shipment. */
+function useStock({ subject, left }: LotView) {
+  const enabled = subject.startsWith(`lot:${useSession().party}:`);
+  const { data } = useCall({ call: "stock-on-hand", subject, offset: 0 }, { enabled });
+  return (enabled && data?.stocks.some((stock) => stock.received_in) && data.totals[0]) || left;
+}
+
 function LotFacts({ view, row, names }: { view: LotView; row: Row; names: SubjectNames }) {
+  const left = useStock(view);
   const { t, f } = useLocale();
   const currentPlace = useCurrentPlace(row);
   return (
     <Facts
       items={[
-        [t("goods.left"), <strong key="l">{f.quantity(view.left)}</strong>],
+        [t("goods.left"), <strong key="l">{f.quantity(left)}</strong>],
         [t("goods.made"), f.quantity(view.made)],
         [t("stock.count-difference"), view.missing && f.quantity({ ...view.missing, value: -view.missing.value })],
         [t("stock.moves.scrapped"), view.scrapped && f.quantity(view.scrapped)],
