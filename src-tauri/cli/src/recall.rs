@@ -172,6 +172,12 @@ fn reach_consumers(context: &CliContext, client: &Client, page: &RecallPage, arg
             ],
         );
     }
+    if !reached.in_english.is_empty() {
+        context.eprint(
+            "after-sale.mailing-english",
+            &[("countries", &reached.in_english.join(", "))],
+        );
+    }
     if !reached.untranslated.is_empty() {
         context.eprint(
             "after-sale.mailing-untranslated",

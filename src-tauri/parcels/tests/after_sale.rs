@@ -122,6 +122,37 @@ fn replaced_goods_are_refunded_once_and_delivery_with_the_last_parcel() {
     assert_eq!(returns(&firm)["refunded"], 5236);
 }
 
+#[test]
+fn proposal_follows_a_recall_and_a_loss() {
+    let firm = ShopFixture::new();
+    let order = firm.order("#1", &[("LAMP", 2), ("CABLE", 1)]);
+    ship(&firm, &[&order]);
+    start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    let next = |entry: Value| {
+        let next = &firm.call(json!({ "call": "parcel-return-preview", "order": "#1", "entry": entry }))["next"];
+        json!([
+            next["reason"],
+            next["refund"],
+            next["lines"][0]["restock"],
+            next["lines"][1]["restock"]
+        ])
+    };
+    assert_eq!(next(json!({})), json!(["recall", 4760, false, null]));
+    assert_eq!(
+        next(json!({ "reason": "withdrawal" })),
+        json!(["withdrawal", 5831, false, true])
+    );
+    let found = firm.call(json!({ "call": "parcels-erase-preview", "person": "#1" }));
+    assert_eq!(found["orders"][0]["is_recalled"], true);
+    report_status(&firm, &order, "lost");
+    assert_eq!(next(json!({})), json!(["lost", 5831, null, null]));
+    firm.call(booking(&json!({ "lines": [] }), 0));
+    assert_eq!(
+        next(json!({ "lines": [{ "line": 1, "quantity": 1 }] })),
+        json!(["undelivered", 0, true, null])
+    );
+}
+
 fn start_recall(firm: &ShopFixture, goods: &Subject) -> Value {
     let terms = firm.call(json!({ "call": "recall-templates" }))[1]["terms"].take();
     let mut recall = firm.call(json!({ "call": "recall-review", "scope": { "subjects": [goods] }, "terms": terms }));
@@ -214,7 +245,8 @@ fn recall_reaches_those_who_still_have_the_goods_in_their_language() {
     let recall = start_recall(&firm, &lot);
     firm.call(booking(&json!({ "reason": "recall" }), 0));
 
-    let expected = json!({ "orders": 2, "without_email": 0, "erased": 1, "untraced": 0, "languages": ["fr", "pl"], "untranslated": [] });
+    let expected = json!({ "orders": 2, "without_email": 0, "erased": 1, "untraced": 0,
+        "in_english": [], "languages": ["fr", "pl"], "untranslated": [] });
     assert_eq!(firm.call(json!({ "call": "parcels-recall", "id": recall })), expected);
     let page = firm.call(json!({ "call": "recall-case", "id": recall }));
     let amount = &page["holdings"]["customers"][0]["amounts"][0];
@@ -342,6 +374,8 @@ fn retention_erases_old_orders_that_need_no_shipping() {
         orders.map(|order| firm.read(&order).consumer.is_some()),
         [false, true, true]
     );
+    start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    assert_eq!(firm.call(set(30))["orders"], 0);
 }
 
 #[test]

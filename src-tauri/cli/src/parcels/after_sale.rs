@@ -6,7 +6,7 @@ use crate::{CliContext, print_output};
 use app::{ErrorCode, Result};
 use clap::Args;
 use parcels::after_sale::money_text;
-use parcels::after_sale::types::{ParcelErasure, ParcelRetention, ParcelReturn, ParcelReturns};
+use parcels::after_sale::types::{ParcelErasure, ParcelRetention, ParcelReturn, ParcelReturnReason, ParcelReturns};
 use serde_json::{Value, json};
 use systems::shared::money::minor_digits;
 
@@ -18,7 +18,7 @@ pub(crate) struct ReturnArgs {
     #[arg(long, value_name = "SKU=QUANTITY", value_parser = parse_line)]
     line: Vec<(String, u32)>,
     /// Why; defaults to the consumer's reason, the carrier's status, or withdrawal.
-    #[arg(long, value_parser = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered"])]
+    #[arg(long, value_parser = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered", "lost"])]
     reason: Option<String>,
     /// Whether the goods go back into stock; by default, unless they are defective, recalled or of an unknown lot.
     #[arg(long)]
@@ -126,7 +126,7 @@ fn lines_of(args: &ReturnArgs, known: &ParcelReturns) -> Result<Vec<Value>> {
 fn print_return(context: &CliContext, known: &ParcelReturns, one: &ParcelReturn) {
     let reason = format!("after-sale.reason.{}", json!(one.reason).as_str().unwrap_or_default());
     let reason = context.translate(
-        if one.lines.is_empty() {
+        if one.lines.is_empty() && one.reason != ParcelReturnReason::Lost {
             "after-sale.refund"
         } else {
             &reason
@@ -153,7 +153,7 @@ fn print_return(context: &CliContext, known: &ParcelReturns, one: &ParcelReturn)
 pub(super) fn book_return(context: &CliContext, args: &ReturnArgs) -> Result<u8> {
     let (client, order) = (Client::open_unlocked(context)?, &args.order);
     let read = || -> Result<ParcelReturns> {
-        client.call_as(json!({ "call": "parcel-return-preview", "order": order, "entry": {} }))
+        client.call_as(json!({ "call": "parcel-return-preview", "order": order, "entry": { "reason": args.reason } }))
     };
     let known = read()?;
     let refund = args
@@ -184,6 +184,12 @@ pub(super) fn book_return(context: &CliContext, args: &ReturnArgs) -> Result<u8>
         if now.is_elsewhere && args.restock.is_none() && args.lot.is_none() && !args.no_goods && !args.correct {
             context.print("after-sale.elsewhere", &[]);
         }
+        for line in now.lines.iter().filter(|line| !line.recalled.is_empty()) {
+            context.print(
+                "after-sale.recalled",
+                &[("name", &line.title), ("lots", &line.recalled.join(", "))],
+            );
+        }
         context.print("after-sale.pay-in-shop", &[]);
     })
 }
@@ -211,6 +217,9 @@ pub(super) fn erase(context: &CliContext, args: &EraseArgs) -> Result<u8> {
             chosen
                 .iter()
                 .for_each(|one| outln!("{}  {}", one.number, one.values.join(", ")));
+            for one in chosen.iter().filter(|one| one.is_recalled) {
+                context.print("after-sale.erase-recalled", &[("number", &one.number)]);
+            }
             for one in &kept {
                 let why = context.translate(
                     if one.is_open {

@@ -1,7 +1,8 @@
 //! Finds the orders of one consumer. A name alone never makes two orders one person's.
 
-use super::find_order;
 use super::types::{ParcelErasure, ParcelPerson};
+use super::{find_order, returns};
+use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use formats::spelling::tokenize;
 use ledger::{Hash, Subject, Time};
@@ -146,6 +147,7 @@ fn candidates(
                 number: number_of(&subject),
                 values: values.into_iter().filter(|value| !value.is_empty()).collect(),
                 is_certain: false,
+                is_recalled: false,
                 is_open: since.is_none(),
             },
         ));
@@ -185,8 +187,14 @@ pub(super) fn find(workspace: &Workspace, text: &str) -> Result<ParcelErasure> {
         };
         Some(ParcelPerson { is_certain, ..one })
     });
+    let mut orders = Vec::from_iter(orders);
+    for one in &mut orders {
+        if let Some(order) = consumers::read(&pending, &parse_subject(&one.order)?)? {
+            one.is_recalled = returns::returnable(&pending, &order)?.iter().any(returns::is_recalled);
+        }
+    }
     Ok(ParcelErasure {
-        orders: orders.collect(),
+        orders,
         backups: membership::sealed::backups_here(workspace)?,
     })
 }

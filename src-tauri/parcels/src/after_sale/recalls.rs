@@ -36,6 +36,8 @@ const COLUMNS: [&str; 12] = [
     "email", "name", "language", "street", "postcode", "town", "country", "phone", "shop", "order", "ordered", "goods",
 ];
 
+const ENGLISH: [&str; 8] = ["AU", "CA", "GB", "IE", "MT", "NZ", "SG", "US"];
+
 /// A recall in a consumer's language.
 #[derive(Clone, Debug, Serialize)]
 pub struct ConsumerNotice {
@@ -75,6 +77,19 @@ fn terms_of(workspace: &Workspace, lots: &[Subject]) -> Result<Vec<RecallTerms>>
     }
     all.sort_by_key(|terms| terms.hazard == Hazard::Quality);
     Ok(all)
+}
+
+/// The numbers of those of the goods that are recalled.
+pub(super) fn recalled(workspace: &Workspace, goods: &[Subject]) -> Result<Vec<String>> {
+    let mut numbers = Vec::new();
+    if !terms_of(workspace, goods)?.is_empty() {
+        for one in goods {
+            if !terms_of(workspace, std::slice::from_ref(one))?.is_empty() {
+                numbers.push(names::number_of(one));
+            }
+        }
+    }
+    Ok(numbers)
 }
 
 /// What a consumer with goods of these lots is told; `None` if they are not recalled.
@@ -145,6 +160,19 @@ fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>
     Ok(found)
 }
 
+/// The orders on the mailing lists of recalls that are under way.
+pub(super) fn orders_to_reach(workspace: &Workspace) -> Result<BTreeSet<Subject>> {
+    let mut orders = BTreeSet::new();
+    for case in recall_cases::all(workspace)?
+        .iter()
+        .filter(|case| case.status() == RecallStatus::Open)
+    {
+        let page = recall::cases::page::read(workspace, &case.details.id)?;
+        orders.extend(recipients(workspace, &page)?.into_iter().map(|one| one.order.order));
+    }
+    Ok(orders)
+}
+
 fn languages(recipients: &[Recipient]) -> Vec<String> {
     let countries: BTreeSet<&str> = recipients.iter().map(|one| one.order.sale.country.as_str()).collect();
     let mut all: BTreeSet<&str> = countries.iter().map(|country| language_of(country)).collect();
@@ -161,7 +189,10 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
     let untranslated = languages
         .iter()
         .filter(|language| !Wording(language).is_translated(&page.summary.terms));
+    let mut countries = BTreeSet::from_iter(recipients.iter().map(|one| one.order.sale.country.clone()));
+    countries.retain(|country| language_of(country) == "en" && !ENGLISH.contains(&country.as_str()));
     let mut summary = ParcelRecall {
+        in_english: Vec::from_iter(countries),
         untranslated: untranslated.cloned().collect(),
         languages,
         ..ParcelRecall::default()

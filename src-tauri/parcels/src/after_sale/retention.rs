@@ -62,9 +62,14 @@ fn older_orders(workspace: &Workspace, days: u32, now: Time) -> Result<Vec<Subje
                 .map(|row| row.subject),
         );
         if orders.len() < known + PAGE_SIZE as usize {
-            return Ok(orders);
+            break;
         }
     }
+    if !orders.is_empty() {
+        let needed = super::recalls::orders_to_reach(workspace)?;
+        orders.retain(|order| !needed.contains(order));
+    }
+    Ok(orders)
 }
 
 pub(super) fn preview(workspace: &Workspace, days: Option<u32>) -> Result<ParcelRetention> {

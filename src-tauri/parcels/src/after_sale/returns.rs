@@ -3,7 +3,7 @@
 use super::types::{
     ParcelReturn, ParcelReturnEntry, ParcelReturnLine, ParcelReturnReason as Reason, ParcelReturnable, ParcelReturns,
 };
-use super::{find_order, restock};
+use super::{find_order, recalls, restock};
 use crate::{batch, page, tracking};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Subject};
@@ -59,35 +59,45 @@ pub(crate) fn kept(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<V
             title: if sold.title.is_empty() { &sold.sku } else { &sold.title }.clone(),
             left: back.fold(sold.quantity, |left, back| left.saturating_sub(back.quantity)),
             lots: Vec::new(),
+            recalled: Vec::new(),
         };
         Some((sold.product.clone()?, open))
     });
     Ok(lines.collect())
 }
 
-fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelReturnable>> {
+pub(super) fn is_recalled(open: &ParcelReturnable) -> bool {
+    open.left > 0 && !open.recalled.is_empty()
+}
+
+pub(super) fn returnable(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<Vec<ParcelReturnable>> {
     if order.shipment.is_none() && !order.sale.is_shipped_elsewhere {
         return Ok(Vec::new());
     }
     let (contents, mut lines) = (batch::contents(pending, order)?, Vec::new());
     for (product, mut open) in kept(pending, order)? {
         let packed = contents.iter().filter(|content| content.product == product);
-        open.lots
-            .extend(BTreeSet::from_iter(packed.map(|content| number_of(&content.lot))));
+        let mut lots = Vec::from_iter(BTreeSet::from_iter(packed.map(|content| content.lot.clone())));
         if order.shipment.is_none() {
-            open.lots
-                .extend(restock::stocks_of(pending.workspace, &product)?.into_keys());
+            lots.extend(
+                restock::stocks_of(pending.workspace, &product)?
+                    .into_values()
+                    .map(|stock| stock.lot),
+            );
         }
+        open.lots = lots.iter().map(number_of).collect();
+        open.recalled = recalls::recalled(pending.workspace, &if lots.is_empty() { vec![product] } else { lots })?;
         lines.push(open);
     }
     Ok(lines)
 }
 
-/// What the consumer has announced, or else everything.
+/// What the consumer has announced, or else what is recalled, or else everything.
 fn proposal(
     pending: &PendingView<'_>,
     order: &ConsumerOrder,
     open: &[ParcelReturnable],
+    entry: &ParcelReturnEntry,
 ) -> Result<(Reason, Vec<ParcelReturnLine>)> {
     let events = tracking::events(pending, order)?;
     let has = |status| events.iter().any(|event| event.status == status);
@@ -96,17 +106,24 @@ fn proposal(
     let reason = match &request {
         Some(request) => Reason::deserialize(json!(request.reason)).map_err(UserError::bad_reply)?,
         None if is_undelivered => Reason::Undelivered,
+        None if events.last().is_some_and(|event| event.status == ParcelStatus::Lost) => Reason::Lost,
+        None if order.shipment.is_some() && open.iter().any(is_recalled) => Reason::Recall,
         None => Reason::Withdrawal,
     };
-    let is_lost = events.last().is_some_and(|event| event.status == ParcelStatus::Lost);
-    let lines = open.iter().filter(|_| !is_lost).filter_map(|open| {
-        let quantity = match &request {
-            Some(request) => request.lines.iter().find(|(line, _)| *line == open.line)?.1,
-            None => open.left,
+    // Goods that are named have come back, whatever the carrier said.
+    let is_found = reason == Reason::Lost && entry.lines.iter().flatten().any(|back| back.quantity > 0);
+    let reason = entry
+        .reason
+        .unwrap_or(if is_found { Reason::Undelivered } else { reason });
+    let lines = open.iter().filter_map(|one| {
+        let quantity = match request.as_ref().filter(|_| reason != Reason::Lost) {
+            Some(request) => request.lines.iter().find(|(line, _)| *line == one.line)?.1,
+            None if reason == Reason::Recall && open.iter().any(is_recalled) && !is_recalled(one) => 0,
+            None => one.left,
         };
         Some(ParcelReturnLine {
-            line: open.line,
-            quantity: quantity.min(open.left),
+            line: one.line,
+            quantity: quantity.min(one.left),
             restock: None,
             lot: None,
         })
@@ -169,7 +186,12 @@ fn check_refund(refund: i64, most: i64, currency: &str) -> Result<i64> {
 
 /// Shipping elsewhere took nothing off the books, so such goods are added only on request.
 fn complete(back: &mut ParcelReturnLine, order: &ConsumerOrder, reason: Reason, open: &[ParcelReturnable]) {
-    let is_sound = !matches!(reason, Reason::Defect | Reason::Recall);
+    let mut recalled = open
+        .iter()
+        .filter(|open| open.line == back.line)
+        .flat_map(|open| &open.recalled);
+    let is_unsafe = recalled.any(|lot| back.lot.as_ref().is_none_or(|named| named == lot));
+    let is_sound = !is_unsafe && !matches!(reason, Reason::Defect | Reason::Recall);
     let is_restocked = *back
         .restock
         .get_or_insert(is_sound && (order.shipment.is_some() || back.lot.is_some()));
@@ -198,8 +220,13 @@ fn is_last_out(pending: &PendingView<'_>, order: &ConsumerOrder) -> Result<bool>
 fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEntry) -> Result<ParcelReturns> {
     let (sale, booked) = (order.paid_sale(), booked(pending, &order.order)?);
     let open = returnable(pending, order)?;
-    let (reason, lines) = proposal(pending, order, &open)?;
-    let (reason, mut lines) = (entry.reason.unwrap_or(reason), entry.lines.clone().unwrap_or(lines));
+    let (reason, lines) = proposal(pending, order, &open, entry)?;
+    let is_lost = reason == Reason::Lost;
+    let mut lines = entry
+        .lines
+        .clone()
+        .filter(|given| !is_lost || !given.is_empty())
+        .unwrap_or(lines);
     lines.retain(|back| back.quantity > 0);
     for back in &mut lines {
         complete(back, order, reason, &open);
@@ -218,9 +245,14 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
         of_lines.fold(sale.amounts.total, i64::saturating_sub) * i64::from(is_whole && is_last_out(pending, order)?);
     let paid = sale.amounts.total * i64::from(sale.is_paid || sale.refunded_in_shop > 0);
     let most = (paid - sale.refunded_here).max(0);
-    let refund = entry
-        .refund
-        .unwrap_or_else(|| goods.saturating_add(delivery).clamp(0, most));
+    // A parcel that was refunded as lost may turn up again.
+    let for_loss = booked
+        .iter()
+        .filter(|(_, one)| one.reason == Reason::Lost)
+        .map(|(_, one)| one.refund);
+    let due = for_loss.fold(goods.saturating_add(delivery), i64::saturating_sub);
+    lines.retain(|_| !is_lost);
+    let refund = entry.refund.unwrap_or_else(|| due.clamp(0, most));
     let after = booked.iter().map(|(_, one)| one.at.plus_millis(1));
     Ok(ParcelReturns {
         currency: sale.currency.clone(),
@@ -232,7 +264,7 @@ fn plan(pending: &PendingView<'_>, order: &ConsumerOrder, entry: &ParcelReturnEn
             reason,
             lines,
             refund: check_refund(refund, most, &sale.currency)?,
-            is_whole,
+            is_whole: is_whole && !is_lost,
             records: Vec::new(),
         },
         is_elsewhere: order.shipment.is_none() && order.sale.is_shipped_elsewhere,

@@ -15,6 +15,8 @@ pub enum ParcelReturnReason {
     Recall,
     /// The consumer never had the parcel.
     Undelivered,
+    /// Nothing comes back, and all is refunded.
+    Lost,
 }
 
 /// What came back of one line.
@@ -67,6 +69,8 @@ pub struct ParcelReturnable {
     pub left: u32,
     /// The numbers of its lots; if it was shipped elsewhere, of those that can take it.
     pub lots: Vec<String>,
+    /// Those that are recalled; the product's number if it is recalled and has no lots.
+    pub recalled: Vec<String>,
 }
 
 /// An order's returns so far, and the next one.
@@ -103,6 +107,8 @@ pub struct ParcelRecall {
     pub languages: Vec<String>,
     /// The languages in which our own reason or instruction is missing.
     pub untranslated: Vec<String>,
+    /// The countries that get English for want of their own language.
+    pub in_english: Vec<String>,
 }
 
 /// An order that may be of the person to erase.
@@ -116,6 +122,8 @@ pub struct ParcelPerson {
     pub is_certain: bool,
     /// It waits to be shipped, which needs the address.
     pub is_open: bool,
+    /// Its consumer may still have recalled goods.
+    pub is_recalled: bool,
 }
 
 /// What erasing a consumer would reach.

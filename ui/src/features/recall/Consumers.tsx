@@ -24,6 +24,11 @@ export function Consumers({ id }: { id: string }) {
       {data.untranslated.length > 0 && (
         <Warning>{t("after-sale.mailing-untranslated", { languages: list(data.untranslated) })}</Warning>
       )}
+      {data.in_english.length > 0 && (
+        <Warning>
+          {t("after-sale.mailing-english", { countries: f.list(data.in_english.map((code) => f.country(code))) })}
+        </Warning>
+      )}
       <ErrorBanner error={made.error} />
       <ButtonRow>
         <Button

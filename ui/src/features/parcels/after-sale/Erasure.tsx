@@ -47,6 +47,11 @@ export function EraseDialog({ order, onClose }: { order: string; onClose(): void
               onChange={(event) => setTicked({ ...ticked, [one.order]: event.currentTarget.checked })}
             />
           ))}
+          {found.orders
+            .filter((one) => one.is_recalled && isChosen(one))
+            .map(({ number }) => (
+              <Warning key={number}>{t("after-sale.erase-recalled", { number })}</Warning>
+            ))}
           <Copies backups={found.backups} />
           <ErrorBanner error={erase.error} />
           <Button

@@ -30,7 +30,7 @@ import { parseMinorUnits, toMoneyInput } from "../../../shared/money";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { EraseDialog } from "./Erasure";
 
-const REASONS: ParcelReturnReason[] = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered"];
+const REASONS: ParcelReturnReason[] = ["withdrawal", "defect", "wrong", "description", "recall", "undelivered", "lost"];
 
 interface DialogProps {
   order: string;
@@ -55,6 +55,12 @@ function useRefund(proposed: number, currency: string) {
   return { field, amount: typeof parsed === "number" ? parsed : undefined };
 }
 
+function Recalled({ open }: { open: ParcelReturnable }) {
+  const { t } = useLocale();
+  if (open.left === 0 || open.recalled.length === 0) return null;
+  return <Warning>{t("after-sale.recalled", { name: open.title, lots: open.recalled.join(", ") })}</Warning>;
+}
+
 function LineFields(props: {
   open: ParcelReturnable;
   line: ParcelReturnLine;
@@ -69,7 +75,10 @@ function LineFields(props: {
   return (
     <>
       <NumberInput
-        label={t("after-sale.quantity", { name: joinParts(open.sku, open.title), most: open.left })}
+        label={t("after-sale.quantity", {
+          name: joinParts(open.sku, open.title, props.isElsewhere ? null : open.lots.join(", ")),
+          most: open.left,
+        })}
         value={line.quantity || ""}
         placeholder="0"
         onChange={(value) => onChange({ ...line, quantity: Number(value) || 0 })}
@@ -78,6 +87,7 @@ function LineFields(props: {
         hideControls
         data-testid={`return-quantity-${open.line}`}
       />
+      <Recalled open={open} />
       {hasStock && (
         <Checkbox
           label={t("after-sale.restock")}
@@ -106,7 +116,7 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
   const [lines, setLines] = useState<ParcelReturnLine[]>(
     known.next.lines.map(({ line, quantity }) => ({ line, quantity })),
   );
-  const entry: ParcelReturnEntry = { reason, lines };
+  const entry: ParcelReturnEntry = { reason, lines: reason === "lost" ? [] : lines };
   const book = useRefreshingMutation<"parcel-return">();
   const preview = useCall(
     { call: "parcel-return-preview", order, entry },
@@ -135,7 +145,7 @@ function ReturnDialog({ order, onClose, ...props }: DialogProps) {
             onChange={(event) => setReason(event.currentTarget.value as ParcelReturnReason)}
           />
         )}
-        {returnable.map((open) => (
+        {(reason === "lost" ? [] : returnable).map((open) => (
           <LineFields
             key={open.line}
             open={open}
@@ -203,12 +213,15 @@ export function Returns({ order }: { order: string }) {
     );
   return (
     <Section title={t("after-sale.title")} id="parcel-returns">
+      {known.lines.map((open) => (
+        <Recalled key={open.line} open={open} />
+      ))}
       <PlainList>
         {known.booked.map(([record, one]) => (
           <li key={record}>
             {joinParts(
               f.day(one.at),
-              t(one.lines.length ? `after-sale.reason.${one.reason}` : "after-sale.refund"),
+              t(one.lines.length || one.reason === "lost" ? `after-sale.reason.${one.reason}` : "after-sale.refund"),
               money(one.refund),
             )}{" "}
             <WhenUnlocked>

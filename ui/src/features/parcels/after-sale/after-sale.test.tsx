@@ -19,7 +19,7 @@ const preview = (quantity: number) => ({
   only_in_shop: 0,
   delivery: 0,
   booked: [],
-  lines: [{ line: 0, sku: "LAMP", title: "Lamp", left: 2, lots: ["L1"] }],
+  lines: [{ line: 0, sku: "LAMP", title: "Lamp", left: 2, lots: ["L1"], recalled: [] }],
   next: { reason: "withdrawal", lines: [{ line: 0, quantity, restock: true }], refund: quantity * 2380 },
 });
 const person = (order: string, is_certain: boolean) => ({
