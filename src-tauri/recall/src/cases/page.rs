@@ -16,6 +16,7 @@ use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
+use workspace::query::parties::is_shop;
 
 fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
     Ok(RecallSupplier {
@@ -175,6 +176,17 @@ pub(crate) fn preview(workspace: &Workspace, scope: &RecallScope) -> Result<Reca
     holdings::of_impact(workspace, impact(workspace, scope)?).map(holdings::without_serials)
 }
 
+/// Whether one of our shops has no progress yet. It does not answer: we write to its consumers.
+fn awaits_shop(workspace: &Workspace, id: &str) -> Result<bool> {
+    let case = recall_cases::require(workspace, id)?;
+    let mut shops = case
+        .details
+        .customers
+        .iter()
+        .filter(|id| id.parse().is_ok_and(|partner| is_shop(&partner)));
+    Ok(shops.any(|shop| holdings::answer(case.progress.get(shop), None) == RecallAnswer::Awaited))
+}
+
 /// Adds an entry for each notice to acknowledge and each open recall, before all others.
 pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
     for recall in list(workspace)?.into_iter().rev() {
@@ -183,6 +195,9 @@ pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
         let (code, column) = match recall.status {
             RecallStatus::Received => ("recall-received", &mut home.now),
             RecallStatus::Open if is_unfounded => ("recall-unfounded", &mut home.now),
+            RecallStatus::Open if awaited > 0 && awaits_shop(workspace, &recall.id)? => {
+                ("recall-awaited-shops", &mut home.now)
+            }
             RecallStatus::Open if awaited > 0 => ("recall-awaited", &mut home.waiting),
             RecallStatus::Open => ("recall-open", &mut home.watch),
             RecallStatus::Closed | RecallStatus::Withdrawn => continue,

@@ -6,9 +6,11 @@ use base::error::Result;
 use base::i18n::{Language, translate};
 use goods::supply_chain::recall_cases;
 use goods::supply_chain::recall_types::RecallTerms;
+use std::collections::BTreeSet;
 use systems::shared::goods::LocalText;
 use systems::supply_chain::records::{Hazard, RecallRemedy};
 use workspace::open_ledger::Workspace;
+use workspace::reads::if_here;
 
 /// The codes of the messages `recall.risk.CODE` and `recall.reason.CODE`.
 pub(super) const RISKS: [(&str, Hazard); 8] = [
@@ -27,11 +29,17 @@ fn message(key: &str) -> LocalText {
     LocalText { en, zh, de }
 }
 
-/// The terms to propose for each risk, with the contact of our last recall.
+/// The terms to propose for each risk, with the contact of our last recall, or the one that our shops share.
 pub(crate) fn templates(workspace: &Workspace) -> Result<Vec<RecallTemplate>> {
     super::require_rule_set(workspace)?;
     let last = recall_cases::all(workspace)?.pop();
-    let contact = last.map(|case| case.details.terms.contact).unwrap_or_default();
+    let shops = if_here(trade::consumers::shops(workspace))?.unwrap_or_default();
+    let mut of_shops = BTreeSet::from_iter(shops.into_iter().filter_map(|(_, shop)| shop.contact));
+    let of_shops = of_shops.pop_first().filter(|_| of_shops.is_empty());
+    let contact = last
+        .map(|case| case.details.terms.contact)
+        .or(of_shops)
+        .unwrap_or_default();
     let template = |(risk, hazard): (&str, Hazard)| RecallTemplate {
         risk: risk.to_owned(),
         terms: RecallTerms {

@@ -88,7 +88,7 @@ function HolderRows({ holder, isOwn, actions }: HolderProps) {
               {holder.note && <Subline>{holder.note}</Subline>}
             </th>
           )}
-          <td>{joinParts(amount?.article, f.local(amount?.name))}</td>
+          <td>{amount ? joinParts(amount.article, f.local(amount.name)) : isOwn && t("recall.only-returns")}</td>
           <td className="sr-recall-figure">
             <strong>{f.quantity(amount?.affected)}</strong>
           </td>
