@@ -79,7 +79,8 @@ function initialValues({ savedDraft, prefill, about }: FormPageProps, templates:
     // A damaged address opens an empty form.
   }
   const { contact, remedies } = templates[0]?.terms ?? {};
-  return { subjects: given.about ?? (about ? [about] : []), contact, remedies, ...given };
+  const ofRisk = saved ? undefined : templates.find((one) => one.risk === given.risk)?.terms;
+  return { subjects: given.about ?? (about ? [about] : []), contact, remedies, ...ofRisk, ...given };
 }
 
 function Impact({ scope }: { scope: RecallScope | null }) {

@@ -68,6 +68,15 @@ it("says in the review, without unfolding, that this computer cannot update the 
   expect(screen.getByText(/cannot update their pages/)).toBeVisible();
 });
 
+it("takes the wording of a risk that was chosen on the lot's page", async () => {
+  const transport = renderApp(READY_SESSION, `${FORM_URL}&said=${encodeURIComponent('{"risk":"fire"}')}`, replies);
+  await userEvent.click(await screen.findByTestId("review"));
+  await screen.findByTestId("recall-summary");
+  expect(requestsOf(transport, "recall-review")).toMatchObject([
+    { scope: { subjects: [LOT] }, terms: { reason: terms.reason } },
+  ]);
+});
+
 it("falls back to the record's form under rule set 1", async () => {
   const refuse = () => Promise.reject({ code: "recall.rule-set", field: null, values: {}, retry: false });
   renderApp(READY_SESSION, FORM_URL, { "recall-templates": refuse });

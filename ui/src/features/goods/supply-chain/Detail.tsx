@@ -36,6 +36,7 @@ import { SeriesSection } from "../labels/Series";
 import { PassportSection } from "../passport/Passport";
 import { SerialAlarms, SightingsSection } from "../sightings/Sightings";
 import { TraceView } from "../trace/Trace";
+import { ConsumerRecall } from "./ConsumerRecall";
 import { DisclosedDetail } from "./DisclosedDetail";
 import { StockSection } from "./Stock";
 
@@ -206,6 +207,7 @@ export function GoodsDetail({ detail, full }: DetailProps) {
           <>
             <LabelsButton subject={row.subject} owner={view.owner} />
             <CorrectMaking detail={detail} />
+            <ConsumerRecall detail={detail} />
           </>
         }
         later={row.status === "recalled" ? DOWNSTREAM_ACTIONS : undefined}
