@@ -1591,7 +1591,11 @@ party: string, }
  * The passphrase.
  */
 passphrase: string, }
-| { "call": "settings", }
+| { "call": "settings", 
+/**
+ * What `system` means to the window that asks. Later replies follow it.
+ */
+window_language?: string, }
 | { "call": "change-settings", 
 /**
  * The complete new settings.
@@ -3871,6 +3875,25 @@ orders: Array<string>,
  * Also those that are declared to customs.
  */
 force?: boolean, }
+| { "call": "parcel-goods", 
+/**
+ * The order.
+ */
+order: string, }
+| { "call": "parcels-further", 
+/**
+ * The orders and their goods.
+ */
+parts: Array<ParcelPart>, 
+/**
+ * Send shipped goods again, instead of splitting off unshipped ones.
+ */
+is_replacement: boolean, }
+| { "call": "parcels-rejoin", 
+/**
+ * The parts' orders.
+ */
+orders: Array<string>, }
 | { "call": "parcels-numbers", 
 /**
  * Typed or scanned numbers.
@@ -3891,7 +3914,15 @@ shop?: string,
 /**
  * Replace an order's number, and take a number from the order that has it.
  */
-replace?: boolean, }
+replace?: boolean, 
+/**
+ * The user has seen the order's own number, so it needs `replace` only if it has statuses.
+ */
+is_edit?: boolean, 
+/**
+ * The replaced number was of the same parcel, so the carrier's statuses stay.
+ */
+keep_statuses?: boolean, }
 | { "call": "parcels-confirmation", 
 /**
  * The orders.
@@ -3940,6 +3971,11 @@ mode: ParcelDeclareMode,
  * Whether the files come in one ZIP archive.
  */
 archive: boolean, }
+| { "call": "parcels-declare-saved", 
+/**
+ * From the reply of `parcels-declare`.
+ */
+written: Array<ParcelWritten>, }
 | { "call": "parcels-customs-save", 
 /**
  * The entries that change.
@@ -5404,9 +5440,21 @@ shop: string, sale: ShopSale,
  */
 consumer: Consumer | null, numbers: ParcelNumbers, 
 /**
+ * It is not shipped until somebody has checked these.
+ */
+conflicts: Array<ParcelConflict>, 
+/**
  * Its packed shipment.
  */
-shipment: string | null, shipped_at: string | null, stage: ParcelStage, };
+shipment: string | null, shipped_at: string | null, 
+/**
+ * Of a further parcel: the sale of the first order.
+ */
+first_sale: ShopSale | null, 
+/**
+ * All further parcels of the sale.
+ */
+further: Array<FurtherParcel>, stage: ParcelStage, };
 
 export type ContactLine = { 
 /**
@@ -6832,7 +6880,7 @@ added: number,
  */
 known: number, 
 /**
- * The filings that they belong to: subject, number and newest receipt.
+ * The filings that they belong to: subject, number and newest receipt. Of parcels, only the rejected and held.
  */
 filings: Array<[string, string, CustomsReceipt]>, 
 /**
@@ -9553,6 +9601,18 @@ root: string,
  * The faults found.
  */
 faults: Array<Fault>, };
+
+export type FurtherParcel = { order: string, number: string, stage: ParcelStage, follows: ParcelFollows, };
+
+export type FurtherParcels = { 
+/**
+ * The orders that now hold the goods.
+ */
+orders: Array<string>, 
+/**
+ * Of the further parcels.
+ */
+numbers: Array<string>, problems: Array<ParcelProblem>, };
 
 export type GapCode = "incomplete" | "shortage" | "voided-output" | "unknown-sender" | "linked-by-events" | "shipped-by-events";
 
@@ -13274,7 +13334,11 @@ unchanged: number, problems: Array<ParcelNumberProblem>,
 /**
  * How many of the problems `replace` resolves.
  */
-conflicts: number, };
+conflicts: number, 
+/**
+ * Whether `replace` would remove the statuses of an earlier number, or has done so.
+ */
+has_statuses: boolean, };
 
 export type ObligationMet = { 
 /**
@@ -15279,7 +15343,13 @@ earlier: Array<EarlierDeclaration>, };
 
 export type ParcelBorder = "export" | "import";
 
-export type ParcelCause = "details" | "not-shipped" | "cancelled" | "no-tracking" | "shared-tracking" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "changed" | "no-vat" | "outside-eu" | "erased";
+export type ParcelCause = "details" | "rejected" | "held" | "not-shipped" | "cancelled" | "no-tracking" | "shared-tracking" | "address" | "above-limit" | "excise" | "territory" | "other-state" | "format" | "full-declaration" | "changed" | "no-vat" | "alike-items" | "outside-eu" | "erased";
+
+export type ParcelConflict = { 
+/**
+ * `address`, `goods`, or a member of the sale or the person.
+ */
+part: string, dropped: string, };
 
 export type ParcelCustomsEntry = { group: ParcelEntryGroup, about: string, 
 /**
@@ -15319,9 +15389,13 @@ units: Array<CebUnit>,
 /**
  * Empty in a preview.
  */
-files: Array<GeneratedFile>, };
+files: Array<GeneratedFile>, 
+/**
+ * For `parcels-declare-saved`. Empty in a preview.
+ */
+written: Array<ParcelWritten>, };
 
-export type ParcelDeclareMode = "new" | "again" | "amend";
+export type ParcelDeclareMode = "new" | "rejected" | "again" | "amend" | "broker";
 
 export type ParcelDeclared = { export: ParcelDeclaration | null, import: ParcelDeclaration | null, };
 
@@ -15401,9 +15475,23 @@ numbers?: Array<string>,
  */
 sort?: string, descending?: boolean, };
 
+export type ParcelFollows = { 
+/**
+ * The order as the shop knows it.
+ */
+first: string, 
+/**
+ * The order whose goods it takes over or replaces: the first, or another further parcel.
+ */
+source: string, is_replacement: boolean, 
+/**
+ * These goods, whatever is later put in their place.
+ */
+lines: Array<ShopLine>, };
+
 export type ParcelLineEdit = { 
 /**
- * From 1.
+ * From 1. The number after the last adds a line, free of charge.
  */
 line: number, 
 /**
@@ -15507,6 +15595,12 @@ gaps: Array<ParcelCustomsEntry>,
  */
 needs_website: boolean, };
 
+export type ParcelPart = { order: string, 
+/**
+ * The index of a line and a quantity. Without them, all goods.
+ */
+lines?: Array<[number, number]>, };
+
 export type ParcelPerson = { order: string, number: string, 
 /**
  * Name, address, e-mail address and telephone.
@@ -15519,7 +15613,11 @@ is_certain: boolean,
 /**
  * It waits to be shipped, which needs the address.
  */
-is_open: boolean, };
+is_open: boolean, 
+/**
+ * Its consumer may still have recalled goods.
+ */
+is_recalled: boolean, };
 
 export type ParcelProblem = { order: string, 
 /**
@@ -15539,11 +15637,19 @@ without_email: number,
 /**
  * Those whose consumer was erased.
  */
-erased: number, languages: Array<string>, 
+erased: number, 
+/**
+ * Those that were shipped elsewhere and may hold another lot.
+ */
+untraced: number, languages: Array<string>, 
 /**
  * The languages in which our own reason or instruction is missing.
  */
-untranslated: Array<string>, };
+untranslated: Array<string>, 
+/**
+ * The countries that get English for want of their own language.
+ */
+in_english: Array<string>, };
 
 export type ParcelRetention = { 
 /**
@@ -15577,15 +15683,15 @@ export type ParcelReturnLine = {
  */
 line: number, quantity: number, 
 /**
- * False writes the goods off. Without it, only defective and recalled goods are written off.
+ * False writes the goods off. Without it, sound goods of a known lot are restocked.
  */
 restock?: boolean | null, 
 /**
- * The number of the lot that came back, if the parcel held several.
+ * The number of the lot that came back, if it may be one of several.
  */
 lot?: string | null, };
 
-export type ParcelReturnReason = "withdrawal" | "defect" | "wrong" | "description" | "recall" | "undelivered";
+export type ParcelReturnReason = "withdrawal" | "defect" | "wrong" | "description" | "recall" | "undelivered" | "lost";
 
 export type ParcelReturnRequest = { 
 /**
@@ -15607,9 +15713,13 @@ export type ParcelReturnable = { line: number, sku: string, title: string,
  */
 left: number, 
 /**
- * The numbers of its lots; none if it was not shipped from our stock.
+ * The numbers of its lots; if it was shipped elsewhere, of those that can take it.
  */
-lots: Array<string>, };
+lots: Array<string>, 
+/**
+ * Those that are recalled; the product's number if it is recalled and has no lots.
+ */
+recalled: Array<string>, };
 
 export type ParcelReturns = { currency: string, 
 /**
@@ -15623,7 +15733,11 @@ refunded: number,
 /**
  * What the shop reports beyond the refunds entered here. The next one is taken to be part of it.
  */
-only_in_shop: number, lines: Array<ParcelReturnable>, 
+only_in_shop: number, 
+/**
+ * It was shipped elsewhere, which took nothing out of stock.
+ */
+is_elsewhere: boolean, lines: Array<ParcelReturnable>, 
 /**
  * Each with its record, oldest first.
  */
@@ -15717,9 +15831,17 @@ folder: string | null,
  */
 is_static: boolean, };
 
-export type ParcelStage = "unpaid" | "to-ship" | "shipped" | "delivered" | "returned" | "shipped-elsewhere" | "cancelled";
+export type ParcelStage = "unpaid" | "on-hold" | "to-ship" | "shipped" | "delivered" | "returned" | "shipped-elsewhere" | "cancelled";
 
-export type ParcelStated = { reference: string, currency: string, 
+export type ParcelStated = { reference: string, 
+/**
+ * The order's number, as China's receipts quote it.
+ */
+order: string | null, 
+/**
+ * Whether China's messages were marked as changes.
+ */
+is_change: boolean, currency: string, 
 /**
  * Tariff code, quantity and value.
  */
@@ -15729,7 +15851,9 @@ lines: Array<[string, string, string]>, ioss: string | null,
  */
 checksum: string, };
 
-export type ParcelStatus = "announced" | "in-transit" | "in-customs" | "with-last-mile" | "out-for-delivery" | "at-pickup-point" | "attempt-failed" | "delivered" | "returning" | "returned" | "lost";
+export type ParcelStatus = "notice" | "announced" | "in-transit" | "in-customs" | "held-by-customs" | "damaged" | "with-last-mile" | "out-for-delivery" | "at-pickup-point" | "attempt-failed" | "delivered" | "returning" | "returned" | "lost";
+
+export type ParcelWritten = { order: string, border: ParcelBorder, stated: ParcelStated, };
 
 export type ParcelsMarked = { changed: number, 
 /**
@@ -18182,13 +18306,17 @@ export type Replies = {
 "parcels-ship-preview": ShippedParcels,
 "parcels-ship": ShippedParcels,
 "parcels-unship": UnshippedParcels,
+"parcel-goods": Array<ShopLine>,
+"parcels-further": FurtherParcels,
+"parcels-rejoin": FurtherParcels,
 "parcels-numbers": NumberedParcels,
 "parcels-confirmation": ShopConfirmations,
 "parcels-print": ParcelPapers,
 "parcels-declare-preview": ParcelDeclarations,
 "parcels-declare": ParcelDeclarations,
+"parcels-declare-saved": Done,
 "parcels-customs-save": Done,
-"parcels-customs-mark": Array<GeneratedFile>,
+"parcels-customs-mark": Done,
 "parcel-declared": ParcelDeclared,
 "feeds": FeedsPage,
 "feeds-check": FeedsPage,
@@ -20165,7 +20293,11 @@ shipped: Array<string>, problems: Array<ParcelProblem>,
 /**
  * What to check about orders that are shipped.
  */
-warnings: Array<ParcelProblem>, shortages: Array<ParcelShortage>, };
+warnings: Array<ParcelProblem>, shortages: Array<ParcelShortage>, 
+/**
+ * Of the orders that are partly in stock: the lines that are short.
+ */
+short_parts: Array<ParcelPart>, };
 
 export type ShippedPart = { 
 /**
@@ -20265,7 +20397,11 @@ line_id: string | null, listing_id: string | null, quantity: number,
 /**
  * Of the whole line, after its share of all discounts and without VAT: its intrinsic value.
  */
-net: number, vat: number, };
+net: number, vat: number, 
+/**
+ * Added here, free of charge. The shop does not know it.
+ */
+is_added?: boolean, set?: ShopSet, };
 
 export type ShopSale = { 
 /**
@@ -20280,6 +20416,10 @@ platform_id: string | null, ordered_on: string,
  * Of the destination, ISO 3166-1 alpha-2.
  */
 country: string, currency: string, lines: Array<ShopLine>, amounts: ShopAmounts, is_paid: boolean, is_cancelled: boolean, 
+/**
+ * Paid, but the shop holds it back.
+ */
+is_on_hold?: boolean, 
 /**
  * The shop had shipped it before we had a parcel, so it is no work.
  */
@@ -20299,7 +20439,21 @@ ioss: string | null,
 /**
  * The address of the consumer's page: 128 random bits in hex.
  */
-page_token: string, };
+page_token: string, 
+/**
+ * Set if this is a further parcel of another order.
+ */
+follows?: ParcelFollows, };
+
+export type ShopSet = { sku: string, title: string, 
+/**
+ * The line's pieces in one set.
+ */
+pieces: number, 
+/**
+ * The first part stands for the shop's line.
+ */
+is_first: boolean, };
 
 export type ShownCorrection = { 
 /**
