@@ -194,6 +194,12 @@ impl Layout {
     }
 }
 
+/// Whether one of several parcels holds none of the shop's lines. Its row would confirm the whole order.
+fn is_only_accessory(order: &ConsumerOrder) -> bool {
+    let is_sold = |line: &ShopLine| line.product.is_some() && line.as_sold().is_some();
+    !order.further.is_empty() && !order.parcel_lines().iter().any(is_sold)
+}
+
 fn escape(text: &str, separator: &str) -> String {
     let mut text = text.replace(char::is_control, " ");
     if text.trim_start().starts_with(['=', '+', '-', '@']) {
@@ -228,6 +234,7 @@ pub(super) fn write(workspace: &Workspace, orders: &[Subject], carrier: Option<&
                     run.skip(order, "parcel-batch.confirm-replacement")
                 }
                 _ if order.paid_sale().is_cancelled => run.skip(order, "parcel-batch.cancelled"),
+                _ if is_only_accessory(order) => run.skip(order, "parcel-batch.confirm-accessory"),
                 _ if order.shipment.is_none() => run.skip(order, "parcel-batch.not-shipped"),
                 _ if order.numbers.tracking.is_none() => run.skip(order, "parcel-batch.no-number"),
                 None => run.skip(order, "parcel-batch.no-carrier"),
