@@ -47,3 +47,45 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
     ["YT260001", true],
   ]);
 });
+
+it("sends only the damaged piece again, and asks for replies in the window's language", async () => {
+  const order = `order:${ME}:LUMA-1`;
+  const lamps = {
+    product: "LAMP",
+    sku: "LAMP",
+    title: "",
+    line_id: null,
+    listing_id: null,
+    quantity: 2,
+    net: 0,
+    vat: 0,
+  };
+  const known = { stage: "delivered", shipment: "parcel", consumer: {}, sale: { lines: [lamps] }, further: [] };
+  const core = renderApp(READY_SESSION, "#/parcels?stage=all", {
+    "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
+    "parcels-select": () => [order],
+    parcel: () => ({ order: known }) as never,
+    "parcel-goods": () => [{ ...lamps, product: null }, lamps],
+    "parcels-further": () => ({ orders: [`${order}-P2`], numbers: ["#1-P2"], problems: [] }),
+  });
+  fireEvent.click(await screen.findByRole("checkbox"));
+  fireEvent.click(await screen.findByTestId("batch-resend"));
+  fireEvent.change(await screen.findByLabelText("LAMP (up to 2)"), { target: { value: "1" } });
+  fireEvent.click(screen.getByTestId("batch-sign"));
+  await screen.findByText("#1-P2");
+  expect(requestsOf(core, "parcels-further")).toMatchObject([
+    {
+      parts: [
+        {
+          order,
+          lines: [
+            [0, 0],
+            [1, 1],
+          ],
+        },
+      ],
+      is_replacement: true,
+    },
+  ]);
+  expect(requestsOf(core, "settings")[0]?.window_language).toBe("en");
+});
