@@ -8,9 +8,10 @@ use formats::spelling::tokenize;
 use ledger::{Hash, Subject, Time};
 use std::collections::BTreeSet;
 use systems::State;
+use trade::consumers::derive::derived_order;
 use trade::consumers::{
     self, CONSUMER_FIELD,
-    types::{Consumer, ParcelStage},
+    types::{Consumer, ConsumerOrder, ParcelStage},
 };
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{end_of, parse_day};
@@ -81,8 +82,9 @@ fn consumer_of(
     pending: &PendingView<'_>,
     order: &Subject,
     found: &PendingSubject,
+    current: Option<ConsumerOrder>,
 ) -> Result<Option<(Consumer, Option<Time>)>> {
-    if let Some(order) = consumers::read_found(pending, order, found)? {
+    if let Some(order) = current {
         let ordered = || parse_day(&order.sale.ordered_on, "ordered").and_then(end_of);
         let since = (!matches!(order.stage, ParcelStage::ToShip | ParcelStage::OnHold))
             .then_some(order.shipped_at.map_or_else(ordered, Ok)?);
@@ -102,7 +104,12 @@ fn consumer_of(
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
     // Other derivations report an order that cannot be read.
     if let Ok(Some(found)) = derivation.found()
-        && let Some((who, since)) = consumer_of(derivation.pending, derivation.subject, found)?
+        && let Some((who, since)) = consumer_of(
+            derivation.pending,
+            derivation.subject,
+            found,
+            derived_order(derivation)?,
+        )?
     {
         for bucket in Keys::of(&who).buckets() {
             derivation.relate_ranked(PARCEL_PERSON, &bucket, 0, None);
@@ -128,7 +135,8 @@ fn candidates(
         let Some(order) = pending.find_with_outbox(&subject)? else {
             continue;
         };
-        let Some((who, since)) = consumer_of(pending, &subject, &order)? else {
+        let current = consumers::read_found(pending, &subject, &order)?;
+        let Some((who, since)) = consumer_of(pending, &subject, &order, current)? else {
             continue;
         };
         let keys = Keys::of(&who);

@@ -15,6 +15,7 @@ use chrono::{Days, NaiveDate};
 use ledger::{Subject, Time};
 use node::model::{DerivedRows, DocumentRow, MoneyEntry, Relation, SalesEntry, StockMove};
 use node::{DOCUMENT_TYPES, Participation};
+use std::any::Any;
 use std::cell::{Cell, OnceCell, RefCell};
 use systems::view::Row;
 
@@ -36,6 +37,7 @@ pub struct Derivation<'a> {
     now: Time,
     found: OnceCell<Result<Option<PendingSubject>>>,
     view: OnceCell<Result<Option<View>>>,
+    shared: RefCell<Vec<Box<dyn Any>>>,
     is_marked: Cell<bool>,
     pub(super) rows: RefCell<DerivedRows>,
 }
@@ -57,6 +59,7 @@ pub(super) fn derive(
         now: workspace.clock.now(),
         found: OnceCell::new(),
         view: OnceCell::new(),
+        shared: RefCell::default(),
         is_marked: Cell::new(false),
         rows: RefCell::default(),
     };
@@ -90,6 +93,14 @@ impl Derivation<'_> {
             None => Ok(None),
         });
         view.as_ref().map(Option::as_ref).map_err(UserError::clone)
+    }
+
+    /// The subject as a type of a higher crate; read once for all systems that ask for that type.
+    pub fn read_once<T: Any + Clone>(&self, read: impl FnOnce() -> Result<T>) -> Result<T> {
+        if let Some(known) = self.shared.borrow().iter().find_map(|value| value.downcast_ref::<T>()) {
+            return Ok(known.clone());
+        }
+        read().inspect(|value| self.shared.borrow_mut().push(Box::new(value.clone())))
     }
 
     /// Whether we have created the subject.
