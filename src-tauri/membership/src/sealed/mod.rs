@@ -3,6 +3,7 @@
 pub mod calls;
 mod destroy;
 mod erasure;
+mod linked;
 mod mentions;
 mod receipts;
 mod sharing;
@@ -33,6 +34,8 @@ const SCANS_PER_SAVE: u32 = 200;
 struct Progress {
     cursor: Option<RecordCursor>,
     unsaved_scans: u32,
+    /// The version of the exchange at which transport numbers were last collected.
+    numbers_read: Option<u64>,
     /// Mail that needs no further attention. All of it is examined again after a start, to no further effect.
     handled: BTreeSet<Hash>,
 }
@@ -65,6 +68,11 @@ pub fn catch_up(workspace: &Workspace) -> Result<()> {
     destroy::receive_requests(workspace, network, &mut progress.handled)?;
     receipts::receive(workspace, network, &mut progress.handled)?;
     sharing::receive(workspace, network, &mut progress.handled)?;
+    let version = Some(network.exchange_version());
+    if progress.numbers_read != version {
+        linked::receive(workspace, network, &mut progress.handled)?;
+        progress.numbers_read = version;
+    }
     profiles::refresh_names(workspace, &profiles::awaited_subjects(workspace), &[])?;
     scan_ledger(workspace, &mut progress)
 }
@@ -88,6 +96,7 @@ fn scan_ledger(workspace: &Workspace, progress: &mut Progress) -> Result<()> {
     }
     profiles::refresh_names(workspace, &changed, &[])?;
     sharing::share_for(workspace, &records)?;
+    linked::share_for(workspace, &records)?;
     progress.cursor = Some(next);
     progress.unsaved_scans += u32::from(next != cursor);
     if !records.is_empty() || progress.unsaved_scans >= SCANS_PER_SAVE {

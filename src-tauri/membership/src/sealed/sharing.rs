@@ -98,7 +98,11 @@ pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()>
     send_all(workspace, network, &needs)
 }
 
-fn send_all(workspace: &Workspace, network: &Network, needs: &BTreeMap<Subject, Vec<Introduction>>) -> Result<()> {
+pub(super) fn send_all(
+    workspace: &Workspace,
+    network: &Network,
+    needs: &BTreeMap<Subject, Vec<Introduction>>,
+) -> Result<()> {
     if needs.is_empty() {
         return Ok(());
     }

@@ -182,3 +182,22 @@ fn erased_person_does_not_return_with_an_old_backup() {
         traces(&restored.folder.0, &[CONTACT, EMAIL]).is_empty()
     });
 }
+
+#[test]
+fn linked_customer_reads_the_waybill_of_an_earlier_shipment() {
+    let network = TestNetwork::new(1);
+    let (firm, customer) = (&network.validators[0], network.join("Customer", "DE", "buyer"));
+    let partner = add_partner(firm);
+    let private = json!({ "seal": "SL-4471", "booking": "BK-9082", "master_bill": "MBL-5530" });
+    let shipment = plan_shipment(firm, &partner, private);
+    firm.sign(
+        "parties.partner-linked.1",
+        json!({ "partner": partner, "party": customer.party }),
+        json!({}),
+    );
+    customer.wait_until(&open(&shipment), "the numbers", |page| {
+        page["timeline"][0]["private"] == json!({ "seal": "SL-4471", "booking": "BK-9082" })
+    });
+    wait_for_profile(&customer, &partner, json!([NAME, STREET, 0]));
+    assert_no_trace(&customer, &["MBL-5530", CONTACT]);
+}

@@ -13,3 +13,4 @@ pub mod profiles;
 mod reservations;
 pub mod subjects;
 pub mod submit;
+pub mod transport_numbers;

@@ -3,7 +3,7 @@
 
 use super::compose::{self, PrivateValues, SaltedFields};
 use super::subjects::{created_subjects, parse_payload};
-use super::{pieces, profiles};
+use super::{pieces, profiles, transport_numbers};
 use crate::open_ledger::Workspace;
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Opening, Party, Record, RecordDraft};
@@ -135,7 +135,11 @@ pub fn readable_openings(workspace: &Workspace, record: &Hash) -> Result<Vec<Ope
 /// The private fields of a record that we may read: name → value.
 pub fn readable_fields(workspace: &Workspace, record: &Hash) -> Result<PrivateValues> {
     let failure = OnceCell::new();
-    let values = values_of(&readable_openings(workspace, record)?, |id| {
+    let mut openings = readable_openings(workspace, record)?;
+    if openings.is_empty() && workspace.is_alliance() {
+        openings = transport_numbers::verified(workspace, record)?;
+    }
+    let values = values_of(&openings, |id| {
         workspace.node.known_record(id).unwrap_or_else(|error| {
             failure.get_or_init(|| error);
             None

@@ -1,0 +1,134 @@
+//! Shows a linked partner what the waybills of its shipments say: shipper, consignee and the transport numbers.
+
+use super::sharing;
+use base::convert::parse_subject;
+use base::error::Result;
+use ledger::{Hash, Opening, Party, Record, Subject};
+use node::{Network, RowQuery};
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::logistics::plan::plan_of;
+use systems::parties::introductions::Introduction;
+use systems::shared::goods::PartyRef;
+use systems::{KindId, Payload, RuleSet, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::{names, parties, rows, timeline};
+use workspace::records::subjects::parse_payload;
+use workspace::records::{private, transport_numbers};
+
+/// The topic of mail with a list of openings.
+const TOPIC: &str = "logistics.numbers";
+/// Well within the size of a mail.
+const MAX_MAIL_BYTES: usize = 48 * 1024;
+
+/// Sends what our own among these confirmed records call for.
+pub(super) fn share_for(workspace: &Workspace, records: &[Record]) -> Result<()> {
+    let has_mailbox = workspace.node.rule_status().current >= RuleSet::Two;
+    let Some(network) = workspace.network().filter(|_| has_mailbox) else {
+        return Ok(());
+    };
+    let mut needs: BTreeMap<Subject, Vec<Introduction>> = BTreeMap::new();
+    let mut numbers: BTreeMap<Party, Vec<Opening>> = BTreeMap::new();
+    for shipment in affected_shipments(workspace, records)? {
+        let state = workspace.try_state(&shipment)?;
+        let Some(State::Shipment(state)) = state.as_deref() else {
+            continue;
+        };
+        let ends = [&state.consignor, &state.consignee];
+        for end in ends {
+            let Some(reader) = linked_member(workspace, end)? else {
+                continue;
+            };
+            let profiles = ends.map(names::subject_of).into_iter();
+            for profile in profiles.filter(|profile| profile.owner() != Some(reader)) {
+                let contacts = false;
+                needs.entry(profile.clone()).or_default().push(Introduction {
+                    profile,
+                    reader,
+                    contacts,
+                });
+            }
+            numbers
+                .entry(reader)
+                .or_default()
+                .extend(numbers_of(workspace, &shipment)?);
+        }
+    }
+    sharing::send_all(workspace, network, &needs)?;
+    let size = |opening: &Opening| json!(opening).to_string().len();
+    for (reader, mut openings) in numbers {
+        openings.retain(|opening| size(opening) <= MAX_MAIL_BYTES);
+        let largest = openings.iter().map(size).max().unwrap_or(1);
+        for part in openings.chunks(MAX_MAIL_BYTES / largest) {
+            network.send_mail(&[reader], TOPIC, json!(part))?;
+        }
+    }
+    Ok(())
+}
+
+/// Our shipments that these records plan or amend, and all of a partner that they link.
+fn affected_shipments(workspace: &Workspace, records: &[Record]) -> Result<BTreeSet<Subject>> {
+    let (us, mut found) = (workspace.party(), BTreeSet::new());
+    for record in records.iter().filter(|record| *record.party() == us) {
+        let is = |kind: KindId| record.kind().as_str() == kind.text();
+        if is(KindId::ShipmentPlanned) || is(KindId::ShipmentAmended) {
+            found.extend(record.subjects().iter().cloned());
+        } else if is(KindId::PartnerLinked)
+            && let Some(Payload::PartnerLinked(linked)) = parse_payload(record)
+            && rows::catch_up(workspace)
+        {
+            let mut query = RowQuery {
+                type_filter: vec!["shipment".to_owned()],
+                limit: u32::MAX,
+                ..RowQuery::default()
+            };
+            query.filter.party = Some(linked.partner.to_string());
+            for row in workspace.node.rows(&query)?.rows {
+                found.insert(parse_subject(&row.subject)?);
+            }
+        }
+    }
+    found.retain(|subject| subject.type_name() == "shipment" && subject.owner() == Some(us));
+    Ok(found)
+}
+
+/// The member at one end of a shipment, if we have linked a partner to it. Later shipments name it directly.
+fn linked_member(workspace: &Workspace, end: &PartyRef) -> Result<Option<Party>> {
+    let us = workspace.party();
+    Ok(match end {
+        PartyRef::Partner(subject) => match workspace.try_state(subject)?.as_deref() {
+            Some(State::Partner(partner)) if subject.owner() == Some(us) => partner.linked,
+            _ => None,
+        },
+        // A validator may run without views.
+        PartyRef::Party(member) if *member == us || !rows::catch_up(workspace) => None,
+        PartyRef::Party(member) => parties::our_partners_linked_to(workspace, member)?
+            .first()
+            .map(|_| *member),
+    })
+}
+
+/// The newest opening of each number.
+fn numbers_of(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Opening>> {
+    let mut newest = BTreeMap::new();
+    for version in timeline::history(workspace, shipment)? {
+        if plan_of(&version.payload).is_some() {
+            let openings = private::readable_openings(workspace, &version.stored.record.id())?;
+            newest.extend(openings.into_iter().map(|opening| (opening.name.clone(), opening)));
+        }
+    }
+    newest.retain(|name, _| transport_numbers::FIELDS.contains(&name.as_str()));
+    Ok(newest.into_values().collect())
+}
+
+/// Stores the numbers in new mail.
+pub(super) fn receive(workspace: &Workspace, network: &Network, handled: &mut BTreeSet<Hash>) -> Result<()> {
+    for mail in network.inbox(TOPIC)? {
+        if mail.from != workspace.party() && !handled.contains(&mail.id) {
+            transport_numbers::keep(workspace, serde_json::from_value(mail.body).unwrap_or_default())?;
+            handled.insert(mail.id);
+            workspace.listeners.emit_session_changed();
+        }
+    }
+    Ok(())
+}
