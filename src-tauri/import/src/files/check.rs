@@ -84,11 +84,20 @@ impl<'a> Checker<'a> {
             }
         }
         let mut outcomes = workspace.node.check(&records)?.into_iter();
-        for outcome in outcomes.by_ref().take(partner_count) {
-            outcome?;
+        let new_partners = partners.iter().filter(|(_, record)| record.is_some());
+        let mut unauthorised = BTreeMap::new();
+        for ((number, _), outcome) in new_partners.zip(outcomes.by_ref().take(partner_count)) {
+            match outcome {
+                Err(violation) if violation.rule == "shared.mandate" => unauthorised.extend([(number, violation)]),
+                other => other?,
+            }
         }
         for (row, outcome) in checkable.into_iter().zip(outcomes) {
-            if let Err(violation) = outcome {
+            let of_partner = row
+                .partners
+                .iter()
+                .find_map(|partner| unauthorised.get(&partner.number).cloned());
+            if let Some(violation) = of_partner.or(outcome.err()) {
                 checked.refused.push(problem(&row, violation.into()));
                 continue;
             }
