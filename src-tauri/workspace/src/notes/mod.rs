@@ -130,6 +130,7 @@ pub(crate) fn page(workspace: &Workspace, subject: &str) -> Result<NotesPage> {
                 id: record.id().to_string(),
                 author: names::party_name(workspace, author)?,
                 mine: *author == us,
+                clerk: crate::query::clerks::signer(workspace, &record)?,
                 at: record.claimed().to_string(),
                 text: read_text(workspace, &record.id())?,
                 shared: is_shared,

@@ -23,6 +23,10 @@ pub struct NoteLine {
     pub author: LocalText,
     /// Whether that is ours.
     pub mine: bool,
+    /// The colleague or computer that signed it, if it is ours and our firm has several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub clerk: Option<String>,
     /// When, by the author's clock.
     pub at: String,
     /// Its text; null if that has not reached this device or was erased.

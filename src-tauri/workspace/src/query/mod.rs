@@ -2,6 +2,7 @@
 
 pub mod amendment;
 pub mod calls;
+pub mod clerks;
 pub mod corrected;
 pub mod days;
 pub mod disclosed;

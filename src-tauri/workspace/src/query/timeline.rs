@@ -1,6 +1,6 @@
 //! Decodes stored records and turns them into timeline entries for display.
 
-use super::{names, voided};
+use super::{clerks, names, voided};
 use crate::open_ledger::Workspace;
 use crate::reads::Lookups;
 use crate::records::compose::PrivateValues;
@@ -236,6 +236,7 @@ pub fn unconfirmed_entry(workspace: &Workspace, record: &Record, payload: Payloa
         }
         reveal_private_fields(&mut entry, fields);
     }
+    entry.clerk = clerks::signer(workspace, record)?;
     entry.private_awaited = awaited_fields(workspace, record, &entry)?;
     Ok(entry)
 }
@@ -298,6 +299,7 @@ pub fn base_entry(record: &Record, payload: Payload, party_name: LocalText) -> T
         payload,
         party: record.party().to_string(),
         party_name,
+        clerk: None,
         claimed: record.claimed().to_string(),
         witnessed: None,
         self_dated: None,

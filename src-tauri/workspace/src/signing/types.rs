@@ -114,6 +114,10 @@ pub struct TimelineEntry {
     pub party: String,
     /// The author's name.
     pub party_name: LocalText,
+    /// The colleague or computer that signed it, if it is ours and our firm has several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub clerk: Option<String>,
     /// Author's clock.
     pub claimed: String,
     /// Block time; null while only signed.

@@ -1,0 +1,98 @@
+//! Names the colleagues behind our firm's keys. A mandate's label is public, so their names are sealed details.
+
+use crate::local::settings;
+use crate::open_ledger::Workspace;
+use crate::records::details::{self, Change, Details};
+use base::error::{ErrorCode, Result};
+use base::i18n;
+use ledger::{PublicKey, Record, Subject};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use systems::parties::records::Holder;
+use systems::shared::annotation::{Annotation, notes_subject};
+use systems::{Payload, State};
+
+#[derive(Default, Serialize, Deserialize)]
+struct ClerkNames(Vec<(PublicKey, String)>);
+
+impl Details for ClerkNames {
+    const NAME: &'static str = "clerk_names";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+impl ClerkNames {
+    fn of(&self, key: &PublicKey) -> Option<String> {
+        self.0
+            .iter()
+            .find(|(known, _)| known == key)
+            .map(|(_, name)| name.clone())
+    }
+}
+
+/// The names as of a number of confirmed records. A history asks once for each entry.
+#[derive(Default)]
+struct Cache(Mutex<(u64, ClerkNames)>);
+
+fn register(workspace: &Workspace) -> Result<Subject> {
+    Subject::owned("clerks", &workspace.party(), "all").map_err(|error| ErrorCode::ProgramFault.with("what", error))
+}
+
+/// The record that gives a key this name, or none if the name is empty; `None` if that changes nothing.
+pub fn rename(workspace: &Workspace, key: PublicKey, name: &str) -> Result<Option<Change>> {
+    let about = register(workspace)?;
+    let mut names: ClerkNames = details::read(workspace, &about)?.unwrap_or_default();
+    if names.of(&key).unwrap_or_default() == name {
+        return Ok(None);
+    }
+    names.0.retain(|(known, _)| *known != key);
+    names.0.extend((!name.is_empty()).then(|| (key, name.to_owned())));
+    details::change(workspace, &about, &names).map(Some)
+}
+
+/// The name of the person with this key, if it has one that has reached this computer.
+pub fn name(workspace: &Workspace, key: &PublicKey) -> Result<Option<String>> {
+    let about = register(workspace)?;
+    let Some(entry) = workspace
+        .node
+        .entry(&notes_subject(&workspace.party(), &about, false))?
+    else {
+        return Ok(None);
+    };
+    let cache = workspace.extension::<Cache>();
+    if cache.0.lock().0 != entry.count {
+        match details::read::<ClerkNames>(workspace, &about) {
+            Err(error) if error.code == ErrorCode::DetailsNotHere => {}
+            names => *cache.0.lock() = (entry.count, names?.unwrap_or_default()),
+        }
+    }
+    Ok(cache.0.lock().1.of(key))
+}
+
+/// Who signed a record of ours: the person, or else the computer. `None` while the firm has only one.
+pub fn signer(workspace: &Workspace, record: &Record) -> Result<Option<String>> {
+    if *record.party() != workspace.party() {
+        return Ok(None);
+    }
+    let state = workspace.try_state(&Subject::party(record.party()))?;
+    let Some(State::Party(firm)) = state.as_deref() else {
+        return Ok(None);
+    };
+    if firm
+        .keys
+        .iter()
+        .all(|one| matches!(one.holder, None | Some(Holder::Kit)))
+    {
+        return Ok(None);
+    }
+    if let Some(name) = name(workspace, record.key())? {
+        return Ok(Some(name));
+    }
+    Ok(match firm.keys.iter().rfind(|one| one.key == *record.key()) {
+        Some(root) if root.holder.is_none() => Some(i18n::translate(
+            settings::language(&workspace.local_store)?,
+            "colleagues.main",
+            &[],
+        )),
+        other => other.map(|one| one.label.clone()).filter(|label| !label.is_empty()),
+    })
+}
