@@ -59,6 +59,7 @@ route!(
     goods::trace::calls,
     goods::verify::calls,
     membership::alliance::calls,
+    membership::colleagues::calls,
     membership::connection::calls,
     membership::consent::calls,
     membership::direct_exchange::calls,

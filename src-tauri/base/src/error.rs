@@ -147,6 +147,7 @@ error_codes! {
     ClaimRecipient = "supplier-claim.recipient",
     ClaimTooManyPlots = "supplier-claim.too-many-plots",
     ClaimYear = "supplier-claim.year",
+    ColleagueNoNetwork = "colleague.no-network",
     ConformityDays = "conformity.days",
     ConformityMarket = "conformity.market",
     ConformityNotGoods = "conformity.not-goods",

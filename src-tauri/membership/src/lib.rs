@@ -9,6 +9,7 @@
 extern crate no_bindings as ts_rs;
 
 pub mod alliance;
+pub mod colleagues;
 pub mod connection;
 pub mod consent;
 pub mod direct_exchange;

@@ -58,7 +58,7 @@ pub use maintenance::repair::{
     RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, repair_with_key, reset_after_fork,
 };
 pub use maintenance::rollback::{Rollback, roll_back};
-pub use membership::{BadInvitation, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
+pub use membership::{BadInvitation, DeviceTicket, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};
 pub use p2p::MailboxStatus;
 pub use p2p::{Applicant, Application, ApplicationAnswer, Applications, ApplyResponse, Purpose, short_code};
 pub use p2p::{ContactStatus, Network, NetworkConfig, StampBacklog};

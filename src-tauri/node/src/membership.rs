@@ -89,6 +89,19 @@ pub struct InvitedFirm {
     pub name: String,
     /// Its party.
     pub party: Party,
+    /// Present if the firm has agreed in advance to the device that holds this invitation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ticket: Option<DeviceTicket>,
+}
+
+/// The right of one device to a mandate.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct DeviceTicket {
+    /// The label of that mandate.
+    pub label: String,
+    /// The seed of the key with which the device signs its own.
+    pub secret: ledger::Hash,
 }
 
 /// Why an invitation is invalid.

@@ -29,6 +29,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     status-resolve \
     count-scan count-change count-sign count-correct \
     temperature-save \
+    colleague-invite colleague-save colleague-withdraw \
     parcels-ship parcels-unship parcels-further parcels-rejoin parcels-numbers parcels-set-status parcel-remove-event \
     declarations-open declarations-remove declaration-decide mrn-save risk-model risk-train risk-model-remove \
     bank-account-review save-draft drafts discard-draft sign verify set-usual-packing \

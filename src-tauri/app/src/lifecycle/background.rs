@@ -11,6 +11,7 @@ use ledger::{DoubleVote, Subject};
 use membership::alliance::connect::NodeOptions;
 use membership::alliance::local_state::{NAMESPACE, PROFILE_KEY};
 use membership::alliance::{application, validator_watch, validators};
+use membership::colleagues::invitations;
 use membership::sealed;
 use recall::cases::mail;
 use std::sync::Weak;
@@ -63,6 +64,7 @@ fn run(workspace: &Weak<Workspace>, node_options: NodeOptions, shutdown: &Receiv
             // A failure is retried on a later tick.
             let refreshed = validator_watch::refresh_validators(&workspace, node_options);
             let refreshed = refreshed.and(application::advance(&workspace, node_options));
+            let refreshed = refreshed.and(invitations::admit(&workspace));
             // A lasting failure is logged once.
             if !std::mem::replace(&mut refresh_failed, refreshed.is_err()) {
                 warn_on_error("follow validator changes", refreshed);

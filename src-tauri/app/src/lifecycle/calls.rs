@@ -14,6 +14,7 @@ use membership::alliance::application::Offer;
 use membership::alliance::joining_types::ApplicationsPage;
 use membership::alliance::types::NetworkPage;
 use membership::alliance::{decisions, page, stamps};
+use membership::colleagues::roles::ColleagueRole;
 use workspace::backup::types::WrittenBackup;
 use workspace::local::settings::{self, Settings};
 use workspace::signing::types::Review;
@@ -247,6 +248,24 @@ calls!(
     ) -> Result<NetworkPage> {
         run_logged("open to others", || validator_setup::open_to_others(app, &address))?;
         page::network_page(&*app.workspace()?)
+    }
+
+    /// Create an invitation with which one computer joins our firm within seven days (`join-firm`) and gets its mandate
+    /// unasked. Needs the root key. A solo ledger is opened first, as by `open-to-others`.
+    fn colleague_invite(
+        app: &App,
+        /// The colleague's name, at most 60 characters, which only our firm reads.
+        #[ts(optional)]
+        name: Option<String>,
+        /// The colleague's role.
+        role: ColleagueRole,
+        /// For a solo ledger: where colleagues reach this machine, `host:port`; none: its address in the local network.
+        #[ts(optional)]
+        address: Option<String>,
+    ) -> Result<GeneratedFile> {
+        run_logged("invite colleague", || {
+            validator_setup::invite_colleague(app, name.as_deref().unwrap_or_default(), role, address)
+        })
     }
 
     /// Create our validator file for an alliance, for an operator to propose.

@@ -12,6 +12,7 @@ use ledger::{Party, Subject};
 use membership::alliance::application::{self, MAX_LABEL_CHARS, Offer};
 use membership::alliance::setup::{self, JoinAs};
 use membership::alliance::{stamps, validators};
+use membership::colleagues;
 use membership::parties::{identifiers, mandates};
 use node::{DataFolder, Invitation, KeyLock, KeyState, Keystore};
 use parking_lot::RwLockWriteGuard;
@@ -390,6 +391,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     }
     session.validators = validators::reachable_validators(workspace)?;
     session.shared = workspace.is_alliance();
+    session.follows_main = (session.shared && colleagues::follows_main_computer(workspace)?).then_some(true);
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
     session.stamping = stamps::progress(workspace)?;
     session.drafts = saturating_u32(drafts::unsigned(workspace)?.len() as u64);

@@ -39,6 +39,10 @@ pub struct Session {
     pub validators: (u32, u32),
     /// Whether the ledger is an alliance, whatever its validators.
     pub shared: bool,
+    /// True if the only validator is another computer of our own firm.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub follows_main: Option<bool>,
     /// Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
     pub unsent: u32,
     /// Present while records are being stamped for an open network.

@@ -16,6 +16,8 @@ use membership::alliance::local_state::{
 };
 use membership::alliance::validators::{current_validators, validator_change};
 use membership::alliance::{candidacy, setup, stamps};
+use membership::colleagues::roles::ColleagueRole;
+use membership::colleagues::{address, invitations};
 use membership::parties::types::KeyAuthority;
 use membership::parties::{kit, mandates};
 use node::transport::Address;
@@ -149,6 +151,25 @@ pub(crate) fn open_to_others(app: &App, at: &str) -> Result<()> {
     }
     app.listeners.emit_session_changed();
     Ok(())
+}
+
+/// Invites a colleague's computer, for which a solo ledger must listen.
+pub(crate) fn invite_colleague(
+    app: &App,
+    name: &str,
+    role: ColleagueRole,
+    at: Option<String>,
+) -> Result<GeneratedFile> {
+    let name = checked_text(name, application::MAX_LABEL_CHARS, "name")?;
+    let workspace = lock_workspace(app)?.1;
+    mandates::require_root(&workspace)?;
+    if !workspace.is_alliance() {
+        let at = at.map_or_else(|| address::choose(&workspace), Ok)?;
+        // The ledger is about to be reopened.
+        drop(workspace);
+        open_to_others(app, &at)?;
+    }
+    invitations::create(&*app.workspace()?, name, role)
 }
 
 /// Creates our validator file for an alliance ledger, to be sent to one of its operators. The node becomes a full node

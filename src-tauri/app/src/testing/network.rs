@@ -171,7 +171,8 @@ impl TestNetwork {
         let key = call_ok(&app, join)["key"].clone();
         let mut device = Machine::new(app, folder);
         device.stop();
-        let mandate = json!({ "key": key, "label": label, "holder": "clerk", "kinds": [kinds] });
+        let kinds = Vec::from_iter(kinds.split(' '));
+        let mandate = json!({ "key": key, "label": label, "holder": "clerk", "kinds": kinds });
         firm.sign("parties.mandate-granted.1", mandate, json!({}));
         firm.wait_until_sent();
         (device, key)

@@ -5,6 +5,7 @@ use super::page::{member_subjects, party_name};
 use super::validator_watch::descriptor_from_change;
 use super::validators::{admission_weight, current_validators, quorum_weight, weight_of};
 use super::{application, stamps};
+use crate::colleagues::invitations::proof_of;
 use base::convert::{any_language, saturating_u32};
 use base::error::Result;
 use ledger::{Hash, Party, PublicKey, Subject, ValidatorSet};
@@ -145,6 +146,9 @@ impl Governance<'_> {
         line.since = Some(application.made.to_string());
         if application.purpose == Purpose::Device {
             line.kind = DecisionKind::Device;
+            if proof_of(applicant).is_some() {
+                line.contact.clear();
+            }
             let own = self.state(&Subject::party(&party))?;
             let is_granted = matches!(own.as_deref(), Some(State::Party(own)) if own.keys.iter().any(|one| one.key == applicant.key));
             return Ok((party == self.workspace.party() && !is_granted).then_some(decision));

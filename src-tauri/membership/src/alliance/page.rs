@@ -4,6 +4,7 @@ use super::local_state::read_validator_file;
 use super::types::{InvitationReply, LightNodeStatus, MemberLine, NetworkPage, PeerLine, Quorum, ValidatorLine};
 use super::validators::{current_validators, is_reachable, quorum_weight};
 use super::{stamps, upgrade};
+use crate::colleagues::address;
 use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
@@ -270,6 +271,17 @@ fn peer_line(descriptors: &[ValidatorDescriptor], peer: &PeerView) -> PeerLine {
 
 /// Creates an invitation to our network, as a file and as a QR code. One `for_device` names our firm.
 pub(crate) fn invite(workspace: &Workspace, for_device: bool) -> Result<InvitationReply> {
+    let invitation = current_invitation(workspace, for_device)?;
+    let text = invitation.to_text();
+    let (qr, until) = qr_code(&invitation, workspace.clock.now())?;
+    Ok(InvitationReply {
+        file: GeneratedFile::inline("invitation.json".to_owned(), text.as_bytes()),
+        qr,
+        qr_until: until.to_string(),
+    })
+}
+
+pub(crate) fn current_invitation(workspace: &Workspace, for_device: bool) -> Result<Invitation> {
     let mut invitation = Invitation::load(&workspace.path)?.ok_or(ErrorCode::NotInAnAlliance)?;
     invitation.checkpoint = latest_checkpoint(workspace)?;
     invitation.open = is_open(workspace, &invitation)?;
@@ -279,7 +291,11 @@ pub(crate) fn invite(workspace: &Workspace, for_device: bool) -> Result<Invitati
     if for_device {
         let party = workspace.party();
         let name = any_language(&names::party_name(workspace, &party)?).to_owned();
-        invitation.firm = Some(InvitedFirm { name, party });
+        invitation.firm = Some(InvitedFirm {
+            name,
+            party,
+            ticket: None,
+        });
     }
     let set = current_validators(&workspace.node)?;
     let is_validator = |descriptor: &ValidatorDescriptor| set.get(&descriptor.vote).is_some();
@@ -287,13 +303,8 @@ pub(crate) fn invite(workspace: &Workspace, for_device: bool) -> Result<Invitati
         // A new member learns of validator changes before its checkpoint only from this list.
         invitation.seats.retain(is_validator);
     }
-    let text = invitation.to_text();
-    let (qr, until) = qr_code(&invitation, workspace.clock.now())?;
-    Ok(InvitationReply {
-        file: GeneratedFile::inline("invitation.json".to_owned(), text.as_bytes()),
-        qr,
-        qr_until: until.to_string(),
-    })
+    address::update(workspace, &mut invitation, for_device)?;
+    Ok(invitation)
 }
 
 /// The latest header as a checkpoint for new members; `None` if that header changes the validator set.

@@ -5,6 +5,7 @@ use super::candidacy;
 use super::local_state::{
     self, FRESH_VOTE_KEY, FULL_NODE, NAMESPACE, PARTY_KEY, PROFILE_KEY, VALIDATOR_FILE, parse_address,
 };
+use crate::colleagues::invitations;
 use crate::parties::identifiers;
 use base::error::{ErrorCode, Result};
 use base::{convert, files};
@@ -160,7 +161,7 @@ pub fn join(
     let is_newcomer = matches!(join_as, JoinAs::New(_)) && offered.is_none();
     let needs_no_vote = is_full || (invitation.open && is_newcomer);
     if !needs_no_vote {
-        let application = first_application(join_as, offered);
+        let application = first_application(join_as, offered, invitations::proof(invitation, &root));
         application::save(
             local_store,
             &Applicant {
@@ -182,9 +183,16 @@ pub fn join(
     Ok(party)
 }
 
-fn first_application(join_as: JoinAs<'_>, offered: Option<ValidatorDescriptor>) -> node::Application {
+fn first_application(
+    join_as: JoinAs<'_>,
+    offered: Option<ValidatorDescriptor>,
+    proof: Option<String>,
+) -> node::Application {
     match join_as {
-        JoinAs::Existing(_) => new_application(LocalText::default(), "", Purpose::Device),
+        JoinAs::Existing(_) => node::Application {
+            contact: proof.unwrap_or_default(),
+            ..new_application(LocalText::default(), "", Purpose::Device)
+        },
         JoinAs::New(profile) => {
             let purpose = offered.map_or(Purpose::Member, |offered| Purpose::Validator(Box::new(offered)));
             new_application(profile.name.clone(), &profile.country, purpose)

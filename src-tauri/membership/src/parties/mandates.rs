@@ -2,6 +2,8 @@
 
 use super::kit;
 use super::types::{KeyAuthority, KeyLine, KeysPage, KitLine, MandateStatus, NextKey, OwnKey, PendingKey};
+use crate::colleagues::invitations;
+use crate::colleagues::roles::ColleagueRole;
 use base::convert::{saturating_u32, short_hash};
 use base::error::{ErrorCode, Result};
 use ledger::{Party, PublicKey, Subject, Time};
@@ -12,7 +14,7 @@ use systems::parties::state::{Mandate, PartyState};
 use workspace::destination;
 use workspace::keys::{ROOT_KEY_NAME, local_keys, party_state};
 use workspace::open_ledger::Workspace;
-use workspace::query::timeline;
+use workspace::query::{clerks, timeline};
 
 /// Days before a mandate's expiry from which a warning is shown.
 pub(crate) const EXPIRY_WARNING_DAYS: u32 = 30;
@@ -62,7 +64,7 @@ pub fn own_key(workspace: &Workspace) -> Result<Option<OwnKey>> {
 
 /// Checks that we hold the root key, which alone can name a kit or a new root key, before doing work that would be
 /// rejected.
-pub(crate) fn require_root(workspace: &Workspace) -> Result<PartyState> {
+pub fn require_root(workspace: &Workspace) -> Result<PartyState> {
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
     }
@@ -128,11 +130,18 @@ pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
     let (now, local) = (workspace.clock.now(), local_keys(workspace));
     let state = party_state(workspace, &identity.party)?;
     let history = KeyHistory::load(workspace, &identity.party, state.as_ref())?;
+    let known = state.as_ref().map_or(&[][..], |state| &state.keys);
+    let mut names = BTreeMap::new();
+    for mandate in known {
+        names.extend(clerks::name(workspace, &mandate.key)?.map(|name| (mandate.key, name)));
+    }
     let line = |mandate: &Mandate| KeyLine {
         key: mandate.key.to_string(),
         fingerprint: fingerprint(&mandate.key),
         holder: mandate.holder,
         label: mandate.label.clone(),
+        name: names.get(&mandate.key).cloned(),
+        role: mandate.holder.and(ColleagueRole::with_kinds(&mandate.kinds)),
         kinds: mandate.kinds.clone(),
         height: saturating_u32(mandate.from),
         since: history.times.get(&mandate.from).map(Time::to_string),
@@ -147,7 +156,6 @@ pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
         doubtful: history.is_suspect(mandate),
         here: local.values().any(|key| *key == mandate.key),
     };
-    let known = state.as_ref().map_or(&[][..], |state| &state.keys);
     let root = state.as_ref().and_then(PartyState::root_key);
     let is_root = |mandate: &&Mandate| mandate.holder.is_none() && root == Some(&mandate.key);
     let listed = |mandate: &&Mandate| mandate.holder != Some(Holder::Kit) && !is_root(mandate);
@@ -160,6 +168,7 @@ pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
         keys: known.iter().rev().filter(listed).map(line).collect(),
         ours: own_key(workspace)?,
         pending: pending_keys(workspace, &identity.party)?,
+        invitations: invitations::open(workspace)?,
         folder: destination::download_folder(workspace).display().to_string(),
     })
 }

@@ -1,5 +1,7 @@
 //! Reply types of the key management calls.
 
+use crate::colleagues::invitations::ColleagueInvitation;
+use crate::colleagues::roles::ColleagueRole;
 use base::replies::GeneratedFile;
 use serde::Serialize;
 use systems::parties::records::Holder;
@@ -44,6 +46,14 @@ pub struct KeyLine {
     pub holder: Option<Holder>,
     /// Its display name; empty for root keys.
     pub label: String,
+    /// The person who works with it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub name: Option<String>,
+    /// The role that has exactly its kinds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub role: Option<ColleagueRole>,
     /// Kinds it may sign.
     pub kinds: Vec<String>,
     /// Block of the record that granted it; it is valid from the next block.
@@ -124,6 +134,8 @@ pub struct KeysPage {
     pub ours: Option<OwnKey>,
     /// Unconfirmed records about keys.
     pub pending: Vec<PendingKey>,
+    /// The open invitations to colleagues that were made here.
+    pub invitations: Vec<ColleagueInvitation>,
     /// The default folder for recovery sheets.
     pub folder: String,
 }

@@ -1,6 +1,7 @@
 //! Tests of alliance ledgers.
 
 mod applications;
+mod colleagues;
 mod first_order;
 mod joining;
 mod light_update;

@@ -1,0 +1,166 @@
+//! Invitations that admit one colleague's computer without a further step (`docs/protocol.md`, section 28).
+
+use super::roles::ColleagueRole;
+use crate::alliance::page::current_invitation;
+use crate::parties::mandates::require_root;
+use base::error::Result;
+use base::i18n;
+use base::replies::GeneratedFile;
+use ledger::{Hash, PublicKey, SecretKey, Subject, Time};
+use node::{Applicant, DeviceTicket, Invitation, Purpose};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use systems::parties::records::{Holder, MandateGranted};
+use systems::{Payload, State};
+use ts_rs::TS;
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::query::clerks;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+use workspace::signing::review;
+
+/// Local store namespace of the invitations, by label.
+const NAMESPACE: &str = "colleague-invitations";
+const LIFETIME_MILLIS: i64 = 7 * 24 * 60 * 60 * 1000;
+
+/// An invitation that no computer has used yet.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ColleagueInvitation {
+    /// The public label of the mandate that it grants. It is used up once a mandate has that label.
+    pub label: String,
+    /// The colleague's name; may be empty.
+    pub name: String,
+    /// The colleague's role.
+    pub role: ColleagueRole,
+    /// The public key of its secret, which is only in the file.
+    #[ts(type = "string")]
+    pub ticket: PublicKey,
+    /// When it expires.
+    #[ts(type = "string")]
+    pub until: Time,
+}
+
+/// Serialises the making, withdrawing and using of invitations.
+#[derive(Default)]
+struct Exclusive(Mutex<()>);
+
+fn signed_bytes(network: &Hash, key: &PublicKey) -> Vec<u8> {
+    format!("sealroad-ticket.1 {network} {key}").into_bytes()
+}
+
+/// Shows that the computer with this key has the invitation. A validator that relays it cannot use it for another key.
+pub(crate) fn proof(invitation: &Invitation, key: &PublicKey) -> Option<String> {
+    let secret = SecretKey::from_seed(&invitation.firm.as_ref()?.ticket.as_ref()?.secret.0);
+    Some(hex::encode(
+        secret.sign(&signed_bytes(&invitation.genesis.network(), key)),
+    ))
+}
+
+pub(crate) fn proof_of(applicant: &Applicant) -> Option<[u8; 64]> {
+    let bytes = hex::decode(&applicant.application.contact).ok()?;
+    bytes
+        .try_into()
+        .ok()
+        .filter(|_| applicant.application.purpose == Purpose::Device)
+}
+
+impl ColleagueInvitation {
+    fn is_held_by(&self, workspace: &Workspace, applicant: &Applicant) -> bool {
+        let bytes = signed_bytes(&workspace.node.network(), &applicant.key);
+        applicant.party == workspace.party()
+            && proof_of(applicant).is_some_and(|proof| ledger::verify_zip215(&self.ticket, &bytes, &proof))
+    }
+
+    fn changes(&self, workspace: &Workspace, key: PublicKey) -> Result<Vec<Change>> {
+        let granted = Payload::MandateGranted(MandateGranted {
+            key,
+            label: self.label.clone(),
+            holder: Holder::Clerk,
+            kinds: self.role.kinds(),
+            until: None,
+        });
+        let mut changes = Vec::from_iter(clerks::rename(workspace, key, &self.name)?);
+        changes.push((granted, PrivateValues::new()));
+        Ok(changes)
+    }
+}
+
+/// The labels of all our mandates, past and unconfirmed ones included.
+fn used_labels(workspace: &Workspace) -> Result<Vec<String>> {
+    Ok(
+        match workspace.pending_state(&Subject::party(&workspace.party()))?.as_deref() {
+            Some(State::Party(firm)) => firm.keys.iter().map(|mandate| mandate.label.clone()).collect(),
+            _ => Vec::new(),
+        },
+    )
+}
+
+/// The invitations that can still be used.
+pub(crate) fn open(workspace: &Workspace) -> Result<Vec<ColleagueInvitation>> {
+    let mut open = Vec::new();
+    for (_, invitation, _) in workspace.local_store.list_as::<ColleagueInvitation>(NAMESPACE)? {
+        if workspace.clock.now() <= invitation.until && !used_labels(workspace)?.contains(&invitation.label) {
+            open.push(invitation);
+        }
+    }
+    Ok(open)
+}
+
+/// Checks that the rules would grant the mandate, and returns the invitation's file.
+pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Result<GeneratedFile> {
+    let exclusive = workspace.extension::<Exclusive>();
+    let _exclusive = exclusive.0.lock();
+    let (mut taken, language) = (used_labels(workspace)?, settings::language(&workspace.local_store)?);
+    taken.extend(open(workspace)?.into_iter().map(|invitation| invitation.label));
+    let label = |number: usize| i18n::translate(language, "colleagues.label", &[("number", &number.to_string())]);
+    let number = (2..taken.len() + 2).find(|number| !taken.contains(&label(*number)));
+    let (number, secret) = (number.unwrap_or(taken.len() + 2), Hash(node::random()?));
+    let stored = ColleagueInvitation {
+        label: label(number),
+        name,
+        role,
+        ticket: SecretKey::from_seed(&secret.0).public(),
+        until: workspace.clock.now().plus_millis(LIFETIME_MILLIS),
+    };
+    for (payload, private) in stored.changes(workspace, stored.ticket)? {
+        if let Some(problem) = review::check(workspace, payload, private)?.problems.pop() {
+            return Err(problem);
+        }
+    }
+    let mut invitation = current_invitation(workspace, true)?;
+    if let Some(firm) = &mut invitation.firm {
+        let label = stored.label.clone();
+        firm.ticket = Some(DeviceTicket { label, secret });
+    }
+    workspace.local_store.put(NAMESPACE, &stored.label, &json!(stored))?;
+    workspace.listeners.emit_session_changed();
+    let file_name = format!("invitation-computer-{number}.json");
+    Ok(GeneratedFile::inline(file_name, invitation.to_text().as_bytes()))
+}
+
+pub(super) fn withdraw(workspace: &Workspace, label: &str) -> Result<()> {
+    require_root(workspace)?;
+    let exclusive = workspace.extension::<Exclusive>();
+    let _exclusive = exclusive.0.lock();
+    Ok(workspace.local_store.delete(NAMESPACE, label)?)
+}
+
+/// Grants their mandates to the computers that hold an open invitation. Any other waits for a person's decision.
+pub fn admit(workspace: &Workspace) -> Result<()> {
+    let Some(network) = workspace.network() else {
+        return Ok(());
+    };
+    let exclusive = workspace.extension::<Exclusive>();
+    let _exclusive = exclusive.0.lock();
+    for invitation in open(workspace)? {
+        let applicants = network.applications().pending()?.applicants;
+        if let Some(holder) = applicants.iter().find(|one| invitation.is_held_by(workspace, one)) {
+            review::sign_changes(workspace, invitation.changes(workspace, holder.key)?)?;
+            workspace.local_store.delete(NAMESPACE, &invitation.label)?;
+            workspace.listeners.emit_session_changed();
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,110 @@
+//! Tests that a firm that started alone adds colleagues, and what they can do.
+
+use crate::testing::network::{Machine, PASSPHRASE};
+use crate::testing::{TestFolder, app_with_firm, call_ok};
+use crate::tests::import::files::preview::import_with;
+use serde_json::{Value, json};
+use test_support::ports::reserve_address;
+
+fn solo_firm() -> Machine {
+    let folder = TestFolder::new();
+    Machine::new(app_with_firm(&folder), folder)
+}
+
+fn invite(main: &Machine, name: &str, role: &str) -> Value {
+    main.call(json!({ "call": "colleague-invite", "name": name, "role": role, "address": reserve_address() }))
+}
+
+fn join(main: &Machine, file: &Value) -> Machine {
+    let folder = TestFolder::new();
+    let app = folder.open();
+    let join =
+        json!({ "call": "join-firm", "invitation": file["content"], "party": main.party, "passphrase": PASSPHRASE });
+    call_ok(&app, join);
+    Machine::new(app, folder)
+}
+
+#[track_caller]
+fn wait_for_standing(computer: &Machine, standing: &str) -> Value {
+    computer.wait_until(&json!({ "call": "session" }), standing, |session| {
+        session["key_standing"] == standing
+    })
+}
+
+/// Imports a shipment to a new consignee, and returns the refused rows.
+fn import_shipment(computer: &Machine, number: &str, consignee: &str) -> Value {
+    let sheet = format!(
+        "Shipment,Shipper,Consignee,From,To,Mode,Booking No.\n{number},Maker,{consignee},CNSHG,DEHAM,sea,BK{number}"
+    );
+    import_with(computer.app(), sheet, json!({ "as": "shipments" }))["report"]["refused"].take()
+}
+
+#[track_caller]
+fn wait_for_shipment(computer: &Machine, number: &str, clerk: &str) {
+    let open = json!({ "call": "open", "subject": computer.subject("shipment", number) });
+    computer.wait_until(&open, clerk, |page| {
+        page["timeline"][0]["clerk"] == clerk && page["timeline"][0]["private"]["booking"] == format!("BK{number}")
+    });
+}
+
+#[test]
+fn colleague_joins_works_apart_follows_a_move_and_is_revoked() {
+    let mut main = solo_firm();
+    assert_eq!(import_shipment(&main, "S1", "Rhine Home"), json!([]));
+    let file = invite(&main, "Wang Fang", "accounts");
+    main.stop();
+    let mut clerk = join(&main, &file);
+    assert_eq!(wait_for_standing(&clerk, "waiting")["follows_main"], true);
+    main.start();
+    clerk.start();
+    let key = wait_for_standing(&clerk, "granted")["key"].take();
+    let root = main.call(json!({ "call": "session" }))["key"].take();
+    main.call(json!({ "call": "colleague-save", "key": root, "name": "Li Wei" }));
+    wait_for_shipment(&clerk, "S1", "Li Wei");
+
+    main.call(json!({ "call": "colleague-save", "key": key, "name": "Wang Fang", "role": "logistics" }));
+    clerk.wait_until(&json!({ "call": "keys" }), "the role", |page| {
+        page["keys"][0]["role"] == "logistics"
+    });
+    main.call(json!({ "call": "seat-make", "name": "Main", "address": reserve_address() }));
+    assert_eq!(import_shipment(&clerk, "S2", "Nordlicht"), json!([]));
+    let moved = main.call(json!({ "call": "invite", "device": true }));
+    clerk.call(json!({ "call": "trust", "invitation": moved["file"]["content"] }));
+    wait_for_shipment(&main, "S2", "Wang Fang");
+    let public = main.call(json!({ "call": "session" }))["party_view"].to_string();
+    assert!(!public.contains("Wang Fang"));
+
+    main.sign(
+        "parties.mandate-revoked.1",
+        json!({ "key": key, "reason": "left" }),
+        json!({}),
+    );
+    wait_for_standing(&clerk, "ended");
+}
+
+#[test]
+fn used_withdrawn_and_expired_invitations_admit_nobody() {
+    let mut main = solo_firm();
+    invite(&main, "", "all");
+    main.start_on_day(8);
+    assert_eq!(main.call(json!({ "call": "keys" }))["invitations"], json!([]));
+
+    let main = solo_firm();
+    let withdrawn = invite(&main, "", "all");
+    let label = main.call(json!({ "call": "keys" }))["invitations"][0]["label"].take();
+    assert_eq!(label, "Computer 2");
+    main.call(json!({ "call": "colleague-withdraw", "label": label }));
+    let file = invite(&main, "", "sales");
+    let (_first, clerk) = (join(&main, &withdrawn), join(&main, &file));
+    wait_for_standing(&clerk, "granted");
+    let _second = join(&main, &file);
+    main.wait_until(&json!({ "call": "applications" }), "both wait", |page| {
+        page["pending"][1]["contact"] == ""
+    });
+    membership::colleagues::invitations::admit(&main.app().workspace().unwrap()).unwrap();
+    main.wait_until_sent();
+    assert_eq!(
+        main.call(json!({ "call": "keys" }))["keys"].as_array().unwrap().len(),
+        1
+    );
+}
