@@ -4,6 +4,7 @@
 import { IconClockHour4, IconFileImport, IconKey, IconSend } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useReducer } from "react";
+import type { Session } from "../api/generated";
 import { useCall } from "../api/hooks";
 import { useDurationFormat } from "../shared/duration";
 import { joinParts, shortId, useLocale } from "../shared/format";
@@ -96,6 +97,14 @@ function SyncStatus() {
     }, REFRESH_INTERVAL_MS);
     return () => clearInterval(clock);
   }, [client, session.shared]);
+  const cutOff = whyCutOff(session);
+  if (cutOff) {
+    return (
+      <a href={routeUrl(["keys"])} className="sr-status-late" data-testid="status-asof" data-status={cutOff}>
+        {t(`colleagues.status.${cutOff}`)}
+      </a>
+    );
+  }
   const [up, all] = session.validators;
   const syncState = syncStatus(session);
   const asOf = session.time
@@ -128,6 +137,14 @@ function SyncStatus() {
       )}
     </span>
   );
+}
+
+/** Why one of a firm's computers gets none of its news, even if new blocks arrive. */
+function whyCutOff(session: Session): "ended" | "away" | "waiting" | null {
+  if (!session.shared || session.locked) return null;
+  if (session.key_standing === "ended") return "ended";
+  if (session.follows_main && session.validators[0] === 0) return "away";
+  return session.key_standing === "waiting" ? "waiting" : null;
 }
 
 export function StatusLine() {

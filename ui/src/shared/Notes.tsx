@@ -56,7 +56,7 @@ function NoteItem({ subject, note }: { subject: string; note: NoteLine }) {
   const audience = t(note.shared ? "notes.shared" : "notes.internal");
   return (
     <li className="sr-message" data-testid="note">
-      <Soft>{joinParts(note.mine ? audience : f.local(note.author), f.stamp(note.at))}</Soft>
+      <Soft>{joinParts(note.mine ? audience : f.local(note.author), note.clerk, f.stamp(note.at))}</Soft>
       {note.text !== "" && <p>{note.text ?? t("notes.not-here")}</p>}
       <NoteFiles documents={note.documents} />
       {note.mine && !locked && <NoteActions subject={subject} note={note} />}

@@ -107,6 +107,7 @@ function TimelineItem({
           <LocalTime time={at ?? happened} place={placeOfTime("at", bodyOf(entry.payload))} />
         </time>
         {` · ${f.local(entry.party_name)}`}
+        {entry.clerk && ` · ${entry.clerk}`}
         {summariseEntry(entry, f, t) && ` · ${summariseEntry(entry, f, t)}`}
       </div>
       <ClockGap entry={entry} />
@@ -139,6 +140,7 @@ function groupRuns(entries: TimelineEntry[], awaited: (entry: TimelineEntry) => 
   const isSimilar = (a: TimelineEntry, b: TimelineEntry) =>
     a.payload.kind === b.payload.kind &&
     a.party === b.party &&
+    a.clerk === b.clerk &&
     a.status === b.status &&
     isCollapsible(a) &&
     isCollapsible(b);
@@ -178,6 +180,7 @@ function CollapsedRun({
       </div>
       <div className="sr-soft sr-entry-under">
         {`${at(entries[entries.length - 1])} – ${at(newest)} · ${f.local(newest.party_name)}`}
+        {newest.clerk && ` · ${newest.clerk}`}
       </div>
       {open && (
         <ol className="sr-timeline sr-above">

@@ -40,9 +40,9 @@ function PartyInput(props: { party: string; error: string | null; set(party: str
 
 export function JoinExisting({ invitation, onBack }: { invitation: Invitation; onBack(): void }) {
   const { t } = useTranslation();
-  const enter = useEnterLedger("#/keys");
+  const enter = useEnterLedger(invitation.computer ? "#/" : "#/keys");
   const [party, setParty] = useState(invitation.firm?.party ?? "");
-  const [label, setLabel] = useInputState("");
+  const [label, setLabel] = useInputState(invitation.computer ?? "");
   const [secret, setSecret] = useInputState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"join-firm">(enter);
@@ -61,21 +61,23 @@ export function JoinExisting({ invitation, onBack }: { invitation: Invitation; o
   return (
     <SubmitForm onSubmit={submit} className="sr-set-up" data-testid="form-known">
       <h1>{t("first.join-as", { name: invitation.firm?.name ?? invitation.name })}</h1>
-      <Lead>{t("first.known-lead")}</Lead>
+      <Lead>{t(invitation.computer ? "colleagues.join" : "first.known-lead")}</Lead>
       {mutation.isError && !["party", "label", "passphrase"].includes(mutation.error.field ?? "") && (
         <ErrorBanner error={mutation.error} />
       )}
       {!invitation.firm && <PartyInput party={party} error={partyError} set={changeParty} />}
-      <TextInput
-        mt={16}
-        label={t("joining.input.label")}
-        description={t("joining.input.label-why")}
-        maxLength={60}
-        value={label}
-        error={refused("label")}
-        onChange={setLabel}
-        data-testid="field-label"
-      />
+      {!invitation.computer && (
+        <TextInput
+          mt={16}
+          label={t("joining.input.label")}
+          description={t("joining.input.label-why")}
+          maxLength={60}
+          value={label}
+          error={refused("label")}
+          onChange={setLabel}
+          data-testid="field-label"
+        />
+      )}
       <NewPassphraseInput
         mt={16}
         label={t("first.passphrase")}
@@ -90,7 +92,7 @@ export function JoinExisting({ invitation, onBack }: { invitation: Invitation; o
       />
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="known-do">
-          {t("first.join-do")}
+          {t(invitation.computer ? "colleagues.join-do" : "first.join-do")}
         </Button>
         <QuietButton onClick={onBack}>{t("common.back")}</QuietButton>
       </FormFoot>

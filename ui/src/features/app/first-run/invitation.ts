@@ -16,6 +16,8 @@ export interface Invitation {
   open: boolean;
   /** The firm, if the invitation is for another of its computers. */
   firm: { name: string; party: string } | null;
+  /** The label of the computer, if the firm has agreed to it in advance. */
+  computer?: string;
 }
 
 /** Maximum size of an invitation, as in the core. */
@@ -24,7 +26,7 @@ const MAX_INVITATION_BYTES = 256 * 1024;
 interface InvitationFile {
   form?: string;
   checkpoint?: { validators?: Array<{ key: string }> };
-  firm?: { name: string; party: string };
+  firm?: { name: string; party: string; ticket?: { label: string } };
   open?: boolean;
   rules?: number;
   genesis?: { name?: string; created?: string; validators?: Array<{ key: string; party: string }> };
@@ -49,7 +51,17 @@ export async function readInvitation(file: Blob): Promise<Invitation | null> {
     const confidential = parsed.rules ? parsed.rules >= 2 : parsed.checkpoint ? false : null;
     const firm = parsed.firm ? { name: String(parsed.firm.name), party: String(parsed.firm.party) } : null;
     const open = parsed.open === true;
-    return { content, name: genesis.name, created: genesis.created ?? "", validators, confidential, open, firm };
+    const computer = parsed.firm?.ticket ? String(parsed.firm.ticket.label) : undefined;
+    return {
+      content,
+      name: genesis.name,
+      created: genesis.created ?? "",
+      validators,
+      confidential,
+      open,
+      firm,
+      computer,
+    };
   } catch {
     return null;
   }

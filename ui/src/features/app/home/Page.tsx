@@ -18,7 +18,7 @@ import { BoardCounts } from "./Board";
 import { EntryColumn, PAGE_ENTRIES } from "./Columns";
 import { useEntryText } from "./Entry";
 import { ExposedFolderNotice } from "./ExposedFolder";
-import { BackupNotice, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
+import { BackupNotice, ColleagueOffer, FirstSteps, LossesNotice, RecentWork, UsualTasks } from "./Work";
 
 /** Entries of each group, until it is expanded. */
 const FIRST_ENTRIES = 10;
@@ -100,6 +100,7 @@ export function HomePage() {
         </div>
       )}
       <RecentWork />
+      <ColleagueOffer />
     </div>
   );
 }

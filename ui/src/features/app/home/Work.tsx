@@ -116,6 +116,17 @@ export function RecentWork() {
   );
 }
 
+export function ColleagueOffer() {
+  const { t } = useLocale();
+  const { sample, key_standing } = useSession();
+  if (sample || key_standing !== "root") return null;
+  return (
+    <Button component="a" href={routeUrl(["keys", "colleague"])} variant="default" mt={24} data-testid="home-colleague">
+      {t("colleagues.add")}
+    </Button>
+  );
+}
+
 /** Names what the last backup, check or restore found damaged or missing. */
 export function LossesNotice() {
   const { sample } = useSession();

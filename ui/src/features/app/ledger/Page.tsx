@@ -129,7 +129,7 @@ function RecordLine({ entry }: { entry: TimelineEntry }) {
         <Link href={recordUrl(entry.id)}>{kindName(t, entry.payload)}</Link>{" "}
         <span className="sr-soft sr-unbroken">{summariseReferences(entry, f)}</span>
       </span>
-      <span>{f.local(entry.party_name)}</span>
+      <span>{entry.clerk ?? f.local(entry.party_name)}</span>
       <time className="sr-soft" title={f.stamp(recordTime(entry))}>
         {f.time(recordTime(entry))}
       </time>

@@ -113,7 +113,7 @@ function RecordContent({ record }: { record: RecordDetail }) {
   const isOwn = useSession().party === entry.party;
   return (
     <>
-      <PageHead title={kindName(t, entry.payload, entry.private)} subtitle={f.local(entry.party_name)}>
+      <PageHead title={kindName(t, entry.payload, entry.private)} subtitle={entry.clerk ?? f.local(entry.party_name)}>
         <CorrectEntry entry={entry} size="sm" />
         <ExportMenu record={entry.id} type="record" migrated={isOwn && "brought" in bodyOf(entry.payload)} />
       </PageHead>

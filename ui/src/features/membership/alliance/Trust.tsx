@@ -20,7 +20,7 @@ export function RestoreTrustBanner({ fork }: { fork: string | null }) {
   );
 }
 
-function InvitationDrop() {
+export function InvitationDrop() {
   const { t } = useTranslation();
   const [name, setName] = useState("");
   const mutation = useCallMutation<"trust">();

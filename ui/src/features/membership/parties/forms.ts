@@ -118,11 +118,19 @@ const grantMandateForm: Form = {
       path: "kinds",
       type: "many",
       optionPrefix: "mandates",
-      options: ["*", "logistics.*", "logistics.arrived", "logistics.departed", "logistics.packed", "supply-chain.*"],
+      options: [
+        "*",
+        "logistics.*",
+        "logistics.arrived",
+        "logistics.departed",
+        "logistics.packed",
+        "parties.*",
+        "supply-chain.*",
+      ],
     },
     { path: "until", type: "time", optional: true, endOfDay: true },
   ],
-  start: () => ({ holder: "clerk", kinds: ["logistics.*"] }),
+  start: () => ({ holder: "clerk", kinds: ["logistics.*", "parties.*"] }),
 };
 
 const revokeMandateForm: Form = {

@@ -1,11 +1,48 @@
-// Invites another computer of the company, and lists those that ask for signing authority.
+// Offers to add a computer of the company, and lists the open invitations and those that ask for signing authority.
 
-import { useCallMutation } from "../../../../api/hooks";
-import { Hint, SecondaryButton, Section } from "../../../../components/Blocks";
+import { Button } from "@mantine/core";
+import type { KeysPage } from "../../../../api/generated";
+import { useCallMutation, useRefreshingMutation } from "../../../../api/hooks";
+import { Hint, Paragraph, SecondaryButton, Section } from "../../../../components/Blocks";
 import { PendingDecisions, useApplications } from "../../../../shared/Applications";
 import { ErrorBanner } from "../../../../shared/CallStatus";
-import { useLocale } from "../../../../shared/format";
+import { joinParts, useLocale } from "../../../../shared/format";
+import { navigate } from "../../../../shared/route";
 import { saveFile } from "../../../../shared/saving";
+import { useSession } from "../../../../shared/session";
+
+export function Colleagues({ page }: { page: KeysPage }) {
+  const { t, f } = useLocale();
+  const { shared } = useSession();
+  const withdraw = useRefreshingMutation<"colleague-withdraw">();
+  const add = (
+    <Button size="sm" onClick={() => navigate(["keys", "colleague"])} data-testid="add-colleague">
+      {t("colleagues.add")}
+    </Button>
+  );
+  return (
+    <Section title={t("colleagues.title")} actions={add}>
+      <Hint>{t("colleagues.lead")}</Hint>
+      <ErrorBanner error={withdraw.error} />
+      {page.invitations.map(({ label, name, role, until }) => (
+        <Paragraph key={label}>
+          {joinParts(name, label, t(`colleagues.roles.${role}`), t("colleagues.invited", { time: f.time(until) }))}{" "}
+          <SecondaryButton onClick={() => withdraw.mutate({ call: "colleague-withdraw", label })}>
+            {t("colleagues.withdraw")}
+          </SecondaryButton>
+        </Paragraph>
+      ))}
+      {shared && (
+        <Paragraph>
+          {t("colleagues.you", { name: page.root?.name ?? t("colleagues.main") })}{" "}
+          <SecondaryButton onClick={() => navigate(["keys", "edit"], { key: page.root?.key })}>
+            {t("colleagues.rename")}
+          </SecondaryButton>
+        </Paragraph>
+      )}
+    </Section>
+  );
+}
 
 export function AddComputer() {
   const { t } = useLocale();

@@ -20,11 +20,13 @@ import {
 } from "../../../../components/Blocks";
 import { QueryStatus } from "../../../../shared/CallStatus";
 import { openForm, openPrefilled } from "../../../../shared/form/open";
-import { useLocale } from "../../../../shared/format";
+import { joinParts, useLocale } from "../../../../shared/format";
 import { navigate, recordUrl, routeUrl, useRoute } from "../../../../shared/route";
 import { StateChip } from "../../../../shared/State";
 import { useSession } from "../../../../shared/session";
-import { AddComputer } from "./AddComputer";
+import { InvitationDrop } from "../../alliance/Trust";
+import { AddComputer, Colleagues } from "./AddComputer";
+import { EditColleaguePage, InviteColleaguePage } from "./Colleague";
 import { OwnKeyBanner } from "./OwnKeyBanner";
 import { RecoverPage } from "./Recover";
 import { RecoveryKit } from "./RecoveryKit";
@@ -51,6 +53,11 @@ function KeyActions(props: { line: KeyLine }) {
           {t("keyring.renew")}
         </Button>
       )}
+      {(standing === "in-force" || standing === "expiring") && (
+        <SecondaryButton onClick={() => navigate(["keys", "edit"], { key })} data-testid="key-edit">
+          {t("colleagues.edit")}
+        </SecondaryButton>
+      )}
       {standing !== "revoked" && (
         <SecondaryButton onClick={() => openPrefilled("parties.mandate-revoked", { key })} data-testid="key-revoke">
           {t("keyring.revoke")}
@@ -73,13 +80,13 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
   return (
     <li className="sr-key" data-testid={`key-${key.fingerprint.replaceAll(" ", "-")}-${key.height}`}>
       <div className="sr-key-head">
-        <strong>{key.label || t("keyring.former-root")}</strong>
+        <strong>{joinParts(key.name, key.label) || t("keyring.former-root")}</strong>
         <StateChip state={key.standing} />
         {props.inUse && <StateChip state="in-use" />}
         {key.holder && <Soft>{t(`values.holder.${key.holder}`)}</Soft>}
       </div>
       <p className="sr-key-scope">
-        {key.holder && <span>{kinds(key.kinds)}</span>}
+        {key.holder && <span>{key.role ? t(`colleagues.roles.${key.role}`) : kinds(key.kinds)}</span>}
         {key.since && <Soft>{t("keyring.since", { time: f.day(key.since) })}</Soft>}
         {expiry && <Soft>{t(key.standing === "expired" ? "keyring.ended" : "keyring.until", { time: expiry })}</Soft>}
         {key.revoked_height !== null && (
@@ -109,6 +116,9 @@ function KeyItem(props: { line: KeyLine; inUse: boolean; mayGrant: boolean }) {
 
 function KeyList({ page, mayGrant }: { page: KeysReply; mayGrant: boolean }) {
   const { t } = useLocale();
+  // A change of role is a revocation and a new grant.
+  const isReplaced = (old: KeyLine) =>
+    !old.suspected_since && page.keys.some((one) => one.role && one.key === old.key && one.height > old.height);
   return (
     <Section
       title={t("keyring.others")}
@@ -123,9 +133,11 @@ function KeyList({ page, mayGrant }: { page: KeysReply; mayGrant: boolean }) {
       <p className="sr-soft sr-key-why">{t("keyring.others-why")}</p>
       {page.keys.length === 0 && <p data-testid="keys-none">{t("keyring.none")}</p>}
       <ul className="sr-plain sr-keys" data-testid="keys-list">
-        {page.keys.map((key) => (
-          <KeyItem key={key.key + key.height} line={key} inUse={key.key === page.ours?.key} mayGrant={mayGrant} />
-        ))}
+        {page.keys
+          .filter((key) => !isReplaced(key))
+          .map((key) => (
+            <KeyItem key={key.key + key.height} line={key} inUse={key.key === page.ours?.key} mayGrant={mayGrant} />
+          ))}
       </ul>
     </Section>
   );
@@ -179,8 +191,15 @@ function KeysOverview() {
         <>
           <ExpiryWarnings keys={page.keys} />
           <OwnKeyBanner page={page} />
+          {session.follows_main && session.validators[0] === 0 && (
+            <Banner tone="late" title={t("colleagues.status.away")} id="main-away">
+              <p>{t("colleagues.away-why")}</p>
+              <InvitationDrop />
+            </Banner>
+          )}
           <RootKeySection page={page} canManage={isRoot} />
           <RecoveryKit page={page} canManage={isRoot} />
+          {isRoot && !session.sample && <Colleagues page={page} />}
           {isRoot && session.shared && <AddComputer />}
           <KeyList page={page} mayGrant={isRoot} />
           <PendingKeyRecords page={page} />
@@ -211,6 +230,8 @@ function KeysOverview() {
 export function KeysPage({ tab }: { tab: string }) {
   const { query } = useRoute();
   if (tab === "recover") return <RecoverPage />;
+  if (tab === "colleague") return <InviteColleaguePage />;
+  if (tab === "edit") return <EditColleaguePage publicKey={query.get("key") ?? ""} />;
   if (tab === "renew") return <RenewPage publicKey={query.get("key") ?? ""} />;
   return <KeysOverview />;
 }

@@ -50,5 +50,6 @@ export const KEYS_PAGE: KeysPage = {
   keys: [CLERK_KEY],
   ours: { key: ROOT_KEY.key, fingerprint: ROOT_KEY.fingerprint, standing: "root" },
   pending: [],
+  invitations: [],
   folder: "/media/a/Downloads",
 };

@@ -2,9 +2,14 @@
 
 import { createElement } from "react";
 import { type Feature, lazyComponent } from "../../../../shared/feature";
+import { routeUrl } from "../../../../shared/route";
 
 const KeysPage = lazyComponent(async () => (await import("./Page")).KeysPage);
 
 export const keys = {
   pages: { keys: ({ id }) => createElement(KeysPage, { tab: id }) },
+  commands: (session) =>
+    session.key_standing === "root" && !session.sample
+      ? [{ key: "add-colleague", labelKey: "colleagues.add", href: routeUrl(["keys", "colleague"]) }]
+      : [],
 } satisfies Feature;

@@ -1,0 +1,24 @@
+// Tests inviting a colleague from Home, and the status line of a colleague's computer.
+
+import { screen } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import { READY_SESSION } from "../../../../test/mock-core";
+import { renderApp, requestsOf } from "../../../../test/render";
+
+it("invites a colleague with three clicks", async () => {
+  const user = userEvent.setup();
+  const file = { name: "invitation-computer-2.json", content: "", path: null, size: 0 };
+  const transport = renderApp({ ...READY_SESSION, sample: false }, "#/", { "colleague-invite": () => file });
+  for (const id of ["home-colleague", "role-logistics", "colleague-invite"])
+    await user.click(await screen.findByTestId(id));
+  expect(await screen.findByTestId("colleague-invited")).toHaveTextContent(file.name);
+  expect(requestsOf(transport, "colleague-invite")).toEqual([
+    { call: "colleague-invite", name: "", role: "logistics" },
+  ]);
+});
+
+it("does not call a revoked computer up to date", async () => {
+  renderApp({ ...READY_SESSION, shared: true, key_standing: "ended" }, "#/");
+  expect(await screen.findByTestId("status-asof")).toHaveTextContent("receives nothing new");
+});
