@@ -25,7 +25,8 @@ impl Input {
     }
 
     /// All values of a namespace of the local store.
-    pub(crate) fn namespace(space: &str) -> Self {
+    #[must_use]
+    pub fn namespace(space: &str) -> Self {
         Self::hashed(&Hash::of(space.as_bytes()))
     }
 

@@ -13,9 +13,15 @@ const KEPT_TRANSACTIONS: i64 = 50_000;
 /// A place in the journal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct JournalPosition {
+    /// The number of the transaction.
     pub sequence: i64,
     /// Tells apart the journals of a store and of its restored copy.
     pub nonce: i64,
+}
+
+impl JournalPosition {
+    /// A place in no journal, since which anything may have been written.
+    pub const UNKNOWN: Self = Self { sequence: -1, nonce: 0 };
 }
 
 /// Notes the namespaces and keys that the current transaction writes.

@@ -101,8 +101,55 @@ impl LocalStore {
     }
 
     /// The end of the journal, and what was written since `known`; `None` if that cannot be told.
-    pub(crate) fn written_since(&self, known: JournalPosition) -> Result<(JournalPosition, Option<Vec<Input>>)> {
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn written_since(&self, known: JournalPosition) -> Result<(JournalPosition, Option<Vec<Input>>)> {
         journal::since(&self.connection(), known)
+    }
+
+    /// Stores or deletes values by namespace and key atomically. Returns false instead if `watched` was written since `known`.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn write_if_unchanged(
+        &self,
+        watched: &str,
+        known: JournalPosition,
+        writes: &[(&str, String, Option<Value>)],
+    ) -> Result<bool> {
+        let now = chrono::Utc::now().timestamp_millis();
+        let mut connection = self.writer()?;
+        let (_, written) = journal::since(&connection, known)?;
+        if written.is_none_or(|all| all.contains(&Input::namespace(watched))) {
+            return Ok(false);
+        }
+        let transaction = connection.transaction()?;
+        for (space, key, value) in writes {
+            transaction.execute_cached("DELETE FROM desk WHERE space = ?1 AND key = ?2", params![space, key])?;
+            if let Some(value) = value {
+                let sql = "INSERT INTO desk VALUES(?1, ?2, ?3, ?4)";
+                transaction.execute_cached(sql, params![space, key, value.to_string(), now])?;
+            }
+        }
+        journal::append(
+            &transaction,
+            writes.iter().map(|(space, key, _)| (*space, key.as_str())),
+        )?;
+        transaction.commit()?;
+        Ok(true)
+    }
+
+    /// All entries of a namespace with their modification times in milliseconds, and `None` for each damaged value.
+    ///
+    /// # Errors
+    /// If the read fails.
+    pub fn list_dated(&self, space: &str) -> Result<Vec<(String, Option<Value>, i64)>> {
+        let sql = "SELECT key, CAST(value AS BLOB), changed FROM desk WHERE space = ?1";
+        self.reader_of(space).query_all(sql, [space], |row| {
+            let (key, value) = entry_or_damaged::<Value>(row)?;
+            Ok((key, value, row.get::<_, i64>(2)?))
+        })
     }
 
     /// The connection, after a save point.

@@ -30,7 +30,9 @@ const BACKFILL: (&str, &str) = ("mail", "backfill");
 /// Records queued in one step of the backfill.
 const BACKFILL_PAGE: u32 = 500;
 
-fn topic_space(topic: &str) -> String {
+/// The namespace of the local store that holds the mail of a topic.
+#[must_use]
+pub fn topic_space(topic: &str) -> String {
     format!("mail-topic {topic}")
 }
 
