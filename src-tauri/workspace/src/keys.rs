@@ -56,6 +56,7 @@ pub(crate) fn signing_key_name(state: &PartyState, local: &BTreeMap<String, Publ
         .or_else(|| granted.find_map(|mandate| name(&mandate.key)))
 }
 
-fn is_granted(mandate: &Mandate) -> bool {
+/// Whether a mandate is a clerk's or a device's.
+pub fn is_granted(mandate: &Mandate) -> bool {
     matches!(mandate.holder, Some(Holder::Clerk | Holder::Device))
 }

@@ -27,6 +27,7 @@ use workspace::keys::ROOT_KEY_NAME;
 use workspace::local::trusted_networks::PinnedNetwork;
 use workspace::local::{drafts, settings};
 use workspace::open_ledger::{Identity, LedgerFolder, Workspace};
+use workspace::query::numbering;
 use workspace::query::views;
 use workspace::records::compose;
 use workspace::signing::sign;
@@ -390,6 +391,8 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
         session.time = Some(workspace.as_of(head.time).to_string());
     }
     session.validators = validators::reachable_validators(workspace)?;
+    // A damaged note of the letter must not keep anybody from unlocking, which mends it.
+    session.number_letter = numbering::own_letter(workspace).unwrap_or_default();
     session.shared = workspace.is_alliance();
     session.follows_main = (session.shared && colleagues::follows_main_computer(workspace)?).then_some(true);
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);

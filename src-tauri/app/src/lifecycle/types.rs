@@ -23,6 +23,10 @@ pub struct Session {
     pub party_view: Option<PartyView>,
     /// Label of the key in use; empty for the root key.
     pub key_label: String,
+    /// The letter in the numbers that this computer proposes; absent on that of the root key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub number_letter: Option<String>,
     /// did:key of the key in use.
     pub key: Option<String>,
     /// The key's authority for the firm; null while locked.

@@ -19,6 +19,7 @@ use systems::supply_chain::state::LotState;
 use ts_rs::TS;
 use workspace::notes;
 use workspace::open_ledger::Workspace;
+use workspace::query::numbering;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::Change;
 use workspace::signing::review;
@@ -271,10 +272,10 @@ impl Batch<'_> {
 
     /// The first number of the series `M-001`, `M-002` … that is not in use.
     fn free_number(&self, subject_type: &str, prefix: &str) -> Result<String> {
-        let mut count = 0;
+        let (stem, mut count) = (numbering::own_stem(self.workspace, &format!("{prefix}-"))?, 0);
         loop {
             count += 1;
-            let number = format!("{prefix}-{count:03}");
+            let number = format!("{stem}{count:03}");
             let subject = self.own(subject_type, &number)?;
             if !self.created.values().any(|one| *one == subject) && self.workspace.pending_state(&subject)?.is_none() {
                 return Ok(number);

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use workspace::open_ledger::Workspace;
-use workspace::query::timeline;
+use workspace::query::{numbering, timeline};
 use workspace::records::details::{self, Change, Details};
 use workspace::records::private::read_private_field;
 
@@ -126,7 +126,7 @@ pub fn require(workspace: &Workspace, id: &str) -> Result<Case> {
 /// `RC-YEAR-NN`, counting within the year.
 pub fn next_number(workspace: &Workspace) -> Result<String> {
     let now = workspace.clock.now().to_string();
-    let stem = format!("RC-{}-", now.get(..4).unwrap_or_default());
+    let stem = numbering::own_stem(workspace, &format!("RC-{}-", now.get(..4).unwrap_or_default()))?;
     let counter = |case: &Case| case.details.number.strip_prefix(&stem)?.parse::<u32>().ok();
     let last = all(workspace)?.iter().filter_map(counter).max().unwrap_or_default();
     Ok(format!("{stem}{:02}", last.saturating_add(1)))

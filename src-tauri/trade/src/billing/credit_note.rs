@@ -22,7 +22,7 @@ use systems::marketplace::records::Credited;
 use systems::marketplace::view::InvoiceStatus;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
-use workspace::query::{names, timeline};
+use workspace::query::{names, numbering, timeline};
 use workspace::records::details::Change;
 
 /// What the invoice bills of an order, with what its credit notes have taken back.
@@ -345,7 +345,8 @@ pub(super) fn prepare(
     }
     draft.earlier = sheet.credit_notes.iter().map(|note| note.number.clone()).collect();
     let used = used_numbers(&pending, invoice)?;
-    let mut series = (draft.earlier.len()..=used.len() * 2).map(|count| format!("{}-C{}", sheet.number, count + 1));
+    let stem = numbering::own_stem(workspace, &format!("{}-C", sheet.number))?;
+    let mut series = (draft.earlier.len()..=used.len() * 2).map(|count| format!("{stem}{}", count + 1));
     draft.number = match (&input.number, replaced) {
         (Some(number), _) => check_text(number, 1, 70, "number")?,
         (None, Some(replaced)) => {

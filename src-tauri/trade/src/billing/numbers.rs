@@ -8,6 +8,8 @@ use workspace::query::{days, names, numbering};
 
 /// Code points of an invoice's number.
 pub(super) const MAX_NUMBER: usize = 60;
+/// Invoices read at once in the search for the last one.
+const PAGE_SIZE: u32 = 200;
 
 /// `INV-7` and 2 of `INV-7-R2`. A padded counter is a series of its own.
 fn split_revision(number: &str) -> Option<(&str, u32)> {
@@ -48,9 +50,28 @@ pub(super) fn is_taken(workspace: &Workspace, number: &str) -> Result<bool> {
         .is_some_and(|state| !state.is_vacant()))
 }
 
+/// The number of the newest invoice that `is_ours` accepts.
+fn last_issued(workspace: &Workspace, is_ours: &dyn Fn(&str) -> bool) -> Result<Option<String>> {
+    let mut offset = 0;
+    loop {
+        let page = ISSUED.page(workspace, "", offset, PAGE_SIZE)?;
+        let mut numbers = page.rows.iter().map(|row| names::number_of(&row.subject));
+        let found = numbers.find(|number| is_ours(number));
+        offset += PAGE_SIZE;
+        if found.is_some() || offset >= page.total {
+            return Ok(found);
+        }
+    }
+}
+
 /// Continues the firm's own series if its last invoice has one of this year, or one without a year.
 pub(super) fn next_number(workspace: &Workspace) -> Result<String> {
-    let issued = ISSUED.first(workspace, "")?.as_ref().map(names::number_of);
+    let others = numbering::other_letters(workspace)?;
+    let is_ours = |number: &str| {
+        let (stem, _) = numbering::split_counter(number);
+        !others.iter().any(|letter| numbering::has_letter(stem, letter))
+    };
+    let issued = last_issued(workspace, &is_ours)?;
     let year = days::today(workspace).format("%Y").to_string();
     let is_current = |number: &&str| {
         let (stem, counter) = numbering::split_counter(number);
@@ -59,7 +80,7 @@ pub(super) fn next_number(workspace: &Workspace) -> Result<String> {
     let unconfirmed = numbering::unconfirmed_numbers(workspace, "invoice")?;
     let last = unconfirmed
         .iter()
-        .rfind(|number| !is_revision(number))
+        .rfind(|number| !is_revision(number) && is_ours(number))
         .or(issued.as_ref());
     match last.map(String::as_str).filter(is_current) {
         Some(last) => numbering::next_after(workspace, "invoice", last),

@@ -1,11 +1,102 @@
 //! Proposes the next number of a series of documents, such as `SO-2026-0007`.
+//!
+//! Each computer but that of the root key counts under a letter of its own, as in `SO-2026-B-0001` (decision 0090).
 
+use crate::keys;
 use crate::local::drafts;
 use crate::open_ledger::Workspace;
 use crate::records::subjects::{created_subjects, parse_payload};
 use base::error::Result;
-use ledger::Subject;
+use ledger::{PublicKey, Subject};
+use serde_json::json;
+use systems::parties::state::PartyState;
 use systems::view::Row;
+
+/// Without I and O, which look like digits.
+const LETTERS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZ";
+/// Where the local store has this computer's letter, for the time in which its keys are locked.
+const LETTER_KEY: (&str, &str) = ("own-desk", "letter");
+
+/// B to Z for 1 to 23, then BA, BB and so on.
+fn letter_at(position: usize) -> String {
+    let last = char::from(LETTERS[position % LETTERS.len()]);
+    match position / LETTERS.len() {
+        0 => last.to_string(),
+        rest => format!("{}{last}", letter_at(rest)),
+    }
+}
+
+/// Every key that was ever granted, with its letter. Mandates are only appended, so a letter never passes on.
+fn letters(state: &PartyState) -> Vec<(PublicKey, String)> {
+    let mut all: Vec<(PublicKey, String)> = Vec::new();
+    for mandate in state.keys.iter().filter(|mandate| keys::is_granted(mandate)) {
+        if all.iter().all(|(key, _)| *key != mandate.key) {
+            all.push((mandate.key, letter_at(all.len() + 1)));
+        }
+    }
+    all
+}
+
+/// The letter of a clerk's or device's key.
+pub fn letter_of(state: &PartyState, key: &PublicKey) -> Option<String> {
+    let found = letters(state).into_iter().find(|(granted, _)| granted == key);
+    found.map(|(_, letter)| letter)
+}
+
+fn remembered_letter(workspace: &Workspace) -> Result<Option<String>> {
+    let stored = workspace
+        .local_store
+        .get_as::<Option<String>>(LETTER_KEY.0, LETTER_KEY.1)?;
+    Ok(stored.flatten())
+}
+
+/// This computer's letter; none if it has the root key.
+pub fn own_letter(workspace: &Workspace) -> Result<Option<String>> {
+    if !workspace.is_alliance() {
+        return Ok(None);
+    }
+    let Some(key) = workspace.public_key(&workspace.identity().key) else {
+        return remembered_letter(workspace);
+    };
+    let state = keys::party_state(workspace, &workspace.party())?;
+    Ok(state.and_then(|state| letter_of(&state, &key)))
+}
+
+pub(crate) fn remember_letter(workspace: &Workspace) -> Result<()> {
+    let letter = own_letter(workspace)?;
+    if !remembered_letter(workspace).is_ok_and(|remembered| remembered == letter) {
+        workspace.local_store.put(LETTER_KEY.0, LETTER_KEY.1, &json!(letter))?;
+    }
+    Ok(())
+}
+
+/// The letters of the firm's other computers.
+pub fn other_letters(workspace: &Workspace) -> Result<Vec<String>> {
+    let (own, state) = (
+        own_letter(workspace)?,
+        keys::party_state(workspace, &workspace.party())?,
+    );
+    let all = state.iter().flat_map(letters).map(|(_, letter)| letter);
+    Ok(all.filter(|letter| Some(letter) != own.as_ref()).collect())
+}
+
+/// Whether a stem is that of the computer with this letter. A series such as `B-001` is the firm's own.
+pub fn has_letter(stem: &str, letter: &str) -> bool {
+    let before = stem.strip_suffix('-').and_then(|rest| rest.strip_suffix(letter));
+    before.is_some_and(|before| before.ends_with(|last: char| !last.is_alphanumeric()))
+}
+
+/// The stem under which this computer counts in a series.
+pub fn own_stem(workspace: &Workspace, stem: &str) -> Result<String> {
+    Ok(
+        match own_letter(workspace)?.filter(|letter| !has_letter(stem, letter)) {
+            None => stem.to_owned(),
+            Some(letter) if stem.is_empty() => format!("N-{letter}-"),
+            Some(letter) if stem.ends_with(char::is_alphanumeric) => format!("{stem}-{letter}-"),
+            Some(letter) => format!("{stem}{letter}-"),
+        },
+    )
+}
 
 /// The next number `PREFIX-YEAR-NNNN` that neither a subject of ours of this type, a rejected record nor a draft has.
 pub fn next_number(workspace: &Workspace, subject_type: &str, prefix: &str) -> Result<String> {
@@ -17,6 +108,8 @@ pub fn next_number(workspace: &Workspace, subject_type: &str, prefix: &str) -> R
 /// Like [`next_number`], in the series of `last`, whose final digits count up.
 pub fn next_after(workspace: &Workspace, subject_type: &str, last: &str) -> Result<String> {
     let (stem, digits) = split_counter(last);
+    let stem = own_stem(workspace, stem)?;
+    let stem = stem.as_str();
     let us = workspace.party();
     let highest = workspace
         .node

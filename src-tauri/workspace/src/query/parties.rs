@@ -1,7 +1,7 @@
 //! Lists and finds firms. A partner that is linked to a member counts as that member, and a duplicate as its survivor.
 
 use super::namesakes::Namesakes;
-use super::numbering::split_counter;
+use super::numbering::{own_stem, split_counter};
 use super::party_types::{PartyChoice, PartyChoices};
 use super::{names, views};
 use crate::open_ledger::Workspace;
@@ -87,10 +87,11 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
     for choice in &mut choices {
         choice.mark = namesakes.mark(&choice.name, named_subject(&choice.id).as_slice())?;
     }
+    let stem = own_stem(workspace, "P-")?;
     Ok(PartyChoices {
         choices,
         more,
-        next_number: workspace.node.with_outbox(|tables| next_number(tables, &us))?,
+        next_number: workspace.node.with_outbox(|tables| next_number(tables, &us, &stem))?,
     })
 }
 
@@ -215,12 +216,12 @@ pub fn with_duplicates(workspace: &Workspace, mut firms: Vec<Subject>) -> Result
     Ok(firms)
 }
 
-fn next_number(tables: &Tables<'_>, us: &Party) -> Result<String, NodeError> {
-    let highest = tables.highest_numbers("partner", us, "P-")?;
+fn next_number(tables: &Tables<'_>, us: &Party, stem: &str) -> Result<String, NodeError> {
+    let highest = tables.highest_numbers("partner", us, stem)?;
     let counters = highest
         .iter()
         .filter_map(|number| split_counter(number).1.parse::<u64>().ok());
-    Ok(format!("P-{:04}", counters.max().unwrap_or_default() + 1))
+    Ok(format!("{stem}{:04}", counters.max().unwrap_or_default() + 1))
 }
 
 /// Widens a filter for a firm's shipments to those that name a partner that is linked to it or merged into it.

@@ -66,7 +66,8 @@ export function DeclaredFormPage(props: FormPageProps) {
   if (about && detail.isError && !unknown) return <QueryError query={detail} />;
   if ((about && !detail.data && !unknown) || related === undefined) return <LoadingSkeleton />;
   const country = session.party_view?.profile.country;
-  const start = { detail: detail.data ?? null, related, me: session.party ?? "", country, prefill: origin.fixed };
+  const signer = { me: session.party ?? "", letter: session.number_letter };
+  const start = { detail: detail.data ?? null, related, ...signer, country, prefill: origin.fixed };
   // A resubmission or replacement starts from its record's values only, without defaults.
   const defaults = origin.again || isReplacement ? {} : props.form.start?.(start);
   const initialValues = savedDraft?.values ?? mergePrefill(props.form, defaults, prefill?.values);

@@ -47,11 +47,14 @@ export const formatTimeInput = (iso: string, zone: string): string => localiseDa
 export const localMinuteDigits = (): string =>
   localTimeAt(currentTime().toISOString(), utcOffset(new Date())).replace(/\D/g, "");
 
+/** The start of a generated number, which no other computer of the firm uses. */
+export const ownPrefix = (prefix: string, letter?: string): string => (letter ? `${prefix}-${letter}` : prefix);
+
 /** Generates a document number from the local date and time. Users with their own numbering overwrite it. */
-export function generateNumber(prefix: string): string {
+export function generateNumber(prefix: string, letter?: string): string {
   const minute = localMinuteDigits();
   const second = currentTime().toISOString().slice(17, 19);
-  return `${prefix}-${minute.slice(2, 8)}-${minute.slice(8)}${second}`;
+  return `${ownPrefix(prefix, letter)}-${minute.slice(2, 8)}-${minute.slice(8)}${second}`;
 }
 
 export function nowInput(): { text: string; zone: string } {

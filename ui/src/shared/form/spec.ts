@@ -143,6 +143,8 @@ export interface FormContext {
   related?: Detail | null;
   /** did:key of the party that signs. */
   me: string;
+  /** The letter in this computer's numbers. */
+  letter?: string;
   /** Our firm's country. */
   country?: string;
   /** Prefilled members that no field shows. */

@@ -2,9 +2,11 @@
 
 use super::{column, connect_on_day, invoice, rejected, review_and_sign, sell};
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork};
+use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_ok, product_payload, test_profile};
 use base::convert::encode_base64;
 use serde_json::{Value, json};
+use workspace::query::numbering;
 
 /// The first computer works and is stopped; then the second works, without having heard of it.
 fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> (Machine, Machine) {
@@ -84,13 +86,53 @@ fn work_whose_numbers_were_taken_is_signed_under_new_ones() {
     let lines = second.call(json!({ "call": "sign-again", "renumber": true }))["records"].take();
     assert!(column(&lines, "/problem").iter().all(Value::is_null), "{lines}");
     let numbers = column(&lines, "/new_number").into_iter().filter(Value::is_string);
-    assert_eq!(numbers.collect::<Vec<_>>(), ["SO-3", "RE-003", "SO-4", "RE-004"]);
+    assert_eq!(
+        numbers.collect::<Vec<_>>(),
+        ["SO-B-1", "RE-B-001", "SO-B-2", "RE-B-002"]
+    );
     second.wait_until_sent();
     assert_eq!(rejected(&second), json!([]));
     assert_eq!(
-        [open_amount(&first, "RE-001"), open_amount(&second, "RE-003")],
+        [open_amount(&first, "RE-001"), open_amount(&second, "RE-B-001")],
         [50_000, 0]
     );
+}
+
+/// Enters an order and its invoice under the proposed numbers, and returns that of the invoice.
+fn sell_as_proposed(clerk: &Machine) -> Value {
+    let workspace = clerk.app().workspace().unwrap();
+    let number = numbering::next_number(&workspace, "order", "SO").unwrap();
+    let order = json!({ "number": number, "seller": { "party": clerk.party },
+        "buyer": { "partner": clerk.subject("partner", "C-1") },
+        "lines": [{ "product": clerk.subject("product", "P-0"), "quantity": pieces(1) }],
+        "periods": { "payment": 30, "withdrawal": 0 },
+        "delivery": { "incoterm": "DAP", "place": place("Wien", "ATVIE"), "by": super::in_days(clerk, 60) } });
+    let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [100] } });
+    clerk.sign("marketplace.order-entered.1", order, prices);
+    let input = json!({ "about": clerk.subject("order", &number) });
+    workspace.node.wait_for_views();
+    let mut draft = clerk.call(json!({ "call": "billing-draft", "input": input }));
+    review_and_sign(clerk, "billing-review", input);
+    draft["number"].take()
+}
+
+#[test]
+fn proposed_numbers_do_not_collide() {
+    let (mut first, second) = work_apart(
+        |clerk| {
+            sell(clerk, &json!({ "partner": clerk.subject("partner", "C-1") }));
+            assert_eq!(sell_as_proposed(clerk), "RE-003");
+        },
+        |clerk| assert!(sell_as_proposed(clerk).as_str().unwrap().ends_with("-B-0001")),
+    );
+    first.start();
+    second.wait_until_sent();
+    assert_eq!(rejected(&second), json!([]));
+    assert_eq!(sell_as_proposed(&first), "RE-004");
+    let open = json!({ "call": "open", "subject": first.subject("invoice", "RE-004") });
+    second.wait_until(&open, "the firm's series", |_| true);
+    assert_eq!(sell_as_proposed(&second), "RE-B-001");
+    assert_eq!(sell_as_proposed(&second), "RE-B-002");
 }
 
 #[test]

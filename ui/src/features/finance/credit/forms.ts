@@ -99,7 +99,7 @@ const inquiryForm: Form = {
     NUMBER,
   ],
   start: (from) => ({
-    number: generateNumber("INQ"),
+    number: generateNumber("INQ", from.letter),
     about: originParty(from),
     purpose: "trade",
     until: dateInputInDays(7),
@@ -147,7 +147,11 @@ const offerGuaranteeForm: Form = {
   fields: [customField("debtor", SIDE_FIELD), { path: "cap", type: "share" }, UNTIL, NUMBER],
   // A guarantor does not read the order's prices.
   private: [{ path: "amount", type: "money", optional: true }],
-  start: (from) => ({ number: generateNumber("GUA"), debtor: contractOf(from)?.seller, until: dateInputInDays(180) }),
+  start: (from) => ({
+    number: generateNumber("GUA", from.letter),
+    debtor: contractOf(from)?.seller,
+    until: dateInputInDays(180),
+  }),
   fixed: (from, values) => {
     const contract = contractOf(from);
     const creditor = values.debtor === contract?.seller ? contract?.buyer : contract?.seller;
@@ -195,7 +199,7 @@ const requestFinanceForm: Form = {
   ],
   companions: (from, values) => consentsTo((values.lenders as string[] | undefined) ?? [], from, values),
   start: (from) => ({
-    number: generateNumber("FIN"),
+    number: generateNumber("FIN", from.letter),
     invoice: from.detail?.view.type === "invoice" ? subjectOf(from) : undefined,
   }),
 };

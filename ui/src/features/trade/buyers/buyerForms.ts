@@ -2,7 +2,7 @@
 
 import { createElement } from "react";
 import { lazyComponent } from "../../../shared/feature";
-import { dateInputInDays, localMinuteDigits } from "../../../shared/form/assemble";
+import { dateInputInDays, localMinuteDigits, ownPrefix } from "../../../shared/form/assemble";
 import { INCOTERMS, NUMBER, QUANTITY, UNTIL } from "../../../shared/form/commonFields";
 import type { Form, FormContext, FormPageProps } from "../../../shared/form/spec";
 import { OPINION_KIND } from "../../../shared/Opinions";
@@ -64,7 +64,7 @@ const tenderForm: Form = {
   ],
   step: (from) => (listingOf(from) ? `${TENDER_KIND}.group` : undefined),
   start: (from) => ({
-    number: `${listingOf(from) ? "GO" : "RFQ"}-${localMinuteDigits()}`,
+    number: `${ownPrefix(listingOf(from) ? "GO" : "RFQ", from.letter)}-${localMinuteDigits()}`,
     target: { unit: listingOf(from)?.unit },
     lines: [{ quantity: { unit: "H87" } }],
     delivery: { incoterm: "DAP", by: dateInputInDays(LEAD_DAYS) },

@@ -46,7 +46,7 @@ const invoiceForm: Form = {
   start(from) {
     const view = orderOf(from);
     return {
-      number: generateNumber("INV"),
+      number: generateNumber("INV", from.letter),
       due: dateInputInDays(view?.periods?.payment ?? 0),
     };
   },
