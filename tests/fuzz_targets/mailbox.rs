@@ -5,7 +5,7 @@ use ledger::{DeviceCertificate, SecretKey};
 use node::fuzzing::{Letter, MailboxRequest, MailboxResponse};
 use serde_json::{Value, json};
 
-/// Parses the input as each of the three.
+/// Parses the input as each of the three, and as a batch of a firm's data.
 pub fn fuzz_mailbox(bytes: &[u8]) {
     if let Some((request, chunk)) = MailboxRequest::parse(bytes) {
         let written = request.to_bytes(chunk);
@@ -16,6 +16,7 @@ pub fn fuzz_mailbox(bytes: &[u8]) {
         assert_eq!(MailboxResponse::parse(&written), Some((response, chunk)));
     }
     let _read = Letter::parse(bytes);
+    let _units = app::fuzzing::parse_firm_data(bytes);
 }
 
 /// One valid input of each form.
@@ -48,6 +49,9 @@ pub fn seeds() -> Vec<Vec<u8>> {
         format!("{response}\nchunk"),
         json!({ "field": { "key": null, "opening": opening } }).to_string(),
         json!({ "mail": mail }).to_string(),
+        json!([{ "batch": hash, "index": 0, "count": 1,
+            "data": "eJyrVkpUsoquVirJzE1VsjLUUcpILM5Qssorzcmp1QGRsbUAxsYL1g==" }])
+        .to_string(),
     ];
     seeds.map(String::into_bytes).to_vec()
 }

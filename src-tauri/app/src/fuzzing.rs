@@ -200,6 +200,12 @@ pub fn match_epcis_query(query: &str, file: &[u8]) -> Option<bool> {
     epcis_api::matches_query(query, &event, ledger::Time::from_millis(1_800_000_000_000).ok()?)
 }
 
+/// The number of units in the bodies of the mails of one batch of a firm's data.
+#[must_use]
+pub fn parse_firm_data(bytes: &[u8]) -> Option<usize> {
+    Some(workspace::firm_data::batch::from_parts(serde_json::from_slice(bytes).ok()?)?.len())
+}
+
 /// Reads a request to the passport server, as path, query and form on three lines, and also as a passport file. Returns
 /// the serial number that the request names.
 #[must_use]

@@ -13,6 +13,7 @@ pub mod backup;
 pub mod call;
 pub mod destination;
 pub mod device;
+pub mod firm_data;
 pub mod follow_up;
 pub mod hooks;
 pub mod keys;

@@ -239,6 +239,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "lending-book",
           "tender-orders",
           "status-problems",
+          "customs-rules",
           "import-history",
           "recall-cases",
           "recall-case",

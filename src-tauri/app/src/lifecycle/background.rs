@@ -1,7 +1,7 @@
 //! Background thread of an alliance member: registers the firm once it is admitted, reports double votes, tracks the
 //! validator set and refreshes offline evidence.
 
-use super::{disclosed_goods, offline_evidence};
+use super::{disclosed_goods, firm_sync, offline_evidence};
 use crate::concurrent_edits;
 use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result, UserError};
@@ -37,9 +37,11 @@ const MAX_QUEUED_OFFENCES: usize = 64;
 /// Starts the thread.
 pub(crate) fn start(workspace: Weak<Workspace>, node_options: NodeOptions) -> Result<BackgroundTask> {
     let disclosures = disclosed_goods::start(Weak::clone(&workspace))?;
+    let firm_data = firm_sync::start(Weak::clone(&workspace))?;
     BackgroundTask::spawn("alliance", move |shutdown| {
         run(&workspace, node_options, shutdown);
         disclosures.stop();
+        firm_data.stop();
     })
 }
 

@@ -4,6 +4,7 @@ pub(crate) mod app;
 mod background;
 pub(crate) mod calls;
 mod disclosed_goods;
+mod firm_sync;
 mod folder_access;
 mod health;
 pub mod lost_data;

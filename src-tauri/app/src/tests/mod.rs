@@ -15,6 +15,7 @@ mod details;
 mod faults;
 #[path = "../../../finance/tests/mod.rs"]
 mod finance;
+mod firm_data;
 #[path = "../../../formats/tests/mod.rs"]
 mod formats;
 #[path = "../../../goods/tests/mod.rs"]

@@ -22,6 +22,7 @@ mod precedents;
 pub mod receipts;
 pub mod report;
 pub(crate) mod rule_files;
+mod shared;
 mod sign_preview;
 pub(crate) mod source;
 pub(crate) mod trade_documents;
@@ -42,6 +43,7 @@ use ceb::export as messages;
 use draft::draft_declaration;
 use systems::Payload;
 use systems::customs::records::FilingWithdrawn;
+use workspace::firm_data::Shared;
 use workspace::hooks::system::{AvailableAction, BusinessSystem, PendingAction, SigningContext, Viewer};
 use workspace::local::settings;
 use workspace::open_ledger::Workspace;
@@ -119,6 +121,10 @@ impl BusinessSystem for Customs {
 
     fn explain_correction(&self, workspace: &Workspace, correction: &Correction) -> Result<Vec<SigningEffect>> {
         outdated::explain(workspace, correction)
+    }
+
+    fn shared_namespaces(&self) -> Vec<Shared> {
+        shared::namespaces()
     }
 
     fn personal_namespaces(&self) -> Vec<&'static str> {

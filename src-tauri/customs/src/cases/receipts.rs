@@ -1,4 +1,4 @@
-//! Matches the receipts of China's system with our filings and parcels, and keeps them on this computer.
+//! Matches the receipts of China's system with our filings and parcels, and keeps them in the local store.
 
 pub mod parcels;
 
@@ -134,14 +134,7 @@ fn keep(
                 all.push(receipt);
             }
         }
-        all.sort_by_key(|receipt| {
-            (
-                receipt.at,
-                receipt.outcome,
-                receipt.status.parse::<i64>().ok(),
-                receipt.answers,
-            )
-        });
+        sort(&mut all);
         // What the user has marked as handled stays so.
         let standing = standing(&all).into_iter();
         let mut open = Vec::from_iter(standing.filter(|one| was_open.contains(one) || !before.contains(one)));
@@ -160,6 +153,18 @@ fn keep(
     }
     workspace.local_store.put_all(OPEN, open_rows.into_iter())?;
     Ok(workspace.local_store.put_all(ALL, all_rows.into_iter())?)
+}
+
+/// Oldest first.
+pub(super) fn sort(all: &mut [CustomsReceipt]) {
+    all.sort_by_key(|receipt| {
+        (
+            receipt.at,
+            receipt.outcome,
+            receipt.status.parse::<i64>().ok(),
+            receipt.answers,
+        )
+    });
 }
 
 /// The rejections and holds that no later receipt for the same message has replaced. Once the goods are released, only

@@ -1,4 +1,4 @@
-//! The rule pack and the duty rates in use on this computer: the user's own, or else the built-in pack and no rates.
+//! The rule pack and the duty rates in use: the user's own, or else the built-in pack and no rates.
 
 use crate::duty::Goods;
 use crate::filings::types::{CustomsRules, DutyRatesInfo};
@@ -15,9 +15,9 @@ use std::sync::LazyLock;
 use systems::shared::money::Bps;
 use workspace::open_ledger::Workspace;
 
-const NAMESPACE: &str = "customs-rules";
+pub(super) const NAMESPACE: &str = "customs-rules";
 const PACK_KEY: &str = "pack";
-const RATES_KEY: &str = "rates";
+pub(super) const RATES_KEY: &str = "rates";
 
 /// A rule pack as a file.
 #[derive(Serialize, Deserialize)]

@@ -6,7 +6,7 @@ use base::error::{Result, UserError};
 use serde_json::json;
 use workspace::open_ledger::Workspace;
 
-const STORE_NAMESPACE: &str = "customs-units";
+pub(super) const STORE_NAMESPACE: &str = "customs-units";
 
 /// Saves the units. A blank entry does not overwrite a saved one.
 pub(super) fn save(workspace: &Workspace, units: &[StatutoryUnits]) -> Result<()> {

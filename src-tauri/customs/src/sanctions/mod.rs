@@ -8,6 +8,7 @@ mod named_firms;
 pub mod names;
 pub mod query;
 pub mod read;
+pub(crate) mod shared;
 pub mod types;
 pub mod warnings;
 

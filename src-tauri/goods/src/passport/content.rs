@@ -12,6 +12,7 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::context::type_of;
 use unicode_normalization::UnicodeNormalization as _;
+use workspace::firm_data::namespaces::PASSPORT_DEFAULTS;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, views};
 use workspace::records::details::{self, Details};
@@ -24,8 +25,6 @@ const MAX_PICTURE_BYTES: usize = 200 * 1024;
 const MAX_TEXT: usize = 1_200;
 /// Maximum characters of a contact's member.
 const MAX_CONTACT: usize = 300;
-/// The local store's namespace for the contacts that were saved last.
-const DEFAULTS: &str = "passport-defaults";
 
 /// The publication of a product.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -64,7 +63,7 @@ pub fn picture(workspace: &Workspace, product: Option<&Subject>) -> Result<Strin
 
 /// The content for a product without one: the contacts that were saved last, or else our profile.
 pub fn proposal(workspace: &Workspace) -> Result<PassportContent> {
-    let stored = workspace.local_store.get(DEFAULTS, "contacts")?;
+    let stored = workspace.local_store.get(PASSPORT_DEFAULTS, "contacts")?;
     if let Some(contacts) = stored.and_then(|stored| serde_json::from_value(stored).ok()) {
         return Ok(contacts);
     }
@@ -161,6 +160,6 @@ pub fn save(
     }
     let signed = sign_changes(workspace, changes)?;
     let contacts = json!({ "maker": published.content.maker, "responsible": published.content.responsible });
-    workspace.local_store.put(DEFAULTS, "contacts", &contacts)?;
+    workspace.local_store.put(PASSPORT_DEFAULTS, "contacts", &contacts)?;
     Ok(signed)
 }

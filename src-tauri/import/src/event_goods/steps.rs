@@ -10,14 +10,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::supply_chain::records::{LotMade, Processed};
 use systems::supply_chain::state::LotState;
+use workspace::firm_data::namespaces::EVENT_LOTS;
 use workspace::hooks;
 use workspace::open_ledger::Workspace;
 use workspace::records::compose::{Composer, PrivateValues};
 use workspace::records::submit::sign_all;
 use workspace::signing::review::sign_changes;
 
-/// The quantities, in millionths, that events have given each lot. A lot with another was entered or corrected by hand.
-const LOTS_NAMESPACE: &str = "event-lots";
 /// Lines that a report lists in each state.
 const MAX_LINES: u32 = 500;
 /// Records that are signed at once.
@@ -80,7 +79,7 @@ pub(super) fn is_managed(workspace: &Workspace, lot: &Subject, state: &LotState)
 }
 
 fn given_quantities(workspace: &Workspace, lot: &Subject) -> Result<Vec<i64>> {
-    let stored: Option<Vec<i64>> = workspace.local_store.get_as(LOTS_NAMESPACE, lot.as_str())?;
+    let stored: Option<Vec<i64>> = workspace.local_store.get_as(EVENT_LOTS, lot.as_str())?;
     Ok(stored.unwrap_or_default())
 }
 
@@ -299,7 +298,7 @@ fn remember_quantities(workspace: &Workspace, steps: &[Step]) -> Result<()> {
             entries.push((lot.to_string(), json!(given)));
         }
     }
-    Ok(workspace.local_store.put_all(LOTS_NAMESPACE, entries.into_iter())?)
+    Ok(workspace.local_store.put_all(EVENT_LOTS, entries.into_iter())?)
 }
 
 /// Why each record would be refused, after the valid ones before it.

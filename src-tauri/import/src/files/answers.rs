@@ -14,7 +14,7 @@ use node::LocalStore;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
-use workspace::local::import_history::ANSWERS_NAMESPACE;
+use workspace::local::import_history::{ANSWERS_NAMESPACE, ImportRun, RUNS_NAMESPACE};
 
 /// Rows and cells that a question names.
 const EXAMPLES: usize = 3;
@@ -212,6 +212,9 @@ pub(super) fn forget(local_store: &LocalStore, id: &str) -> Result<()> {
 
 /// The ids of the answers that were given for an import.
 pub(crate) fn given_for(local_store: &LocalStore, import: u32) -> Result<Vec<String>> {
-    let given = stored(local_store)?.filter(|(_, stored)| stored.import == Some(import));
+    // Answers are shared, but each computer counts its own imports.
+    let run = local_store.get_as::<ImportRun>(RUNS_NAMESPACE, &import.to_string())?;
+    let file = run.map(|run| run.name).unwrap_or_default();
+    let given = stored(local_store)?.filter(|(_, stored)| stored.import == Some(import) && stored.file == file);
     Ok(given.map(|(id, _)| id).collect())
 }

@@ -21,12 +21,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use systems::shared::goods::Unit;
 use trade::sales::query::MAX_LIST_PRICES;
 use trade::sales::types::{ListPrice, MAX_AMOUNT, PriceList, PriceLists, UnitPrice};
+use workspace::firm_data::namespaces::IMPORTED_PRICES;
 use workspace::open_ledger::Workspace;
 use workspace::records::details::{self, Change};
 use workspace::signing::review::sign_changes;
 
-/// The local store's namespace for the prices that came from files, by which one that was typed is known.
-const NAMESPACE: &str = "imported-prices";
 pub(super) const FIELD: &str = "price";
 
 /// The net price of one unit.
@@ -203,7 +202,7 @@ impl PricePlan {
                 continue;
             }
             let conflict = match old.filter(|_| row.is_some()) {
-                Some(old) => is_repeated || workspace.local_store.get(NAMESPACE, &new.key(old))?.is_none(),
+                Some(old) => is_repeated || workspace.local_store.get(IMPORTED_PRICES, &new.key(old))?.is_none(),
                 None => false,
             };
             let is_chosen = options
@@ -275,7 +274,7 @@ impl PricePlan {
     pub(super) fn sign(&self, workspace: &Workspace) -> Result<()> {
         if !self.changed.is_empty() {
             let keys = self.changed.iter().map(|new| (new.key(new.price), json!(true)));
-            workspace.local_store.put_all(NAMESPACE, keys)?;
+            workspace.local_store.put_all(IMPORTED_PRICES, keys)?;
             sign_changes(workspace, list_changes(workspace, &self.changed)?)?;
         }
         Ok(())

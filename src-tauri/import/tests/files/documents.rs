@@ -27,7 +27,7 @@ pub(super) fn look(app: &App, kind: &str, text: &str, options: Value) -> Value {
 }
 
 /// The report of an import, which must be that of its preview.
-pub(super) fn run(app: &App, kind: &str, text: &str, options: Value) -> Value {
+pub(crate) fn run(app: &App, kind: &str, text: &str, options: Value) -> Value {
     let seen = look(app, kind, text, options);
     let done = import(app, &seen, json!([]));
     assert_eq!(done["state"], "done", "{done}");

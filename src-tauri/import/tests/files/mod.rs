@@ -3,7 +3,7 @@
 mod cells;
 mod changed_documents;
 mod containers;
-mod documents;
+pub(crate) mod documents;
 mod epcis;
 mod existing;
 mod file_types;

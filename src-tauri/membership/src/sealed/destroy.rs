@@ -5,12 +5,14 @@ use super::statements::{Receipt, Request, Signed};
 use super::types::FieldId;
 use super::{receipts, sharing};
 use base::error::Result;
+use base::logging::warn_on_error;
 use ledger::{Hash, Opening, Party, Subject};
 use node::{Network, PrivateValue};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::collections::BTreeSet;
 use systems::parties::sealed::{CONTACT_PREFIX, PROFILE_FIELD, profile_of};
+use workspace::firm_data;
 use workspace::open_ledger::Workspace;
 use workspace::reads::malformed_keys;
 use workspace::records::private::find_record;
@@ -174,6 +176,10 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
         let Some(unfinished) = stored else {
             continue;
         };
+        if done.is_empty() {
+            // What colleagues have sent must be searched too.
+            warn_on_error("take in the firm's data", firm_data::catch_up(workspace));
+        }
         store.put(REQUESTS_NAMESPACE, &id, &json!(unfinished.request))?;
         let retained = destroy_fields(workspace, &unfinished.request.statement)?;
         done.push((id, unfinished, retained));
@@ -181,6 +187,7 @@ pub(super) fn resume(workspace: &Workspace) -> Result<()> {
     if done.is_empty() {
         return Ok(());
     }
+    warn_on_error("withdraw the mail of redacted values", firm_data::catch_up(workspace));
     store.scrub()?;
     workspace::read_model::remove_erased(workspace)?;
     for (id, unfinished, retained) in done {

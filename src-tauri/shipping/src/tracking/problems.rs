@@ -5,6 +5,7 @@ use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+use workspace::firm_data::namespaces::STATUS_DISMISSED;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::local::import_history::STATUS_PROBLEMS_NAMESPACE as PROBLEMS;
@@ -12,8 +13,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::shipment_view;
 
-/// The ids of events that a person has dismissed.
-const DISMISSED: &str = "status-dismissed";
 /// Problems in one reply.
 const PAGE_SIZE: u32 = 500;
 
@@ -31,7 +30,7 @@ fn read(workspace: &Workspace, ids: &[String]) -> Result<Vec<StatusProblem>> {
 /// Turns the problems that were dismissed before into repeats.
 pub(super) fn pass_over_dismissed(workspace: &Workspace, lines: &mut [StatusLine]) -> Result<()> {
     for line in lines.iter_mut().filter(|line| line.is_problem()) {
-        if workspace.local_store.get(DISMISSED, &line.id)?.is_some() {
+        if workspace.local_store.get(STATUS_DISMISSED, &line.id)?.is_some() {
             (line.outcome, line.reason) = (StatusOutcome::Repeat, Some(ErrorCode::StatusDismissed.into()));
         }
     }
@@ -163,7 +162,7 @@ pub(crate) fn resolve(workspace: &Workspace, ids: &[String], resolution: &Status
     };
     workspace
         .local_store
-        .put_all(DISMISSED, done().map(|id| (id, json!(true))))?;
+        .put_all(STATUS_DISMISSED, done().map(|id| (id, json!(true))))?;
     workspace.local_store.delete_all(PROBLEMS, done())?;
     workspace.listeners.emit_session_changed();
     list(workspace, 0)

@@ -1,6 +1,7 @@
 //! Gives each type of document its consignment, number and date, and says when it can be made.
 
 use super::consignment::order::OrderHistory;
+use super::letterhead_copy;
 use super::render::consignment::Consignment;
 use super::render::{ContractTerms, Marks, Printer, Stationery, TradeDocument, TradeKind, stored_days};
 use super::types::{PaperChoice, PdfKind};
@@ -160,7 +161,10 @@ impl<'a> Builder<'a> {
                 consignment,
             },
         ) = (self.pending.workspace, content);
-        let stationery = self.stationery(consignment.letterhead)?.unwrap_or_default();
+        let stationery = match self.stationery(consignment.letterhead)? {
+            Some(whole) => whole,
+            None => letterhead_copy::stationery(workspace, consignment.letterhead)?,
+        };
         let printer = match &consignment.sides {
             _ if is_ours(workspace, &consignment) => Printer::Seller(stationery),
             Some([_, PartyRef::Party(buyer)]) if *buyer == workspace.party() => Printer::Buyer(stationery),

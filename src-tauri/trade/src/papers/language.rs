@@ -1,4 +1,4 @@
-//! Remembers on this device the language in which each customer's documents were last made.
+//! Remembers the language in which each customer's documents were last made.
 
 use super::render::consignment::Consignment;
 use super::render::wording::Languages;
@@ -6,10 +6,10 @@ use base::error::Result;
 use base::logging::warn_on_error;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use workspace::firm_data::namespaces::DOCUMENT_LANGUAGE;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 
-const STORE_NAMESPACE: &str = "document-language";
 const DEFAULT: &str = "en";
 
 #[derive(Serialize, Deserialize)]
@@ -32,13 +32,13 @@ pub fn remember(workspace: &Workspace, consignment: &Consignment, language: &str
     });
     let stored = workspace
         .local_store
-        .put(STORE_NAMESPACE, &store_key(consignment), &choice);
+        .put(DOCUMENT_LANGUAGE, &store_key(consignment), &choice);
     warn_on_error("remember document language", stored);
 }
 
 /// The language last chosen for this customer, or that of the order, or English.
 pub(super) fn proposed(workspace: &Workspace, consignment: &Consignment) -> Result<String> {
-    let stored = workspace.local_store.get(STORE_NAMESPACE, &store_key(consignment))?;
+    let stored = workspace.local_store.get(DOCUMENT_LANGUAGE, &store_key(consignment))?;
     let stored: Option<Choice> = stored.and_then(|value| serde_json::from_value(value).ok());
     let agreed = &consignment.language;
     let stored = stored.filter(|choice| agreed.is_none() || choice.instead_of == *agreed);

@@ -1,5 +1,6 @@
 //! Keeps our firm's logo, stamp, signature and standard texts, as sealed details about its party.
 
+use super::letterhead_copy;
 use super::render::Stationery;
 use super::types::LetterheadSettings;
 use base::convert::decode_base64;
@@ -67,10 +68,23 @@ pub(super) fn newest(workspace: &Workspace) -> Result<Option<Hash>> {
     DetailsReader::new(workspace)?.newest::<LetterheadSettings>(&Subject::party(&workspace.party()))
 }
 
-/// Our letterhead as documents take it. A device that may not read it, such as a warehouse's, prints without.
+/// Our letterhead as documents take it. A device that may not read it, such as a warehouse's, prints its heading.
 pub fn stationery(workspace: &Workspace) -> Result<Stationery> {
-    let version = newest(workspace)?.map(|record| stationery_of(workspace, &record));
-    Ok(version.transpose()?.flatten().unwrap_or_default())
+    let record = newest(workspace)?;
+    match record.map(|record| stationery_of(workspace, &record)).transpose()? {
+        Some(None) => letterhead_copy::stationery(workspace, record),
+        version => Ok(version.flatten().unwrap_or_default()),
+    }
+}
+
+/// Makes the heading available to such devices.
+pub fn share(workspace: &Workspace) -> Result<()> {
+    if letterhead_copy::is_needed(workspace)?
+        && let Some(record) = newest(workspace)?
+    {
+        letterhead_copy::write(workspace, &record)?;
+    }
+    Ok(())
 }
 
 /// The version of our letterhead in a record; `None` if it has not reached this device.

@@ -7,6 +7,7 @@ pub mod consignment;
 pub mod issued;
 pub mod language;
 pub mod letterhead;
+mod letterhead_copy;
 mod options;
 pub mod render;
 pub mod report_data;

@@ -1,5 +1,6 @@
 //! The interface between a business system and the general features.
 
+use crate::firm_data::Shared;
 use crate::open_ledger::Workspace;
 use crate::query::list_types::TradeFacts;
 use crate::query::pending::PendingView;
@@ -138,6 +139,11 @@ pub trait BusinessSystem: Sync {
 
     /// The namespaces of the local store that an erasure must search for a person.
     fn personal_namespaces(&self) -> Vec<&'static str> {
+        Vec::new()
+    }
+
+    /// The namespaces of the local store that all computers of the firm share.
+    fn shared_namespaces(&self) -> Vec<Shared> {
         Vec::new()
     }
 

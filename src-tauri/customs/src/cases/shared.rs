@@ -1,0 +1,82 @@
+//! The customs data that all computers of a firm share, and the units in which it is replaced.
+
+use super::rule_files::RATES_KEY;
+use super::{ceb, receipts, rule_files, units};
+use crate::filings::types::CustomsReceipt;
+use crate::sanctions::query::CLEARANCES_NAMESPACE;
+use crate::sanctions::shared::LISTS;
+use base::error::{Result, UserError};
+use ledger::Hash;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use workspace::firm_data::{EVERYONE, Entries, Layout, Shared};
+
+const SCOPE: &str = "customs";
+/// All chapters of the rates are one unit, so that two tables never mix.
+const RULES: Layout = Layout {
+    to_units: join_rates,
+    to_stored: split_rates,
+};
+/// Each receipt is a unit, so that those which two computers have read for one filing add up.
+const RECEIPTS: Layout = Layout {
+    to_units: split_receipts,
+    to_stored: join_receipts,
+};
+
+pub(super) fn namespaces() -> Vec<Shared> {
+    let mut all = vec![
+        LISTS,
+        Shared::new(CLEARANCES_NAMESPACE, EVERYONE),
+        Shared::new(rule_files::NAMESPACE, EVERYONE).with_layout(RULES),
+        Shared::new(units::STORE_NAMESPACE, EVERYONE),
+        Shared::new(ceb::NAMESPACE, SCOPE),
+    ];
+    all.extend(receipts::NAMESPACES.map(|namespace| Shared::new(namespace, SCOPE).with_layout(RECEIPTS)));
+    all
+}
+
+fn join_rates(stored: Entries) -> Result<Entries> {
+    let (rates, mut units): (Entries, Entries) = stored.into_iter().partition(|(key, _)| key.starts_with(RATES_KEY));
+    if let Some(time) = rates.values().map(|(_, time)| *time).max() {
+        let table = rates.into_iter().map(|(key, (value, _))| (key, value)).collect();
+        units.insert(RATES_KEY.to_owned(), (Value::Object(table), time));
+    }
+    Ok(units)
+}
+
+fn split_rates(units: &Entries) -> Result<BTreeMap<String, Value>> {
+    let mut stored = BTreeMap::new();
+    for (key, (unit, _)) in units {
+        match unit {
+            Value::Object(table) if key == RATES_KEY => stored.extend(table.clone()),
+            _ => stored.extend([(key.clone(), unit.clone())]),
+        }
+    }
+    Ok(stored)
+}
+
+fn split_receipts(stored: Entries) -> Result<Entries> {
+    let mut units = Entries::new();
+    for (filing, (list, time)) in stored {
+        for receipt in serde_json::from_value::<Vec<CustomsReceipt>>(list).map_err(UserError::bad_reply)? {
+            let receipt = json!(receipt);
+            let hash = Hash::of(receipt.to_string().as_bytes());
+            units.insert(format!("{filing} {hash}"), (receipt, time));
+        }
+    }
+    Ok(units)
+}
+
+fn join_receipts(units: &Entries) -> Result<BTreeMap<String, Value>> {
+    let mut lists = BTreeMap::<&str, Vec<CustomsReceipt>>::new();
+    for (key, (receipt, _)) in units {
+        let (filing, _) = key.rsplit_once(' ').unwrap_or_default();
+        let receipt = serde_json::from_value(receipt.clone()).map_err(UserError::bad_reply)?;
+        lists.entry(filing).or_default().push(receipt);
+    }
+    let sorted = lists.into_iter().map(|(filing, mut list)| {
+        receipts::sort(&mut list);
+        (filing.to_owned(), json!(list))
+    });
+    Ok(sorted.collect())
+}

@@ -1,0 +1,39 @@
+//! Shares each list with its line of the catalogue as one unit, so that the lists of two computers add up.
+
+use super::query::{CATALOGUE_KEY, Catalogue, LISTS_NAMESPACE, entries_key};
+use base::error::{ErrorCode, Result, UserError};
+use ledger::Hash;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use workspace::firm_data::{EVERYONE, Entries, Layout, Shared};
+
+pub(crate) const LISTS: Shared = Shared::new(LISTS_NAMESPACE, EVERYONE).with_layout(Layout { to_units, to_stored });
+
+fn to_units(mut stored: Entries) -> Result<Entries> {
+    let (catalogue, _) = stored.remove(CATALOGUE_KEY).unwrap_or_default();
+    let catalogue: Option<Catalogue> = serde_json::from_value(catalogue).map_err(UserError::bad_reply)?;
+    let mut units = Entries::new();
+    for mut list in catalogue.unwrap_or_default().lists {
+        let (entries, time) = stored.remove(&entries_key(&list.name)).unwrap_or_default();
+        if entries.as_array().map(Vec::len) != Some(list.entries as usize) {
+            return Err(ErrorCode::SanctionsDamaged.with("value", &list.name));
+        }
+        // It is worked out at each reading, and must not count as a change.
+        list.outdated = false;
+        units.insert(list.name.clone(), (Value::Array(vec![json!(list), entries]), time));
+    }
+    Ok(units)
+}
+
+fn to_stored(units: &Entries) -> Result<BTreeMap<String, Value>> {
+    let (mut catalogue, mut stored) = (Catalogue::default(), BTreeMap::new());
+    for (name, (unit, _)) in units {
+        catalogue
+            .lists
+            .push(serde_json::from_value(unit[0].clone()).map_err(UserError::bad_reply)?);
+        stored.insert(entries_key(name), unit[1].clone());
+    }
+    catalogue.revision = Hash(node::random()?).to_string();
+    stored.insert(CATALOGUE_KEY.to_owned(), json!(catalogue));
+    Ok(stored)
+}

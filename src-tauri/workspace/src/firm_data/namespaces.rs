@@ -1,0 +1,32 @@
+//! The shared namespaces whose entries are independent of each other. Others come from `BusinessSystem`.
+
+use super::{EVERYONE, Shared};
+use crate::local::import_history as imports;
+use systems::shared::entitlement::PRICES_SCOPE;
+
+/// The ids of the status events that a person has dismissed.
+pub const STATUS_DISMISSED: &str = "status-dismissed";
+/// The prices that came from files, by which one that was typed is known.
+pub const IMPORTED_PRICES: &str = "imported-prices";
+/// The quantities, in millionths, that events have given each lot. A lot with another was entered or corrected by hand.
+pub const EVENT_LOTS: &str = "event-lots";
+/// The language in which each customer's documents were last made.
+pub const DOCUMENT_LANGUAGE: &str = "document-language";
+/// The contacts that were last saved in a passport.
+pub const PASSPORT_DEFAULTS: &str = "passport-defaults";
+/// The logo and contact lines of each version of the letterhead, by record.
+pub const LETTERHEAD_COPIES: &str = "letterhead-copies";
+
+pub(super) const GENERAL: &[Shared] = &[
+    Shared::new(imports::MAPPINGS_NAMESPACE, EVERYONE),
+    Shared::new(imports::ANSWERS_NAMESPACE, EVERYONE),
+    Shared::new(imports::IMPORTED_NAMESPACE, EVERYONE),
+    Shared::new(imports::UNDONE_NAMESPACE, EVERYONE),
+    Shared::new(imports::STATUS_PROBLEMS_NAMESPACE, "logistics"),
+    Shared::new(STATUS_DISMISSED, "logistics"),
+    Shared::new(IMPORTED_PRICES, PRICES_SCOPE),
+    Shared::new(EVENT_LOTS, "supply-chain"),
+    Shared::new(DOCUMENT_LANGUAGE, EVERYONE),
+    Shared::new(PASSPORT_DEFAULTS, "supply-chain"),
+    Shared::new(LETTERHEAD_COPIES, EVERYONE),
+];
