@@ -53,6 +53,7 @@ pub fn for_target(target: &str) -> Vec<Vec<u8>> {
         "risk" => super::risk::seeds(),
         "sanctions" => super::sanctions::seeds(),
         "update" => super::updates::seeds(),
+        "backup" => super::backups::seeds(),
         "proxy" => super::proxy::seeds(),
         "payment-terms" => [
             "30% deposit, balance sixty days after B/L",

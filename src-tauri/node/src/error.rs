@@ -95,6 +95,9 @@ pub enum NodeError {
         /// Whether other firms follow the ledger, so that the records cannot be given up.
         is_shared: bool,
     },
+    /// A value is encrypted, and the passphrase has not been given.
+    #[error("locked")]
+    Locked,
     /// The passphrase is wrong.
     #[error("wrong passphrase")]
     WrongPassphrase,
@@ -241,6 +244,7 @@ impl NodeError {
             Self::RollbackUnfinished(_) => "node.rollback-unfinished",
             Self::RollbackLosesRecords { is_shared: false, .. } => "node.rollback-loses-records",
             Self::RollbackLosesRecords { is_shared: true, .. } => "node.rollback-forks-network",
+            Self::Locked => "locked",
             Self::WrongPassphrase => "node.wrong-passphrase",
             Self::PassphraseTooShort => "node.passphrase-too-short",
             Self::NoKeys(_) => "node.no-keys",
@@ -306,6 +310,7 @@ impl NodeError {
             Self::Unknown(what) | Self::Withheld(what) => vec![("value", what.clone())],
             Self::DiskFull
             | Self::NotIndexed
+            | Self::Locked
             | Self::WrongPassphrase
             | Self::PassphraseTooShort
             | Self::Busy

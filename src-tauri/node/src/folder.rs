@@ -18,6 +18,8 @@ const HOLDER_FILE: &str = if cfg!(windows) { "lock-holder" } else { LOCK_FILE };
 const LEDGER_FILE: &str = "ledger.db";
 /// Staging folder of a restore in progress, inside the data folder.
 pub(crate) const RESTORING_DIR: &str = "restoring";
+/// Holds the plain files of backups while they are encrypted or decrypted.
+pub(crate) const BACKUP_WORK_DIR: &str = "backup-work";
 /// The staging folder's name once it is complete.
 pub(crate) const RESTORED_DIR: &str = "restored";
 /// The staging folder of a rollback: while the newer data is moved out, and while the earlier data is moved in.
@@ -107,6 +109,7 @@ impl DataFolder {
             }
             std::thread::sleep(LOCK_POLL_INTERVAL);
         }
+        let _left_by_a_crash = fs::remove_folder(&path.join(BACKUP_WORK_DIR));
         let holder = match HOLDER_FILE {
             LOCK_FILE => lock.try_clone(),
             other => fs::private().create(true).truncate(true).open(path.join(other)),

@@ -6,6 +6,7 @@
 
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, write_atomic};
+use crate::storage_key::StorageKey;
 use argon2::{Algorithm, Argon2, Params, Version};
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{Key, XChaCha20Poly1305, XNonce};
@@ -16,7 +17,10 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
-const KEYSTORE_FILE: &str = "keys.sealed";
+/// The name of the key file.
+pub const KEYSTORE_FILE: &str = "keys.sealed";
+/// The name of the storage key's seed, which never signs.
+const STORAGE_SEED: &str = "storage";
 const FORMAT_TAG: &str = "sealroad-keys.1";
 const KEYCHAIN_SERVICE: &str = "Sealroad";
 const MIN_PASSPHRASE_CHARS: usize = 8;
@@ -68,6 +72,9 @@ struct SealedFile {
     header: SealedHeader,
     nonce: String,
     sealed: String,
+    /// The public storage key of a protected folder.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    storage: Option<Hash>,
 }
 
 /// An unlocked set of named keys.
@@ -140,7 +147,11 @@ impl Keystore {
     /// # Errors
     /// [`NodeError::NoKeys`], [`NodeError::WrongPassphrase`], [`NodeError::NoKeychain`], or the file is damaged.
     pub fn open(folder: &DataFolder, lock: &KeyLock) -> Result<Self> {
-        let path = folder.path().join(KEYSTORE_FILE);
+        Self::open_in(folder.path(), lock)
+    }
+
+    pub(crate) fn open_in(folder: &Path, lock: &KeyLock) -> Result<Self> {
+        let path = folder.join(KEYSTORE_FILE);
         let file = read_sealed_file(&path)?;
         let sealing = sealing_key(&file.header, lock)?;
         let seeds = unseal(&file, &sealing)?;
@@ -157,7 +168,7 @@ impl Keystore {
     /// Restores the keys that were [taken](Self::take), for reopening the ledger.
     #[must_use]
     pub fn with_all_keys(mut self) -> Self {
-        let keys = self.seeds.iter();
+        let keys = self.seeds.iter().filter(|(name, _)| name.as_str() != STORAGE_SEED);
         let keys = keys.map(|(name, seed)| (name.clone(), SecretKey::from_seed(seed)));
         self.keys = keys.collect();
         self
@@ -217,6 +228,29 @@ impl Keystore {
         }
         self.keys.insert(name.to_owned(), key);
         Ok(public)
+    }
+
+    /// The storage key, if the folder is protected.
+    #[must_use]
+    pub fn storage_key(&self) -> Option<StorageKey> {
+        StorageKey::from_seed(self.seeds.get(STORAGE_SEED)?.clone())
+    }
+
+    /// Saves the storage key in a file that has none.
+    ///
+    /// # Errors
+    /// If the write fails.
+    pub fn set_storage_key(&mut self, key: &StorageKey) -> Result<()> {
+        self.seeds.insert(STORAGE_SEED.to_owned(), key.seed.clone());
+        let saved = self.save();
+        if saved.is_err() {
+            self.seeds.remove(STORAGE_SEED);
+        }
+        saved
+    }
+
+    pub(crate) fn public_storage_key(folder: &Path) -> Option<Hash> {
+        read_sealed_file(&folder.join(KEYSTORE_FILE)).ok()?.storage
     }
 
     /// Whether there is a key of that name, taken or not.
@@ -346,6 +380,7 @@ impl Keystore {
             header: self.header.clone(),
             nonce: hex::encode(nonce),
             sealed: hex::encode(sealed),
+            storage: self.storage_key().map(|key| key.public),
         };
         write_atomic(&self.path, &serde_json::to_vec_pretty(&file).unwrap_or_default())
     }

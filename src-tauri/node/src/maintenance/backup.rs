@@ -1,5 +1,6 @@
 //! Writes and restores backups of the ledger.
 
+use super::encrypted::{self, EncryptedBackup, Readers, WorkFolder};
 use super::losses::{DocumentUse, EntryReader, Loss};
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
@@ -27,19 +28,38 @@ const OLD_INVITATION: &str = "network.old";
 const CONTENTS_FILE: &str = "contents.json";
 
 /// Writes a backup to a new folder, reads all of it back, and returns what it lacks. A failure leaves nothing behind.
-pub fn write(folder: &Path, to: &Path) -> Result<Vec<Loss>> {
+pub(super) fn write(folder: &Path, to: &Path, readers: Option<Readers>) -> Result<Vec<Loss>> {
     if to.exists() {
         return Err(NodeError::LedgerExists(to.to_path_buf()));
     }
     // Written under a temporary name, so that an interrupted backup is never mistaken for a complete one.
     let draft = temp_path(to);
     let _absent = fs::remove_folder(&draft);
-    let written = write_draft(folder, &draft).and_then(|losses| rename_durably(&draft, to).map(|()| losses));
+    let drafted = match readers {
+        Some(readers) => write_encrypted(folder, &draft, readers),
+        None => write_draft(folder, &draft),
+    };
+    let written = drafted.and_then(|losses| rename_durably(&draft, to).map(|()| losses));
     match &written {
         Ok(losses) => info!(to = %to.display(), losses = losses.len(), "backup written"),
         Err(_) => drop(fs::remove_folder(&draft)),
     }
     written
+}
+
+fn write_encrypted(folder: &Path, draft: &Path, readers: Readers) -> Result<Vec<Loss>> {
+    // Deleting old backups would not help a full disk under the data folder.
+    let here = |error: NodeError| match error {
+        NodeError::DiskFull => NodeError::Io {
+            what: format!("prepare the backup in {}", folder.display()),
+            source: std::io::ErrorKind::StorageFull.into(),
+        },
+        other => other,
+    };
+    let plain = WorkFolder::create(folder).map_err(here)?;
+    let losses = write_draft(folder, plain.path()).map_err(here)?;
+    encrypted::write(plain.path(), draft, readers, &losses)?;
+    Ok(losses)
 }
 
 /// Copies in the reverse order of signing, so that no record lacks its private fields and no attachment its content.
@@ -68,6 +88,9 @@ fn write_draft(folder: &Path, draft: &Path) -> Result<Vec<Loss>> {
 /// The listed files of a backup that are missing, unreadable or changed; `None` if it has no list.
 #[must_use]
 pub fn altered_files(backup: &Path) -> Option<Vec<String>> {
+    if let Ok(Some(encrypted)) = EncryptedBackup::open(backup) {
+        return Some(encrypted.altered_files());
+    }
     let list = [CONTENTS_FILE, MANIFEST_FILE]
         .into_iter()
         .find(|name| backup.join(name).exists())?;
@@ -186,6 +209,9 @@ pub fn restore(backup: &Path, folder: &Path, local_store: Option<&LocalStore>) -
     rename_durably(&staged, &folder.join(RESTORED_DIR))?;
     info!(from = %backup.display(), "restoring backup");
     finish_restore(folder)?;
+    if let Some(local_store) = local_store {
+        local_store.load_protection(folder);
+    }
     Ok(losses)
 }
 

@@ -1,9 +1,10 @@
 //! Finds the local data that is damaged or missing, by comparing it with what the records commit to.
 
 use crate::error::Result;
+use crate::private::at_rest::is_intact;
 use crate::private::attachments::{ATTACHMENT_PREFIX, ATTACHMENTS_SPACE, DocumentMetadata, StoredAttachment};
 use crate::private::fields::{OPENINGS_SPACE, StoredOpenings};
-use crate::private::openings::{ERASED_SPACE, PROFILE_COPIES_SPACE, is_committed};
+use crate::private::openings::{ERASED_SPACE, PROFILE_COPIES_SPACE};
 use crate::store::local_store::LOCAL_STORE_FILE;
 use crate::store::{Sql as _, open_reader};
 use ledger::{Hash, Opening, Record};
@@ -24,6 +25,15 @@ pub enum Loss {
 }
 
 impl Loss {
+    /// Identifies it without telling what it is.
+    pub(super) fn id(&self) -> Hash {
+        match self {
+            Self::File(name) => Hash::of(name.as_bytes()),
+            Self::Document(document) => document.hash,
+            Self::Fields(group) => Hash::of(format!("{} {}", group.space, group.key).as_bytes()),
+        }
+    }
+
     /// What a person recognises it by.
     #[must_use]
     pub fn name(&self) -> String {
@@ -161,7 +171,7 @@ impl FieldAudit {
         let openings = stored.map_or(Some(Vec::new()), |text| group.parse(&text));
         let is_malformed = openings.is_none();
         let (intact, changed): (Vec<Opening>, Vec<Opening>) =
-            (openings.into_iter().flatten()).partition(|opening| is_committed(&group.record, opening));
+            (openings.into_iter().flatten()).partition(|opening| is_intact(&group.record, opening));
         let is_unclear = is_malformed || changed.iter().any(|opening| !group.names.contains(&opening.name));
         let mut lost = Vec::new();
         for name in &group.names {

@@ -1,14 +1,16 @@
 //! Brings lost private fields and documents back from backups. Each is checked against its commitment, so any copy of
 //! any age will do, and nothing newer is replaced.
 
+use super::encrypted::EncryptedBackup;
 use super::fsck::is_intact_file;
 use super::losses::{EntryReader, FieldGroup, Loss};
 use crate::error::Result;
 use crate::folder::DataFolder;
 use crate::membership::INVITATION_FILE;
+use crate::private::at_rest::{self, is_intact};
 use crate::private::attachments::ATTACHMENTS_SPACE;
 use crate::private::fields::{OPENINGS_SPACE, StoredOpenings};
-use crate::private::openings::{ERASED_SPACE, is_committed};
+use crate::private::openings::ERASED_SPACE;
 use crate::store::blob_store::BlobStore;
 use crate::store::local_store::{Change, LocalStore};
 use ledger::{Hash, Opening, Record};
@@ -47,7 +49,7 @@ impl BackupSources {
         let find = |name: &String| {
             self.0.iter().find_map(|(backup, entries)| {
                 let entry = entries.as_ref()?.get(lost.space, &lost.key).ok()??;
-                let is_good = |opening: &Opening| opening.name == *name && is_committed(&lost.record, opening);
+                let is_good = |opening: &Opening| opening.name == *name && is_intact(&lost.record, opening);
                 let opening = lost.parse(&entry)?.into_iter().find(is_good)?;
                 Some(FieldCopy { backup, entry, opening })
             })
@@ -74,6 +76,19 @@ impl BackupSources {
                 Loss::Document(lost) => needed.extend(self.document(&lost.hash).map(|(backup, _)| backup)),
             }
         }
+        // An encrypted backup is judged by its header, since the key may be locked.
+        let mut wanted: Vec<&Loss> = losses.iter().collect();
+        for path in self.paths() {
+            if !wanted.is_empty()
+                && let Ok(Some(backup)) = EncryptedBackup::open(path)
+                && wanted.iter().any(|loss| !backup.lacks(loss))
+            {
+                needed.insert(path);
+                if backup.altered_files().is_empty() {
+                    wanted.retain(|loss| backup.lacks(loss));
+                }
+            }
+        }
         needed.into_iter().map(Path::to_path_buf).collect()
     }
 
@@ -95,7 +110,7 @@ impl BackupSources {
                     }
                 }
                 Loss::Fields(lost) => {
-                    if let Some(change) = self.mended_entry(&entries, lost)? {
+                    if let Some(change) = self.mended_entry(store, &entries, lost)? {
                         changes.push(change);
                         recovered.records.push(lost.record.clone());
                     }
@@ -106,7 +121,7 @@ impl BackupSources {
         Ok(recovered)
     }
 
-    fn mended_entry(&self, entries: &EntryReader, lost: &FieldGroup) -> Result<Option<Change>> {
+    fn mended_entry(&self, store: &LocalStore, entries: &EntryReader, lost: &FieldGroup) -> Result<Option<Change>> {
         let mut copies = self.fields(lost);
         if lost.space == ATTACHMENTS_SPACE {
             let text = copies
@@ -121,8 +136,9 @@ impl BackupSources {
         let is_still_lost =
             |name: &String| lost.names.contains(name) && copies.iter().all(|copy| copy.opening.name != *name);
         let mut openings = stored_openings(entries, lost)?;
-        openings.retain(|opening| is_committed(&lost.record, opening) || is_still_lost(&opening.name));
+        openings.retain(|opening| is_intact(&lost.record, opening) || is_still_lost(&opening.name));
         openings.extend(copies.into_iter().map(|copy| copy.opening));
+        at_rest::encrypt(store, &mut openings)?;
         Ok(Some(entry_with(lost, openings)))
     }
 }
@@ -162,7 +178,7 @@ pub fn give_up(folder: &DataFolder, store: &LocalStore, losses: &[Loss]) -> Resu
             Loss::Fields(lost) if lost.space == ATTACHMENTS_SPACE => attachments.push(lost.key.clone()),
             Loss::Fields(lost) => {
                 let mut openings = stored_openings(&entries, lost)?;
-                openings.retain(|opening| is_committed(&lost.record, opening));
+                openings.retain(|opening| is_intact(&lost.record, opening));
                 changes.push(entry_with(lost, openings));
                 changes.extend(
                     lost.names

@@ -6,11 +6,13 @@
 
 use crate::error::{NodeError, Result};
 use crate::exchange::{Contact, OpeningVerdict};
+use crate::private::at_rest;
 use crate::private::openings::{
     ERASED_SPACE, MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
 };
 use crate::runtime::Node;
 use crate::store::local_store::{Change, LOCAL_STORE_FILE, LocalStore};
+use crate::store::protection::ENCRYPTED_FOR;
 use ledger::{Hash, Opening, Party, PublicKey, Time, canonical};
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
@@ -143,6 +145,7 @@ impl PrivateFields {
         // The parser's message may quote a private value.
         let malformed = |_| NodeError::damaged(LOCAL_STORE_FILE, format!("the private fields of record {record}"));
         let StoredOpenings { openings, .. } = serde_json::from_value(stored).map_err(malformed)?;
+        let openings = at_rest::decrypt(&self.local_store, openings)?;
         node.check_openings(record, &openings)?;
         Ok(openings)
     }
@@ -152,7 +155,8 @@ impl PrivateFields {
     /// # Errors
     /// If the local store cannot be read, or the entry is damaged.
     pub fn stored_openings(&self, record: &Hash) -> Result<Vec<Opening>> {
-        Ok(self.load(record)?.map_or_else(Vec::new, |stored| stored.openings))
+        let openings = self.load(record)?.map_or_else(Vec::new, |stored| stored.openings);
+        at_rest::decrypt(&self.local_store, openings)
     }
 
     /// Like [`Self::stored_openings`], but a damaged entry has none: for callers that replace or report what is missing.
@@ -208,12 +212,44 @@ impl PrivateFields {
             stored.openings.retain(|known| known.name != opening.name);
             stored.openings.push(opening);
         }
-        let change = |(record, stored): (Hash, StoredOpenings)| {
+        let change = |(record, mut stored): (Hash, StoredOpenings)| {
+            at_rest::encrypt(&self.local_store, &mut stored.openings)?;
             let text = serde_json::to_string(&stored).map_err(|error| NodeError::damaged("desk.db", error))?;
             Ok(Change::put_json(OPENINGS_SPACE, &record.to_string(), text))
         };
         let changes: Result<Vec<Change>> = records.into_iter().map(change).collect();
         self.local_store.apply(&changes?)
+    }
+
+    /// Encrypts, once, the secrets that were stored before the folder was protected.
+    ///
+    /// # Errors
+    /// If the local store cannot be read or written.
+    pub fn encrypt_secrets(&self) -> Result<()> {
+        let (store, _guard) = (&self.local_store, self.lock_writes());
+        let Some(key) = store.storage_key() else { return Ok(()) };
+        if store.get(ENCRYPTED_FOR.0, ENCRYPTED_FOR.1)? == Some(json!(key.public)) {
+            return Ok(());
+        }
+        let mut last = String::new();
+        loop {
+            let page = store.page_with_damaged::<StoredOpenings>(OPENINGS_SPACE, &last, PAGE_SIZE)?;
+            let Some((end, _)) = page.last() else { break };
+            last.clone_from(end);
+            let mut changes = Vec::new();
+            for (record, stored) in page {
+                if let Some(mut stored) = stored
+                    && at_rest::encrypt(store, &mut stored.openings)?
+                {
+                    changes.push(Change::put(OPENINGS_SPACE, &record, json!(stored)));
+                }
+            }
+            store.apply(&changes)?;
+        }
+        if !last.is_empty() {
+            store.scrub()?;
+        }
+        store.put(ENCRYPTED_FOR.0, ENCRYPTED_FOR.1, &json!(key.public))
     }
 
     /// Deletes the openings of a record that was signed and refused.
@@ -245,8 +281,9 @@ impl PrivateFields {
                 .page_as::<StoredOpenings>(OPENINGS_SPACE, &last, PAGE_SIZE)?;
             let Some((end, _)) = page.last() else { return Ok(found) };
             last.clone_from(end);
-            for (_, own) in page.iter().filter(|(_, stored)| stored.author == *author) {
-                found.extend(own.openings.iter().filter_map(&select));
+            for (_, own) in page.into_iter().filter(|(_, stored)| stored.author == *author) {
+                let openings = at_rest::decrypt(&self.local_store, own.openings)?;
+                found.extend(openings.iter().filter_map(&select));
             }
         }
     }
@@ -324,7 +361,8 @@ impl PrivateFields {
             let shared = stored
                 .flatten()
                 .filter(|stored| [self.own_party, party].contains(&stored.author));
-            let openings: Vec<Opening> = shared.flat_map(|stored| stored.openings).collect();
+            let opened = shared.filter_map(|stored| at_rest::decrypt(&self.local_store, stored.openings).ok());
+            let openings: Vec<Opening> = opened.flatten().collect();
             self.enqueue(&node, openings.iter().filter(|opening| is_readable_by(opening, &party)))?;
         }
         self.local_store.put(PEERS_SPACE, &node, &desktop)

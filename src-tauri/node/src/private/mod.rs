@@ -1,5 +1,6 @@
 //! Private fields and attached documents: their openings, and their delivery to their readers.
 
+pub mod at_rest;
 pub mod attachments;
 pub mod fields;
 pub mod mail;

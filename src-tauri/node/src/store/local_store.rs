@@ -6,6 +6,7 @@ use crate::failpoint::SaveCountdown;
 use crate::folder::DataFolder;
 use crate::inputs::{self, Input};
 use crate::store::journal::{self, JournalPosition};
+use crate::store::protection::Protection;
 use crate::store::{Sql, open_database};
 use ledger::Time;
 use parking_lot::{Mutex, MutexGuard};
@@ -72,7 +73,7 @@ impl Change {
 
 /// A small store of JSON values in namespaces (`desk.db`). Writes are durable when a call returns.
 #[derive(Debug)]
-pub struct LocalStore(Mutex<Connection>, SaveCountdown);
+pub struct LocalStore(Mutex<Connection>, SaveCountdown, Mutex<Protection>);
 
 impl LocalStore {
     /// Opens the store, creating it if needed.
@@ -87,7 +88,13 @@ impl LocalStore {
              PRIMARY KEY(space, key))",
         ])?;
         connection.pragma_update(None, "cache_size", -8192)?;
-        Ok(Self(Mutex::new(connection), SaveCountdown::default()))
+        let store = Self(Mutex::new(connection), SaveCountdown::default(), Mutex::default());
+        store.load_protection(folder.path());
+        Ok(store)
+    }
+
+    pub(super) fn protection(&self) -> MutexGuard<'_, Protection> {
+        self.2.lock()
     }
 
     fn connection(&self) -> MutexGuard<'_, Connection> {

@@ -14,6 +14,7 @@ pub mod mailbox;
 mod offers;
 mod openness;
 mod pending;
+pub mod protection;
 mod recent_hashes;
 mod rule_sets;
 pub mod scrub;

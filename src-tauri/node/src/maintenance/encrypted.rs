@@ -1,0 +1,250 @@
+//! Encrypts and opens the backups of a protected folder (decision 0091).
+//!
+//! Each file is encrypted by itself, so that damage costs only that file. The key file lies beside them, because the
+//! passphrase reaches the storage key through it.
+
+use super::file_cipher;
+use super::losses::Loss;
+use crate::error::{NodeError, Result};
+use crate::folder::{BACKUP_WORK_DIR, write_atomic};
+use crate::fs;
+use crate::keystore::{KEYSTORE_FILE, KeyLock, Keystore};
+use crate::snapshot::{hash_file, sync_folder};
+use crate::storage_key::{StorageKey, seal_key};
+use ledger::Hash;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs::File;
+use std::io::ErrorKind;
+use std::path::{Component, Path, PathBuf};
+use zeroize::Zeroizing;
+
+/// The header and its copy: without one of them nothing opens.
+const HEADER_FILES: [&str; 2] = ["encrypted.json", "encrypted-copy.json"];
+const FORMAT_TAG: &str = "sealroad-backup.1";
+const SUFFIX: &str = ".enc";
+
+/// What opens an encrypted backup.
+pub enum BackupSecret {
+    /// The passphrase of the keys.
+    Passphrase(String),
+    /// The seed of a recovery kit.
+    Kit(Zeroizing<[u8; 32]>),
+}
+
+/// Who can open a backup.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Readers {
+    /// The public storage key.
+    pub storage: Hash,
+    /// The storage key, sealed to the recovery kit.
+    pub kit: Option<String>,
+}
+
+/// What can be read of an encrypted backup without a key.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct BackupHeader {
+    form: String,
+    readers: Readers,
+    /// The key of the files, sealed to the storage key.
+    key: String,
+    /// SHA-256 of each file as it is stored, by path.
+    files: BTreeMap<String, Hash>,
+    /// The ids of what was lost already when it was written.
+    lacks: BTreeSet<Hash>,
+}
+
+impl BackupHeader {
+    /// Reads a header with its checksum; `None` if it is damaged or names a file outside the backup.
+    #[must_use]
+    pub fn parse(bytes: &[u8]) -> Option<Self> {
+        let (header, checksum): (Self, Hash) = serde_json::from_slice(bytes).ok()?;
+        let is_inside = |name: &String| {
+            Path::new(name)
+                .components()
+                .all(|part| matches!(part, Component::Normal(_)))
+        };
+        let is_sound = header.form == FORMAT_TAG && header.files.keys().all(is_inside);
+        (is_sound && header.checksum() == checksum).then_some(header)
+    }
+
+    fn checksum(&self) -> Hash {
+        Hash::of(&serde_json::to_vec(self).unwrap_or_default())
+    }
+}
+
+/// A folder for a backup's plain files, deleted on drop. It lies in the data folder, never on the backup's drive.
+pub struct WorkFolder(PathBuf);
+
+impl WorkFolder {
+    pub(super) fn create(data: &Path) -> Result<Self> {
+        let path = data.join(BACKUP_WORK_DIR).join(hex::encode(crate::random::<8>()?));
+        std::fs::create_dir_all(&path).map_err(NodeError::io_at("make", &path))?;
+        fs::restrict_to_owner(&path);
+        Ok(Self(path))
+    }
+
+    /// Where it is.
+    #[must_use]
+    pub fn path(&self) -> &Path {
+        &self.0
+    }
+}
+
+impl Drop for WorkFolder {
+    fn drop(&mut self) {
+        let _removed_at_next_start = fs::remove_folder(&self.0);
+    }
+}
+
+/// Encrypts a plain backup into a new folder, and reads each file back.
+pub(super) fn write(plain: &Path, to: &Path, readers: Readers, losses: &[Loss]) -> Result<()> {
+    let key = Zeroizing::new(crate::random::<32>()?);
+    let (mut files, mut folders) = (BTreeMap::new(), vec![String::new()]);
+    while let Some(prefix) = folders.pop() {
+        let target = to.join(&prefix);
+        std::fs::create_dir_all(&target).map_err(NodeError::io_at("make", &target))?;
+        fs::restrict_to_owner(&target);
+        for entry in std::fs::read_dir(plain.join(&prefix)).map_err(NodeError::io_at("read", plain))? {
+            let entry = entry.map_err(NodeError::io_at("read", plain))?;
+            let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
+            if entry.path().is_dir() {
+                std::fs::create_dir_all(to.join(&name)).map_err(NodeError::io_at("make", to))?;
+                folders.push(format!("{name}/"));
+                continue;
+            }
+            let file = to.join(format!("{name}{SUFFIX}"));
+            encrypt_file(&key, &name, &entry.path(), &file).map_err(NodeError::io_at("write", &file))?;
+            files.insert(format!("{name}{SUFFIX}"), hash_file(&file)?);
+            if name == KEYSTORE_FILE {
+                fs::copy(&entry.path(), &to.join(&name)).map_err(NodeError::io_at("write", to))?;
+                files.insert(name, hash_file(&entry.path())?);
+            }
+        }
+        sync_folder(&target)?;
+    }
+    let header = BackupHeader {
+        form: FORMAT_TAG.to_owned(),
+        key: seal_key(&key, readers.storage.0)?,
+        readers,
+        files,
+        lacks: losses.iter().map(Loss::id).collect(),
+    };
+    let bytes = serde_json::to_vec(&(&header, header.checksum())).unwrap_or_default();
+    HEADER_FILES
+        .iter()
+        .try_for_each(|name| write_atomic(&to.join(name), &bytes))?;
+    match EncryptedBackup::open(to)?.is_some_and(|written| written.altered_files().is_empty()) {
+        true => Ok(()),
+        false => Err(NodeError::damaged(HEADER_FILES[0], "the backup does not read back")),
+    }
+}
+
+fn encrypt_file(key: &[u8; 32], name: &str, from: &Path, to: &Path) -> std::io::Result<()> {
+    let mut file = fs::private().create_new(true).open(to)?;
+    file_cipher::encrypt(key, name, &mut File::open(from)?, &mut file)?;
+    fs::sync(&file)?;
+    file_cipher::decrypt(key, name, &mut File::open(to)?, &mut std::io::sink())
+}
+
+/// An encrypted backup on a drive.
+pub struct EncryptedBackup {
+    path: PathBuf,
+    header: BackupHeader,
+}
+
+impl EncryptedBackup {
+    /// `None` if the folder is no encrypted backup.
+    ///
+    /// # Errors
+    /// If both copies of its header are damaged.
+    pub fn open(path: &Path) -> Result<Option<Self>> {
+        let files = HEADER_FILES.map(|name| path.join(name));
+        if !files.iter().any(|file| file.exists()) {
+            return Ok(None);
+        }
+        let header = files
+            .iter()
+            .find_map(|file| BackupHeader::parse(&std::fs::read(file).ok()?));
+        let header = header.ok_or_else(|| NodeError::damaged(HEADER_FILES[0], "the backup: it cannot be read"))?;
+        Ok(Some(Self {
+            path: path.to_path_buf(),
+            header,
+        }))
+    }
+
+    pub(super) fn altered_files(&self) -> Vec<String> {
+        let mut files = self.header.files.clone();
+        files.retain(|name, saved| !hash_file(&self.path.join(name)).is_ok_and(|found| found == *saved));
+        files.into_keys().collect()
+    }
+
+    /// Whether this was lost already when the backup was written.
+    pub(super) fn lacks(&self, loss: &Loss) -> bool {
+        self.header.lacks.contains(&loss.id())
+    }
+
+    /// Whether it is unaltered, and lacks nothing but some of `losses`.
+    #[must_use]
+    pub fn lacks_only(&self, losses: &[Loss]) -> bool {
+        let lost: BTreeSet<Hash> = losses.iter().map(Loss::id).collect();
+        self.header.lacks.is_subset(&lost) && self.altered_files().is_empty()
+    }
+
+    /// Whether this key opens it.
+    #[must_use]
+    pub fn is_for(&self, key: &StorageKey) -> bool {
+        self.header.readers.storage == key.public
+    }
+
+    /// The storage key, and the backup that gave it. Those beside this one know a later passphrase or kit.
+    #[must_use]
+    pub fn unlock(&self, secret: &BackupSecret) -> Option<(StorageKey, PathBuf)> {
+        let beside = std::fs::read_dir(self.path.join("..")).into_iter().flatten().flatten();
+        let beside: BTreeSet<PathBuf> = beside.map(|entry| entry.path()).collect();
+        let mut tried = BTreeSet::new();
+        let mut places = std::iter::once(self.path.clone()).chain(beside.into_iter().rev());
+        places.find_map(|place| {
+            let readers = Self::open(&place).ok()??.header.readers;
+            let key = match secret {
+                _ if readers.storage != self.header.readers.storage => return None,
+                BackupSecret::Kit(seed) => StorageKey::open_with_kit(&readers.kit?, seed)?,
+                BackupSecret::Passphrase(text) => {
+                    // Each attempt is slow on purpose, and most backups have the same key file.
+                    tried
+                        .insert(hash_file(&place.join(KEYSTORE_FILE)).ok()?)
+                        .then_some(())?;
+                    Keystore::open_in(&place, &KeyLock::Passphrase(text.clone()))
+                        .ok()?
+                        .storage_key()?
+                }
+            };
+            self.is_for(&key).then_some((key, place))
+        })
+    }
+
+    /// Decrypts it into a plain backup inside the data folder. A damaged file is left out, and so is found missing.
+    ///
+    /// # Errors
+    /// If the key is another, or reading or writing fails.
+    pub fn decrypt(&self, key: &StorageKey, data: &Path) -> Result<WorkFolder> {
+        let key = key.open(&self.header.key).ok_or(NodeError::WrongPassphrase)?;
+        let work = WorkFolder::create(data)?;
+        for stored in self.header.files.keys() {
+            let Some(name) = stored.strip_suffix(SUFFIX) else {
+                continue;
+            };
+            let (from, to) = (self.path.join(stored), work.0.join(name));
+            let decrypted = File::open(&from).and_then(|mut file| {
+                std::fs::create_dir_all(to.parent().unwrap_or(&work.0))?;
+                file_cipher::decrypt(&key, name, &mut file, &mut fs::private().create_new(true).open(&to)?)
+            });
+            let outcome = decrypted.or_else(|error| match error.kind() {
+                ErrorKind::NotFound | ErrorKind::InvalidData | ErrorKind::UnexpectedEof => fs::remove_file(&to),
+                _ => Err(error),
+            });
+            outcome.map_err(NodeError::io_at("decrypt", &from))?;
+        }
+        Ok(work)
+    }
+}

@@ -1,0 +1,96 @@
+//! The key of a protected data folder, which encrypts its secrets and opens its backups (decision 0091).
+
+use crate::error::{NodeError, Result};
+use chacha20poly1305::aead::{Aead, KeyInit};
+use chacha20poly1305::{Key, XChaCha20Poly1305, XNonce};
+use ed25519_dalek::{SigningKey, VerifyingKey};
+use ledger::sealing::{self, RecipientSecret};
+use ledger::{Hash, PublicKey};
+use rand::SeedableRng as _;
+use rand::rngs::StdRng;
+use zeroize::Zeroizing;
+
+/// The secret of a protected folder. It is kept in the key file, and sealed to the recovery kit.
+#[derive(Clone)]
+pub struct StorageKey {
+    pub(crate) seed: Zeroizing<[u8; 32]>,
+    /// The X25519 key to which backups are sealed, so that writing one needs no secret.
+    pub(crate) public: Hash,
+}
+
+impl std::fmt::Debug for StorageKey {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(formatter, "StorageKey({})", self.public)
+    }
+}
+
+impl StorageKey {
+    /// A new key.
+    ///
+    /// # Errors
+    /// If the operating system has no randomness.
+    pub fn generate() -> Result<Self> {
+        Self::from_seed(Zeroizing::new(crate::random()?)).ok_or_else(unusable)
+    }
+
+    pub(crate) fn from_seed(seed: Zeroizing<[u8; 32]>) -> Option<Self> {
+        let public = Hash(backup_secret(&seed)?.public());
+        Some(Self { seed, public })
+    }
+
+    /// Seals this key to the X25519 form of a kit's public key, so that nobody has to fetch the kit.
+    pub(crate) fn seal_to_kit(&self, kit: &PublicKey) -> Result<String> {
+        let kit = VerifyingKey::from_bytes(kit.as_bytes()).map_err(|_| unusable())?;
+        seal_key(&self.seed, kit.to_montgomery().to_bytes())
+    }
+
+    pub(crate) fn open_with_kit(sealed: &str, kit_seed: &[u8; 32]) -> Option<Self> {
+        let scalar = Zeroizing::new(SigningKey::from_bytes(kit_seed).to_scalar_bytes());
+        Self::from_seed(open_key(sealed, &RecipientSecret::from_bytes(&scalar).ok()?)?)
+    }
+
+    /// Opens a key that was sealed to our public key.
+    pub(crate) fn open(&self, sealed: &str) -> Option<Zeroizing<[u8; 32]>> {
+        open_key(sealed, &backup_secret(&self.seed)?)
+    }
+
+    fn cipher(&self) -> XChaCha20Poly1305 {
+        let key = Zeroizing::new(Hash::of_parts(&[b"sealroad-at-rest.1", &*self.seed]).0);
+        XChaCha20Poly1305::new(&Key::from(*key))
+    }
+
+    /// The nonce and the ciphertext, in hex.
+    pub(crate) fn encrypt(&self, plain: &[u8]) -> Result<String> {
+        let nonce = crate::random::<24>()?;
+        let encrypted = self.cipher().encrypt(&XNonce::from(nonce), plain);
+        Ok(hex::encode(nonce) + &hex::encode(encrypted.map_err(|_| unusable())?))
+    }
+
+    pub(crate) fn decrypt(&self, text: &str) -> Option<Vec<u8>> {
+        let bytes = hex::decode(text).ok()?;
+        let (nonce, encrypted) = bytes.split_first_chunk::<24>()?;
+        self.cipher().decrypt(&XNonce::from(*nonce), encrypted).ok()
+    }
+}
+
+fn backup_secret(seed: &[u8; 32]) -> Option<RecipientSecret> {
+    let secret = Zeroizing::new(Hash::of_parts(&[b"sealroad-backups.1", seed]).0);
+    RecipientSecret::from_bytes(&secret).ok()
+}
+
+/// A sealed document that holds a key.
+pub(crate) fn seal_key(key: &[u8; 32], recipient: [u8; 32]) -> Result<String> {
+    let content_key = Zeroizing::new(crate::random::<32>()?);
+    let mut random = StdRng::from_seed(crate::random()?);
+    let sealed = sealing::seal(key, &content_key, &[recipient], &mut random).map_err(|_| unusable())?;
+    String::from_utf8(sealed).map_err(|_| unusable())
+}
+
+fn open_key(sealed: &str, secret: &RecipientSecret) -> Option<Zeroizing<[u8; 32]>> {
+    let opened = sealing::open(sealed.as_bytes(), secret).ok()?;
+    <[u8; 32]>::try_from(opened.as_slice()).ok().map(Zeroizing::new)
+}
+
+fn unusable() -> NodeError {
+    NodeError::damaged("keys.sealed", "the storage key is not usable")
+}
