@@ -51,7 +51,7 @@ async fn measures_idle_window_against_empty_window() -> TestResult {
     let desktop = Desktop::start_production(program, &folder.path().join("desktop")).await?;
     desktop.fill("field-passphrase", "only to try it out").await?;
     desktop.click("unlock").await?;
-    desktop.wait_for_count("[data-testid=unlock-open]", 0).await?;
+    desktop.wait_for_count("[data-testid=lock-screen]", 0).await?;
     let measured = measure(&desktop).await?;
     desktop.close().await?;
     let report = json!({

@@ -1,6 +1,7 @@
 //! Routes each call to the module that declares it.
 
 use crate::lifecycle::app::App;
+use crate::lifecycle::lock;
 use base::error::{ErrorCode, Result, UserError};
 use node::LocalStore;
 use serde_json::Value;
@@ -127,6 +128,9 @@ impl App {
 /// Logs only the name and the error code: arguments, replies and error values may hold secrets.
 fn dispatch(app: &App, mut request: Value) -> Result<Value> {
     let (name, handler) = take_handler(&mut request).inspect_err(|_| tracing::warn!("malformed call"))?;
+    if let Some(reply) = lock::guard(app, name, &mut request)? {
+        return Ok(reply);
+    }
     let started = Instant::now();
     let reply = reporting_stored_records(|| handler(app, request));
     let elapsed = started.elapsed();

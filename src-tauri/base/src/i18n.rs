@@ -92,6 +92,7 @@ type Source = fn() -> std::io::Result<Cow<'static, str>>;
 
 /// The files that the core reads, each in the order of [`Language`].
 const CATALOG_SOURCES: &[[Source; 3]] = &areas![
+    "app/protection",
     "app/updates",
     "base/common",
     "base/errors",

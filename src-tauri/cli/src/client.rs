@@ -31,6 +31,8 @@ pub(super) enum Client {
         url: String,
         /// Its token.
         token: String,
+        /// Passes the lock of a protected folder without opening its window.
+        passphrase: Option<String>,
     },
 }
 
@@ -46,8 +48,12 @@ impl Client {
                 Some((url, token)) => {
                     // Probe with a timeout to detect a hung instance. Real calls have none, since their duration is
                     // unbounded.
-                    let _session = call_remote(&url, &token, &json!({ "call": "session" }), Some(PROBE_TIMEOUT))?;
-                    Ok(Self::Remote { url, token })
+                    let session = call_remote(&url, &token, &json!({ "call": "session" }), Some(PROBE_TIMEOUT))?;
+                    let passphrase = match session.is_ok_and(|session| session["protection"].is_object()) {
+                        true => known_passphrase(context, &folder)?,
+                        false => None,
+                    };
+                    Ok(Self::Remote { url, token, passphrase })
                 }
                 None => Err(error),
             },
@@ -56,10 +62,15 @@ impl Client {
     }
 
     /// Makes one call.
-    pub(super) fn call(&self, request: Value) -> Result<Value> {
+    pub(super) fn call(&self, mut request: Value) -> Result<Value> {
         let reply = match self {
             Self::Local(app) => app.call(request),
-            Self::Remote { url, token } => call_remote(url, token, &request, None)?,
+            Self::Remote { url, token, passphrase } => {
+                if let Some(passphrase) = passphrase {
+                    request["unlock_with"] = json!(passphrase);
+                }
+                call_remote(url, token, &request, None)?
+            }
         };
         reply.map_err(|error| serde_json::from_value(error).unwrap_or_else(UserError::bad_reply))
     }
@@ -89,11 +100,13 @@ impl Client {
         }
     }
 
-    /// Opens a client for commands that only read: there must be a ledger, but its keys may stay locked.
+    /// Opens a client for commands that only read: there must be a ledger, but unless it is protected its keys
+    /// may stay locked.
     pub(super) fn open_readable(context: &CliContext) -> Result<Self> {
         let client = Self::open(context)?;
-        if client.request("session")?["stage"] == "first-run" {
-            return Err(UserError::new(ErrorCode::FirstRun));
+        let session = client.request("session")?;
+        if session["stage"] == "first-run" || is_concealed(&session) {
+            client.ensure_ready(context, false)?;
         }
         Ok(client)
     }
@@ -129,6 +142,11 @@ impl Client {
         self.call(json!({ "call": "set-up", "profile": profile, "passphrase": passphrase }))
             .map(|_| is_generated)
     }
+}
+
+/// Whether the session is that of a protected folder that answers nothing until it is unlocked.
+pub(super) fn is_concealed(session: &Value) -> bool {
+    session["protection"]["concealed"] == true
 }
 
 /// Unlocks without prompting, if the passphrase is available.
@@ -214,7 +232,7 @@ pub(super) fn new_passphrase(context: &CliContext, folder: &Path) -> Result<Stri
 }
 
 /// The passphrase as supplied, else from the CLI's passphrase file, else from a prompt.
-fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String> {
+pub(super) fn obtain_passphrase(context: &CliContext, folder: &Path) -> Result<String> {
     if let Some(passphrase) = supplied_passphrase(context)? {
         return Ok(passphrase);
     }

@@ -233,7 +233,7 @@ fn run_kit(context: &CliContext, command: &KitCommand) -> Result<u8> {
 }
 
 /// Reads the recovery phrase from standard input, over any number of lines.
-fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>> {
+pub(super) fn read_phrase(context: &CliContext) -> Result<Zeroizing<String>> {
     let failed = |error: std::io::Error| file_error("stdin", error);
     let mut typed = Zeroizing::new(String::with_capacity(MAX_PHRASE_BYTES as usize));
     let stdin = std::io::stdin();
@@ -310,6 +310,9 @@ fn run_recover(context: &CliContext, recover: &RecoverArgs) -> Result<u8> {
             Err(error) if error.code == ErrorCode::NodeWrongPassphrase || error.code == ErrorCode::NodeNoKeys => {}
             other => other?,
         }
+    }
+    if client::is_concealed(&client.request("session")?) {
+        client.call(json!({ "call": "unlock-with-kit", "words": *recovery_phrase }))?;
     }
     // A light node must first sync its own firm's records.
     let until = Instant::now() + governance::DECISION_TIMEOUT;

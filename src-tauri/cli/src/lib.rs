@@ -301,6 +301,9 @@ enum Command {
         /// Confirm that this ledger signed nothing after the backup was made; otherwise it is read-only.
         #[arg(long)]
         nothing_later: bool,
+        /// Open an encrypted backup with the recovery kit, whose words are read from standard input.
+        #[arg(long, conflicts_with = "nothing_later")]
+        kit: bool,
     },
     /// Look for a newer version and download it; nothing is installed.
     Update {
@@ -492,7 +495,8 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
             folder,
             only_whole,
             nothing_later,
-        } => maintenance::restore(context, &folder, only_whole, nothing_later),
+            kit,
+        } => maintenance::restore(context, &folder, only_whole, nothing_later, kit),
         Command::Update { command } => update::run(context, &command),
         Command::Rollback { to, discard, json } => update::roll_back(context, to.as_deref(), discard, json),
         Command::Story { out, json } => story::run(context, out.as_deref(), json),

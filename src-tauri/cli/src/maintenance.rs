@@ -7,7 +7,8 @@ use crate::output::outln;
 use app::lifecycle::storage;
 use app::sample;
 use app::{ErrorCode, Result, UserError};
-use node::{DataFolder, Invitation};
+use membership::parties::phrase;
+use node::{BackupSecret, DataFolder, EncryptedBackup, Invitation};
 use serde_json::{Value, json};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -227,13 +228,33 @@ fn move_folder(from: &Path, to: &Path) -> Result<()> {
 
 /// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
 /// later was signed.
-pub(super) fn restore(context: &CliContext, file: &Path, only_whole: bool, nothing_later: bool) -> Result<u8> {
-    if only_whole {
+pub(super) fn restore(
+    context: &CliContext,
+    file: &Path,
+    only_whole: bool,
+    nothing_later: bool,
+    kit: bool,
+) -> Result<u8> {
+    let is_encrypted = EncryptedBackup::open(file)?.is_some();
+    // Where it can be, a backup is refused before the data folder is made.
+    if only_whole && !is_encrypted {
         require_whole(file)?;
     }
     let folder = context.folder()?;
     let held = DataFolder::open_for_restore(&folder)?;
-    let lacking = node::restore(file, held.path(), None)?;
+    let secret = || match kit {
+        true => Ok(BackupSecret::Kit(
+            phrase::parse(&super::keys::read_phrase(context)?)?.seed,
+        )),
+        false => match client::obtain_passphrase(context, &folder) {
+            Err(error) if error.code == ErrorCode::Locked => Err(UserError::new(ErrorCode::BackupEncrypted)),
+            other => other.map(BackupSecret::Passphrase),
+        },
+    };
+    let lacking = match is_encrypted {
+        true => workspace::backup::restore::restore(file, &held, None, only_whole, secret)?,
+        false => node::restore(file, held.path(), None)?,
+    };
     drop(held);
     if !lacking.is_empty() {
         print_losses(context, &json!(losses::summary(&lacking)));

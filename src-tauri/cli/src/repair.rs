@@ -30,7 +30,8 @@ pub(super) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
     // The node type from the local store, used only if the ledger does not show it. A damaged store gives no answer.
     let whole = node::LocalStore::open(&folder).map(|context| is_full_node(&folder, &context));
     let light = invitation.is_some() && matches!(whole, Ok(Ok(false)));
-    let node_key = read_node_key(&folder, super::client::known_passphrase(context, &place)?);
+    let passphrase = super::client::known_passphrase(context, &place)?;
+    let node_key = read_node_key(&folder, passphrase.clone());
     let mut report = node::repair_with_key(&folder, light, node_key, &mut |height, of| {
         if last.elapsed() >= PROGRESS_INTERVAL || height == of {
             last = Instant::now();
@@ -40,7 +41,17 @@ pub(super) fn run(context: &CliContext, from: Option<&Path>, give_up: bool, json
     })?;
     // A local store that cannot be opened is among the faults.
     let recovered = match node::LocalStore::open(&folder) {
-        Ok(store) => plan.run(&folder, &store, &mut report.after)?,
+        Ok(store) => {
+            if store.is_protected() {
+                let keys =
+                    passphrase.and_then(|text| node::Keystore::open(&folder, &node::KeyLock::Passphrase(text)).ok());
+                store.use_storage_key(keys.and_then(|keys| keys.storage_key()));
+                if store.storage_key().is_none() && !report.after.losses.is_empty() {
+                    context.eprint("protection.repair-locked", &[]);
+                }
+            }
+            plan.run(&folder, &store, &mut report.after)?
+        }
         Err(_) => 0,
     };
     let descriptors = invitation.map_or_else(Vec::new, |invitation| invitation.seats);

@@ -69,7 +69,9 @@ fn import(
 ) -> Result<Vec<SanctionsList>> {
     let contents = files.iter().map(|file| read_file(file)).collect::<Result<Vec<_>>>()?;
     let client = Client::open(context)?;
-    if client.request("session")?["stage"] == "first-run" && client.ensure_ready(context, true)? {
+    let session = client.request("session")?;
+    let is_closed = session["stage"] == "first-run" || crate::client::is_concealed(&session);
+    if is_closed && client.ensure_ready(context, true)? {
         let folder = context.folder()?.display().to_string();
         context.eprint("terminal.founded", &[("folder", &folder)]);
     }

@@ -45,7 +45,7 @@ async fn handle(State(state): State<ServerState>, request: Request) -> Response 
         Ok(Ok(bytes)) => request.body = bytes.into(),
         _ => return to_http(epcis_api::too_large(&request)),
     }
-    let answered = tokio::task::spawn_blocking(move || epcis_api::respond(state.app.workspace(), &request));
+    let answered = tokio::task::spawn_blocking(move || epcis_api::respond(state.app.served_workspace(), &request));
     let answered = answered.await;
     answered.map_or_else(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response(), to_http)
 }

@@ -21,6 +21,7 @@ pub mod listeners;
 pub mod local;
 pub mod notes;
 pub mod open_ledger;
+pub mod protection;
 pub mod query;
 pub mod read_model;
 pub mod reads;

@@ -1,5 +1,6 @@
 //! The running application: its data folder and its ledger's lifecycle state.
 
+use super::lock::LockState;
 use super::updates::{self, UpdateState};
 use super::{passport_link, promotion, startup};
 use base::background::BackgroundTask;
@@ -8,7 +9,7 @@ use base::logging::{run_logged, warn_on_error};
 use base::platform::{default_folder, with_large_stack};
 use membership::alliance::connect::NodeOptions;
 use node::{DataFolder, LocalStore};
-use parking_lot::RwLock;
+use parking_lot::{Mutex, RwLock};
 use std::path::PathBuf;
 use std::sync::Arc;
 use workspace::backup::{self, losses};
@@ -42,6 +43,7 @@ pub struct App {
     pub(crate) local_store: Arc<LocalStore>,
     pub(crate) stage: Arc<RwLock<Stage>>,
     pub(crate) listeners: Listeners,
+    pub(crate) lock_state: Arc<Mutex<LockState>>,
     /// Node options for an alliance ledger.
     pub(crate) node_options: NodeOptions,
     pub(crate) updates: Arc<UpdateState>,
@@ -116,11 +118,13 @@ impl App {
         }
         let (folder, stage) = (Arc::new(folder), Arc::new(RwLock::new(stage)));
         let update_state = Arc::new(UpdateState::new());
+        let lock_state = Arc::new(Mutex::new(LockState::default()));
         let handle = |tasks| Self {
             folder: Arc::clone(&folder),
             local_store: Arc::clone(&local_store),
             stage: Arc::clone(&stage),
             listeners: listeners.clone(),
+            lock_state: Arc::clone(&lock_state),
             node_options,
             updates: Arc::clone(&update_state),
             tasks,

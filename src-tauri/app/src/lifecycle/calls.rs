@@ -4,7 +4,7 @@ use super::app::App;
 use super::recover::{self, RecoveryRequest};
 use super::storage_types::{About, Fsck, RepairResult, RestoredBackup};
 use super::types::Session;
-use super::{repair, session, storage, updates, validator_setup};
+use super::{lock, repair, session, storage, updates, validator_setup};
 use crate::updates::types::Updates;
 use base::convert::{decode_base64, parse_time};
 use base::error::Result;
@@ -102,9 +102,15 @@ calls!(
         /// Refuse a backup that lacks anything.
         #[ts(optional)]
         only_whole: Option<bool>,
+        /// Opens an encrypted backup, and unlocks the keys.
+        #[ts(optional)]
+        passphrase: Option<String>,
+        /// The recovery kit's words, which open an encrypted backup instead.
+        #[ts(optional)]
+        words: Option<String>,
     ) -> Result<RestoredBackup> {
         run_logged("restore backup", || {
-            session::restore(app, &folder, only_whole == Some(true))
+            session::restore(app, &folder, only_whole == Some(true), passphrase, words.as_deref())
         })
     }
 
@@ -127,13 +133,47 @@ calls!(
         session::switch_sample_party(app, &party)
     }
 
-    /// Unlock the keystore to enable signing.
+    /// Unlock the keystore to enable signing, and open the lock of a protected folder.
     fn unlock(
         app: &App,
         /// The passphrase.
         passphrase: String,
     ) -> Result<Session> {
         run_logged("unlock", || session::unlock(app, passphrase))
+    }
+
+    /// Open the lock of a protected folder for reading and for `recover`. The keystore is locked afterwards.
+    fn unlock_with_kit(
+        app: &App,
+        /// The 24 words, or the text of the QR code.
+        words: String,
+    ) -> Result<Session> {
+        run_logged("unlock with the kit", || lock::open_with_kit(app, &words))
+    }
+
+    /// Protect the folder for good: reading needs the passphrase, and secrets and new backups are encrypted.
+    fn protect(
+        app: &App,
+        /// Minutes without input after which a window locks, at most 480; 0: never. None: as before, at first 15.
+        #[ts(optional)]
+        idle_minutes: Option<u32>,
+    ) -> Result<Session> {
+        run_logged("protect", || lock::protect(app, idle_minutes))
+    }
+
+    /// Lock a protected folder. Calls then fail with `window-locked`, unless their member `unlock_with` is the
+    /// passphrase. Synchronisation and served pages go on.
+    fn lock(app: &App) -> Result<Session> {
+        lock::close(app)
+    }
+
+    /// A window's regular report, from which the idle time counts. Returns whether the folder is locked.
+    fn window_activity(
+        app: &App,
+        /// Whether the user has typed or pointed since the last report.
+        input: bool,
+    ) -> Result<bool> {
+        Ok(lock::note_activity(app, input))
     }
 
     /// Read the settings.

@@ -1,7 +1,7 @@
 //! The part of a repair that brings private values and documents back from backups, or gives them up.
 
 use base::error::{ErrorCode, Result};
-use node::{BackupSources, DataFolder, FsckReport, LocalStore, Loss};
+use node::{BackupSources, DataFolder, EncryptedBackup, FsckReport, LocalStore, Loss};
 use std::path::{Path, PathBuf};
 use workspace::backup::{self, BACKUP_FOLDER, EXTENSION, list_folder, losses};
 use workspace::records::profiles;
@@ -33,17 +33,23 @@ impl LostDataPlan {
     /// If the data folder cannot be read or written.
     pub fn run(self, folder: &DataFolder, store: &LocalStore, report: &mut FsckReport) -> Result<usize> {
         let mut count = 0;
-        if report.losses.iter().any(|loss| !matches!(loss, Loss::File(_))) {
-            let sources = BackupSources::open(&self.with_known_backups(folder, store)?);
-            // That a document is lost shows only once its attachment is back.
-            for _ in 0..2 {
-                let recovered = sources.recover(folder, store, &report.losses)?;
-                if recovered.records.is_empty() && recovered.documents == 0 {
-                    break;
+        if has_lost_values(report) {
+            let backups = self.with_known_backups(folder, store)?;
+            count += recover_from(&backups, folder, store, report)?;
+            for backup in backups
+                .iter()
+                .filter_map(|path| EncryptedBackup::open(path).ok().flatten())
+            {
+                match store.storage_key() {
+                    _ if !has_lost_values(report) => break,
+                    Some(key) if backup.is_for(&key) => {
+                        let plain = backup.decrypt(&key, folder.path())?;
+                        count += recover_from(&[plain.path().to_path_buf()], folder, store, report)?;
+                    }
+                    // Nothing is given up because the passphrase is missing.
+                    None if self.gives_up && store.is_protected() => return Err(ErrorCode::Locked.into()),
+                    _ => {}
                 }
-                count += recovered.records.len() + recovered.documents;
-                profiles::mark_names_outdated(store, &recovered.records)?;
-                *report = node::fsck(folder.path())?;
             }
             if self.gives_up {
                 node::give_up(folder, store, &report.losses)?;
@@ -72,13 +78,38 @@ impl LostDataPlan {
     }
 }
 
+fn has_lost_values(report: &FsckReport) -> bool {
+    report.losses.iter().any(|loss| !matches!(loss, Loss::File(_)))
+}
+
+/// Takes what plain backups hold, and returns how many losses came back.
+fn recover_from(
+    backups: &[PathBuf],
+    folder: &DataFolder,
+    store: &LocalStore,
+    report: &mut FsckReport,
+) -> Result<usize> {
+    let (sources, mut count) = (BackupSources::open(backups), 0);
+    // That a document is lost shows only once its attachment is back.
+    for _ in 0..2 {
+        let recovered = sources.recover(folder, store, &report.losses)?;
+        if recovered.records.is_empty() && recovered.documents == 0 {
+            break;
+        }
+        count += recovered.records.len() + recovered.documents;
+        profiles::mark_names_outdated(store, &recovered.records)?;
+        *report = node::fsck(folder.path())?;
+    }
+    Ok(count)
+}
+
 /// The backups in a folder, and the folder itself if it is one.
 fn backups_at(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut backups = Vec::new();
     for (name, _) in list_folder(folder)? {
         if name.ends_with(EXTENSION) {
             backups.push(folder.join(name));
-        } else if name == "desk.db" || name == "documents" {
+        } else if ["desk.db", "desk.db.enc", "documents"].contains(&name.as_str()) {
             backups.push(folder.to_path_buf());
         }
     }

@@ -7,6 +7,7 @@ mod disclosed_goods;
 mod firm_sync;
 mod folder_access;
 mod health;
+pub(crate) mod lock;
 pub mod lost_data;
 mod offline_evidence;
 mod passport_link;

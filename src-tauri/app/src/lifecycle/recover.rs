@@ -96,6 +96,9 @@ fn reopen_with_new_keystore(
     passphrase: Option<String>,
 ) -> Result<Arc<Workspace>> {
     let lock = session::choose_key_lock(passphrase)?;
+    if locked.local_store.is_protected() && matches!(lock, node::KeyLock::Keychain) {
+        return Err(ErrorCode::ProtectionKeychain.at("passphrase"));
+    }
     let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
     let party = locked.party();
     let current = validators::current_validators(&locked.node)?;
@@ -114,6 +117,7 @@ fn reopen_with_new_keystore(
     }
     Keystore::archive_key_file(&app.folder)?;
     let mut keys = Keystore::create(&app.folder, &lock)?;
+    workspace::protection::unlock(&mut keys, &app.local_store)?;
     for one in &escrowed {
         keys.import_key(one.name, &one.sealed, &one.secret)?;
     }

@@ -4,7 +4,7 @@ use super::app::{App, Stage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use super::storage_types::RestoredBackup;
 use super::types::Session;
-use super::{folder_access, health};
+use super::{folder_access, health, lock};
 use crate::sample;
 use base::convert::{any_language, decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
@@ -13,8 +13,8 @@ use membership::alliance::application::{self, MAX_LABEL_CHARS, Offer};
 use membership::alliance::setup::{self, JoinAs};
 use membership::alliance::{stamps, validators};
 use membership::colleagues;
-use membership::parties::{identifiers, mandates};
-use node::{DataFolder, Invitation, KeyLock, KeyState, Keystore};
+use membership::parties::{identifiers, mandates, phrase};
+use node::{BackupSecret, DataFolder, Invitation, KeyLock, KeyState, Keystore};
 use parking_lot::RwLockWriteGuard;
 use std::path::Path;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use systems::Payload;
 use systems::parties::records::{Profile, Registered};
 use systems::parties::view::PartyView;
 use systems::shared::goods::LocalText;
-use workspace::backup::{losses, require_whole};
+use workspace::backup::{self, losses};
 use workspace::keys::ROOT_KEY_NAME;
 use workspace::local::trusted_networks::PinnedNetwork;
 use workspace::local::{drafts, settings};
@@ -95,20 +95,34 @@ pub(crate) fn join_firm(
 }
 
 /// Restores a backup and opens its ledger, read-only until its keys are unlocked or replaced.
-pub(crate) fn restore(app: &App, folder: &str, only_whole: bool) -> Result<RestoredBackup> {
+pub(crate) fn restore(
+    app: &App,
+    folder: &str,
+    only_whole: bool,
+    passphrase: Option<String>,
+    words: Option<&str>,
+) -> Result<RestoredBackup> {
     let backup = Path::new(folder.trim());
     if !backup.is_absolute() {
         return Err(ErrorCode::KeysPathRelative.at("folder").with("value", folder));
     }
     let mut stage = lock_first_run(app)?;
-    if only_whole {
-        require_whole(backup).map_err(|error| error.at("folder"))?;
-    }
-    let lacking = node::restore(backup, app.folder.path(), Some(&app.local_store))
-        .map_err(|error| UserError::from(error).at("folder"))?;
+    let secret = || match (words, &passphrase) {
+        (Some(words), _) => phrase::parse(words).map(|kit| BackupSecret::Kit(kit.seed)),
+        (None, Some(passphrase)) => Ok(BackupSecret::Passphrase(passphrase.clone())),
+        (None, None) => Err(UserError::new(ErrorCode::BackupEncrypted)),
+    };
+    let lacking = backup::restore::restore(backup, &app.folder, Some(&app.local_store), only_whole, secret)?;
     let losses = losses::save(&app.local_store, &lacking);
     *stage = app.stage_on_disk()?;
     drop(stage);
+    if app.local_store.storage_key().is_some() {
+        lock::open(app);
+    }
+    if let Some(passphrase) = passphrase {
+        // The restore has succeeded, even if the folder has kept a key file with another passphrase.
+        base::logging::warn_on_error("unlock the restored keys", unlock(app, passphrase).map(drop));
+    }
     let session = notify_session_changed(app)?;
     Ok(RestoredBackup { session, losses })
 }
@@ -157,19 +171,23 @@ pub(super) fn create_own_ledger(app: &App, name: &str, profile: Profile, lock: K
     Ok(())
 }
 
-/// Unlocks the keystore and reopens our ledger with its keys.
+/// Opens the lock and, if the keystore is locked too, reopens our ledger with its keys.
 pub(crate) fn unlock(app: &App, passphrase: String) -> Result<Session> {
+    let was_closed = lock::is_closed(app);
     {
         let mut stage = app.stage.write();
         let locked = match &*stage {
-            Stage::Ready(workspace) if workspace.is_locked() => Arc::clone(workspace),
+            Stage::Ready(workspace) if was_closed || workspace.is_locked() => Arc::clone(workspace),
             _ => return Err(UserError::new(ErrorCode::NotLocked)),
         };
         let lock = KeyLock::Passphrase(passphrase);
         // Verify the passphrase first, so that a wrong one changes nothing.
         Keystore::open(&app.folder, &lock)?;
-        locked.close();
-        open_or_read_only(app, &mut stage, lock)?;
+        lock::open(app);
+        if locked.is_locked() {
+            locked.close();
+            open_or_read_only(app, &mut stage, lock)?;
+        }
     }
     notify_session_changed(app)
 }
@@ -335,7 +353,7 @@ fn sample_identities(workspace: &Workspace) -> Vec<Identity> {
         .collect()
 }
 
-fn notify_session_changed(app: &App) -> Result<Session> {
+pub(super) fn notify_session_changed(app: &App) -> Result<Session> {
     app.listeners.emit_session_changed();
     current_session(app)
 }
@@ -359,6 +377,7 @@ pub(crate) fn current_session(app: &App) -> Result<Session> {
     session.locked = workspace.is_locked();
     session.stage = if session.locked { "locked" } else { "ready" }.to_owned();
     fill_from_workspace(&workspace, &mut session)?;
+    session.protection = lock::status(app, false).filter(|_| !session.sample);
     session.exposed_folder = folder_access::exposed_folder(app)?;
     Ok(session)
 }

@@ -21,7 +21,7 @@ use workspace::attachments::attach;
 use workspace::keys::{ROOT_KEY_NAME, VOTE_KEY};
 use workspace::listeners::Listeners;
 use workspace::open_ledger::{Identity, LedgerFolder, OpenedLedger, Workspace, founder};
-use workspace::{backup, follow_up, hooks};
+use workspace::{backup, follow_up, hooks, protection};
 
 /// The sample's folder inside the data folder.
 pub(crate) const SAMPLE_FOLDER: &str = "sample";
@@ -97,6 +97,7 @@ pub(crate) fn create(
     params: NewLedger<'_>,
 ) -> Result<Arc<Workspace>> {
     let mut keys = Keystore::create(folder.folder(), &params.lock)?;
+    protection::unlock(&mut keys, &local_store)?;
     let mut first = None;
     for root in params.roots {
         let key = keys.get_or_create(root)?;
@@ -161,6 +162,7 @@ pub(crate) fn open_with(
     roots: &[&str],
     node_options: NodeOptions,
 ) -> Result<Arc<Workspace>> {
+    protection::unlock(&mut keys, &local_store)?;
     let key = roots
         .iter()
         .find(|root| keys.get(root).is_some())
@@ -207,6 +209,7 @@ pub(crate) fn open_with(
         attachments: open_attachments(folder.folder(), &local_store, identity.party)?,
     };
     let workspace = assemble_workspace(opened, identity, folder, local_store, listeners);
+    warn_on_error("complete the protection", protection::complete(&workspace));
     upgrade::on_start(&workspace);
     if workspace.is_alliance() {
         mailbox::open(&workspace)?;

@@ -10,11 +10,15 @@ use workspace::local::trusted_networks::PinnedNetwork;
 /// The data of the status line and the first-run state.
 #[derive(Clone, Debug, Default, Serialize, TS)]
 pub struct Session {
-    /// `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
+    /// `first-run`, `locked`, `ready`. A locked folder answers calls that read, unless `protection` conceals it.
     pub stage: String,
     /// Whether the keystore is locked; calls that sign (`check`, `review`, `sign`, imports) then fail with the code
     /// `locked`.
     pub locked: bool,
+    /// Present if the folder is protected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub protection: Option<Protection>,
     /// We are in the sample company.
     pub sample: bool,
     /// did:key of the signing party; null before set-up.
@@ -76,6 +80,15 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub exposed_folder: Option<String>,
+}
+
+/// The lock of a protected folder.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct Protection {
+    /// Whether calls fail with `window-locked`; the session then tells nothing of the firm.
+    pub concealed: bool,
+    /// Minutes without input in a window after which it locks; 0 for never.
+    pub idle_minutes: u32,
 }
 
 /// A jump of this computer's clock.

@@ -38,7 +38,7 @@ struct Missing<'a> {
     changes: Vec<Change>,
     /// Series that are lists, each with its root and text.
     lists: Vec<(Payload, Hash, String)>,
-    /// Whether a list cannot be read without the old ledger's keys.
+    /// Whether a list or a secret cannot be read without the old ledger's keys.
     is_locked: bool,
 }
 
@@ -211,7 +211,14 @@ impl<'a> Missing<'a> {
 
     fn add_codes_and_passport(&mut self) -> Result<()> {
         let (source, known) = (self.source, serials::query::code_secrets(self.workspace, &self.new)?);
-        for old in serials::query::code_secrets(&source.ledger, self.old)? {
+        let secrets = match serials::query::code_secrets(&source.ledger, self.old) {
+            Err(error) if error.code == ErrorCode::Locked => {
+                self.is_locked = true;
+                Vec::new()
+            }
+            secrets => secrets?,
+        };
+        for old in secrets {
             if known.iter().all(|here| here.secret != old.secret) {
                 self.changes.push(details::change(self.workspace, &self.new, &old)?);
             }

@@ -33,6 +33,7 @@ mod offline;
 mod parcels;
 mod parties;
 mod parts;
+mod protection;
 mod read_model;
 mod reading;
 #[path = "../../../recall/tests/mod.rs"]

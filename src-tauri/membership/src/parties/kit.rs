@@ -136,7 +136,8 @@ pub fn require_retest(workspace: &Workspace) -> Result<()> {
 /// Deletes the escrowed keys of all kits except the given ones.
 fn prune_escrow(workspace: &Workspace, retained: &[Option<PublicKey>]) -> Result<()> {
     let retained: Vec<String> = retained.iter().flatten().map(PublicKey::to_string).collect();
-    for (namespace, ..) in ESCROWED_KEYS {
+    let namespaces = ESCROWED_KEYS.map(|(namespace, ..)| namespace);
+    for namespace in namespaces.into_iter().chain([node::KIT_SLOTS_SPACE]) {
         for (key, _, _) in workspace.local_store.list(namespace)? {
             if !retained.contains(&key) {
                 workspace.local_store.delete(namespace, &key)?;
@@ -249,6 +250,7 @@ pub(crate) fn test_phrase(workspace: &Workspace, text: &str) -> Result<KitTestRe
     if !workspace.is_sample() {
         // The kit may be older than some of our keys, or than this local store.
         escrow_keys(workspace, &key, &entered.seed)?;
+        workspace.local_store.admit_kit(&key)?;
     }
     prune_escrow(workspace, &[current.copied(), new])?;
     workspace.listeners.emit_session_changed();

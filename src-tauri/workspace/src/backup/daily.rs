@@ -4,6 +4,7 @@ use super::rotation::Rotation;
 use super::types::DailyBackup;
 use super::{losses, passphrase_file};
 use crate::open_ledger::Workspace;
+use crate::protection;
 use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::warn_on_error;
@@ -93,6 +94,8 @@ pub fn run_on_closing(workspace: &Workspace, now: Time) -> Result<()> {
 fn run(workspace: &Workspace, now: Time, must_be_current: bool) -> Result<()> {
     let lock = workspace.extension::<BackupLock>();
     let _guard = lock.0.lock();
+    // Another computer of the firm may have named a new kit.
+    warn_on_error("follow the recovery kit", protection::follow_kit(workspace).map(drop));
     let mut status = load(&workspace.local_store);
     let Some(folder) = status.folder.clone() else {
         return Ok(());

@@ -3,12 +3,14 @@
 pub mod calls;
 pub mod daily;
 pub mod losses;
+pub mod restore;
 pub mod rotation;
 pub mod types;
 
 pub use node::BACKUP_FOLDER;
 
 use crate::open_ledger::Workspace;
+use crate::protection;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
 use base::replies::GeneratedFile;
@@ -34,7 +36,8 @@ pub fn write(workspace: &Workspace, data: &Path) -> Result<WrittenBackup> {
         .collect();
     let kind = if workspace.is_sample() { "sample" } else { "ledger" };
     let path = folder.join(format!("{kind}-{stamp}{EXTENSION}"));
-    let lacking = run_logged("backup", || Ok(workspace.node.backup(&path)?))?;
+    let (store, kit) = (&workspace.local_store, protection::follow_kit(workspace)?);
+    let lacking = run_logged("backup", || Ok(workspace.node.protected_backup(&path, store, kit)?))?;
     Ok(WrittenBackup {
         file: GeneratedFile::saved(&path, stored_bytes(&path)?),
         losses: losses::announce(workspace, &lacking),

@@ -2,10 +2,11 @@
 
 use super::{EXTENSION, list_folder, losses, stored_bytes};
 use crate::open_ledger::Workspace;
+use crate::protection;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
 use ledger::Time;
-use node::{BackupSources, Loss, NodeError};
+use node::{BackupSources, EncryptedBackup, Loss, NodeError};
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
@@ -72,10 +73,15 @@ impl<'a> Rotation<'a> {
     pub(super) fn write(&self, to: &Path) -> Result<Vec<Loss>> {
         let interrupted = self.list(&[DAY_FORM, CLOSING_FORM], DRAFT_SUFFIX)?;
         interrupted.iter().try_for_each(|draft| remove(draft))?;
+        let kit = protection::follow_kit(self.workspace)?;
         run_logged("daily backup", || {
             let mut spare: Option<Vec<PathBuf>> = None;
             loop {
-                match self.workspace.node.backup(to) {
+                match self
+                    .workspace
+                    .node
+                    .protected_backup(to, &self.workspace.local_store, kit)
+                {
                     Err(NodeError::DiskFull) => {}
                     other => return Ok(other?),
                 }
@@ -119,7 +125,11 @@ impl<'a> Rotation<'a> {
         for path in &spare {
             kept.insert(path.clone());
             let is_good = |lacking: Vec<Loss>| lacking.iter().all(|loss| lost.contains(&loss.name()));
-            if path.as_path() < to && node::check_backup(path).is_ok_and(is_good) {
+            let is_whole = || match EncryptedBackup::open(path) {
+                Ok(Some(encrypted)) => encrypted.lacks_only(&losses),
+                _ => node::check_backup(path).is_ok_and(is_good),
+            };
+            if path.as_path() < to && is_whole() {
                 break;
             }
         }

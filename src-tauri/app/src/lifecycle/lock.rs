@@ -1,0 +1,189 @@
+//! The lock of a protected folder. It refuses calls and leaves the ledger open, so that synchronisation, feeds, backups
+//! and served pages go on (decision 0091).
+
+use super::app::{App, Stage};
+use super::session::notify_session_changed;
+use super::types::{Protection, Session};
+use base::error::{ErrorCode, Result, UserError};
+use membership::parties::phrase;
+use node::{KeyLock, KeyState, Keystore};
+use serde_json::{Value, json};
+use std::sync::Arc;
+use std::time::{Duration, Instant, SystemTime};
+use workspace::local::settings;
+use workspace::open_ledger::Workspace;
+use workspace::protection;
+
+/// The calls that are answered while locked. They tell nothing of the firm.
+const OPEN_CALLS: [&str; 5] = ["lock", "settings", "unlock", "unlock-with-kit", "window-activity"];
+/// The member of any request with which a script passes the lock without opening the window.
+const PASSPHRASE_MEMBER: &str = "unlock_with";
+/// Namespace and key of the idle time.
+const IDLE_SETTING: (&str, &str) = ("settings", "idle-minutes");
+const DEFAULT_IDLE_MINUTES: u32 = 15;
+const MAX_IDLE_MINUTES: u32 = 480;
+
+/// The state of the lock. It starts closed.
+#[derive(Default)]
+pub(crate) struct LockState {
+    is_open: bool,
+    /// The last input in a window, by both clocks: one stands still during sleep, and the other can be set back.
+    /// Without a window there is none, so a script is never idle.
+    pub(crate) last_input: Option<(Instant, SystemTime)>,
+}
+
+/// A setting that cannot be read must not keep the lock open.
+fn idle_minutes(app: &App) -> u32 {
+    let stored = app.local_store.get_as::<u32>(IDLE_SETTING.0, IDLE_SETTING.1);
+    stored.ok().flatten().unwrap_or(DEFAULT_IDLE_MINUTES)
+}
+
+/// Whether calls are refused. Closes the lock if the idle time has passed.
+pub(super) fn is_closed(app: &App) -> bool {
+    if !app.local_store.is_protected() {
+        return false;
+    }
+    let limit = Duration::from_secs(u64::from(idle_minutes(app)) * 60);
+    let mut state = app.lock_state.lock();
+    let idle = state
+        .last_input
+        .map(|(steady, wall)| steady.elapsed().max(wall.elapsed().unwrap_or_default()));
+    if !limit.is_zero() && idle.is_some_and(|idle| idle >= limit) {
+        state.is_open = false;
+    }
+    if state.is_open {
+        return false;
+    }
+    drop(state);
+    match &*app.stage.read() {
+        Stage::FirstRun => false,
+        Stage::Damaged(_) => true,
+        Stage::Ready(workspace) => !workspace.is_sample(),
+    }
+}
+
+/// Opens the lock, for somebody who has given the passphrase or the kit.
+pub(super) fn open(app: &App) {
+    let mut state = app.lock_state.lock();
+    state.is_open = true;
+    state.last_input = state.last_input.map(|_| (Instant::now(), SystemTime::now()));
+}
+
+/// Lets a request pass (`None`), answers it in the handler's place, or refuses it.
+pub(crate) fn guard(app: &App, name: &str, request: &mut Value) -> Result<Option<Value>> {
+    let passphrase = request
+        .as_object_mut()
+        .and_then(|members| members.remove(PASSPHRASE_MEMBER));
+    if OPEN_CALLS.contains(&name) || !is_closed(app) {
+        return Ok(None);
+    }
+    // A ledger that does not open cannot be unlocked before its repair.
+    if let Stage::Damaged(error) = &*app.stage.read() {
+        return if name == "repair" { Ok(None) } else { Err(error.clone()) };
+    }
+    if let Some(Value::String(passphrase)) = passphrase {
+        let keys = Keystore::open(&app.folder, &KeyLock::Passphrase(passphrase))?;
+        app.local_store.use_storage_key(keys.storage_key());
+        return Ok(None);
+    }
+    match name {
+        "session" => Ok(Some(json!(concealed_session(app)?))),
+        _ => Err(UserError::new(ErrorCode::WindowLocked)),
+    }
+}
+
+fn concealed_session(app: &App) -> Result<Session> {
+    Ok(Session {
+        stage: "locked".to_owned(),
+        locked: true,
+        key_store: "file".to_owned(),
+        language: settings::read(&app.local_store)?.language,
+        protection: status(app, true),
+        ..Session::default()
+    })
+}
+
+/// What the session says of the protection.
+pub(super) fn status(app: &App, concealed: bool) -> Option<Protection> {
+    app.local_store.is_protected().then(|| Protection {
+        concealed,
+        idle_minutes: idle_minutes(app),
+    })
+}
+
+/// Protects the folder, or changes its idle time.
+pub(super) fn protect(app: &App, minutes: Option<u32>) -> Result<Session> {
+    let workspace = app.workspace()?;
+    if workspace.is_sample() {
+        return Err(UserError::new(ErrorCode::NotInTheSample));
+    }
+    if Keystore::state(&app.folder) == KeyState::Keychain {
+        return Err(UserError::new(ErrorCode::ProtectionKeychain));
+    }
+    if let Some(minutes) = minutes.filter(|minutes| *minutes > MAX_IDLE_MINUTES) {
+        let error = ErrorCode::ProtectionIdleTime.at("idle_minutes");
+        return Err(error.with("value", minutes).with("expected", MAX_IDLE_MINUTES));
+    }
+    if !app.local_store.is_protected() {
+        open(app);
+    }
+    protection::turn_on(&workspace)?;
+    if let Some(minutes) = minutes {
+        app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?;
+    }
+    notify_session_changed(app)
+}
+
+/// Closes the lock.
+pub(super) fn close(app: &App) -> Result<Session> {
+    if !app.local_store.is_protected() {
+        return Err(UserError::new(ErrorCode::ProtectionOff));
+    }
+    app.lock_state.lock().is_open = false;
+    app.listeners.emit_session_changed();
+    concealed_session(app)
+}
+
+/// Notes what a window reports, and returns whether the lock is closed. Input after the idle time comes too late.
+pub(super) fn note_activity(app: &App, had_input: bool) -> bool {
+    let closed = is_closed(app);
+    let mut state = app.lock_state.lock();
+    if had_input || state.last_input.is_none() {
+        state.last_input = Some((Instant::now(), SystemTime::now()));
+    }
+    closed
+}
+
+/// Opens the lock with the recovery kit. The keys are locked, so that a recovery asks for a new passphrase.
+pub(super) fn open_with_kit(app: &App, words: &str) -> Result<Session> {
+    let (entered, workspace) = (phrase::parse(words)?, app.workspace()?);
+    if !is_closed(app) {
+        return Err(UserError::new(ErrorCode::NotLocked));
+    }
+    protection::follow_kit(&workspace)?;
+    let key = app.local_store.storage_key_by_kit(&entered.seed)?;
+    let key = key.ok_or_else(|| ErrorCode::ProtectionOtherKit.at("words"))?;
+    app.local_store.use_storage_key(Some(key));
+    if !workspace.is_locked() {
+        let mut stage = app.stage.write();
+        import::files::stop_all(&workspace);
+        workspace.close();
+        *stage = app.stage_on_disk().unwrap_or_else(Stage::Damaged);
+    }
+    open(app);
+    notify_session_changed(app)
+}
+
+impl App {
+    /// The workspace for an interface that machines use. It goes on behind the lock, once the keys were unlocked.
+    ///
+    /// # Errors
+    /// If there is no ledger, or a protected one has not been unlocked since the start.
+    pub fn served_workspace(&self) -> Result<Arc<Workspace>> {
+        let workspace = self.workspace()?;
+        if workspace.is_locked() && is_closed(self) {
+            return Err(UserError::new(ErrorCode::Locked));
+        }
+        Ok(workspace)
+    }
+}
