@@ -37,9 +37,22 @@ export function setTransport(replacement: Transport): void {
   transport = Promise.resolve(replacement);
 }
 
-/** Sends a request to the core. Rejects with a `UserError`. */
+const waitingCalls: Array<() => void> = [];
+
+/** Repeats the requests that the lock has refused. */
+export function resumeCalls(): void {
+  for (const resume of waitingCalls.splice(0)) resume();
+}
+
+/** Sends a request to the core. Rejects with a `UserError`; while the window is locked, it waits instead. */
 export async function call<C extends G.Call>(request: C): Promise<ReplyOf<C>> {
-  return (await (await getTransport()).send(request)) as ReplyOf<C>;
+  try {
+    return (await (await getTransport()).send(request)) as ReplyOf<C>;
+  } catch (error) {
+    if ((error as G.UserError | null)?.code !== "window-locked") throw error;
+    await new Promise<void>((resume) => waitingCalls.push(resume));
+    return call(request);
+  }
 }
 
 /** Subscribes to core events and returns the unsubscribe function. */

@@ -35,6 +35,7 @@ import { useWithoutBrowserDefaults } from "./browserDefaults";
 import { Frame } from "./Frame";
 import { HelpProvider } from "./help/HelpProvider";
 import { i18next, LANGUAGES, type Language, languageFor, loadLanguage } from "./i18n";
+import { LockGate } from "./LockGate";
 import { Pages } from "./Pages";
 import { cssVariablesResolver, theme } from "./theme";
 
@@ -95,13 +96,17 @@ function AppContent() {
     );
   }
   return (
-    <SessionProvider session={session.data}>
-      <SigningProvider>
-        <Frame language={current} onLanguage={setLanguage} settings={settings} onSettings={change}>
-          <Pages settings={settings} onSettings={change} />
-        </Frame>
-      </SigningProvider>
-    </SessionProvider>
+    <LockGate session={session.data}>
+      {(shown) => (
+        <SessionProvider session={shown}>
+          <SigningProvider>
+            <Frame language={current} onLanguage={setLanguage} settings={settings} onSettings={change}>
+              <Pages settings={settings} onSettings={change} />
+            </Frame>
+          </SigningProvider>
+        </SessionProvider>
+      )}
+    </LockGate>
   );
 }
 

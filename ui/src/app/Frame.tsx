@@ -1,7 +1,7 @@
 // The application shell: navigation rail on the left, search on top, status line at the bottom.
 
 import { Button, Tooltip, useComputedColorScheme } from "@mantine/core";
-import { IconBarcode, IconKeyboard, IconSearch, IconSun } from "@tabler/icons-react";
+import { IconBarcode, IconKeyboard, IconLock, IconSearch, IconSun } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useEffect, useState } from "react";
 import type { Settings } from "../api/generated";
@@ -153,8 +153,27 @@ function TopBar(props: FrameProps & { onSearch(): void; onShowShortcuts(): void 
           <IconKeyboard size={18} />
         </IconButton>
       </Tooltip>
+      <LockButton />
       <HelpButton />
     </header>
+  );
+}
+
+/** Locks the window of a protected folder. */
+function LockButton() {
+  const { t } = useLocale();
+  const client = useQueryClient();
+  const { protection } = useSession();
+  const mutation = useCallMutation<"lock">((session) => client.setQueryData(["session", { call: "session" }], session));
+  const lock = () => mutation.mutate({ call: "lock" });
+  useShortcuts({ "ctrl+l": lock }, Boolean(protection));
+  if (!protection) return null;
+  return (
+    <Tooltip label={t("protection.lock")}>
+      <IconButton aria-label={t("protection.lock")} onClick={lock} data-testid="lock">
+        <IconLock size={18} />
+      </IconButton>
+    </Tooltip>
   );
 }
 

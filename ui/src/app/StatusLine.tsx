@@ -167,6 +167,7 @@ export function StatusLine() {
       <StampingStatus />
       <ImportStatus />
       <UpdateStatus />
+      {!session.protection && !session.sample && <a href={routeUrl(["settings"])}>{t("protection.none")}</a>}
       {session.drafts > 0 && (
         <a href={routeUrl([])} data-testid="status-drafts">
           {t("status.drafts", { count: session.drafts })}

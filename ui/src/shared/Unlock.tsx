@@ -25,14 +25,14 @@ export function LockedForm() {
   return <EmptyState>{t("locked.form")}</EmptyState>;
 }
 
-function UnlockForm(props: { onDone(): void }) {
+export function UnlockForm(props: { takesFocus?: boolean; onDone?(): void }) {
   const { t } = useTranslation();
   const client = useQueryClient();
   const [passphrase, setPassphrase] = useInputState("");
   const mutation = useCallMutation<"unlock">((session) => {
     client.setQueryData(["session", { call: "session" }], session);
     client.invalidateQueries();
-    props.onDone();
+    props.onDone?.();
   });
   const submit = () => {
     if (passphrase) mutation.mutate({ call: "unlock", passphrase });
@@ -46,6 +46,7 @@ function UnlockForm(props: { onDone(): void }) {
         onChange={setPassphrase}
         error={mutation.isError ? errorMessage(t, mutation.error) : null}
         data-autofocus
+        autoFocus={props.takesFocus}
         data-testid="field-passphrase"
         autoComplete="current-password"
       />

@@ -1,30 +1,61 @@
 // The form for restoring a ledger from a backup folder on this computer.
 
-import { Button, TextInput } from "@mantine/core";
+import { Button, PasswordInput, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import { useCallMutation } from "../../../api/hooks";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { RecoveryPhraseInput } from "../../../shared/RecoveryPhraseInput";
 import { useEnterLedger } from "./SetUp";
+
+type Secret = { passphrase: string } | { words: string };
+
+/** Asks for what opens an encrypted backup. */
+function SecretInput({ secret, onChange }: { secret: Secret; onChange(secret: Secret): void }) {
+  const { t } = useTranslation();
+  return (
+    <div className="sr-above">
+      {"words" in secret ? (
+        <RecoveryPhraseInput value={secret.words} error={null} onChange={(words) => onChange({ words })} />
+      ) : (
+        <PasswordInput
+          visibilityToggleButtonProps={{ "aria-label": t("common.show-passphrase") }}
+          label={t("first.passphrase")}
+          description={t("protection.backup-encrypted")}
+          value={secret.passphrase}
+          onChange={(event) => onChange({ passphrase: event.currentTarget.value })}
+          autoFocus
+          data-testid="field-passphrase"
+        />
+      )}
+      <QuietButton onClick={() => onChange("words" in secret ? { passphrase: "" } : { words: "" })}>
+        {t("words" in secret ? "protection.use-passphrase" : "protection.use-kit")}
+      </QuietButton>
+    </div>
+  );
+}
 
 export function RestoreForm(props: { onBack(): void }) {
   const { t } = useTranslation();
-  const enter = useEnterLedger();
+  const [secret, setSecret] = useState<Secret | null>(null);
+  const enter = useEnterLedger(secret && "words" in secret ? "#/keys/recover" : "#/");
   const [folder, setFolder] = useState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"restore">(enter);
   const submit = (onlyWhole: boolean) => {
     setSubmitted(true);
-    if (folder.trim()) mutation.mutate({ call: "restore", folder: folder.trim(), only_whole: onlyWhole });
+    if (folder.trim()) mutation.mutate({ call: "restore", folder: folder.trim(), only_whole: onlyWhole, ...secret });
   };
+  const needsSecret = mutation.error?.code === "backup-encrypted";
+  if (needsSecret && !secret) setSecret({ passphrase: "" });
   const refused = mutation.error?.field === "folder" ? errorMessage(t, mutation.error) : null;
   return (
     <SubmitForm onSubmit={() => submit(true)} className="sr-set-up" data-testid="form-restore">
       <h1>{t("first.restore")}</h1>
       <Lead>{t("first.restore-lead")}</Lead>
-      {mutation.isError && !refused && <ErrorBanner error={mutation.error} />}
+      {mutation.isError && !refused && !needsSecret && <ErrorBanner error={mutation.error} />}
       <TextInput
         label={t("first.restore-folder")}
         description={t("first.restore-folder-why")}
@@ -37,6 +68,7 @@ export function RestoreForm(props: { onBack(): void }) {
         }}
         data-testid="field-folder"
       />
+      {secret && <SecretInput secret={secret} onChange={setSecret} />}
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="restore-do">
           {t("first.restore-do")}

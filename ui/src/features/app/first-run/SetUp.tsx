@@ -8,6 +8,7 @@ import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
 import type { Profile, Session, UserError } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
+import { call } from "../../../api/host";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../shared/controls";
@@ -31,7 +32,10 @@ const FIELDS: Field[] = [
 /** Returns a callback that switches to a newly opened ledger and navigates to `page`. */
 export function useEnterLedger(page = "#/") {
   const client = useQueryClient();
-  return (session: Session) => {
+  return async (opened: Session) => {
+    // A firm that is set up in the window is protected. If that fails, the status line says so.
+    const isNew = !opened.sample && !opened.locked && !opened.protection;
+    const session = isNew ? await call({ call: "protect" }).catch(() => opened) : opened;
     client.setQueryData(["session", { call: "session" }], session);
     client.invalidateQueries();
     window.location.hash = page;

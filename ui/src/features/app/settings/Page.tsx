@@ -32,6 +32,7 @@ import { useExport } from "../../../shared/useExport";
 import { ConnectionSection } from "./Connection";
 import { DailyBackupSection } from "./DailyBackup";
 import { LetterheadSection } from "./Letterhead";
+import { ProtectionSection } from "./Protection";
 import { UpdatesSection } from "./Updates";
 
 export interface SettingsProps {
@@ -280,6 +281,7 @@ export function SettingsPage(props: SettingsProps) {
         ))}
       </PageHead>
       <AppearanceSection {...props} />
+      {!sample && <ProtectionSection />}
       <BankAccountsSection />
       <LetterheadSection />
       <Section title={t("sscc.title")} id="sscc">

@@ -14,10 +14,10 @@ import { MIN_PASSPHRASE_LENGTH, NewPassphraseInput } from "../../../../shared/co
 import { assembleBody } from "../../../../shared/form/assemble";
 import { Fields } from "../../../../shared/form/Fields";
 import type { Field, FormValues } from "../../../../shared/form/spec";
+import { RecoveryPhraseInput } from "../../../../shared/RecoveryPhraseInput";
 import { ReviewScreen } from "../../../../shared/ReviewScreen";
 import { navigate } from "../../../../shared/route";
 import { useSession } from "../../../../shared/session";
-import { RecoveryPhraseInput } from "./RecoveryPhraseInput";
 
 const SUSPECTED_SINCE_FIELDS: Field[] = [{ path: "suspected_since", type: "time", optional: true }];
 

@@ -11,8 +11,8 @@ import { Banner, Facts, Mono, Paragraph, SecondaryButton, Section, SubmitForm } 
 import { ErrorBanner } from "../../../../shared/CallStatus";
 import { openPrefilled } from "../../../../shared/form/open";
 import { useLocale } from "../../../../shared/format";
+import { RecoveryPhraseInput } from "../../../../shared/RecoveryPhraseInput";
 import { StateChip } from "../../../../shared/State";
-import { RecoveryPhraseInput } from "./RecoveryPhraseInput";
 
 function useInvalidateKeys() {
   const client = useQueryClient();

@@ -4,11 +4,11 @@ import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import type { KeysPage } from "../../../../api/generated";
+import { countWords } from "../../../../shared/RecoveryPhraseInput";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../../../../test/mock-core";
 import { axeViolations, renderApp, requestsOf } from "../../../../test/render";
 import { INVITATION } from "../../alliance/fixtures";
 import { CLERK_KEY, KEYS_PAGE, RECOVERY_KIT, ROOT_KEY } from "./fixtures";
-import { countWords } from "./RecoveryPhraseInput";
 
 const PAGE_URL = "#/keys";
 const withKeys = (changed: Partial<KeysPage>) => ({ keys: () => ({ ...KEYS_PAGE, ...changed }) });

@@ -2,8 +2,8 @@
 
 import { Textarea } from "@mantine/core";
 import { useTranslation } from "react-i18next";
-import { errorMessage } from "../../../../api/errors";
-import type { UserError } from "../../../../api/generated";
+import { errorMessage } from "../api/errors";
+import type { UserError } from "../api/generated";
 
 const PHRASE_WORD_COUNT = 24;
 

@@ -1,0 +1,77 @@
+// Hides the window of a protected folder while it is locked. The pages stay mounted, so that no form loses its input.
+
+import { useQueryClient } from "@tanstack/react-query";
+import { type ReactNode, useEffect, useLayoutEffect, useState } from "react";
+import { createPortal } from "react-dom";
+import type { Session } from "../api/generated";
+import { call, resumeCalls } from "../api/host";
+import { LockScreen } from "./LockScreen";
+import "./lock.css";
+
+const CONCEALED_CLASS = "sr-concealed";
+const REPORT_INTERVAL_MS = 5_000;
+const INPUT_EVENTS = ["keydown", "pointermove", "click", "input", "wheel"];
+
+// Added before all other listeners: a shortcut or Escape would act on the hidden page.
+window.addEventListener(
+  "keydown",
+  (event) => document.body.classList.contains(CONCEALED_CLASS) && event.stopImmediatePropagation(),
+  true,
+);
+
+/** Tells the core whether somebody is at work. The core decides when to lock. */
+function useActivityReports(concealed: boolean | undefined): void {
+  const client = useQueryClient();
+  useEffect(() => {
+    if (concealed === undefined) return;
+    let input = false;
+    const note = () => {
+      input = true;
+    };
+    const report = async () => {
+      const reply = call({ call: "window-activity", input });
+      input = false;
+      const isLocked = await reply.catch(() => concealed);
+      if (!isLocked) resumeCalls();
+      if (isLocked !== concealed) client.invalidateQueries({ queryKey: ["session"] });
+    };
+    report();
+    const timer = setInterval(report, REPORT_INTERVAL_MS);
+    for (const name of INPUT_EVENTS) window.addEventListener(name, note, { capture: true, passive: true });
+    return () => {
+      clearInterval(timer);
+      for (const name of INPUT_EVENTS) window.removeEventListener(name, note, true);
+    };
+  }, [client, concealed]);
+}
+
+/** Shows the lock screen in place of everything else in the document, including dialogs. */
+function Cover() {
+  const [focused] = useState(document.activeElement);
+  useLayoutEffect(() => {
+    const hidden = [...document.querySelectorAll("body > :not(.sr-lock)")];
+    document.body.classList.add(CONCEALED_CLASS);
+    for (const element of hidden) element.setAttribute("inert", "");
+    return () => {
+      document.body.classList.remove(CONCEALED_CLASS);
+      for (const element of hidden) element.removeAttribute("inert");
+      if (focused instanceof HTMLElement) focused.focus();
+    };
+  }, [focused]);
+  return createPortal(<LockScreen />, document.body);
+}
+
+/** Renders its children with the last session that was not concealed, if there was one. */
+export function LockGate({ session, children }: { session: Session; children(session: Session): ReactNode }) {
+  const concealed = session.protection?.concealed;
+  const [last, setLast] = useState<Session | null>(null);
+  if (concealed === false && last !== session) setLast(session);
+  useActivityReports(concealed);
+  const shown = concealed ? last : session;
+  return (
+    <>
+      {shown && children(shown)}
+      {concealed && <Cover />}
+    </>
+  );
+}

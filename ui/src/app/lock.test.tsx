@@ -1,0 +1,37 @@
+// Tests the lock screen.
+
+import { screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import { call } from "../api/host";
+import { FIRST_RUN_SESSION, READY_SESSION } from "../test/mock-core";
+import { renderApp } from "../test/render";
+
+const OPEN = { ...READY_SESSION, protection: { concealed: false, idle_minutes: 15 } };
+const CLOSED = {
+  ...FIRST_RUN_SESSION,
+  stage: "locked",
+  locked: true,
+  protection: { concealed: true, idle_minutes: 15 },
+};
+
+it("hides a half-filled form, and gives it back with the calls that waited", async () => {
+  const user = userEvent.setup();
+  const transport = renderApp(OPEN, "#/settings");
+  transport.overrides.lock = () => Object.assign(transport, { session: CLOSED }).session;
+  transport.overrides.unlock = () => Object.assign(transport, { session: OPEN }).session;
+  transport.overrides["window-activity"] = () => transport.session.locked;
+  transport.overrides.drafts = () => (transport.session.locked ? Promise.reject({ code: "window-locked" }) : []);
+  const field = await screen.findByTestId("backup-folder");
+  await user.type(field, "half{Control>}l{/Control}");
+  const cover = within(await screen.findByTestId("lock-screen"));
+  expect(field.closest("[inert]")).not.toBeNull();
+  expect(cover.getByTestId("field-passphrase")).toHaveFocus();
+  const waiting = call({ call: "drafts" });
+  await user.keyboard("{Control>}k{/Control}secret{Enter}");
+  await waitFor(() => expect(screen.queryByTestId("lock-screen")).toBeNull());
+  expect(screen.queryByRole("dialog")).toBeNull();
+  expect(screen.getByTestId("backup-folder")).toHaveValue("half");
+  expect(field.closest("[inert]")).toBeNull();
+  expect(await waiting).toEqual([]);
+});
