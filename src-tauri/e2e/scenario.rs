@@ -112,6 +112,11 @@ async fn play_scripts(scripts: &[(&str, &str)], mut audit: Option<&mut ScreenAud
     }
     for (name, text) in scripts {
         for (at, line) in text.lines().enumerate() {
+            // A window that waits long for its turn would lock.
+            for company in companies.values().filter(|_| at.is_multiple_of(20)) {
+                let script = "dispatchEvent(new Event('pointermove')); arguments[0](null)";
+                company.desktop.evaluate(script).await?;
+            }
             let done = run_line(&mut companies, &mut alliance, line, audit.as_deref_mut()).await;
             done.map_err(|error| format!("{name}:{}: {line}\n{error}", at + 1))?;
         }
