@@ -12,6 +12,9 @@ pub mod access;
 pub mod alliance;
 #[cfg(test)]
 mod amendment_tests;
+pub mod brought;
+#[cfg(test)]
+mod brought_tests;
 pub mod contracts;
 pub mod credit;
 pub mod customs;

@@ -4,7 +4,8 @@ use crate::shared::context::{Access, AccessSet, Context, RecordMeta, Result, Rul
 use crate::shared::rules as common;
 use crate::shared::{amendment, consent, dating, propagation, provenance, reservation, stock, void};
 use crate::{
-    Payload, RuleSet, alliance, contracts, credit, customs, grants, logistics, marketplace, parties, supply_chain,
+    Payload, RuleSet, alliance, brought, contracts, credit, customs, grants, logistics, marketplace, parties,
+    supply_chain,
 };
 use ledger::{Hash, Party, Record, Subject};
 use std::collections::BTreeMap;
@@ -173,9 +174,13 @@ fn check_in_order(record: &Record, validated: &ValidatedPayload, ctx: &Context<'
         alliance::rules::require_membership(&meta, &membership, &validators, ctx)?;
     }
     parties::rules::require_mandate(record, &author, payload, ctx)?;
+    brought::check(record, &author, payload, ctx)?;
+    let unshared = brought::unshared_ledger(record, ctx);
     // The mandate is judged at the block's time, as verifiers of evidence do.
     let ctx = &Context {
         time: dating::effective_time(record, ctx.time),
+        alliance: unshared.as_ref().map_or(ctx.alliance, |(alliance, _)| alliance),
+        entries: unshared.as_ref().map_or(ctx.entries, |(_, entries)| entries),
         ..*ctx
     };
     if let Some(predecessor) = predecessor {

@@ -282,7 +282,8 @@ pub fn apply(
 ) -> State {
     let time = crate::shared::dating::effective_time(record, at.time);
     let at = &BlockContext { time, ..*at };
-    transition(state, subject, &RecordMeta::from_record(record), payload, at)
+    let next = transition(state, subject, &RecordMeta::from_record(record), payload, at);
+    crate::brought::track_move(next, subject, record, at.alliance.rules)
 }
 
 /// The state of `subject` after a record that `party` has not signed yet, as far as it can be known. Callers that

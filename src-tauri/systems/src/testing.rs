@@ -68,6 +68,8 @@ pub(crate) struct World {
     time: Time,
     /// Whether the next record, if accepted, joins the last one's block.
     same_block: bool,
+    /// Whether records are marked as brought.
+    pub(crate) brings: bool,
     /// What the void of each record sets back.
     overwritten: BTreeMap<Hash, Overwritten>,
 }
@@ -94,6 +96,7 @@ impl Default for World {
             height: 0,
             time: Self::start_time(),
             same_block: false,
+            brings: false,
             overwritten: BTreeMap::new(),
         }
     }
@@ -260,7 +263,10 @@ impl World {
             refers: access.refers.clone(),
             claimed: self.time,
             until: self.time.plus_millis(1000),
-            nonce: u128::from(self.height).to_be_bytes(),
+            nonce: match self.brings {
+                true => crate::brought::nonce(&Hash::of(&self.height.to_be_bytes()), 0),
+                false => u128::from(self.height).to_be_bytes(),
+            },
             body: payload.body(),
             commits: private
                 .as_object()

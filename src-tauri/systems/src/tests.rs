@@ -120,6 +120,7 @@ fn every_rule_is_triggered_by_a_scenario() {
     seen.extend(crate::void_tests::created_again_in_an_alliance().rules_seen);
     seen.extend(crate::shared::reservation::tests::triggered_rules());
     seen.extend(rules_for_invalid_provenance());
+    seen.extend(crate::brought_tests::triggered_rules());
     let systems = [
         crate::parties::tests::scenarios(),
         crate::supply_chain::tests::scenarios(),

@@ -329,7 +329,7 @@ fn timeline_entry(
     }
     if let Some(time) = witnessed_time(evidence, shown) {
         entry.witnessed = Some(time.to_string());
-        entry.self_dated = systems::shared::dating::is_self_dated(&shown.record, time).then_some(true);
+        entry.self_dated = (systems::shared::dating::effective_time(&shown.record, time) != time).then_some(true);
     }
     entry.height = Some(saturating_u32(shown.height));
     entry.status = "confirmed".to_owned();

@@ -150,7 +150,12 @@ impl Overlay {
         };
         let dates_itself = dating::is_self_dated(record, at.time)
             && dating::allows_self_dating(at.alliance, self.entry(store, &Subject::validators())?.is_some());
-        let time = if dates_itself { record.claimed() } else { at.time };
+        let is_brought = systems::brought::applies(record, at.alliance.rules);
+        let time = if dates_itself || is_brought {
+            record.claimed()
+        } else {
+            at.time
+        };
         if let Some(violation) = envelope_violation(record, network, time) {
             return Ok(Err(violation));
         }

@@ -14,7 +14,7 @@ use ledger::light::page::{Page, VerifiedSubject};
 use ledger::{Hash, Header, Party, PublicKey, Record, Subject, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use systems::{Entry, Violation};
+use systems::{Entry, Violation, brought};
 
 impl LightClient {
     /// Stores a verified page.
@@ -318,7 +318,7 @@ impl LightClient {
         let (before, height) = (std::mem::take(&mut self.overdue_since), self.trusted.height());
         let mut lapsed = Vec::new();
         for record in store.pending_records()? {
-            if record.until() >= self.trusted.time() {
+            if !brought::has_expired(&record, self.trusted.time()) {
                 continue;
             }
             let since = before.get(&record.id()).copied().unwrap_or(height);

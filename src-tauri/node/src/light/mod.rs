@@ -25,7 +25,7 @@ use ledger::{Fork, Genesis, Hash, Header, LightError, Party, PublicKey, Record, 
 use refusals::Refusals;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use systems::{RuleSet, State};
+use systems::{RuleSet, State, brought};
 
 /// A followed subject with no update for this long is requested again, in milliseconds, so that another peer can supply
 /// what one withheld.
@@ -408,7 +408,8 @@ impl LightClient {
         let mut subjects = Vec::new();
         for subject in record.subjects().iter().filter(|one| !self.is_foreign_credit_file(one)) {
             // A subject that the record creates is withheld until then. For the others a hint says when to ask again.
-            let may_appear = subject.owner() == Some(*record.party()) && record.until() >= self.trusted.time();
+            let may_appear =
+                subject.owner() == Some(*record.party()) && !brought::has_expired(record, self.trusted.time());
             if may_appear || store.withheld_mark(subject)?.is_none() {
                 subjects.push(subject.clone());
             }

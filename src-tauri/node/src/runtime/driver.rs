@@ -21,7 +21,7 @@ use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
-use systems::Violation;
+use systems::{Violation, brought};
 use tracing::{error, info};
 
 /// The configuration of a [`Driver`].
@@ -371,7 +371,7 @@ impl Driver {
         }
         let superseded = self.chain.superseded_records()?;
         let mut refused: HashMap<Hash, Violation> = superseded.into_iter().map(|(one, why)| (one.id(), why)).collect();
-        for record in pending.iter().filter(|record| record.until() < head.time) {
+        for record in pending.iter().filter(|record| brought::has_expired(record, head.time)) {
             let why = node_violation("node.too-late", "until", &record.until().to_string());
             refused.insert(record.id(), why);
         }

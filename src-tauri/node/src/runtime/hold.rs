@@ -19,7 +19,9 @@ pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record], waiting: &BTre
     let mut amended = BTreeSet::new();
     for record in outbox {
         // If a colleague's amendment took the revision of our first, validators would accept our second on top of it.
-        let follows_amendment = amended_subject(record).is_some_and(|subject| !amended.insert(subject));
+        // Brought ones have no rival, and must keep their order.
+        let follows_amendment = !systems::brought::is_brought(record)
+            && amended_subject(record).is_some_and(|subject| !amended.insert(subject));
         let depends = !held.is_empty() && {
             let author = Subject::party(record.party());
             let mut named = record.subjects().iter().chain(record.reads()).chain([&author]);

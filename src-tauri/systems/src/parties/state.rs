@@ -19,6 +19,9 @@ pub struct PartyState {
     pub keys: Vec<Mandate>,
     /// Always empty.
     pub links: Vec<Subject>,
+    /// Whether it is still bringing records from its own ledger.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub moving: bool,
     /// Name.
     pub name: LocalText,
     /// Roles.
@@ -148,6 +151,7 @@ impl PartyState {
             country: String::new(),
             keys: vec![Mandate::for_root_key(*meta.key, at.height)],
             links: Vec::new(),
+            moving: false,
             name: LocalText::default(),
             roles: Vec::new(),
         };

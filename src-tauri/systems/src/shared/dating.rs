@@ -23,11 +23,12 @@ pub fn is_self_dated(record: &Record, block_time: Time) -> bool {
     record.until() < block_time && record.until() == record.claimed().plus_millis(SELF_DATED_MILLIS)
 }
 
-/// The time at which a record counts: that of its block, or its own if it is self-dated.
+/// The time at which a record counts: that of its block, or its own if it is self-dated or brought.
 #[must_use]
 pub fn effective_time(record: &Record, block_time: Time) -> Time {
     match is_self_dated(record, block_time) {
         true => record.claimed(),
+        false if crate::brought::is_brought(record) => record.until().min(block_time),
         false => block_time,
     }
 }

@@ -280,4 +280,14 @@ pub const RULES: &[Rule] = &[
         "A migrated record's original must be older than the record.",
         "protocol section 18"
     ),
+    rule!(
+        "shared.brought-alone",
+        "A brought record dates itself, so only the first root key signs one, during its move, about its own subjects.",
+        "protocol section 18"
+    ),
+    rule!(
+        "shared.moving",
+        "A party deals with others only once it can bring no more records.",
+        "protocol section 18"
+    ),
 ];

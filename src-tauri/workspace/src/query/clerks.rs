@@ -84,10 +84,12 @@ pub fn signer(workspace: &Workspace, record: &Record) -> Result<Option<String>> 
     {
         return Ok(None);
     }
-    if let Some(name) = name(workspace, record.key())? {
+    let original = systems::brought::original_mandate(record).and_then(|at| firm.keys.get(at));
+    let key = original.map_or(record.key(), |mandate| &mandate.key);
+    if let Some(name) = name(workspace, key)? {
         return Ok(Some(name));
     }
-    Ok(match firm.keys.iter().rfind(|one| one.key == *record.key()) {
+    Ok(match firm.keys.iter().rfind(|one| one.key == *key) {
         Some(root) if root.holder.is_none() => Some(i18n::translate(
             settings::language(&workspace.local_store)?,
             "colleagues.main",

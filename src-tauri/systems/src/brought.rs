@@ -1,0 +1,96 @@
+//! Brought records: the copies with which a firm moves its history from its own ledger (protocol section 18).
+
+use crate::shared::context::{Context, Result, require};
+use crate::shared::stock;
+use crate::{Alliance, Entry, Payload, RuleSet, State};
+use ledger::validators::Profile;
+use ledger::{Hash, Record, Subject, Time};
+use std::collections::BTreeMap;
+
+/// The start of a brought record's nonce. Released verifiers would refuse a new member of the record.
+const MARK: &[u8; 7] = b"brought";
+
+/// The first bytes of a hash, by which a copy names its original.
+pub type Prefix = [u8; 8];
+
+/// The prefix of a hash.
+#[must_use]
+pub fn prefix(hash: &Hash) -> Prefix {
+    std::array::from_fn(|at| hash.0[at])
+}
+
+/// The nonce of a copy. `mandate` is the position of the original's key among its party's keys.
+#[must_use]
+pub fn nonce(original: &Hash, mandate: u8) -> [u8; 16] {
+    let mut nonce = [mandate; 16];
+    nonce[..7].copy_from_slice(MARK);
+    nonce[8..].copy_from_slice(&prefix(original));
+    nonce
+}
+
+/// Whether a record is marked as a copy.
+#[must_use]
+pub fn is_brought(record: &Record) -> bool {
+    record.nonce().starts_with(MARK)
+}
+
+/// The prefix of the id of a copy's original.
+#[must_use]
+pub fn original(record: &Record) -> Option<Prefix> {
+    is_brought(record).then(|| std::array::from_fn(|at| record.nonce()[8 + at]))
+}
+
+/// Which of its party's keys signed a copy's original, as the party says.
+#[must_use]
+pub fn original_mandate(record: &Record) -> Option<usize> {
+    is_brought(record).then(|| record.nonce()[7].into())
+}
+
+/// Whether no block after this time can take a record. A copy's `until` is its original's time, and no expiry.
+#[must_use]
+pub fn has_expired(record: &Record, time: Time) -> bool {
+    record.until() < time && !is_brought(record)
+}
+
+/// Whether a record counts as a copy under a rule set. Earlier sets read no nonce.
+#[must_use]
+pub fn applies(record: &Record, rules: RuleSet) -> bool {
+    rules >= RuleSet::Three && is_brought(record)
+}
+
+/// A party dates its own records only before it has dealt with anybody here.
+pub(crate) fn check(record: &Record, author: &Subject, payload: &Payload, ctx: &Context<'_>) -> Result<()> {
+    let is_moving = matches!(ctx.state(author), Some(State::Party(party)) if party.moving);
+    if !applies(record, ctx.alliance.rules) {
+        return require(!is_moving || record.subjects().contains(author), "shared.moving", "");
+    }
+    let is_own = |subject: &Subject| match subject.owner() {
+        Some(owner) => owner == *record.party(),
+        None => !subject.as_str().starts_with("alliance:"),
+    };
+    let is_open = is_moving || matches!(payload, Payload::Registered(_));
+    let is_by_root = record.key() == record.party().root_key();
+    let is_alone = record.subjects().iter().chain(record.reads()).all(is_own);
+    require(is_open && is_by_root && is_alone, "shared.brought-alone", "")
+}
+
+/// The ledger on which a copy is judged: one without other firms, whom the stricter rules of an alliance protect. A
+/// copy that writes a stock was made under those rules.
+pub(crate) fn unshared_ledger(record: &Record, ctx: &Context<'_>) -> Option<(Alliance, BTreeMap<Subject, Entry>)> {
+    (applies(record, ctx.alliance.rules) && !stock::is_written_by(record)).then(|| {
+        let (mut alliance, mut entries) = (ctx.alliance.clone(), ctx.entries.clone());
+        alliance.profile = Profile::Solo;
+        entries.remove(&Subject::validators());
+        (alliance, entries)
+    })
+}
+
+/// A move lasts from a brought registration to the party's first ordinary record.
+pub(crate) fn track_move(mut state: State, subject: &Subject, record: &Record, rules: RuleSet) -> State {
+    if let State::Party(party) = &mut state
+        && subject.owner() == Some(*record.party())
+    {
+        party.moving = applies(record, rules);
+    }
+    state
+}
