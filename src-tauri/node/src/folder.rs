@@ -3,6 +3,7 @@
 
 use crate::error::{NodeError, Result};
 use crate::folder_format::{self, FolderFormat};
+use crate::folder_move;
 use crate::fs;
 use crate::membership::INVITATION_FILE;
 use parking_lot::Mutex;
@@ -74,6 +75,7 @@ impl DataFolder {
             return Err(NodeError::RollbackUnfinished(folder.path.clone()));
         }
         finish_restore(&folder.path)?;
+        folder_move::finish(&folder.path, |moved| folder_move::copy_local_store(moved, &folder.path))?;
         Ok(folder)
     }
 

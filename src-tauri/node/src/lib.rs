@@ -18,6 +18,7 @@ mod failpoint;
 mod folder;
 mod folder_format;
 mod folder_link;
+mod folder_move;
 pub mod fs;
 mod inputs;
 mod keystore;
@@ -49,12 +50,14 @@ pub use failpoint::{Failpoint, SaveCountdown, SavePoint};
 pub use folder::DataFolder;
 pub use folder_format::{observe_update_backups, skip_update_backup};
 pub use folder_link::{FolderGuest, FolderLink, LinkPeer};
+pub use folder_move::{FORMER_LEDGER_FILE, MOVING_DIR};
 pub use inputs::{Input, record_inputs};
 pub use keystore::{KEYSTORE_FILE, KeyLock, KeyState, Keystore};
 pub use maintenance::backup::{altered_files, check_backup, restore};
 pub use maintenance::encrypted::{BackupSecret, EncryptedBackup, WorkFolder};
 pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
 pub use maintenance::losses::{DocumentUse, FieldGroup, Loss};
+pub use maintenance::moving::{finish_move, stage_move};
 pub use maintenance::recovery::{BackupSources, Recovered, give_up};
 pub use maintenance::repair::{
     RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, repair_with_key, reset_after_fork,

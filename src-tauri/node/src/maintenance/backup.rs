@@ -5,6 +5,7 @@ use super::losses::{DocumentUse, EntryReader, Loss};
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
 use crate::folder_format::FORMAT_FILE;
+use crate::folder_move::FORMER_LEDGER_FILE;
 use crate::fs;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::snapshot::{MANIFEST_FILE, Manifest, hash_file};
@@ -21,7 +22,14 @@ use tracing::info;
 
 /// Files backed up with the ledger, including the validator file and the invitation, which are needed to find the peers
 /// again. Votes and derived data are never backed up.
-const COMPANION_FILES: [&str; 5] = ["desk.db", "keys.sealed", FORMAT_FILE, VALIDATOR_FILE, INVITATION_FILE];
+const COMPANION_FILES: [&str; 6] = [
+    "desk.db",
+    "keys.sealed",
+    FORMAT_FILE,
+    VALIDATOR_FILE,
+    INVITATION_FILE,
+    FORMER_LEDGER_FILE,
+];
 /// New name for an invitation that does not match the restored ledger.
 const OLD_INVITATION: &str = "network.old";
 /// The list of what belongs in a backup. Those of earlier versions have none.
@@ -169,7 +177,7 @@ fn copy_documents(from: &Path, to: &Path) -> Result<Vec<Hash>> {
 }
 
 /// Uses SQLite's online backup, which is consistent even during writes.
-fn copy_database(from: &Path, to: &Path) -> Result<()> {
+pub(super) fn copy_database(from: &Path, to: &Path) -> Result<()> {
     let source = Connection::open_with_flags(from, rusqlite::OpenFlags::SQLITE_OPEN_READ_WRITE)?;
     let mut target = Connection::open(to)?;
     // Otherwise the copy of a WAL database needs a shared-memory file, which a full drive refuses as an I/O error.

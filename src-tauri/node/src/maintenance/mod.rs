@@ -5,6 +5,7 @@ pub mod encrypted;
 pub mod file_cipher;
 pub mod fsck;
 pub mod losses;
+pub mod moving;
 pub mod recovery;
 pub mod repair;
 pub mod rollback;
