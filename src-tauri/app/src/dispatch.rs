@@ -36,6 +36,7 @@ route!(
     crate::home,
     crate::ledger_pages,
     crate::lifecycle::calls,
+    crate::lifecycle::moving::calls,
     crate::lists::calls,
     crate::migrate::calls,
     crate::record_effects,

@@ -130,6 +130,7 @@ const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "membership/grants",
     "membership/joining",
     "membership/mailbox",
+    "membership/moving",
     "membership/open",
     "membership/parties",
     "membership/sealed",

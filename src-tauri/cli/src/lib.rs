@@ -26,6 +26,7 @@ mod maintenance;
 mod market;
 mod migrate;
 mod monitoring;
+mod moving;
 mod network;
 mod output;
 mod parcels;

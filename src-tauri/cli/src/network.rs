@@ -3,7 +3,8 @@
 use super::applications::{self, AdmitArgs, EntryArgs, OfferArgs};
 use super::client::Client;
 use super::{
-    CliContext, client, governance, maintenance, migrate, print_json, read_file, sign_again, validator, write_file,
+    CliContext, client, governance, maintenance, migrate, moving, print_json, read_file, sign_again, validator,
+    write_file,
 };
 use crate::output::outln;
 use app::{ErrorCode, Result, UserError};
@@ -207,11 +208,11 @@ pub(super) struct JoinArgs {
     /// The invitation.
     file: PathBuf,
     /// The firm's name.
-    #[arg(long)]
-    name: String,
+    #[arg(long, required_unless_present = "keep_data")]
+    name: Option<String>,
     /// The firm's country, ISO 3166-1 alpha-2.
-    #[arg(long, value_name = "XX")]
-    country: String,
+    #[arg(long, value_name = "XX", required_unless_present = "keep_data")]
+    country: Option<String>,
     /// The firm's role in trade.
     #[arg(long, value_enum, default_value_t = RoleArg::Exporter)]
     role: RoleArg,
@@ -220,6 +221,8 @@ pub(super) struct JoinArgs {
     unlisted: bool,
     #[command(flatten)]
     offer: OfferArgs,
+    #[command(flatten)]
+    moving: moving::MoveArgs,
     /// Go on as `sealroad validator`.
     #[arg(long)]
     run: bool,
@@ -415,10 +418,14 @@ fn save_validator_address(context: &CliContext, path: &Path) -> Result<u8> {
 }
 
 fn join_network(context: &CliContext, join: &JoinArgs) -> Result<u8> {
+    let (Some(name), Some(country), false) = (&join.name, &join.country, join.moving.keep_data) else {
+        let contact = join.offer.contact.as_deref();
+        return moving::run(context, &join.moving, &read_file(&join.file)?, contact, join.json);
+    };
     let invitation = Invitation::parse(&read_file(&join.file)?)?;
     let profile = Profile {
         visibility: join.unlisted.then_some(Visibility::Unlisted),
-        ..setup::minimal_profile(&join.name, &join.country, join.role.into())
+        ..setup::minimal_profile(name, country, join.role.into())
     };
     let folder = DataFolder::open(context.folder()?)?;
     let local_store = node::LocalStore::open(&folder)?;

@@ -40,6 +40,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
     bulk-sign sign-again edit-conflict-seen \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
+    move-preview move-start move-status move-cancel \
     shop-save parcel-edit parcels-mark \
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \

@@ -130,6 +130,7 @@ impl App {
             tasks,
         };
         let mut app = handle(vec![promotion::start(handle(Vec::new()))?]);
+        app.tasks.push(super::moving::start(handle(Vec::new()))?);
         app.tasks.push(passport_link::start(handle(Vec::new()))?);
         app.tasks.push(updates::start(handle(Vec::new()))?);
         Ok(app)

@@ -41,7 +41,10 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review> {
     let key = SecretKey::from_seed(&entered.seed);
     let party = workspace.party();
     if let Some((network, owner)) = entered.owner {
-        if network != workspace.node.network() {
+        // A kit that was printed before a move names the former network.
+        let registration = workspace.node.creation(&ledger::Subject::party(&party))?;
+        let has_moved = registration.is_some_and(|stored| systems::brought::is_brought(&stored.record));
+        if network != workspace.node.network() && !has_moved {
             return Err(ErrorCode::KeysKitOfAnotherNetwork.at("words").with("value", network));
         }
         if owner != party {

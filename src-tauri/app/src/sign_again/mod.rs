@@ -8,7 +8,7 @@ mod numbers;
 mod original;
 mod plan;
 mod proof;
-mod references;
+pub(crate) mod references;
 pub mod types;
 
 use base::error::{ErrorCode, Result, UserError};

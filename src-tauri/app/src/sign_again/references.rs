@@ -84,7 +84,7 @@ impl Successors {
 }
 
 /// Rewrites the JSON text of private fields. A reference may straddle two pieces of a large value.
-pub(super) fn update_fields(fields: &SaltedFields, update: impl Fn(&str) -> String) -> Result<SaltedFields> {
+pub(crate) fn update_fields(fields: &SaltedFields, update: impl Fn(&str) -> String) -> Result<SaltedFields> {
     let mut fields = fields.clone();
     fields.sort_by_key(|(name, ..)| (pieces::field_of(name).to_owned(), name.len(), name.clone()));
     for field in fields.chunk_by_mut(|left, right| pieces::field_of(&left.0) == pieces::field_of(&right.0)) {

@@ -52,6 +52,13 @@ pub(super) struct Entry {
     items: usize,
 }
 
+/// Marks every page as holding evidence of an old ledger.
+pub fn mark_all_outdated(store: &node::LocalStore) -> Result<()> {
+    let pages = store.list_as::<Entry>(ENTRIES)?.into_iter();
+    let outdated = pages.map(|(goods, page, _)| (goods, serde_json::json!(Entry { height: 0, ..page })));
+    Ok(store.put_all(ENTRIES, outdated)?)
+}
+
 /// The items of a lot.
 pub(super) fn items(workspace: &Workspace, goods: &Subject) -> Result<Vec<Subject>> {
     let mut derived = match workspace.try_state(goods)?.as_deref() {

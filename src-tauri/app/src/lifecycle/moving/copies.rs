@@ -1,0 +1,107 @@
+//! Copies a record to another network, and points its references to the copies of earlier records.
+
+use crate::sign_again::references::update_fields;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Commitment, Hash, Opening, Record, RecordDraft};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
+use std::collections::HashMap;
+use systems::brought::{self, Prefix};
+use workspace::open_ledger::Workspace;
+use workspace::records::compose::{SaltedFields, record_openings};
+
+const HASH_DIGITS: usize = 64;
+
+/// The new ids of records and the new hashes of commitments, by the old ones.
+#[derive(Default)]
+pub(super) struct Copies(pub(super) HashMap<Prefix, Hash>);
+
+impl Copies {
+    pub(super) fn add(&mut self, original: &Record, copy: &Record) {
+        self.0.insert(brought::prefix(&original.id()), copy.id());
+        let changed = original
+            .commits()
+            .iter()
+            .zip(copy.commits())
+            .filter(|(old, new)| old.hash != new.hash);
+        self.0
+            .extend(changed.map(|(old, new)| (brought::prefix(&old.hash), new.hash)));
+    }
+
+    /// Replaces the hashes in a text, also inside subjects and keys. The length stays the same.
+    pub(super) fn rewrite(&self, text: &str) -> String {
+        let is_separator = |letter: char| !letter.is_ascii_hexdigit();
+        let mut rewritten = String::with_capacity(text.len());
+        for part in text.split_inclusive(is_separator) {
+            let digits = part.trim_end_matches(is_separator);
+            let old = (digits.len() == HASH_DIGITS)
+                .then(|| digits.parse::<Hash>().ok())
+                .flatten();
+            match old.and_then(|old| self.0.get(&brought::prefix(&old))) {
+                Some(new) => rewritten.extend([new.to_string().as_str(), &part[HASH_DIGITS..]]),
+                None => rewritten.push_str(part),
+            }
+        }
+        rewritten
+    }
+
+    fn rewritten<T: DeserializeOwned>(&self, value: impl Serialize) -> Result<T> {
+        serde_json::from_str(&self.rewrite(&json!(value).to_string())).map_err(UserError::bad_reply)
+    }
+
+    /// The same record in a network, with its commitments as they are.
+    pub(super) fn envelope(&self, record: &Record, network: Hash) -> Result<RecordDraft> {
+        Ok(RecordDraft {
+            network,
+            kind: record.kind().clone(),
+            party: *record.party(),
+            subjects: self.rewritten(record.subjects())?,
+            reads: self.rewritten(record.reads())?,
+            seen: self.rewritten(record.seen())?,
+            refers: self.rewritten(record.refers())?,
+            claimed: record.claimed(),
+            until: record.until(),
+            nonce: *record.nonce(),
+            body: serde_json::from_str(&self.rewrite(record.body_json())).map_err(UserError::bad_reply)?,
+            commits: record.commits().to_vec(),
+        })
+    }
+
+    /// The salts stay, because other fields quote them, as an invoice does that of its bank account.
+    fn fields(&self, old: &Workspace, record: &Record) -> Result<SaltedFields> {
+        let mut fields = SaltedFields::new();
+        for opening in old.private.stored_openings(&record.id())? {
+            require_committed(&opening, record)?;
+            fields.push((opening.name, opening.salt, opening.value));
+        }
+        update_fields(&fields, |text| self.rewrite(text))
+    }
+
+    /// Like [`Self::envelope`], committing to the rewritten private fields. An erased field keeps its commitment.
+    pub(super) fn draft(&self, old: &Workspace, record: &Record, network: Hash) -> Result<RecordDraft> {
+        let (mut draft, fields) = (self.envelope(record, network)?, self.fields(old, record)?);
+        for commitment in &mut draft.commits {
+            if let Some((name, salt, value)) = fields.iter().find(|(name, ..)| *name == commitment.name) {
+                *commitment = Commitment::to(name, value, salt).map_err(UserError::bad_reply)?;
+            }
+        }
+        Ok(draft)
+    }
+
+    /// The openings of a copy's private fields.
+    pub(super) fn openings(&self, old: &Workspace, original: &Record, copy: &Record) -> Result<Vec<Opening>> {
+        let openings = record_openings(copy.id(), self.fields(old, original)?);
+        openings
+            .iter()
+            .try_for_each(|opening| require_committed(opening, copy))?;
+        Ok(openings)
+    }
+}
+
+fn require_committed(opening: &Opening, record: &Record) -> Result<()> {
+    match record.commits().iter().any(|commitment| opening.opens(commitment)) {
+        true => Ok(()),
+        false => Err(ErrorCode::MoveField.with("value", &opening.name)),
+    }
+}

@@ -1,0 +1,241 @@
+//! Compares the old ledger with the alliance: which copies are missing, and what cannot be copied.
+
+use super::copies::Copies;
+use super::rehearsal::Rehearsal;
+use super::types::{MoveObstacle, MovePreview};
+use base::convert::any_language;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Hash, Record, Subject};
+use membership::alliance::validators::current_validators;
+use node::{Invitation, Node, StoredRecord};
+use std::collections::{BTreeSet, HashMap};
+use systems::brought::{self, Prefix};
+use systems::parties::state::PartyState;
+use workspace::keys;
+use workspace::open_ledger::Workspace;
+use workspace::query::{days, names};
+use workspace::records::subjects::{display_subject, parse_payload};
+
+impl From<UserError> for MoveObstacle {
+    fn from(why: UserError) -> Self {
+        Self {
+            record: None,
+            name: None,
+            why,
+        }
+    }
+}
+
+/// An obstacle in a record of the old ledger.
+pub(super) fn obstacle(record: &Record, why: UserError) -> MoveObstacle {
+    let number = display_subject(record).map(names::number_of).unwrap_or_default();
+    MoveObstacle {
+        record: Some(record.id().to_string()),
+        name: Some(format!("{} {number}", days::day_of(record.claimed()))),
+        why,
+    }
+}
+
+pub(super) fn firm(workspace: &Workspace) -> Result<PartyState> {
+    Ok(keys::party_state(workspace, &workspace.party())?.ok_or(ErrorCode::KeysPartyUnseen)?)
+}
+
+/// Whether this computer lacks the root key, and so can only follow the one that has it.
+pub(super) fn follows(workspace: &Workspace) -> Result<bool> {
+    let firm = firm(workspace)?;
+    Ok(!keys::local_keys(workspace)
+        .values()
+        .any(|key| Some(key) == firm.root_key()))
+}
+
+/// All records of a node, oldest first.
+fn all_records(node: &Node) -> Result<Vec<StoredRecord>> {
+    let (mut records, _) = node.records_between(None, None, None, 0, u32::MAX)?;
+    records.reverse();
+    Ok(records)
+}
+
+pub(super) fn record_count(node: &Node) -> Result<u64> {
+    Ok(node.records_between(None, None, None, 0, 1)?.1)
+}
+
+/// The old ledger's records with their copies.
+#[derive(Default)]
+pub(super) struct Plan {
+    pub(super) copies: Copies,
+    /// Originals with their confirmed copies.
+    pub(super) confirmed: Vec<(Record, Record)>,
+    /// Originals with their unsigned copies, in order.
+    pub(super) missing: Vec<(Record, Record)>,
+    pub(super) obstacles: Vec<MoveObstacle>,
+    /// The number of records that the old ledger had.
+    pub(super) seen: u64,
+}
+
+impl Plan {
+    /// `alliance` is our node in that network, once there is one.
+    pub(super) fn new(old: &Workspace, network: Hash, alliance: Option<&Node>) -> Result<Self> {
+        let (records, firm, follows) = (all_records(&old.node)?, firm(old)?, follows(old)?);
+        let mut plan = Self {
+            obstacles: ledger_obstacles(old, &records)?.into_iter().map(Into::into).collect(),
+            seen: records.len() as u64,
+            ..Self::default()
+        };
+        if !plan.obstacles.is_empty() {
+            return Ok(plan);
+        }
+        let mut there = alliance.map_or(Ok(HashMap::new()), |node| confirmed_copies(old, node))?;
+        plan.copies
+            .0
+            .extend(there.iter().map(|(original, copy)| (*original, copy.record.id())));
+        let (mut rehearsal, mut positions) = (Rehearsal::new(old), HashMap::new());
+        // Who validated the old ledger means nothing in the new one.
+        for stored in records.iter().filter(|one| one.record.kind().system() != "alliance") {
+            let record = &stored.record;
+            let found = there.remove(&brought::prefix(&record.id()));
+            let copy = match &found {
+                Some(found) => require_order(found, &mut positions).map(|()| found.record.clone()),
+                None => plan.copy_of(old, &firm, stored, network),
+            };
+            let checked = copy.and_then(|copy| {
+                plan.copies.add(record, &copy);
+                let list = if found.is_some() {
+                    &mut plan.confirmed
+                } else {
+                    &mut plan.missing
+                };
+                list.push((record.clone(), copy.clone()));
+                match follows {
+                    true => Ok(()),
+                    false => rehearsal
+                        .play(&copy)
+                        .and_then(|()| check_clerks_record(old, &firm, stored)),
+                }
+            });
+            plan.obstacles.extend(checked.err().map(|why| obstacle(record, why)));
+        }
+        if !follows && !there.is_empty() {
+            plan.obstacles.push(UserError::new(ErrorCode::MoveDiffers).into());
+        }
+        Ok(plan)
+    }
+
+    fn copy_of(&self, old: &Workspace, firm: &PartyState, stored: &StoredRecord, network: Hash) -> Result<Record> {
+        let record = &stored.record;
+        let mandate = firm.keys.iter().position(|mandate| mandate.key == *record.key());
+        let mandate = mandate.and_then(|at| u8::try_from(at).ok()).ok_or(ErrorCode::NoKey)?;
+        let mut draft = self.copies.draft(old, record, network)?;
+        draft.nonce = brought::nonce(&record.id(), mandate);
+        draft.until = stored.time.max(record.claimed().plus_millis(1));
+        let copy = draft.for_dry_run(*record.party().root_key());
+        copy.map_err(|error| ErrorCode::BadRecord.with("what", error))
+    }
+}
+
+/// By their originals. Only the root key's count, so no other network can lure a colleague's computer away.
+fn confirmed_copies(old: &Workspace, alliance: &Node) -> Result<HashMap<Prefix, StoredRecord>> {
+    let (us, records) = (old.party(), all_records(alliance)?.into_iter());
+    let ours = records.filter(|one| *one.record.party() == us && one.record.key() == us.root_key());
+    Ok(ours
+        .filter_map(|one| Some((brought::original(&one.record)?, one)))
+        .collect())
+}
+
+/// The newest details of a subject count, so each subject must have its records in the old order.
+fn require_order(copy: &StoredRecord, positions: &mut HashMap<Subject, (u64, u32)>) -> Result<()> {
+    let position = (copy.height, copy.index);
+    for subject in copy.record.subjects() {
+        if positions.insert(subject.clone(), position) > Some(position) {
+            return Err(ErrorCode::MoveDiffers.into());
+        }
+    }
+    Ok(())
+}
+
+/// The root key must not vouch for a thief, nor copy a field that it cannot rewrite.
+fn check_clerks_record(old: &Workspace, firm: &PartyState, stored: &StoredRecord) -> Result<()> {
+    let record = &stored.record;
+    if record.key() == record.party().root_key() {
+        return Ok(());
+    }
+    if firm.is_suspect(record.key(), stored.height, stored.time) {
+        return Err(ErrorCode::MoveSuspect.into());
+    }
+    let (mut held, mut files) = (
+        old.private.stored_openings(&record.id())?,
+        old.attached_to(&record.id())?,
+    );
+    files.retain(|file| {
+        old.attachments()
+            .is_some_and(|index| index.documents().size(&file.document.hash).is_some())
+    });
+    held.extend(files.into_iter().map(|file| file.opening));
+    for name in record.commits().iter().map(|commitment| &commitment.name) {
+        if !held.iter().any(|opening| opening.name == *name) && !old.private.is_erased(&record.id(), name)? {
+            return Err(ErrorCode::MoveField.with("value", name));
+        }
+    }
+    Ok(())
+}
+
+/// What stops the ledger as a whole.
+fn ledger_obstacles(old: &Workspace, records: &[StoredRecord]) -> Result<Vec<UserError>> {
+    let (us, set) = (old.party(), current_validators(&old.node)?);
+    let authors = records.iter().map(|stored| *stored.record.party());
+    let mut others: BTreeSet<_> = authors.chain(set.validators().iter().map(|one| one.party)).collect();
+    others.remove(&us);
+    if !others.is_empty() {
+        let name = |party| Ok(any_language(&names::party_name(old, party)?).to_owned());
+        let others = others.iter().map(name).collect::<Result<Vec<_>>>()?;
+        return Ok(vec![ErrorCode::MoveShared.with("value", others.join(", "))]);
+    }
+    let checks = [
+        (
+            firm(old)?.root_key() != Some(us.root_key()),
+            ErrorCode::MoveRootReplaced,
+        ),
+        (
+            set.validators().len() > 1 || old.node.is_light()? != follows(old)?,
+            ErrorCode::MoveValidator,
+        ),
+        (!old.node.rejected_records()?.is_empty(), ErrorCode::MoveRejected),
+    ];
+    Ok(checks
+        .into_iter()
+        .filter(|(fails, _)| *fails)
+        .map(|(_, code)| code.into())
+        .collect())
+}
+
+pub(super) fn preview(old: &Workspace, invitation: &Invitation) -> Result<MovePreview> {
+    let network = invitation.genesis.network();
+    let refusals = [
+        (old.is_sample(), ErrorCode::NotInTheSample),
+        (old.is_locked(), ErrorCode::Locked),
+        (network == old.node.network(), ErrorCode::MoveSameNetwork),
+        // Without a checkpoint, only the validators can tell.
+        (
+            invitation.checkpoint.is_some() && invitation.rules < Some(3),
+            ErrorCode::MoveRules,
+        ),
+    ];
+    if let Some((_, code)) = refusals.into_iter().find(|(applies, _)| *applies) {
+        return Err(code.into());
+    }
+    let plan = Plan::new(old, network, None)?;
+    let mut preview = MovePreview {
+        network: invitation.genesis.name().to_owned(),
+        validators: invitation.seats.iter().map(|one| one.name.clone()).collect(),
+        follows: follows(old)?,
+        obstacles: plan.obstacles,
+        ..MovePreview::default()
+    };
+    for payload in plan.missing.iter().filter_map(|(record, _)| parse_payload(record)) {
+        *preview.kinds.entry(payload.kind_id().name().to_owned()).or_default() += 1;
+        let is_clear = payload
+            .partner()
+            .is_some_and(|partner| !any_language(&partner.profile.name).is_empty());
+        preview.clear_names += u32::from(is_clear);
+    }
+    Ok(preview)
+}

@@ -1,0 +1,126 @@
+//! Stores the wish to move, passes it on to colleagues' computers, and reports where it stands.
+
+use super::plan;
+use super::types::{MoveStage, MoveStatus};
+use base::convert::decode_base64;
+use base::error::{ErrorCode, Result, UserError};
+use membership::alliance::application::{self, Offer};
+use node::{Applicant, Application, Invitation, Purpose};
+use parking_lot::Mutex;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use workspace::open_ledger::Workspace;
+
+/// Local store namespace of the move.
+pub(super) const NAMESPACE: &str = "moving";
+const REQUEST_KEY: &str = "request";
+/// The firm's name on its former ledger, from the switch until the move is concluded.
+pub(super) const FORMER_KEY: &str = "former";
+/// The topic of the mail to our own computers: a request, or null once it is cancelled.
+pub(super) const TOPIC: &str = "parties.moving";
+
+/// A move that was asked for.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct Request {
+    /// In base64.
+    pub(super) invitation: String,
+    application: Application,
+}
+
+impl Request {
+    pub(super) fn applicant(&self, workspace: &Workspace) -> Applicant {
+        let party = workspace.party();
+        Applicant {
+            application: self.application.clone(),
+            key: *party.root_key(),
+            party,
+        }
+    }
+}
+
+/// What the background thread last found.
+#[derive(Default)]
+pub(super) struct Progress(pub(super) Mutex<MoveStatus>);
+
+pub(super) fn parse_invitation(text: &str) -> Result<Invitation> {
+    let invitation = Invitation::parse(&decode_base64(text, "invitation")?)?;
+    invitation.trusted_state()?;
+    Ok(invitation)
+}
+
+/// The move that was asked for here, or else the one that our firm has announced.
+pub(super) fn load(workspace: &Workspace) -> Result<Option<Request>> {
+    if let Some(own) = workspace.local_store.get_as(NAMESPACE, REQUEST_KEY)? {
+        return Ok(Some(own));
+    }
+    let mut mail = node::read_mail(&workspace.local_store, TOPIC)?.into_iter();
+    match mail.rfind(|mail| mail.from == workspace.party()) {
+        // A clerk's mail must not move the firm.
+        Some(mail) if plan::follows(workspace)? => serde_json::from_value(mail.body).map_err(UserError::bad_reply),
+        _ => Ok(None),
+    }
+}
+
+pub(super) fn start(workspace: &Workspace, invitation: String, contact: Option<String>) -> Result<()> {
+    let offer = Offer {
+        contact,
+        validator: None,
+    };
+    let contact = offer.checked_contact()?.unwrap_or_default();
+    let preview = plan::preview(workspace, &parse_invitation(&invitation)?)?;
+    if let Some(obstacle) = preview.obstacles.into_iter().next() {
+        return Err(obstacle.why);
+    }
+    let is_same = |known: Request| known.invitation == invitation && known.application.contact == contact;
+    if load(workspace)?.is_some_and(is_same) {
+        return Ok(());
+    }
+    let firm = plan::firm(workspace)?;
+    let application = Application {
+        contact,
+        ..application::new_application(firm.name, &firm.country, Purpose::Member)
+    };
+    let request = Request {
+        invitation,
+        application,
+    };
+    announce(workspace, Some(&request))?;
+    Ok(workspace.local_store.put(NAMESPACE, REQUEST_KEY, &json!(request))?)
+}
+
+pub(super) fn cancel(workspace: &Workspace) -> Result<()> {
+    if workspace.is_locked() {
+        return Err(ErrorCode::Locked.into());
+    }
+    workspace.local_store.delete(NAMESPACE, REQUEST_KEY)?;
+    announce(workspace, None)
+}
+
+fn announce(workspace: &Workspace, request: Option<&Request>) -> Result<()> {
+    *workspace.extension::<Progress>().0.lock() = MoveStatus::default();
+    match workspace.network() {
+        Some(network) if !plan::follows(workspace)? => {
+            Ok(network.send_mail(&[workspace.party()], TOPIC, json!(request))?)
+        }
+        _ => Ok(()),
+    }
+}
+
+pub(super) fn status(workspace: &Workspace) -> Result<MoveStatus> {
+    let Some(request) = load(workspace)? else {
+        let has_moved = workspace.path.join(node::FORMER_LEDGER_FILE).exists();
+        return Ok(MoveStatus {
+            stage: if has_moved { MoveStage::Done } else { MoveStage::None },
+            network: workspace.node.genesis().name().to_owned(),
+            ..MoveStatus::default()
+        });
+    };
+    let genesis = parse_invitation(&request.invitation)?.genesis;
+    let mut status = workspace.extension::<Progress>().0.lock().clone();
+    if status.stage == MoveStage::None {
+        status.stage = MoveStage::Connecting;
+    }
+    status.network = genesis.name().to_owned();
+    status.code = (!plan::follows(workspace)?).then(|| request.applicant(workspace).code(&genesis.network()));
+    Ok(status)
+}

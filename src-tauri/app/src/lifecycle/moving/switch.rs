@@ -1,0 +1,161 @@
+//! Makes the alliance's ledger that of the folder, and then ends the move.
+
+use super::plan::{self, Plan};
+use super::request::{self, FORMER_KEY, NAMESPACE};
+use crate::lifecycle::app::{App, Stage};
+use crate::lifecycle::startup;
+use base::error::{ErrorCode, Result};
+use goods::labels::former::FormerNames;
+use goods::passport::{did_web, published};
+use ledger::{Hash, Record, Subject};
+use membership::alliance::local_state;
+use node::{Keystore, LocalStore, PrivateFields};
+use serde_json::json;
+use std::sync::Arc;
+use systems::parties::records::Updated;
+use systems::parties::sealed::profile_of;
+use systems::{Payload, State, brought};
+use workspace::keys::{ROOT_KEY_NAME, VOTE_KEY};
+use workspace::open_ledger::{LedgerFolder, Workspace};
+use workspace::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
+use workspace::records::{details, profiles};
+use workspace::signing::{review, sign};
+
+/// The namespaces about the old network and its peers. `openings` is written anew.
+const OF_OLD_NETWORK: [&str; 10] = [
+    NAMESPACE,
+    local_state::NAMESPACE,
+    "applicants",
+    "colleague-invitations",
+    "desks",
+    "documents-desks",
+    "mail",
+    "openings",
+    "openings-desktops",
+    "openings-due",
+];
+
+/// Whether a namespace of the local store stays. Without its queues, the mailbox sends all fields and firm-wide data.
+fn stays(namespace: &str) -> bool {
+    match namespace.split_once(' ').unwrap_or((namespace, "")) {
+        ("mail-topic", topic) => topic != request::TOPIC && !topic.contains(".firm-"),
+        (name, _) => !name.starts_with("mail-") && !OF_OLD_NETWORK.contains(&name),
+    }
+}
+
+/// Closes the old ledger and opens the new one; or the old one again, if staging fails or it has grown meanwhile.
+pub(super) fn run(app: &App, stage: &mut Stage, old: Arc<Workspace>, plan: Plan, network: Hash) -> Result<()> {
+    import::files::stop_all(&old);
+    old.close();
+    let staged = stage_files(&old, plan, network);
+    let keys = old.keys().take();
+    // Some operating systems cannot replace open files.
+    drop((std::mem::replace(stage, Stage::FirstRun), old));
+    if let Err(error) = node::finish_move(app.folder.path(), &app.local_store) {
+        // Neither ledger may be used until the next start has completed the switch.
+        *stage = Stage::Damaged(ErrorCode::MoveRestart.into());
+        return Err(error.into());
+    }
+    let opened = keys.ok_or_else(|| ErrorCode::Locked.into()).and_then(|keys| {
+        let (place, store) = (
+            LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
+            Arc::clone(&app.local_store),
+        );
+        startup::open_with(
+            place,
+            store,
+            &app.listeners,
+            keys.with_all_keys(),
+            &[ROOT_KEY_NAME],
+            app.node_options,
+        )
+    });
+    *stage = match &opened {
+        Ok(workspace) => Stage::Ready(Arc::clone(workspace)),
+        Err(_) => app.stage_on_disk().unwrap_or_else(Stage::Damaged),
+    };
+    opened?.node.wait_for_views();
+    staged
+}
+
+fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Result<()> {
+    let follows = plan::follows(old)?;
+    let has_grown = plan::record_count(&old.node)? != plan.seen || !(follows || old.node.outbox()?.is_empty());
+    if has_grown || !old.node.rejected_records()?.is_empty() {
+        return Ok(());
+    }
+    let (unsent, party) = (sign_unsent(old, &mut plan, network)?, old.party());
+    let vote = old
+        .keys()
+        .as_mut()
+        .filter(|keys| keys.has(VOTE_KEY))
+        .map(|keys: &mut Keystore| keys.get_or_create(VOTE_KEY));
+    let complete = |store: LocalStore| -> Result<()> {
+        store.put(local_state::NAMESPACE, local_state::PARTY_KEY, &json!(party))?;
+        if let Some(vote) = vote {
+            // A vote names its network, so this key cannot contradict itself in the new one.
+            store.put(local_state::NAMESPACE, node::FRESH_VOTE_MARKER, &json!(vote?))?;
+        }
+        if !follows {
+            store.put(NAMESPACE, FORMER_KEY, &json!(did_web::firm_name(old)))?;
+        }
+        published::mark_all_outdated(&store)?;
+        store.use_storage_key(old.local_store.storage_key());
+        let fields = PrivateFields::new(party, Arc::new(store));
+        for page in plan.confirmed.chunks(1_000) {
+            let openings = page
+                .iter()
+                .map(|(original, copy)| plan.copies.openings(old, original, copy));
+            fields.save_own(&party, openings.collect::<Result<Vec<_>>>()?.concat())?;
+        }
+        Ok(())
+    };
+    node::stage_move(
+        &old.path,
+        &unsent,
+        (stays, |text: &str| plan.copies.rewrite(text)),
+        complete,
+    )
+}
+
+/// Signs a colleague's outbox for the new network. It is judged there like any work that was done offline.
+fn sign_unsent(old: &Workspace, plan: &mut Plan, network: Hash) -> Result<Vec<Record>> {
+    let mut unsent = Vec::new();
+    for record in old.node.outbox()? {
+        if plan.copies.0.contains_key(&brought::prefix(&record.id())) {
+            continue;
+        }
+        for copy in sign_all(old, &old.identity(), &[plan.copies.draft(old, &record, network)?])? {
+            plan.copies.add(&record, &copy);
+            plan.confirmed.push((record.clone(), copy.clone()));
+            unsent.push(copy);
+        }
+    }
+    Ok(unsent)
+}
+
+/// After the switch, restates the profile: that ordinary record ends the move, and all later work waits behind it.
+pub(in crate::lifecycle) fn conclude(workspace: &Workspace) -> Result<()> {
+    let Some(former) = workspace.local_store.get_as::<String>(NAMESPACE, FORMER_KEY)? else {
+        return Ok(());
+    };
+    let us = Subject::party(&workspace.party());
+    if matches!(workspace.pending_state(&us)?.as_deref(), Some(State::Party(firm)) if firm.moving) {
+        let mut versions = profiles::confirmed_versions(&workspace.node, &us)?;
+        let records = versions.iter_mut().map(|(record, payload)| (&*record, payload));
+        profiles::open_with(records, |record| profiles::held_openings(workspace, record))?;
+        let profile = versions.last().and_then(|(_, payload)| profile_of(payload));
+        let profile = profile.ok_or(ErrorCode::KeysPartyUnseen)?.clone();
+        let records = sign::sign_payloads(workspace, &[Payload::Updated(Updated { profile })])?;
+        signed_from_receipts(submit_with_timeout(workspace, records)?)?;
+    }
+    // The firm's domain goes on vouching for the passports that it has published.
+    let mut names: FormerNames = details::read(workspace, &us)?.unwrap_or_default();
+    if names.0.insert(former) {
+        review::sign_changes(workspace, vec![details::change(workspace, &us, &names)?])?;
+    }
+    if !plan::firm(workspace)?.moving {
+        workspace.local_store.delete(NAMESPACE, FORMER_KEY)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,207 @@
+//! A second node, in the alliance, which applies and submits the copies while the firm works on in its old ledger.
+
+use super::copies::Copies;
+use super::plan::{self, Plan};
+use super::request::{self, Request};
+use super::types::{MoveStage, MoveStatus};
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result, UserError};
+use ledger::{Record, Subject};
+use membership::alliance::connect::{self, NodeOptions};
+use node::{ApplicationAnswer, BatchTicket, DataFolder, Invitation, Keystore, LocalStore, Network, Node, Outcome};
+use std::collections::VecDeque;
+use std::sync::Arc;
+use std::time::Duration;
+use systems::{RuleSet, State};
+use workspace::attachments::attach;
+use workspace::keys::NODE_KEY;
+use workspace::open_ledger::Workspace;
+use workspace::records::submit::sign_all;
+
+/// Records in the outbox at a time; each submission replays it.
+const BATCH_RECORDS: usize = 200;
+
+pub(super) struct Transfer {
+    pub(super) request: Request,
+    network: Network,
+    node: Arc<Node>,
+    /// Originals with their unsigned copies.
+    queue: VecDeque<(Record, Record)>,
+    /// Those that were submitted last.
+    batch: Vec<(Record, Record)>,
+    ticket: Option<BatchTicket>,
+    _folder: DataFolder,
+}
+
+impl Drop for Transfer {
+    fn drop(&mut self) {
+        self.network.stop();
+        self.node.close();
+    }
+}
+
+/// Deletes the node's folder. The alliance has all that is needed to resume.
+pub(super) fn discard(old: &Workspace) -> Result<()> {
+    let path = old.path.join(node::MOVING_DIR);
+    let removed = node::fs::remove_file(&path.join("network.json")).and_then(|()| node::fs::remove_folder(&path));
+    removed.map_err(|error| UserError::file(&path, &error))
+}
+
+impl Transfer {
+    pub(super) fn open(old: &Workspace, request: Request, options: NodeOptions) -> Result<Self> {
+        let (invitation, path) = (
+            request::parse_invitation(&request.invitation)?,
+            old.path.join(node::MOVING_DIR),
+        );
+        let is_prepared = Invitation::load(&path)?.is_some_and(|known| known.to_text() == invitation.to_text());
+        if !is_prepared {
+            discard(old)?;
+        }
+        let folder = DataFolder::open(&path)?;
+        if !is_prepared {
+            Node::prepare_light(&folder, &invitation.trusted_state()?)?;
+            invitation.save(&path)?;
+        }
+        let store = Arc::new(LocalStore::open(&folder)?);
+        // For the proxy.
+        let settings = old.local_store.list("settings")?.into_iter();
+        store.put_all("settings", settings.map(|(key, value, _)| (key, value)))?;
+        let (party, mut guard) = (old.party(), old.keys());
+        // The old ledger's network has taken the node key out.
+        *guard = guard.take().map(Keystore::with_all_keys);
+        let keys = guard.as_mut().ok_or(ErrorCode::Locked)?;
+        keys.get_or_create(NODE_KEY)?;
+        attach::ensure_decryption_key(keys)?;
+        let (node, network) = connect::open(&folder, &store, invitation, keys, &old.clock, party, options)?;
+        Ok(Self {
+            request,
+            network,
+            node,
+            queue: VecDeque::new(),
+            batch: Vec::new(),
+            ticket: None,
+            _folder: folder,
+        })
+    }
+
+    /// Takes the next step. Returns the plan once the alliance has every record.
+    pub(super) fn advance(&mut self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
+        let entry = self.node.entry(&Subject::party(&old.party()))?;
+        let has_ended = entry.is_some_and(|entry| matches!(&*entry.state, State::Party(firm) if !firm.moving));
+        if plan::follows(old)? {
+            status.stage = MoveStage::Following;
+            return if has_ended { self.follow(old, status) } else { Ok(None) };
+        }
+        if has_ended {
+            return Err(ErrorCode::MoveDiffers.into());
+        }
+        status.stage = self.apply(old)?;
+        if status.stage != MoveStage::Copying || !self.is_batch_confirmed(status)? {
+            return Ok(None);
+        }
+        if self.queue.is_empty() {
+            let Some(plan) = self.plan(old, status)? else {
+                return Ok(None);
+            };
+            if plan.missing.is_empty() {
+                return Ok(old.node.outbox()?.is_empty().then_some(plan));
+            }
+            self.queue = plan.missing.into();
+        }
+        self.batch = self.queue.drain(..BATCH_RECORDS.min(self.queue.len())).collect();
+        let drafts = self
+            .batch
+            .iter()
+            .map(|(_, copy)| Copies::default().envelope(copy, copy.network()));
+        let records = sign_all(old, &old.identity(), &drafts.collect::<Result<Vec<_>>>()?)?;
+        self.ticket = Some(self.node.submit_batch(records)?);
+        Ok(None)
+    }
+
+    fn plan(&self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
+        let plan = Plan::new(old, self.node.network(), Some(&self.node))?;
+        status.copied = saturating_u32(plan.confirmed.len() as u64);
+        status.total = saturating_u32((plan.confirmed.len() + plan.missing.len()) as u64);
+        status.obstacle = plan.obstacles.first().cloned();
+        Ok(status.obstacle.is_none().then_some(plan))
+    }
+
+    fn apply(&self, old: &Workspace) -> Result<MoveStage> {
+        let (applicant, applications) = (self.request.applicant(old), self.network.applications());
+        if applicant.is_granted(&self.node)? {
+            applications.set_own(None);
+            return match self.node.rule_status().current >= RuleSet::Three {
+                true => Ok(MoveStage::Copying),
+                false => Err(ErrorCode::MoveRules.into()),
+            };
+        }
+        if self
+            .node
+            .light_status()?
+            .is_some_and(|light| light.trusted_until < old.clock.now())
+        {
+            return Err(ErrorCode::MoveInvitationOld.into());
+        }
+        applications.set_own(Some(applicant.application));
+        let answers = applications.answers();
+        Ok(
+            match answers.values().any(|answer| *answer == ApplicationAnswer::Declined) {
+                true => MoveStage::Declined,
+                false if answers.is_empty() => MoveStage::Connecting,
+                false => MoveStage::Applying,
+            },
+        )
+    }
+
+    fn is_batch_confirmed(&mut self, status: &mut MoveStatus) -> Result<bool> {
+        if let Some(ticket) = &self.ticket {
+            let receipts = ticket.wait_for(Duration::from_millis(100))?;
+            self.network.notify_outbox();
+            let Some(receipts) = receipts else { return Ok(false) };
+            self.ticket = None;
+            for (receipt, (original, _)) in receipts.into_iter().zip(&self.batch) {
+                if let Outcome::Refused(why) = receipt.outcome {
+                    status.obstacle = Some(plan::obstacle(original, why.into()));
+                    return Ok(false);
+                }
+            }
+        }
+        if !self.node.outbox()?.is_empty() {
+            return Ok(false);
+        }
+        let rejected = self.node.rejected_records()?;
+        for one in &rejected {
+            // The next attempt signs it anew.
+            self.node.dismiss_rejected(one.record.id())?;
+        }
+        for (original, copy) in std::mem::take(&mut self.batch) {
+            if let Some(one) = rejected.iter().find(|one| one.record.id() == copy.id()) {
+                status.obstacle = Some(plan::obstacle(&original, reason(&one.violation)?));
+                return Ok(false);
+            }
+            status.copied += 1;
+        }
+        Ok(true)
+    }
+
+    /// On a colleague's computer, waits for the copies of all that it holds.
+    fn follow(&self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
+        // An unsent record may have been confirmed and copied without our hearing of it, and must not count twice.
+        let unsent = old.node.outbox()?;
+        let subjects = unsent.iter().flat_map(Record::subjects);
+        self.node.follow(subjects.cloned().collect())?;
+        if self.node.light_status()?.is_none_or(|light| light.waiting > 0) {
+            return Ok(None);
+        }
+        Ok(self.plan(old, status)?.filter(|plan| plan.missing.is_empty()))
+    }
+}
+
+/// Reads the violation that is stored with a rejected record.
+fn reason(stored: &[u8]) -> Result<UserError> {
+    let mut violation: serde_json::Value = serde_json::from_slice(stored).map_err(UserError::bad_reply)?;
+    Ok(UserError {
+        values: serde_json::from_value(violation["values"].take()).map_err(UserError::bad_reply)?,
+        ..UserError::relayed(violation["rule"].as_str().unwrap_or("node.refused"))
+    })
+}
