@@ -77,6 +77,7 @@ const SCREENS: Record<string, Screens> = {
   status: { routes: ["status"] },
   feeds: { routes: ["feeds"] },
   network: { routes: ["network"], forms: ["alliance."] },
+  moving: { routes: ["network/move"] },
   "open-network": { forms: ["alliance.difficulty"] },
   documents: { routes: ["network/desks"] },
   sharing: { routes: ["sharing"], subjects: ["grant"], forms: ["grants."] },

@@ -159,6 +159,18 @@ function DirectExchangeLink() {
   );
 }
 
+/** Offered while no other company validates this ledger. */
+function MoveLink({ page }: { page: NetworkReply }) {
+  const { t } = useLocale();
+  const { sample } = useSession();
+  if (sample || page.validators.some((validator) => validator.party !== page.party)) return null;
+  return (
+    <Button component="a" href={routeUrl(["network", "move"])} size="sm" variant="default" data-testid="move-open">
+      {t("move.title")}
+    </Button>
+  );
+}
+
 function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): void }) {
   const { t } = useLocale();
   const { locked } = useSession();
@@ -179,6 +191,7 @@ function NetworkContent({ page, onInvite }: { page: NetworkReply; onInvite(): vo
             {t("network.invite")}
           </Button>
         )}
+        <MoveLink page={page} />
         {isAlliance && <DirectExchangeLink />}
         {isAlliance && !locked && (
           <Button

@@ -10,12 +10,14 @@ const NetworkPage = lazyComponent(async () => (await import("./Page")).NetworkPa
 const DirectExchangeScreen = lazyComponent(
   async () => (await import("../direct-exchange/DirectExchange")).DirectExchangeScreen,
 );
+const MovePage = lazyComponent(async () => (await import("./Move")).MovePage);
 const MigratePage = lazyComponent(async () => (await import("./Migrate")).MigratePage);
 
 export const network = {
   pages: {
     network: () => createElement(NetworkPage),
     "network/bring": () => createElement(MigratePage),
+    "network/move": () => createElement(MovePage),
     "network/desks": ({ query }) => createElement(DirectExchangeScreen, { section: query.get("at") }),
   },
   forms,
