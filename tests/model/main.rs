@@ -2,6 +2,7 @@
 
 #![cfg(test)]
 
+mod alliance;
 mod answers;
 mod books;
 mod clerk;
@@ -15,6 +16,7 @@ use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use steps::{Choice, Step};
 
 /// The steps of one firm.
@@ -25,9 +27,16 @@ fn setting(name: &str, default: u32) -> u32 {
 }
 
 /// Plays one firm, and counts its steps by name. A step that the model allows and the product refuses fails too.
-fn play(office: Office, choices: &[Choice], counts: &mut BTreeMap<String, usize>) -> Result<(), String> {
+/// With `dice`, the firm applies to an alliance at the step that they choose, and is admitted three steps later.
+fn play(
+    office: Office,
+    dice: Option<u64>,
+    choices: &[Choice],
+    counts: &mut BTreeMap<String, usize>,
+) -> Result<(), String> {
     let (mut clerk, mut books, mut story) = (Clerk::new(office)?, Books::default(), Vec::new());
     let stride = setting("SEALROAD_STRIDE", 1) as usize;
+    let (applies_at, mut operator) = (dice.map(|dice| 5 + dice as usize % (STEPS_PER_FIRM - 10)), None);
     for choice in choices {
         let Some((step, next)) = steps::choose(&books, *choice) else {
             continue;
@@ -39,6 +48,17 @@ fn play(office: Office, choices: &[Choice], counts: &mut BTreeMap<String, usize>
         story.push(text);
         books = next;
         let outcome = clerk.take(&step, &books).and_then(|()| match step {
+            _ if applies_at == Some(story.len()) => alliance::apply(&clerk.office).map(|new| operator = Some(new)),
+            _ if applies_at.is_some_and(|at| at + 3 <= story.len()) => {
+                if let Some((operator, dice)) = operator.take().zip(dice) {
+                    alliance::admit(operator, &mut clerk.office, dice)?;
+                    *counts.entry("Join".to_owned()).or_default() += 1;
+                }
+                clerk.office.wait_until_sent();
+                // The views follow a confirmation a moment later.
+                test_support::poll(|| answers::compare(&clerk.office, &books, &clerk.invoices));
+                Ok(())
+            }
             // A merge counts once it is confirmed.
             Step::Restart | Step::Restore | Step::Merge if clerk.office.is_shared() => clerk
                 .office
@@ -55,7 +75,7 @@ fn play(office: Office, choices: &[Choice], counts: &mut BTreeMap<String, usize>
     answers::compare(&clerk.office, &books, &clerk.invoices)
 }
 
-fn run(firms: u32, set_up: fn() -> Office) -> BTreeMap<String, usize> {
+fn run(firms: u32, set_up: fn() -> Office, joins: bool) -> BTreeMap<String, usize> {
     let (seed, counts) = (setting("SEALROAD_SEED", 1), RefCell::default());
     let mut runner = TestRunner::new(Config {
         cases: firms,
@@ -71,7 +91,8 @@ fn run(firms: u32, set_up: fn() -> Office) -> BTreeMap<String, usize> {
     );
     let outcome = runner.run(&choices, |choices| {
         let choices = Vec::from_iter(choices.into_iter().flatten());
-        play(set_up(), &choices, &mut counts.borrow_mut()).map_err(TestCaseError::fail)
+        let dice = joins.then(|| BuildHasherDefault::<DefaultHasher>::default().hash_one(format!("{choices:?}")));
+        play(set_up(), dice, &choices, &mut counts.borrow_mut()).map_err(TestCaseError::fail)
     });
     let counts = counts.into_inner();
     println!("seed {seed}: {} steps, {counts:?}", counts.values().sum::<usize>());
@@ -84,7 +105,7 @@ fn run(firms: u32, set_up: fn() -> Office) -> BTreeMap<String, usize> {
 
 #[test]
 fn books_equal_the_model_after_every_step() {
-    let counts = run(2, Office::alone);
+    let counts = run(2, Office::alone, false);
     for correction in ["Repack", "Reprice", "Reallocate", "CancelShipment", "VoidReceipt"] {
         assert!(counts.contains_key(correction), "this seed never tries {correction}");
     }
@@ -92,11 +113,23 @@ fn books_equal_the_model_after_every_step() {
 
 #[test]
 fn books_equal_the_model_on_two_computers_that_work_apart() {
-    assert!(run(1, Office::of_two).contains_key("Restart"));
+    assert!(run(1, Office::of_two, false).contains_key("Restart"));
 }
 
 #[test]
 #[ignore = "long"]
 fn books_equal_the_model_for_many_firms() {
-    run(setting("SEALROAD_FIRMS", 2_000), Office::alone);
+    run(setting("SEALROAD_FIRMS", 2_000), Office::alone, false);
+}
+
+#[test]
+fn books_equal_the_model_after_a_join() {
+    alliance::serve_if_child();
+    assert!(run(1, Office::alone, true).contains_key("Join"));
+}
+
+#[test]
+#[ignore = "long"]
+fn books_equal_the_model_after_many_joins() {
+    assert!(run(setting("SEALROAD_FIRMS", 100), Office::alone, true).contains_key("Join"));
 }

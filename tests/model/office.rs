@@ -4,6 +4,7 @@ use app::{App, Options};
 use membership::alliance::setup;
 use node::{DataFolder, KeyLock, LocalStore};
 use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
 use test_support::{TempFolder, poll, ports};
 
 const PASSPHRASE: &str = "only to try it out";
@@ -15,6 +16,8 @@ pub struct Office {
     folder: TempFolder,
     /// The computer that is switched off.
     other: Option<TempFolder>,
+    /// The operator of the alliance that the firm has moved to.
+    pub alliance: Option<Box<Self>>,
     pub party: String,
 }
 
@@ -23,13 +26,17 @@ pub fn profile(name: &str) -> Value {
 }
 
 fn open(folder: &TempFolder) -> App {
+    open_at(folder.path())
+}
+
+pub fn open_at(path: &Path) -> App {
     App::open(Options {
-        data: Some(folder.path().to_owned()),
+        data: Some(path.to_owned()),
     })
     .unwrap()
 }
 
-fn unlock(app: App) -> App {
+pub fn unlock(app: App) -> App {
     app.call(json!({ "call": "unlock", "passphrase": PASSPHRASE })).unwrap();
     app
 }
@@ -53,6 +60,7 @@ impl Office {
             app: Some(app),
             folder,
             other: None,
+            alliance: None,
             party,
         }
     }
@@ -65,8 +73,9 @@ impl Office {
         Self::new(app, folder)
     }
 
-    pub fn of_two() -> Self {
-        let (first, second) = (TempFolder::new("model"), TempFolder::new("model"));
+    /// The only validator of a network, with its invitation.
+    pub fn validating() -> (Self, String) {
+        let first = TempFolder::new("model");
         let (data, lock) = (
             DataFolder::open(first.path()).unwrap(),
             KeyLock::Passphrase(PASSPHRASE.into()),
@@ -79,8 +88,13 @@ impl Office {
         );
         setup::join(&data, &store, &lock, &invitation, setup::JoinAs::New(&firm)).unwrap();
         drop((data, store));
-        let (mut office, colleague) = (Self::new(unlock(open(&first)), first), open(&second));
         let invitation = base::convert::encode_base64(invitation.to_text().as_bytes());
+        (Self::new(unlock(open(&first)), first), invitation)
+    }
+
+    pub fn of_two() -> Self {
+        let ((mut office, invitation), second) = (Self::validating(), TempFolder::new("model"));
+        let colleague = open(&second);
         let join =
             json!({ "call": "join-firm", "invitation": invitation, "party": office.party, "passphrase": PASSPHRASE });
         let mandate =
@@ -121,6 +135,16 @@ impl Office {
         self.sign(json!({ "call": "review", "payloads": [{ "kind": format!("{kind}.1"), "body": body }] }))
     }
 
+    pub fn wait_until_sent(&self) {
+        wait_until_sent(self.app.as_ref().unwrap());
+    }
+
+    /// Closes the folder and returns its path.
+    pub fn stop(&mut self) -> PathBuf {
+        self.app = None;
+        self.folder.path().to_owned()
+    }
+
     pub fn restart(&mut self) {
         self.app = None;
         self.app = Some(unlock(open(&self.folder)));
@@ -133,7 +157,9 @@ impl Office {
             self.app = Some(open(&folder));
             self.call(json!({ "call": "restore", "folder": backup["path"] }))?;
             (self.app, self.folder) = (self.app.take().map(unlock), folder);
-            self.call(json!({ "call": "confirm-votes-lost" }))?;
+            if self.alliance.is_none() {
+                self.call(json!({ "call": "confirm-votes-lost" }))?;
+            }
         }
         Ok(())
     }
