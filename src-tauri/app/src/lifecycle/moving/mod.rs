@@ -11,6 +11,7 @@ mod tests;
 mod transfer;
 mod types;
 
+pub(crate) use request::add_home_entry;
 pub(super) use switch::conclude;
 
 use super::app::{App, Stage};

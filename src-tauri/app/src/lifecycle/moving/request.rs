@@ -9,6 +9,8 @@ use node::{Applicant, Application, Invitation, Purpose};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 
 /// Local store namespace of the move.
@@ -93,6 +95,9 @@ pub(super) fn cancel(workspace: &Workspace) -> Result<()> {
         return Err(ErrorCode::Locked.into());
     }
     workspace.local_store.delete(NAMESPACE, REQUEST_KEY)?;
+    if plan::follows(workspace)? {
+        workspace.local_store.clear(&format!("mail-topic {TOPIC}"))?;
+    }
     announce(workspace, None)
 }
 
@@ -123,4 +128,21 @@ pub(super) fn status(workspace: &Workspace) -> Result<MoveStatus> {
     status.network = genesis.name().to_owned();
     status.code = (!plan::follows(workspace)?).then(|| request.applicant(workspace).code(&genesis.network()));
     Ok(status)
+}
+
+/// Shows a move that has not ended, since admission may take days.
+pub(crate) fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let MoveStatus {
+        stage,
+        network,
+        obstacle,
+        ..
+    } = status(workspace)?;
+    let values = [("network", network)];
+    if obstacle.is_some() || stage == MoveStage::Declined {
+        home.now.push(home_entry("move-stopped", None, None, &values));
+    } else if !matches!(stage, MoveStage::None | MoveStage::Done) {
+        home.waiting.push(home_entry("move-waits", None, None, &values));
+    }
+    Ok(())
 }

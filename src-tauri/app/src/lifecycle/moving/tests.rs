@@ -2,9 +2,7 @@
 
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork, profile};
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
-use crate::testing::{
-    TestFolder, app_with_firm, call_error_code, call_ok, list_table, offline_invitation, product_payload,
-};
+use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table, product_payload};
 use base::convert::encode_base64;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
@@ -116,6 +114,7 @@ fn lists(firm: &Machine) -> Vec<Value> {
 #[test]
 fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     let (mut firm, mut network) = (solo_firm(), TestNetwork::new(1));
+    firm.call(json!({ "call": "protect" }));
     fill(&firm);
     let printed = labels(&firm);
     firm.start_on_day(365);
@@ -129,6 +128,12 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     assert_eq!(before.len(), 5);
     assert_eq!((lists(&firm), labels(&firm)), (before, printed));
     assert_eq!(read_note(&firm, "test report")["at"], written);
+    let stored = firm.app().local_store.list("openings").unwrap();
+    assert!(
+        stored
+            .iter()
+            .any(|(_, fields, _)| fields["openings"][0]["value"]["encrypted"].is_string())
+    );
     let operator = &network.validators[0];
     let credit = operator.state(&firm.subject("credit", "self"));
     assert!(matches!(&*credit, systems::State::Credit(file) if file.settled == 0 && file.since.is_none()));
@@ -151,7 +156,10 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
     ));
 
     let (backup, restored) = (firm.call(json!({ "call": "backup" })), TestFolder::new());
-    call_ok(&restored.open(), json!({ "call": "restore", "folder": backup["path"] }));
+    call_ok(
+        &restored.open(),
+        json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
+    );
     let former = |folder: &TestFolder| node::hash_file(&folder.0.join(node::FORMER_LEDGER_FILE)).unwrap();
     assert_eq!(former(&restored), former(&firm.folder));
 }
@@ -200,8 +208,8 @@ fn a_colleague_follows_with_unsent_work() {
 
 #[test]
 fn what_cannot_move_is_named_and_nothing_starts() {
-    let (network, firm, elsewhere) = (TestNetwork::new(1), solo_firm(), TestFolder::new());
-    let invitation = offline_invitation(&elsewhere);
+    let (network, firm, elsewhere) = (TestNetwork::new(1), solo_firm(), TestNetwork::new(1));
+    let invitation = encode_base64(elsewhere.invitation.to_text().as_bytes());
     let call = |name: &str| json!({ "call": name, "invitation": invitation });
     let _member = network.join("Rhine Home", "DE", "buyer");
     let why = network.validators[0].call(call("move-preview"))["obstacles"][0]["why"].take();
@@ -210,7 +218,9 @@ fn what_cannot_move_is_named_and_nothing_starts() {
         (&json!("move.shared"), &json!("Rhine Home"))
     );
 
-    assert_eq!(firm.call(call("move-start"))["stage"], "connecting");
+    firm.call(call("move-start"));
+    wait_for(&firm, "applying");
+    assert_eq!(firm.call(json!({ "call": "home" }))["waiting"][0]["code"], "move-waits");
     assert_eq!(firm.call(json!({ "call": "move-cancel" }))["stage"], "none");
     let workspace = firm.app().workspace().unwrap();
     let key = workspace.keys().as_mut().unwrap().get_or_create("root-2").unwrap();

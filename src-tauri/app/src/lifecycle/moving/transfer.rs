@@ -86,6 +86,13 @@ impl Transfer {
 
     /// Takes the next step. Returns the plan once the alliance has every record.
     pub(super) fn advance(&mut self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
+        if self
+            .node
+            .light_status()?
+            .is_some_and(|light| light.trusted_until < old.clock.now())
+        {
+            return Err(ErrorCode::MoveInvitationOld.into());
+        }
         let entry = self.node.entry(&Subject::party(&old.party()))?;
         let has_ended = entry.is_some_and(|entry| matches!(&*entry.state, State::Party(firm) if !firm.moving));
         if plan::follows(old)? {
@@ -134,13 +141,6 @@ impl Transfer {
                 true => Ok(MoveStage::Copying),
                 false => Err(ErrorCode::MoveRules.into()),
             };
-        }
-        if self
-            .node
-            .light_status()?
-            .is_some_and(|light| light.trusted_until < old.clock.now())
-        {
-            return Err(ErrorCode::MoveInvitationOld.into());
         }
         applications.set_own(Some(applicant.application));
         let answers = applications.answers();

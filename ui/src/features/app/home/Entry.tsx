@@ -18,6 +18,8 @@ const ENTRY_LINKS: Record<string, string> = {
   "entries-damaged": routeUrl(["settings"]),
   "erasures-damaged": routeUrl(["settings"]),
   "mail-damaged": routeUrl(["settings"]),
+  "move-stopped": routeUrl(["network", "move"]),
+  "move-waits": routeUrl(["network", "move"]),
   incomplete: routeUrl(["settings"]),
   "parcels-stuck": routeUrl(["parcels"], { status: "stuck" }),
   "parcels-exception": routeUrl(["parcels"], { status: "exception" }),
