@@ -18,6 +18,7 @@ pub mod recall_cases;
 pub mod recall_types;
 mod sign_preview;
 pub mod stock;
+pub mod suppliers;
 
 use crate::serials;
 use base::convert::parse_subject;

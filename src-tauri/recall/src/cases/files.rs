@@ -135,6 +135,7 @@ fn papers<'a>(workspace: &Workspace, page: &'a RecallPage) -> Result<RecallPaper
         gtins: Lookups::run(|lookups| products.iter().filter_map(|product| gtin(lookups, product)).collect())?,
         time: workspace.clock.now(),
         untraced,
+        evidence: None,
     })
 }
 
@@ -198,6 +199,31 @@ fn archive(number: &str, files: Vec<(String, Vec<u8>)>) -> Result<(String, Vec<u
     Ok((file_name("recall-letters", number, "zip"), content))
 }
 
+fn single_letter(
+    workspace: &Workspace,
+    papers: &RecallPapers<'_>,
+    id: &str,
+    language: Option<Language>,
+) -> Result<(String, Vec<u8>)> {
+    let customer = papers.page.holdings.customers.iter().find(|customer| customer.id == id);
+    let customer = customer.ok_or_else(|| ErrorCode::RecallHolder.at("customer").with("value", id))?;
+    match <[_; 1]>::try_from(letter(workspace, papers, customer, language)?) {
+        Ok([only]) => Ok(only),
+        Err(files) => archive(&papers.page.summary.number, files),
+    }
+}
+
+/// A customer's letter with evidence embedded.
+pub fn letter_with(workspace: &Workspace, id: &str, customer: &str, evidence: &[u8]) -> Result<GeneratedFile> {
+    let page = page::read(workspace, id)?;
+    let papers = RecallPapers {
+        evidence: Some(evidence),
+        ..papers(workspace, &page)?
+    };
+    let (name, content) = single_letter(workspace, &papers, customer, None)?;
+    Ok(GeneratedFile::inline(name, &content))
+}
+
 /// A paper of one of our recalls. Without a language, letters are in their customers' and the others in English.
 pub(crate) fn paper(
     workspace: &Workspace,
@@ -208,19 +234,12 @@ pub(crate) fn paper(
     let language = language.map(parse_language).transpose()?;
     let page = page::read(workspace, &recall_cases::require(workspace, id)?.details.id)?;
     let (papers, number) = (papers(workspace, &page)?, &page.summary.number);
-    let (mut customers, chosen) = (page.holdings.customers.iter(), language.unwrap_or_default());
+    let (customers, chosen) = (page.holdings.customers.iter(), language.unwrap_or_default());
     let named = |kind: &str| file_name(kind, &format!("{number}-{}", chosen.tag()), "pdf");
     let (name, content) = match (paper, customer) {
         (RecallPaper::Notice, _) => (named("recall-notice"), papers.notice(Wording(chosen.tag()))?),
         (RecallPaper::Report, _) => (named("recall-report"), papers.report(chosen)?),
-        (RecallPaper::Letters, Some(id)) => {
-            let customer = customers.find(|customer| customer.id == id);
-            let customer = customer.ok_or_else(|| ErrorCode::RecallHolder.at("customer").with("value", id))?;
-            match <[_; 1]>::try_from(letter(workspace, &papers, customer, language)?) {
-                Ok([only]) => only,
-                Err(files) => archive(number, files)?,
-            }
-        }
+        (RecallPaper::Letters, Some(id)) => single_letter(workspace, &papers, id, language)?,
         (RecallPaper::Letters, None) if page.holdings.customers.is_empty() => {
             return Err(ErrorCode::RecallNoCustomer.into());
         }

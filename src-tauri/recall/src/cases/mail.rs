@@ -81,12 +81,14 @@ impl AnswerBody {
 /// A supplier's recall, joined from its mails.
 pub(super) struct Notice {
     pub(super) id: String,
-    pub(super) from: Party,
+    pub(super) from: PartyRef,
     /// The supplier's id for it.
-    recall: String,
+    pub(super) recall: String,
     pub(super) number: String,
     pub(super) status: RecallStatus,
     pub(super) since: Time,
+    /// The time of its newest file, if it came as one.
+    pub(super) as_of: Option<Time>,
     pub(super) terms: RecallTerms,
     pub(super) goods: BTreeSet<Subject>,
 }
@@ -100,7 +102,7 @@ fn is_from_supplier(workspace: &Workspace, shipment: &Subject, from: &Party) -> 
     Ok(consignee == Some(PartyRef::Party(workspace.party())) && other_parties(workspace, shipment)?.contains(from))
 }
 
-/// The notices to our firm about goods that their senders have shipped to it, oldest first.
+/// The notices to our firm about goods that their senders have shipped to it.
 pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
     let (us, mut notices) = (workspace.party(), Vec::<Notice>::new());
     for mail in node::read_mail(&workspace.local_store, NOTICE_TOPIC)? {
@@ -124,16 +126,18 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
             None if goods.is_empty() => {}
             None => notices.push(Notice {
                 id,
-                from: mail.from,
+                from: PartyRef::Party(mail.from),
                 recall: body.recall,
                 number: body.number,
                 status: body.status,
                 since: mail.sent,
+                as_of: None,
                 terms: body.terms,
                 goods,
             }),
         }
     }
+    notices.extend(super::by_file::notices(workspace)?);
     Ok(notices)
 }
 
@@ -299,12 +303,14 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
             let bodies = notice_bodies(&case, &notice_lines(workspace, &page, &customers)?);
             send_if_changed((workspace, network), (NOTICE_TOPIC, party, id), bodies)?;
         }
-        if let Some(notice) = notices.iter().find(|one| Some(&one.id) == case.details.notice.as_ref()) {
+        if let Some(notice) = notices.iter().find(|one| Some(&one.id) == case.details.notice.as_ref())
+            && let PartyRef::Party(supplier) = notice.from
+        {
             let body = json!(AnswerBody {
                 recall: notice.recall.clone(),
                 totals: totals(&page.holdings, status != RecallStatus::Open),
             });
-            send_if_changed((workspace, network), (ANSWER_TOPIC, notice.from, id), vec![body])?;
+            send_if_changed((workspace, network), (ANSWER_TOPIC, supplier, id), vec![body])?;
         }
         if status != RecallStatus::Open {
             workspace.local_store.put(SENT_NAMESPACE, id, &json!(status))?;

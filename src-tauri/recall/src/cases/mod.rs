@@ -1,5 +1,6 @@
 //! Starts a recall, passes on a supplier's, notes its progress and ends it (protocol section 36).
 
+pub mod by_file;
 pub mod calls;
 mod customers;
 pub mod files;
@@ -133,13 +134,15 @@ pub(crate) fn review(
     if count > MAX_GOODS {
         return Err(ErrorCode::RecallTooMany.with("value", count).with("most", MAX_GOODS));
     }
-    let terms = RecallTerms {
+    let mut terms = RecallTerms {
         contact: one_line(&terms.contact, "contact", MAX_CONTACT_CHARS)?,
         remedies: Vec::from_iter(terms.remedies.iter().copied().collect::<BTreeSet<_>>()),
         ..terms.clone()
     };
-    if notice.is_none() {
-        refuse_repeat(workspace, &scope, &terms)?;
+    let holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
+    match notice {
+        Some(id) => by_file::hide_supplier(workspace, id, &holdings, &mut terms)?,
+        None => refuse_repeat(workspace, &scope, &terms)?,
     }
     let recalled = |about: &[Subject]| {
         Payload::Recalled(Recalled {
@@ -159,7 +162,6 @@ pub(crate) fn review(
     recalled(&[example]).access_set(&us)?;
     let records = goods.chunks(GOODS_PER_RECORD).map(recalled);
     let mut changes: Vec<Change> = records.map(|payload| (payload, PrivateValues::new())).collect();
-    let holdings = holdings::without_serials(holdings::of_impact(workspace, impact)?);
     let details = CaseDetails {
         id: hex::encode(node::random::<16>()?),
         number: recall_cases::next_number(workspace)?,

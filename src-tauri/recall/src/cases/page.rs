@@ -10,7 +10,6 @@ use goods::supply_chain::recall_cases::{self, Case};
 use goods::supply_chain::recall_types::{RecallAnswer, RecallScope, RecallStatus};
 use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::shared::goods::PartyRef;
 use systems::supply_chain::records::Hazard;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
@@ -20,7 +19,8 @@ use workspace::query::parties::is_shop;
 
 fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
     Ok(RecallSupplier {
-        name: names::display_name(workspace, &PartyRef::Party(notice.from))?,
+        name: names::display_name(workspace, &notice.from)?,
+        as_of: notice.as_of.map(|time| time.to_string()),
         status: notice.status,
     })
 }

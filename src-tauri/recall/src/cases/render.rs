@@ -36,6 +36,8 @@ pub(crate) struct RecallPapers<'a> {
     /// By product.
     pub(crate) gtins: BTreeMap<String, String>,
     pub(crate) time: Time,
+    /// What a letter embeds.
+    pub(crate) evidence: Option<&'a [u8]>,
     /// Goods that consumers may have without a shipment of ours. A line without a lot stands for all lots.
     pub(crate) untraced: Vec<ImpactLine>,
 }
@@ -171,7 +173,7 @@ impl RecallPapers<'_> {
         let reply = ["recall.reply-stock", "recall.reply-sold", "recall.reply-signed"];
         sheet.add_boxes(&[1.0, 1.0, 1.4], reply.map(blank).into());
         self.add_signature(&mut sheet, f);
-        form::all_to_pdf(&[sheet, notice], language, self.time, None)
+        form::all_to_pdf(&[sheet, notice], language, self.time, self.evidence)
     }
 
     /// The notice about all goods that have left us. It names no customer and no quantity.

@@ -117,6 +117,10 @@ pub struct RecallSupplier {
     pub name: LocalText,
     /// The stage of its own recall.
     pub status: RecallStatus,
+    /// The time of its newest file, if it is on another ledger.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub as_of: Option<String>,
 }
 
 /// A recall of ours, or a notice to us.

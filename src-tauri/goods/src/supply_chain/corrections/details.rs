@@ -194,6 +194,27 @@ fn add_correction(workspace: &Workspace, correction: &mut Correction, corrected:
     add(workspace, correction, Payload::GoodsCorrected(corrected))
 }
 
+/// Adds the steps that give a lot this quantity and origin, unless it has them.
+pub fn restate_lot(
+    workspace: &Workspace,
+    correction: &mut Correction,
+    lot: &Subject,
+    quantity: Option<Quantity>,
+    origin: Option<String>,
+) -> Result<()> {
+    let details = LotDetails {
+        number: None,
+        product: None,
+        quantity,
+        origin,
+        maker: None,
+        place: None,
+        at: None,
+    };
+    difference(workspace, lot, details, None)?
+        .map_or(Ok(()), |corrected| add_correction(workspace, correction, corrected))
+}
+
 /// Reviews the correction of a lot: in place if the rules allow that, or else as a replacement.
 pub(crate) fn review(
     workspace: &Workspace,

@@ -9,6 +9,8 @@ mod effects;
 mod later_counts;
 mod replacement;
 
+pub use details::restate_lot;
+
 use super::counts::{Stock, lot_state};
 use crate::history;
 use base::error::{ErrorCode, Result};

@@ -1,0 +1,127 @@
+//! Sealed details about suppliers on other ledgers: which of our lots came from theirs, and their recall notices.
+
+use super::lot_records::LotRecords;
+use super::recall_types::{RecallStatus, RecallTerms};
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Subject, Time};
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use systems::Payload;
+use systems::shared::annotation::{Annotation, notes_subject};
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::query::pending::PendingView;
+use workspace::records::details::{self, Change, Details};
+use workspace::records::private::read_private_field;
+
+/// The type of the subjects under which foreign ids are looked up.
+pub const FOREIGN_TYPE: &str = "foreign";
+
+/// One of our subjects.
+pub fn own_subject(workspace: &Workspace, type_name: &str, number: &str) -> Result<Subject> {
+    Subject::owned(type_name, &workspace.party(), number).map_err(|_| ErrorCode::BadSubject.with("value", number))
+}
+
+/// The subject of our details about an id of another ledger, which it does not show.
+pub fn foreign_key(workspace: &Workspace, id: &str) -> Result<Subject> {
+    let hash = Hash::of(format!("{} {id}", workspace.party()).as_bytes());
+    own_subject(workspace, FOREIGN_TYPE, &hash.to_string())
+}
+
+/// Our lots of one lot of a supplier, by the supplier's shipment.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Deliveries(pub BTreeMap<String, Subject>);
+
+impl Details for Deliveries {
+    const NAME: &'static str = "supplier_deliveries";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+impl Deliveries {
+    /// With the subject that they are about. Lots that were voided since are left out.
+    pub fn read(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<(Subject, Self)> {
+        let (key, mut standing) = (foreign_key(workspace, &format!("{supplier} {lot}"))?, Self::default());
+        for (shipment, ours) in details::read::<Self>(workspace, &key)?.unwrap_or_default().0 {
+            if maker_of(workspace, &ours)?.is_some() {
+                standing.0.insert(shipment, ours);
+            }
+        }
+        Ok((key, standing))
+    }
+}
+
+fn maker_of(workspace: &Workspace, lot: &Subject) -> Result<Option<PartyRef>> {
+    if workspace.pending_state(lot)?.is_none_or(|state| state.is_vacant()) {
+        return Ok(None);
+    }
+    let maker = LotRecords::read(&PendingView::new(workspace), lot)?.and_then(|records| records.maker);
+    maker.map(|maker| names::survivor(workspace, &maker)).transpose()
+}
+
+/// Our lot that names this supplier and has the number of its lot, as one entered by hand does.
+pub fn same_numbered(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<Option<Subject>> {
+    let ours = own_subject(workspace, "lot", &names::number_of(lot))?;
+    let supplier = names::survivor(workspace, &PartyRef::Partner(supplier.clone()))?;
+    Ok((maker_of(workspace, &ours)? == Some(supplier)).then_some(ours))
+}
+
+/// Our lots that hold goods of a supplier's lot.
+pub fn our_lots(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<BTreeSet<Subject>> {
+    let delivered = Deliveries::read(workspace, supplier, lot)?.1.0.into_values();
+    Ok(delivered.chain(same_numbered(workspace, supplier, lot)?).collect())
+}
+
+/// A recall as its issuer tells it to one customer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StatedRecall {
+    pub id: String,
+    /// None if it was read from evidence of the goods.
+    pub number: Option<String>,
+    pub status: RecallStatus,
+    pub since: Time,
+    pub terms: RecallTerms,
+    /// The issuer's lots. Ours are looked up at each reading, so a delivery that is imported later is covered.
+    pub lots: BTreeSet<Subject>,
+}
+
+/// A recall that came by file. Each record replaces only the notice with its id.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SupplierNotice {
+    pub supplier: Subject,
+    pub as_of: Time,
+    pub recall: StatedRecall,
+}
+
+impl Details for SupplierNotice {
+    const NAME: &'static str = "supplier_notice";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+fn register(workspace: &Workspace) -> Result<Subject> {
+    own_subject(workspace, "notices", "all")
+}
+
+impl SupplierNotice {
+    pub fn id(&self) -> String {
+        Hash::of(format!("{} {}", self.supplier, self.recall.id).as_bytes()).to_string()
+    }
+
+    pub fn change(&self, workspace: &Workspace) -> Result<Change> {
+        details::change(workspace, &register(workspace)?, self)
+    }
+
+    /// The newest version of each.
+    pub fn all(workspace: &Workspace) -> Result<Vec<Self>> {
+        let notes = notes_subject(&workspace.party(), &register(workspace)?, false);
+        let mut newest = BTreeMap::<String, Self>::new();
+        for decoded in PendingView::new(workspace).history(&notes)? {
+            if let Some(notice) = read_private_field::<Self>(workspace, &decoded.stored.record.id(), Self::NAME)?
+                && newest.get(&notice.id()).is_none_or(|known| known.as_of <= notice.as_of)
+            {
+                newest.insert(notice.id(), notice);
+            }
+        }
+        Ok(newest.into_values().collect())
+    }
+}

@@ -1,0 +1,117 @@
+//! Recall notices from and to firms on other ledgers, which travel as files.
+
+use super::mail::Notice;
+use super::page;
+use super::types::RecallHoldings;
+use base::convert::parse_subject;
+use base::error::Result;
+use goods::supply_chain::recall_cases::Case;
+use goods::supply_chain::recall_types::RecallTerms;
+use goods::supply_chain::suppliers::{self, StatedRecall, SupplierNotice};
+use ledger::Subject;
+use std::collections::BTreeSet;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+/// A shorter lot number may be any figure of the text.
+const MIN_HIDDEN_BYTES: usize = 4;
+
+/// The imported notices that concern lots of ours.
+pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
+    let mut notices = Vec::new();
+    for notice in SupplierNotice::all(workspace)? {
+        let (id, mut goods) = (notice.id(), BTreeSet::new());
+        let SupplierNotice {
+            supplier,
+            as_of,
+            recall,
+        } = notice;
+        for lot in &recall.lots {
+            goods.extend(suppliers::our_lots(workspace, &supplier, lot)?);
+        }
+        let Some(first) = goods.first().map(names::number_of) else {
+            continue;
+        };
+        notices.push(Notice {
+            id,
+            from: PartyRef::Partner(supplier),
+            recall: recall.id,
+            number: recall.number.unwrap_or(first),
+            status: recall.status,
+            since: recall.since,
+            as_of: Some(as_of),
+            terms: recall.terms,
+            goods,
+        });
+    }
+    Ok(notices)
+}
+
+/// Takes the supplier's name and contact, and the numbers of lots that no customer got, out of unedited terms.
+pub(super) fn hide_supplier(
+    workspace: &Workspace,
+    id: &str,
+    holdings: &RecallHoldings,
+    terms: &mut RecallTerms,
+) -> Result<()> {
+    let Some(notice) = SupplierNotice::all(workspace)?
+        .into_iter()
+        .find(|notice| notice.id() == id)
+    else {
+        return Ok(());
+    };
+    let lines = holdings.customers.iter().flat_map(|customer| &customer.lines);
+    let sold: BTreeSet<&str> = lines.map(|line| line.goods.lot.as_str()).collect();
+    let name = names::display_name(workspace, &PartyRef::Partner(notice.supplier.clone()))?;
+    let theirs = &notice.recall.terms;
+    let mut hidden: Vec<String> = name
+        .texts()
+        .map(str::to_owned)
+        .chain([theirs.contact.clone()])
+        .collect();
+    for lot in &notice.recall.lots {
+        let ours = suppliers::our_lots(workspace, &notice.supplier, lot)?;
+        if !sold.is_empty() && ours.iter().all(|lot| !sold.contains(lot.as_str())) {
+            hidden.push(names::number_of(lot));
+        }
+    }
+    hidden.retain(|word| word.len() >= MIN_HIDDEN_BYTES);
+    hidden.sort_by_key(|word| std::cmp::Reverse(word.len()));
+    if terms.contact == theirs.contact {
+        terms.contact.clear();
+    }
+    for (ours, original) in [
+        (&mut terms.reason, &theirs.reason),
+        (&mut terms.instruction, &theirs.instruction),
+    ] {
+        for text in [&mut ours.en, &mut ours.zh, &mut ours.de].into_iter().flatten() {
+            if original.texts().any(|one| one == text.as_str()) {
+                *text = hidden
+                    .iter()
+                    .fold(text.clone(), |text, word| text.replace(word.as_str(), "…"));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// What a customer is told of our recall; none if it got none of the goods.
+pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Result<Option<StatedRecall>> {
+    let holdings = page::read(workspace, &case.details.id)?.holdings;
+    let Some(holder) = holdings.customers.iter().find(|one| one.id == customer.as_str()) else {
+        return Ok(None);
+    };
+    Ok(Some(StatedRecall {
+        id: case.details.id.clone(),
+        number: Some(case.details.number.clone()),
+        status: case.status(),
+        since: case.since,
+        terms: case.details.terms.clone(),
+        lots: holder
+            .lines
+            .iter()
+            .map(|line| parse_subject(&line.goods.lot))
+            .collect::<Result<_>>()?,
+    }))
+}
