@@ -25,6 +25,7 @@ pub fn fuzz_attestation(bytes: &[u8]) {
             return;
         };
         let _facts = AttestedFacts::of(&file.statement);
+        let _advice = app::fuzzing::PartnerFile::unverified(&file);
         if ledger::verify(bytes, &trust, None).verdict() == Verdict::Accepted {
             let attested = Disclosure::parse(&good_file()).unwrap().statement;
             assert!(file.statement == attested, "accepted with another statement");

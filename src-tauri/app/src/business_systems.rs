@@ -37,5 +37,6 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &membership::mailbox::messages::UnreadMessages,
     &alliance::Alliance,
     &parcels::page::derive::ParcelPages,
+    &crate::export::partner_file::Advices,
     &crate::home::answers::Answers,
 ];

@@ -3,6 +3,7 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
+use import::exchange::types::PartnerCopy;
 use ledger::{Hash, Subject};
 use membership::grants;
 use membership::grants::types::GrantLine;
@@ -37,6 +38,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub reported_place: Option<systems::shared::goods::Place>,
+    /// The partners on other ledgers with which it was exchanged by file.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<PartnerCopy>>", optional)]
+    pub copies: Vec<PartnerCopy>,
     /// Its type-specific view.
     pub view: View,
     /// Its records, oldest first.
@@ -120,6 +125,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     Ok(Detail {
         row,
         reported_place: position.map(|position| position.place),
+        copies: import::exchange::links::copies(workspace, &subject)?,
         names,
         actions: Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?,
         owed: hooks::pending_actions(workspace, &view)
@@ -182,6 +188,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         actions: actions.into_iter().map(action_reply).collect(),
         owed: Vec::new(),
         reported_place: None,
+        copies: Vec::new(),
         grants: None,
         withheld: None,
         inherited_recalls,

@@ -103,6 +103,7 @@ route!(
     parcels::batch::calls,
     parcels::papers::calls,
     parcels::declare::calls,
+    import::exchange::calls,
     import::feeds::calls,
     import::files::calls,
     import::undo::calls,

@@ -11,6 +11,7 @@ use goods::conformity::types::ConformityPack;
 use goods::sightings::ParsedRequest;
 use goods::sightings::verdict::PassportFile;
 use import::epcis_api;
+pub use import::exchange::file::PartnerFile;
 use import::files::ParsedImport;
 use ledger::{Hash, Party};
 use membership::sealed::statements::{Receipt, Request, Signed};

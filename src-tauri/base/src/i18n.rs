@@ -117,6 +117,7 @@ const CATALOG_SOURCES: &[[Source; 3]] = &areas![
     "goods/verify",
     "import/epcis-api",
     "import/event-goods",
+    "import/exchange",
     "import/feeds",
     "import/files",
     "import/invoices",

@@ -2,12 +2,13 @@
 
 use super::client::Client;
 use super::governance::{list_field, text_field};
-use super::{CliContext, TempFolder, import_questions, print_json, read_file};
+use super::{CliContext, TempFolder, import_questions, partner_files, print_json, read_file};
 use crate::output::outln;
 use app::lifecycle::storage;
 use app::{ErrorCode, Result, UserError};
 use base::convert::{decode_base64, encode_base64};
 use clap::Args;
+use import::exchange::types::PartnerFileReport;
 use import::files::types::ImportOptions;
 use serde_json::{Value, json};
 use std::path::PathBuf;
@@ -22,8 +23,17 @@ pub(super) struct ImportArgs {
     /// The file to import.
     file: PathBuf,
     /// The kind of data in the file.
-    #[arg(long = "as", value_parser = ["epcis", "events", "shipments", "products", "partners", "lots", "orders", "packing", "invoices"])]
+    #[arg(long = "as", value_parser = ["epcis", "events", "shipments", "products", "partners", "lots", "orders", "packing", "invoices", "evidence"])]
     kind: String,
+    /// For evidence: the anchor of the sender's network, which confirms a new sender.
+    #[arg(long, value_name = "FILE")]
+    anchor: Option<PathBuf>,
+    /// For evidence: our partner that a new sender is; defaults to the one of its name, or a new one.
+    #[arg(long, value_name = "PARTNER")]
+    partner: Option<String>,
+    /// For evidence: replace the sender that was confirmed for the partner.
+    #[arg(long)]
+    replace_sender: bool,
     /// Column mapping: {"columns":{header:field},"defaults":{field:value}}.
     #[arg(long, value_name = "FILE")]
     mapping: Option<PathBuf>,
@@ -210,6 +220,9 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
         .file_name()
         .map(|name| name.to_string_lossy().into_owned())
         .unwrap_or_default();
+    if import.kind == "evidence" {
+        return import_evidence(context, &client, import, &name, &bytes);
+    }
     let mut request = json!({
         "call": "import-preview",
         "name": name,
@@ -253,6 +266,30 @@ fn import_into(context: &CliContext, import: &ImportArgs, is_permanent: bool) ->
         (_, 0) if list_field(&report, "refused").all(|problem| problem["row"] == 0) => 2,
         _ => 1,
     })
+}
+
+fn import_evidence(context: &CliContext, client: &Client, import: &ImportArgs, name: &str, bytes: &[u8]) -> Result<u8> {
+    let choices = json!({
+        "anchor": import.anchor.as_deref().map(read_file).transpose()?.map(|anchor| encode_base64(&anchor)),
+        "partner": import.partner.as_ref().map(|text| partner_files::partner(client, text)).transpose()?,
+        "replace": import.replace_sender,
+        "products": import.options().defaults,
+    });
+    let mut request = json!({ "call": "partner-file-preview", "file": encode_base64(bytes), "choices": choices });
+    let mut report: PartnerFileReport = client.call_as(request.clone())?;
+    let is_held = import.strict && !report.warnings.is_empty();
+    if !import.dry_run && !is_held {
+        (request["call"], request["name"]) = (json!("partner-file-import"), json!(name));
+        report = client.call_as(request)?;
+        ensure_not_halted(client)?;
+    }
+    partner_files::print_report(context, &report, import.json)?;
+    if is_held {
+        context.eprint("terminal.strict-held", &[]);
+    }
+    Ok(u8::from(
+        is_held || (report.conflict.is_some() && !import.replace_sender),
+    ))
 }
 
 /// Fails if the ledger is halted, because the signed records are then still in the outbox.

@@ -30,6 +30,7 @@ mod moving;
 mod network;
 mod output;
 mod parcels;
+mod partner_files;
 mod passport;
 mod passport_server;
 mod print;
@@ -161,6 +162,8 @@ enum Command {
     Template(import_export::TemplateArgs),
     /// Export a file to share.
     Export(import_export::ExportArgs),
+    /// Write an order, shipment or recall as a file that a partner on another ledger imports.
+    Send(partner_files::SendArgs),
     /// Write a trade or transport document as PDF or XLSX, or all of a shipment's as ZIP.
     Print(print::PrintArgs),
     /// Write labels for a product, a lot or its units, as PDF, ZPL or CSV.
@@ -449,6 +452,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         Command::Import(import) => import_export::import(context, &import),
         Command::Template(template) => import_export::write_template(context, &template),
         Command::Export(export) => import_export::export(context, &export),
+        Command::Send(send) => partner_files::send(context, &send),
         Command::Print(args) => print::run(context, &args),
         Command::Shipments(args) => shipments::run(context, &args),
         Command::Trace(args) => trace::run(context, &args),

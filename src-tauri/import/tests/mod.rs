@@ -2,5 +2,6 @@
 
 mod epcis_api;
 mod event_goods;
+mod exchange;
 mod feeds;
 pub(crate) mod files;

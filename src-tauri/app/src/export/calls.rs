@@ -28,6 +28,20 @@ calls!(
         super::export(workspace, subject, record, &r#as, r#for.as_deref())
     }
 
+    /// Sign an advice for a partner on another ledger, and make the file that its Sealroad imports.
+    fn partner_file(
+        workspace: &Workspace,
+        /// An order, a shipment, or the id or number of a recall.
+        about: String,
+        /// The partner's subject.
+        partner: String,
+        /// Only the evidence, without the document around it.
+        #[ts(optional)]
+        bare: Option<bool>,
+    ) -> Result<base::replies::GeneratedFile> {
+        super::partner_file::make(workspace, &about, &partner, bare == Some(true))
+    }
+
     /// List the audiences for which a subject can be exported.
     fn audiences(
         workspace: &Workspace,

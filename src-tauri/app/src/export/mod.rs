@@ -7,6 +7,7 @@ mod disclosure;
 mod efti;
 mod epcis_xml;
 mod paper;
+pub(crate) mod partner_file;
 mod pdf;
 pub(crate) mod report;
 #[cfg(test)]

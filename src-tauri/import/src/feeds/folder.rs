@@ -1,7 +1,9 @@
-//! Imports each new or changed status file of the watched folder. It never moves, changes or deletes a file.
+//! Imports each new or changed status file or partner's file of the watched folder. It never changes the folder.
 
 use super::types::{FeedFile, FeedRun};
 use super::{NAMESPACE, apply, load, new_run, require_keys, store};
+use crate::exchange;
+use crate::exchange::types::PartnerFileOutcome;
 use crate::files::parcel_status::SheetParcels;
 use crate::files::status;
 use base::error::{ErrorCode, Result, UserError};
@@ -19,7 +21,7 @@ use workspace::reads::discard_if_damaged;
 
 const FOLDER_KEY: &str = "folder";
 const FILES_KEY: &str = "files";
-const ENDINGS: [&str; 7] = ["xlsx", "xlsm", "xls", "ods", "csv", "tsv", "json"];
+const ENDINGS: [&str; 8] = ["xlsx", "xlsm", "xls", "ods", "csv", "tsv", "json", "pdf"];
 /// Maximum status files in the folder.
 const MAX_FILES: usize = 5_000;
 /// Files on the page beside those that failed, which are all listed.
@@ -76,6 +78,8 @@ pub(super) fn status(workspace: &Workspace) -> Result<(Option<String>, Option<Us
     });
     let mut files: Vec<FeedFile> = files.collect();
     let needs_user = |file: &FeedFile| file.run.failed.is_some() || file.questions > 0;
+    // Most PDFs hold no data.
+    files.retain(|file| !is_pdf(&file.name) || needs_user(file) || file.run.new + file.run.repeats > 0);
     files.sort_by(|a, b| (needs_user(b), &b.run.at).cmp(&(needs_user(a), &a.run.at)));
     let failed = files.partition_point(needs_user);
     files.truncate(failed + MAX_LISTED);
@@ -117,14 +121,15 @@ fn list(folder: &Path) -> Result<BTreeMap<String, Stamp>> {
         std::io::ErrorKind::NotFound => ErrorCode::FolderMissing.with("path", folder.display()),
         _ => UserError::file(folder, &error),
     };
-    let mut files = BTreeMap::new();
+    let (mut files, mut pdfs) = (BTreeMap::new(), 0);
     for entry in std::fs::read_dir(folder).map_err(failed)? {
         let name = entry.map_err(failed)?.file_name().to_string_lossy().into_owned();
         let ending = name.rsplit_once('.').map(|(_, ending)| ending.to_lowercase());
         if !name.starts_with(['.', '~']) && ending.is_some_and(|ending| ENDINGS.contains(&ending.as_str())) {
+            pdfs += usize::from(is_pdf(&name));
             files.extend(stamp(&folder.join(&name)).map(|stamp| (name, stamp)));
         }
-        if files.len() > MAX_FILES {
+        if files.len() > MAX_FILES + pdfs {
             return Err(ErrorCode::FeedsFolderFull.with("expected", MAX_FILES));
         }
     }
@@ -180,7 +185,25 @@ pub(super) fn scan(workspace: &Workspace, retries: bool, is_cancelled: &dyn Fn()
 /// Only a file whose content is at fault is not tried again: another may be open in a program, or the disk full.
 fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp) -> SeenFile {
     let (mut run, mut questions) = (new_run(workspace), 0);
-    let (failed, is_final) = match read_file(path).map(|bytes| status::read_file(workspace, name, &bytes)) {
+    let content = match read_file(path) {
+        Ok(bytes) if exchange::file::is_partner_file(&bytes) => {
+            return import_partner_file(workspace, name, bytes, stamp);
+        }
+        content => content,
+    };
+    if is_pdf(name)
+        && content
+            .as_ref()
+            .err()
+            .is_none_or(|error| error.code == ErrorCode::FileLarge)
+    {
+        return SeenFile {
+            stamp: Some(stamp),
+            run,
+            questions,
+        };
+    }
+    let (failed, is_final) = match content.map(|bytes| status::read_file(workspace, name, &bytes)) {
         Ok(Ok((events, parcels, open))) => {
             let applied = apply(workspace, name, &events, &mut run)
                 .and_then(|()| apply_parcels(workspace, name, &parcels, &mut run));
@@ -196,6 +219,38 @@ fn import(workspace: &Workspace, path: &Path, name: &str, stamp: Stamp) -> SeenF
     SeenFile {
         stamp: (failed.is_none() || is_final).then_some(stamp),
         run: FeedRun { failed, ..run },
+        questions,
+    }
+}
+
+fn is_pdf(name: &str) -> bool {
+    name.to_lowercase().ends_with(".pdf")
+}
+
+fn import_partner_file(workspace: &Workspace, name: &str, bytes: Vec<u8>, stamp: Stamp) -> SeenFile {
+    let (mut run, mut questions) = (new_run(workspace), 0);
+    match exchange::take_unattended(workspace, name, bytes) {
+        Ok(Some(report)) => {
+            for entry in &report.entries {
+                match entry.outcome {
+                    PartnerFileOutcome::Same => run.repeats += 1,
+                    _ => run.new += 1,
+                }
+            }
+            run.problems = u32::from(!report.warnings.is_empty());
+        }
+        Ok(None) => questions = 1,
+        // Our own documents may be kept in the same folder.
+        Err(error) if error.code == ErrorCode::PartnerFileSameLedger => {}
+        Err(error) => run.failed = Some(error),
+    }
+    let is_final = run
+        .failed
+        .as_ref()
+        .is_none_or(|error| !error.is_storage_failure() && error.code != ErrorCode::DetailsNotHere);
+    SeenFile {
+        stamp: is_final.then_some(stamp),
+        run,
         questions,
     }
 }

@@ -48,7 +48,7 @@ mod packing_totals;
 mod packing_weights;
 mod parcel_rows;
 pub(crate) mod parcel_status;
-mod partners;
+pub(crate) mod partners;
 mod pass;
 mod plan;
 mod preview;

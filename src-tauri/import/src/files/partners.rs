@@ -190,7 +190,7 @@ impl RowParser<'_> {
 }
 
 /// A partner whose number is derived from its name, so it is the same in every sheet.
-pub(super) fn new_partner(name: &str, role: Role, country: String) -> PartnerNamed {
+pub(crate) fn new_partner(name: &str, role: Role, country: String) -> PartnerNamed {
     let hash = ledger::Hash::of(name.to_lowercase().as_bytes()).to_string();
     let plain: String = name
         .chars()

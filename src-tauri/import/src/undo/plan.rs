@@ -2,6 +2,7 @@
 
 use super::marks;
 use base::error::Result;
+use goods::supply_chain::suppliers::FOREIGN_TYPE;
 use ledger::{Hash, Record, Subject, Time};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -62,7 +63,8 @@ fn subject_of(record: &Record, payload: &Payload) -> Result<Option<Subject>> {
     }
     match payload {
         Payload::Packed(packed) => Ok(Some(packed.shipment.clone())),
-        _ => subjects::topic(record).map(Some),
+        // A supplier's recall must still find a lot that has to stay.
+        _ => Ok(Some(subjects::topic(record)?).filter(|subject| subject.type_name() != FOREIGN_TYPE)),
     }
 }
 

@@ -8,7 +8,7 @@ pub mod issued;
 pub mod language;
 pub mod letterhead;
 mod letterhead_copy;
-mod options;
+pub mod options;
 pub mod render;
 pub mod report_data;
 pub mod set;

@@ -42,7 +42,7 @@ fn is_only_chinese(name: &LocalText) -> bool {
 }
 
 /// The documents of a subject.
-pub(crate) fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
+pub fn options(workspace: &Workspace, subject: &str) -> Result<PaperOptions> {
     let (pending, subject) = (PendingView::new(workspace), parse_subject(subject)?);
     require_known(&pending, &subject)?;
     let mut shipment = None;

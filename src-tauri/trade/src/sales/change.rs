@@ -82,12 +82,7 @@ pub(crate) fn propose(
     }
 }
 
-pub(super) fn add_step(
-    workspace: &Workspace,
-    correction: &mut Correction,
-    view: &OrderView,
-    step: OrderStep,
-) -> Result<()> {
+pub fn add_step(workspace: &Workspace, correction: &mut Correction, view: &OrderView, step: OrderStep) -> Result<()> {
     let note = reason_note(correction);
     let change = match step {
         OrderStep::Cancel if view.stage != OrderStage::Agreed => {
@@ -248,7 +243,7 @@ fn differs(workspace: &Workspace, sheet: &OrderSheet, lines: &[Line], private: &
 }
 
 /// Adds one change for each part of the order that differs. The date comes first, since more goods may need it.
-fn add_changes(
+pub fn add_changes(
     workspace: &Workspace,
     correction: &mut Correction,
     sheet: &OrderSheet,

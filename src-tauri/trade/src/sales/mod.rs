@@ -1,7 +1,7 @@
 //! Sales up to the order: customers' terms, price lists, quotations and orders.
 
 pub mod calls;
-pub(crate) mod change;
+pub mod change;
 pub mod corrections;
 mod customers;
 pub(crate) mod derive;

@@ -1,0 +1,191 @@
+//! What a file tells a firm on another ledger. Subjects in it are the sender's unless they are called `yours`.
+//!
+//! Other programs read this form: rename no member, and make a new one optional.
+
+use goods::supply_chain::suppliers::StatedRecall;
+use ledger::{Hash, Subject};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+use shipping::tracking::types::StatusEvent;
+use systems::logistics::records::ShipmentPlanned;
+use systems::marketplace::records::Delivery;
+use systems::parties::records::Identifier;
+use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
+use trade::pricing::Pricing;
+use trade::sales::types::OrderTerms;
+
+/// The private field with all names and addresses, which an erasure destroys.
+pub const HEAD_FIELD: &str = "advice";
+
+/// The members of a plan that mean the same on every ledger.
+pub(super) const PLAN_FIELDS: [&str; 10] = [
+    "legs",
+    "container",
+    "more_containers",
+    "tracking",
+    "due",
+    "bill_of_lading",
+    "carrier",
+    "conveyance",
+    "eta",
+    "cargo",
+];
+
+/// Each member is a private field of one annotation.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Advice {
+    #[serde(rename = "advice")]
+    pub head: Head,
+    #[serde(rename = "advice_products", default, skip_serializing_if = "Vec::is_empty")]
+    pub products: Vec<Product>,
+    #[serde(rename = "advice_order", skip_serializing_if = "Option::is_none")]
+    pub order: Option<Order>,
+    #[serde(rename = "advice_shipment", skip_serializing_if = "Option::is_none")]
+    pub shipment: Option<Shipment>,
+    #[serde(rename = "advice_lots", default, skip_serializing_if = "Vec::is_empty")]
+    pub lots: Vec<Lot>,
+    #[serde(rename = "advice_recalls", default, skip_serializing_if = "Vec::is_empty")]
+    pub recalls: Vec<StatedRecall>,
+}
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Head {
+    pub sender: Firm,
+    pub recipient: Option<LocalText>,
+    /// The recipient's partner that stands for the sender, if it has sent a file before.
+    pub yours: Option<Subject>,
+    /// The shipment's consignor and consignee.
+    pub sides: Option<[Side; 2]>,
+    /// Of the order.
+    pub terms: Option<OrderTerms>,
+    pub note: Option<String>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Firm {
+    pub name: LocalText,
+    pub country: String,
+    pub address: Option<String>,
+    pub identifiers: Vec<Identifier>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Side {
+    Sender,
+    Recipient,
+    Other(Firm),
+}
+
+/// How both firms know an order or shipment.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Ids {
+    pub id: Subject,
+    pub yours: Option<Subject>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Product {
+    pub id: Subject,
+    /// The recipient's article number.
+    pub yours: Option<String>,
+    pub name: LocalText,
+    pub unit: Unit,
+    pub gtin: Option<String>,
+    pub hs: Option<String>,
+    pub net_grams: Option<i64>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Order {
+    pub ids: Ids,
+    pub sender_sells: bool,
+    pub cancelled: bool,
+    /// Without prices, its currency is empty.
+    pub pricing: Pricing,
+    pub delivery: Delivery,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Shipment {
+    pub ids: Ids,
+    /// The same for all firms that have it from one another: the hash of its first subject.
+    pub thread: Hash,
+    pub cancelled: bool,
+    pub plan: Map<String, Value>,
+    pub reference: Option<String>,
+    pub orders: Vec<Ids>,
+    pub events: Vec<StatusEvent>,
+}
+
+/// What one shipment takes of a lot to the recipient.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Lot {
+    pub id: Subject,
+    pub shipment: Subject,
+    pub product: Subject,
+    pub quantity: Quantity,
+    pub origin: String,
+    pub made: EventTime,
+    /// Where the shipment begins; the place of making could name a supplier.
+    pub place: Place,
+}
+
+/// All of [`PLAN_FIELDS`], with null for those that are not set.
+pub(super) fn plan_fields(plan: &ShipmentPlanned) -> Map<String, Value> {
+    let all = json!(plan);
+    PLAN_FIELDS
+        .into_iter()
+        .map(|name| (name.to_owned(), all[name].clone()))
+        .collect()
+}
+
+/// The terms that both sides share.
+pub(super) fn shared_terms(terms: &OrderTerms) -> OrderTerms {
+    OrderTerms {
+        reference: None,
+        ordered: None,
+        bank_account: None,
+        language: None,
+        unit_prices: None,
+        pricing: None,
+        ..terms.clone()
+    }
+}
+
+/// Goods by their names, within the length of a cargo's description.
+pub(super) fn cargo_description(products: &[Product]) -> String {
+    let names: Vec<&str> = products
+        .iter()
+        .filter_map(|product| product.name.texts().next())
+        .collect();
+    names.join(", ").chars().take(500).collect::<String>().trim().to_owned()
+}
+
+/// A time as a [`StatusEvent`] has it.
+pub(super) fn event_time(at: &EventTime) -> String {
+    let local =
+        chrono::DateTime::from_timestamp_millis(at.time.millis()).zip(at.zone.parse::<chrono::FixedOffset>().ok());
+    local.map_or_else(
+        || at.time.to_string(),
+        |(time, zone)| time.with_timezone(&zone).to_rfc3339(),
+    )
+}
+
+/// Adds goods to a list with one entry for each lot and shipment.
+pub(super) fn add_lot(lots: &mut Vec<Lot>, lot: Lot) {
+    match lots
+        .iter_mut()
+        .find(|known| known.id == lot.id && known.shipment == lot.shipment)
+    {
+        Some(known) => {
+            let unit = known.quantity.unit;
+            let sum = known
+                .quantity
+                .millionths_in(unit)
+                .saturating_add(lot.quantity.millionths_in(unit));
+            known.quantity = Quantity::from_millionths(sum, unit);
+        }
+        None => lots.push(lot),
+    }
+}

@@ -1,0 +1,320 @@
+//! Writes the advice about one of our orders or shipments for one partner.
+
+use super::advice::{self, Advice, Firm, Ids, Lot, Order, Product, Shipment, Side};
+use super::links::{Articles, Link, Links};
+use super::orders;
+use super::senders::Pin;
+use base::error::{ErrorCode, Result};
+use formats::status_words::StatusKind;
+use goods::serials::query::{product_of, unit_of};
+use goods::supply_chain::lot_records::LotRecords;
+use ledger::{Hash, Subject};
+use serde_json::{Map, Value};
+use shipping::tracking::types::StatusEvent;
+use std::collections::{BTreeMap, BTreeSet};
+use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
+use systems::marketplace::state::OrderStage;
+use systems::shared::amendment::Amendment;
+use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
+use systems::view::Stage;
+use systems::{Payload, State};
+use trade::packing::query::packing_list;
+use trade::pricing::{CommercialLine, Pricing};
+use trade::sales::query::order_sheet;
+use trade::sales::types::{OrderSheet, OrderTerms};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::view_types::View;
+use workspace::query::{amendment, names, shipments};
+use workspace::reads::if_here;
+use workspace::records::details::{self, Change};
+
+/// An advice that is being written.
+pub struct Outgoing<'a> {
+    workspace: &'a Workspace,
+    to: PartyRef,
+    /// The partner under which the recipient's links are stored: itself, or a duplicate that was merged into it.
+    key: Subject,
+    pub advice: Advice,
+    /// Our partners whose names it holds.
+    pub named: BTreeSet<Subject>,
+    /// The links to sign with it.
+    pub changes: Vec<Change>,
+}
+
+fn firm(workspace: &Workspace, who: &PartyRef) -> Result<Firm> {
+    let subject = names::subject_of(who);
+    let Some(View::Party(view) | View::Partner(view)) = PendingView::new(workspace).view_with_outbox(&subject)? else {
+        return Err(ErrorCode::UnknownSubject.at("partner").with("value", subject));
+    };
+    let profile = view.profile;
+    Ok(Firm {
+        name: profile.name,
+        country: profile.country,
+        address: profile.address,
+        identifiers: profile.identifiers,
+    })
+}
+
+pub(super) fn unpriced(product: Subject, quantity: Quantity) -> CommercialLine {
+    CommercialLine {
+        amount: None,
+        ..CommercialLine::plain(product, quantity, None, 0, "")
+    }
+}
+
+pub(super) fn pricing_of(sheet: &OrderSheet) -> Result<Pricing> {
+    let lines = sheet
+        .lines
+        .iter()
+        .map(|line| unpriced(line.product.clone(), line.quantity.clone()));
+    match &sheet.calculation {
+        Some(calculation) => Ok(calculation.to_pricing()),
+        None if sheet.view.prices.is_some() => Err(ErrorCode::DetailsNotHere.into()),
+        None => Ok(Pricing::plain("", lines.collect(), 0)),
+    }
+}
+
+/// The recipient packs nothing, so to it our packages are described cargo.
+pub(super) fn add_cargo(plan: &mut ShipmentPlanned, packed: Cargo) {
+    match &mut plan.cargo {
+        _ if packed.packages == 0 || packed.description.is_empty() => {}
+        Some(cargo) => {
+            cargo.packages = cargo.packages.saturating_add(packed.packages);
+            cargo.gross_grams = cargo
+                .gross_grams
+                .zip(packed.gross_grams)
+                .map(|(one, other)| one.saturating_add(other));
+        }
+        None => plan.cargo = Some(packed),
+    }
+}
+
+/// The next version of a shipment, with nothing changed; none if its plan is void.
+pub(super) fn next_version(workspace: &Workspace, shipment: &Subject) -> Result<Option<Amendment<ShipmentPlanned>>> {
+    let found = PendingView::new(workspace).find_with_outbox(shipment)?;
+    Ok(
+        match found.and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records)) {
+            Some(Payload::ShipmentAmended(next)) => Some(next),
+            _ => None,
+        },
+    )
+}
+
+/// The statuses of each container. Free text is left out: it was not written for the recipient.
+fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEvent>> {
+    let (progress, mut events) = (
+        shipping::containers::progress(pending, shipment)?.unwrap_or_default(),
+        Vec::new(),
+    );
+    for container in &progress.containers {
+        let event = |kind: StatusKind, place: &Option<Place>, at: &EventTime| StatusEvent {
+            container: container.container.clone().filter(|_| progress.containers.len() > 1),
+            kind,
+            place: place.clone(),
+            time: advice::event_time(at),
+            ..StatusEvent::default()
+        };
+        for line in &container.history {
+            if !matches!(line.kind, StatusKind::Packed | StatusKind::Other | StatusKind::Eta) {
+                events.push(StatusEvent {
+                    conveyance: line.conveyance.clone(),
+                    ..event(line.kind, &line.place, &line.at)
+                });
+            }
+        }
+        if let Some(eta) = container.eta.as_ref().filter(|_| progress.port_of_discharge.is_some()) {
+            events.push(event(StatusKind::Eta, &progress.port_of_discharge, eta));
+        }
+    }
+    Ok(events)
+}
+
+impl<'a> Outgoing<'a> {
+    /// An advice with nothing but the two firms.
+    pub fn to(workspace: &'a Workspace, partner: &Subject) -> Result<Self> {
+        if partner.type_name() != "partner" {
+            return Err(ErrorCode::PartnerFileSameLedger.at("partner"));
+        }
+        let to = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
+        let (pin, mut advice) = (Pin::of_partner(workspace, &to)?, Advice::default());
+        advice.head.sender = firm(workspace, &PartyRef::Party(workspace.party()))?;
+        advice.head.recipient = Some(firm(workspace, &to)?.name);
+        advice.head.yours = pin.as_ref().and_then(|pin| pin.audiences.last()?.parse().ok());
+        let subject = names::subject_of(&to);
+        Ok(Self {
+            workspace,
+            key: pin.map_or(subject.clone(), |pin| pin.partner),
+            to,
+            advice,
+            named: [subject].into(),
+            changes: Vec::new(),
+        })
+    }
+
+    fn side(&mut self, who: &PartyRef) -> Result<Side> {
+        let who = names::survivor(self.workspace, who)?;
+        if let PartyRef::Partner(partner) = &who {
+            self.named.insert(partner.clone());
+        }
+        Ok(match &who {
+            _ if who == self.to => Side::Recipient,
+            PartyRef::Party(party) if *party == self.workspace.party() => Side::Sender,
+            _ => Side::Other(firm(self.workspace, &who)?),
+        })
+    }
+
+    fn ids(&self, ours: &Subject) -> Result<Ids> {
+        let yours = Links::read(self.workspace, ours)?
+            .of(&self.key)
+            .and_then(|link| link.theirs.clone());
+        Ok(Ids {
+            id: ours.clone(),
+            yours,
+        })
+    }
+
+    /// Lets the partner answer about a subject, and notes what it was first told.
+    fn link(&mut self, ours: &Subject, values: Map<String, Value>) -> Result<()> {
+        let (mut links, mut link) = (Links::read(self.workspace, ours)?, Link::default());
+        if links.of(&self.key).is_none() {
+            link.restate(values);
+            links.by.insert(self.key.to_string(), link);
+            self.changes.push(details::change(self.workspace, ours, &links)?);
+        }
+        Ok(())
+    }
+
+    fn products(&self, subjects: BTreeSet<&Subject>) -> Result<Vec<Product>> {
+        let articles = Articles::read(self.workspace, &self.key)?.0.into_iter();
+        let theirs: BTreeMap<String, String> = articles.map(|(theirs, ours)| (ours, theirs)).collect();
+        let (pending, mut products) = (PendingView::new(self.workspace), Vec::new());
+        for id in subjects {
+            let state = pending.signed_state(id)?;
+            let Some(State::Product(product)) = state.as_deref() else {
+                return Err(ErrorCode::UnknownSubject.with("value", id));
+            };
+            products.push(Product {
+                id: id.clone(),
+                yours: theirs.get(&names::number_of(id)).cloned(),
+                name: product.name.clone(),
+                unit: product.unit,
+                gtin: product.gtin.clone(),
+                hs: product.hs.clone(),
+                net_grams: product.net_grams,
+            });
+        }
+        Ok(products)
+    }
+
+    pub fn add_order(&mut self, subject: &Subject) -> Result<()> {
+        let sheet = order_sheet(self.workspace, subject)?;
+        let view = &sheet.view;
+        let sender_sells = match [self.side(&view.seller)?, self.side(&view.buyer)?] {
+            [Side::Sender, Side::Recipient] => true,
+            [Side::Recipient, Side::Sender] => false,
+            _ => return Err(ErrorCode::PartnerFileNoOrder.at("partner")),
+        };
+        let delivery = view
+            .delivery
+            .clone()
+            .filter(|_| matches!(view.stage, OrderStage::Agreed | OrderStage::Cancelled));
+        let order = Order {
+            ids: self.ids(subject)?,
+            sender_sells,
+            cancelled: view.stage == OrderStage::Cancelled,
+            pricing: pricing_of(&sheet)?,
+            delivery: delivery.ok_or(ErrorCode::PartnerFileNoOrder)?,
+        };
+        self.link(subject, orders::values_of(&sheet)?)?;
+        self.advice.products = self.products(sheet.lines.iter().map(|line| &line.product).collect())?;
+        self.advice.head.terms = Some(OrderTerms {
+            reference: sheet.terms.reference.clone(),
+            ordered: Some(sheet.date),
+            ..advice::shared_terms(&sheet.terms)
+        });
+        (self.advice.order, self.advice.head.note) = (Some(order), sheet.note);
+        Ok(())
+    }
+
+    pub fn add_shipment(&mut self, subject: &Subject) -> Result<()> {
+        let state = self.workspace.pending_state(subject)?;
+        let Some(State::Shipment(state)) = state.as_deref() else {
+            return Err(ErrorCode::UnknownSubject.at("subject").with("value", subject));
+        };
+        let sides = [self.side(&state.consignor)?, self.side(&state.consignee)?];
+        let mut shipment = Shipment {
+            ids: self.ids(subject)?,
+            thread: Links::read(self.workspace, subject)?
+                .thread
+                .unwrap_or(Hash::of(subject.as_str().as_bytes())),
+            cancelled: state.stage == Stage::Cancelled,
+            plan: Map::new(),
+            reference: None,
+            orders: Vec::new(),
+            events: Vec::new(),
+        };
+        if let Some(version) = next_version(self.workspace, subject)?.filter(|_| !shipment.cancelled) {
+            let (mut plan, pending) = (version.details, PendingView::new(self.workspace));
+            let packages = shipments::shipment_view(&pending, subject)?.packages;
+            let lots = lots(&pending, subject, &plan, &packages)?;
+            let products = self.products(lots.iter().map(|lot| &lot.product).collect())?;
+            let packed = Cargo {
+                description: advice::cargo_description(&products),
+                packages: packages.iter().map(Package::count).sum(),
+                gross_grams: if_here(packing_list(self.workspace, subject))?.and_then(|list| list.totals.gross_grams),
+            };
+            add_cargo(&mut plan, packed);
+            for order in plan
+                .orders
+                .iter()
+                .flatten()
+                .filter(|_| sides.contains(&Side::Recipient))
+            {
+                shipment.orders.push(self.ids(order)?);
+            }
+            if sides[1] == Side::Recipient {
+                (self.advice.lots, self.advice.products) = (lots, products);
+            }
+            (shipment.plan, shipment.events) = (advice::plan_fields(&plan), events(&pending, subject)?);
+            shipment.reference = plan.reference;
+        }
+        self.link(subject, shipment.plan.clone())?;
+        (self.advice.shipment, self.advice.head.sides) = (Some(shipment), Some(sides));
+        Ok(())
+    }
+}
+
+fn lots(
+    pending: &PendingView<'_>,
+    shipment: &Subject,
+    plan: &ShipmentPlanned,
+    packages: &[Package],
+) -> Result<Vec<Lot>> {
+    let (workspace, mut lots) = (pending.workspace, Vec::new());
+    for content in packages.iter().flat_map(|package| package.total_contents()) {
+        let id = match content.subject.type_name() {
+            "item" => unit_of(workspace, &content.subject)?.map_or(content.subject, |(lot, _)| lot),
+            _ => content.subject,
+        };
+        let (state, product) = (pending.signed_state(&id)?, product_of(workspace, &id)?);
+        let (Some(State::Lot(state)), Some(product), Some(leg)) = (state.as_deref(), product, plan.legs.first()) else {
+            return Err(ErrorCode::UnknownSubject.with("value", id));
+        };
+        let made = LotRecords::read(pending, &id)?.map(|records| records.at);
+        let lot = Lot {
+            id,
+            shipment: shipment.clone(),
+            product,
+            quantity: content.quantity,
+            origin: state.origin.clone().unwrap_or_default(),
+            made: made.unwrap_or_else(|| EventTime {
+                time: state.at,
+                zone: "+00:00".to_owned(),
+            }),
+            place: leg.from.clone(),
+        };
+        advice::add_lot(&mut lots, lot);
+    }
+    Ok(lots)
+}

@@ -1,0 +1,103 @@
+//! Verifies a partner's file and reads its advice.
+
+use super::advice::{Advice, HEAD_FIELD};
+use super::attested;
+use base::error::{ErrorCode, Result, UserError};
+use goods::verify::attested::verified_disclosure;
+use goods::verify::evidence_file::EvidenceFile;
+use ledger::disclosure::{Audience, Disclosure};
+use ledger::{Hash, Party, Time, Trust};
+use serde_json::json;
+use workspace::records::private::values_of;
+
+/// A file that has passed every check. Whose network it is from is not yet known.
+pub struct PartnerFile {
+    pub network: Hash,
+    pub party: Party,
+    pub audience: Audience,
+    pub as_of: Time,
+    pub advice: Advice,
+    /// It is evidence of the order or goods themselves: it lacks sealed values, and has all their open recalls.
+    pub is_plain: bool,
+}
+
+pub(super) fn unreadable(error: serde_json::Error) -> UserError {
+    ErrorCode::PartnerFileUnreadable.with("what", error)
+}
+
+/// Whether a file claims to hold evidence for an audience.
+pub fn is_partner_file(bytes: &[u8]) -> bool {
+    match EvidenceFile::read(bytes.to_vec()) {
+        Ok(file) => Disclosure::is_form(file.evidence()),
+        Err(reason) => reason != "check.pdf.none",
+    }
+}
+
+/// The code that two firms compare: 96 bits of the hash of a network and a party.
+pub fn sender_code(network: &Hash, party: &Party) -> String {
+    let hash = Hash::of(format!("{network} {party}").as_bytes());
+    Vec::from_iter(hash.as_bytes().chunks(2).take(6).map(hex::encode_upper)).join(" ")
+}
+
+impl PartnerFile {
+    pub fn read(bytes: Vec<u8>) -> Result<Self> {
+        let file = EvidenceFile::read(bytes).map_err(|reason| match reason {
+            "check.pdf.none" => UserError::new(ErrorCode::PartnerFileNone),
+            _ => ErrorCode::PartnerFileAltered.with("check", "PDF"),
+        })?;
+        let report = ledger::verify(file.evidence(), &Trust::Nothing, None);
+        let Some(file) = verified_disclosure(&report, file.evidence()) else {
+            return Err(
+                match (report.verdict(), report.checks().iter().find(|check| !check.passed)) {
+                    (ledger::Verdict::Refused, Some(check)) => ErrorCode::PartnerFileAltered.with("check", check.name),
+                    _ => ErrorCode::PartnerFileNone.into(),
+                },
+            );
+        };
+        Self::unverified(&file)
+    }
+
+    /// Reads a file without checking it. A fuzzer cannot sign its input, though a sender can.
+    pub fn unverified(file: &Disclosure) -> Result<Self> {
+        let (about, audience) = (&file.statement.about, file.statement.audience.clone());
+        let party = about
+            .owner()
+            .filter(|_| audience != Audience::Public)
+            .ok_or(ErrorCode::PartnerFileNone)?;
+        let is_plain = about.type_name() != "notes";
+        let advice = if is_plain {
+            attested::advice(file, party)?
+        } else {
+            signed_advice(file, party)?
+        };
+        if advice.order.is_none() && advice.shipment.is_none() && advice.lots.is_empty() && advice.recalls.is_empty() {
+            return Err(ErrorCode::PartnerFileNone.into());
+        }
+        Ok(Self {
+            network: file.genesis.network(),
+            party,
+            audience,
+            as_of: file.head.time,
+            advice,
+            is_plain,
+        })
+    }
+}
+
+fn signed_advice(file: &Disclosure, party: Party) -> Result<Advice> {
+    let [shown] = file.records.as_slice() else {
+        return Err(ErrorCode::PartnerFileNone.into());
+    };
+    let fields = shown.record.commits();
+    if *shown.record.party() != party || fields.iter().all(|field| field.name != HEAD_FIELD) {
+        return Err(ErrorCode::PartnerFileNone.into());
+    }
+    // Evidence stays valid without an opening, which here would drop the lots or a recall.
+    if !fields
+        .iter()
+        .all(|field| file.openings.iter().any(|opening| opening.name == field.name))
+    {
+        return Err(ErrorCode::PartnerFileAltered.with("check", "openings"));
+    }
+    serde_json::from_value(json!(values_of(&file.openings, |_| None))).map_err(unreadable)
+}

@@ -1,0 +1,190 @@
+//! Plans all records of a partner's file as one sequence, which the preview and the import share.
+
+use super::advice::{Ids, Side};
+use super::file::{PartnerFile, sender_code};
+use super::links::{Link, Links, Target};
+use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, PartnerFileReport};
+use super::{lots, notices, orders, products, senders, shipments};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::catalog;
+use goods::supply_chain::suppliers::foreign_key;
+use ledger::{Hash, Subject, Time};
+use shipping::tracking::types::StatusEvent;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Details};
+use workspace::signing::correction::Correction;
+
+pub(super) struct Intake<'a> {
+    pub workspace: &'a Workspace,
+    pub file: &'a PartnerFile,
+    /// The pinned partner, under which links are stored.
+    pub partner: Subject,
+    /// The partner that new records name, which is another after a merge.
+    pub sender: PartyRef,
+    /// Ours by the sender's.
+    pub products: BTreeMap<Subject, Subject>,
+    pub plan: Correction,
+    /// The statuses to take back, and those to add, once the plan is signed.
+    pub events: [Vec<StatusEvent>; 2],
+    pub report: PartnerFileReport,
+}
+
+pub(super) fn entry(kind: &str, ours: &Subject, outcome: PartnerFileOutcome) -> PartnerFileEntry {
+    PartnerFileEntry {
+        kind: kind.to_owned(),
+        id: ours.to_string(),
+        number: names::number_of(ours),
+        outcome,
+        goods: Vec::new(),
+        total: None,
+    }
+}
+
+impl<'a> Intake<'a> {
+    pub fn plan(workspace: &'a Workspace, file: &'a PartnerFile, choices: &PartnerFileChoices) -> Result<Self> {
+        let advice = &file.advice;
+        // The tables and the read model must not see planned records, so they are read first.
+        let namesake = senders::known_partner(workspace, &advice.head.sender)?;
+        let mut others = [None, None];
+        for (known, side) in others.iter_mut().zip(advice.head.sides.iter().flatten()) {
+            if let Side::Other(firm) = side {
+                *known = senders::known_partner(workspace, firm)?;
+            }
+        }
+        let ours = if advice.products.is_empty() {
+            Vec::new()
+        } else {
+            catalog::products(workspace, None)?
+        };
+        let mut report = PartnerFileReport {
+            sender: advice.head.sender.name.clone(),
+            recipient: advice.head.recipient.clone(),
+            code: sender_code(&file.network, &file.party),
+            as_of: file.as_of.to_string(),
+            ..PartnerFileReport::default()
+        };
+        let mut plan = Correction::begin(None)?;
+        let partner = senders::identify(workspace, &mut plan, (file, choices), namesake, &mut report)?;
+        let sender = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
+        let mut intake = Self {
+            workspace,
+            file,
+            partner,
+            sender,
+            products: BTreeMap::new(),
+            plan,
+            events: Default::default(),
+            report,
+        };
+        if intake.report.conflict.is_some() && choices.replace != Some(true) {
+            return Ok(intake);
+        }
+        products::take(&mut intake, ours, &choices.products.clone().unwrap_or_default())?;
+        if let Some(order) = &advice.order {
+            orders::take(&mut intake, order)?;
+        }
+        if let Some(shipment) = &advice.shipment {
+            shipments::take(&mut intake, shipment, others)?;
+        }
+        for lot in &advice.lots {
+            lots::take(&mut intake, lot)?;
+        }
+        notices::take(&mut intake)?;
+        Ok(intake)
+    }
+
+    pub fn add(&mut self, payload: Payload) -> Result<()> {
+        self.plan
+            .add(self.workspace, vec![(payload, PrivateValues::new())])
+            .map(drop)
+    }
+
+    pub fn store<T: Details>(&mut self, about: &Subject, value: &T) -> Result<()> {
+        self.plan
+            .add(self.workspace, vec![details::change(self.workspace, about, value)?])
+            .map(drop)
+    }
+
+    pub fn product(&self, theirs: &Subject) -> Result<Subject> {
+        self.products
+            .get(theirs)
+            .cloned()
+            .ok_or_else(|| ErrorCode::PartnerFileUnreadable.with("what", theirs))
+    }
+
+    /// Fails if a newer file was taken.
+    pub fn require_newer(&self, known: Option<Time>, number: &str) -> Result<()> {
+        match known.is_some_and(|known| known > self.file.as_of) {
+            true => Err(ErrorCode::PartnerFileOlder.with("number", number)),
+            false => Ok(()),
+        }
+    }
+
+    fn key(&self, theirs: &Subject) -> Result<Subject> {
+        foreign_key(self.workspace, &format!("{} {theirs}", self.partner))
+    }
+
+    /// Our subject that came from the sender's, or that we have sent to it. No other can be named by a file.
+    pub fn find(&self, ids: &Ids) -> Result<Option<Subject>> {
+        let target = details::read::<Target>(self.workspace, &self.key(&ids.id)?)?.map(|target| target.0);
+        for ours in target
+            .iter()
+            .chain(&ids.yours)
+            .filter(|ours| ours.type_name() == ids.id.type_name())
+        {
+            let is_meant = |link: &Link| link.theirs.as_ref() == Some(&ids.id) || ids.yours.as_ref() == Some(ours);
+            if Links::read(self.workspace, ours)?
+                .of(&self.partner)
+                .is_some_and(is_meant)
+            {
+                return Ok(Some(ours.clone()));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The sender's link of our subject, unless that is newer than the file.
+    pub fn link(&self, ours: &Subject) -> Result<Link> {
+        let link = Links::read(self.workspace, ours)?
+            .of(&self.partner)
+            .cloned()
+            .unwrap_or_default();
+        self.require_newer(link.as_of, &names::number_of(ours))?;
+        Ok(link)
+    }
+
+    pub fn save_link(&mut self, ours: &Subject, theirs: &Subject, mut link: Link, thread: Option<Hash>) -> Result<()> {
+        // Lots are found through their deliveries.
+        if link.theirs.as_ref() != Some(theirs) && ours.type_name() != "lot" {
+            self.store(&self.key(theirs)?, &Target(ours.clone()))?;
+        }
+        (link.theirs, link.as_of) = (Some(theirs.clone()), Some(self.file.as_of));
+        let mut links = Links::read(self.workspace, ours)?;
+        if links.of(&self.partner) == Some(&link) {
+            return Ok(());
+        }
+        links.by.insert(self.partner.to_string(), link);
+        links.thread = links.thread.or(thread);
+        self.store(ours, &links)
+    }
+
+    /// Turns a change that our own records forbid into a warning, so that the rest of the file, such as a recall,
+    /// still counts. Returns whether it was made.
+    pub fn or_warn(&mut self, ours: &Subject, changed: Result<()>) -> Result<bool> {
+        match changed {
+            Err(error) if error.is_storage_failure() || error.code == ErrorCode::DetailsNotHere => Err(error),
+            Err(error) => {
+                self.report
+                    .warnings
+                    .extend([ErrorCode::PartnerFileKept.with("number", names::number_of(ours)), error]);
+                Ok(false)
+            }
+            Ok(()) => Ok(true),
+        }
+    }
+}

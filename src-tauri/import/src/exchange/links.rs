@@ -1,0 +1,111 @@
+//! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
+
+use super::types::PartnerCopy;
+use base::error::Result;
+use goods::supply_chain::suppliers::foreign_key;
+use ledger::{Hash, Subject, Time};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use shipping::tracking::types::StatusEvent;
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::PartyRef;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+use workspace::reads::if_here;
+use workspace::records::details::{self, Details};
+
+/// What we know of one partner's copy of a subject.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub(super) struct Link {
+    pub theirs: Option<Subject>,
+    pub as_of: Option<Time>,
+    /// Our subject was made from its file.
+    pub is_source: bool,
+    /// The hash of each value as the partner last stated it, or else as we first sent it.
+    pub stated: BTreeMap<String, Hash>,
+    pub events: Vec<StatusEvent>,
+    /// The partner's lots in a shipment.
+    pub lots: Vec<Subject>,
+}
+
+impl Link {
+    /// Notes the values, and returns those that differ from the ones noted before.
+    pub fn restate(&mut self, mut values: Map<String, Value>) -> Map<String, Value> {
+        values.retain(|name, value| {
+            let hash = Hash::of(&ledger::canonical::to_bytes(&*value).unwrap_or_default());
+            self.stated.insert(name.clone(), hash) != Some(hash)
+        });
+        values
+    }
+}
+
+/// The links of one of our subjects.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Links {
+    pub thread: Option<Hash>,
+    /// By our partner's subject.
+    pub by: BTreeMap<String, Link>,
+}
+
+impl Details for Links {
+    const NAME: &'static str = "exchange_links";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+impl Links {
+    pub fn read(workspace: &Workspace, ours: &Subject) -> Result<Self> {
+        Ok(details::read(workspace, ours)?.unwrap_or_default())
+    }
+
+    pub fn of(&self, partner: &Subject) -> Option<&Link> {
+        self.by.get(partner.as_str())
+    }
+}
+
+/// Our subject for a foreign id. It counts only while that subject's [`Links`] agree.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Target(pub Subject);
+
+impl Details for Target {
+    const NAME: &'static str = "exchange_target";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+/// A partner's article numbers, each with ours.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Articles(pub Vec<(String, String)>);
+
+impl Details for Articles {
+    const NAME: &'static str = "exchange_products";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+impl Articles {
+    pub fn read(workspace: &Workspace, partner: &Subject) -> Result<Self> {
+        Ok(details::read(workspace, &foreign_key(workspace, partner.as_str())?)?.unwrap_or_default())
+    }
+}
+
+/// The partners that have a copy of a subject, and how old our knowledge of each is.
+pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCopy>> {
+    if !matches!(subject.type_name(), "order" | "shipment" | "lot") {
+        return Ok(Vec::new());
+    }
+    let copy = |(partner, link): (String, Link)| {
+        Ok(PartnerCopy {
+            name: names::display_name(workspace, &PartyRef::Partner(base::convert::parse_subject(&partner)?))?,
+            partner,
+            number: link.theirs.as_ref().map(names::number_of),
+            as_of: link.as_of.map(|time| time.to_string()),
+        })
+    };
+    if_here(Links::read(workspace, subject))?
+        .unwrap_or_default()
+        .by
+        .into_iter()
+        .map(copy)
+        .collect()
+}

@@ -1,0 +1,136 @@
+//! Enters each delivery of the sender's lots as a bought-in lot, and follows its corrections.
+
+use super::advice::Lot;
+use super::intake::{Intake, entry};
+use super::links::Link;
+use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::corrections::restate_lot;
+use goods::supply_chain::suppliers::{self, Deliveries, own_subject};
+use ledger::Subject;
+use serde_json::{Map, json};
+use systems::shared::goods::{EventTime, Quantity};
+use systems::supply_chain::records::LotMade;
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::names::number_of;
+
+/// The supplier's number, with `/2`, `/3` and so on if that is taken.
+fn free_number(workspace: &Workspace, theirs: &str) -> Result<String> {
+    let (mut number, mut attempt) = (theirs.to_owned(), 1);
+    while workspace
+        .pending_state(&own_subject(workspace, "lot", &number)?)?
+        .is_some_and(|state| !state.is_vacant())
+    {
+        attempt += 1;
+        number = format!("{theirs:.55}/{attempt}");
+    }
+    Ok(number)
+}
+
+fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Subject> {
+    let (workspace, mut origin) = (intake.workspace, lot.origin.clone());
+    let number = free_number(workspace, &number_of(&lot.id))?;
+    if origin.is_empty() {
+        origin.clone_from(&intake.file.advice.head.sender.country);
+        intake.report.warnings.push(
+            ErrorCode::PartnerFileOrigin
+                .with("number", &number)
+                .with("value", &origin),
+        );
+    }
+    intake.add(Payload::LotMade(LotMade {
+        number: number.clone(),
+        product: intake.product(&lot.product)?,
+        quantity: quantity.clone(),
+        net_grams: None,
+        place: lot.place.clone(),
+        // The sender's clock may be ahead of ours.
+        at: EventTime {
+            time: lot.made.time.min(workspace.clock.now()),
+            zone: lot.made.zone.clone(),
+        },
+        origin,
+        maker: Some(intake.sender.clone()),
+        serials: None,
+        brought: None,
+    }))?;
+    own_subject(workspace, "lot", &number)
+}
+
+/// The lot that a person has entered for this delivery: one of this supplier, number and quantity.
+fn entered_by_hand(intake: &Intake<'_>, lot: &Lot) -> Result<Option<Subject>> {
+    let Some(ours) = suppliers::same_numbered(intake.workspace, &intake.partner, &lot.id)? else {
+        return Ok(None);
+    };
+    let state = intake.workspace.pending_state(&ours)?;
+    let is_equal =
+        matches!(state.as_deref(), Some(State::Lot(state)) if state.made == lot.quantity.millionths_in(state.unit));
+    Ok(is_equal.then_some(ours))
+}
+
+pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
+    let (workspace, product) = (intake.workspace, intake.product(&lot.product)?);
+    let unit = match workspace.pending_state(&product)?.as_deref() {
+        Some(State::Product(ours)) if ours.unit.grams().and(lot.quantity.unit.grams()).is_some() => ours.unit,
+        _ => lot.quantity.unit,
+    };
+    let quantity = Quantity::from_millionths(lot.quantity.millionths_in(unit), unit);
+    let stated = Map::from_iter([
+        ("quantity".to_owned(), json!(quantity)),
+        ("origin".to_owned(), json!(lot.origin)),
+    ]);
+    let (key, mut deliveries) = Deliveries::read(workspace, &intake.partner, &lot.id)?;
+    let (ours, link, outcome) = if let Some(ours) = deliveries.0.get(lot.shipment.as_str()).cloned() {
+        let (before, steps) = (intake.link(&ours)?, intake.plan.added.len());
+        let mut link = before.clone();
+        let changed = link.restate(stated);
+        let origin = Some(lot.origin.clone()).filter(|origin| changed.contains_key("origin") && !origin.is_empty());
+        let made = changed.contains_key("quantity").then(|| quantity.clone());
+        let corrected = restate_lot(workspace, &mut intake.plan, &ours, made, origin);
+        match intake.or_warn(&ours, corrected)? {
+            true if intake.plan.added.len() > steps => (ours, link, Outcome::Changed),
+            true => (ours, link, Outcome::Same),
+            false => (ours, before, Outcome::Same),
+        }
+    } else {
+        let (ours, outcome) = match entered_by_hand(intake, lot)?.filter(|_| deliveries.0.is_empty()) {
+            Some(ours) => (ours, Outcome::Same),
+            None => (create(intake, lot, &quantity)?, Outcome::New),
+        };
+        let mut link = Link::default();
+        link.restate(stated);
+        deliveries.0.insert(lot.shipment.to_string(), ours.clone());
+        intake.store(&key, &deliveries)?;
+        (ours, link, outcome)
+    };
+    let goods = vec![(number_of(&product), quantity)];
+    intake.report.entries.push(PartnerFileEntry {
+        goods,
+        ..entry("lot", &ours, outcome)
+    });
+    intake.save_link(&ours, &lot.id, link, None)
+}
+
+/// Voids our lot of goods that the shipment no longer holds, unless we have done anything with it.
+pub(super) fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<()> {
+    let workspace = intake.workspace;
+    let (key, mut deliveries) = Deliveries::read(workspace, &intake.partner, lot)?;
+    let Some(ours) = deliveries.0.remove(shipment.as_str()) else {
+        return Ok(());
+    };
+    match workspace.pending_state(&ours)?.as_deref() {
+        Some(State::Lot(state))
+            if state.left == state.made && state.series.is_none() && state.standing.recalls.is_empty() =>
+        {
+            intake.plan.take_back(workspace, &state.founded)?;
+            intake.store(&key, &deliveries)?;
+            intake.report.entries.push(entry("lot", &ours, Outcome::Cancelled));
+        }
+        _ => intake
+            .report
+            .warnings
+            .push(ErrorCode::PartnerFileLotUsed.with("number", number_of(&ours))),
+    }
+    Ok(())
+}

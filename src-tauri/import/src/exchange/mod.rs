@@ -1,0 +1,100 @@
+//! Trade with firms on other ledgers: their files become our own orders, shipments, lots and recall notices.
+
+pub mod advice;
+mod attested;
+pub mod calls;
+pub mod describe;
+pub mod file;
+mod intake;
+pub mod links;
+mod lots;
+mod notices;
+mod orders;
+mod products;
+mod senders;
+mod shipments;
+pub mod types;
+
+use base::convert::{decode_base64, parse_anchor};
+use base::error::{ErrorCode, Result};
+use file::PartnerFile;
+use formats::spelling::spelling_key;
+use intake::Intake;
+use parking_lot::Mutex;
+use shipping::tracking;
+use systems::shared::goods::LocalText;
+use types::{PartnerFileChoices, PartnerFileReport};
+use workspace::local::import_history;
+use workspace::open_ledger::Workspace;
+use workspace::signing::review;
+
+/// Held from planning to signing, so that the window and the watched folder do not both find a file new.
+#[derive(Default)]
+struct Importing(Mutex<()>);
+
+fn share_a_name(one: &LocalText, other: &LocalText) -> bool {
+    one.texts()
+        .any(|name| other.texts().any(|text| spelling_key(text) == spelling_key(name)))
+}
+
+fn read(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFile> {
+    let file = PartnerFile::read(bytes)?;
+    if file.network == workspace.node.network() || file.party == workspace.party() {
+        return Err(ErrorCode::PartnerFileSameLedger.into());
+    }
+    match &choices.anchor {
+        Some(anchor) if parse_anchor(&decode_base64(anchor, "anchor")?)?.network() != file.network => {
+            Err(ErrorCode::PartnerFileOtherAnchor.at("anchor"))
+        }
+        _ => Ok(file),
+    }
+}
+
+/// What [`take`] would do.
+fn preview(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
+    let file = read(workspace, bytes, choices)?;
+    Intake::plan(workspace, &file, choices).map(|intake| intake.report)
+}
+
+/// Signs what a file of a confirmed sender calls for. The same file again changes nothing.
+fn take(workspace: &Workspace, name: &str, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
+    let (file, importing) = (read(workspace, bytes, choices)?, workspace.extension::<Importing>());
+    let _alone = importing.0.lock();
+    let Intake {
+        plan,
+        mut report,
+        events,
+        ..
+    } = Intake::plan(workspace, &file, choices)?;
+    if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
+        return Err(conflict);
+    }
+    if !report.pinned && choices.anchor.is_none() && choices.code.as_ref() != Some(&report.code) {
+        return Err(ErrorCode::PartnerFileUnconfirmed.with("code", &report.code));
+    }
+    let prepared = Some(plan)
+        .filter(|plan| !plan.added.is_empty())
+        .map(|plan| plan.review(workspace))
+        .transpose()?;
+    import_history::record(workspace, name, "evidence", None, || {
+        if let Some(prepared) = prepared {
+            review::sign(workspace, &prepared.review, None)?;
+        }
+        for events in events.iter().filter(|events| !events.is_empty()) {
+            let outcome = tracking::apply(workspace, name, events, false)?;
+            let open = outcome.conflicts + outcome.unmatched;
+            report
+                .warnings
+                .extend((open > 0).then(|| ErrorCode::PartnerFileStatuses.with("value", open)));
+        }
+        Ok(report)
+    })
+}
+
+/// Takes a file of the watched folder. Returns none, and signs nothing, if a person must look at it first.
+pub(crate) fn take_unattended(workspace: &Workspace, name: &str, bytes: Vec<u8>) -> Result<Option<PartnerFileReport>> {
+    let choices = PartnerFileChoices::default();
+    let planned = preview(workspace, bytes.clone(), &choices)?;
+    let is_clear = planned.pinned && planned.conflict.is_none() && planned.warnings.is_empty();
+    is_clear.then(|| take(workspace, name, bytes, &choices)).transpose()
+}

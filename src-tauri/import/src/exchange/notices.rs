@@ -1,0 +1,119 @@
+//! Stores the sender's recalls as notices, which our firm then passes on as a recall of its own.
+
+use super::intake::Intake;
+use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::recall_types::RecallStatus;
+use goods::supply_chain::suppliers::{self, StatedRecall, SupplierNotice};
+use workspace::query::names::number_of;
+
+/// Whether two statements are of one recall. Plain evidence does not have the id that an advice gives it.
+fn is_same(known: &StatedRecall, stated: &StatedRecall) -> bool {
+    known.id == stated.id
+        || (known.number.is_some() != stated.number.is_some()
+            && known.status != RecallStatus::Withdrawn
+            && known.terms.reason == stated.terms.reason
+            && !known.lots.is_disjoint(&stated.lots))
+}
+
+fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&SupplierNotice>) -> Result<()> {
+    let (workspace, file) = (intake.workspace, intake.file);
+    let number = recall
+        .number
+        .clone()
+        .or(recall.lots.first().map(number_of))
+        .unwrap_or_default();
+    if let Some(known) = known {
+        // The file of a shipment may be the newest about that, and still older than the recall's own.
+        if known.as_of > file.as_of && !file.advice.lots.is_empty() && recall.lots.is_subset(&known.recall.lots) {
+            return Ok(());
+        }
+        if file.advice.lots.is_empty() {
+            intake.require_newer(Some(known.as_of), &number)?;
+        }
+        let status = if known.as_of > file.as_of {
+            known.recall.status
+        } else {
+            recall.status
+        };
+        let lots = recall.lots.union(&known.recall.lots).cloned().collect();
+        recall = StatedRecall {
+            status,
+            lots,
+            ..known.recall.clone()
+        };
+    }
+    let outcome = match known {
+        Some(known) if known.recall == recall => Outcome::Same,
+        _ if recall.status == RecallStatus::Withdrawn => Outcome::Cancelled,
+        Some(_) => Outcome::Changed,
+        None => Outcome::New,
+    };
+    let mut unknown = Vec::new();
+    for lot in &recall.lots {
+        unknown.extend(
+            suppliers::our_lots(workspace, &intake.partner, lot)?
+                .is_empty()
+                .then(|| number_of(lot)),
+        );
+    }
+    if !unknown.is_empty() && matches!(outcome, Outcome::New | Outcome::Changed) {
+        intake
+            .report
+            .warnings
+            .push(ErrorCode::PartnerFileLotsUnknown.with("value", unknown.join(", ")));
+    }
+    let as_of = known.map_or(file.as_of, |known| known.as_of.max(file.as_of));
+    let notice = SupplierNotice {
+        supplier: intake.partner.clone(),
+        as_of,
+        recall,
+    };
+    if unknown.len() < notice.recall.lots.len() {
+        let entry = PartnerFileEntry {
+            kind: "recall".to_owned(),
+            id: notice.id(),
+            number,
+            outcome,
+            goods: Vec::new(),
+            total: None,
+        };
+        intake.report.entries.insert(0, entry);
+    }
+    if outcome != Outcome::Same || known.is_some_and(|known| known.as_of < as_of) {
+        intake.plan.add(workspace, vec![notice.change(workspace)?])?;
+    }
+    Ok(())
+}
+
+pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
+    let (file, mut known) = (intake.file, SupplierNotice::all(intake.workspace)?);
+    known.retain(|notice| notice.supplier == intake.partner);
+    for recall in &file.advice.recalls {
+        let by_id = known.iter().find(|notice| notice.recall.id == recall.id);
+        store(
+            intake,
+            recall.clone(),
+            by_id.or_else(|| known.iter().find(|notice| is_same(&notice.recall, recall))),
+        )?;
+    }
+    // Plain evidence has every open recall of its goods, so one that it lacks was withdrawn.
+    for notice in known.iter().filter(|_| file.is_plain && file.advice.recalls.is_empty()) {
+        let is_shown = notice
+            .recall
+            .lots
+            .iter()
+            .all(|lot| file.advice.lots.iter().any(|shown| shown.id == *lot));
+        if is_shown && notice.recall.number.is_none() && notice.recall.status != RecallStatus::Withdrawn {
+            store(
+                intake,
+                StatedRecall {
+                    status: RecallStatus::Withdrawn,
+                    ..notice.recall.clone()
+                },
+                Some(notice),
+            )?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,276 @@
+//! Enters the sender's sale as our purchase or its purchase as our sale, and follows its changes.
+
+use super::advice::{Order, shared_terms};
+use super::describe::pricing_of;
+use super::intake::{Intake, entry};
+use super::links::{Link, Links};
+use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::suppliers::own_subject;
+use ledger::Subject;
+use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
+use systems::State;
+use systems::marketplace::records::Delivery;
+use systems::marketplace::state::OrderStage;
+use trade::pricing::{CommercialLine, Pricing};
+use trade::sales::change::{add_changes, add_step};
+use trade::sales::order::order_changes;
+use trade::sales::query::order_sheet;
+use trade::sales::types::{LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderStep, OrderTerms};
+use workspace::query::{names, numbering};
+
+/// The parts of an order that change independently. What a file does not disclose is left out.
+fn values(
+    pricing: &Pricing,
+    delivery: Option<&Delivery>,
+    terms: Option<&OrderTerms>,
+    cancelled: bool,
+) -> Map<String, Value> {
+    let mut goods = BTreeMap::<&str, i64>::new();
+    for line in &pricing.lines {
+        let sum = goods.entry(line.product.as_str()).or_default();
+        *sum = sum.saturating_add(line.quantity.millionths().unwrap_or_default());
+    }
+    let parts = [
+        ("goods", Some(json!(Vec::from_iter(goods)))),
+        ("pricing", (!pricing.currency.is_empty()).then(|| json!(pricing))),
+        ("delivery", Some(json!(delivery))),
+        ("terms", terms.map(|terms| json!(shared_terms(terms)))),
+        ("cancelled", Some(json!(cancelled))),
+    ];
+    parts
+        .into_iter()
+        .filter_map(|(name, value)| Some((name.to_owned(), value?)))
+        .collect()
+}
+
+pub(super) fn values_of(sheet: &OrderSheet) -> Result<Map<String, Value>> {
+    let view = &sheet.view;
+    Ok(values(
+        &pricing_of(sheet)?,
+        view.delivery.as_ref(),
+        Some(&sheet.terms),
+        view.stage != OrderStage::Agreed,
+    ))
+}
+
+fn input(purpose: OrderPurpose, pricing: Pricing, terms: OrderTerms) -> OrderInput {
+    let line = |line: CommercialLine| OrderLineInput {
+        product: LineProduct::Known(line.product),
+        quantity: line.quantity,
+        price: line.price,
+        amount: line.amount,
+        discount: line.discount,
+        free: Some(line.free),
+        vat_rate: line.vat_rate,
+        text: line.text,
+    };
+    OrderInput {
+        purpose,
+        order: None,
+        number: None,
+        party: None,
+        lines: pricing.lines.into_iter().map(line).collect(),
+        currency: Some(pricing.currency).filter(|currency| !currency.is_empty()),
+        freight: None,
+        discount: pricing.discount,
+        fees: Some(pricing.fees),
+        vat: pricing.vat,
+        delivery: None,
+        until: None,
+        withdrawal: None,
+        terms: Some(terms),
+        note: None,
+        internal_note: None,
+    }
+}
+
+/// Our order with the sender that is linked to this one, or else whose number it gives as its reference.
+fn find(intake: &Intake<'_>, order: &Order) -> Result<Option<Subject>> {
+    let (workspace, linked) = (intake.workspace, intake.find(&order.ids)?);
+    let reference = intake
+        .file
+        .advice
+        .head
+        .terms
+        .as_ref()
+        .and_then(|terms| terms.reference.as_ref());
+    let Some(ours) = linked
+        .clone()
+        .or_else(|| own_subject(workspace, "order", reference?).ok())
+    else {
+        return Ok(None);
+    };
+    let state = workspace.pending_state(&ours)?.filter(|state| !state.is_vacant());
+    let Some(State::Order(state)) = state.as_deref() else {
+        return Ok(None);
+    };
+    let other = names::survivor(
+        workspace,
+        if order.sender_sells {
+            &state.seller
+        } else {
+            &state.buyer
+        },
+    )?;
+    let is_free = Links::read(workspace, &ours)?
+        .of(&intake.partner)
+        .is_none_or(|link| link.theirs.is_none());
+    let is_binding = matches!(state.stage, OrderStage::Agreed | OrderStage::Cancelled);
+    Ok((other == intake.sender && (linked.is_some() || (is_free && is_binding))).then_some(ours))
+}
+
+fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Subject> {
+    let (workspace, head) = (intake.workspace, &intake.file.advice.head);
+    let (purpose, prefix) = if order.sender_sells {
+        (OrderPurpose::Purchase, "PO")
+    } else {
+        (OrderPurpose::Sale, "SO")
+    };
+    let (number, stated) = (
+        numbering::next_number(workspace, "order", prefix)?,
+        head.terms.clone().unwrap_or_default(),
+    );
+    let terms = OrderTerms {
+        reference: Some(names::number_of(&order.ids.id)),
+        ordered: stated.ordered,
+        ..shared_terms(&stated)
+    };
+    if pricing.currency.is_empty() && intake.file.is_plain {
+        intake.report.warnings.push(ErrorCode::PartnerFileNoPrices.into());
+    }
+    let entered = OrderInput {
+        number: Some(number.clone()),
+        party: Some(intake.sender.clone()),
+        delivery: Some(order.delivery.clone()),
+        note: head.note.clone(),
+        ..input(purpose, pricing, terms)
+    };
+    intake.plan.add(workspace, order_changes(workspace, entered)?)?;
+    own_subject(workspace, "order", &number)
+}
+
+/// Applies the `changed` parts.
+fn update(
+    intake: &mut Intake<'_>,
+    ours: &Subject,
+    (order, pricing): (&Order, Pricing),
+    changed: &Map<String, Value>,
+) -> Result<()> {
+    let workspace = intake.workspace;
+    if changed.contains_key("cancelled") {
+        let step = if order.cancelled {
+            OrderStep::Cancel
+        } else {
+            OrderStep::Reopen
+        };
+        add_step(workspace, &mut intake.plan, &order_sheet(workspace, ours)?.view, step)?;
+    }
+    if order.cancelled {
+        return Ok(());
+    }
+    let sheet = order_sheet(workspace, ours)?;
+    let has_lines = changed.contains_key("goods") || changed.contains_key("pricing");
+    if has_lines && pricing.currency.is_empty() && sheet.currency.is_some() {
+        return Err(ErrorCode::PartnerFileNoPrices.into());
+    }
+    let own = sheet.terms.clone();
+    let terms = match intake
+        .file
+        .advice
+        .head
+        .terms
+        .as_ref()
+        .filter(|_| changed.contains_key("terms"))
+    {
+        Some(stated) => OrderTerms {
+            reference: own.reference,
+            bank_account: own.bank_account,
+            language: own.language,
+            ..shared_terms(stated)
+        },
+        None => own,
+    };
+    let next = OrderInput {
+        order: Some(ours.clone()),
+        delivery: changed.contains_key("delivery").then(|| order.delivery.clone()),
+        withdrawal: sheet
+            .view
+            .periods
+            .map(|periods| periods.withdrawal)
+            .filter(|days| *days > 0),
+        note: sheet.note.clone(),
+        ..input(
+            OrderPurpose::Change,
+            if has_lines { pricing } else { pricing_of(&sheet)? },
+            terms,
+        )
+    };
+    add_changes(workspace, &mut intake.plan, &sheet, next)
+}
+
+pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
+    let (workspace, mut pricing) = (intake.workspace, order.pricing.clone());
+    for line in &mut pricing.lines {
+        line.product = intake.product(&line.product)?;
+    }
+    let stated = values(
+        &pricing,
+        Some(&order.delivery),
+        intake.file.advice.head.terms.as_ref(),
+        order.cancelled,
+    );
+    // A cancelled order is entered too, or its older file would make work of it.
+    let (mut link, ours, mut outcome) = match find(intake, order)? {
+        Some(ours) => (intake.link(&ours)?, ours, Outcome::Same),
+        None => (
+            Link {
+                is_source: true,
+                ..Link::default()
+            },
+            create(intake, order, pricing.clone())?,
+            Outcome::New,
+        ),
+    };
+    let (own, number) = (values_of(&order_sheet(workspace, &ours)?)?, names::number_of(&ours));
+    let differs =
+        |name: &String, value: &Value| own.get(name) != Some(value) && (outcome != Outcome::New || name == "cancelled");
+    let different = stated.iter().filter(|(name, value)| differs(name, value)).count();
+    let mut changed = link.restate(stated);
+    changed.retain(|name, value| differs(name, value));
+    if different > changed.len() && !order.cancelled && link.as_of != Some(intake.file.as_of) {
+        intake
+            .report
+            .warnings
+            .push(ErrorCode::PartnerFileDiffers.with("number", &number));
+    }
+    if !changed.is_empty() {
+        update(intake, &ours, (order, pricing), &changed)?;
+        outcome = if order.cancelled {
+            Outcome::Cancelled
+        } else {
+            Outcome::Changed
+        };
+        // A buyer cannot change what we are to deliver, nor a seller what we have ordered, without a person's look.
+        if !(link.is_source && order.sender_sells) {
+            intake
+                .report
+                .warnings
+                .push(ErrorCode::PartnerFileChangesOurs.with("number", &number));
+        }
+    } else if different == 0 && !link.is_source && link.theirs.is_none() {
+        outcome = Outcome::Accepted;
+    }
+    let sheet = order_sheet(workspace, &ours)?;
+    intake.report.entries.push(PartnerFileEntry {
+        goods: sheet
+            .lines
+            .into_iter()
+            .map(|line| (line.number, line.quantity))
+            .collect(),
+        total: sheet.total,
+        ..entry(if order.sender_sells { "purchase" } else { "sale" }, &ours, outcome)
+    });
+    intake.save_link(&ours, &order.ids.id, link, None)
+}

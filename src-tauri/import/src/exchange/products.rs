@@ -1,0 +1,117 @@
+//! Finds or defines our product for each of the sender's.
+
+use super::advice::Product;
+use super::intake::Intake;
+use super::links::Articles;
+use super::share_a_name;
+use super::types::PartnerFileProduct;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::catalog::{Catalog, CatalogProduct};
+use goods::supply_chain::suppliers::{foreign_key, own_subject};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::amendment::Lifecycle;
+use systems::supply_chain::records::ProductDefined;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::{amendment, names};
+use workspace::records::compose::PrivateValues;
+
+/// Our article number for a product that no earlier file had, and whether only the number speaks for it.
+fn propose(catalog: &Catalog<'_>, product: &Product, number: &str) -> (String, bool) {
+    let fits =
+        |ours: &&CatalogProduct| ours.unit == product.unit || ours.unit.grams().and(product.unit.grams()).is_some();
+    let mut codes = product.yours.iter().chain(&product.gtin);
+    if let Some(ours) = codes.find_map(|code| catalog.by_code(code).filter(fits)) {
+        return (ours.number.clone(), false);
+    }
+    if let Some(ours) = catalog.by_code(number).filter(fits) {
+        return (ours.number.clone(), !share_a_name(&ours.name, &product.name));
+    }
+    let (mut free, mut attempt) = (number.to_owned(), 1);
+    while catalog.by_code(&free).is_some() {
+        attempt += 1;
+        free = format!("{number:.55}-{attempt}");
+    }
+    (free, false)
+}
+
+/// The record that defines a product, or brings back an archived one.
+fn definition(workspace: &Workspace, product: &Product, number: &str) -> Result<Payload> {
+    let found = PendingView::new(workspace).find_with_outbox(&own_subject(workspace, "product", number)?)?;
+    Ok(
+        match found.and_then(|found| amendment::initial_amendment(&found.entry.state, &found.records)) {
+            Some(Payload::ProductAmended(mut next)) => {
+                next.lifecycle = Lifecycle::Active;
+                Payload::ProductAmended(next)
+            }
+            _ => Payload::ProductDefined(ProductDefined {
+                number: number.to_owned(),
+                // In an alliance, a second claim of a GTIN marks its labels as copied.
+                gtin: product.gtin.clone().filter(|_| !workspace.is_alliance()),
+                name: product.name.clone(),
+                description: None,
+                unit: product.unit,
+                net_grams: product.net_grams,
+                hs: product.hs.clone(),
+                tariff: None,
+                brought: None,
+            }),
+        },
+    )
+}
+
+pub(super) fn take(
+    intake: &mut Intake<'_>,
+    mut ours: Vec<CatalogProduct>,
+    chosen: &BTreeMap<String, String>,
+) -> Result<()> {
+    let (workspace, file) = (intake.workspace, intake.file);
+    let prefix = format!("product:{}:", workspace.party());
+    ours.retain(|product| product.subject.starts_with(&prefix));
+    let (catalog, mut defined) = (Catalog::new(&ours), BTreeMap::new());
+    let before = BTreeMap::from_iter(Articles::read(workspace, &intake.partner)?.0);
+    let mut articles = before.clone();
+    for product in &file.advice.products {
+        let theirs = names::number_of(&product.id);
+        let decided = chosen
+            .get(&theirs)
+            .map(|number| number.trim())
+            .filter(|number| !number.is_empty());
+        let (number, is_doubtful) = match decided.or(before.get(&theirs).map(String::as_str)) {
+            Some(number) => (number.to_owned(), false),
+            None => propose(&catalog, product, &theirs),
+        };
+        intake
+            .report
+            .warnings
+            .extend(is_doubtful.then(|| ErrorCode::PartnerFileProduct.with("number", &number)));
+        let known = catalog.by_code(&number);
+        let number = known.map_or(number, |known| known.number.clone());
+        if known.is_none() {
+            defined.insert(
+                number.clone(),
+                (definition(workspace, product, &number)?, PrivateValues::new()),
+            );
+        }
+        intake
+            .products
+            .insert(product.id.clone(), own_subject(workspace, "product", &number)?);
+        articles.insert(theirs.clone(), number.clone());
+        let known_as = known.map(|known| known.name.clone());
+        intake.report.products.push(PartnerFileProduct {
+            theirs,
+            name: product.name.clone(),
+            ours: number,
+            known_as,
+        });
+    }
+    intake.plan.add(workspace, defined.into_values().collect())?;
+    if articles != before {
+        intake.store(
+            &foreign_key(workspace, intake.partner.as_str())?,
+            &Articles(articles.into_iter().collect()),
+        )?;
+    }
+    Ok(())
+}

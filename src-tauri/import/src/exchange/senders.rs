@@ -1,0 +1,173 @@
+//! Finds our partner for the sender of a file, and pins the sender's network and party to it.
+
+use super::advice::{Firm, Side};
+use super::file::PartnerFile;
+use super::types::{PartnerFileChoices, PartnerFileReport};
+use crate::files::partners::new_partner;
+use base::convert::any_language;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::suppliers::{foreign_key, own_subject};
+use ledger::{Hash, Party, Subject};
+use membership::parties::duplicates::{self, KNOWN_AS};
+use serde::{Deserialize, Serialize};
+use systems::Payload;
+use systems::parties::records::{Role, Visibility};
+use systems::parties::sealed::partner_id;
+use systems::shared::annotation::Annotation;
+use systems::shared::goods::PartyRef;
+use workspace::local::import_history::UNDONE_MARK;
+use workspace::open_ledger::Workspace;
+use workspace::query::{names, parties};
+use workspace::read_model;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Details};
+use workspace::signing::correction::Correction;
+
+/// A confirmed sender. It is stored under its party and under our partner, and counts while both agree.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct Pin {
+    network: Hash,
+    party: Party,
+    pub partner: Subject,
+    /// The ids that our firm has on its ledger.
+    pub audiences: Vec<String>,
+}
+
+impl Details for Pin {
+    const NAME: &'static str = "exchange_sender";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+impl Pin {
+    fn keys(&self, workspace: &Workspace) -> Result<[Subject; 2]> {
+        Ok([
+            foreign_key(workspace, &self.party.to_string())?,
+            foreign_key(workspace, self.partner.as_str())?,
+        ])
+    }
+
+    fn read(workspace: &Workspace, id: &str) -> Result<Option<Self>> {
+        let Some(pin) = details::read::<Self>(workspace, &foreign_key(workspace, id)?)? else {
+            return Ok(None);
+        };
+        for key in pin.keys(workspace)? {
+            if details::read::<Self>(workspace, &key)?.as_ref() != Some(&pin) {
+                return Ok(None);
+            }
+        }
+        Ok(is_our_partner(workspace, &pin.partner)?.then_some(pin))
+    }
+
+    /// That of a partner, or of a duplicate that was merged into it.
+    pub fn of_partner(workspace: &Workspace, partner: &PartyRef) -> Result<Option<Self>> {
+        for alias in parties::with_duplicates(workspace, vec![names::subject_of(partner)])? {
+            if let Some(pin) = Self::read(workspace, alias.as_str())? {
+                return Ok(Some(pin));
+            }
+        }
+        Ok(None)
+    }
+}
+
+fn is_our_partner(workspace: &Workspace, subject: &Subject) -> Result<bool> {
+    Ok(subject.type_name() == "partner"
+        && subject.owner() == Some(workspace.party())
+        && workspace.pending_state(subject)?.is_some()
+        && !names::row(workspace, subject)?.number.starts_with(UNDONE_MARK))
+}
+
+/// Our only partner with one of the firm's identifiers, or else with its name and country.
+pub(super) fn known_partner(workspace: &Workspace, firm: &Firm) -> Result<Option<Subject>> {
+    let identifiers = Vec::from_iter(firm.identifiers.iter().map(|identifier| identifier.value.clone()));
+    let similar = duplicates::find(
+        read_model::current(workspace, KNOWN_AS.types)?,
+        &firm.name,
+        &identifiers,
+    )?;
+    let (is_identified, mut found) = (similar.values().any(|same| *same), Vec::new());
+    for (subject, has_identifier) in similar {
+        let row = names::row(workspace, &subject)?;
+        let is_there = row
+            .country
+            .is_none_or(|country| country.is_empty() || country == firm.country);
+        if has_identifier || (!is_identified && is_there && super::share_a_name(&row.name, &firm.name)) {
+            found.push(subject);
+        }
+    }
+    Ok(found.pop().filter(|_| found.is_empty()))
+}
+
+pub(super) fn add_partner(workspace: &Workspace, plan: &mut Correction, firm: &Firm, role: Role) -> Result<Subject> {
+    let id = partner_id(node::random()?);
+    let subject = own_subject(workspace, "partner", &id)?;
+    let mut named = new_partner(any_language(&firm.name), role, firm.country.clone());
+    (named.id, named.profile.visibility) = (Some(id), Some(Visibility::Unlisted));
+    (named.profile.name, named.profile.address) = (firm.name.clone(), firm.address.clone());
+    named.profile.identifiers.clone_from(&firm.identifiers);
+    plan.add(workspace, vec![(Payload::PartnerNamed(named), PrivateValues::new())])?;
+    Ok(subject)
+}
+
+fn role_of(file: &PartnerFile) -> Role {
+    match (&file.advice.order, &file.advice.head.sides) {
+        (Some(order), _) if !order.sender_sells => Role::Buyer,
+        (_, Some([_, Side::Sender])) => Role::Buyer,
+        (_, Some([from, _])) if *from != Side::Sender => Role::Forwarder,
+        _ => Role::Exporter,
+    }
+}
+
+/// Returns the sender's partner, and plans its pin unless it has that one. `namesake` is the partner of its name.
+pub(super) fn identify(
+    workspace: &Workspace,
+    plan: &mut Correction,
+    (file, choices): (&PartnerFile, &PartnerFileChoices),
+    namesake: Option<Subject>,
+    report: &mut PartnerFileReport,
+) -> Result<Subject> {
+    let of_party = Pin::read(workspace, &file.party.to_string())?;
+    let known = match (&choices.partner, &of_party, &file.advice.head.yours) {
+        (Some(chosen), ..) if is_our_partner(workspace, chosen)? => Some(chosen.clone()),
+        (Some(chosen), ..) => return Err(ErrorCode::UnknownSubject.at("partner").with("value", chosen)),
+        (_, Some(pin), _) => Some(pin.partner.clone()),
+        (.., Some(named)) if is_our_partner(workspace, named)? => Some(named.clone()),
+        _ => namesake,
+    };
+    report.partner = known.as_ref().map(Subject::to_string);
+    let (of_partner, partner) = match known {
+        Some(partner) => (
+            Pin::of_partner(workspace, &PartyRef::Partner(partner.clone()))?,
+            partner,
+        ),
+        None => (
+            None,
+            add_partner(workspace, plan, &file.advice.head.sender, role_of(file))?,
+        ),
+    };
+    let is_same = |pin: &Pin| (pin.network, pin.party) == (file.network, file.party);
+    let same = of_partner.clone().filter(is_same);
+    report.pinned = same.is_some();
+    let mut pin = same.unwrap_or(Pin {
+        network: file.network,
+        party: file.party,
+        partner,
+        audiences: Vec::new(),
+    });
+    if pin.audiences.contains(&file.audience.to_string()) {
+        return Ok(pin.partner);
+    }
+    if let Some(earlier) = of_partner.or(of_party) {
+        let code = match (report.pinned, is_same(&earlier)) {
+            (true, _) => ErrorCode::PartnerFileOtherRecipient,
+            (_, true) => ErrorCode::PartnerFileOtherPartner,
+            _ => ErrorCode::PartnerFileOtherSender,
+        };
+        let name = names::display_name(workspace, &PartyRef::Partner(earlier.partner))?;
+        report.conflict = Some(code.with("name", any_language(&name)));
+    }
+    pin.audiences.push(file.audience.to_string());
+    for key in pin.keys(workspace)? {
+        plan.add(workspace, vec![details::change(workspace, &key, &pin)?])?;
+    }
+    Ok(pin.partner)
+}

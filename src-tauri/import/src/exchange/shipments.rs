@@ -1,0 +1,254 @@
+//! Enters the sender's shipment as our own, and follows its plan and its statuses.
+
+use super::advice::{PLAN_FIELDS, Shipment, Side};
+use super::describe::next_version;
+use super::file::unreadable;
+use super::intake::{Intake, entry};
+use super::links::{Link, Links, Target};
+use super::types::PartnerFileOutcome as Outcome;
+use super::{lots, senders};
+use base::convert::saturating_u32;
+use base::error::{ErrorCode, Result};
+use formats::status_words::StatusKind;
+use goods::supply_chain::suppliers::{foreign_key, own_subject};
+use ledger::Subject;
+use serde_json::{Map, Value, json};
+use shipping::tracking::types::StatusEvent;
+use std::collections::BTreeSet;
+use systems::logistics::records::ShipmentPlanned;
+use systems::parties::records::Role;
+use systems::shared::goods::PartyRef;
+use systems::view::Stage;
+use systems::{Payload, State};
+use workspace::query::pending::PendingView;
+use workspace::query::{names, numbering, shipments};
+use workspace::records::details;
+
+/// A plan with these members set, or removed where they are null.
+fn patched(mut plan: Value, members: Map<String, Value>) -> Result<ShipmentPlanned> {
+    if let Some(plan) = plan.as_object_mut() {
+        plan.extend(
+            members
+                .into_iter()
+                .filter(|(name, _)| PLAN_FIELDS.contains(&name.as_str())),
+        );
+        plan.retain(|_, value| !value.is_null());
+    }
+    serde_json::from_value(plan).map_err(unreadable)
+}
+
+/// Our shipment that the sender knows, or else the one that another partner has sent us of the same goods.
+fn find(intake: &mut Intake<'_>, shipment: &Shipment) -> Result<Option<Subject>> {
+    let workspace = intake.workspace;
+    if let Some(ours) = intake.find(&shipment.ids)? {
+        return Ok(Some(ours));
+    }
+    match details::read::<Target>(workspace, &foreign_key(workspace, &shipment.thread.to_string())?)? {
+        Some(Target(ours)) if Links::read(workspace, &ours)?.thread == Some(shipment.thread) => {
+            intake
+                .report
+                .warnings
+                .push(ErrorCode::PartnerFileJoins.with("number", names::number_of(&ours)));
+            Ok(Some(ours))
+        }
+        _ => Ok(None),
+    }
+}
+
+fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>; 2]) -> Result<Subject> {
+    let (workspace, file, mut sides) = (intake.workspace, intake.file, Vec::new());
+    for ((side, known), role) in file
+        .advice
+        .head
+        .sides
+        .iter()
+        .flatten()
+        .zip(others)
+        .zip([Role::Exporter, Role::Buyer])
+    {
+        sides.push(match (side, known) {
+            (Side::Sender, _) => intake.sender.clone(),
+            (Side::Recipient, _) => PartyRef::Party(workspace.party()),
+            (_, Some(known)) => PartyRef::Partner(known),
+            (Side::Other(firm), None) => {
+                PartyRef::Partner(senders::add_partner(workspace, &mut intake.plan, firm, role)?)
+            }
+        });
+    }
+    let mut orders = BTreeSet::new();
+    for order in &shipment.orders {
+        match intake.find(order)? {
+            Some(ours) => orders.extend([ours]),
+            None if sides.contains(&PartyRef::Party(workspace.party())) => {
+                intake
+                    .report
+                    .warnings
+                    .push(ErrorCode::PartnerFileOrderMissing.with("number", names::number_of(&order.id)));
+            }
+            None => {}
+        }
+    }
+    let number = numbering::next_number(workspace, "shipment", "IN")?;
+    let plan = json!({
+        "number": number,
+        "consignor": sides.first(),
+        "consignee": sides.last(),
+        "orders": Some(&orders).filter(|orders| !orders.is_empty()),
+        "reference": shipment.reference.clone().unwrap_or_else(|| names::number_of(&shipment.ids.id)),
+    });
+    intake.add(Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?))?;
+    let ours = own_subject(workspace, "shipment", &number)?;
+    intake.store(
+        &foreign_key(workspace, &shipment.thread.to_string())?,
+        &Target(ours.clone()),
+    )?;
+    Ok(ours)
+}
+
+/// Applies what the sender has changed of the plan, and returns whether that changes ours.
+fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) -> Result<bool> {
+    let (workspace, before) = (intake.workspace, link.stated.clone());
+    let Some(mut next) = next_version(workspace, ours)? else {
+        return Ok(false);
+    };
+    let (mut changed, own) = (link.restate(shipment.plan.clone()), json!(next.details));
+    if before.is_empty() {
+        // The first file of a second partner may be behind the other's, so it only fills gaps.
+        changed.retain(|name, _| own[name].is_null() || (name == "eta" && !shipment.events.is_empty()));
+        changed.retain(|_, value| !value.is_null());
+    }
+    // The partner's cargo is what we have packed.
+    if !shipments::shipment_view(&PendingView::new(workspace), ours)?
+        .packages
+        .is_empty()
+    {
+        changed.remove("cargo");
+    }
+    let plan = patched(own, changed)?;
+    if plan == next.details {
+        return Ok(false);
+    }
+    next.details = plan;
+    let amended = intake.add(Payload::ShipmentAmended(next));
+    let is_amended = intake.or_warn(ours, amended)?;
+    if !is_amended {
+        link.stated = before;
+    }
+    Ok(is_amended)
+}
+
+/// A forwarder that drops its job does not cancel our shipment.
+fn cancel(intake: &mut Intake<'_>, ours: &Subject, link: &Link) -> Result<Outcome> {
+    let (workspace, number) = (intake.workspace, names::number_of(ours));
+    let history = PendingView::new(workspace).history(ours)?;
+    let Some(plan) = history.first().filter(|_| link.is_source) else {
+        intake
+            .report
+            .warnings
+            .push(ErrorCode::PartnerFileCancelledThere.with("number", number));
+        return Ok(Outcome::Same);
+    };
+    intake.plan.take_back(workspace, &plan.stored.record.id())?;
+    intake
+        .report
+        .warnings
+        .push(ErrorCode::PartnerFileChangesOurs.with("number", number));
+    Ok(Outcome::Cancelled)
+}
+
+/// Keeps the statuses for the pipeline, under our number and no other.
+fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mut Link) {
+    let own = |event: &StatusEvent, withdrawn: bool| StatusEvent {
+        number: Some(names::number_of(ours)),
+        container: event.container.clone(),
+        kind: event.kind,
+        place: event.place.clone(),
+        time: event.time.clone(),
+        conveyance: event.conveyance.clone(),
+        withdrawn,
+        ..StatusEvent::default()
+    };
+    let has = |events: &[StatusEvent], event: &StatusEvent| {
+        events
+            .iter()
+            .any(|one| one.kind == event.kind && one.time == event.time)
+    };
+    let is_new = |event: &&StatusEvent| !has(&link.events, event);
+    intake.report.events = saturating_u32(shipment.events.iter().filter(is_new).count() as u64);
+    // An estimate that is merely repeated must not replace a later one.
+    let stated = shipment
+        .events
+        .iter()
+        .filter(|event| !event.kind.is_forecast() || is_new(event));
+    let is_movement = |event: &&StatusEvent| {
+        matches!(
+            event.kind,
+            StatusKind::Departed | StatusKind::Arrived | StatusKind::Delivered
+        )
+    };
+    let dropped = link
+        .events
+        .iter()
+        .rev()
+        .filter(is_movement)
+        .filter(|event| !has(&shipment.events, event));
+    // Plain evidence has no statuses of single containers.
+    let dropped = dropped.filter(|event| !intake.file.is_plain || event.container.is_none());
+    intake.events = [
+        dropped.map(|event| own(event, true)).collect(),
+        stated.map(|event| own(event, false)).collect(),
+    ];
+    link.events.clone_from(&shipment.events);
+}
+
+fn is_cancelled(intake: &Intake<'_>, ours: &Subject) -> Result<bool> {
+    let state = intake.workspace.pending_state(ours)?;
+    Ok(!matches!(state.as_deref(), Some(State::Shipment(state)) if state.stage != Stage::Cancelled))
+}
+
+/// `others` are our partners for the consignor and the consignee, where these are third firms that we know.
+pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>; 2]) -> Result<()> {
+    let mut known = None;
+    if let Some(ours) = find(intake, shipment)? {
+        let (link, is_cancelled) = (intake.link(&ours)?, is_cancelled(intake, &ours)?);
+        if is_cancelled && !shipment.cancelled {
+            intake
+                .report
+                .warnings
+                .push(ErrorCode::PartnerFileCancelledHere.with("number", names::number_of(&ours)));
+        }
+        known = (!is_cancelled).then_some((ours, link));
+    }
+    let (outcome, ours, mut link) = match known {
+        None if shipment.cancelled => return Ok(()),
+        None => {
+            let mut link = Link {
+                is_source: true,
+                ..Link::default()
+            };
+            link.restate(shipment.plan.clone());
+            (Outcome::New, create(intake, shipment, others)?, link)
+        }
+        Some((ours, link)) if shipment.cancelled => (cancel(intake, &ours, &link)?, ours, link),
+        Some((ours, mut link)) => match amend(intake, &ours, shipment, &mut link)? {
+            true => (Outcome::Changed, ours, link),
+            false => (Outcome::Same, ours, link),
+        },
+    };
+    if !shipment.cancelled {
+        note_events(intake, &ours, shipment, &mut link);
+    }
+    let outcome = if outcome == Outcome::Same && intake.report.events > 0 {
+        Outcome::Changed
+    } else {
+        outcome
+    };
+    intake.report.entries.push(entry("shipment", &ours, outcome));
+    let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));
+    for lot in std::mem::replace(&mut link.lots, stated) {
+        if !link.lots.contains(&lot) {
+            lots::remove(intake, &lot, &shipment.ids.id)?;
+        }
+    }
+    intake.save_link(&ours, &shipment.ids.id, link, Some(shipment.thread))
+}

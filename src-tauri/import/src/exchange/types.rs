@@ -1,0 +1,113 @@
+//! Types of the calls that take in a partner's file.
+
+use base::error::UserError;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use systems::shared::goods::{LocalText, Quantity};
+use systems::shared::money::Money;
+use ts_rs::TS;
+
+/// What the user has decided about a file.
+#[derive(Clone, Debug, Default, Deserialize, TS)]
+#[serde(deny_unknown_fields)]
+#[ts(optional_fields)]
+pub struct PartnerFileChoices {
+    /// Confirms a new sender: the `code` of the preview.
+    pub code: Option<String>,
+    /// Or the anchor of its network, base64.
+    pub anchor: Option<String>,
+    /// Our partner that the sender is; none: the one of its name, or a new one.
+    #[ts(optional, type = "string")]
+    pub partner: Option<Subject>,
+    /// Go on despite the preview's `conflict`.
+    pub replace: Option<bool>,
+    /// Our article number for each of the sender's. An unused one makes a new product.
+    pub products: Option<BTreeMap<String, String>>,
+}
+
+/// What a file does, or would do.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, TS)]
+pub struct PartnerFileReport {
+    /// The name that the sender gives itself.
+    pub sender: LocalText,
+    /// The name for which it was made, if it has one.
+    pub recipient: Option<LocalText>,
+    /// The fingerprint of the sender's network and party.
+    pub code: String,
+    /// The sender was confirmed before.
+    pub pinned: bool,
+    /// Our partner for the sender; null if one is added.
+    pub partner: Option<String>,
+    /// What contradicts an earlier confirmation.
+    pub conflict: Option<UserError>,
+    /// The time up to which it shows the sender's ledger.
+    pub as_of: String,
+    /// Our orders, shipments, lots and recall notices.
+    pub entries: Vec<PartnerFileEntry>,
+    /// The sender's products.
+    pub products: Vec<PartnerFileProduct>,
+    /// What a person should look at.
+    pub warnings: Vec<UserError>,
+    /// Statuses that no earlier file had.
+    pub events: u32,
+}
+
+/// Something that a file makes or updates.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct PartnerFileEntry {
+    /// `purchase`, `sale`, `shipment`, `lot` or `recall`.
+    pub kind: String,
+    /// Our subject, or the id of a notice.
+    pub id: String,
+    /// Its number.
+    pub number: String,
+    /// What happens to it.
+    pub outcome: PartnerFileOutcome,
+    /// Its goods by article number.
+    pub goods: Vec<(String, Quantity)>,
+    /// The total of an order.
+    pub total: Option<Money>,
+}
+
+/// What a file does to a subject.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum PartnerFileOutcome {
+    /// It is created.
+    New,
+    /// It is corrected.
+    Changed,
+    /// It is cancelled or withdrawn.
+    Cancelled,
+    /// The partner has entered what we sent, as we sent it.
+    Accepted,
+    /// It stays as it is.
+    Same,
+}
+
+/// A product of the sender, and ours for it.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct PartnerFileProduct {
+    /// The sender's article number.
+    pub theirs: String,
+    /// The sender's name for it.
+    pub name: LocalText,
+    /// Our article number.
+    pub ours: String,
+    /// Our name for it; null if it is added.
+    pub known_as: Option<LocalText>,
+}
+
+/// A partner on another ledger that has one of our subjects too.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct PartnerCopy {
+    /// Our partner's subject.
+    pub partner: String,
+    /// Its name.
+    pub name: LocalText,
+    /// Its number for the subject; null until it has sent a file.
+    pub number: Option<String>,
+    /// The time of its newest file.
+    pub as_of: Option<String>,
+}
