@@ -16,6 +16,7 @@ import { idOf } from "./format";
 import { GIVE_KIND, ShareButton, SubjectGrants } from "./Grants";
 import { PdfMenu } from "./PdfMenu";
 import { navigate } from "./route";
+import { PartnerCopies, SendSubject } from "./SendToPartner";
 import { useSession } from "./session";
 import { TransportPapers } from "./TransportPapers";
 import { useExport } from "./useExport";
@@ -94,6 +95,7 @@ export function Actions(props: ActionsProps) {
   return (
     <>
       <ActionBar {...props} />
+      <PartnerCopies detail={props.detail} />
       <SubjectGrants detail={props.detail} />
       {props.detail.withheld && !props.detail.grants && (
         <Banner tone="late" title={t("grants.outdated")} id="copy-withheld">
@@ -180,6 +182,7 @@ function ActionBar(props: ActionsProps) {
       {share && <ShareButton subject={subject} />}
       {props.pdfs && <PdfMenu subject={subject} kinds={props.pdfs} />}
       {detail.view.type === "shipment" && <TransportPapers key={subject} shipments={[subject]} />}
+      <SendSubject detail={detail} />
       <ExportMenu subject={subject} type={detail.view.type === "disclosed" ? detail.row.type : detail.view.type} />
       {props.after}
     </ButtonRow>

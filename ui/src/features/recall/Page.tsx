@@ -25,6 +25,7 @@ import { LANGUAGES } from "../../shared/PdfMenu";
 import { PublishPassport } from "../../shared/PublishPassport";
 import { ReviewScreen } from "../../shared/ReviewScreen";
 import { routeUrl } from "../../shared/route";
+import { isPartner, SendToPartner } from "../../shared/SendToPartner";
 import { saveFile } from "../../shared/saving";
 import { WhenUnlocked } from "../../shared/Unlock";
 import { Consumers } from "./Consumers";
@@ -79,6 +80,14 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions 
   const { supplier } = summary;
   const name = f.local(supplier?.name);
   const subtitle = joinParts(supplier && t("recall.from-supplier", { name }), f.day(summary.since));
+  const withFile = (one: RecallHolding) => (
+    <>
+      {actions?.(one)}
+      {isPartner(one.id) && !one.is_shop && !one.has_app && (
+        <SendToPartner kind="recall" about={summary.id} partner={one.id} />
+      )}
+    </>
+  );
   return (
     <PageFrame layout="wide" data-testid="recall-page">
       <PageHead title={`${t("recall.title")} ${summary.number}`} subtitle={subtitle} />
@@ -88,11 +97,12 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions 
       <ButtonRow>{buttons}</ButtonRow>
       <div className="sr-recall-status">
         {status}
+        {supplier?.as_of && <Hint>{t("partner-file.from", { name, time: f.time(supplier.as_of) })}</Hint>}
         {supplier?.status === "withdrawn" && <Banner tone="late" title={t("recall.supplier-withdrew", { name })} />}
         {closing && <Paragraph>{f.pair(f.day(closing.at), closing.note)}</Paragraph>}
       </div>
       <Section title={t("recall.holders")}>
-        <Holders holdings={holdings} actions={actions} />
+        <Holders holdings={holdings} actions={actions && withFile} />
       </Section>
       <Section title={t("recall.why")}>
         <TermsFacts terms={summary.terms} />

@@ -16,12 +16,13 @@ import { saveFile } from "../../../shared/saving";
 import { LockedForm, WhenUnlocked } from "../../../shared/Unlock";
 import { hasGoodsToSign } from "./EventGoods";
 import { ImportHistory } from "./History";
+import { PartnerFile } from "./PartnerFile";
 import { Preview } from "./Preview";
 import { affectedRows, countUnlisted } from "./Problems";
 import { ImportProgressPanel, resultListFor } from "./ProgressPanel";
 import { ReadOptions } from "./ReadOptions";
 import { StatusPreview } from "./StatusPreview";
-import { useImport } from "./useImport";
+import { isPartnerFile, useImport } from "./useImport";
 
 const IMPORT_KINDS = [
   "products",
@@ -85,10 +86,11 @@ function FilePicker({
         id="import-drop"
         title={t("import.drop")}
         button={t("import.choose")}
-        accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.htm,.html,.json,.jsonld,.xml"
+        accept=".csv,.tsv,.txt,.xlsx,.xlsm,.xls,.ods,.htm,.html,.json,.jsonld,.xml,.pdf"
         onFile={async (file) => ((await isReceiptFile(file)) ? receipts.read([file]) : onFile(file))}
       >
         <p className="sr-soft sr-drop-hint">{t(`import.hint.${as ?? "guess"}`)}</p>
+        <p className="sr-soft sr-drop-hint">{t("partner-file.drop")}</p>
       </FileDrop>
       <TemplateDownloads />
       <p>
@@ -152,6 +154,14 @@ export function ImportPage() {
   const { file, preview, started, failed } = state;
   const confirmed = useRef(false);
   useEffect(() => clearEndedImport, []);
+  if (file && isPartnerFile(file)) {
+    return (
+      <div className="sr-page">
+        <PageHead title={t("import.title")} subtitle={file.name} />
+        <PartnerFile key={file.name} {...file} onClose={reset} />
+      </div>
+    );
+  }
   return (
     <div className="sr-page">
       <PageHead title={t("import.title")} subtitle={file?.name ?? t("import.lead")} />

@@ -15,6 +15,10 @@ const MAX_PROBLEMS = 2000;
 /** Sequence number of the latest preview request. Replies to older ones are ignored. */
 let latestRequest = 0;
 
+/** A PDF or evidence, which has a preview of its own. */
+export const isPartnerFile = ({ content }: { content: string }): boolean =>
+  /^(%PDF-|\{\s*"(attestation|about)")/.test(atob(content.slice(0, 32)));
+
 function usePreview() {
   const { language } = useTranslation().i18n;
   const [state, change] = useImportState();
@@ -25,6 +29,7 @@ function usePreview() {
     const { file, as, choices, corrections, preview } = { ...state, ...next };
     if (!file) return;
     change({ ...next, choices: { ...choices, language } });
+    if (isPartnerFile(file)) return;
     // A mapping refers to the columns of the current sheet and header row, so both are sent with it.
     const table = mapping && { sheet: preview?.sheet, header_row: preview?.header_row };
     const request = ++latestRequest;

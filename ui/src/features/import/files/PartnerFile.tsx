@@ -1,0 +1,158 @@
+// The preview and import of a file from a partner on another ledger.
+
+import { Button, Checkbox, Stack, TextInput } from "@mantine/core";
+import { useEffect, useState } from "react";
+import { errorMessage } from "../../../api/errors";
+import type { PartnerFileChoices, PartnerFileEntry, PartnerFileReport } from "../../../api/generated";
+import { useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import { Banner, ButtonRow, Hint, Link, PlainList, Section, Subline, Warning } from "../../../components/Blocks";
+import { ErrorBanner, LoadingSkeleton } from "../../../shared/CallStatus";
+import { joinParts, useLocale } from "../../../shared/format";
+import { HelpTopic } from "../../../shared/help";
+import { routeUrl, subjectUrl } from "../../../shared/route";
+import { revealUnpicked } from "../../../shared/SearchSelect";
+import { PartnerSelect } from "../../../shared/SendToPartner";
+
+const urlOf = ({ kind, id }: PartnerFileEntry) => (kind === "recall" ? routeUrl(["recall", id]) : subjectUrl(id));
+
+function Entries({ report, isDone }: { report: PartnerFileReport; isDone: boolean }) {
+  const { t, f } = useLocale();
+  const hasNewLots = report.entries.some(({ kind, outcome }) => kind === "lot" && outcome === "new");
+  return (
+    <>
+      <PlainList data-testid="partner-file-entries">
+        {report.entries.map((entry) => (
+          <li key={`${entry.id} ${entry.outcome}`}>
+            <strong>
+              {t(`partner-file.kind.${entry.kind}`)}{" "}
+              {isDone || entry.outcome !== "new" ? <Link href={urlOf(entry)}>{entry.number}</Link> : entry.number}
+            </strong>{" "}
+            {joinParts(t(`partner-file.outcome.${entry.outcome}`), entry.total && f.money(entry.total))}
+            {entry.goods.map(([article, quantity]) => (
+              <Subline key={article}>{joinParts(article, f.quantity(quantity))}</Subline>
+            ))}
+          </li>
+        ))}
+      </PlainList>
+      {report.events > 0 && <Hint>{t("partner-file.events", { value: report.events })}</Hint>}
+      {hasNewLots && <Hint>{t("partner-file.in-stock")}</Hint>}
+      {report.warnings.map((warning, at) => (
+        <Warning key={at}>{errorMessage(t, warning)}</Warning>
+      ))}
+    </>
+  );
+}
+
+interface ChoicesProps {
+  report: PartnerFileReport;
+  choices: PartnerFileChoices;
+  onChange(choices: PartnerFileChoices): void;
+}
+
+function Choices({ report, choices, onChange }: ChoicesProps) {
+  const { t, f } = useLocale();
+  const match = (theirs: string, ours: string) =>
+    onChange({ ...choices, products: { ...choices.products, [theirs]: ours } });
+  return (
+    <>
+      {report.conflict && (
+        <Banner tone="refused" title={errorMessage(t, report.conflict)}>
+          <Checkbox
+            label={t("partner-file.accept")}
+            checked={choices.replace === true}
+            onChange={() => onChange({ ...choices, replace: !choices.replace })}
+          />
+        </Banner>
+      )}
+      {!report.pinned && (
+        <Banner tone="late" title={t("partner-file.first", { code: report.code })}>
+          {t("partner-file.first-why")}
+        </Banner>
+      )}
+      <PartnerSelect
+        label={t("partner-file.partner")}
+        placeholder={t("partner-file.new-partner")}
+        value={choices.partner ?? report.partner}
+        onChange={(partner) => onChange({ partner: partner ?? undefined })}
+      />
+      {report.products.length > 0 && (
+        <details
+          open={report.warnings.length > 0 || !!choices.products || report.products.some((one) => !one.known_as)}
+        >
+          <summary>{t("partner-file.products")}</summary>
+          {report.products.map(({ theirs, name, ours, known_as }) => (
+            <TextInput
+              key={`${theirs} ${ours}`}
+              mt="xs"
+              label={joinParts(theirs, f.local(name))}
+              description={known_as ? f.local(known_as) : t("partner-file.new-product")}
+              defaultValue={ours}
+              onBlur={({ currentTarget: { value } }) =>
+                value !== (choices.products?.[theirs] ?? ours) && match(theirs, value)
+              }
+            />
+          ))}
+        </details>
+      )}
+    </>
+  );
+}
+
+export function PartnerFile({ name, content: file, onClose }: { name: string; content: string; onClose(): void }) {
+  const { t, f } = useLocale();
+  const [choices, setChoices] = useState<PartnerFileChoices>({});
+  const [planned, setPlanned] = useState<PartnerFileReport>();
+  const preview = useCallMutation<"partner-file-preview">();
+  const taken = useRefreshingMutation<"partner-file-import">();
+  const [read, report] = [preview.mutate, taken.data ?? planned];
+  useEffect(
+    () => read({ call: "partner-file-preview", file, choices }, { onSuccess: (next) => setPlanned(next) }),
+    [read, file, choices],
+  );
+  const onSuccess = ({ entries: [first], warnings }: PartnerFileReport) => {
+    if (!first || first.outcome === "cancelled" || warnings.length > (planned?.warnings.length ?? 0)) return;
+    onClose();
+    window.location.hash = urlOf(first);
+  };
+  const take = () =>
+    !revealUnpicked() &&
+    taken.mutate(
+      { call: "partner-file-import", name, file, choices: { ...choices, code: report?.code } },
+      { onSuccess },
+    );
+  return (
+    <Stack gap="sm" maw={720} data-testid="partner-file">
+      <HelpTopic page="partner-files" />
+      {!report && preview.isPending && <LoadingSkeleton label={t("import.reading", { name })} />}
+      {report && (
+        <Section title={t("partner-file.from", { name: f.local(report.sender), time: f.time(report.as_of) })}>
+          <Stack gap="sm">
+            {report.recipient && <Hint>{t("partner-file.for", { name: f.local(report.recipient) })}</Hint>}
+            <Entries report={report} isDone={taken.isSuccess} />
+            {taken.isSuccess ? (
+              <p role="status">{t("partner-file.done")}</p>
+            ) : (
+              <Choices report={report} choices={choices} onChange={setChoices} />
+            )}
+          </Stack>
+        </Section>
+      )}
+      <ErrorBanner error={preview.error ?? taken.error} />
+      <ButtonRow>
+        {report && !taken.isSuccess && (
+          <Button
+            onClick={take}
+            loading={taken.isPending || preview.isPending}
+            disabled={preview.isError || (report.conflict !== null && !choices.replace)}
+            data-testid="partner-file-import"
+          >
+            {t(report.pinned ? "partner-file.import" : "partner-file.confirm")}
+          </Button>
+        )}
+        <Button variant="default" onClick={onClose}>
+          {t("import.other")}
+        </Button>
+      </ButtonRow>
+    </Stack>
+  );
+}

@@ -1,0 +1,31 @@
+// Tests taking in a partner's file.
+
+import { screen, waitFor } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
+import { expect, it } from "vitest";
+import { READY_SESSION } from "../../../test/mock-core";
+import { renderApp, requestsOf } from "../../../test/render";
+
+it("confirms a new sender and imports its PDF with one click", async () => {
+  const entries = [{ kind: "purchase", id: "order:us:PO-1", number: "PO-1", outcome: "new", goods: [], total: null }];
+  const sender = { sender: { en: "Ningbo Lamps" }, recipient: null, code: "AB12 CD34", pinned: false, partner: null };
+  const report = {
+    ...sender,
+    conflict: null,
+    as_of: "2025-03-01T10:00:00.000Z",
+    entries,
+    products: [],
+    warnings: [],
+    events: 0,
+  };
+  const transport = renderApp(READY_SESSION, "#/import", {
+    "partner-file-preview": () => report,
+    "partner-file-import": () => report,
+  });
+  await userEvent.upload(await screen.findByTestId("import-drop-file"), new File(["%PDF-1.7"], "order.pdf"));
+  expect(await screen.findByText(/AB12 CD34/)).toBeVisible();
+  await userEvent.click(screen.getByTestId("partner-file-import"));
+  await waitFor(() => expect(window.location.hash).toContain("PO-1"));
+  expect(requestsOf(transport, "partner-file-import")).toMatchObject([{ choices: { code: "AB12 CD34" } }]);
+  expect(requestsOf(transport, "import-preview")).toEqual([]);
+});

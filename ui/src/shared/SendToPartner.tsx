@@ -1,0 +1,113 @@
+// Makes the file for a partner on another ledger, and says how old our knowledge of its copy is.
+
+import { Button, Checkbox, Stack } from "@mantine/core";
+import { useState } from "react";
+import type { Detail } from "../api/generated";
+import { useCall, useCallMutation } from "../api/hooks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton } from "../components/Blocks";
+import { ErrorBanner } from "./CallStatus";
+import { Dialog } from "./controls";
+import { idOf, useLocale } from "./format";
+import { HelpTopic } from "./help";
+import { usePartySearch } from "./partySearch";
+import { revealUnpicked, SearchSelect } from "./SearchSelect";
+import { saveFile } from "./saving";
+import { WhenUnlocked } from "./Unlock";
+
+interface SendProps {
+  kind: "order" | "shipment" | "recall";
+  about: string;
+  partner: string | null;
+}
+
+export const isPartner = (id: string): boolean => id.startsWith("partner:");
+
+interface PartnerSelectProps {
+  label: string;
+  placeholder?: string;
+  disabled?: boolean;
+  value: string | null;
+  onChange(value: string | null): void;
+}
+
+export function PartnerSelect(props: PartnerSelectProps) {
+  const { select } = usePartySearch(props.value, {});
+  const data = select.data.filter(({ value }) => isPartner(value));
+  return <SearchSelect {...select} {...props} data={data} data-testid="file-partner" />;
+}
+
+function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): void }) {
+  const { t } = useLocale();
+  const [partner, setPartner] = useState(props.partner);
+  const [bare, setBare] = useState(false);
+  const code = useCall({ call: "sender-code" }).data;
+  const made = useCallMutation<"partner-file">((file) => {
+    saveFile(file.name, file.content);
+    onSaved();
+  });
+  const save = () => !revealUnpicked() && partner && made.mutate({ call: "partner-file", about, partner, bare });
+  return (
+    <Stack gap="sm">
+      <HelpTopic page="partner-files" />
+      <PartnerSelect
+        label={t("partner-file.to")}
+        value={partner}
+        onChange={setPartner}
+        disabled={kind !== "shipment"}
+      />
+      <Paragraph>{t(`partner-file.holds.${kind}`)}</Paragraph>
+      <Checkbox label={t("partner-file.bare")} checked={bare} onChange={() => setBare(!bare)} />
+      {code && <Hint>{t("partner-file.our-code", { code })}</Hint>}
+      <ErrorBanner error={made.error} />
+      <ButtonRow>
+        <Button onClick={save} disabled={!partner} loading={made.isPending} data-testid="partner-file-save">
+          {t("partner-file.save")}
+        </Button>
+      </ButtonRow>
+    </Stack>
+  );
+}
+
+export function SendToPartner(props: SendProps) {
+  const { t } = useLocale();
+  const [opened, setOpened] = useState(false);
+  const size = props.kind === "recall" ? "compact-sm" : "sm";
+  return (
+    <WhenUnlocked>
+      <SecondaryButton size={size} onClick={() => setOpened(true)} data-testid="send-to-partner">
+        {t("partner-file.send")}
+      </SecondaryButton>
+      {opened && (
+        <Dialog opened onClose={() => setOpened(false)} title={t("partner-file.send")}>
+          <SendForm {...props} onSaved={() => setOpened(false)} />
+        </Dialog>
+      )}
+    </WhenUnlocked>
+  );
+}
+
+/** The button of a shipment, or of a binding order with a partner. */
+export function SendSubject({ detail: { view, row, copies = [] } }: { detail: Detail }) {
+  if (view.type === "shipment") {
+    const partners = [view.consignee, view.consignor].map(idOf).filter(isPartner);
+    // A forwarder answers the firm that gave it the job.
+    const partner = partners.find((id) => copies.some((copy) => copy.partner === id)) ?? partners[0] ?? null;
+    return <SendToPartner kind="shipment" about={row.subject} partner={partner} />;
+  }
+  if (view.type !== "order" || (view.stage !== "agreed" && view.stage !== "cancelled")) return null;
+  const partner = [view.buyer, view.seller].map(idOf).find(isPartner);
+  return partner ? <SendToPartner kind="order" about={row.subject} partner={partner} /> : null;
+}
+
+export function PartnerCopies({ detail }: { detail: Detail }) {
+  const { t, f } = useLocale();
+  return detail.copies?.map(({ partner, name, number, as_of }) => (
+    <Hint key={partner} data-testid="partner-copy">
+      {t(as_of ? "partner-file.copy" : "partner-file.copy-awaited", {
+        name: f.local(name),
+        number,
+        time: f.time(as_of),
+      })}
+    </Hint>
+  ));
+}
