@@ -29,7 +29,7 @@ pub(super) struct Intake<'a> {
     /// Ours by the sender's.
     pub products: BTreeMap<Subject, Subject>,
     pub plan: Correction,
-    /// The statuses to take back, and those to add, once the plan is signed.
+    /// The sender's corrections of its own statuses, and all that it states; applied once the plan is signed.
     pub events: [Vec<StatusEvent>; 2],
     pub report: PartnerFileReport,
 }

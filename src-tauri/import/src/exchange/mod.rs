@@ -80,8 +80,12 @@ fn take(workspace: &Workspace, name: &str, bytes: Vec<u8>, choices: &PartnerFile
         if let Some(prepared) = prepared {
             review::sign(workspace, &prepared.review, None)?;
         }
-        for events in events.iter().filter(|events| !events.is_empty()) {
-            let outcome = tracking::apply(workspace, name, events, false)?;
+        for (events, overwrite) in events
+            .iter()
+            .zip([true, false])
+            .filter(|(events, _)| !events.is_empty())
+        {
+            let outcome = tracking::apply(workspace, name, events, overwrite)?;
             let open = outcome.conflicts + outcome.unmatched;
             report
                 .warnings

@@ -194,10 +194,22 @@ fn note_events(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, lin
         .filter(|event| !has(&shipment.events, event));
     // Plain evidence has no statuses of single containers.
     let dropped = dropped.filter(|event| !intake.file.is_plain || event.container.is_none());
+    let correction = |old: &StatusEvent| {
+        let mut new = shipment.events.iter().filter(is_new);
+        let redated =
+            new.find(|event| (event.kind, &event.place, &event.container) == (old.kind, &old.place, &old.container));
+        own(redated.unwrap_or(old), redated.is_none())
+    };
     intake.events = [
-        dropped.map(|event| own(event, true)).collect(),
+        dropped.map(correction).collect(),
         stated.map(|event| own(event, false)).collect(),
     ];
+    if !intake.events[0].is_empty() {
+        intake
+            .report
+            .warnings
+            .push(ErrorCode::PartnerFileChangesOurs.with("number", names::number_of(ours)));
+    }
     link.events.clone_from(&shipment.events);
 }
 
@@ -238,7 +250,7 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
     if !shipment.cancelled {
         note_events(intake, &ours, shipment, &mut link);
     }
-    let outcome = if outcome == Outcome::Same && intake.report.events > 0 {
+    let outcome = if outcome == Outcome::Same && (intake.report.events > 0 || !intake.events[0].is_empty()) {
         Outcome::Changed
     } else {
         outcome

@@ -53,6 +53,41 @@ fn marks_of(mill: &Machine) -> Vec<String> {
     marks
 }
 
+fn sell(importer: &Machine) {
+    for (name, lots) in [
+        ("Albers", [("C-1", 70), ("C-3", 5)]),
+        ("Brandt", [("C-1", 31), ("C-2", 90)]),
+    ] {
+        ship(importer, name, &partner(importer, name, name, "DE"), &lots);
+    }
+    ship(
+        importer,
+        "I-3",
+        &partner(importer, "C", "Clausen", "DE"),
+        &[("C-2", 10)],
+    );
+}
+
+fn assert_unknown(mill: &Machine, importer: &mut Machine, files: [Value; 2]) {
+    let folder = importer.app().workspace().unwrap().path.clone();
+    importer.stop();
+    let mailed = files.map(|file| String::from_utf8(decode_base64(file.as_str().unwrap(), "").unwrap()).unwrap());
+    let all = read_all(&folder) + &mailed.concat();
+    assert!(all.contains("Azo dye"));
+    assert_eq!(
+        marks_of(mill).into_iter().find(|mark| all.contains(mark.as_str())),
+        None
+    );
+}
+
+fn sew(factory: &Machine, cover: &str) {
+    for (input, number, count) in [("KQ-771", "C-1", 300), ("KQ-772", "C-2", 200), ("KQ-771/2", "C-3", 100)] {
+        let step = json!({ "inputs": [{ "lot": factory.subject("lot", input), "quantity": pieces(count) }],
+            "outputs": [{ "number": number, "product": cover, "quantity": pieces(count) }] });
+        event(factory, "supply-chain.processed.1", step);
+    }
+}
+
 fn recall_crosses_three_ledgers(is_plain: bool) {
     let (mill, factory, mut importer) = (
         firm("Keqiao Mill", "CN"),
@@ -76,11 +111,7 @@ fn recall_crosses_three_ledgers(is_plain: bool) {
         &factory,
         &file(&mill, &ship(&mill, "M-2", &to_factory, &[("KQ-771", 100)]), &to_factory),
     );
-    for (input, number, count) in [("KQ-771", "C-1", 300), ("KQ-772", "C-2", 200), ("KQ-771/2", "C-3", 100)] {
-        let step = json!({ "inputs": [{ "lot": factory.subject("lot", input), "quantity": pieces(count) }],
-            "outputs": [{ "number": number, "product": cover, "quantity": pieces(count) }] });
-        event(&factory, "supply-chain.processed.1", step);
-    }
+    sew(&factory, &cover);
     let export = ship(
         &factory,
         "F-1",
@@ -89,18 +120,7 @@ fn recall_crosses_three_ledgers(is_plain: bool) {
     );
     let goods = file(&factory, &export, &to_importer);
     take(&importer, &goods);
-    for (name, lots) in [
-        ("Albers", [("C-1", 70), ("C-3", 5)]),
-        ("Brandt", [("C-1", 31), ("C-2", 90)]),
-    ] {
-        ship(&importer, name, &partner(&importer, name, name, "DE"), &lots);
-    }
-    ship(
-        &importer,
-        "I-3",
-        &partner(&importer, "C", "Clausen", "DE"),
-        &[("C-2", 10)],
-    );
+    sell(&importer);
 
     let terms = json!({ "hazard": "serious", "reason": { "en": "Azo dye in KQ-771" },
         "instruction": { "en": "Return it to Keqiao Mill" }, "contact": "Keqiao 0575 1" });
@@ -124,16 +144,7 @@ fn recall_crosses_three_ledgers(is_plain: bool) {
     let held = Value::from_iter(holders.map(|one| json!([one["name"]["en"], one["amounts"][0]["affected"]["value"]])));
     assert_eq!(held, json!([["Albers", 75], ["Brandt", 31], ["Rhein Import", 204]]));
 
-    let folder = importer.app().workspace().unwrap().path.clone();
-    importer.stop();
-    let mailed =
-        [goods, notice].map(|file| String::from_utf8(decode_base64(file.as_str().unwrap(), "").unwrap()).unwrap());
-    let all = read_all(&folder) + &mailed.concat();
-    assert!(all.contains("Azo dye"));
-    assert_eq!(
-        marks_of(&mill).into_iter().find(|mark| all.contains(mark.as_str())),
-        None
-    );
+    assert_unknown(&mill, &mut importer, [goods, notice]);
 
     sign(
         &mill,
