@@ -154,6 +154,7 @@ impl SheetParcels {
             code: code.to_owned(),
         };
         for (row, (id, reason)) in intake.refused {
+            let reason = translate(language, "import.parcel-refused", &[("value", &reason)]);
             report.refused.push(problem("import.parcel-refused", row, id, reason));
         }
         for (row, (id, reason)) in intake.unnumbered {
