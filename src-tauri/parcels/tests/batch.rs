@@ -188,7 +188,7 @@ fn none_of_several_numbers_is_chosen() {
     assert_eq!(firm.read(&orders[3]).numbers.last_mile_tracking.unwrap(), "LM260003");
 }
 
-fn further(firm: &ShopFixture, parts: &Value, is_replacement: bool) -> Vec<Subject> {
+pub(super) fn further(firm: &ShopFixture, parts: &Value, is_replacement: bool) -> Vec<Subject> {
     let mut reply = firm.call(json!({ "call": "parcels-further", "parts": parts, "is_replacement": is_replacement }));
     serde_json::from_value(reply["orders"].take()).unwrap()
 }
@@ -247,4 +247,35 @@ fn a_lost_parcel_is_sent_again_once_and_refunded_on_its_order() {
     assert_eq!(packed(&firm, &again[0]), ["2 LAMP-1"]);
     firm.call(json!({ "call": "parcel-return", "order": again[0], "entry": {}, "booked": 0 }));
     assert_eq!(firm.read(&first[0]).sale.refunded(), 5_236);
+}
+
+#[test]
+fn list_and_confirmation_tell_parts_from_replacements() {
+    let mut firm = ShopFixture::new();
+    (firm.shop.name, firm.shop.code, firm.shop.platform) = ("Woo".into(), "WOO".into(), "woocommerce".into());
+    let (partner, changes) = trade::consumers::new_shop(&firm.workspace(), &firm.shop).unwrap();
+    firm.sign(changes);
+    firm.partner = partner;
+    let first = [firm.order("#1", &[("LAMP", 5)])];
+    let part = further(&firm, &json!([{ "order": first[0], "lines": [[0, 2]] }]), false);
+    ship(&firm, &first, false);
+    firm.call(json!({ "call": "parcels-numbers", "entries": [{ "order": "#1", "tracking": "YT260001" }] }));
+    let confirm = |ending: &[u8]| {
+        let reply = firm.call(json!({ "call": "parcels-confirmation", "orders": first, "carrier": "DHL" }));
+        let file = decode_base64(reply["files"][0]["file"]["content"].as_str().unwrap(), "").unwrap();
+        assert!(file.ends_with(ending));
+        reply["warnings"].to_string()
+    };
+    assert!(confirm(b",2\r\n").contains("2 × lamp"));
+    ship(&firm, &part, false);
+    let again = further(&firm, &json!([{ "order": first[0] }]), true);
+    further(&firm, &json!([{ "order": again[0], "lines": [[0, 1]] }]), false);
+    assert_eq!(confirm(b",1\r\n"), "[]");
+
+    let list = firm.call(json!({ "call": "parcels-list", "filter": { "sort": "number" }, "offset": 0, "limit": 9 }));
+    let rows = list["rows"].as_array().unwrap().iter();
+    assert_eq!(
+        Value::from_iter(rows.map(|row| json!([row["role"], row["goods"][0]["quantity"]]))),
+        json!([["replaced", 3], ["part", 2], ["replacement", 2], ["replacement", 1]])
+    );
 }

@@ -1,5 +1,6 @@
 //! Tests the pick list, packing slips and customs forms as Poppler and ZBar read them.
 
+use super::batch::further;
 use super::fixtures::{ShopFixture, consumer};
 use base::convert::decode_base64;
 use serde_json::{Value, json};
@@ -91,5 +92,30 @@ fn codes_of_a_slip_lead_to_its_order_and_page() {
         let (page, number): (Vec<_>, Vec<_>) = codes.split(' ').partition(|code| code.starts_with("https"));
         assert_eq!(page.first().copied(), address.as_deref());
         assert_eq!(consumers::by_number(&shop.workspace(), number[0]).unwrap(), orders);
+    }
+}
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs Linux")]
+fn slips_name_the_other_parts_and_a_replacement() {
+    let shop = ShopFixture::new();
+    let first = vec![shop.order("#1", &[("LAMP", 3)])];
+    let part = further(&shop, &json!([{ "order": first[0], "lines": [[0, 2]] }]), false);
+    shop.call(json!({ "call": "parcels-ship", "orders": first }));
+    let again = further(&shop, &json!([{ "order": first[0] }]), true);
+    for (orders, expected) in [
+        (
+            first,
+            "Teillieferung zur Bestellung #1 In einem eigenen Paket: 2 × lamp Kontakt",
+        ),
+        (
+            part,
+            "Teillieferung zur Bestellung #1 In einem eigenen Paket: 1 × lamp Kontakt",
+        ),
+        (again, "Kostenloser Ersatz zur Bestellung #1 Kontakt"),
+    ] {
+        let reply = shop.call(json!({ "call": "parcels-print", "orders": orders, "language": "en" }));
+        let text = read(&shop, &reply, "packing-slips", TEXT);
+        assert!(text.contains(expected), "{text}");
     }
 }

@@ -489,7 +489,7 @@ impl Reader<'_> {
     /// Freight and the total stand in the first line only, so that their columns add up.
     fn order_lines(&self, subject: &Subject, mut head: FieldValues) -> Result<Vec<FieldValues>> {
         if let Some(order) = consumers::read(self.pending, subject)? {
-            return Ok(consumer_orders::lines(&order.sale, &head));
+            return Ok(consumer_orders::lines(&order, &head));
         }
         // The parts of a large order may not have arrived yet.
         let sheet =

@@ -8,7 +8,7 @@ use node::{RowPage, RowQuery};
 use systems::view::Row;
 use trade::consumers;
 use trade::consumers::roles::{BUSINESS, CONSUMER, ORDER_KIND, PARCEL_STAGE, SEALED};
-use trade::consumers::types::{ShopLine, ShopSale};
+use trade::consumers::types::{ConsumerOrder, ShopLine};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -69,15 +69,16 @@ pub(super) fn show_stage(pending: &PendingView<'_>, row: &mut Row) {
     }
 }
 
-/// Amounts and freight are net; the total is the shop's, with VAT.
-pub(super) fn lines(sale: &ShopSale, head: &FieldValues) -> Vec<FieldValues> {
+/// Amounts and freight are net; the total is the shop's, with VAT. Goods count in the parcel that holds them.
+pub(super) fn lines(order: &ConsumerOrder, head: &FieldValues) -> Vec<FieldValues> {
+    let sale = &order.sale;
     let money = |amount: i64| Some(money_value(amount, &sale.currency));
     let text = |text: &str| Some(ImportValue::Text(text.to_owned()));
     let mut once = field_values::collect(vec![
         ("freight", money(sale.amounts.shipping)),
         ("total", money(sale.amounts.total)),
     ]);
-    let line = |line: &ShopLine| {
+    let line = |(line, held): (&ShopLine, ShopLine)| {
         let mut values = head.clone();
         values.append(&mut once);
         values.extend(field_values::collect(vec![
@@ -91,11 +92,11 @@ pub(super) fn lines(sale: &ShopSale, head: &FieldValues) -> Vec<FieldValues> {
                 text(&line.product.as_ref().map_or_else(|| line.sku.clone(), names::number_of)),
             ),
             ("name", text(&line.title)),
-            ("quantity", Some(ImportValue::Number(line.quantity.to_string()))),
+            ("quantity", Some(ImportValue::Number(held.quantity.to_string()))),
             // The first order holds the amounts of a further parcel.
             ("amount", money(line.net).filter(|_| sale.follows.is_none())),
         ]));
         values
     };
-    sale.lines.iter().map(line).collect()
+    sale.lines.iter().zip(order.parcel_lines()).map(line).collect()
 }

@@ -218,6 +218,7 @@ fn write_documents(
     // Most parcels get their numbers later, which is no problem.
     let confirmations = write_confirmations(client, &reply["shipped"], None, folder)?;
     append(reply, &confirmations, "files");
+    append(reply, &confirmations, "warnings");
     Ok(())
 }
 
@@ -299,6 +300,7 @@ pub(super) fn numbers(context: &CliContext, args: &NumbersArgs) -> Result<u8> {
         let confirmations = write_confirmations(&client, &reply["orders"], None, folder)?;
         append(&mut reply, &confirmations, "files");
         append(&mut reply, &confirmations, "problems");
+        append(&mut reply, &confirmations, "warnings");
     }
     let unchanged = text_field(&reply, "unchanged").parse().unwrap_or(0);
     let hint = match reply["conflicts"] != 0 {

@@ -1,6 +1,7 @@
 //! Writes the files with which shops mark their orders as shipped. The guide says which layouts are verified.
 
-use super::run::Run;
+use super::related::{goods_text, is_replacement, other_parts};
+use super::run::{Run, problem};
 use super::types::{ShopConfirmation, ShopConfirmations};
 use base::convert::saturating_u32;
 use base::error::{Result, UserError};
@@ -28,6 +29,8 @@ enum Field {
     OtherCarrier,
     Tracking,
     Day(&'static str),
+    /// 1 for shipped, 2 for shipped in part.
+    Progress,
     Fixed(&'static str),
 }
 
@@ -91,7 +94,7 @@ fn layout_of(platform: &str) -> Layout {
                 ("tracking_provider", Carrier),
                 ("tracking_number", Tracking),
                 ("date_shipped", Day("%d-%m-%Y")),
-                ("status_shipped", Fixed("1")),
+                ("status_shipped", Field::Progress),
             ],
         },
         "ebay" => Layout {
@@ -128,7 +131,7 @@ fn layout_of(platform: &str) -> Layout {
 
 impl Layout {
     /// A row for each line if the platform knows lines by a key, else one for the order.
-    fn rows(&self, order: &ConsumerOrder, carrier: &str) -> Vec<Vec<String>> {
+    fn rows(&self, order: &ConsumerOrder, carrier: &str, is_partial: bool) -> Vec<Vec<String>> {
         let (sale, key) = (order.paid_sale(), formats::spelling::spelling_key);
         let is_chinese = self.columns.iter().any(|(header, _)| !header.is_ascii());
         let carrier = if is_chinese { carrier } else { latin_carrier(carrier) };
@@ -144,6 +147,7 @@ impl Layout {
             Field::OtherCarrier => code.is_none().then(|| carrier.to_owned()),
             Field::Tracking => order.numbers.tracking.clone(),
             Field::Day(format) => Some(day_of(order.shipped_at?).format(format).to_string()),
+            Field::Progress => Some(if is_partial { "2" } else { "1" }.to_owned()),
             Field::Fixed(text) => Some(text.to_owned()),
         };
         let row = |line: Option<&ShopLine>| {
@@ -213,7 +217,8 @@ fn escape(text: &str, separator: &str) -> String {
 
 pub(super) fn write(workspace: &Workspace, orders: &[Subject], carrier: Option<&str>) -> Result<ShopConfirmations> {
     let (mut run, mut files) = (Run::new(workspace)?, Vec::new());
-    let orders = run.read(&PendingView::new(workspace), orders)?;
+    let (pending, mut warnings) = (PendingView::new(workspace), Vec::new());
+    let orders = run.read(&pending, orders)?;
     for partner in std::collections::BTreeSet::from_iter(orders.iter().map(|order| &order.shop)) {
         let shop = consumers::shop(workspace, partner)?.unwrap_or_default();
         let (layout, mut parcels) = (layout_of(&shop.platform), Vec::new());
@@ -225,20 +230,23 @@ pub(super) fn write(workspace: &Workspace, orders: &[Subject], carrier: Option<&
                 .map(str::trim)
                 .find(|name| !name.is_empty())
             {
-                _ if order
-                    .sale
-                    .follows
-                    .as_ref()
-                    .is_some_and(|follows| follows.is_replacement) =>
-                {
-                    run.skip(order, "parcel-batch.confirm-replacement")
-                }
+                _ if is_replacement(order) => run.skip(order, "parcel-batch.confirm-replacement"),
                 _ if order.paid_sale().is_cancelled => run.skip(order, "parcel-batch.cancelled"),
                 _ if is_only_accessory(order) => run.skip(order, "parcel-batch.confirm-accessory"),
                 _ if order.shipment.is_none() => run.skip(order, "parcel-batch.not-shipped"),
                 _ if order.numbers.tracking.is_none() => run.skip(order, "parcel-batch.no-number"),
                 None => run.skip(order, "parcel-batch.no-carrier"),
-                Some(carrier) => parcels.push(layout.rows(order, carrier)),
+                Some(carrier) => {
+                    let mut open = other_parts(&pending, order)?;
+                    open.retain(|part| part.shipment.is_none() && !part.sale.is_shipped_elsewhere);
+                    if !open.is_empty() {
+                        let (goods, open) = (goods_text(std::slice::from_ref(order)), goods_text(&open));
+                        let reason = run.text("parcel-batch.confirm-part", &[("goods", &goods), ("open", &open)]);
+                        warnings.push(problem(order, reason));
+                    }
+                    // An accessory gets no row, so nothing would complete the order later.
+                    parcels.push(layout.rows(order, carrier, !open.iter().all(is_only_accessory)));
+                }
             }
         }
         if !parcels.is_empty() {
@@ -252,6 +260,7 @@ pub(super) fn write(workspace: &Workspace, orders: &[Subject], carrier: Option<&
     }
     Ok(ShopConfirmations {
         files,
+        warnings,
         problems: run.problems,
     })
 }

@@ -1,5 +1,6 @@
 //! Splits goods off an order or sends them again, as a further parcel; and puts a part back.
 
+use super::related::first_of;
 use super::run::{CHUNK, Exclusive, Run, Signed, problem};
 use super::types::{FurtherParcels, ParcelPart};
 use base::error::{ErrorCode, Result};
@@ -12,14 +13,6 @@ use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::records::subjects::creating_record;
 use workspace::signing::correction::Correction;
-
-fn first_of(order: &ConsumerOrder) -> &Subject {
-    order
-        .sale
-        .follows
-        .as_ref()
-        .map_or(&order.order, |follows| &follows.first)
-}
 
 fn obstacle(order: &ConsumerOrder, is_replacement: bool) -> Option<&'static str> {
     match order.stage {

@@ -6,6 +6,7 @@ mod further;
 pub mod missing_numbers;
 pub mod number_sheet;
 mod numbers;
+pub(crate) mod related;
 pub(crate) mod run;
 mod ship;
 pub mod types;

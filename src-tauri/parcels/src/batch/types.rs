@@ -42,6 +42,15 @@ pub struct ShippedParcels {
     pub short_parts: Vec<ParcelPart>,
 }
 
+/// What a parcel is among several of one sale.
+#[derive(Clone, Copy, Debug, Serialize, TS)]
+#[serde(rename_all = "kebab-case")]
+pub enum ParcelRole {
+    Part,
+    Replacement,
+    Replaced,
+}
+
 /// The goods for a further parcel.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 #[serde(deny_unknown_fields)]
@@ -122,5 +131,7 @@ pub struct ShopConfirmation {
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct ShopConfirmations {
     pub files: Vec<ShopConfirmation>,
+    /// The confirmed parcels whose order is shipped only in part.
+    pub warnings: Vec<ParcelProblem>,
     pub problems: Vec<ParcelProblem>,
 }

@@ -1,6 +1,7 @@
 //! Filters, pages, counts and exports consumers' orders.
 
 use super::types::{ParcelFilter, ParcelRow, ParcelRows};
+use crate::batch::related;
 use crate::declare::PARCEL_UNDECLARED;
 use crate::tracking::{self, PARCEL_STATUS};
 use base::convert::{any_language, check_limit, parse_subject};
@@ -14,7 +15,7 @@ use serde_json::json;
 use systems::view::Row;
 use trade::consumers;
 use trade::consumers::roles::{PARCEL_SHIPPED_ON, PARCEL_SHOP, PARCEL_STAGE, SEALED};
-use trade::consumers::types::{ParcelStage, ParcelStatus, Shop};
+use trade::consumers::types::{ConsumerOrder, ParcelStage, ParcelStatus, Shop};
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
@@ -177,7 +178,10 @@ fn list_row(pending: &PendingView<'_>, row: Row) -> ParcelRow {
         .as_ref()
         .map_err(Clone::clone)
         .and_then(|order| tracking::events(pending, order));
+    let lines = order.iter().flat_map(ConsumerOrder::parcel_lines);
     ParcelRow {
+        goods: lines.filter(|line| line.quantity > 0).collect(),
+        role: order.as_ref().ok().and_then(related::role),
         shop: shop_name(&row),
         subject: row.subject,
         number: row.number,

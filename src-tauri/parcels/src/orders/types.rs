@@ -1,11 +1,12 @@
 //! Types of the list of parcels and of an order's page.
 
+use crate::batch::types::ParcelRole;
 use base::error::UserError;
 use ledger::Subject;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::view::Row;
-use trade::consumers::types::{Consumer, ConsumerOrder, ParcelStage, ParcelStatus, Shop};
+use trade::consumers::types::{Consumer, ConsumerOrder, ParcelStage, ParcelStatus, Shop, ShopLine};
 use ts_rs::TS;
 use workspace::query::list_types::ListPeriod;
 
@@ -43,6 +44,9 @@ pub struct ParcelRow {
     pub shop: String,
     /// Null if it cannot be read.
     pub order: Option<ConsumerOrder>,
+    /// The order's lines without what was split off.
+    pub goods: Vec<ShopLine>,
+    pub role: Option<ParcelRole>,
     pub status: Option<ParcelStatus>,
     pub unreadable: Option<UserError>,
 }

@@ -30,10 +30,15 @@ struct Parcel {
     order: ConsumerOrder,
     /// Product, lot and quantity. Lots are chosen by shipping.
     goods: Vec<(Subject, Option<Subject>, Quantity)>,
+    is_replacement: bool,
+    /// The goods in the order's other parcels.
+    apart: String,
 }
 
 impl Parcel {
     fn read(pending: &PendingView<'_>, mut order: ConsumerOrder) -> Result<Self> {
+        let is_replacement = batch::related::is_replacement(&order);
+        let apart = batch::related::goods_text(&batch::related::other_parts(pending, &order)?);
         // The papers know only this parcel.
         (order.sale.lines, order.further) = (order.parcel_lines(), Vec::new());
         let goods = if order.shipment.is_some() {
@@ -43,7 +48,12 @@ impl Parcel {
             let ordered = consumers::ledger_lines(pending, &order.sale)?.into_iter();
             ordered.map(|line| (line.product, None, line.quantity)).collect()
         };
-        Ok(Self { order, goods })
+        Ok(Self {
+            order,
+            goods,
+            is_replacement,
+            apart,
+        })
     }
 
     /// The consumer's name and address, with the country in English for the post.

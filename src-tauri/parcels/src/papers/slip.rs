@@ -29,6 +29,9 @@ struct Words {
     scan: String,
     contact: String,
     returns: String,
+    part: String,
+    apart: String,
+    replacement: String,
 }
 
 struct Slips<'a> {
@@ -101,6 +104,15 @@ impl Slips<'_> {
         ];
         sheet.add_table(table(small, columns, self.rows(parcel)));
         let mut closing = Cell::default();
+        let heading = |text: &str| (strong, format!("{text} {}", parcel.order.paid_sale().number));
+        if parcel.is_replacement {
+            closing.lines.push(heading(&words.replacement));
+        } else if !parcel.apart.is_empty() {
+            closing.lines.push(heading(&words.part));
+            closing
+                .lines
+                .push((plain, format!("{}: {}", words.apart, parcel.apart)));
+        }
         for (label, value) in [(&words.contact, &shop.contact), (&words.returns, &shop.return_address)] {
             closing
                 .lines

@@ -38,6 +38,7 @@ export function SaveConfirmation(props: { orders: string[]; carrier: string }) {
       </ButtonRow>
       <ErrorBanner error={write.error} />
       <Problems problems={write.data?.problems} />
+      <Problems problems={write.data?.warnings} title="parcel-batch.to-check" />
     </>
   );
 }

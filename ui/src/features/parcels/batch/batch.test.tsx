@@ -18,7 +18,11 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
     "parcels-ship-preview": () => plan,
     "parcels-ship": () => plan,
     "parcels-numbers": () => refusals.pop() ?? saved,
-    "parcels-confirmation": () => ({ files: [], problems: [] }),
+    "parcels-confirmation": () => ({
+      files: [],
+      problems: [],
+      warnings: [{ order: "", number: "1", reason: "In part" }],
+    }),
     "parcels-further": () => ({ orders: [], numbers: [], problems: [] }),
     shops: () => [],
   });
@@ -40,6 +44,7 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
   await click("batch-replace");
   await click("batch-save-confirmation");
   await waitFor(() => expect(requestsOf(core, "parcels-confirmation")[0]?.orders).toEqual(plan.shipped));
+  await screen.findByText("In part");
   const sent = requestsOf(core, "parcels-numbers").map(({ entries, replace }) => [entries?.[0]?.tracking, replace]);
   expect(sent).toEqual([
     ["YT260001", undefined],

@@ -7,7 +7,7 @@ import { EmptyState, PageFrame, PageHead, QuietButton, SecondaryButton, Warning 
 import { useShortcuts } from "../../../components/shortcuts";
 import { type Column, Table } from "../../../components/Table";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
-import { useLocale } from "../../../shared/format";
+import { joinParts, useLocale } from "../../../shared/format";
 import { ImportButton } from "../../../shared/ImportButton";
 import "../../../shared/list/list.css";
 import { navigate } from "../../../shared/route";
@@ -29,15 +29,15 @@ function useColumns(isNarrow: boolean): Column<ParcelRow>[] {
   });
   const sealed = (key: string, least: number, text: (order: ConsumerOrder) => string | null) =>
     column(key, least, ({ order }) => order && text(order));
+  const number = (row: ParcelRow) =>
+    joinParts(row.order?.sale.number ?? row.number, row.role && t(`parcel-batch.role.${row.role}`));
   const columns: Column<ParcelRow>[] = [
-    { ...column("number", 180, (row) => row.order?.sale.number ?? row.number), always: true, sortable: true },
+    { ...column("number", 180, number), always: true, sortable: true },
     sealed("name", 100, ({ consumer }) => consumer?.name ?? t("parcels.order.erased")),
     column("stage", 104, (row) => <StateChip state={(!row.unreadable && row.order?.stage) || "unreadable"} />),
     { ...sealed("date", 70, ({ sale }) => f.shortDate(sale.ordered_on)), sortable: true },
     sealed("country", 56, ({ sale }) => sale.country),
-    sealed("goods", 90, ({ sale }) =>
-      sale.lines.map((line) => `${line.quantity} × ${line.sku || line.title}`).join(", "),
-    ),
+    column("goods", 90, ({ goods }) => goods.map((line) => `${line.quantity} × ${line.sku || line.title}`).join(", ")),
     {
       ...sealed("total", 90, ({ sale }) => f.money({ amount: sale.amounts.total, currency: sale.currency })),
       key: "amount",
