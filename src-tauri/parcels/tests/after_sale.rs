@@ -395,3 +395,23 @@ fn consumer_of_a_void_order_is_erased_and_not_entered_again() {
     firm.order("#1", &[("LAMP", 1)]);
     assert!(!holds(&firm.folder.0, "weber"));
 }
+
+#[test]
+fn a_recall_lists_an_order_in_two_parcels_once() {
+    let firm = ShopFixture::new();
+    let mut sale = firm.sale("#1", &[("LAMP", 3)]);
+    sale.country = "PL".to_owned();
+    let first = firm.enter(&sale, &consumer("Ida Back"));
+    let part = super::batch::further(&firm, &json!([{ "order": first, "lines": [[0, 2]] }]), false);
+    for order in [&first, &part[0]] {
+        firm.call(json!({ "call": "parcels-ship", "orders": [order] }));
+    }
+    let id = start_recall(&firm, &firm.subject("lot", "LAMP-1"));
+    assert_eq!(firm.call(json!({ "call": "parcels-recall", "id": id }))["orders"], 1);
+    let [list, ..] = mailing(&firm, &id, "consumers.csv");
+    assert_eq!(list.lines().count(), 2, "{list}");
+    assert!(
+        list.contains("3 × Desk lamp (LAMP-1)") && !list.contains("-P2"),
+        "{list}"
+    );
+}

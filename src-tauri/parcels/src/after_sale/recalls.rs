@@ -2,12 +2,14 @@
 
 use super::returns;
 use super::types::ParcelRecall;
+use crate::batch::related::first_of;
 use crate::language_of;
 use base::convert::{in_language, parse_language};
 use base::error::{ErrorCode, Result, UserError};
 use base::i18n::translate;
 use base::platform::file_name;
 use base::replies::GeneratedFile;
+use formats::decimal::Decimal;
 use formats::list_file::{self, Cell, Sheet};
 use goods::supply_chain::recall_cases;
 use goods::supply_chain::recall_types::{RecallStatus, RecallTerms};
@@ -108,7 +110,7 @@ struct Recipient {
     shop: LocalText,
     order: ConsumerOrder,
     /// Quantities and names, each with its lot if that is known.
-    goods: Vec<(String, Option<String>)>,
+    goods: Vec<(Decimal, String, Option<String>)>,
 }
 
 /// The orders of an affected product that were shipped elsewhere. None is left out for its date, since stock is often
@@ -123,7 +125,7 @@ fn untraced_recipients(pending: &PendingView<'_>, page: &RecallPage) -> Result<V
         let order = consumers::require(pending, &order)?;
         let kept = returns::kept(pending, &order)?.into_iter();
         let affected = kept.filter(|(product, line)| line.left > 0 && products.contains_key(product));
-        let goods = Vec::from_iter(affected.map(|(_, line)| (format!("{} × {}", line.left, line.title), None)));
+        let goods = Vec::from_iter(affected.map(|(_, line)| (Decimal::from(line.left), line.title, None)));
         if !goods.is_empty() {
             let shop = names::row(workspace, &order.shop)?.name;
             found.push(Recipient { shop, order, goods });
@@ -148,9 +150,12 @@ fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>
             };
             let language = Wording(language_of(&order.sale.country)).language();
             let goods = lines.iter().map(|line| {
-                let (quantity, name) = (line.quantity.to_string(), in_language(&line.goods.name, language));
-                let count = quantity.split(' ').next().unwrap_or_default();
-                (format!("{count} × {name}"), Some(line.goods.number.clone()))
+                let count = Decimal::from_minor(line.quantity.value, line.quantity.scale.into());
+                (
+                    count,
+                    in_language(&line.goods.name, language).to_owned(),
+                    Some(line.goods.number.clone()),
+                )
             });
             let (shop, goods) = (shop.name.clone(), goods.collect());
             found.push(Recipient { shop, order, goods });
@@ -158,6 +163,33 @@ fn recipients(workspace: &Workspace, page: &RecallPage) -> Result<Vec<Recipient>
     }
     found.extend(untraced_recipients(&pending, page)?);
     Ok(found)
+}
+
+/// Joins the parcels of one sale that went to one person, under the address of the newest.
+fn by_sale(parcels: Vec<Recipient>) -> Vec<Recipient> {
+    let mut sales = BTreeMap::<_, Recipient>::new();
+    for parcel in parcels {
+        let person = parcel
+            .order
+            .consumer
+            .as_ref()
+            .map(|who| [&who.name, &who.email].map(|text| text.to_lowercase()));
+        let key = (first_of(&parcel.order).clone(), person);
+        let Some(known) = sales.get_mut(&key) else {
+            sales.insert(key, parcel);
+            continue;
+        };
+        for (count, name, lot) in parcel.goods {
+            match known.goods.iter_mut().find(|one| one.1 == name && one.2 == lot) {
+                Some((sum, ..)) => *sum = *sum + count,
+                None => known.goods.push((count, name, lot)),
+            }
+        }
+        if parcel.order.shipped_at > known.order.shipped_at {
+            known.order = parcel.order;
+        }
+    }
+    sales.into_values().collect()
 }
 
 /// The orders on the mailing lists of recalls that are under way.
@@ -184,7 +216,7 @@ fn languages(recipients: &[Recipient]) -> Vec<String> {
 
 pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
     let page = recall::cases::page::read(workspace, id)?;
-    let recipients = recipients(workspace, &page)?;
+    let recipients = by_sale(recipients(workspace, &page)?);
     let languages = languages(&recipients);
     let untranslated = languages
         .iter()
@@ -197,10 +229,11 @@ pub(super) fn summary(workspace: &Workspace, id: &str) -> Result<ParcelRecall> {
         languages,
         ..ParcelRecall::default()
     };
-    for Recipient { order, .. } in &recipients {
+    let mut sales = BTreeSet::new();
+    for Recipient { order, goods, .. } in &recipients {
         let consumer = order.consumer.as_ref();
-        summary.untraced += u32::from(order.sale.is_shipped_elsewhere && order.shipment.is_none());
-        summary.orders += 1;
+        summary.untraced += u32::from(goods.iter().any(|(.., lot)| lot.is_none()));
+        summary.orders += u32::from(sales.insert(first_of(order)));
         summary.erased += u32::from(consumer.is_none());
         summary.without_email +=
             u32::from(consumer.is_some_and(|who| !who.email.contains('@') || who.email.contains('*')));
@@ -214,7 +247,7 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
     if page.summary.status == RecallStatus::Withdrawn {
         return Err(ErrorCode::RecallWithdrawn.with("value", page.summary.number));
     }
-    let mut recipients = recipients(workspace, &page)?;
+    let mut recipients = by_sale(recipients(workspace, &page)?);
     if recipients.is_empty() {
         return Err(ErrorCode::RecallNoCustomer.into());
     }
@@ -222,11 +255,12 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
     let mut files = recall::cases::files::consumer_notices(workspace, &page, &languages(&recipients))?;
     let unknown = translate(language, "after-sale.list.lot-unknown", &[]);
     let row = |Recipient { shop, order, goods }| {
+        let number = order.paid_sale().number.clone();
         let (who, sale) = (order.consumer.unwrap_or_default(), order.sale);
         let wording = Wording(language_of(&sale.country));
         let goods = goods
             .iter()
-            .map(|(what, lot)| format!("{what} ({})", lot.as_ref().unwrap_or(&unknown)));
+            .map(|(count, name, lot)| format!("{count} × {name} ({})", lot.as_ref().unwrap_or(&unknown)));
         let street = [who.company]
             .into_iter()
             .chain(who.street)
@@ -241,7 +275,7 @@ pub(super) fn mailing(workspace: &Workspace, id: &str, language: &str) -> Result
             sale.country,
             who.phone,
             in_language(&shop, language).to_owned(),
-            sale.number,
+            number,
             sale.ordered_on,
             goods.collect::<Vec<_>>().join("; "),
         ];
