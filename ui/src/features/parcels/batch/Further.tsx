@@ -1,9 +1,20 @@
 // Splits goods off an order or sends them again, and lists the parcels of an order that has several.
 
-import { Button, NumberInput } from "@mantine/core";
+import { Button, Checkbox, NumberInput } from "@mantine/core";
+import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { useCall, useRefreshingMutation } from "../../../api/hooks";
-import { ButtonRow, Link, Paragraph, PlainList, SecondaryButton, Section, Subline } from "../../../components/Blocks";
+import { useCall, useCallMutation, useRefreshingMutation } from "../../../api/hooks";
+import {
+  ButtonRow,
+  Link,
+  Paragraph,
+  PlainList,
+  SecondaryButton,
+  Section,
+  Subline,
+  SubmitForm,
+  Warning,
+} from "../../../components/Blocks";
 import { ErrorBanner, QueryStatus } from "../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../shared/format";
 import { subjectUrl } from "../../../shared/route";
@@ -11,12 +22,33 @@ import { StateChip } from "../../../shared/State";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { Problems } from "./Problems";
 
+function AmazonWarning({ order }: { order: string }) {
+  const { t } = useLocale();
+  const partner = useCall({ call: "parcel", order }).data?.order.shop;
+  const entry = useCall({ call: "shops" }).data?.find((one) => one.partner === partner);
+  return entry?.shop.platform === "amazon" && <Warning>{t("parcel-batch.split-amazon")}</Warning>;
+}
+
+/** Enters further parcels, and marks those of `lost` that have got one. */
+function useAdding(lost: string[]) {
+  const client = useQueryClient();
+  const mark = useRefreshingMutation<"parcels-set-status">();
+  const add = useCallMutation<"parcels-further">(({ problems }) => {
+    const skipped = new Set(problems.map(({ order }) => order));
+    const orders = lost.filter((order) => !skipped.has(order));
+    if (orders.length > 0) mark.mutate({ call: "parcels-set-status", orders, status: "lost" });
+    return client.invalidateQueries();
+  });
+  return { add, mark };
+}
+
 function Further({ orders, name }: { orders: string[]; name: "split" | "resend" }) {
   const { t } = useLocale();
   const [typed, setTyped] = useState<Record<number, number>>({});
   const isOne = orders.length === 1;
   const goods = useCall({ call: "parcel-goods", order: orders[0] ?? "" }, { enabled: isOne, fresh: true });
-  const add = useRefreshingMutation<"parcels-further">();
+  const [isLost, setLost] = useState(false);
+  const { add, mark } = useAdding(isLost ? orders : []);
   if (isOne && !goods.data) return <QueryStatus query={goods} lines={3} />;
   const open = (isOne && goods.data) || [];
   const quantities = open.map((line, at) => typed[at] ?? (name === "resend" && line.product ? line.quantity : 0));
@@ -31,13 +63,15 @@ function Further({ orders, name }: { orders: string[]; name: "split" | "resend" 
         {made.length > 0 ? t("parcel-batch.further-made", { number: made.length }) : t(`parcel-batch.${name}-why`)}
       </Paragraph>
       <Problems problems={add.data?.problems} />
+      <Problems problems={mark.data} title="parcel-batch.to-check" />
+      <ErrorBanner error={mark.error} />
       {add.data?.orders.map((order, at) => (
         <Link key={order} href={subjectUrl(order)}>
           {made[at]}
         </Link>
       ))}
       {made.length === 0 && (
-        <>
+        <SubmitForm className="sr-stack" onSubmit={submit}>
           {open.map(
             ({ product, sku, title, quantity }, at) =>
               product && (
@@ -53,13 +87,18 @@ function Further({ orders, name }: { orders: string[]; name: "split" | "resend" 
                 />
               ),
           )}
+          {name === "split" ? (
+            <AmazonWarning order={orders[0] ?? ""} />
+          ) : (
+            <Checkbox label={t("parcel-batch.resend-lost")} checked={isLost} onChange={() => setLost(!isLost)} />
+          )}
           <ErrorBanner error={add.error} />
           <ButtonRow>
-            <Button onClick={submit} loading={add.isPending} data-testid="batch-sign">
+            <Button type="submit" loading={add.isPending} data-testid="batch-sign">
               {isOne ? t(`parcel-batch.${name}`) : t("parcel-batch.resend-count", { number: orders.length })}
             </Button>
           </ButtonRow>
-        </>
+        </SubmitForm>
       )}
     </>
   );

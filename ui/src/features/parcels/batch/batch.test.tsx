@@ -53,7 +53,7 @@ it("ships without making lots, and keeps a refused scan in sight while the next 
   ]);
 });
 
-it("sends only the damaged piece again, and asks for replies in the window's language", async () => {
+it("sends only one piece again, and asks for replies in the window's language", async () => {
   const order = `order:${ME}:LUMA-1`;
   const lamps = {
     product: "LAMP",
@@ -70,14 +70,17 @@ it("sends only the damaged piece again, and asks for replies in the window's lan
     "parcels-list": () => ({ rows: [], total: 1, stages: { all: 1 }, statuses: {}, undeclared: {}, days: {} }),
     "parcels-select": () => [order],
     parcel: () => ({ order: known }) as never,
+    "parcels-set-status": () => [],
     "parcel-goods": () => [{ ...lamps, product: null }, lamps],
     "parcels-further": () => ({ orders: [`${order}-P2`], numbers: ["#1-P2"], problems: [] }),
   });
   fireEvent.click(await screen.findByRole("checkbox"));
   fireEvent.click(await screen.findByTestId("batch-resend"));
   fireEvent.change(await screen.findByLabelText("LAMP (up to 2)"), { target: { value: "1" } });
-  fireEvent.click(screen.getByTestId("batch-sign"));
+  fireEvent.click(screen.getByLabelText("Mark the original as lost"));
+  fireEvent.submit(screen.getByLabelText("LAMP (up to 2)"));
   await screen.findByText("#1-P2");
+  await expect.poll(() => requestsOf(core, "parcels-set-status")).toMatchObject([{ orders: [order], status: "lost" }]);
   expect(requestsOf(core, "parcels-further")).toMatchObject([
     {
       parts: [
