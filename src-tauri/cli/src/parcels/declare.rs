@@ -7,13 +7,13 @@ use crate::output::{errln, outln};
 use crate::{CliContext, print_output};
 use app::{ErrorCode, Result, UserError};
 use base::convert::decode_base64;
-use base::i18n::translate;
+use base::i18n::{Language, translate};
 use clap::Args;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
-/// Further orders of an exception are only counted.
+/// Further orders of an exception, and further files, are only counted.
 const MAX_NAMED: usize = 20;
 
 #[derive(Debug, Args)]
@@ -120,29 +120,47 @@ pub(super) fn run(context: &CliContext, args: &DeclareArgs) -> Result<u8> {
         }
         None => client.call(preview)?,
     };
-    print_output(&reply, args.json, |reply| print(context, reply, args.out.is_some()))?;
+    print_output(&reply, args.json, |reply| {
+        outln!("{}", summary(context.language, reply, args.out.is_some(), is_chosen));
+        print_open(context, reply, args.out.is_some());
+    })?;
     Ok(list_field(&reply, "exceptions")
         .any(|one| one["is_blocking"] == true)
         .into())
 }
 
-fn print(context: &CliContext, reply: &Value, is_written: bool) {
+/// What was declared, its files, and what to do with them.
+fn summary(language: Language, reply: &Value, is_written: bool, is_chosen: bool) -> String {
+    let text = |key: &str, values: &[(&str, &str)]| translate(language, &format!("parcel-customs.{key}"), values);
+    let [exports, imports, before] = ["exports", "imports", "declared_before"].map(|name| text_field(reply, name));
+    let title = if is_written { "done" } else { "ready" };
+    let mut lines = vec![text(title, &[("exports", &exports), ("imports", &imports)])];
+    // Without a selection only open parcels are read, so the count would miss the others.
+    if is_chosen && before != "0" {
+        lines.push(text("before", &[("n", &before)]));
+    }
+    // The files of single parcels come first.
+    let paths = Vec::from_iter(list_field(reply, "files").filter_map(Value::as_str));
+    let (more, named) = paths.split_at(paths.len().saturating_sub(MAX_NAMED));
+    lines.extend(
+        named
+            .iter()
+            .map(|&path| translate(language, "terminal.written", &[("path", path)])),
+    );
+    if !more.is_empty() {
+        lines.push(text("more-files", &[("n", &more.len().to_string())]));
+    }
+    if is_written && (exports != "0" || imports != "0") {
+        lines.push(text("next", &[]));
+        lines.extend((exports != "0").then(|| text("next-exports", &[])));
+        lines.extend((imports != "0").then(|| text("next-imports", &[])));
+    }
+    lines.join("\n")
+}
+
+fn print_open(context: &CliContext, reply: &Value, is_written: bool) {
     let text =
         |key: &str, values: &[(&str, &str)]| translate(context.language, &format!("parcel-customs.{key}"), values);
-    let [exports, imports, before] = ["exports", "imports", "declared_before"].map(|name| text_field(reply, name));
-    outln!(
-        "{}",
-        text(
-            if is_written { "done" } else { "ready" },
-            &[("exports", &exports), ("imports", &imports)]
-        )
-    );
-    if before != "0" {
-        outln!("{}", text("before", &[("n", &before)]));
-    }
-    if list_field(reply, "files").next().is_some() {
-        outln!("{}", text("next", &[]));
-    }
     for exception in list_field(reply, "exceptions") {
         let numbers: Vec<&str> = list_field(exception, "orders")
             .filter_map(|order| order[1].as_str())
@@ -154,6 +172,10 @@ fn print(context: &CliContext, reply: &Value, is_written: bool) {
         match exception["cause"].as_str() {
             Some("rejected") => outln!("  sealroad parcels declare --rejected --out DIR"),
             Some("above-limit") => outln!("  sealroad parcels declare --set above-limit=h1"),
+            Some("no-tracking") => outln!("  sealroad parcels numbers FILE"),
+            Some("shared-tracking") => outln!("  sealroad parcels numbers --replace --set ORDER=NUMBER"),
+            Some("not-shipped") => outln!("  sealroad parcels ship --out DIR"),
+            Some("address") => outln!("  sealroad parcels edit --help"),
             _ => {}
         }
         let (named, more) = numbers.split_at(numbers.len().min(MAX_NAMED));
@@ -181,5 +203,21 @@ fn print(context: &CliContext, reply: &Value, is_written: bool) {
             let [code, label] = [0, 1].map(|at| option[at].as_str().unwrap_or_default());
             outln!("      {code}: {label}");
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Language, json, summary};
+
+    #[test]
+    fn the_summary_speaks_only_of_what_was_written() {
+        let says = |exports: u32, is_chosen: bool| {
+            let reply = json!({ "exports": exports, "imports": 0, "declared_before": 1, "files": ["a.xlsx"] });
+            let text = summary(Language::En, &reply, true, is_chosen);
+            ["a.xlsx", "CEB", "declarant", "before"].map(|word| text.contains(word))
+        };
+        assert_eq!(says(0, false), [true, false, false, false]);
+        assert_eq!(says(2, true), [true, true, false, true]);
     }
 }

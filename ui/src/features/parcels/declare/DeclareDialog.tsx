@@ -63,6 +63,12 @@ function Footer(props: ReturnType<typeof useDeclaring> & { orders: string[]; isR
   );
 }
 
+function NextSteps({ exports, imports }: { exports: number; imports: number }) {
+  const { t } = useLocale();
+  const steps = ["next", exports && "next-exports", imports && "next-imports"].filter(Boolean);
+  return steps.map((step) => t(`parcel-customs.${step}`)).join(" ");
+}
+
 export default function DeclareDialog({ orders, onClose }: { orders: string[]; onClose(): void }) {
   const { t } = useLocale();
   const state = useDeclaring(orders);
@@ -102,7 +108,7 @@ export default function DeclareDialog({ orders, onClose }: { orders: string[]; o
               id="parcels-declared"
               title={t("parcel-customs.done", { exports: done.exports, imports: done.imports })}
             >
-              {t("parcel-customs.next")}
+              <NextSteps {...done} />
             </Banner>
           )}
           {(isReady || !done) && (
