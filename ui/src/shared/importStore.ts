@@ -66,9 +66,18 @@ export function clearImport(): void {
   setStoredState(INITIAL_STATE);
 }
 
+/** Whether the preview leaves nothing to sign, answer or correct. */
+function isSettled({ report, values, questions = [] }: ImportPreview): boolean {
+  const { status, goods, refused, accepted } = report;
+  const rows = values ? values.new + values.changed + values.conflicts : accepted;
+  const open = status ? status.new + status.conflicts + status.unmatched : rows;
+  return open === 0 && !goods && refused.length === 0 && questions.every((question) => question.chosen);
+}
+
 /** Clears an import whose result the user has seen, so that the page opens ready for the next file. */
 export function clearEndedImport(): void {
-  if (storedState.ended) setStoredState(INITIAL_STATE);
+  const { ended, started, preview, corrections } = storedState;
+  if (ended || (!started && corrections.length === 0 && preview && isSettled(preview))) setStoredState(INITIAL_STATE);
 }
 
 /** The current party's import state and a function to update it. */

@@ -63,6 +63,17 @@ describe("an import", () => {
     ]).toEqual([2]);
   });
 
+  it.each([
+    [0, "import-drop"],
+    [1, "import-start"],
+  ])("with %i rows to sign reopens on %s", async (accepted, shown) => {
+    await uploadFile("#/import", { ...PREVIEW, report: { ...PREVIEW.report, accepted, refused: [] } });
+    location.hash = "#/";
+    await waitFor(() => expect(screen.queryByTestId("import-start")).toBeNull());
+    location.hash = "#/import";
+    expect(await screen.findByTestId(shown)).toBeVisible();
+  });
+
   it("counts a row as corrected once all its cells are", async () => {
     const { user } = await uploadFile("#/import", PREVIEW);
     const button = screen.getByTestId("import-start");
