@@ -1,10 +1,12 @@
 // Shows how many of our shops' consumers a recall reaches, and saves their mailing list with the notices.
 
 import { Button } from "@mantine/core";
+import { useEffect, useRef } from "react";
 import { useCall, useCallMutation } from "../../api/hooks";
 import { ButtonRow, Paragraph, Section, Warning } from "../../components/Blocks";
 import { ErrorBanner } from "../../shared/CallStatus";
 import { useLocale } from "../../shared/format";
+import { replaceRoute, useRoute } from "../../shared/route";
 import { saveFile } from "../../shared/saving";
 
 export function Consumers({ id }: { id: string }) {
@@ -12,6 +14,15 @@ export function Consumers({ id }: { id: string }) {
   const { language } = f;
   const { data, error } = useCall({ call: "parcels-recall", id }, { fresh: true });
   const made = useCallMutation<"parcels-recall-mailing">((file) => saveFile(file.name, file.content));
+  const save = () => made.mutate({ call: "parcels-recall-mailing", id, language });
+  // The review asks for the file through the address, which must not ask again when it is reloaded.
+  const isAsked = useRef(useRoute().query.get("save") === "mailing");
+  useEffect(() => {
+    if (!isAsked.current || !data?.orders) return;
+    isAsked.current = false;
+    replaceRoute(["recall", id]);
+    save();
+  });
   if (!data?.orders) return <ErrorBanner error={error} />;
   const names = new Intl.DisplayNames(language, { type: "language" });
   const list = (tags: string[]) => tags.map((tag) => names.of(tag)).join(", ");
@@ -31,12 +42,7 @@ export function Consumers({ id }: { id: string }) {
       )}
       <ErrorBanner error={made.error} />
       <ButtonRow>
-        <Button
-          size="sm"
-          onClick={() => made.mutate({ call: "parcels-recall-mailing", id, language })}
-          loading={made.isPending}
-          data-testid="recall-mailing"
-        >
+        <Button size="sm" onClick={save} loading={made.isPending} data-testid="recall-mailing">
           {t("after-sale.mailing")}
         </Button>
       </ButtonRow>

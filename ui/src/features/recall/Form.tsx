@@ -1,7 +1,9 @@
 // The form that starts a recall. It shows who has how much while the goods are chosen.
 
+import { Radio } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useMemo, useState } from "react";
+import { errorMessage } from "../../api/errors";
 import type { RecallReview, RecallScope, RecallTemplate, RecallTerms, UserError } from "../../api/generated";
 import { useCall, useSubject } from "../../api/hooks";
 import { call } from "../../api/host";
@@ -109,6 +111,35 @@ interface InputsProps {
   set(values: FormValues): void;
 }
 
+function Risks({ templates, values, problems, set }: Omit<InputsProps, "about">) {
+  const { t } = useLocale();
+  const problem = problems.find(({ field }) => field === "risk");
+  const choose = (risk: string) => {
+    const { hazard, reason, instruction } = templates.find((one) => one.risk === risk)?.terms ?? {};
+    set({ ...values, risk, hazard, reason, instruction });
+  };
+  return (
+    <Radio.Group
+      label={t("recall.risk")}
+      withAsterisk={!values.reason}
+      error={problem && errorMessage(t, problem)}
+      value={(values.risk as string | undefined) ?? null}
+      onChange={choose}
+    >
+      {templates.map(({ risk }) => (
+        <Radio
+          key={risk}
+          mt={6}
+          value={risk}
+          label={t(`recall.risk.${risk}`)}
+          aria-invalid={Boolean(problem)}
+          data-testid={`recall-risk-${risk}`}
+        />
+      ))}
+    </Radio.Group>
+  );
+}
+
 function Inputs({ about, templates, values, problems, set }: InputsProps) {
   const { t, f } = useLocale();
   const shared = { kind: RECALL_KIND, values, problems, detail: useSubject(about).data ?? null };
@@ -118,17 +149,6 @@ function Inputs({ about, templates, values, problems, set }: InputsProps) {
   const hasProblem = (fields: Field[]) =>
     problems.some((one) => fields.some(({ path }) => one.field?.startsWith(path)));
   const [showsConditions, showsWording] = [conditions || hasProblem(CONDITIONS), wording || hasProblem(WORDING)];
-  const options = templates.map((one) => one.risk);
-  const risk = {
-    ...optional("risk", "select"),
-    optional: Boolean(values.reason),
-    options,
-    optionPrefix: "recall.risk",
-  };
-  const chooseRisk = (next: FormValues) => {
-    const terms = templates.find((one) => one.risk === next.risk)?.terms;
-    set(terms ? { ...next, hazard: terms.hazard, reason: terms.reason, instruction: terms.instruction } : next);
-  };
   const hasFewRemedies = values.hazard !== "quality" && ((values.remedies as string[] | undefined)?.length ?? 0) < 2;
   return (
     <div className="sr-stack">
@@ -137,7 +157,7 @@ function Inputs({ about, templates, values, problems, set }: InputsProps) {
         {t("recall.conditions")}
       </UnfoldButton>
       {showsConditions && <Fields {...shared} me={me} fields={CONDITIONS} set={set} />}
-      <Fields {...shared} me={me} fields={[risk]} set={chooseRisk} />
+      <Risks {...{ templates, values, problems, set }} />
       {!showsWording && <Hint>{f.local(values.reason as RecallTerms["reason"] | undefined)}</Hint>}
       <UnfoldButton aria-expanded={showsWording} onClick={() => setWording(!wording)} data-testid="recall-wording">
         {t("recall.wording")}

@@ -1,5 +1,7 @@
 // The review of a recall before it is signed, and the parts that it shares with the recall's page.
 
+import { Checkbox } from "@mantine/core";
+import { useState } from "react";
 import type { RecallReview, RecallScope, RecallTerms } from "../../api/generated";
 import { useCallMutation } from "../../api/hooks";
 import { Facts, Hint, SecondaryButton, Section, Warning } from "../../components/Blocks";
@@ -17,11 +19,13 @@ export function TermsFacts({ terms, everyLanguage }: { terms: RecallTerms; every
   const { t, f } = useLocale();
   const texts = (text: RecallTerms["reason"]) =>
     everyLanguage
-      ? Object.entries(text).map(([tag, one]) => (
-          <div key={tag} lang={tag} className={tag === f.language ? undefined : "sr-soft"}>
-            {one}
-          </div>
-        ))
+      ? Object.entries(text)
+          .sort(([a], [b]) => Number(b === f.language) - Number(a === f.language))
+          .map(([tag, one]) => (
+            <div key={tag} lang={tag} className={tag === f.language ? undefined : "sr-soft"}>
+              {one}
+            </div>
+          ))
       : f.local(text);
   return (
     <div className="sr-recall-terms" data-testid="recall-terms">
@@ -72,6 +76,9 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
   const { t } = useLocale();
   const { id, review, holdings } = props.prepared;
   const signed = review.records.at(-1)?.private?.fields.recall_case as { terms: RecallTerms } | undefined;
+  const hasConsumers = holdings.customers.some((holder) => holder.is_shop);
+  const [savesMailing, setSavesMailing] = useState(hasConsumers);
+  const query = savesMailing ? { save: "mailing" } : undefined;
   const summary = (
     <article className="sr-card" data-testid="recall-summary">
       <h2>{t("recall.title")}</h2>
@@ -79,11 +86,21 @@ export function RecallReviewScreen(props: { prepared: RecallReview; draft: strin
       {signed && <ContactWarning terms={signed.terms} />}
       <Hint>{t("recall.public")}</Hint>
       <PassportWarnings review={review} />
+      {hasConsumers && (
+        <Checkbox
+          mt={12}
+          label={t("after-sale.mailing-after")}
+          checked={savesMailing}
+          onChange={() => setSavesMailing(!savesMailing)}
+        />
+      )}
       <Section title={t("recall.holders")}>
         <Holders holdings={holdings} />
       </Section>
       <AffectedLots lots={holdings.lots} />
     </article>
   );
-  return <ReviewScreen {...props} {...{ review, summary }} kind={RECALL_KIND} names={{}} after={["recall", id]} />;
+  return (
+    <ReviewScreen {...props} {...{ review, summary, query }} kind={RECALL_KIND} names={{}} after={["recall", id]} />
+  );
 }

@@ -44,8 +44,7 @@ it("shows who has how much, and reviews the standard wording once a risk is chos
   expect(await axeViolations()).toEqual([]);
   await userEvent.click(screen.getByTestId("review"));
   expect(requestsOf(transport, "recall-review")).toEqual([]);
-  await userEvent.click(screen.getByTestId("field-risk"));
-  await userEvent.click(await screen.findByRole("option", { name: "Fire or overheating", hidden: true }));
+  await userEvent.click(await screen.findByRole("radio", { name: "Fire or overheating" }));
   await userEvent.clear(screen.getByTestId("field-contact"));
   expect(screen.getByText(/No contact is given/)).toBeVisible();
   await userEvent.type(screen.getByTestId("field-contact"), terms.contact);
@@ -61,8 +60,7 @@ it("says in the review, without unfolding, that this computer cannot update the 
   const prepared = replies["recall-review"]();
   const review = () => ({ ...prepared, review: { ...prepared.review, records: [record, record] } }) as never;
   renderApp(READY_SESSION, FORM_URL, { ...replies, "recall-review": review });
-  await userEvent.click(await screen.findByTestId("field-risk"));
-  await userEvent.click(await screen.findByRole("option", { name: "Fire or overheating", hidden: true }));
+  await userEvent.click(await screen.findByRole("radio", { name: "Fire or overheating" }));
   await userEvent.click(screen.getByTestId("review"));
   await screen.findByTestId("recall-summary");
   expect(screen.getByText(/cannot update their pages/)).toBeVisible();
@@ -75,6 +73,29 @@ it("takes the wording of a risk that was chosen on the lot's page", async () => 
   expect(requestsOf(transport, "recall-review")).toMatchObject([
     { scope: { subjects: [LOT] }, terms: { reason: terms.reason } },
   ]);
+});
+
+it("reviews in the user's language first, and saves the consumers' mailing once on signing", async () => {
+  const ofShop = { ...holdings, customers: [{ ...holding("s", "Shop"), is_shop: true }] };
+  const fields = { recall_case: { terms: { ...terms, reason: { de: "Es brennt", en: "It burns" } } } };
+  const payload = { kind: "supply-chain.recalled.1", body: {} };
+  const records = [{ payload, subjects: [], documents: [], consequences: [], private: { fields } }];
+  const summary = { id: "1", number: "RC-1", since: "2026-11-03T08:00:00.000Z", status: "open", terms };
+  const transport = renderApp(READY_SESSION, FORM_URL, {
+    ...replies,
+    "recall-review": () => ({ id: "1", holdings: ofShop, review: { review: "r", records, problems: [] } }) as never,
+    sign: () => ({ records: [] }) as never,
+    "recall-case": () => ({ summary, scope: { subjects: [LOT] }, holdings: ofShop }) as never,
+    "parcels-recall": () => ({ orders: 1, languages: [], untranslated: [], in_english: [] }) as never,
+    "parcels-recall-mailing": () => new Promise(() => undefined),
+  });
+  await userEvent.click(await screen.findByTestId("recall-risk-fire"));
+  await userEvent.click(screen.getByTestId("review"));
+  expect(await screen.findByTestId("recall-terms")).toHaveTextContent("It burnsEs brennt");
+  await userEvent.click(screen.getByTestId("sign"));
+  await screen.findByTestId("recall-mailing");
+  await expect.poll(() => requestsOf(transport, "parcels-recall-mailing")).toMatchObject([{ id: "1" }]);
+  expect(location.hash).toBe("#/recall/1");
 });
 
 it("falls back to the record's form under rule set 1", async () => {
