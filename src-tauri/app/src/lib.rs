@@ -17,6 +17,7 @@ pub mod lifecycle;
 mod lists;
 pub mod log_file;
 mod migrate;
+mod moving;
 mod record_effects;
 pub mod sample;
 mod search;

@@ -76,7 +76,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         parties::home::add_expiring_keys(workspace, now, home),
         parties::home::add_recovery_tasks(workspace, home),
         damaged::add_home_entries(workspace, home),
-        crate::lifecycle::moving::add_home_entry(workspace, home),
+        crate::moving::request::add_home_entry(workspace, home),
         add_drafts(workspace, home),
         add_exchange_counts(workspace, home),
         notices::add_home_entries(workspace, home),

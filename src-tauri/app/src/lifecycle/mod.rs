@@ -9,7 +9,7 @@ mod folder_access;
 mod health;
 pub(crate) mod lock;
 pub mod lost_data;
-pub(crate) mod moving;
+mod moving;
 mod offline_evidence;
 mod passport_link;
 mod promotion;

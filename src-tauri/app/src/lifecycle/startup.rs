@@ -213,7 +213,7 @@ pub(crate) fn open_with(
     upgrade::on_start(&workspace);
     if workspace.is_alliance() {
         mailbox::open(&workspace)?;
-        warn_on_error("end the move", super::moving::conclude(&workspace));
+        warn_on_error("end the move", crate::moving::switch::conclude(&workspace));
         direct_exchange::open(&workspace)?;
         workspace.add_background(background::start(Arc::downgrade(&workspace), node_options)?);
     }

@@ -14,23 +14,23 @@ use workspace::hooks::home_types::Home;
 use workspace::open_ledger::Workspace;
 
 /// Local store namespace of the move.
-pub(super) const NAMESPACE: &str = "moving";
+pub(crate) const NAMESPACE: &str = "moving";
 const REQUEST_KEY: &str = "request";
 /// The firm's name on its former ledger, from the switch until the move is concluded.
-pub(super) const FORMER_KEY: &str = "former";
+pub(crate) const FORMER_KEY: &str = "former";
 /// The topic of the mail to our own computers: a request, or null once it is cancelled.
-pub(super) const TOPIC: &str = "parties.moving";
+pub(crate) const TOPIC: &str = "parties.moving";
 
 /// A move that was asked for.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
-pub(super) struct Request {
+pub(crate) struct Request {
     /// In base64.
-    pub(super) invitation: String,
+    pub(crate) invitation: String,
     application: Application,
 }
 
 impl Request {
-    pub(super) fn applicant(&self, workspace: &Workspace) -> Applicant {
+    pub(crate) fn applicant(&self, workspace: &Workspace) -> Applicant {
         let party = workspace.party();
         Applicant {
             application: self.application.clone(),
@@ -42,16 +42,16 @@ impl Request {
 
 /// What the background thread last found.
 #[derive(Default)]
-pub(super) struct Progress(pub(super) Mutex<MoveStatus>);
+pub(crate) struct Progress(pub(crate) Mutex<MoveStatus>);
 
-pub(super) fn parse_invitation(text: &str) -> Result<Invitation> {
+pub(crate) fn parse_invitation(text: &str) -> Result<Invitation> {
     let invitation = Invitation::parse(&decode_base64(text, "invitation")?)?;
     invitation.trusted_state()?;
     Ok(invitation)
 }
 
 /// The move that was asked for here, or else the one that our firm has announced.
-pub(super) fn load(workspace: &Workspace) -> Result<Option<Request>> {
+pub(crate) fn load(workspace: &Workspace) -> Result<Option<Request>> {
     if let Some(own) = workspace.local_store.get_as(NAMESPACE, REQUEST_KEY)? {
         return Ok(Some(own));
     }
@@ -63,7 +63,7 @@ pub(super) fn load(workspace: &Workspace) -> Result<Option<Request>> {
     }
 }
 
-pub(super) fn start(workspace: &Workspace, invitation: String, contact: Option<String>) -> Result<()> {
+pub(crate) fn start(workspace: &Workspace, invitation: String, contact: Option<String>) -> Result<()> {
     let offer = Offer {
         contact,
         validator: None,
@@ -90,7 +90,7 @@ pub(super) fn start(workspace: &Workspace, invitation: String, contact: Option<S
     Ok(workspace.local_store.put(NAMESPACE, REQUEST_KEY, &json!(request))?)
 }
 
-pub(super) fn cancel(workspace: &Workspace) -> Result<()> {
+pub(crate) fn cancel(workspace: &Workspace) -> Result<()> {
     if workspace.is_locked() {
         return Err(ErrorCode::Locked.into());
     }
@@ -111,7 +111,7 @@ fn announce(workspace: &Workspace, request: Option<&Request>) -> Result<()> {
     }
 }
 
-pub(super) fn status(workspace: &Workspace) -> Result<MoveStatus> {
+pub(crate) fn status(workspace: &Workspace) -> Result<MoveStatus> {
     let Some(request) = load(workspace)? else {
         let has_moved = workspace.path.join(node::FORMER_LEDGER_FILE).exists();
         return Ok(MoveStatus {

@@ -27,7 +27,7 @@ impl From<UserError> for MoveObstacle {
 }
 
 /// An obstacle in a record of the old ledger.
-pub(super) fn obstacle(record: &Record, why: UserError) -> MoveObstacle {
+pub(crate) fn obstacle(record: &Record, why: UserError) -> MoveObstacle {
     let number = display_subject(record).map(names::number_of).unwrap_or_default();
     MoveObstacle {
         record: Some(record.id().to_string()),
@@ -36,12 +36,12 @@ pub(super) fn obstacle(record: &Record, why: UserError) -> MoveObstacle {
     }
 }
 
-pub(super) fn firm(workspace: &Workspace) -> Result<PartyState> {
+pub(crate) fn firm(workspace: &Workspace) -> Result<PartyState> {
     Ok(keys::party_state(workspace, &workspace.party())?.ok_or(ErrorCode::KeysPartyUnseen)?)
 }
 
 /// Whether this computer lacks the root key, and so can only follow the one that has it.
-pub(super) fn follows(workspace: &Workspace) -> Result<bool> {
+pub(crate) fn follows(workspace: &Workspace) -> Result<bool> {
     let firm = firm(workspace)?;
     Ok(!keys::local_keys(workspace)
         .values()
@@ -55,26 +55,26 @@ fn all_records(node: &Node) -> Result<Vec<StoredRecord>> {
     Ok(records)
 }
 
-pub(super) fn record_count(node: &Node) -> Result<u64> {
+pub(crate) fn record_count(node: &Node) -> Result<u64> {
     Ok(node.records_between(None, None, None, 0, 1)?.1)
 }
 
 /// The old ledger's records with their copies.
 #[derive(Default)]
-pub(super) struct Plan {
-    pub(super) copies: Copies,
+pub(crate) struct Plan {
+    pub(crate) copies: Copies,
     /// Originals with their confirmed copies.
-    pub(super) confirmed: Vec<(Record, Record)>,
+    pub(crate) confirmed: Vec<(Record, Record)>,
     /// Originals with their unsigned copies, in order.
-    pub(super) missing: Vec<(Record, Record)>,
-    pub(super) obstacles: Vec<MoveObstacle>,
+    pub(crate) missing: Vec<(Record, Record)>,
+    pub(crate) obstacles: Vec<MoveObstacle>,
     /// The number of records that the old ledger had.
-    pub(super) seen: u64,
+    pub(crate) seen: u64,
 }
 
 impl Plan {
     /// `alliance` is our node in that network, once there is one.
-    pub(super) fn new(old: &Workspace, network: Hash, alliance: Option<&Node>) -> Result<Self> {
+    pub(crate) fn new(old: &Workspace, network: Hash, alliance: Option<&Node>) -> Result<Self> {
         let (records, firm, follows) = (all_records(&old.node)?, firm(old)?, follows(old)?);
         let mut plan = Self {
             obstacles: ledger_obstacles(old, &records)?.into_iter().map(Into::into).collect(),
@@ -207,7 +207,7 @@ fn ledger_obstacles(old: &Workspace, records: &[StoredRecord]) -> Result<Vec<Use
         .collect())
 }
 
-pub(super) fn preview(old: &Workspace, invitation: &Invitation) -> Result<MovePreview> {
+pub(crate) fn preview(old: &Workspace, invitation: &Invitation) -> Result<MovePreview> {
     let network = invitation.genesis.network();
     let refusals = [
         (old.is_sample(), ErrorCode::NotInTheSample),

@@ -15,10 +15,10 @@ const HASH_DIGITS: usize = 64;
 
 /// The new ids of records and the new hashes of commitments, by the old ones.
 #[derive(Default)]
-pub(super) struct Copies(pub(super) HashMap<Prefix, Hash>);
+pub(crate) struct Copies(pub(crate) HashMap<Prefix, Hash>);
 
 impl Copies {
-    pub(super) fn add(&mut self, original: &Record, copy: &Record) {
+    pub(crate) fn add(&mut self, original: &Record, copy: &Record) {
         self.0.insert(brought::prefix(&original.id()), copy.id());
         let changed = original
             .commits()
@@ -30,7 +30,7 @@ impl Copies {
     }
 
     /// Replaces the hashes in a text, also inside subjects and keys. The length stays the same.
-    pub(super) fn rewrite(&self, text: &str) -> String {
+    pub(crate) fn rewrite(&self, text: &str) -> String {
         let is_separator = |letter: char| !letter.is_ascii_hexdigit();
         let mut rewritten = String::with_capacity(text.len());
         for part in text.split_inclusive(is_separator) {
@@ -51,7 +51,7 @@ impl Copies {
     }
 
     /// The same record in a network, with its commitments as they are.
-    pub(super) fn envelope(&self, record: &Record, network: Hash) -> Result<RecordDraft> {
+    pub(crate) fn envelope(&self, record: &Record, network: Hash) -> Result<RecordDraft> {
         Ok(RecordDraft {
             network,
             kind: record.kind().clone(),
@@ -79,7 +79,7 @@ impl Copies {
     }
 
     /// Like [`Self::envelope`], committing to the rewritten private fields. An erased field keeps its commitment.
-    pub(super) fn draft(&self, old: &Workspace, record: &Record, network: Hash) -> Result<RecordDraft> {
+    pub(crate) fn draft(&self, old: &Workspace, record: &Record, network: Hash) -> Result<RecordDraft> {
         let (mut draft, fields) = (self.envelope(record, network)?, self.fields(old, record)?);
         for commitment in &mut draft.commits {
             if let Some((name, salt, value)) = fields.iter().find(|(name, ..)| *name == commitment.name) {
@@ -90,7 +90,7 @@ impl Copies {
     }
 
     /// The openings of a copy's private fields.
-    pub(super) fn openings(&self, old: &Workspace, original: &Record, copy: &Record) -> Result<Vec<Opening>> {
+    pub(crate) fn openings(&self, old: &Workspace, original: &Record, copy: &Record) -> Result<Vec<Opening>> {
         let openings = record_openings(copy.id(), self.fields(old, original)?);
         openings
             .iter()

@@ -85,8 +85,8 @@ fn fill(firm: &Machine) {
         "delivery": { "by": now.plus_millis(9 * DAY_MILLIS), "place": place("Hamburg", "DEHAM"), "incoterm": "DAP" } });
     let prices = json!({ "prices": { "currency": "EUR", "freight": 0, "lines": [5_000] } });
     firm.sign("marketplace.order-entered.1", order, prices);
-    let invoice =
-        json!({ "number": "I", "order": firm.subject("order", "O"), "due": now.plus_millis(99 * DAY_MILLIS) });
+    let invoice = json!({ "number": "I", "buyer": { "partner": firm.subject("partner", "K") },
+        "order": firm.subject("order", "O"), "due": now.plus_millis(99 * DAY_MILLIS) });
     firm.sign(
         "marketplace.invoiced.1",
         invoice,

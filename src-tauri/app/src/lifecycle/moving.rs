@@ -1,31 +1,22 @@
-//! Moves a firm from its own ledger into an alliance, in the same folder (decision 0094).
-
-pub(crate) mod calls;
-mod copies;
-mod plan;
-mod rehearsal;
-mod request;
-mod switch;
-#[cfg(test)]
-mod tests;
-mod transfer;
-mod types;
-
-pub(crate) use request::add_home_entry;
-pub(super) use switch::conclude;
+//! Drives a move into an alliance in the background, and reopens the folder on the new ledger.
 
 use super::app::{App, Stage};
+use super::startup;
+use crate::moving::plan::{self, Plan};
+use crate::moving::request::{self, Progress};
+use crate::moving::switch::{conclude, stage_files};
+use crate::moving::transfer::{self, Transfer};
+use crate::moving::types::{MoveStage, MoveStatus};
 use base::background::BackgroundTask;
-use base::error::Result;
+use base::error::{ErrorCode, Result};
 use base::logging::run_logged;
 use base::platform::with_large_stack;
-use request::Progress;
+use ledger::Hash;
 use std::sync::Arc;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
-use transfer::Transfer;
-use types::{MoveStage, MoveStatus};
-use workspace::open_ledger::Workspace;
+use workspace::keys::ROOT_KEY_NAME;
+use workspace::open_ledger::{LedgerFolder, Workspace};
 
 const IDLE_PAUSE: Duration = Duration::from_millis(500);
 const COPYING_PAUSE: Duration = Duration::from_millis(100);
@@ -93,9 +84,7 @@ fn step(app: &App, transfer: &mut Option<Transfer>, status: &mut MoveStatus) -> 
         return Ok(());
     }
     *transfer = None;
-    let switched = run_logged("switch to the alliance", || {
-        switch::run(app, &mut stage, old, plan, network)
-    });
+    let switched = run_logged("switch to the alliance", || switch(app, &mut stage, old, plan, network));
     drop(stage);
     app.listeners.emit_session_changed();
     app.listeners
@@ -109,4 +98,39 @@ fn falls_idle(workspace: &Arc<Workspace>) -> bool {
         std::thread::sleep(Duration::from_millis(10));
         Arc::strong_count(workspace) == 2
     })
+}
+
+/// Closes the old ledger and opens the new one; or the old one again, if staging fails or it has grown meanwhile.
+fn switch(app: &App, stage: &mut Stage, old: Arc<Workspace>, plan: Plan, network: Hash) -> Result<()> {
+    import::files::stop_all(&old);
+    old.close();
+    let staged = stage_files(&old, plan, network);
+    let keys = old.keys().take();
+    // Some operating systems cannot replace open files.
+    drop((std::mem::replace(stage, Stage::FirstRun), old));
+    if let Err(error) = node::finish_move(app.folder.path(), &app.local_store) {
+        // Neither ledger may be used until the next start has completed the switch.
+        *stage = Stage::Damaged(ErrorCode::MoveRestart.into());
+        return Err(error.into());
+    }
+    let opened = keys.ok_or_else(|| ErrorCode::Locked.into()).and_then(|keys| {
+        let (place, store) = (
+            LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
+            Arc::clone(&app.local_store),
+        );
+        startup::open_with(
+            place,
+            store,
+            &app.listeners,
+            keys.with_all_keys(),
+            &[ROOT_KEY_NAME],
+            app.node_options,
+        )
+    });
+    *stage = match &opened {
+        Ok(workspace) => Stage::Ready(Arc::clone(workspace)),
+        Err(_) => app.stage_on_disk().unwrap_or_else(Stage::Damaged),
+    };
+    opened?.node.wait_for_views();
+    staged
 }

@@ -1,9 +1,7 @@
-//! Makes the alliance's ledger that of the folder, and then ends the move.
+//! Prepares the folder's data for the alliance's ledger, and ends the move after the switch.
 
 use super::plan::{self, Plan};
 use super::request::{self, FORMER_KEY, NAMESPACE};
-use crate::lifecycle::app::{App, Stage};
-use crate::lifecycle::startup;
 use base::error::{ErrorCode, Result};
 use goods::labels::former::FormerNames;
 use goods::passport::{did_web, published};
@@ -15,8 +13,8 @@ use std::sync::Arc;
 use systems::parties::records::Updated;
 use systems::parties::sealed::profile_of;
 use systems::{Payload, State, brought};
-use workspace::keys::{ROOT_KEY_NAME, VOTE_KEY};
-use workspace::open_ledger::{LedgerFolder, Workspace};
+use workspace::keys::VOTE_KEY;
+use workspace::open_ledger::Workspace;
 use workspace::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
 use workspace::records::{details, profiles};
 use workspace::signing::{review, sign};
@@ -43,42 +41,8 @@ fn stays(namespace: &str) -> bool {
     }
 }
 
-/// Closes the old ledger and opens the new one; or the old one again, if staging fails or it has grown meanwhile.
-pub(super) fn run(app: &App, stage: &mut Stage, old: Arc<Workspace>, plan: Plan, network: Hash) -> Result<()> {
-    import::files::stop_all(&old);
-    old.close();
-    let staged = stage_files(&old, plan, network);
-    let keys = old.keys().take();
-    // Some operating systems cannot replace open files.
-    drop((std::mem::replace(stage, Stage::FirstRun), old));
-    if let Err(error) = node::finish_move(app.folder.path(), &app.local_store) {
-        // Neither ledger may be used until the next start has completed the switch.
-        *stage = Stage::Damaged(ErrorCode::MoveRestart.into());
-        return Err(error.into());
-    }
-    let opened = keys.ok_or_else(|| ErrorCode::Locked.into()).and_then(|keys| {
-        let (place, store) = (
-            LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
-            Arc::clone(&app.local_store),
-        );
-        startup::open_with(
-            place,
-            store,
-            &app.listeners,
-            keys.with_all_keys(),
-            &[ROOT_KEY_NAME],
-            app.node_options,
-        )
-    });
-    *stage = match &opened {
-        Ok(workspace) => Stage::Ready(Arc::clone(workspace)),
-        Err(_) => app.stage_on_disk().unwrap_or_else(Stage::Damaged),
-    };
-    opened?.node.wait_for_views();
-    staged
-}
-
-fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Result<()> {
+/// Decides the move, unless the closed old ledger has grown since the plan.
+pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Result<()> {
     let follows = plan::follows(old)?;
     let has_grown = plan::record_count(&old.node)? != plan.seen || !(follows || old.node.outbox()?.is_empty());
     if has_grown || !old.node.rejected_records()?.is_empty() {
@@ -135,7 +99,7 @@ fn sign_unsent(old: &Workspace, plan: &mut Plan, network: Hash) -> Result<Vec<Re
 }
 
 /// After the switch, restates the profile: that ordinary record ends the move, and all later work waits behind it.
-pub(in crate::lifecycle) fn conclude(workspace: &Workspace) -> Result<()> {
+pub(crate) fn conclude(workspace: &Workspace) -> Result<()> {
     let Some(former) = workspace.local_store.get_as::<String>(NAMESPACE, FORMER_KEY)? else {
         return Ok(());
     };

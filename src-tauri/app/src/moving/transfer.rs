@@ -21,8 +21,8 @@ use workspace::records::submit::sign_all;
 /// Records in the outbox at a time; each submission replays it.
 const BATCH_RECORDS: usize = 200;
 
-pub(super) struct Transfer {
-    pub(super) request: Request,
+pub(crate) struct Transfer {
+    pub(crate) request: Request,
     network: Network,
     node: Arc<Node>,
     /// Originals with their unsigned copies.
@@ -41,14 +41,14 @@ impl Drop for Transfer {
 }
 
 /// Deletes the node's folder. The alliance has all that is needed to resume.
-pub(super) fn discard(old: &Workspace) -> Result<()> {
+pub(crate) fn discard(old: &Workspace) -> Result<()> {
     let path = old.path.join(node::MOVING_DIR);
     let removed = node::fs::remove_file(&path.join("network.json")).and_then(|()| node::fs::remove_folder(&path));
     removed.map_err(|error| UserError::file(&path, &error))
 }
 
 impl Transfer {
-    pub(super) fn open(old: &Workspace, request: Request, options: NodeOptions) -> Result<Self> {
+    pub(crate) fn open(old: &Workspace, request: Request, options: NodeOptions) -> Result<Self> {
         let (invitation, path) = (
             request::parse_invitation(&request.invitation)?,
             old.path.join(node::MOVING_DIR),
@@ -85,7 +85,7 @@ impl Transfer {
     }
 
     /// Takes the next step. Returns the plan once the alliance has every record.
-    pub(super) fn advance(&mut self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
+    pub(crate) fn advance(&mut self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
         if self
             .node
             .light_status()?

@@ -1,0 +1,12 @@
+//! Moves a firm from its own ledger into an alliance, in the same folder (decision 0094).
+
+pub(crate) mod calls;
+mod copies;
+pub(crate) mod plan;
+mod rehearsal;
+pub(crate) mod request;
+pub(crate) mod switch;
+#[cfg(test)]
+mod tests;
+pub(crate) mod transfer;
+pub(crate) mod types;
