@@ -1426,6 +1426,19 @@ as: string,
  * name; none: `full`, or our own party if that is withheld.
  */
 for?: string, }
+| { "call": "partner-file", 
+/**
+ * An order, a shipment, or the id or number of a recall.
+ */
+about: string, 
+/**
+ * The partner's subject.
+ */
+partner: string, 
+/**
+ * Only the evidence, without the document around it.
+ */
+bare?: boolean, }
 | { "call": "audiences", 
 /**
  * The subject.
@@ -1578,7 +1591,15 @@ folder: string,
 /**
  * Refuse a backup that lacks anything.
  */
-only_whole?: boolean, }
+only_whole?: boolean, 
+/**
+ * Opens an encrypted backup, and unlocks the keys.
+ */
+passphrase?: string, 
+/**
+ * The recovery kit's words, which open an encrypted backup instead.
+ */
+words?: string, }
 | { "call": "load-sample", }
 | { "call": "leave-sample", }
 | { "call": "step-into", 
@@ -1591,6 +1612,22 @@ party: string, }
  * The passphrase.
  */
 passphrase: string, }
+| { "call": "unlock-with-kit", 
+/**
+ * The 24 words, or the text of the QR code.
+ */
+words: string, }
+| { "call": "protect", 
+/**
+ * Minutes without input after which a window locks, at most 480; 0: never. None: as before, at first 15.
+ */
+idle_minutes?: number, }
+| { "call": "lock", }
+| { "call": "window-activity", 
+/**
+ * Whether the user has typed or pointed since the last report.
+ */
+input: boolean, }
 | { "call": "settings", 
 /**
  * What `system` means to the window that asks. Later replies follow it.
@@ -1638,6 +1675,19 @@ owner_only: boolean, }
  * Where others reach this machine, `host:port`.
  */
 address: string, }
+| { "call": "colleague-invite", 
+/**
+ * The colleague's name, at most 60 characters, which only our firm reads.
+ */
+name?: string, 
+/**
+ * The colleague's role.
+ */
+role: ColleagueRole, 
+/**
+ * For a solo ledger: where colleagues reach this machine, `host:port`; none: its address in the local network.
+ */
+address?: string, }
 | { "call": "seat-make", 
 /**
  * The validator's display name.
@@ -1772,6 +1822,22 @@ subjects: Array<string>,
  * The source ledger's passphrase, which opens its lists of serial numbers.
  */
 passphrase?: string, }
+| { "call": "move-preview", 
+/**
+ * The alliance's invitation file, in base64.
+ */
+invitation: string, }
+| { "call": "move-start", 
+/**
+ * As in `move-preview`.
+ */
+invitation: string, 
+/**
+ * Whom the operators can call.
+ */
+contact?: string, }
+| { "call": "move-status", }
+| { "call": "move-cancel", }
 | { "call": "consequences", 
 /**
  * RecordId.
@@ -2387,6 +2453,24 @@ ids: Array<string>,
  * Our answer to all of them.
  */
 answer: DecisionAnswer, }
+| { "call": "colleague-save", 
+/**
+ * did:key.
+ */
+key: string, 
+/**
+ * At most 60 characters, which only our firm reads; empty: none.
+ */
+name: string, 
+/**
+ * None: as before.
+ */
+role?: ColleagueRole, }
+| { "call": "colleague-withdraw", 
+/**
+ * From `ColleagueInvitation`.
+ */
+label: string, }
 | { "call": "set-proxy", 
 /**
  * `host:port`; empty for the system's settings.
@@ -3999,6 +4083,29 @@ elsewhere: boolean, }
  * A consumer's order.
  */
 order: string, }
+| { "call": "partner-file-preview", 
+/**
+ * Evidence for our firm, or a PDF that holds it; base64.
+ */
+file: string, 
+/**
+ * What the user has decided so far.
+ */
+choices?: PartnerFileChoices, }
+| { "call": "partner-file-import", 
+/**
+ * Its name, for the history of imports.
+ */
+name: string, 
+/**
+ * Its content, base64.
+ */
+file: string, 
+/**
+ * A new sender needs `code` or `anchor`.
+ */
+choices?: PartnerFileChoices, }
+| { "call": "sender-code", }
 | { "call": "feeds", }
 | { "call": "feeds-check", }
 | { "call": "feed-file", 
@@ -5143,6 +5250,30 @@ last: string,
  * Whether calls that sign fail with `node.clock-jump` until the clock is corrected or confirmed.
  */
 stops_signing: boolean, };
+
+export type ColleagueInvitation = { 
+/**
+ * The public label of the mandate that it grants. It is used up once a mandate has that label.
+ */
+label: string, 
+/**
+ * The colleague's name; may be empty.
+ */
+name: string, 
+/**
+ * The colleague's role.
+ */
+role: ColleagueRole, 
+/**
+ * The public key of its secret, which is only in the file.
+ */
+ticket: string, 
+/**
+ * When it expires.
+ */
+until: string, };
+
+export type ColleagueRole = "sales" | "logistics" | "accounts" | "all";
 
 export type CommercialLine = { 
 /**
@@ -7427,6 +7558,10 @@ row: Row,
  * Where a shipment was last reported, if that is not where it last moved.
  */
 reported_place?: Place, 
+/**
+ * The partners on other ledgers with which it was exchanged by file.
+ */
+copies?: Array<PartnerCopy>, 
 /**
  * Its type-specific view.
  */
@@ -11341,6 +11476,14 @@ holder: Holder | null,
  */
 label: string, 
 /**
+ * The person who works with it.
+ */
+name?: string, 
+/**
+ * The role that has exactly its kinds.
+ */
+role?: ColleagueRole, 
+/**
  * Kinds it may sign.
  */
 kinds: Array<string>, 
@@ -11410,6 +11553,10 @@ ours: OwnKey | null,
  * Unconfirmed records about keys.
  */
 pending: Array<PendingKey>, 
+/**
+ * The open invitations to colleagues that were made here.
+ */
+invitations: Array<ColleagueInvitation>, 
 /**
  * The default folder for recovery sheets.
  */
@@ -13066,6 +13213,74 @@ amount: number,
  */
 currency: string, };
 
+export type MoveObstacle = { 
+/**
+ * The record that it is about, if any.
+ */
+record: string | null, 
+/**
+ * That record's day and the number of its subject.
+ */
+name: string | null, 
+/**
+ * The reason.
+ */
+why: UserError, };
+
+export type MovePreview = { 
+/**
+ * The alliance's name.
+ */
+network: string, 
+/**
+ * The names of its validators.
+ */
+validators: Array<string>, 
+/**
+ * Whether this is a colleague's computer, which only follows its firm.
+ */
+follows: boolean, 
+/**
+ * The number of records to copy, by kind without its version.
+ */
+kinds: { [key in string]: number }, 
+/**
+ * How many of them have a partner's name in clear.
+ */
+clear_names: number, 
+/**
+ * What cannot be moved faithfully. Nothing starts unless this is empty.
+ */
+obstacles: Array<MoveObstacle>, };
+
+export type MoveStage = "none" | "connecting" | "applying" | "declined" | "copying" | "following" | "done";
+
+export type MoveStatus = { 
+/**
+ * How far it has come.
+ */
+stage: MoveStage, 
+/**
+ * The alliance's name.
+ */
+network: string, 
+/**
+ * The application's code, to compare by telephone.
+ */
+code: string | null, 
+/**
+ * The records that the alliance has confirmed.
+ */
+copied: number, 
+/**
+ * All records to copy.
+ */
+total: number, 
+/**
+ * Why the last attempt stopped. It is repeated.
+ */
+obstacle: MoveObstacle | null, };
+
 export type MovementView = { 
 /**
  * RecordId.
@@ -13275,6 +13490,10 @@ author: LocalText,
  * Whether that is ours.
  */
 mine: boolean, 
+/**
+ * The colleague or computer that signed it, if it is ours and our firm has several.
+ */
+clerk?: string, 
 /**
  * When, by the author's clock.
  */
@@ -15747,6 +15966,8 @@ booked: Array<[string, ParcelReturn]>, next: ParcelReturn,
  */
 delivery: number, };
 
+export type ParcelRole = "part" | "replacement" | "replaced";
+
 export type ParcelRow = { subject: string, 
 /**
  * Our number.
@@ -15759,7 +15980,11 @@ shop: string,
 /**
  * Null if it cannot be read.
  */
-order: ConsumerOrder | null, status: ParcelStatus | null, unreadable: UserError | null, };
+order: ConsumerOrder | null, 
+/**
+ * The order's lines without what was split off.
+ */
+goods: Array<ShopLine>, role: ParcelRole | null, status: ParcelStatus | null, unreadable: UserError | null, };
 
 export type ParcelRows = { rows: Array<ParcelRow>, 
 /**
@@ -15860,6 +16085,138 @@ export type ParcelsMarked = { changed: number,
  * Why orders were passed over.
  */
 refused: Array<UserError>, };
+
+export type PartnerCopy = { 
+/**
+ * Our partner's subject.
+ */
+partner: string, 
+/**
+ * Its name.
+ */
+name: LocalText, 
+/**
+ * Its number for the subject; null until it has sent a file.
+ */
+number: string | null, 
+/**
+ * The time of its newest file.
+ */
+as_of: string | null, };
+
+export type PartnerFileChoices = { 
+/**
+ * Confirms a new sender: the `code` of the preview.
+ */
+code?: string, 
+/**
+ * Or the anchor of its network, base64.
+ */
+anchor?: string, 
+/**
+ * Our partner that the sender is; none: the one of its name, or a new one.
+ */
+partner?: string, 
+/**
+ * Go on despite the preview's `conflict`.
+ */
+replace?: boolean, 
+/**
+ * Our article number for each of the sender's. An unused one makes a new product.
+ */
+products?: { [key in string]: string }, };
+
+export type PartnerFileEntry = { 
+/**
+ * `purchase`, `sale`, `shipment`, `lot` or `recall`.
+ */
+kind: string, 
+/**
+ * Our subject, or the id of a notice.
+ */
+id: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * What happens to it.
+ */
+outcome: PartnerFileOutcome, 
+/**
+ * Its goods by article number.
+ */
+goods: Array<[string, Quantity]>, 
+/**
+ * The total of an order.
+ */
+total: Money | null, };
+
+export type PartnerFileOutcome = "new" | "changed" | "cancelled" | "accepted" | "same";
+
+export type PartnerFileProduct = { 
+/**
+ * The sender's article number.
+ */
+theirs: string, 
+/**
+ * The sender's name for it.
+ */
+name: LocalText, 
+/**
+ * Our article number.
+ */
+ours: string, 
+/**
+ * Our name for it; null if it is added.
+ */
+known_as: LocalText | null, };
+
+export type PartnerFileReport = { 
+/**
+ * The name that the sender gives itself.
+ */
+sender: LocalText, 
+/**
+ * The name for which it was made, if it has one.
+ */
+recipient: LocalText | null, 
+/**
+ * The fingerprint of the sender's network and party.
+ */
+code: string, 
+/**
+ * The sender was confirmed before.
+ */
+pinned: boolean, 
+/**
+ * Our partner for the sender; null if one is added.
+ */
+partner: string | null, 
+/**
+ * What contradicts an earlier confirmation.
+ */
+conflict: UserError | null, 
+/**
+ * The time up to which it shows the sender's ledger.
+ */
+as_of: string, 
+/**
+ * Our orders, shipments, lots and recall notices.
+ */
+entries: Array<PartnerFileEntry>, 
+/**
+ * The sender's products.
+ */
+products: Array<PartnerFileProduct>, 
+/**
+ * What a person should look at.
+ */
+warnings: Array<UserError>, 
+/**
+ * Statuses that no earlier file had.
+ */
+events: number, };
 
 export type PartnerLinked = { 
 /**
@@ -17149,6 +17506,16 @@ weight: number,
  */
 until: string, };
 
+export type Protection = { 
+/**
+ * Whether calls fail with `window-locked`; the session then tells nothing of the firm.
+ */
+concealed: boolean, 
+/**
+ * Minutes without input in a window after which it locks; 0 for never.
+ */
+idle_minutes: number, };
+
 export type Provenance = { 
 /**
  * SHA-256 of the evidence file about it, which its author keeps.
@@ -17571,7 +17938,11 @@ name: LocalText,
 /**
  * The stage of its own recall.
  */
-status: RecallStatus, };
+status: RecallStatus, 
+/**
+ * The time of its newest file, if it is on another ledger.
+ */
+as_of?: string, };
 
 export type RecallTemplate = { 
 /**
@@ -18004,6 +18375,7 @@ export type Replies = {
 "correction": CorrectionOptions,
 "open": Detail,
 "export": ExportReply,
+"partner-file": GeneratedFile,
 "audiences": AudienceChoices,
 "paper": ExportReply,
 "home": Home,
@@ -18019,6 +18391,10 @@ export type Replies = {
 "leave-sample": Session,
 "step-into": Session,
 "unlock": Session,
+"unlock-with-kit": Session,
+"protect": Session,
+"lock": Session,
+"window-activity": boolean,
 "settings": Settings,
 "change-settings": Settings,
 "backup": WrittenBackup,
@@ -18034,6 +18410,7 @@ export type Replies = {
 "set-clock-check": Session,
 "set-folder-access": Session,
 "open-to-others": NetworkPage,
+"colleague-invite": GeneratedFile,
 "seat-make": GeneratedFile,
 "apply": ApplicationsPage,
 "trust": NetworkPage,
@@ -18044,6 +18421,10 @@ export type Replies = {
 "export-list": GeneratedFile,
 "bring-look": MigrationPreview,
 "bring": MigrationResult,
+"move-preview": MovePreview,
+"move-start": MoveStatus,
+"move-status": MoveStatus,
+"move-cancel": MoveStatus,
 "consequences": RecordEffects,
 "search": SearchResults,
 "sign": SignResult,
@@ -18119,6 +18500,8 @@ export type Replies = {
 "invite": InvitationReply,
 "applications": ApplicationsPage,
 "decide": SignResult,
+"colleague-save": KeysPage,
+"colleague-withdraw": KeysPage,
 "set-proxy": ProxySetting,
 "test-connection": Array<ConnectionResult>,
 "void-consents": Array<NeededConsent>,
@@ -18318,6 +18701,9 @@ export type Replies = {
 "parcels-customs-save": Done,
 "parcels-customs-mark": Done,
 "parcel-declared": ParcelDeclared,
+"partner-file-preview": PartnerFileReport,
+"partner-file-import": PartnerFileReport,
+"sender-code": string,
 "feeds": FeedsPage,
 "feeds-check": FeedsPage,
 "feed-file": GeneratedFile,
@@ -18468,7 +18854,7 @@ export type RestoredBackup = {
  */
 losses: Losses, 
 /**
- * `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
+ * `first-run`, `locked`, `ready`. A locked folder answers calls that read, unless `protection` conceals it.
  */
 stage: string, 
 /**
@@ -18476,6 +18862,10 @@ stage: string,
  * `locked`.
  */
 locked: boolean, 
+/**
+ * Present if the folder is protected.
+ */
+protection?: Protection, 
 /**
  * We are in the sample company.
  */
@@ -18492,6 +18882,10 @@ party_view: PartyView | null,
  * Label of the key in use; empty for the root key.
  */
 key_label: string, 
+/**
+ * The letter in the numbers that this computer proposes; absent on that of the root key.
+ */
+number_letter?: string, 
 /**
  * did:key of the key in use.
  */
@@ -18524,6 +18918,10 @@ validators: [number, number],
  * Whether the ledger is an alliance, whatever its validators.
  */
 shared: boolean, 
+/**
+ * True if the only validator is another computer of our own firm.
+ */
+follows_main?: boolean, 
 /**
  * Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
  */
@@ -19815,7 +20213,7 @@ term_ends: Day | null, };
 
 export type Session = { 
 /**
- * `first-run`, `locked`, `ready`. Locked and ready alike answer every call that reads, verifies or searches.
+ * `first-run`, `locked`, `ready`. A locked folder answers calls that read, unless `protection` conceals it.
  */
 stage: string, 
 /**
@@ -19823,6 +20221,10 @@ stage: string,
  * `locked`.
  */
 locked: boolean, 
+/**
+ * Present if the folder is protected.
+ */
+protection?: Protection, 
 /**
  * We are in the sample company.
  */
@@ -19839,6 +20241,10 @@ party_view: PartyView | null,
  * Label of the key in use; empty for the root key.
  */
 key_label: string, 
+/**
+ * The letter in the numbers that this computer proposes; absent on that of the root key.
+ */
+number_letter?: string, 
 /**
  * did:key of the key in use.
  */
@@ -19871,6 +20277,10 @@ validators: [number, number],
  * Whether the ledger is an alliance, whatever its validators.
  */
 shared: boolean, 
+/**
+ * True if the only validator is another computer of our own firm.
+ */
+follows_main?: boolean, 
 /**
  * Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
  */
@@ -20381,7 +20791,11 @@ export type ShopConfirmation = {
  */
 shop: string, parcels: number, file: GeneratedFile, };
 
-export type ShopConfirmations = { files: Array<ShopConfirmation>, problems: Array<ParcelProblem>, };
+export type ShopConfirmations = { files: Array<ShopConfirmation>, 
+/**
+ * The confirmed parcels whose order is shipped only in part.
+ */
+warnings: Array<ParcelProblem>, problems: Array<ParcelProblem>, };
 
 export type ShopEntry = { partner: string, shop: Shop, };
 
@@ -21477,6 +21891,10 @@ party: string,
  * The author's name.
  */
 party_name: LocalText, 
+/**
+ * The colleague or computer that signed it, if it is ours and our firm has several.
+ */
+clerk?: string, 
 /**
  * Author's clock.
  */
