@@ -296,19 +296,7 @@ enum Command {
         out: Option<PathBuf>,
     },
     /// Restore a backup into a folder that has no ledger.
-    Restore {
-        /// The backup's folder.
-        folder: PathBuf,
-        /// Refuse a backup that lacks anything.
-        #[arg(long)]
-        only_whole: bool,
-        /// Confirm that this ledger signed nothing after the backup was made; otherwise it is read-only.
-        #[arg(long)]
-        nothing_later: bool,
-        /// Open an encrypted backup with the recovery kit, whose words are read from standard input.
-        #[arg(long, conflicts_with = "nothing_later")]
-        kit: bool,
-    },
+    Restore(maintenance::RestoreArgs),
     /// Look for a newer version and download it; nothing is installed.
     Update {
         #[command(subcommand)]
@@ -496,12 +484,7 @@ fn execute(context: &CliContext, command: Command) -> Result<u8> {
         }
         Command::Status { json } => governance::show_status(context, json),
         Command::Backup { out } => maintenance::backup(context, out.as_deref()),
-        Command::Restore {
-            folder,
-            only_whole,
-            nothing_later,
-            kit,
-        } => maintenance::restore(context, &folder, only_whole, nothing_later, kit),
+        Command::Restore(args) => maintenance::restore(context, &args),
         Command::Update { command } => update::run(context, &command),
         Command::Rollback { to, discard, json } => update::roll_back(context, to.as_deref(), discard, json),
         Command::Story { out, json } => story::run(context, out.as_deref(), json),

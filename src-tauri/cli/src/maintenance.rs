@@ -226,15 +226,25 @@ fn move_folder(from: &Path, to: &Path) -> Result<()> {
     node::fs::remove_folder(from).map_err(|error| UserError::file(from, &error))
 }
 
+#[derive(Debug, clap::Args)]
+pub(super) struct RestoreArgs {
+    /// The backup's folder.
+    folder: PathBuf,
+    /// Refuse a backup that lacks anything.
+    #[arg(long)]
+    only_whole: bool,
+    /// Confirm that this ledger signed nothing after the backup was made; otherwise it is read-only.
+    #[arg(long)]
+    nothing_later: bool,
+    /// Open an encrypted backup with the recovery kit, whose words are read from standard input.
+    #[arg(long, conflicts_with = "nothing_later")]
+    kit: bool,
+}
+
 /// Restores a backup into a folder without a ledger. It produces blocks again only if the user confirms that nothing
 /// later was signed.
-pub(super) fn restore(
-    context: &CliContext,
-    file: &Path,
-    only_whole: bool,
-    nothing_later: bool,
-    kit: bool,
-) -> Result<u8> {
+pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
+    let (file, only_whole) = (args.folder.as_path(), args.only_whole);
     let is_encrypted = EncryptedBackup::open(file)?.is_some();
     // Where it can be, a backup is refused before the data folder is made.
     if only_whole && !is_encrypted {
@@ -242,7 +252,7 @@ pub(super) fn restore(
     }
     let folder = context.folder()?;
     let held = DataFolder::open_for_restore(&folder)?;
-    let secret = || match kit {
+    let secret = || match args.kit {
         true => Ok(BackupSecret::Kit(
             phrase::parse(&super::keys::read_phrase(context)?)?.seed,
         )),
@@ -259,7 +269,7 @@ pub(super) fn restore(
     if !lacking.is_empty() {
         print_losses(context, &json!(losses::summary(&lacking)));
     }
-    if nothing_later {
+    if args.nothing_later {
         let client = Client::open_unlocked(context)?;
         client.request("confirm-votes-lost")?;
     }
