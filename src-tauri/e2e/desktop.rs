@@ -11,6 +11,7 @@ use fantoccini::{
     Client, ClientBuilder, Locator,
     actions::{InputSource, KeyAction, KeyActions},
     elements::Element,
+    error::{CmdError, ErrorStatus},
 };
 use serde_json::{Value, json};
 use tokio::{net::TcpStream, time};
@@ -235,8 +236,20 @@ impl Desktop {
     /// Scrolls the element into view, then clicks; the driver would otherwise click a half-hidden element.
     pub async fn click_on(&self, element: &Element) -> Result<()> {
         let scroll = "arguments[0].scrollIntoView({ block: 'nearest' })";
-        self.page.execute(scroll, vec![serde_json::to_value(element)?]).await?;
-        Ok(element.click().await?)
+        let (arguments, deadline) = (vec![serde_json::to_value(element)?], Instant::now() + TIMEOUT);
+        loop {
+            self.page.execute(scroll, arguments.clone()).await?;
+            match element.click().await {
+                // A menu may still be fading out above it.
+                Err(CmdError::Standard(refusal)) if refusal.error == ErrorStatus::ElementClickIntercepted => {}
+                clicked => return Ok(clicked?),
+            }
+            if Instant::now() >= deadline {
+                let (html, picture) = (element.html(false).await?, self.screenshot("covered").await?);
+                return Err(format!("{html} stays covered; see {}", picture.display()).into());
+            }
+            time::sleep(POLL_INTERVAL).await;
+        }
     }
 
     /// Types into a field.
