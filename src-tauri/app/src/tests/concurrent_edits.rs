@@ -159,6 +159,46 @@ fn both_clerks_are_shown_a_field_that_both_changed() {
 }
 
 #[test]
+fn conflict_names_both_clerks_and_the_dropped_values_can_be_taken() {
+    let mut office = Office::new();
+    let shipment = office.shipment.clone();
+    let edit = |clerk: &Machine, text: &str| {
+        amend(clerk, &shipment, "carrier", json!(text), json!({ "booking": text }));
+        clerk.call(json!({ "call": "letterhead-save", "letterhead": { "signatory": text } }));
+    };
+    office.work_apart(|clerk| edit(clerk, "MSC"), |clerk| edit(clerk, "ONE"));
+    let (first, call) = (&office.first, json!({ "call": "home" }));
+    let home = first.wait_until(&call, "the conflicts", |home| entries(home, "edit-conflict").len() == 2);
+    let letterhead = json!({ "call": "letterhead" });
+    first.wait_until(&letterhead, "the merge", |page| page["signatory"] == "ONE");
+    amend(first, &shipment, "reference", json!("later"), json!({}));
+    for entry in entries(&home, "edit-conflict") {
+        let values = &entry["values"];
+        assert_eq!([&values["kept_by"], &values["dropped_by"]], ["Main computer", "B"]);
+        assert_eq!(
+            first.call(json!({ "call": "edit-conflict-take", "id": values["id"] })),
+            true
+        );
+    }
+    first.wait_until_sent();
+    let page = first.call(open(&shipment));
+    assert_eq!(
+        [&details(&page)["carrier"], &details(&page)["reference"]],
+        ["MSC", "later"]
+    );
+    assert_eq!(page["timeline"][3]["private"]["booking"], "MSC");
+    assert_eq!(first.call(letterhead)["signatory"], "MSC");
+    (office.second).wait_until(&call, "their end", |home| entries(home, "edit-conflict").is_empty());
+    let kept = first.call(json!({ "call": "edit-conflicts", "subject": shipment }))[0]["values"].take();
+    assert_eq!(kept["status"], "taken");
+    amend(first, &shipment, "carrier", json!("COSCO"), json!({}));
+    assert_eq!(
+        first.call(json!({ "call": "edit-conflict-take", "id": kept["id"] })),
+        false
+    );
+}
+
+#[test]
 fn offline_edits_of_sealed_details_are_merged_row_by_row() {
     let mut office = Office::new();
     let list = |lamp: i64, shade: i64| {

@@ -91,6 +91,18 @@ fn a_warehouse_gets_what_was_there_and_work_apart_adds_up() {
     }
     office.call(json!({ "call": "sanctions-remove", "list": "Gate" }));
     warehouse.wait_until(&screen, "the removal", |page| hits(page).len() == 2);
+    let lost = replaced(&office);
+    assert_eq!((lost.len(), replaced(&warehouse).len()), (1, 0));
+    assert_eq!([&lost[0]["id"], &lost[0]["clerk"]], ["customs-rules", "Warehouse"]);
+    office.call(json!({ "call": "firm-data-replaced-seen", "id": "customs-rules" }));
+    assert!(replaced(&office).is_empty());
+}
+
+fn replaced(clerk: &Machine) -> Vec<Value> {
+    let home = clerk.call(json!({ "call": "home" }));
+    let entries = home["now"].as_array().unwrap().iter();
+    let notices = entries.filter(|entry| entry["code"] == "firm-data-replaced");
+    notices.map(|entry| entry["values"].clone()).collect()
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use crate::testing::network::{Machine, PASSPHRASE};
 use crate::testing::{TestFolder, app_with_firm, call_ok};
 use crate::tests::import::files::preview::import_with;
+use membership::colleagues::roles::ColleagueRole;
 use serde_json::{Value, json};
 use test_support::ports::reserve_address;
 
@@ -107,4 +108,15 @@ fn used_withdrawn_and_expired_invitations_admit_nobody() {
         main.call(json!({ "call": "keys" }))["keys"].as_array().unwrap().len(),
         1
     );
+}
+
+#[test]
+fn no_more_colleagues_are_invited_than_can_be_admitted() {
+    let main = solo_firm();
+    invite(&main, "", "logistics");
+    let workspace = main.app().workspace().unwrap();
+    let create = || membership::colleagues::invitations::create(&workspace, String::new(), ColleagueRole::Logistics);
+    let (number, error) = (2..25).find_map(|number| Some((number, create().err()?))).unwrap();
+    assert!(number > 17);
+    assert_eq!(error.code, "parties.mandates-full");
 }

@@ -5,16 +5,26 @@ use crate::testing::network::{Machine, PASSPHRASE, TestNetwork};
 use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_ok, product_payload, test_profile};
 use base::convert::encode_base64;
+use membership::colleagues::roles::ColleagueRole;
 use serde_json::{Value, json};
 use workspace::query::numbering;
+use workspace::signing::correction::Correction;
 
 /// The first computer works and is stopped; then the second works, without having heard of it.
 fn work_apart(online: impl FnOnce(&Machine), offline: impl FnOnce(&Machine)) -> (Machine, Machine) {
+    work_apart_as(ColleagueRole::All, online, offline)
+}
+
+fn work_apart_as(
+    role: ColleagueRole,
+    online: impl FnOnce(&Machine),
+    offline: impl FnOnce(&Machine),
+) -> (Machine, Machine) {
     let mut network = TestNetwork::new(1);
     let (mut first, folder) = (network.validators.remove(0), TestFolder::new());
     let (app, invitation) = (folder.open(), encode_base64(network.invitation.to_text().as_bytes()));
     let join = json!({ "call": "join-firm", "invitation": invitation, "party": first.party, "passphrase": PASSPHRASE });
-    let mandate = json!({ "key": call_ok(&app, join)["key"], "label": "B", "holder": "clerk", "kinds": ["*"] });
+    let mandate = json!({ "key": call_ok(&app, join)["key"], "label": "B", "holder": "clerk", "kinds": role.kinds() });
     first.sign("parties.mandate-granted.1", mandate, json!({}));
     let mut second = Machine::new(app, folder);
     first.sign(
@@ -143,6 +153,7 @@ fn payments_never_reach_a_namesake() {
     second.wait_until_sent();
     let ids = column(&rejected(&second), "/id");
     assert_eq!(ids.len(), signed);
+    assert_eq!(second.call(json!({ "call": "session" }))["rejected"], signed);
     // The quotation, the order and the invoice; the deposit and the payment stay.
     for at in [0, 1, 3] {
         second.call(json!({ "call": "aside-done", "id": ids[at] }));
@@ -271,4 +282,82 @@ fn documents_issued_apart_keep_their_content_until_one_revises() {
     first.wait_until(&print(None), "the revision", |reply| {
         reply["revision"] == "2" && reply["warnings"].is_null()
     });
+}
+
+fn sell_to_first_customer(clerk: &Machine) {
+    sell(clerk, &json!({ "partner": clerk.subject("partner", "C-1") }));
+}
+
+/// Plans the void of the unpaid invoice, and returns the code that refuses it.
+fn refusal_of_void(clerk: &Machine) -> Option<Value> {
+    let open = json!({ "call": "open", "subject": clerk.subject("invoice", "RE-002") });
+    let page = clerk.wait_until(&open, "the invoice", |page| {
+        page["timeline"][0]["private"]["amount"].is_object()
+    });
+    let corrects = serde_json::from_value(json!({ "record": page["timeline"][0]["id"], "reason": "twice" })).unwrap();
+    let workspace = clerk.app().workspace().unwrap();
+    Correction::of(&workspace, &corrects, false)
+        .err()
+        .map(|error| json!(error)["code"].take())
+}
+
+#[test]
+fn role_of_sales_covers_a_day_from_quotation_to_payment() {
+    let mut network = TestNetwork::new(1);
+    let main = network.validators.remove(0);
+    let (mut clerk, _) = network.add_device(&main, "Sales", &ColleagueRole::Sales.kinds().join(" "));
+    clerk.start();
+    clerk.wait_until(&json!({ "call": "session" }), "the mandate", |session| {
+        session["key_standing"] == "granted"
+    });
+    let clerk = super::do_routine_work(clerk, 1);
+    clerk.wait_until_sent();
+    assert_eq!(rejected(&clerk), json!([]));
+    assert_eq!(open_amount(&clerk, "RE-001"), 50_000);
+    assert_eq!(refusal_of_void(&clerk), None);
+}
+
+#[test]
+fn role_of_logistics_voids_no_invoice() {
+    let (mut first, second) = work_apart_as(ColleagueRole::Logistics, sell_to_first_customer, |_| ());
+    first.start();
+    assert_eq!(refusal_of_void(&second), Some(json!("shared.mandate")));
+}
+
+#[test]
+fn proposed_serials_differ_and_typed_duplicates_are_reported() {
+    let issue = |clerk: &Machine, lot: &str, first: Value| {
+        let source = json!({ "range": { "first": first, "count": 3 } });
+        clerk.call(json!({ "call": "serials-issue", "subject": lot, "source": source }))["first"].take()
+    };
+    let make = |clerk: &Machine, lot: &str, proposed: &str, typed: &str| {
+        let made = json!({ "number": lot, "product": clerk.subject("product", "P-0"), "quantity": pieces(20),
+            "place": place("Wien", "ATVIE"), "at": { "time": super::in_days(clerk, -1), "offset": "+01:00" } });
+        clerk.sign("supply-chain.lot-made.1", made, json!({}));
+        assert_eq!(issue(clerk, lot, Value::Null), proposed);
+        issue(clerk, lot, json!(typed));
+    };
+    let (mut first, second) = work_apart(
+        |clerk| make(clerk, "L1", "SN000001", "X1"),
+        |clerk| make(clerk, "L2", "SN-B-000001", "X3"),
+    );
+    first.start();
+    second.wait_until(&json!({ "call": "home" }), "the duplicate", |home| {
+        column(&home["now"], "/values").contains(&json!({ "serial": "X3", "other": "L1" }))
+    });
+    second.wait_until_sent();
+    assert_eq!(issue(&second, "L2", Value::Null), "X-B-1");
+    second.wait_until_sent();
+    assert_eq!(issue(&first, "L2", Value::Null), "X6");
+}
+
+#[test]
+fn computer_of_an_earlier_version_keeps_its_numbers_until_asked() {
+    let (_first, second) = work_apart(|_| (), |_| ());
+    let workspace = second.app().workspace().unwrap();
+    workspace.local_store.delete("own-desk", "uses-letter").unwrap();
+    let next = || numbering::next_after(&workspace, "invoice", "RE-007").unwrap();
+    assert_eq!(next(), "RE-008");
+    second.call(json!({ "call": "number-letter-use" }));
+    assert_eq!(next(), "RE-B-001");
 }
