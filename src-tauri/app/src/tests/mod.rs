@@ -40,6 +40,7 @@ mod reading;
 mod recall;
 mod record_effects;
 mod reports;
+mod restored_main;
 mod review;
 mod screens;
 #[path = "../../../shipping/tests/mod.rs"]

@@ -223,3 +223,87 @@ fn encrypted_backup_mends_a_secret_and_shows_its_own_damage() {
         assert_eq!(call_error_code(&app, restore.clone()), code);
     }
 }
+
+#[test]
+fn changed_passphrase_replaces_the_old_one_and_keeps_the_kit() {
+    let folder = TestFolder::new();
+    let app = protected_firm(&folder);
+    let kit = new_kit(&app, &folder);
+    let change =
+        |old: Option<&str>, new: &str| json!({ "call": "passphrase-change", "current": old, "passphrase": new });
+    for wrong in [None, Some("wrong horse")] {
+        assert_eq!(
+            call_error_code(&app, change(wrong, "another horse")),
+            "node.wrong-passphrase"
+        );
+    }
+    assert_eq!(
+        call_error_code(&app, change(Some(PASSPHRASE), "short")),
+        "passphrase-short"
+    );
+    call_ok(&app, change(Some(PASSPHRASE), "another horse"));
+    drop(app);
+    let app = folder.open();
+    let old = json!({ "call": "unlock", "passphrase": PASSPHRASE });
+    assert_eq!(call_error_code(&app, old), "node.wrong-passphrase");
+    unlock(&app, "another horse");
+    sign(&app, product_payload("P-1"));
+    ask(&app, "lock");
+    call_ok(&app, json!({ "call": "unlock-with-kit", "words": kit }));
+    assert_readable(&app);
+}
+
+#[test]
+fn keys_from_the_keychain_get_a_passphrase_and_then_a_lock() {
+    let folder = TestFolder::new();
+    let app = app_with_firm(&folder);
+    save_letterhead(&app);
+    // Tests have no keychain. This is the state after it has opened the keys.
+    let file = folder.0.join(node::KEYSTORE_FILE);
+    std::fs::write(
+        &file,
+        std::fs::read_to_string(&file).unwrap().replace("argon2id", "keychain"),
+    )
+    .unwrap();
+    assert_eq!(
+        call_error_code(&app, json!({ "call": "protect" })),
+        "protection.keychain"
+    );
+    call_ok(
+        &app,
+        json!({ "call": "passphrase-change", "passphrase": "another horse" }),
+    );
+    ask(&app, "protect");
+    drop(app);
+    let app = folder.open();
+    assert_locked(&app);
+    unlock(&app, "another horse");
+    assert_readable(&app);
+}
+
+#[test]
+fn backup_goes_to_the_chosen_drive_and_is_found_there() {
+    let (folder, stick, other) = (TestFolder::new(), TestFolder::new(), TestFolder::new());
+    let (app, chosen) = (protected_firm(&folder), stick.0.join("Sicherungen"));
+    call_ok(&app, json!({ "call": "set-daily-backup", "folder": chosen }));
+    let back_up = json!({ "call": "backup", "to_daily_folder": true });
+    let newest = call_ok(&app, back_up.clone())["path"].take();
+    assert!(Path::new(newest.as_str().unwrap()).starts_with(&chosen));
+
+    let new = other.open();
+    for folder in [&stick.0, &chosen] {
+        let found = call_ok(&new, json!({ "call": "backups-in", "folder": folder }));
+        assert_eq!((found.as_array().unwrap().len(), &found[0]["path"]), (2, &newest));
+        assert_eq!(
+            call_error_code(&new, json!({ "call": "restore", "folder": folder })),
+            "backup-choose"
+        );
+    }
+    call_ok(
+        &new,
+        json!({ "call": "restore", "folder": newest, "passphrase": PASSPHRASE }),
+    );
+    assert_readable(&new);
+    node::fs::remove_folder(&chosen).unwrap();
+    assert_eq!(call_error_code(&app, back_up), "backup-drive-missing");
+}

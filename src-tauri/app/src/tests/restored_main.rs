@@ -1,0 +1,169 @@
+//! Tests a main computer that is restored from a backup while colleagues hold later work.
+
+use crate::testing::network::{Machine, PASSPHRASE};
+use crate::testing::{TestFolder, app_with_firm, call_ok, product_payload};
+use crate::tests::import::files::preview::import_with;
+use base::convert::encode_base64;
+use serde_json::{Value, json};
+use test_support::ports::reserve_address;
+
+fn ask(computer: &Machine, name: &str) -> Value {
+    computer.call(json!({ "call": name }))
+}
+
+fn main_computer() -> Machine {
+    let folder = TestFolder::new();
+    let main = Machine::new(app_with_firm(&folder), folder);
+    ask(&main, "protect");
+    ship(&main, "S1");
+    main
+}
+
+fn invite(main: &Machine, name: &str) -> Value {
+    let invite = json!({ "call": "colleague-invite", "name": name, "role": "all", "address": reserve_address() });
+    main.call(invite)["content"].take()
+}
+
+fn add_colleague(main: &Machine, name: &str) -> Machine {
+    let (folder, file) = (TestFolder::new(), invite(main, name));
+    let app = folder.open();
+    let join = json!({ "call": "join-firm", "invitation": file, "party": main.party, "passphrase": PASSPHRASE });
+    call_ok(&app, join);
+    let colleague = Machine::new(app, folder);
+    wait_for_shipment(&colleague, "S1");
+    colleague
+}
+
+fn ship(computer: &Machine, number: &str) {
+    let row = format!("{number},Maker,Rhine Home,CNSHG,DEHAM,sea,BK{number}");
+    let sheet = format!("Shipment,Shipper,Consignee,From,To,Mode,Booking No.\n{row}");
+    let imported = import_with(computer.app(), sheet, json!({ "as": "shipments" }));
+    assert_eq!(imported["report"]["refused"], json!([]));
+}
+
+fn open(computer: &Machine, number: &str) -> Value {
+    json!({ "call": "open", "subject": computer.subject("shipment", number) })
+}
+
+#[track_caller]
+fn wait_for_shipment(computer: &Machine, number: &str) {
+    computer.wait_until(&open(computer, number), number, |page| {
+        page.to_string().contains(&format!("BK{number}"))
+    });
+}
+
+fn amend(computer: &Machine, member: &str, value: Value) {
+    let mut payload = computer.call(open(computer, "S1"))["amendment"].take();
+    payload["body"]["details"][member] = value;
+    computer.sign(payload["kind"].as_str().unwrap(), payload["body"].clone(), json!({}));
+}
+
+fn make_lot_with_report(main: &Machine) {
+    crate::testing::sign(main.app(), product_payload("P"));
+    let report = main.call(
+        json!({ "call": "document-attach", "name": "report.pdf", "media_type": "application/pdf",
+        "file": encode_base64(b"%PDF-1.7 report") }),
+    );
+    let lot = json!({ "number": "L", "product": main.subject("product", "P"), "origin": "CN",
+        "quantity": crate::testing::trade::pieces(5), "place": { "name": "Ningbo" },
+        "at": { "time": main.app().workspace().unwrap().clock.now(), "zone": "+08:00" } });
+    let review = main.call(json!({ "call": "review-lot", "lot": lot, "materials": [], "attached": [report["id"]] }));
+    main.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+}
+
+#[track_caller]
+fn wait_for_report(computer: &Machine) {
+    computer.wait_until(&json!({ "call": "documents" }), "the report", |page| {
+        page["documents"][0]["standing"] == "here"
+    });
+}
+
+fn restore(backup: &Value) -> Machine {
+    let folder = TestFolder::new();
+    let app = folder.open();
+    call_ok(
+        &app,
+        json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
+    );
+    let main = Machine::new(app, folder);
+    main.wait_until(&json!({ "call": "session" }), "the question", |session| {
+        session["halted"] == "halt.votes-missing"
+    });
+    ask(&main, "confirm-votes-lost");
+    main.wait_until(&json!({ "call": "session" }), "the answer", |session| {
+        session["halted"].is_null()
+    });
+    main
+}
+
+#[track_caller]
+fn assert_in_step(main: &Machine, colleague: &Machine) {
+    for computer in [colleague, main] {
+        let session = computer.wait_until(&json!({ "call": "session" }), "the notice", |session| {
+            session["restore_notice"]["returns"][0]["records"].as_u64() > Some(0) && session["unsent"] == 0
+        });
+        assert_eq!(session["halted"], Value::Null);
+        assert_eq!(session["restore_notice"]["returns"][0]["rejected"], 0);
+        assert_eq!(ask(computer, "fsck")["faults"], json!([]));
+    }
+    assert!(ask(colleague, "restore-notice-close")["restore_notice"].is_null());
+}
+
+#[test]
+fn locked_colleague_returns_records_private_values_and_documents() {
+    let mut dead = main_computer();
+    let colleague = add_colleague(&dead, "Li Na");
+    let backup = ask(&dead, "backup");
+    make_lot_with_report(&dead);
+    ship(&dead, "S2");
+    ship(&colleague, "S3");
+    wait_for_shipment(&dead, "S3");
+    wait_for_shipment(&colleague, "S2");
+    wait_for_report(&colleague);
+    dead.stop();
+    ship(&colleague, "S4");
+    ask(&colleague, "protect");
+    ask(&colleague, "lock");
+
+    let main = restore(&backup);
+    for number in ["S2", "S3", "S4"] {
+        wait_for_shipment(&main, number);
+    }
+    wait_for_report(&main);
+    ship(&main, "S5");
+    ask(&main, "lock");
+    let unlock = json!({ "call": "unlock", "passphrase": PASSPHRASE });
+    colleague.call(unlock.clone());
+    for number in ["S1", "S2", "S5"] {
+        wait_for_shipment(&colleague, number);
+    }
+    main.call(unlock);
+    assert_in_step(&main, &colleague);
+}
+
+#[test]
+fn colleague_who_is_newer_than_the_backup_returns_after_the_main_computer_has_worked_on() {
+    let mut dead = main_computer();
+    let backup = ask(&dead, "backup");
+    let mut colleague = add_colleague(&dead, "Li Na");
+    amend(&dead, "reference", json!("before the loss"));
+    ship(&dead, "S2");
+    wait_for_shipment(&colleague, "S2");
+    colleague.stop();
+    let height = ask(&dead, "session")["height"].as_u64().unwrap();
+    dead.stop();
+
+    let main = restore(&backup);
+    amend(&main, "cargo", json!({ "description": "Lamps", "packages": 7 }));
+    for number in 0..height {
+        crate::testing::sign(main.app(), product_payload(&format!("P{number}")));
+    }
+    colleague.start();
+    colleague.call(json!({ "call": "trust", "invitation": invite(&main, "Li Na") }));
+    wait_for_shipment(&main, "S2");
+    main.wait_until(&open(&main, "S1"), "both edits", |page| {
+        let details = &page["amendment"]["body"]["details"];
+        details["reference"] == "before the loss" && details["cargo"]["packages"] == 7
+    });
+    assert_in_step(&main, &colleague);
+}
