@@ -1,5 +1,6 @@
 //! Firms on solo ledgers that trade by file.
 
+mod meeting;
 mod recalls;
 mod trade;
 

@@ -4,13 +4,13 @@ use super::*;
 use base::convert::decode_base64;
 use std::path::Path;
 
-fn recall(firm: &Machine, request: Value) -> Value {
+pub(super) fn recall(firm: &Machine, request: Value) -> Value {
     let mut prepared = firm.call(request);
     sign(firm, &prepared["review"]);
     prepared["id"].take()
 }
 
-fn case(firm: &Machine, id: &Value) -> Value {
+pub(super) fn case(firm: &Machine, id: &Value) -> Value {
     firm.call(json!({ "call": "recall-case", "id": id }))
 }
 

@@ -3,25 +3,25 @@
 use super::*;
 use base::convert::{decode_base64, encode_base64};
 
-fn order_input(firm: &Machine, purpose: &str, product: &str, count: i64) -> Value {
+pub(super) fn order_input(firm: &Machine, purpose: &str, product: &str, count: i64) -> Value {
     json!({ "purpose": purpose, "currency": "USD", "freight": 5_000, "discount": { "rate": 300 },
         "lines": [{ "product": { "known": firm.subject("product", product) }, "quantity": pieces(count), "price": 125_000 }],
         "terms": { "schedule": [{ "share": 3_000, "due": "deposit" }, { "share": 7_000, "due": "bl-copy" }] },
         "delivery": { "incoterm": "CIF", "place": place("Hamburg", "DEHAM"), "by": "2099-01-01T00:00:00.000Z" } })
 }
 
-fn order(firm: &Machine, purpose: &str, party: &Value, product: &str) -> Value {
+pub(super) fn order(firm: &Machine, purpose: &str, party: &Value, product: &str) -> Value {
     let mut input = order_input(firm, purpose, product, 100);
     (input["number"], input["party"]) = (json!("O-1"), json!({ "partner": party }));
     sign(firm, &firm.call(json!({ "call": "order-review", "input": input })));
     json!(firm.subject("order", "O-1"))
 }
 
-fn total(firm: &Machine, order: &Value) -> Value {
+pub(super) fn total(firm: &Machine, order: &Value) -> Value {
     firm.call(json!({ "call": "order-sheet", "order": order }))["total"]["amount"].take()
 }
 
-fn amend(firm: &Machine, shipment: &Value, field: &str, value: &str) {
+pub(super) fn amend(firm: &Machine, shipment: &Value, field: &str, value: &str) {
     let mut body = open(firm, shipment)["amendment"]["body"].take();
     body["details"][field] = json!(value);
     firm.sign("logistics.shipment-amended.1", body, json!({}));

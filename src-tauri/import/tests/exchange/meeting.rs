@@ -1,0 +1,153 @@
+//! Firms that traded by file meet in one alliance, and a third stays outside.
+
+use super::recalls::{case, recall};
+use super::trade::{amend, order, order_input, total};
+use super::*;
+use crate::testing::network::TestNetwork;
+
+fn move_into(network: &TestNetwork, firm: &Machine) {
+    network.vote(&firm.party, "admitted");
+    let invitation = network.validators[0].call(json!({ "call": "invite" }))["file"]["content"].take();
+    firm.call(json!({ "call": "move-start", "invitation": invitation }));
+    firm.wait_until(&json!({ "call": "move-status" }), "the move", |status| {
+        status["stage"] == "done"
+    });
+    firm.wait_until_sent();
+}
+
+#[track_caller]
+fn listed(firm: &Machine, table: &str, is_right: impl Fn(&Value) -> bool) -> Value {
+    let list = json!({ "call": "list", "table": table, "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 10, "trade": true });
+    firm.wait_until(&list, table, is_right)
+}
+
+#[track_caller]
+fn accept(firm: &Machine, code: &str) {
+    let find = |home: &Value| {
+        home["now"]
+            .as_array()?
+            .iter()
+            .find(|entry| entry["code"] == code)
+            .cloned()
+    };
+    let entry = find(&firm.wait_until(&json!({ "call": "home" }), code, |home| find(home).is_some())).unwrap();
+    firm.call(json!({ "call": "partner-mail-answer", "id": entry["values"]["id"], "accept": true }));
+}
+
+fn recall_lot(firm: &Machine, lot: &str) -> Value {
+    let terms = json!({ "hazard": "serious", "reason": { "en": lot }, "instruction": { "en": "Stop" }, "contact": "" });
+    recall(
+        firm,
+        json!({ "call": "recall-review", "scope": { "subjects": [firm.subject("lot", lot)] }, "terms": terms }),
+    )
+}
+
+/// Acknowledges the newest of `count` notices, and returns the stock that the seller is told of.
+fn acknowledge(buyer: &Machine, count: usize, seller: &Machine, id: &Value) -> Value {
+    let all = buyer.wait_until(&json!({ "call": "recall-cases" }), "the mailed notice", |all| {
+        all.as_array().unwrap().len() == count && all[0]["supplier"]["as_of"].is_null()
+    });
+    let scope = case(buyer, &all[0]["id"])["scope"].take();
+    recall(
+        buyer,
+        json!({ "call": "recall-review", "scope": scope, "terms": all[0]["terms"], "notice": all[0]["id"] }),
+    );
+    let reported = |page: &Value| page["holdings"]["customers"][0]["reported"].clone();
+    let page = seller.wait_until(&json!({ "call": "recall-case", "id": id }), "the answer", |page| {
+        reported(page).is_object()
+    });
+    reported(&page)["in_stock"][0]["value"].take()
+}
+
+fn invoice(seller: &Machine, order: &Value, to: &Value) {
+    let now = seller.app().workspace().unwrap().clock.now();
+    let body = json!({ "number": "I", "buyer": { "partner": to }, "order": order, "due": now.plus_millis(1 << 32) });
+    seller.sign(
+        "marketplace.invoiced.1",
+        body,
+        json!({ "amount": { "amount": 5_000, "currency": "USD" } }),
+    );
+}
+
+/// Only the buyer has taken files, so the seller is asked before the link.
+fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
+    let seller = firm("Ningbo Lamps", "CN");
+    let (to_buyer, lamp) = (
+        partner(&seller, "B", "Rhein Import", "DE"),
+        product(&seller, "LAMP", "Lamp"),
+    );
+    let sale = order(&seller, "sale", &to_buyer, "LAMP");
+    make(&seller, "L-1", &lamp, 100);
+    make(&seller, "L-2", &lamp, 100);
+    let first = plan(&seller, "S-1", &to_buyer, Some(&sale));
+    pack(&seller, &first, &[("L-1", 40), ("L-2", 20)]);
+    invoice(&seller, &sale, &to_buyer);
+    let (first, early) = (json!(first), recall_lot(&seller, "L-1"));
+    let [purchase, incoming, _] = [&sale, &first, &early].map(|about| take(buyer, &send(&seller, about, &to_buyer)));
+    assert_eq!(outcomes(&incoming), "recall new, shipment new, lot new, lot new");
+    if buyer.party != network.validators[0].party {
+        move_into(network, buyer);
+    }
+    move_into(network, &seller);
+    accept(&seller, "partner-mail-link");
+    listed(buyer, "invoices", |page| page["trade"][0]["balance"]["amount"] == 5_000);
+    assert_eq!(acknowledge(buyer, 1, &seller, &early), 40);
+    amend(&seller, &first, "eta", "2099-02-20T00:00:00.000Z");
+    let board = listed(buyer, "shipments", |page| {
+        let row = &page["rows"][0];
+        page["total"] == 1 && row["expected"] == "2099-02-20T00:00:00.000Z" && row["recalled"] == true
+    });
+    assert_eq!(board["rows"][0]["subject"], incoming["entries"][1]["id"]);
+    assert_eq!(board["chips"]["recalled"], 1);
+
+    pack(&seller, &plan(&seller, "S-2", &to_buyer, Some(&sale)), &[("L-2", 15)]);
+    listed(buyer, "lots", |page| page.to_string().contains("L-2/2"));
+    assert_eq!(acknowledge(buyer, 2, &seller, &recall_lot(&seller, "L-2")), 35);
+
+    let mut input = order_input(buyer, "change", "LAMP", 120);
+    input["order"] = purchase["entries"][0]["id"].clone();
+    sign(
+        buyer,
+        &buyer.call(json!({ "call": "order-correction-review", "input": input })),
+    );
+    accept(&seller, "partner-mail-change");
+    assert_eq!(total(&seller, &sale), 150_500);
+    for firm in [&seller, buyer] {
+        listed(firm, "orders", |page| page["total"] == 1);
+        listed(firm, "shipments", |page| page["total"] == 2);
+        listed(firm, "parties", |page| {
+            page["rows"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .all(|row| row["type"] == "party")
+        });
+        let home = firm.call(json!({ "call": "home" })).to_string();
+        assert!(!home.contains("partner-mail") && !home.contains("unreadable"), "{home}");
+    }
+}
+
+#[test]
+fn a_seller_joins_its_buyers_alliance() {
+    let network = TestNetwork::new(1);
+    business_goes_on_once(&network, &network.validators[0]);
+}
+
+#[test]
+fn both_join_a_third_firms_alliance() {
+    business_goes_on_once(&TestNetwork::new(1), &firm("Rhein Import", "DE"));
+}
+
+#[test]
+fn a_partner_outside_goes_on_taking_files() {
+    let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
+    let (to_buyer, network) = (partner(&seller, "B", "Rhein Import", "DE"), TestNetwork::new(1));
+    make(&seller, "L-1", &product(&seller, "LAMP", "Lamp"), 100);
+    let shipment = ship(&seller, "S-1", &to_buyer, &[("L-1", 40)]);
+    take(&buyer, &send(&seller, &shipment, &to_buyer));
+    move_into(&network, &seller);
+    amend(&seller, &shipment, "eta", "2099-02-20T00:00:00.000Z");
+    let report = import(&buyer, &send(&seller, &shipment, &to_buyer), &json!({})).unwrap();
+    assert_eq!(outcomes(&report), "shipment changed, lot same");
+}
