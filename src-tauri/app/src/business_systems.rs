@@ -39,4 +39,5 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &parcels::page::derive::ParcelPages,
     &crate::export::partner_file::Advices,
     &crate::home::answers::Answers,
+    &crate::moving::root_key::KeptWhileMoving,
 ];

@@ -419,7 +419,7 @@ error_codes! {
     MoveRules = "move.rules",
     MoveSameNetwork = "move.same-network",
     MoveShared = "move.shared",
-    MoveSuspect = "move.suspect",
+    MoveUnderWay = "move.under-way",
     MoveValidator = "move.validator",
     MessageLength = "message.length",
     MessageMandate = "message.mandate",

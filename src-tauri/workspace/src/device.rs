@@ -18,7 +18,10 @@ pub fn issue_certificate(
     let entry = node.entry(&Subject::party(&party))?;
     let mandated = match entry.as_ref().map(|entry| &*entry.state) {
         Some(State::Party(state)) => keys::signing_key_name(state, &keys::signing_keys(keystore), now),
-        _ => None,
+        // A firm that moves applies with its current root key, whatever its name.
+        _ => keys::signing_keys(keystore)
+            .into_iter()
+            .find_map(|(name, key)| (key == *party.root_key()).then_some(name)),
     };
     let key = keystore.get(mandated.as_deref().unwrap_or(ROOT_KEY_NAME));
     let reading = keystore.recipient_secret(DECRYPTION_KEY);

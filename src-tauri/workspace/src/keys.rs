@@ -3,7 +3,7 @@
 use crate::open_ledger::Workspace;
 use base::error::Result;
 use ledger::{Party, PublicKey, Subject, Time};
-use node::Keystore;
+use node::{Keystore, StoredRecord};
 use std::collections::BTreeMap;
 use systems::State;
 use systems::parties::records::Holder;
@@ -59,4 +59,17 @@ pub(crate) fn signing_key_name(state: &PartyState, local: &BTreeMap<String, Publ
 /// Whether a mandate is a clerk's or a device's.
 pub fn is_granted(mandate: &Mandate) -> bool {
     matches!(mandate.holder, Some(Holder::Clerk | Holder::Device))
+}
+
+/// In place of a mandate's position in a brought record: a former root key signed the original after it was stolen.
+pub const SUSPECT_FORMER_ROOT: u8 = u8::MAX;
+
+/// Whether a record, or the original of a brought one, was signed with a key that had been stolen by then.
+pub fn is_suspect(author: &PartyState, stored: &StoredRecord) -> bool {
+    let was_stolen = |at: usize| {
+        let since = author.keys.get(at).and_then(|mandate| mandate.suspected_since);
+        at == usize::from(SUSPECT_FORMER_ROOT) || since.is_some_and(|since| since <= stored.time)
+    };
+    author.is_suspect(stored.record.key(), stored.height, stored.time)
+        || systems::brought::original_mandate(&stored.record).is_some_and(was_stolen)
 }

@@ -8,6 +8,7 @@
 #[cfg(not(any(test, feature = "bindings")))]
 extern crate no_bindings as ts_rs;
 
+pub mod alias;
 pub mod attachments;
 pub mod backup;
 pub mod call;

@@ -41,13 +41,13 @@ pub(crate) fn recover(app: &App, recovery: RecoveryRequest) -> Result<Review> {
     let key = SecretKey::from_seed(&entered.seed);
     let party = workspace.party();
     if let Some((network, owner)) = entered.owner {
-        // A kit that was printed before a move names the former network.
+        // A kit that was printed before a move names the former network, and perhaps the former party.
         let registration = workspace.node.creation(&ledger::Subject::party(&party))?;
         let has_moved = registration.is_some_and(|stored| systems::brought::is_brought(&stored.record));
         if network != workspace.node.network() && !has_moved {
             return Err(ErrorCode::KeysKitOfAnotherNetwork.at("words").with("value", network));
         }
-        if owner != party {
+        if owner != party && network == workspace.node.network() {
             return Err(ErrorCode::KeysKitOfAnotherFirm.at("words").with("value", owner));
         }
     }

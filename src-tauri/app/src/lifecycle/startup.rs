@@ -177,7 +177,7 @@ pub(crate) fn open_with(
         Some(invitation) => {
             // The firm's identifier does not change when its keys do.
             let party = local_state::local_party(folder.folder().path(), &local_store)?.unwrap_or(identity.party);
-            if party != identity.party {
+            if party != keys.party(*identity.party.root_key()) {
                 keys.set_party(party)?;
             }
             identity.party = party;

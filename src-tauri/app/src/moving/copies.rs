@@ -1,5 +1,6 @@
 //! Copies a record to another network, and points its references to the copies of earlier records.
 
+use super::renaming::Renaming;
 use crate::sign_again::references::update_fields;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Commitment, Hash, Opening, Record, RecordDraft};
@@ -13,9 +14,9 @@ use workspace::records::compose::{SaltedFields, record_openings};
 
 const HASH_DIGITS: usize = 64;
 
-/// The new ids of records and the new hashes of commitments, by the old ones.
+/// The new ids of records and the new hashes of commitments, by the old ones; and the new party, if it changes.
 #[derive(Default)]
-pub(crate) struct Copies(pub(crate) HashMap<Prefix, Hash>);
+pub(crate) struct Copies(pub(crate) HashMap<Prefix, Hash>, pub(super) Option<Renaming>);
 
 impl Copies {
     pub(crate) fn add(&mut self, original: &Record, copy: &Record) {
@@ -29,7 +30,7 @@ impl Copies {
             .extend(changed.map(|(old, new)| (brought::prefix(&old.hash), new.hash)));
     }
 
-    /// Replaces the hashes in a text, also inside subjects and keys. The length stays the same.
+    /// Replaces the hashes and the party in a text, also inside subjects and keys. The length stays the same.
     pub(crate) fn rewrite(&self, text: &str) -> String {
         let is_separator = |letter: char| !letter.is_ascii_hexdigit();
         let mut rewritten = String::with_capacity(text.len());
@@ -40,13 +41,19 @@ impl Copies {
                 .flatten();
             match old.and_then(|old| self.0.get(&brought::prefix(&old))) {
                 Some(new) => rewritten.extend([new.to_string().as_str(), &part[HASH_DIGITS..]]),
-                None => rewritten.push_str(part),
+                None => match self.1.as_ref().and_then(|renaming| renaming.marks.get(digits)) {
+                    Some(mark) => rewritten.extend([mark.as_str(), &part[digits.len()..]]),
+                    None => rewritten.push_str(part),
+                },
             }
         }
-        rewritten
+        match &self.1 {
+            Some(renaming) => rewritten.replace(&renaming.former, &renaming.party),
+            None => rewritten,
+        }
     }
 
-    fn rewritten<T: DeserializeOwned>(&self, value: impl Serialize) -> Result<T> {
+    pub(super) fn rewritten<T: DeserializeOwned>(&self, value: impl Serialize) -> Result<T> {
         serde_json::from_str(&self.rewrite(&json!(value).to_string())).map_err(UserError::bad_reply)
     }
 
@@ -55,7 +62,7 @@ impl Copies {
         Ok(RecordDraft {
             network,
             kind: record.kind().clone(),
-            party: *record.party(),
+            party: self.rewritten(record.party())?,
             subjects: self.rewritten(record.subjects())?,
             reads: self.rewritten(record.reads())?,
             seen: self.rewritten(record.seen())?,
@@ -80,7 +87,13 @@ impl Copies {
 
     /// Like [`Self::envelope`], committing to the rewritten private fields. An erased field keeps its commitment.
     pub(crate) fn draft(&self, old: &Workspace, record: &Record, network: Hash) -> Result<RecordDraft> {
-        let (mut draft, fields) = (self.envelope(record, network)?, self.fields(old, record)?);
+        let (mut draft, mut fields) = (self.envelope(record, network)?, self.fields(old, record)?);
+        if self.1.is_some() {
+            // An attachment names its readers. Its opening is rewritten with the local store.
+            for node::Attachment { opening, .. } in old.attached_to(&record.id())? {
+                fields.push((opening.name, opening.salt, self.rewritten(opening.value)?));
+            }
+        }
         for commitment in &mut draft.commits {
             if let Some((name, salt, value)) = fields.iter().find(|(name, ..)| *name == commitment.name) {
                 *commitment = Commitment::to(name, value, salt).map_err(UserError::bad_reply)?;

@@ -4,7 +4,11 @@ pub(crate) mod calls;
 mod copies;
 pub(crate) mod plan;
 mod rehearsal;
+mod renaming;
 pub(crate) mod request;
+pub(crate) mod root_key;
+#[cfg(test)]
+mod root_key_tests;
 pub(crate) mod switch;
 #[cfg(test)]
 mod tests;

@@ -2,6 +2,7 @@
 
 use super::copies::Copies;
 use super::rehearsal::Rehearsal;
+use super::root_key::{is_about_former_root, new_mandate, new_party};
 use super::types::{MoveObstacle, MovePreview};
 use base::convert::any_language;
 use base::error::{ErrorCode, Result, UserError};
@@ -70,6 +71,8 @@ pub(crate) struct Plan {
     pub(crate) obstacles: Vec<MoveObstacle>,
     /// The number of records that the old ledger had.
     pub(crate) seen: u64,
+    /// How many of them a key signed after it was stolen.
+    suspect: u32,
 }
 
 impl Plan {
@@ -78,6 +81,7 @@ impl Plan {
         let (records, firm, follows) = (all_records(&old.node)?, firm(old)?, follows(old)?);
         let mut plan = Self {
             obstacles: ledger_obstacles(old, &records)?.into_iter().map(Into::into).collect(),
+            copies: Copies::between(old.party(), new_party(old)?),
             seen: records.len() as u64,
             ..Self::default()
         };
@@ -92,7 +96,13 @@ impl Plan {
         // Who validated the old ledger means nothing in the new one.
         for stored in records.iter().filter(|one| one.record.kind().system() != "alliance") {
             let record = &stored.record;
+            if is_about_former_root(&firm, record) {
+                continue;
+            }
+            plan.suspect += u32::from(keys::is_suspect(&firm, stored));
             let found = there.remove(&brought::prefix(&record.id()));
+            plan.copies
+                .derive(old, record, found.as_ref().map(|found| &found.record))?;
             let copy = match &found {
                 Some(found) => require_order(found, &mut positions).map(|()| found.record.clone()),
                 None => plan.copy_of(old, &firm, stored, network),
@@ -114,6 +124,10 @@ impl Plan {
             });
             plan.obstacles.extend(checked.err().map(|why| obstacle(record, why)));
         }
+        // Now, because the old ledger is closed when a colleague's outbox is signed again.
+        for record in old.node.outbox()? {
+            plan.copies.derive(old, &record, None)?;
+        }
         if !follows && !there.is_empty() {
             plan.obstacles.push(UserError::new(ErrorCode::MoveDiffers).into());
         }
@@ -122,19 +136,19 @@ impl Plan {
 
     fn copy_of(&self, old: &Workspace, firm: &PartyState, stored: &StoredRecord, network: Hash) -> Result<Record> {
         let record = &stored.record;
-        let mandate = firm.keys.iter().position(|mandate| mandate.key == *record.key());
-        let mandate = mandate.and_then(|at| u8::try_from(at).ok()).ok_or(ErrorCode::NoKey)?;
+        let mandate = new_mandate(firm, stored).ok_or(ErrorCode::NoKey)?;
         let mut draft = self.copies.draft(old, record, network)?;
         draft.nonce = brought::nonce(&record.id(), mandate);
         draft.until = stored.time.max(record.claimed().plus_millis(1));
-        let copy = draft.for_dry_run(*record.party().root_key());
+        let root = *draft.party.root_key();
+        let copy = draft.for_dry_run(root);
         copy.map_err(|error| ErrorCode::BadRecord.with("what", error))
     }
 }
 
 /// By their originals. Only the root key's count, so no other network can lure a colleague's computer away.
 fn confirmed_copies(old: &Workspace, alliance: &Node) -> Result<HashMap<Prefix, StoredRecord>> {
-    let (us, records) = (old.party(), all_records(alliance)?.into_iter());
+    let (us, records) = (new_party(old)?, all_records(alliance)?.into_iter());
     let ours = records.filter(|one| *one.record.party() == us && one.record.key() == us.root_key());
     Ok(ours
         .filter_map(|one| Some((brought::original(&one.record)?, one)))
@@ -152,14 +166,12 @@ fn require_order(copy: &StoredRecord, positions: &mut HashMap<Subject, (u64, u32
     Ok(())
 }
 
-/// The root key must not vouch for a thief, nor copy a field that it cannot rewrite.
+/// The root key must not copy a field that it cannot rewrite. Those of a revoked computer will never arrive.
 fn check_clerks_record(old: &Workspace, firm: &PartyState, stored: &StoredRecord) -> Result<()> {
     let record = &stored.record;
-    if record.key() == record.party().root_key() {
+    let mandate = firm.keys.iter().rfind(|mandate| mandate.key == *record.key());
+    if mandate.is_some_and(|mandate| mandate.holder.is_none() || mandate.revoked.is_some()) {
         return Ok(());
-    }
-    if firm.is_suspect(record.key(), stored.height, stored.time) {
-        return Err(ErrorCode::MoveSuspect.into());
     }
     let (mut held, mut files) = (
         old.private.stored_openings(&record.id())?,
@@ -190,10 +202,6 @@ fn ledger_obstacles(old: &Workspace, records: &[StoredRecord]) -> Result<Vec<Use
         return Ok(vec![ErrorCode::MoveShared.with("value", others.join(", "))]);
     }
     let checks = [
-        (
-            firm(old)?.root_key() != Some(us.root_key()),
-            ErrorCode::MoveRootReplaced,
-        ),
         (
             set.validators().len() > 1 || old.node.is_light()? != follows(old)?,
             ErrorCode::MoveValidator,
@@ -227,6 +235,8 @@ pub(crate) fn preview(old: &Workspace, invitation: &Invitation) -> Result<MovePr
         network: invitation.genesis.name().to_owned(),
         validators: invitation.seats.iter().map(|one| one.name.clone()).collect(),
         follows: follows(old)?,
+        new_party: plan.copies.1.as_ref().map(|renaming| renaming.party.clone()),
+        suspect: plan.suspect,
         obstacles: plan.obstacles,
         ..MovePreview::default()
     };

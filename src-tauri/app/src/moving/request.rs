@@ -1,9 +1,11 @@
 //! Stores the wish to move, passes it on to colleagues' computers, and reports where it stands.
 
 use super::plan;
+use super::root_key::new_party;
 use super::types::{MoveStage, MoveStatus};
 use base::convert::decode_base64;
 use base::error::{ErrorCode, Result, UserError};
+use ledger::Party;
 use membership::alliance::application::{self, Offer};
 use node::{Applicant, Application, Invitation, Purpose};
 use parking_lot::Mutex;
@@ -27,11 +29,13 @@ pub(crate) struct Request {
     /// In base64.
     pub(crate) invitation: String,
     application: Application,
+    /// The party that applies.
+    pub(crate) party: Party,
 }
 
 impl Request {
-    pub(crate) fn applicant(&self, workspace: &Workspace) -> Applicant {
-        let party = workspace.party();
+    pub(crate) fn applicant(&self) -> Applicant {
+        let party = self.party;
         Applicant {
             application: self.application.clone(),
             key: *party.root_key(),
@@ -73,7 +77,9 @@ pub(crate) fn start(workspace: &Workspace, invitation: String, contact: Option<S
     if let Some(obstacle) = preview.obstacles.into_iter().next() {
         return Err(obstacle.why);
     }
-    let is_same = |known: Request| known.invitation == invitation && known.application.contact == contact;
+    let party = new_party(workspace)?;
+    let is_same =
+        |known: Request| known.party == party && known.invitation == invitation && known.application.contact == contact;
     if load(workspace)?.is_some_and(is_same) {
         return Ok(());
     }
@@ -85,6 +91,7 @@ pub(crate) fn start(workspace: &Workspace, invitation: String, contact: Option<S
     let request = Request {
         invitation,
         application,
+        party,
     };
     announce(workspace, Some(&request))?;
     Ok(workspace.local_store.put(NAMESPACE, REQUEST_KEY, &json!(request))?)
@@ -126,7 +133,7 @@ pub(crate) fn status(workspace: &Workspace) -> Result<MoveStatus> {
         status.stage = MoveStage::Connecting;
     }
     status.network = genesis.name().to_owned();
-    status.code = (!plan::follows(workspace)?).then(|| request.applicant(workspace).code(&genesis.network()));
+    status.code = (!plan::follows(workspace)?).then(|| request.applicant().code(&genesis.network()));
     Ok(status)
 }
 

@@ -2,6 +2,7 @@
 
 use super::plan::{self, Plan};
 use super::request::{self, FORMER_KEY, NAMESPACE};
+use super::root_key::new_party;
 use base::error::{ErrorCode, Result};
 use goods::labels::former::FormerNames;
 use goods::passport::{did_web, published};
@@ -13,6 +14,7 @@ use std::sync::Arc;
 use systems::parties::records::Updated;
 use systems::parties::sealed::profile_of;
 use systems::{Payload, State, brought};
+use workspace::alias::{self, Alias};
 use workspace::keys::VOTE_KEY;
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
@@ -48,7 +50,7 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
     if has_grown || !old.node.rejected_records()?.is_empty() {
         return Ok(());
     }
-    let (unsent, party) = (sign_unsent(old, &mut plan, network)?, old.party());
+    let (unsent, party) = (sign_unsent(old, &mut plan, network)?, new_party(old)?);
     let vote = old
         .keys()
         .as_mut()
@@ -56,6 +58,11 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
         .map(|keys: &mut Keystore| keys.get_or_create(VOTE_KEY));
     let complete = |store: LocalStore| -> Result<()> {
         store.put(local_state::NAMESPACE, local_state::PARTY_KEY, &json!(party))?;
+        store.put(
+            alias::NAME,
+            alias::NAME,
+            &json!((party != old.party()).then(|| old.party())),
+        )?;
         if let Some(vote) = vote {
             // A vote names its network, so this key cannot contradict itself in the new one.
             store.put(local_state::NAMESPACE, node::FRESH_VOTE_MARKER, &json!(vote?))?;
@@ -89,6 +96,7 @@ fn sign_unsent(old: &Workspace, plan: &mut Plan, network: Hash) -> Result<Vec<Re
         if plan.copies.0.contains_key(&brought::prefix(&record.id())) {
             continue;
         }
+        plan.copies.derive(old, &record, None)?;
         for copy in sign_all(old, &old.identity(), &[plan.copies.draft(old, &record, network)?])? {
             plan.copies.add(&record, &copy);
             plan.confirmed.push((record.clone(), copy.clone()));
@@ -116,7 +124,11 @@ pub(crate) fn conclude(workspace: &Workspace) -> Result<()> {
     // The firm's domain goes on vouching for the passports that it has published.
     let mut names: FormerNames = details::read(workspace, &us)?.unwrap_or_default();
     if names.0.insert(former) {
-        review::sign_changes(workspace, vec![details::change(workspace, &us, &names)?])?;
+        let mut changes = vec![details::change(workspace, &us, &names)?];
+        if let Some(party) = alias::former_party(workspace)? {
+            changes.push(details::change(workspace, &us, &Alias { party })?);
+        }
+        review::sign_changes(workspace, changes)?;
     }
     if !plan::firm(workspace)?.moving {
         workspace.local_store.delete(NAMESPACE, FORMER_KEY)?;

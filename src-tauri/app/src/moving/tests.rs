@@ -2,17 +2,17 @@
 
 use crate::testing::network::{Machine, PASSPHRASE, TestNetwork, profile};
 use crate::testing::trade::{DAY_MILLIS, pieces, place};
-use crate::testing::{TestFolder, app_with_firm, call_error_code, call_ok, list_table, product_payload};
+use crate::testing::{TestFolder, app_with_firm, call_ok, list_table, product_payload};
 use base::convert::encode_base64;
 use node::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 
-fn solo_firm() -> Machine {
+pub(super) fn solo_firm() -> Machine {
     let folder = TestFolder::new();
     Machine::new(app_with_firm(&folder), folder)
 }
 
-fn define(firm: &Machine, number: &str) {
+pub(super) fn define(firm: &Machine, number: &str) {
     let product = json!({ "number": number, "name": { "en": "Lamp" }, "unit": "H87" });
     firm.sign("supply-chain.product-defined.1", product, json!({}));
 }
@@ -29,7 +29,7 @@ fn note(firm: &Machine, text: &str) {
 
 /// Waits for a note, checks its file, and returns it.
 #[track_caller]
-fn read_note(firm: &Machine, text: &str) -> Value {
+pub(super) fn read_note(firm: &Machine, text: &str) -> Value {
     let find = |page: &Value| {
         page["notes"]
             .as_array()?
@@ -49,24 +49,24 @@ fn read_note(firm: &Machine, text: &str) -> Value {
 }
 
 #[track_caller]
-fn wait_for(firm: &Machine, stage: &str) -> Value {
+pub(super) fn wait_for(firm: &Machine, stage: &str) -> Value {
     firm.wait_until(&json!({ "call": "move-status" }), stage, |status| {
         assert_eq!(status["obstacle"], Value::Null);
         status["stage"] == stage
     })
 }
 
-fn start(firm: &Machine, network: &TestNetwork) -> Value {
+pub(super) fn start(firm: &Machine, network: &TestNetwork) -> Value {
     let invitation = network.validators[0].call(json!({ "call": "invite" }))["file"]["content"].take();
     firm.call(json!({ "call": "move-start", "invitation": invitation }))
 }
 
-fn labels(firm: &Machine) -> Value {
+pub(super) fn labels(firm: &Machine) -> Value {
     let request = json!({ "subject": "A", "base_url": "https://lamps.example", "format": "csv", "hidden_code": true });
     firm.call(json!({ "call": "labels", "request": request }))["file"]["content"].take()
 }
 
-fn fill(firm: &Machine) {
+pub(super) fn fill(firm: &Machine) {
     let (product, now) = (firm.subject("product", "P"), SystemClock.now());
     let sign = |kind: &str, body| firm.sign(kind, body, json!({}));
     define(firm, "P");
@@ -100,7 +100,7 @@ fn fill(firm: &Machine) {
     note(firm, "test report");
 }
 
-fn lists(firm: &Machine) -> Vec<Value> {
+pub(super) fn lists(firm: &Machine) -> Vec<Value> {
     firm.app().workspace().unwrap().node.wait_for_views();
     let tables = ["products", "lots", "orders", "invoices"].map(|table| list_table(firm.app(), table, "all"));
     let mut rows: Vec<Value> = tables
@@ -166,7 +166,16 @@ fn a_year_later_the_firm_moves_with_its_dates_labels_and_documents() {
 
 #[test]
 fn a_colleague_follows_with_unsent_work() {
-    let (main, mut network, folder) = (solo_firm(), TestNetwork::new(1), TestFolder::new());
+    move_with_colleague(|main| main.party.clone());
+}
+
+#[test]
+fn a_colleague_follows_to_the_party_of_a_new_root_key() {
+    move_with_colleague(|main| super::root_key_tests::replace_root(main, false));
+}
+
+fn move_with_colleague(new_party: impl Fn(&Machine) -> String) {
+    let (mut main, mut network, folder) = (solo_firm(), TestNetwork::new(1), TestFolder::new());
     define(&main, "P");
     let address = test_support::ports::reserve_address();
     let file = main.call(json!({ "call": "colleague-invite", "name": "Wang Fang", "role": "all", "address": address }));
@@ -185,6 +194,7 @@ fn a_colleague_follows_with_unsent_work() {
     note(&clerk, "before");
     read_note(&main, "before");
 
+    let party = new_party(&main);
     let code = start(&main, &network)["code"].take();
     network.validators[0].wait_until(&json!({ "call": "applications" }), "the application", |page| {
         page.to_string().contains(code.as_str().unwrap())
@@ -192,6 +202,7 @@ fn a_colleague_follows_with_unsent_work() {
     wait_for(&clerk, "following");
     clerk.stop();
     note(&main, "meanwhile");
+    main.party = party;
     network.vote(&main.party, "admitted");
     wait_for(&main, "done");
     main.wait_until_sent();
@@ -202,6 +213,7 @@ fn a_colleague_follows_with_unsent_work() {
     note(&clerk, "unsent");
     network.validators[0].start();
     wait_for(&clerk, "done");
+    clerk.party.clone_from(&main.party);
     read_note(&clerk, "meanwhile");
     assert_eq!(read_note(&main, "unsent")["clerk"], "Wang Fang");
 }
@@ -222,13 +234,5 @@ fn what_cannot_move_is_named_and_nothing_starts() {
     wait_for(&firm, "applying");
     assert_eq!(firm.call(json!({ "call": "home" }))["waiting"][0]["code"], "move-waits");
     assert_eq!(firm.call(json!({ "call": "move-cancel" }))["stage"], "none");
-    let workspace = firm.app().workspace().unwrap();
-    let key = workspace.keys().as_mut().unwrap().get_or_create("root-2").unwrap();
-    firm.sign(
-        "parties.root-replaced.1",
-        json!({ "key": key, "reason": "routine" }),
-        json!({}),
-    );
-    assert_eq!(call_error_code(firm.app(), call("move-start")), "move.root-replaced");
     wait_for(&firm, "none");
 }

@@ -3,6 +3,7 @@
 use super::copies::Copies;
 use super::plan::{self, Plan};
 use super::request::{self, Request};
+use super::root_key::new_party;
 use super::types::{MoveStage, MoveStatus};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
@@ -66,7 +67,7 @@ impl Transfer {
         // For the proxy.
         let settings = old.local_store.list("settings")?.into_iter();
         store.put_all("settings", settings.map(|(key, value, _)| (key, value)))?;
-        let (party, mut guard) = (old.party(), old.keys());
+        let (party, mut guard) = (request.party, old.keys());
         // The old ledger's network has taken the node key out.
         *guard = guard.take().map(Keystore::with_all_keys);
         let keys = guard.as_mut().ok_or(ErrorCode::Locked)?;
@@ -93,7 +94,10 @@ impl Transfer {
         {
             return Err(ErrorCode::MoveInvitationOld.into());
         }
-        let entry = self.node.entry(&Subject::party(&old.party()))?;
+        if new_party(old)? != self.request.party {
+            return Err(ErrorCode::MoveRootReplaced.with("value", self.request.party));
+        }
+        let entry = self.node.entry(&Subject::party(&self.request.party))?;
         let has_ended = entry.is_some_and(|entry| matches!(&*entry.state, State::Party(firm) if !firm.moving));
         if plan::follows(old)? {
             status.stage = MoveStage::Following;
@@ -102,7 +106,7 @@ impl Transfer {
         if has_ended {
             return Err(ErrorCode::MoveDiffers.into());
         }
-        status.stage = self.apply(old)?;
+        status.stage = self.apply()?;
         if status.stage != MoveStage::Copying || !self.is_batch_confirmed(status)? {
             return Ok(None);
         }
@@ -133,8 +137,8 @@ impl Transfer {
         Ok(status.obstacle.is_none().then_some(plan))
     }
 
-    fn apply(&self, old: &Workspace) -> Result<MoveStage> {
-        let (applicant, applications) = (self.request.applicant(old), self.network.applications());
+    fn apply(&self) -> Result<MoveStage> {
+        let (applicant, applications) = (self.request.applicant(), self.network.applications());
         if applicant.is_granted(&self.node)? {
             applications.set_own(None);
             return match self.node.rule_status().current >= RuleSet::Three {
@@ -187,9 +191,12 @@ impl Transfer {
     /// On a colleague's computer, waits for the copies of all that it holds.
     fn follow(&self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
         // An unsent record may have been confirmed and copied without our hearing of it, and must not count twice.
-        let unsent = old.node.outbox()?;
-        let subjects = unsent.iter().flat_map(Record::subjects);
-        self.node.follow(subjects.cloned().collect())?;
+        let (mut copies, mut subjects) = (Copies::between(old.party(), self.request.party), Vec::new());
+        for record in old.node.outbox()? {
+            copies.derive(old, &record, None)?;
+            subjects.extend(copies.envelope(&record, record.network())?.subjects);
+        }
+        self.node.follow(subjects)?;
         if self.node.light_status()?.is_none_or(|light| light.waiting > 0) {
             return Ok(None);
         }

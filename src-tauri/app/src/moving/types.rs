@@ -18,6 +18,10 @@ pub struct MovePreview {
     pub kinds: BTreeMap<String, u32>,
     /// How many of them have a partner's name in clear.
     pub clear_names: u32,
+    /// The firm's ID in the alliance, if it changes because the root key was replaced.
+    pub new_party: Option<String>,
+    /// How many records a key signed after it was stolen. They stay marked.
+    pub suspect: u32,
     /// What cannot be moved faithfully. Nothing starts unless this is empty.
     pub obstacles: Vec<MoveObstacle>,
 }

@@ -127,6 +127,9 @@ pub(crate) fn owners(workspace: &Workspace, goods: &Subject) -> Result<BTreeSet<
         let evidence: Evidence = serde_json::from_slice(&file).map_err(UserError::bad_reply)?;
         owners.extend(evidence.about.owner());
     }
+    if goods.owner() == Some(workspace.party()) {
+        owners.extend(workspace::alias::former_party(workspace)?);
+    }
     Ok(owners)
 }
 

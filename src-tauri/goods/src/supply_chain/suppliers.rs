@@ -25,7 +25,7 @@ pub fn own_subject(workspace: &Workspace, type_name: &str, number: &str) -> Resu
 
 /// The subject of our details about an id of another ledger, which it does not show.
 pub fn foreign_key(workspace: &Workspace, id: &str) -> Result<Subject> {
-    let hash = Hash::of(format!("{} {id}", workspace.party()).as_bytes());
+    let hash = Hash::of(workspace::alias::as_before(workspace, &format!("{} {id}", workspace.party()))?.as_bytes());
     own_subject(workspace, FOREIGN_TYPE, &hash.to_string())
 }
 

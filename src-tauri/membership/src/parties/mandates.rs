@@ -12,7 +12,7 @@ use systems::Payload;
 use systems::parties::records::Holder;
 use systems::parties::state::{Mandate, PartyState};
 use workspace::destination;
-use workspace::keys::{ROOT_KEY_NAME, local_keys, party_state};
+use workspace::keys::{ROOT_KEY_NAME, is_suspect, local_keys, party_state};
 use workspace::open_ledger::Workspace;
 use workspace::query::{clerks, timeline};
 
@@ -99,7 +99,7 @@ impl KeyHistory {
                 _ => return None,
             };
             let stored = &decoded.stored;
-            let suspected = state?.is_suspect(stored.record.key(), stored.height, stored.time);
+            let suspected = is_suspect(state?, stored);
             suspected.then_some((key, stored.height))
         };
         Ok(Self {

@@ -59,7 +59,7 @@ fn copy_entries(from: &Path, to: &Path, keeps: impl Fn(&str) -> bool, rewrite: i
         let (space, key, value): (String, String, String) = (row.get(0)?, row.get(1)?, row.get(2)?);
         if keeps(&space) {
             transaction.execute(
-                "INSERT INTO desk VALUES(?1, ?2, ?3, ?4)",
+                "INSERT OR REPLACE INTO desk VALUES(?1, ?2, ?3, ?4)",
                 params![space, rewrite(&key), rewrite(&value), row.get::<_, i64>(3)?],
             )?;
         }

@@ -46,7 +46,8 @@ impl Count {
     pub(super) fn load(workspace: &Workspace, of: &CountOf) -> Result<Self> {
         let is_repacking = of.repack.unwrap_or_default();
         // The parties of the sample share one store.
-        let id = Hash::of(format!("{} {} {is_repacking}", workspace.party(), of.shipment).as_bytes()).to_string();
+        let name = format!("{} {} {is_repacking}", workspace.party(), of.shipment);
+        let id = Hash::of(workspace::alias::as_before(workspace, &name)?.as_bytes()).to_string();
         let stored = workspace.local_store.get(drafts::NAMESPACE, &id)?;
         let form = stored.and_then(|mut draft| draft.get_mut("form").map(Value::take));
         let count: Option<Self> = form

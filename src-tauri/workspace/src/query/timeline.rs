@@ -327,7 +327,7 @@ pub fn base_entry(record: &Record, payload: Payload, party_name: LocalText) -> T
 /// review.
 fn is_key_suspected(workspace: &Workspace, stored: &StoredRecord) -> Result<bool> {
     let state = keys::party_state(workspace, stored.record.party())?;
-    Ok(state.is_some_and(|state| state.is_suspect(stored.record.key(), stored.height, stored.time)))
+    Ok(state.is_some_and(|state| keys::is_suspect(&state, stored)))
 }
 
 /// Returns a subject's outbox records as if they were in the next block, at their claimed time.

@@ -80,8 +80,7 @@ impl Statements {
                 record,
                 commitment: commitment.clone(),
                 withdrawn: None,
-                is_suspect: (state.as_ref())
-                    .is_some_and(|state| state.is_suspect(stored.record.key(), stored.height, stored.time)),
+                is_suspect: (state.as_ref()).is_some_and(|state| keys::is_suspect(state, stored)),
                 own: readable_openings(workspace, &record)?.iter().find_map(forward),
             });
         }
