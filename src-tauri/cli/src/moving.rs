@@ -8,6 +8,7 @@ use app::{Result, UserError};
 use base::convert::encode_base64;
 use clap::Args;
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 /// The arguments of `network join` for a folder that has a ledger.
@@ -87,12 +88,20 @@ fn print_preview(context: &CliContext, preview: &Value) -> Result<()> {
     if preview["clear_names"] != 0 {
         context.print("move.clear-names", &[("records", &text(&preview["clear_names"]))]);
     }
+    if let Some(party) = preview["new_party"].as_str() {
+        context.print("move.new-party", &[("party", party)]);
+    }
+    if preview["suspect"] != 0 {
+        context.print("move.suspect", &[("records", &text(&preview["suspect"]))]);
+    }
+    // Several systems have kinds of the same name.
+    let mut counts = BTreeMap::<String, u64>::new();
     for (kind, count) in preview["kinds"].as_object().into_iter().flatten() {
-        outln!(
-            "{:>8}  {}",
-            text(count),
-            context.translate(&format!("kinds.{kind}"), &[])
-        );
+        let name = context.translate(&format!("kinds.{kind}"), &[]);
+        *counts.entry(name).or_default() += count.as_u64().unwrap_or_default();
+    }
+    for (name, count) in counts {
+        outln!("{count:>8}  {name}");
     }
     list_field(preview, "obstacles").try_for_each(|obstacle| print_obstacle(context, obstacle))
 }

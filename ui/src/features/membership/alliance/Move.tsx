@@ -44,6 +44,12 @@ function Preview({ preview, invitation }: { preview: MovePreview; invitation: st
   const [contact, setContact] = useState("");
   const start = useRefreshingMutation<"move-start">();
   if (preview.obstacles.length > 0) return <Obstacles obstacles={preview.obstacles} />;
+  // Several systems have kinds of the same name.
+  const counts = new Map<string, number>();
+  for (const [kind, count] of Object.entries(preview.kinds)) {
+    const name = t(`kinds.${kind}`);
+    counts.set(name, (counts.get(name) ?? 0) + (count ?? 0));
+  }
   return (
     <Section title={preview.network} id="move-preview">
       <p>{t("move.validators", { names: preview.validators.join(", ") })}</p>
@@ -56,7 +62,9 @@ function Preview({ preview, invitation }: { preview: MovePreview; invitation: st
           {preview.clear_names > 0 && (
             <Banner tone="late" title={t("move.clear-names", { records: preview.clear_names })} />
           )}
-          <Facts items={Object.entries(preview.kinds).map(([kind, count]) => [t(`kinds.${kind}`), count])} />
+          {preview.new_party && <Banner tone="late" title={t("move.new-party", { party: preview.new_party })} />}
+          {preview.suspect > 0 && <Banner tone="late" title={t("move.suspect", { records: preview.suspect })} />}
+          <Facts items={[...counts]} />
           <TextInput
             mt="md"
             label={t("move.contact")}

@@ -15,8 +15,10 @@ it("says what validators will see before it applies", async () => {
       network: "Rail lane",
       validators: ["Duisburg"],
       follows: false,
-      kinds: { "marketplace.invoiced": 412 },
+      kinds: { "marketplace.invoiced": 412, "parties.annotated": 30, "logistics.annotated": 7 },
       clear_names: 0,
+      new_party: "did:key:zNew",
+      suspect: 0,
       obstacles: [],
     }),
     "move-start": () => {
@@ -28,6 +30,7 @@ it("says what validators will see before it applies", async () => {
   const input = screen.getByTestId("move-page").querySelector("input[type=file]") as HTMLInputElement;
   await userEvent.upload(input, new File(["{}"], "invitation.json", { type: "application/json" }));
   expect(await screen.findByTestId("move-preview")).toHaveTextContent(/Duisburg.*finished business.*412/);
+  expect(screen.getByTestId("move-preview")).toHaveTextContent(/new ID.*did:key:zNew.*Note or details\s*37/);
   await userEvent.click(screen.getByTestId("move-start"));
   expect(await screen.findByTestId("move-progress")).toHaveTextContent("4711");
 });
