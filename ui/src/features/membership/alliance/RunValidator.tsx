@@ -96,7 +96,6 @@ export function SoloLedgerSection(props: { confidential: boolean }) {
           </SecondaryButton>
         )}
         {shown && <OpenLedgerForm {...props} />}
-        {!sample && <Note>{t("network.join-another")}</Note>}
       </div>
     </Section>
   );
