@@ -8,6 +8,7 @@ import { CargoStates, FREIGHT_COLUMNS, FreightCell, type FreightColumn, LineValu
 import { displayNumber, type Formats, joinParts, useLocale } from "./format";
 import { ListPrice, PicturedName } from "./ListingCells";
 import { StateChip } from "./State";
+import { useSession } from "./session";
 
 /** A row with its date, amounts and references, in the tables that have them. */
 export type ListRow = Row & { trade?: TradeFacts; marks?: NamesakeMarks };
@@ -319,6 +320,9 @@ export function useColumns(
 ): Column<ListRow>[] {
   const { t, f } = useLocale();
   const visible = narrow ? [...names.filter((name) => name !== "status").slice(0, 2), "status" as const] : names;
+  const { party, sample } = useSession();
+  const isGoods = table === "products" || table === "lots" || table === "items";
+  const showsOwner = isGoods && !sample && rows.some((row) => !row.subject.includes(party ?? ""));
   const narrowWidths = NARROW_OVERRIDES[table] ?? NARROW_WIDTHS;
   const track = (name: ColumnName, n: number) =>
     narrow ? (narrowWidths[n] ?? "1fr") : (WIDTH_OVERRIDES[table]?.[name] ?? DEFAULT_WIDTHS[name]);
@@ -330,7 +334,9 @@ export function useColumns(
     right: NUMERIC_COLUMNS.includes(name),
     sortable: name !== "country" && name !== "price",
     always: n === 0,
-    extra: HIDDEN_COLUMNS[table]?.includes(name) || (table === "shipments" && isHiddenOnBoard(name, rows, chip)),
+    extra:
+      (HIDDEN_COLUMNS[table]?.includes(name) && !(name === "owner" && showsOwner)) ||
+      (table === "shipments" && isHiddenOnBoard(name, rows, chip)),
     cell: (row: ListRow) => renderCell(name, row, f, narrow),
   }));
 }

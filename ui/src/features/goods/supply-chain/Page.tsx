@@ -12,6 +12,7 @@ import { WhenUnlocked } from "../../../shared/Unlock";
 import { ConformityOverview } from "../conformity/Overview";
 import { Tickets } from "../conformity/Tickets";
 import { GoodsDetail } from "./Detail";
+import { useOwnGoods } from "./OwnGoods";
 
 const TABS = ["products", "lots", "items"] as const;
 const STATUS_FILTERS = ["all", "recalled", "single-sourced"];
@@ -51,8 +52,9 @@ function SectionsPage({ tab }: { tab: "conformity" | "service" }) {
 
 export function GoodsPage(props: { tab: string }) {
   const { t } = useTranslation();
-  if (props.tab === "conformity" || props.tab === "service") return <SectionsPage tab={props.tab} />;
   const tab = TABS.find((name) => name === props.tab) ?? "lots";
+  const ownGoods = useOwnGoods(tab);
+  if (props.tab === "conformity" || props.tab === "service") return <SectionsPage tab={props.tab} />;
   return (
     <PageFrame layout="list">
       <PageHead title={t("goods.title")}>
@@ -65,6 +67,7 @@ export function GoodsPage(props: { tab: string }) {
       <GoodsTabs tab={tab} />
       <SubjectList
         key={tab}
+        {...ownGoods}
         table={tab satisfies Table}
         path={["goods", tab]}
         chips={tab === "products" ? PRODUCT_FILTERS : STATUS_FILTERS}
