@@ -23,7 +23,7 @@ use workspace::open_ledger::Workspace;
 use workspace::query::namesakes::mark_rows;
 use workspace::query::party_types::NamesakeMarks;
 use workspace::query::pending::PendingView;
-use workspace::query::{names, recalls, shipments};
+use workspace::query::{names, recalls, shipments, twins};
 use workspace::read_model;
 
 /// The results of a search.
@@ -167,6 +167,7 @@ pub(crate) fn search(workspace: &Workspace, text: &str, limit: u32) -> Result<Se
             .map(|row| row.for_reader(&workspace.party()))
             .collect::<Vec<Row>>())
     })?;
+    twins::remove(workspace, &mut found, |row| row)?;
     found.sort_by_key(|row| !row.number.eq_ignore_ascii_case(text));
     rows.extend(found);
     add_filings(workspace, text, limit, &mut rows)?;

@@ -23,12 +23,12 @@ use shipping::freight::facts::Freight;
 use systems::view::Row;
 use trade::billing::query::mark_cancelled;
 use workspace::open_ledger::Workspace;
-use workspace::query::days;
 use workspace::query::list_file::sheet_file;
 use workspace::query::list_types::{ListFormat, ListQuery, Rows, Table, TradeFacts};
 use workspace::query::namesakes::mark_rows;
 use workspace::query::parties::include_linked_partners;
 use workspace::query::pending::PendingView;
+use workspace::query::{days, twins};
 use workspace::read_model;
 
 /// Rows of one page.
@@ -88,6 +88,7 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     };
     check_filter(list)?;
     include_linked_partners(workspace, &mut query)?;
+    twins::hide(workspace, &mut query)?;
     let days = list.period.as_ref().map(days::of_period).transpose()?;
     if let Some(days) = days.as_ref().filter(|_| list.table == Table::Shipments) {
         // Only years of four digits sort as text.

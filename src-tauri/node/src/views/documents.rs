@@ -78,6 +78,8 @@ pub struct DocumentFilter {
     pub is_cancelled: Option<bool>,
     /// Only subjects that have each of these roles, with one of its targets.
     pub related: Vec<(&'static str, Vec<String>)>,
+    /// Only subjects that do not have this role.
+    pub unrelated: Option<&'static str>,
     /// Further numbers, chips and sort keys of the rows.
     pub sealed: Option<super::SealedIndex>,
 }
@@ -111,6 +113,11 @@ impl DocumentFilter {
                 &sql,
                 params![role, serde_json::json!(targets).to_string()],
             )?);
+        }
+        if let Some(role) = self.unrelated {
+            let sql = format!("SELECT {ROW_ID} FROM targets CROSS JOIN relations AS model USING(key) WHERE role = ?1");
+            let last = views.query_value("SELECT coalesce(max(id), 0) FROM rows", [])?;
+            sets.push(IdSet::covering(last).without(&IdSet::query(views, &sql, [role])?));
         }
         Ok(sets)
     }

@@ -132,6 +132,14 @@ pub fn page_ids(views: &Connection, query: &RowQuery) -> Result<(Vec<u32>, RowPa
                 }
                 continue;
             }
+            // These rows are recalled beside those that the tables know of.
+            if chip == "recalled" {
+                if chip == table.chosen {
+                    chosen.insert_all(&ids);
+                }
+                *chips.entry(chip).or_default() += ids.count();
+                continue;
+            }
             chips.insert(chip.clone(), ids.count());
             if chip == table.chosen {
                 chosen = ids;

@@ -34,6 +34,11 @@ pub trait BusinessSystem: Sync {
         Ok(())
     }
 
+    /// Whether another firm's subject only repeats one of ours, so that nothing is derived from it.
+    fn hides(&self, workspace: &Workspace, subject: &Subject) -> Result<bool> {
+        Ok(false)
+    }
+
     /// A text that changes with the code behind any derivation. Only `app` sees all of that.
     fn code_version(&self) -> &'static str {
         ""

@@ -25,6 +25,7 @@ pub mod recalls;
 pub mod rows;
 pub mod shipments;
 pub mod timeline;
+pub mod twins;
 pub mod view_types;
 pub mod views;
 pub mod voided;

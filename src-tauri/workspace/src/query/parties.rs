@@ -3,7 +3,7 @@
 use super::namesakes::Namesakes;
 use super::numbering::{own_stem, split_counter};
 use super::party_types::{PartyChoice, PartyChoices};
-use super::{names, views};
+use super::{names, twins, views};
 use crate::open_ledger::Workspace;
 use crate::read_model;
 use base::convert::parse_subject;
@@ -62,6 +62,9 @@ pub(crate) fn choices(workspace: &Workspace, text: &str, with_key: bool) -> Resu
         rows.extend(page.rows.into_iter().filter(|row| seen.insert(row.subject.clone())));
     }
     rows.retain(|row| row.subject == text || !row.number.starts_with(SHOP_PREFIX));
+    if named_subject(text).is_none() {
+        twins::remove(workspace, &mut rows, |row| row)?;
+    }
     // A light desktop has no row for an unlisted member, whose key the user may still know.
     if let (true, Ok(member)) = (rows.is_empty(), text.parse::<Party>()) {
         rows.push(names::row(workspace, &Subject::party(&member))?);

@@ -3,9 +3,11 @@
 use super::list_types::ListQuery;
 use super::parties::{SHOP_PREFIX, include_linked_partners};
 use super::pending::PendingView;
+use super::twins;
 use super::view_types::View;
 use crate::open_ledger::Workspace;
 use crate::read_model::{self, Role};
+use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use ledger::Subject;
 pub use node::number_key;
@@ -26,6 +28,8 @@ pub const INDEXED_KINDS: [NumberKind; 4] = [
 pub const FLAGGED: Role = Role::new("shipment-chip", &["shipment"]);
 /// Flags an open shipment whose cargo is no longer awaited.
 pub const NEVER_LATE: &str = "never-late";
+/// Flags a shipment whose described cargo is recalled.
+pub const RECALLED: &str = "recalled";
 const SEALED_CHIPS: [&str; 5] = [
     "last-free-day",
     "demurrage",
@@ -61,6 +65,7 @@ fn hide_parcels(query: &mut RowQuery) {
 /// the read model only if the tables have no answer.
 pub fn board(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
     hide_parcels(&mut query);
+    twins::hide(workspace, &mut query)?;
     let is_sealed_order = query.sort != "expected" && SEALED.sort_keys.contains(&query.sort.as_str());
     let is_behind = read_model::is_far_behind(workspace, NUMBERED.types)?;
     if is_behind && !is_sealed_order && !SEALED_CHIPS.contains(&query.chip.as_str()) {
@@ -70,7 +75,16 @@ pub fn board(workspace: &Workspace, mut query: RowQuery) -> Result<RowPage> {
         }
     }
     query.documents.sealed = Some(SEALED);
-    read_model::without_collecting(|| read_model::rows(workspace, &query))
+    read_model::without_collecting(|| {
+        let (mut page, recalled) = (
+            read_model::rows(workspace, &query)?,
+            FLAGGED.subjects(workspace, RECALLED)?,
+        );
+        for row in &mut page.rows {
+            row.recalled |= recalled.iter().any(|shipment| shipment.as_str() == row.subject);
+        }
+        Ok(page)
+    })
 }
 
 /// The first shipments by number that contain a text, also in a sealed number.
@@ -91,6 +105,9 @@ pub fn numbered(workspace: &Workspace, texts: &[String]) -> Result<Vec<Vec<(Numb
         let found = texts.iter().map(|text| tables.shipments_numbered(text, &us));
         found.collect()
     })?;
+    for rows in &mut found {
+        twins::remove(workspace, rows, |(_, row)| row)?;
+    }
     // A sheet of containers or of our own numbers does not wait for the read model.
     let mut open = Vec::from_iter(texts.iter().zip(&mut found));
     open.retain(|(_, rows)| {
@@ -142,6 +159,10 @@ fn by_number(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -
 pub fn matching(workspace: &Workspace, filter: RowFilter, chip: &str, limit: u32) -> Result<RowPage> {
     let mut query = by_number(workspace, filter, chip, limit);
     hide_parcels(&mut query);
+    twins::hide(workspace, &mut query)?;
+    if query.documents.unrelated.is_some() {
+        return read_model::rows(workspace, &query);
+    }
     Ok(workspace.node.with_outbox(|tables| tables.rows(&query))?)
 }
 
@@ -189,6 +210,17 @@ pub fn runs(workspace: &Workspace, list: Option<&ListQuery>, offset: u32, limit:
         Ok((loaded, total))
     });
     let (mut loaded, total): (Vec<LoadedRun>, u32) = page?;
+    for (run, rows) in &mut loaded {
+        let with_twins = rows.len();
+        twins::remove(workspace, rows, |row| row)?;
+        if rows.len() < with_twins {
+            let held = rows
+                .iter()
+                .filter(|row| row.transport.as_ref().is_some_and(|one| one.held));
+            [run.shipments, run.held] = [rows.len(), held.count()].map(|count| saturating_u32(count as u64));
+        }
+    }
+    loaded.retain(|(run, _)| run.shipments > 0);
     for (run, rows) in loaded.iter_mut().filter(|(run, _)| run.late > 0) {
         let mut late = by_number(workspace, RowFilter::default(), "late", 1);
         late.among = Some(rows.iter().map(|row| row.subject.clone()).collect());

@@ -8,7 +8,7 @@ use crate::query::days;
 use crate::query::list_types::TradeFacts;
 use crate::query::pending::{PendingSubject, PendingView};
 use crate::query::view_types::View;
-use crate::query::views;
+use crate::query::{twins, views};
 use crate::reads::is_unreadable;
 use base::error::{ErrorCode, Result, UserError};
 use chrono::{Days, NaiveDate};
@@ -65,6 +65,14 @@ pub(super) fn derive(
     };
     let mut result = Ok(());
     let mut inputs = node::record_inputs(|| {
+        match derivation.or_mark(twins::is_hidden(workspace, subject)) {
+            Ok(Some(true)) => return derivation.relate(twins::HIDDEN, ""),
+            Ok(_) => {}
+            Err(error) => {
+                result = Err(error);
+                return;
+            }
+        }
         let systems = workspace.systems.iter();
         result = systems
             .filter(|system| system.derived_types().contains(&subject.type_name()))

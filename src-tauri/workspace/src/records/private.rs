@@ -26,7 +26,7 @@ pub const PARTNER_NOTE: &str = "partner_note";
 
 /// Whether an opening must never leave our firm. This includes a plain note with no other reader, since it was reviewed
 /// as internal.
-pub(crate) fn is_internal(opening: &Opening) -> bool {
+pub fn is_internal(opening: &Opening) -> bool {
     let has_no_other_reader =
         || PrivateValue::from_opening(opening).is_some_and(|private_value| private_value.readers.len() < 2);
     opening.name == INTERNAL_NOTE || (opening.name == NOTE_FIELD && has_no_other_reader())

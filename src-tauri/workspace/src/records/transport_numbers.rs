@@ -1,4 +1,4 @@
-//! Keeps the sealed transport numbers that a shipment's owner has sent us as its linked customer.
+//! Keeps the sealed transport numbers, and earlier amounts, that a firm has sent us as its linked partner.
 
 use crate::open_ledger::Workspace;
 use base::error::Result;
@@ -18,10 +18,16 @@ fn stored(workspace: &Workspace, record: &Hash) -> Result<Vec<Opening>> {
         .unwrap_or_default())
 }
 
+/// Stores those of these openings that are transport numbers.
+pub fn keep(workspace: &Workspace, mut openings: Vec<Opening>) -> Result<()> {
+    openings.retain(|one| FIELDS.contains(&one.name.as_str()));
+    keep_any(workspace, openings)
+}
+
 /// Stores openings unchecked, since their records may come later.
-pub fn keep(workspace: &Workspace, openings: Vec<Opening>) -> Result<()> {
+pub fn keep_any(workspace: &Workspace, openings: Vec<Opening>) -> Result<()> {
     let mut changed: BTreeMap<Hash, Vec<Opening>> = BTreeMap::new();
-    for opening in openings.into_iter().filter(|one| FIELDS.contains(&one.name.as_str())) {
+    for opening in openings {
         let held = stored(workspace, &opening.record)?;
         if !held.contains(&opening) {
             changed.entry(opening.record).or_insert(held).push(opening);
