@@ -19,6 +19,7 @@ use systems::shared::context::type_of;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::resolve;
+use workspace::query::twins;
 use workspace::records::details::other_parties;
 use workspace::records::private::find_record;
 use workspace::signing::types::SignResult;
@@ -111,6 +112,11 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         };
         let mut goods = BTreeSet::new();
         for (one, shipment) in body.lines {
+            let ours = super::met::our_lots(workspace, &mail.from, &one, &shipment)?;
+            if !ours.is_empty() {
+                goods.extend(ours);
+                continue;
+            }
             let is_known = matches!(type_of(&one), "lot" | "item")
                 && (workspace.node.disclosed_goods(&one)?.is_some() || workspace.try_state(&one)?.is_some());
             if is_known && is_from_supplier(workspace, &shipment, &mail.from)? {
@@ -137,7 +143,9 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
             }),
         }
     }
-    notices.extend(super::by_file::notices(workspace)?);
+    for filed in super::by_file::notices(workspace)? {
+        super::met::add_filed(workspace, &mut notices, filed)?;
+    }
     Ok(notices)
 }
 
@@ -289,7 +297,13 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
     let (notices, answers) = (notices(workspace)?, Answers::read(workspace)?);
     for case in cases {
         let (id, status) = (&case.details.id, case.status());
-        if workspace.local_store.get(SENT_NAMESPACE, id)? == Some(json!(status)) {
+        // A partner that has become a member since is told of an ended recall too.
+        let is_mailed = |one: &Notice| one.as_of.is_none() && Some(&one.id) == case.details.notice.as_ref();
+        let ended = match twins::members_met(workspace)? {
+            0 => json!(status),
+            met => json!([status, met, notices.iter().any(is_mailed)]),
+        };
+        if workspace.local_store.get(SENT_NAMESPACE, id)?.as_ref() == Some(&ended) {
             continue;
         }
         let page = page::of_case(workspace, &case, &notices, &answers)?;
@@ -313,7 +327,7 @@ fn send_changes(workspace: &Workspace, network: &Network) -> Result<()> {
             send_if_changed((workspace, network), (ANSWER_TOPIC, supplier, id), vec![body])?;
         }
         if status != RecallStatus::Open {
-            workspace.local_store.put(SENT_NAMESPACE, id, &json!(status))?;
+            workspace.local_store.put(SENT_NAMESPACE, id, &ended)?;
         }
     }
     Ok(())

@@ -6,6 +6,7 @@ mod customers;
 pub mod files;
 mod holdings;
 pub mod mail;
+mod met;
 pub mod page;
 mod render;
 mod templates;
