@@ -104,6 +104,7 @@ route!(
     parcels::papers::calls,
     parcels::declare::calls,
     import::exchange::calls,
+    import::exchange::members::calls,
     import::feeds::calls,
     import::files::calls,
     import::undo::calls,

@@ -173,6 +173,7 @@ pub fn is_signed_erasure_mail(body: &serde_json::Value, network: Hash) -> bool {
 #[must_use]
 pub fn parse_recall_mail(body: &serde_json::Value) -> [Option<serde_json::Value>; 2] {
     use recall::cases::mail::{AnswerBody, NoticeBody};
+    drop(import::exchange::members::AdviceMail::deserialize(body));
     [
         NoticeBody::parse(body).map(|notice| serde_json::json!(notice)),
         AnswerBody::parse(body).map(|answer| serde_json::json!(answer)),

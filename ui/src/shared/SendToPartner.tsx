@@ -101,9 +101,9 @@ export function SendSubject({ detail: { view, row, copies = [] } }: { detail: De
 
 export function PartnerCopies({ detail }: { detail: Detail }) {
   const { t, f } = useLocale();
-  return detail.copies?.map(({ partner, name, number, as_of }) => (
+  return detail.copies?.map(({ partner, name, number, as_of, is_member }) => (
     <Hint key={partner} data-testid="partner-copy">
-      {t(as_of ? "partner-file.copy" : "partner-file.copy-awaited", {
+      {t(as_of ? (is_member ? "partner-mail.copy" : "partner-file.copy") : "partner-file.copy-awaited", {
         name: f.local(name),
         number,
         time: f.time(as_of),

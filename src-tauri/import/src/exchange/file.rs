@@ -19,6 +19,8 @@ pub struct PartnerFile {
     pub advice: Advice,
     /// It is evidence of the order or goods themselves: it lacks sealed values, and has all their open recalls.
     pub is_plain: bool,
+    /// The party's own key has signed for this network, which its validators cannot feign.
+    pub proves_party: bool,
 }
 
 pub(super) fn unreadable(error: serde_json::Error) -> UserError {
@@ -80,6 +82,7 @@ impl PartnerFile {
             as_of: file.head.time,
             advice,
             is_plain,
+            proves_party: file.records.iter().any(|shown| shown.record.key() == party.root_key()),
         })
     }
 }

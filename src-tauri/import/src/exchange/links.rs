@@ -12,7 +12,7 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
-use workspace::query::names;
+use workspace::query::{names, twins};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Details};
 
@@ -95,8 +95,13 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
         return Ok(Vec::new());
     }
     let copy = |(partner, link): (String, Link)| {
+        let who = PartyRef::Partner(base::convert::parse_subject(&partner)?);
         Ok(PartnerCopy {
-            name: names::display_name(workspace, &PartyRef::Partner(base::convert::parse_subject(&partner)?))?,
+            is_member: match names::resolve(workspace, &who)? {
+                PartyRef::Party(member) => twins::partner_of(workspace, &member)?.is_some(),
+                PartyRef::Partner(_) => false,
+            },
+            name: names::display_name(workspace, &who)?,
             partner,
             number: link.theirs.as_ref().map(names::number_of),
             as_of: link.as_of.map(|time| time.to_string()),

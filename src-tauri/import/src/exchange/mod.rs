@@ -8,6 +8,7 @@ pub mod file;
 mod intake;
 pub mod links;
 mod lots;
+pub mod members;
 mod notices;
 mod orders;
 mod products;
@@ -26,6 +27,7 @@ use systems::shared::goods::LocalText;
 use types::{PartnerFileChoices, PartnerFileReport};
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
+use workspace::query::twins;
 use workspace::signing::review;
 
 /// Held from planning to signing, so that the window and the watched folder do not both find a file new.
@@ -39,7 +41,8 @@ fn share_a_name(one: &LocalText, other: &LocalText) -> bool {
 
 fn read(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFile> {
     let file = PartnerFile::read(bytes)?;
-    if file.network == workspace.node.network() || file.party == workspace.party() {
+    let is_member = file.network == workspace.node.network();
+    if (is_member && twins::partner_of(workspace, &file.party)?.is_none()) || file.party == workspace.party() {
         return Err(ErrorCode::PartnerFileSameLedger.into());
     }
     match &choices.anchor {
@@ -58,14 +61,23 @@ fn preview(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) 
 
 /// Signs what a file of a confirmed sender calls for. The same file again changes nothing.
 fn take(workspace: &Workspace, name: &str, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFileReport> {
-    let (file, importing) = (read(workspace, bytes, choices)?, workspace.extension::<Importing>());
+    take_file(workspace, name, &read(workspace, bytes, choices)?, choices)
+}
+
+fn take_file(
+    workspace: &Workspace,
+    name: &str,
+    file: &PartnerFile,
+    choices: &PartnerFileChoices,
+) -> Result<PartnerFileReport> {
+    let importing = workspace.extension::<Importing>();
     let _alone = importing.0.lock();
     let Intake {
         plan,
         mut report,
         events,
         ..
-    } = Intake::plan(workspace, &file, choices)?;
+    } = Intake::plan(workspace, file, choices)?;
     if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
         return Err(conflict);
     }

@@ -10,24 +10,29 @@ use goods::supply_chain::suppliers::{foreign_key, own_subject};
 use ledger::{Hash, Party, Subject};
 use membership::parties::duplicates::{self, KNOWN_AS};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use systems::Payload;
 use systems::parties::records::{Role, Visibility};
 use systems::parties::sealed::partner_id;
-use systems::shared::annotation::Annotation;
+use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
-use workspace::query::{names, parties};
+use workspace::query::{names, parties, timeline};
 use workspace::read_model;
 use workspace::records::compose::PrivateValues;
-use workspace::records::details::{self, Details};
+use workspace::records::details::{self, Change, Details};
+use workspace::records::private::read_private_field;
 use workspace::signing::correction::Correction;
+
+/// The id under which every pin is stored once more, so that they can be listed.
+const REGISTER: &str = "senders";
 
 /// A confirmed sender. It is stored under its party and under our partner, and counts while both agree.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub(super) struct Pin {
-    network: Hash,
-    party: Party,
+    pub network: Hash,
+    pub party: Party,
     pub partner: Subject,
     /// The ids that our firm has on its ledger.
     pub audiences: Vec<String>,
@@ -46,7 +51,35 @@ impl Pin {
         ])
     }
 
-    fn read(workspace: &Workspace, id: &str) -> Result<Option<Self>> {
+    /// The records that store it.
+    pub fn changes(&self, workspace: &Workspace) -> Result<Vec<Change>> {
+        let keys = self
+            .keys(workspace)?
+            .into_iter()
+            .chain([foreign_key(workspace, REGISTER)?]);
+        keys.map(|key| details::change(workspace, &key, self)).collect()
+    }
+
+    pub fn all(workspace: &Workspace) -> Result<Vec<Self>> {
+        let mut senders = BTreeSet::new();
+        let notes = notes_subject(&workspace.party(), &foreign_key(workspace, REGISTER)?, false);
+        for decoded in timeline::history(workspace, &notes)? {
+            senders.extend(
+                read_private_field::<Self>(workspace, &decoded.stored.record.id(), Self::NAME)?.map(|pin| pin.party),
+            );
+        }
+        senders
+            .iter()
+            .filter_map(|party| Self::read(workspace, &party.to_string()).transpose())
+            .collect()
+    }
+
+    /// The sender's partner for our firm.
+    pub fn audience(&self) -> Option<Subject> {
+        self.audiences.last()?.parse().ok()
+    }
+
+    pub fn read(workspace: &Workspace, id: &str) -> Result<Option<Self>> {
         let Some(pin) = details::read::<Self>(workspace, &foreign_key(workspace, id)?)? else {
             return Ok(None);
         };
@@ -69,7 +102,7 @@ impl Pin {
     }
 }
 
-fn is_our_partner(workspace: &Workspace, subject: &Subject) -> Result<bool> {
+pub(super) fn is_our_partner(workspace: &Workspace, subject: &Subject) -> Result<bool> {
     Ok(subject.type_name() == "partner"
         && subject.owner() == Some(workspace.party())
         && workspace.pending_state(subject)?.is_some()
@@ -144,20 +177,28 @@ pub(super) fn identify(
             add_partner(workspace, plan, &file.advice.head.sender, role_of(file))?,
         ),
     };
-    let is_same = |pin: &Pin| (pin.network, pin.party) == (file.network, file.party);
+    let is_same = |pin: &Pin| pin.party == file.party;
     let same = of_partner.clone().filter(is_same);
-    report.pinned = same.is_some();
+    // A sender that has moved keeps its party. Unless its key proves that, a person compares the new code.
+    report.pinned = same
+        .as_ref()
+        .is_some_and(|pin| pin.network == file.network || file.proves_party);
+    let is_known = same.is_some();
     let mut pin = same.unwrap_or(Pin {
         network: file.network,
         party: file.party,
         partner,
         audiences: Vec::new(),
     });
+    let has_moved = std::mem::replace(&mut pin.network, file.network) != file.network;
     if pin.audiences.contains(&file.audience.to_string()) {
+        if has_moved {
+            plan.add(workspace, pin.changes(workspace)?)?;
+        }
         return Ok(pin.partner);
     }
     if let Some(earlier) = of_partner.or(of_party) {
-        let code = match (report.pinned, is_same(&earlier)) {
+        let code = match (is_known, is_same(&earlier)) {
             (true, _) => ErrorCode::PartnerFileOtherRecipient,
             (_, true) => ErrorCode::PartnerFileOtherPartner,
             _ => ErrorCode::PartnerFileOtherSender,
@@ -166,8 +207,6 @@ pub(super) fn identify(
         report.conflict = Some(code.with("name", any_language(&name)));
     }
     pin.audiences.push(file.audience.to_string());
-    for key in pin.keys(workspace)? {
-        plan.add(workspace, vec![details::change(workspace, &key, &pin)?])?;
-    }
+    plan.add(workspace, pin.changes(workspace)?)?;
     Ok(pin.partner)
 }

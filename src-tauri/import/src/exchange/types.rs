@@ -108,6 +108,8 @@ pub struct PartnerCopy {
     pub name: LocalText,
     /// Its number for the subject; null until it has sent a file.
     pub number: Option<String>,
+    /// It is a member now, and changes travel without files.
+    pub is_member: bool,
     /// The time of its newest file.
     pub as_of: Option<String>,
 }

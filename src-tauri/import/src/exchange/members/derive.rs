@@ -1,0 +1,161 @@
+//! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots.
+
+use crate::exchange::links::{Links, Target};
+use base::convert::parse_subject;
+use base::error::{ErrorCode, Result};
+use goods::supply_chain::lot_records::LotRecords;
+use goods::supply_chain::suppliers::{Deliveries, foreign_key};
+use ledger::Subject;
+use systems::parties::sealed::neutral_name;
+use systems::shared::goods::PartyRef;
+use systems::{Payload, State};
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::shipments::{FLAGGED, RECALLED};
+use workspace::query::{names, parties, recalls, twins};
+use workspace::read_model::{Derivation, Role};
+use workspace::reads::if_here;
+use workspace::records::details;
+
+/// Our business with a partner, by the member that it has become. The data is the status.
+pub(super) const MAILED_TO: Role = Role::new("mailed-to", &["order", "shipment", "invoice"]);
+
+/// Business of which two firms each have a copy.
+pub struct Twins;
+
+fn sides(state: Option<&State>) -> Vec<PartyRef> {
+    match state {
+        Some(State::Order(order)) => vec![order.buyer.clone(), order.seller.clone()],
+        Some(State::Shipment(shipment)) => vec![shipment.consignor.clone(), shipment.consignee.clone()],
+        Some(State::Invoice(invoice)) => vec![invoice.payer.clone()],
+        _ => Vec::new(),
+    }
+}
+
+/// Our copy of a member's order or shipment.
+fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> {
+    let Some(partner) = theirs
+        .owner()
+        .map_or(Ok(None), |owner| twins::partner_of(workspace, &owner))?
+    else {
+        return Ok(None);
+    };
+    let key = foreign_key(workspace, &format!("{partner} {theirs}"))?;
+    Ok(if_here(details::read::<Target>(workspace, &key))?
+        .flatten()
+        .map(|target| target.0))
+}
+
+/// The member stands for its partner, unless it keeps its name from us.
+fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
+    let workspace = derivation.workspace;
+    if let PartyRef::Party(member) = names::resolve(workspace, &PartyRef::Partner(derivation.subject.clone()))?
+        && twins::partner_of(workspace, &member)?.is_some()
+        && names::party_name(workspace, &member)? != neutral_name(&Subject::party(&member))
+    {
+        derivation.relate(twins::HIDDEN, "");
+    }
+    Ok(())
+}
+
+/// An imported shipment has no packing from which it could inherit a recall.
+fn holds_recalled(workspace: &Workspace, links: &Links) -> Result<bool> {
+    let mut ours = Vec::new();
+    for (partner, link) in &links.by {
+        let Some(shipment) = &link.theirs else { continue };
+        for lot in &link.lots {
+            ours.extend(
+                Deliveries::read(workspace, &parse_subject(partner)?, lot)?
+                    .1
+                    .0
+                    .remove(shipment.as_str()),
+            );
+        }
+    }
+    Ok(!recalls::collect_recalls(workspace, &ours)?.is_empty())
+}
+
+fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
+    let Derivation {
+        workspace,
+        pending,
+        subject,
+        row,
+        ..
+    } = *derivation;
+    let mut firms = sides(pending.try_state(subject)?.as_deref());
+    if row.r#type == "shipment" && !firms.iter().any(|firm| parties::is_shop(&names::subject_of(firm))) {
+        let links = if_here(Links::read(workspace, subject))?.unwrap_or_default();
+        if !row.recalled && if_here(holds_recalled(workspace, &links))? == Some(true) {
+            derivation.relate(FLAGGED, RECALLED);
+        }
+        firms.extend(
+            links
+                .by
+                .keys()
+                .filter_map(|partner| partner.parse().ok())
+                .map(PartyRef::Partner),
+        );
+    }
+    for firm in firms
+        .iter()
+        .filter(|firm| workspace.is_alliance() && matches!(firm, PartyRef::Partner(_)))
+    {
+        if let PartyRef::Party(member) = names::resolve(workspace, firm)? {
+            derivation.relate_ranked(
+                MAILED_TO,
+                &member.to_string(),
+                derivation.newest_first(),
+                Some(row.status.clone()),
+            );
+        }
+    }
+    Ok(())
+}
+
+impl BusinessSystem for Twins {
+    fn derived_types(&self) -> &'static [&'static str] {
+        &["order", "shipment", "invoice", "partner"]
+    }
+
+    fn derive(&self, derivation: &Derivation<'_>) -> Result<()> {
+        match derivation.subject.type_name() {
+            _ if !derivation.is_ours() => Ok(()),
+            "shipment" => derive_business(derivation),
+            _ if !derivation.workspace.is_alliance() => Ok(()),
+            "partner" => derive_partner(derivation),
+            _ => derive_business(derivation),
+        }
+    }
+
+    fn hides(&self, workspace: &Workspace, subject: &Subject) -> Result<bool> {
+        if subject
+            .owner()
+            .map_or(Ok(None), |owner| twins::partner_of(workspace, &owner))?
+            .is_none()
+        {
+            return Ok(false);
+        }
+        let us = PartyRef::Party(workspace.party());
+        match subject.type_name() {
+            "partner" => Ok(true),
+            // Its bought-in lot of our goods.
+            "lot" => match LotRecords::read(&PendingView::new(workspace), subject)?.and_then(|records| records.maker) {
+                Some(maker @ PartyRef::Partner(_)) => Ok(names::resolve(workspace, &maker)? == us),
+                _ => Ok(false),
+            },
+            _ => Ok(our_copy(workspace, subject)?.is_some()),
+        }
+    }
+
+    /// Confirming a twin would make a second binding order of it.
+    fn check_before_review(&self, workspace: &Workspace, payload: &Payload) -> Result<()> {
+        if let Payload::OrderConfirmed(confirmed) = payload
+            && let Some(ours) = our_copy(workspace, &confirmed.order)?
+        {
+            return Err(ErrorCode::PartnerMailTwin.with("number", names::number_of(&ours)));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,181 @@
+//! Mails the advices that have changed, and the amounts that were signed before the link.
+
+use super::derive::MAILED_TO;
+use super::{AMOUNTS_TOPIC, AdviceMail, ORDER_TOPIC, SHIPMENT_TOPIC};
+use crate::exchange::advice::{Advice, Side};
+use crate::exchange::describe::Outgoing;
+use crate::exchange::links::{Link, Links};
+use base::error::{ErrorCode, Result};
+use ledger::{Hash, Party, Subject};
+use node::{Network, PrivateValue};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use systems::State;
+use systems::view::Stage;
+use workspace::open_ledger::Workspace;
+use workspace::query::{timeline, twins};
+use workspace::reads::Lookups;
+use workspace::records::private;
+use workspace::signing::review::sign_changes;
+
+/// Local store namespace of the hash of the last mail, by topic, recipient and what it is about.
+const SENT_NAMESPACE: &str = "partner-mail-sent";
+/// Just within the size of a mail.
+const MAX_BYTES: usize = 63 * 1024;
+
+pub(super) fn send_if_changed(
+    (workspace, network): (&Workspace, &Network),
+    (topic, to, about): (&str, Party, &str),
+    body: Value,
+) -> Result<()> {
+    let (key, hash) = (
+        format!("{topic} {to} {about}"),
+        json!(Hash::of(body.to_string().as_bytes())),
+    );
+    if workspace.local_store.get(SENT_NAMESPACE, &key)?.as_ref() != Some(&hash) {
+        network.send_mail(&[to], topic, body)?;
+        workspace.local_store.put(SENT_NAMESPACE, &key, &hash)?;
+    }
+    Ok(())
+}
+
+/// Sends the private fields that the member would have read had it been linked when they were signed.
+fn send_amounts(workspace: &Workspace, network: &Network, subject: &Subject, member: Party) -> Result<()> {
+    let us = workspace.party();
+    for decoded in timeline::history(workspace, subject)? {
+        let record = &decoded.stored.record;
+        if *record.party() != us || !record.kind().as_str().starts_with("marketplace.") {
+            continue;
+        }
+        let readers = Lookups::run(|lookups| {
+            decoded
+                .payload
+                .readers(&us, &|one: &Subject| lookups.value(workspace.try_state(one)))
+        })?;
+        let mut openings = private::readable_openings(workspace, &record.id())?;
+        openings.retain(|opening| {
+            !private::is_internal(opening)
+                && PrivateValue::from_opening(opening).is_some_and(|value| !value.readers.contains(&member))
+        });
+        for opening in openings.iter().filter(|_| readers.contains(&member)) {
+            let (about, body) = (format!("{} {}", record.id(), opening.name), json!(opening));
+            if body.to_string().len() <= MAX_BYTES {
+                send_if_changed((workspace, network), (AMOUNTS_TOPIC, member, &about), body)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Whether a shipment is under way for an order of which the partner has a copy.
+fn follows_order(workspace: &Workspace, shipment: &Subject, partner: &Subject) -> Result<bool> {
+    let Some(state) = workspace.try_state(shipment)? else {
+        return Ok(false);
+    };
+    if let State::Shipment(state) = &*state
+        && !matches!(state.stage, Stage::Delivered | Stage::Cancelled)
+    {
+        for order in state.tells.iter().filter(|link| link.type_name() == "order") {
+            if Links::read(workspace, order)?
+                .of(partner)
+                .is_some_and(|link| link.theirs.is_some())
+            {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
+/// Takes out what we have from the recipient, which may have changed it since. A customer plans nothing.
+fn remove_echo(advice: &mut Advice, mut link: Link) {
+    let Some(shipment) = &mut advice.shipment else { return };
+    let is_customer = link.is_source && advice.head.sides.iter().flatten().any(|side| *side == Side::Sender);
+    shipment.events.retain(|event| {
+        let is_theirs = link
+            .events
+            .iter()
+            .any(|one| one.kind == event.kind && one.time == event.time);
+        !(event.kind.is_forecast() && (is_customer || is_theirs))
+    });
+    if is_customer {
+        shipment.plan.clear();
+    } else if link.is_source {
+        shipment.plan = link.restate(std::mem::take(&mut shipment.plan));
+    }
+}
+
+fn send_advice(
+    workspace: &Workspace,
+    network: &Network,
+    about: &Subject,
+    (member, partner): (Party, &Subject),
+) -> Result<()> {
+    let link = match Links::read(workspace, about)?.of(partner) {
+        Some(link) => link.clone(),
+        None if follows_order(workspace, about, partner)? => Link::default(),
+        None => return Ok(()),
+    };
+    let mut outgoing = Outgoing::to(workspace, partner)?;
+    let (topic, written) = match about.type_name() {
+        "order" => (ORDER_TOPIC, outgoing.add_order(about)),
+        _ => (SHIPMENT_TOPIC, outgoing.add_shipment(about)),
+    };
+    let is_written = match written {
+        Err(error) if error.is_storage_failure() || error.code == ErrorCode::DetailsNotHere => return Err(error),
+        written => written.is_ok(),
+    };
+    let (mut advice, is_known) = (outgoing.advice, link.theirs.is_some());
+    remove_echo(&mut advice, link);
+    // An erasure does not reach this mail, so it names no third firm, and can then only update a copy.
+    if advice
+        .head
+        .sides
+        .iter()
+        .flatten()
+        .any(|side| matches!(side, Side::Other(_)))
+    {
+        if !is_known {
+            return Ok(());
+        }
+        advice.head.sides = None;
+    }
+    if !outgoing.changes.is_empty() {
+        sign_changes(workspace, outgoing.changes)?;
+    }
+    let body = json!(AdviceMail {
+        about: about.clone(),
+        advice: Some(advice).filter(|advice| is_written && json!(advice).to_string().len() <= MAX_BYTES),
+    });
+    send_if_changed((workspace, network), (topic, member, about.as_str()), body)
+}
+
+/// One subject that fails does not hold up the others.
+pub(super) fn send(
+    workspace: &Workspace,
+    network: &Network,
+    finished: &mut BTreeMap<(Party, Subject), i64>,
+) -> Result<()> {
+    let mut result = Ok(());
+    for (id, partner, _) in workspace.local_store.list_as::<Subject>(twins::MET_NAMESPACE)? {
+        let Ok(member) = id.parse::<Party>() else { continue };
+        for related in MAILED_TO.page(workspace, &id, 0, u32::MAX)?.rows {
+            let (subject, key) = (&related.subject, (member, related.subject.clone()));
+            if finished.get(&key) == Some(&related.rank) {
+                continue;
+            }
+            let sent = send_amounts(workspace, network, subject, member)
+                .and_then(|()| send_advice(workspace, network, subject, (member, &partner)));
+            if sent.is_ok()
+                && matches!(
+                    related.data.as_deref(),
+                    Some("delivered" | "received" | "cancelled" | "settled")
+                )
+            {
+                finished.insert(key, related.rank);
+            }
+            result = result.and(sent);
+        }
+    }
+    result
+}
