@@ -146,7 +146,9 @@ fn do_routine_work(firm: Machine, lots: usize) -> Machine {
     };
     let account =
         json!({ "holder": "Jilin", "bank": "Bank", "address": "", "number": "DE89370400440532013000", "bic": "" });
-    review_and_sign_call(json!({ "call": "bank-account-review", "account": account }));
+    if firm.call(json!({ "call": "session" }))["key_standing"] == "root" {
+        review_and_sign_call(json!({ "call": "bank-account-review", "account": account }));
+    }
     review_and_sign(
         firm,
         "billing-review",

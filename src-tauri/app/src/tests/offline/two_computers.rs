@@ -332,7 +332,7 @@ fn proposed_serials_differ_and_typed_duplicates_are_reported() {
     };
     let make = |clerk: &Machine, lot: &str, proposed: &str, typed: &str| {
         let made = json!({ "number": lot, "product": clerk.subject("product", "P-0"), "quantity": pieces(20),
-            "place": place("Wien", "ATVIE"), "at": { "time": super::in_days(clerk, -1), "offset": "+01:00" } });
+            "place": place("Wien", "ATVIE"), "at": { "time": super::in_days(clerk, -1), "zone": "+01:00" } });
         clerk.sign("supply-chain.lot-made.1", made, json!({}));
         assert_eq!(issue(clerk, lot, Value::Null), proposed);
         issue(clerk, lot, json!(typed));
