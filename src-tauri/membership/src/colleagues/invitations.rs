@@ -73,7 +73,7 @@ impl ColleagueInvitation {
             && proof_of(applicant).is_some_and(|proof| ledger::verify_zip215(&self.ticket, &bytes, &proof))
     }
 
-    fn changes(&self, workspace: &Workspace, key: PublicKey) -> Result<Vec<Change>> {
+    fn grant(&self, key: PublicKey) -> Change {
         let granted = Payload::MandateGranted(MandateGranted {
             key,
             label: self.label.clone(),
@@ -81,8 +81,12 @@ impl ColleagueInvitation {
             kinds: self.role.kinds(),
             until: None,
         });
+        (granted, PrivateValues::new())
+    }
+
+    fn changes(&self, workspace: &Workspace, key: PublicKey) -> Result<Vec<Change>> {
         let mut changes = Vec::from_iter(clerks::rename(workspace, key, &self.name)?);
-        changes.push((granted, PrivateValues::new()));
+        changes.push(self.grant(key));
         Ok(changes)
     }
 }
@@ -124,10 +128,12 @@ pub fn create(workspace: &Workspace, name: String, role: ColleagueRole) -> Resul
         ticket: SecretKey::from_seed(&secret.0).public(),
         until: workspace.clock.now().plus_millis(LIFETIME_MILLIS),
     };
-    for (payload, private) in stored.changes(workspace, stored.ticket)? {
-        if let Some(problem) = review::check(workspace, payload, private)?.problems.pop() {
-            return Err(problem);
-        }
+    // The firm's state must also have room for those who are invited already.
+    let mut changes = Vec::from_iter(open(workspace)?.iter().map(|other| other.grant(other.ticket)));
+    changes.extend(stored.changes(workspace, stored.ticket)?);
+    if let Some(mut problem) = review::review_changes(workspace, changes)?.problems.pop() {
+        problem.values.remove("record");
+        return Err(problem);
     }
     let mut invitation = current_invitation(workspace, true)?;
     if let Some(firm) = &mut invitation.firm {

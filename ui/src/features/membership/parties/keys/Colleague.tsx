@@ -12,6 +12,7 @@ import {
   PageFrame,
   PageHead,
   QuietButton,
+  SoftParagraph,
   SubmitForm,
   UnfoldButton,
 } from "../../../../components/Blocks";
@@ -57,6 +58,7 @@ function RoleInput(props: { value: ColleagueRole | undefined; set(role: Colleagu
           data-testid={`role-${role}`}
         />
       ))}
+      <SoftParagraph style={{ marginTop: 12 }}>{t("colleagues.limit")}</SoftParagraph>
     </Radio.Group>
   );
 }
