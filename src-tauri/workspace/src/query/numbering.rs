@@ -16,6 +16,8 @@ use systems::view::Row;
 const LETTERS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZ";
 /// Where the local store has this computer's letter, for the time in which its keys are locked.
 const LETTER_KEY: (&str, &str) = ("own-desk", "letter");
+/// Absent on a computer that an earlier version has added, whose scripts expect the plain series.
+const USES_LETTER_KEY: (&str, &str) = ("own-desk", "uses-letter");
 
 /// B to Z for 1 to 23, then BA, BB and so on.
 fn letter_at(position: usize) -> String {
@@ -50,8 +52,23 @@ fn remembered_letter(workspace: &Workspace) -> Result<Option<String>> {
     Ok(stored.flatten())
 }
 
-/// This computer's letter; none if it has the root key.
+/// Makes this computer count under its letter from now on.
+pub fn use_letter(store: &node::LocalStore) -> Result<()> {
+    Ok(store.put(USES_LETTER_KEY.0, USES_LETTER_KEY.1, &json!(true))?)
+}
+
+/// The letter in this computer's numbers; none if it has the root key or keeps the plain series.
 pub fn own_letter(workspace: &Workspace) -> Result<Option<String>> {
+    let Some(letter) = granted_letter(workspace)? else {
+        return Ok(None);
+    };
+    Ok(workspace
+        .local_store
+        .get(USES_LETTER_KEY.0, USES_LETTER_KEY.1)?
+        .map(|_| letter))
+}
+
+fn granted_letter(workspace: &Workspace) -> Result<Option<String>> {
     if !workspace.is_alliance() {
         return Ok(None);
     }
@@ -63,7 +80,7 @@ pub fn own_letter(workspace: &Workspace) -> Result<Option<String>> {
 }
 
 pub(crate) fn remember_letter(workspace: &Workspace) -> Result<()> {
-    let letter = own_letter(workspace)?;
+    let letter = granted_letter(workspace)?;
     if !remembered_letter(workspace).is_ok_and(|remembered| remembered == letter) {
         workspace.local_store.put(LETTER_KEY.0, LETTER_KEY.1, &json!(letter))?;
     }
@@ -73,7 +90,7 @@ pub(crate) fn remember_letter(workspace: &Workspace) -> Result<()> {
 /// The letters of the firm's other computers.
 pub fn other_letters(workspace: &Workspace) -> Result<Vec<String>> {
     let (own, state) = (
-        own_letter(workspace)?,
+        granted_letter(workspace)?,
         keys::party_state(workspace, &workspace.party())?,
     );
     let all = state.iter().flat_map(letters).map(|(_, letter)| letter);

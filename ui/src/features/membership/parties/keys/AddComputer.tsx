@@ -3,7 +3,7 @@
 import { Button } from "@mantine/core";
 import type { KeysPage } from "../../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../../api/hooks";
-import { Hint, Paragraph, SecondaryButton, Section } from "../../../../components/Blocks";
+import { Banner, Hint, Paragraph, SecondaryButton, Section } from "../../../../components/Blocks";
 import { PendingDecisions, useApplications } from "../../../../shared/Applications";
 import { ErrorBanner } from "../../../../shared/CallStatus";
 import { joinParts, useLocale } from "../../../../shared/format";
@@ -59,5 +59,21 @@ export function AddComputer() {
         <ErrorBanner error={invite.error} />
       </Section>
     </>
+  );
+}
+
+/** For a computer that an earlier version has added, and that still counts in the firm's plain series. */
+export function LetterOffer() {
+  const { t } = useLocale();
+  const { key_standing, number_letter, shared } = useSession();
+  const use = useRefreshingMutation<"number-letter-use">();
+  if (!shared || key_standing !== "granted" || number_letter) return null;
+  return (
+    <Banner tone="late" title={t("colleagues.letter-why")} id="letter-offer">
+      <SecondaryButton onClick={() => use.mutate({ call: "number-letter-use" })}>
+        {t("colleagues.letter")}
+      </SecondaryButton>
+      <ErrorBanner error={use.error} />
+    </Banner>
   );
 }

@@ -25,7 +25,7 @@ import { navigate, recordUrl, routeUrl, useRoute } from "../../../../shared/rout
 import { StateChip } from "../../../../shared/State";
 import { useSession } from "../../../../shared/session";
 import { InvitationDrop } from "../../alliance/Trust";
-import { AddComputer, Colleagues } from "./AddComputer";
+import { AddComputer, Colleagues, LetterOffer } from "./AddComputer";
 import { EditColleaguePage, InviteColleaguePage } from "./Colleague";
 import { OwnKeyBanner } from "./OwnKeyBanner";
 import { RecoverPage } from "./Recover";
@@ -191,6 +191,7 @@ function KeysOverview() {
         <>
           <ExpiryWarnings keys={page.keys} />
           <OwnKeyBanner page={page} />
+          <LetterOffer />
           {session.follows_main && session.validators[0] === 0 && (
             <Banner tone="late" title={t("colleagues.status.away")} id="main-away">
               <p>{t("colleagues.away-why")}</p>
