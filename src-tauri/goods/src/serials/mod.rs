@@ -1,6 +1,7 @@
 //! Issues, lists, checks and withdraws the serial numbers of a lot (protocol section 35).
 
 pub mod calls;
+pub mod duplicates;
 pub(crate) mod list;
 pub mod query;
 pub mod series;
@@ -25,6 +26,7 @@ use systems::supply_chain::records::{MAX_SERIAL_LENGTH, SerialRange, SerialSerie
 use systems::supply_chain::state::LotState;
 use systems::{KindId, RuleSet, State};
 use workspace::open_ledger::Workspace;
+use workspace::query::numbering;
 use workspace::reads::if_here;
 use workspace::records::compose::PrivateValues;
 use workspace::records::details::DetailsReader;
@@ -101,7 +103,8 @@ pub(crate) fn page(workspace: &Workspace, subject: &str, is_draft: bool) -> Resu
     Ok(page)
 }
 
-/// The number after all that have the prefix of the lot's last range, or else of the product's newest.
+/// The number after all that have the prefix of the lot's last range, or else of the product's newest. A
+/// colleague's computer adds its letter to the prefix.
 fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
     let Some(product) = query::product_of(workspace, lot)? else {
         return Ok(FIRST_SERIAL.to_owned());
@@ -132,15 +135,19 @@ fn next_serial(workspace: &Workspace, lot: &Subject) -> Result<String> {
             ends.extend(range.map(|range| ((other == *lot, state.at), range.first + u64::from(count), range)));
         }
     }
-    let Some((_, _, newest)) = ends.iter().max_by_key(|(age, ..)| *age) else {
-        return Ok(FIRST_SERIAL.to_owned());
-    };
+    let others = numbering::other_letters(workspace)?;
+    ends.retain(|(.., range)| !others.iter().any(|letter| numbering::has_letter(&range.prefix, letter)));
+    let newest = ends
+        .iter()
+        .max_by_key(|(age, ..)| *age)
+        .map(|(.., range)| range.clone());
+    let mut newest = newest
+        .or_else(|| range_from(FIRST_SERIAL))
+        .ok_or(ErrorCode::SerialsFirst)?;
+    newest.prefix = numbering::own_stem(workspace, &newest.prefix)?;
     let alike = ends.iter().filter(|(.., range)| range.prefix == newest.prefix);
-    let next = SerialRange {
-        first: alike.map(|(_, end, _)| *end).max().unwrap_or(1),
-        ..newest.clone()
-    };
-    Ok(next.serial(0))
+    let first = alike.map(|(_, end, _)| *end).max().unwrap_or(1);
+    Ok(SerialRange { first, ..newest }.serial(0))
 }
 
 fn random_serials(count: usize) -> Result<Vec<String>> {

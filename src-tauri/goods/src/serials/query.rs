@@ -345,7 +345,7 @@ fn first_taken(
     Ok(None)
 }
 
-fn first_in_series(
+pub(super) fn first_in_series(
     workspace: &Workspace,
     lot: &Subject,
     series: SerialSeries,

@@ -1,7 +1,7 @@
 //! Checks serial numbers and signs them as one series of a lot (protocol section 35).
 
 use super::list::SerialList;
-use super::query;
+use super::{duplicates, query};
 use crate::labels::address::{Address, is_gs1_value};
 use crate::labels::types::SeriesLine;
 use base::convert::encode_base64;
@@ -94,6 +94,9 @@ pub(super) fn add_series(workspace: &Workspace, lot: &Subject, list: &[String], 
     let problems = review::check(workspace, payload.clone(), PrivateValues::new())?.problems;
     if let Some(problem) = problems.into_iter().next() {
         return Err(problem);
+    }
+    if !dry_run {
+        duplicates::watch(workspace, lot)?;
     }
     let signed = match series.root.zip(text) {
         _ if dry_run => None,

@@ -1,0 +1,106 @@
+//! Finds serial numbers that a colleague issued too, unseen. No rule compares the series of two lots.
+
+use super::query;
+use base::convert::parse_subject;
+use base::error::Result;
+use base::logging::warn_on_error;
+use ledger::{Subject, Time};
+use serde_json::{Value, json};
+use std::collections::HashSet;
+use systems::State;
+use systems::supply_chain::records::SerialSeries;
+use workspace::hooks::home_entries::home_entry;
+use workspace::hooks::home_types::Home;
+use workspace::keys;
+use workspace::open_ledger::Workspace;
+use workspace::query::names;
+
+/// The local store's namespace for the lots to compare, each with the time since which its series are recorded.
+const NAMESPACE: &str = "serials-to-compare";
+/// The time that the lists of earlier series get to arrive.
+const ARRIVAL_MILLIS: i64 = 5 * 60 * 1000;
+
+/// Notes a lot that is about to get a series, if the firm has other computers.
+pub(super) fn watch(workspace: &Workspace, lot: &Subject) -> Result<()> {
+    let firm = keys::party_state(workspace, &workspace.party())?;
+    if firm.is_some_and(|firm| firm.keys.iter().any(keys::is_granted)) {
+        workspace.local_store.put(NAMESPACE, lot.as_str(), &Value::Null)?;
+    }
+    Ok(())
+}
+
+/// A serial number that is in both series.
+fn common(workspace: &Workspace, sides: [(&Subject, &SerialSeries); 2]) -> Result<Option<String>> {
+    for [(lot, series), (other_lot, other)] in [sides, [sides[1], sides[0]]] {
+        // Of two ranges that overlap, one holds the start of the other.
+        let start = series.range.as_ref().map(|range| range.serial(0));
+        let list = series
+            .root
+            .map(|root| query::list(workspace, lot, &root))
+            .transpose()?
+            .flatten();
+        let mut serials: HashSet<&str> = start.as_deref().into_iter().collect();
+        if let Some(list) = &list {
+            serials.extend(list.serials());
+        }
+        if let Some(serial) = query::first_in_series(workspace, other_lot, other.clone(), &serials)? {
+            return Ok(Some(serial));
+        }
+    }
+    Ok(None)
+}
+
+/// A serial number of this lot that another series of the product has too, and the lot of that series.
+fn find(workspace: &Workspace, product: &Subject, lot: &Subject) -> Result<Option<(String, Subject)>> {
+    let mut all = Vec::new();
+    for other in query::lots_of(workspace, product)? {
+        let is_void = matches!(workspace.try_state(&other)?.as_deref(), Some(State::Lot(state)) if state.void);
+        if other.owner() == lot.owner() && !is_void {
+            all.extend(
+                query::series(workspace, &other)?
+                    .into_iter()
+                    .map(|one| (other.clone(), one)),
+            );
+        }
+    }
+    for (_, ours) in all.iter().filter(|(of, _)| of == lot) {
+        for (other, theirs) in all.iter().filter(|(_, one)| one.record != ours.record) {
+            if let Some(serial) = common(workspace, [(lot, &ours.series), (other, &theirs.series)])? {
+                return Ok(Some((serial, other.clone())));
+            }
+        }
+    }
+    Ok(None)
+}
+
+/// Adds the noted lots that have a duplicate, until one of the two series is withdrawn.
+pub fn add_home_entries(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    let (store, now) = (&workspace.local_store, workspace.clock.now());
+    for (key, recorded, _) in store.list_as::<Option<Time>>(NAMESPACE)? {
+        let lot = parse_subject(&key)?;
+        let Some(product) = query::product_of(workspace, &lot)? else {
+            continue;
+        };
+        if let Some((serial, other)) = find(workspace, &product, &lot)? {
+            let values = [("serial", serial), ("other", names::row(workspace, &other)?.number)];
+            home.now.push(home_entry(
+                "serial-twice",
+                Some(names::row(workspace, &lot)?),
+                None,
+                &values,
+            ));
+        } else if recorded.is_some_and(|since| since.plus_millis(ARRIVAL_MILLIS) < now) {
+            warn_on_error("forget a compared lot", store.delete(NAMESPACE, &key));
+        } else if recorded.is_none()
+            && !workspace
+                .node
+                .outbox()?
+                .iter()
+                .any(|record| record.subjects().contains(&lot))
+            && query::rejected_series(workspace, &product)?.is_empty()
+        {
+            warn_on_error("note a recorded series", store.put(NAMESPACE, &key, &json!(now)));
+        }
+    }
+    Ok(())
+}
