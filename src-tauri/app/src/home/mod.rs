@@ -80,6 +80,7 @@ fn add_sections(workspace: &Arc<Workspace>, home: &mut Home) -> Result<()> {
         add_drafts(workspace, home),
         add_exchange_counts(workspace, home),
         notices::add_home_entries(workspace, home),
+        workspace::firm_data::replaced::add_home_entries(workspace, home),
         goods::serials::duplicates::add_home_entries(workspace, home),
         parcels::tracking::add_home_entries(workspace, home),
         parcels::declare::add_home_entries(workspace, home),

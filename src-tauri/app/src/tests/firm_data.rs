@@ -132,7 +132,7 @@ fn only_current_values_of_our_own_firm_are_kept() {
 
     let version = Version {
         time: i64::MAX,
-        hash: None,
+        ..Version::default()
     };
     let parts = batch::to_parts(&Batch::from([("a".to_owned(), (version, Value::Null))])).unwrap();
     let other = network.validators[0].app().workspace().unwrap();

@@ -26,10 +26,12 @@ const RECEIPTS: Layout = Layout {
 pub(super) fn namespaces() -> Vec<Shared> {
     let mut all = vec![
         LISTS,
-        Shared::new(CLEARANCES_NAMESPACE, EVERYONE),
-        Shared::new(rule_files::NAMESPACE, EVERYONE).with_layout(RULES),
-        Shared::new(units::STORE_NAMESPACE, EVERYONE),
-        Shared::new(ceb::NAMESPACE, SCOPE),
+        Shared::new(CLEARANCES_NAMESPACE, EVERYONE).entered(),
+        Shared::new(rule_files::NAMESPACE, EVERYONE)
+            .entered()
+            .with_layout(RULES),
+        Shared::new(units::STORE_NAMESPACE, EVERYONE).entered(),
+        Shared::new(ceb::NAMESPACE, SCOPE).entered(),
     ];
     all.extend(receipts::NAMESPACES.map(|namespace| Shared::new(namespace, SCOPE).with_layout(RECEIPTS)));
     all

@@ -7,7 +7,9 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use workspace::firm_data::{EVERYONE, Entries, Layout, Shared};
 
-pub(crate) const LISTS: Shared = Shared::new(LISTS_NAMESPACE, EVERYONE).with_layout(Layout { to_units, to_stored });
+pub(crate) const LISTS: Shared = Shared::new(LISTS_NAMESPACE, EVERYONE)
+    .entered()
+    .with_layout(Layout { to_units, to_stored });
 
 fn to_units(mut stored: Entries) -> Result<Entries> {
     let (catalogue, _) = stored.remove(CATALOGUE_KEY).unwrap_or_default();

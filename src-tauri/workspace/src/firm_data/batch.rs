@@ -4,7 +4,7 @@ use base::convert::{decode_base64, encode_base64};
 use base::error::{ErrorCode, Result, UserError};
 use flate2::Compression;
 use flate2::read::{ZlibDecoder, ZlibEncoder};
-use ledger::Hash;
+use ledger::{Hash, PublicKey};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -16,12 +16,18 @@ pub(super) const PART_BYTES: usize = 45_000;
 const MAX_BYTES: u64 = 256 << 20;
 
 /// The version of a unit. The greater one wins.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Version {
     /// Milliseconds; later than the version that it replaced, whatever the clock said.
     pub time: i64,
     /// Of the value; `None` if the unit was deleted.
     pub hash: Option<Hash>,
+    /// The signing key of the computer that wrote it, where lost changes are reported.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by: Option<PublicKey>,
+    /// The time of the last version from another computer that this one knew.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seen: Option<i64>,
 }
 
 /// Units by key.

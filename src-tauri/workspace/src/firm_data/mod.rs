@@ -5,6 +5,7 @@
 pub mod batch;
 pub mod namespaces;
 mod reconcile;
+pub mod replaced;
 
 use crate::open_ledger::Workspace;
 use crate::query::numbering;
@@ -38,6 +39,7 @@ pub struct Shared {
     /// The business system whose computers hold it, or [`EVERYONE`].
     scope: &'static str,
     layout: Option<Layout>,
+    is_entered: bool,
 }
 
 impl Shared {
@@ -46,11 +48,18 @@ impl Shared {
             namespace,
             scope,
             layout: None,
+            is_entered: false,
         }
     }
 
     pub const fn with_layout(mut self, layout: Layout) -> Self {
         self.layout = Some(layout);
+        self
+    }
+
+    /// People enter its values, so they are told when a colleague replaces one unseen.
+    pub const fn entered(mut self) -> Self {
+        self.is_entered = true;
         self
     }
 

@@ -1,10 +1,11 @@
 //! Brings one namespace and its mail into line. Every step follows from what is stored, so a crash loses nothing.
 
 use super::batch::{self, Batch, PART_BYTES, Part, Version};
+use super::replaced::{self, Replaced};
 use super::{Entries, Shared};
 use crate::open_ledger::Workspace;
 use base::error::Result;
-use ledger::Hash;
+use ledger::{Hash, PublicKey};
 use node::{Clock as _, JournalPosition, LocalStore, Mail, Network, SystemClock};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
@@ -23,6 +24,9 @@ struct Replica {
     /// The keys whose versions are not saved yet.
     changed: BTreeSet<String>,
     has_received: bool,
+    /// Our signing key, if lost changes are reported.
+    author: Option<PublicKey>,
+    replaced: Replaced,
 }
 
 fn versions_space(shared: &Shared) -> String {
@@ -30,7 +34,7 @@ fn versions_space(shared: &Shared) -> String {
 }
 
 impl Replica {
-    fn load(store: &LocalStore, shared: &Shared) -> Result<Self> {
+    fn load(store: &LocalStore, shared: &Shared, author: Option<PublicKey>) -> Result<Self> {
         let saved = store.list_with_damaged::<Version>(&versions_space(shared))?.into_iter();
         let mut versions: Versions = saved.filter_map(|(key, version)| Some((key, version?))).collect();
         let mut units = Entries::new();
@@ -53,6 +57,8 @@ impl Replica {
             versions,
             changed: BTreeSet::new(),
             has_received: false,
+            author,
+            replaced: Replaced::new(),
         })
     }
 
@@ -66,7 +72,15 @@ impl Replica {
             if before.is_none_or(|before| before.hash != hash) {
                 let earliest = before.map_or(0, |before| before.time.saturating_add(1));
                 let time = unit.map_or(now, |(_, time)| *time).max(earliest);
-                self.versions.insert(key.clone(), Version { time, hash });
+                let by = self.author;
+                let seen = before.and_then(|before| {
+                    if before.by == by {
+                        before.seen
+                    } else {
+                        Some(before.time)
+                    }
+                });
+                self.versions.insert(key.clone(), Version { time, hash, by, seen });
                 self.changed.insert(key);
             }
         }
@@ -77,6 +91,15 @@ impl Replica {
         let mut listed = Versions::new();
         for (key, (version, value)) in batch {
             if self.versions.get(&key).is_none_or(|ours| *ours < version) {
+                if let (Some(ours), Some(by)) = (self.versions.get(&key), version.by)
+                    && ours
+                        .by
+                        .is_some_and(|author| Some(author) == self.author && author != by)
+                    && ours.hash != version.hash
+                    && version.seen < Some(ours.time)
+                {
+                    self.replaced.insert(key.clone(), by);
+                }
                 self.units.remove(&key);
                 if version.hash.is_some() {
                     self.units.insert(key.clone(), (value, version.time));
@@ -95,6 +118,11 @@ impl Replica {
         let (space, mut writes) = (versions_space(shared), Vec::new());
         for key in &self.changed {
             writes.push((space.as_str(), key.clone(), Some(json!(self.versions.get(key)))));
+        }
+        if !self.replaced.is_empty() {
+            let earlier = store.get_as::<Replaced>(replaced::NAMESPACE, shared.namespace)?;
+            let all: Replaced = earlier.into_iter().flatten().chain(self.replaced.clone()).collect();
+            writes.push((replaced::NAMESPACE, shared.namespace.to_owned(), Some(json!(all))));
         }
         if self.has_received {
             let mut wanted: BTreeMap<String, Value> = match shared.layout {
@@ -158,7 +186,8 @@ fn held_parts(workspace: &Workspace, topic: &str) -> Result<BTreeMap<Hash, Vec<P
 /// `position` is from before anything was read.
 pub(super) fn run(workspace: &Workspace, network: &Network, shared: &Shared, position: JournalPosition) -> Result<()> {
     let (store, topic) = (&workspace.local_store, shared.topic());
-    let mut replica = Replica::load(store, shared)?;
+    let author = workspace.public_key(&workspace.identity().key);
+    let mut replica = Replica::load(store, shared, author.filter(|_| shared.is_entered))?;
     replica.find_own_changes();
     let mut held = Vec::new();
     for (id, parts) in held_parts(workspace, &topic)? {

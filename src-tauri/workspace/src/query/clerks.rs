@@ -8,7 +8,9 @@ use base::i18n;
 use ledger::{PublicKey, Record, Subject};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 use systems::parties::records::Holder;
+use systems::parties::state::PartyState;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::{Payload, State};
 
@@ -86,6 +88,21 @@ pub fn signer(workspace: &Workspace, record: &Record) -> Result<Option<String>> 
     }
     let original = systems::brought::original_mandate(record).and_then(|at| firm.keys.get(at));
     let key = original.map_or(record.key(), |mandate| &mandate.key);
+    holder(workspace, firm, key)
+}
+
+/// The people, or else the computers, that have these keys of ours, with commas between them.
+pub fn holders<'a>(workspace: &Workspace, keys: impl IntoIterator<Item = &'a PublicKey>) -> Result<String> {
+    let mut names = Vec::new();
+    if let Some(firm) = crate::keys::party_state(workspace, &workspace.party())? {
+        for key in BTreeSet::from_iter(keys) {
+            names.extend(holder(workspace, &firm, key)?);
+        }
+    }
+    Ok(names.join(", "))
+}
+
+fn holder(workspace: &Workspace, firm: &PartyState, key: &PublicKey) -> Result<Option<String>> {
     if let Some(name) = name(workspace, key)? {
         return Ok(Some(name));
     }

@@ -10,6 +10,7 @@ import { routeUrl, subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
 import { EditConflict } from "./EditConflict";
 import { PartnerMail } from "./PartnerMail";
+import { ReplacedData } from "./ReplacedData";
 
 /** Link targets for entries that concern no single subject. */
 const ENTRY_LINKS: Record<string, string> = {
@@ -165,6 +166,7 @@ export function EntryItem({ entry }: { entry: HomeEntry }) {
       {page ? <a href={page}>{inside}</a> : <div>{inside}</div>}
       {entry.code === "edit-conflict" && <EditConflict values={entry.values} />}
       {entry.code.startsWith("partner-mail-") && <PartnerMail values={entry.values} />}
+      {entry.code === "firm-data-replaced" && <ReplacedData values={entry.values} />}
       {entry.code === "entries-damaged" && <ResetButton settings="entries" label={t("home.discard-damaged")} />}
       {entry.code === "erasures-damaged" && <ResetButton settings="erasures" label={t("home.discard-damaged")} />}
       {entry.code === "mail-damaged" && <ResetButton settings="mail" label={t("home.discard-damaged")} />}
