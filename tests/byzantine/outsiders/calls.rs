@@ -39,7 +39,8 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     partner-file partner-file-preview partner-file-import sender-code \
     import-answers import-answer-forget feed-file \
     import-start import-progress import-cancel settings change-settings backup fsck repair confirm-votes-lost \
-    bulk-sign sign-again edit-conflict-seen firm-data-replaced-seen number-letter-use \
+    partner-mail-answer \
+    bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
     move-preview move-start move-status move-cancel \
     shop-save parcel-edit parcels-mark \
@@ -173,6 +174,7 @@ fn subject_calls(subject: &Subject) -> Vec<Value> {
         json!({ "call": "search", "text": subject, "limit": 100 }),
         json!({ "call": "verify-code", "code": subject }),
         json!({ "call": "notes", "subject": subject }),
+        json!({ "call": "edit-conflicts", "subject": subject }),
         json!({ "call": "sightings", "subject": subject }),
         json!({ "call": "void-request", "request": subject }),
         json!({ "call": "review-void-answer", "request": subject, "agreed": true }),

@@ -9,6 +9,7 @@ import { type CoreEvent, call, listen, type ReplyOf } from "./host";
 const LEDGER_CALLS = [
   "home",
   "search",
+  "edit-conflicts",
   "list",
   "train-page",
   "open",
@@ -219,6 +220,7 @@ function invalidateForEvent(client: QueryClient, event: CoreEvent): void {
           "sales-report",
           "grants",
           "void-request",
+          "edit-conflicts",
           "credit-proof",
           "record",
           "open",

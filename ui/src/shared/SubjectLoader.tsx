@@ -9,6 +9,7 @@ import type { Detail } from "../api/generated";
 import { useSubject } from "../api/hooks";
 import { EmptyState, IconButton } from "../components/Blocks";
 import { QueryStatus } from "./CallStatus";
+import { SubjectConflicts } from "./EditConflict";
 import { subjectUrl } from "./route";
 import { useSession } from "./session";
 
@@ -25,7 +26,12 @@ export function SubjectLoader(props: { subject: string; children(detail: Detail)
   // Validators do not say whether a subject that they withhold exists.
   if (shared && detail.error?.code === "unknown-subject") return <EmptyState>{t("grants.not-shared")}</EmptyState>;
   if (!detail.isSuccess) return <QueryStatus query={detail} lines={8} />;
-  return props.children(detail.data);
+  return (
+    <>
+      <SubjectConflicts subject={detail.data.row.subject} open />
+      {props.children(detail.data)}
+    </>
+  );
 }
 
 /** A detail panel's buttons: open as a full page, and close. */

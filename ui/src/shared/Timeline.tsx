@@ -7,6 +7,7 @@ import { Link, Section, UnfoldButton } from "../components/Blocks";
 import { AmendmentChanges } from "./AmendmentChanges";
 import { clockGap } from "./clock";
 import { CorrectEntry } from "./correction/CorrectButton";
+import { SubjectConflicts } from "./EditConflict";
 import { joinParts, shortId, type useFormats, useLocale } from "./format";
 import { LocalTime, placeOfTime } from "./LocalTime";
 import { NotesSection } from "./Notes";
@@ -245,6 +246,7 @@ export function TimelineSection({ detail, awaited }: { detail: Detail; awaited?:
   return (
     <>
       <NotesSection subject={detail.row.subject} />
+      <SubjectConflicts subject={detail.row.subject} open={false} />
       <Section title={t("records.timeline")}>
         <Timeline entries={detail.timeline} names={detail.names} awaited={awaited} />
       </Section>

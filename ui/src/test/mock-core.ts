@@ -300,6 +300,7 @@ function cannedKeysReply(request: Call): unknown {
     case "opinions":
       return null;
     case "shops":
+    case "edit-conflicts":
     case "similar-partners":
       return [];
     case "import-answers":

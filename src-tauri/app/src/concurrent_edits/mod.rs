@@ -5,6 +5,7 @@
 
 pub(crate) mod calls;
 pub(crate) mod notices;
+mod reversal;
 mod shapes;
 mod values;
 mod versions;
@@ -12,6 +13,7 @@ mod versions;
 use base::error::Result;
 use ledger::{Hash, Record, Subject};
 use notices::Notice;
+use reversal::Reversal;
 use serde::Deserialize as _;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -222,8 +224,12 @@ fn sign_merged(
                 .map(|version| *version.key())
                 .collect(),
             fields: merger.conflicts,
+            at: Some(workspace.clock.now()),
+            reversal: Reversal::new(target, &replay.ours, &replay.theirs, wanted).filter(|_| !drops_ours),
         };
-        return Ok(notice.fields.is_empty() || sign_if_allowed(workspace, vec![notice.change(workspace, &edit)?])?);
+        return Ok(
+            notice.fields.is_empty() || sign_if_allowed(workspace, vec![notice.change(workspace, &edit.kind())?])?
+        );
     }
     Ok(false)
 }

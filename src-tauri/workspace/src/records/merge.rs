@@ -123,6 +123,8 @@ pub struct Merger {
     pub conflicts: Vec<Conflict>,
     /// Whether every change of ours is a conflict.
     pub drops_ours: bool,
+    /// Whether our value stays in a conflict instead.
+    pub prefers_ours: bool,
     rows: Vec<Value>,
 }
 
@@ -157,7 +159,11 @@ impl Merger {
                 kept: theirs.clone(),
                 dropped: ours.clone(),
             });
-            theirs.clone()
+            if self.prefers_ours {
+                ours.clone()
+            } else {
+                theirs.clone()
+            }
         })
     }
 

@@ -3,12 +3,12 @@
 import { Button } from "@mantine/core";
 import type { HomeEntry, LocalText } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
+import { EditConflict } from "../../../shared/EditConflict";
 import { formPageUrl } from "../../../shared/form/open";
 import { joinParts, useLocale } from "../../../shared/format";
 import { ResetButton } from "../../../shared/ResetDamaged";
 import { routeUrl, subjectUrl } from "../../../shared/route";
 import { StateChip } from "../../../shared/State";
-import { EditConflict } from "./EditConflict";
 import { PartnerMail } from "./PartnerMail";
 import { ReplacedData } from "./ReplacedData";
 

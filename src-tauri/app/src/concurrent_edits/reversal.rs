@@ -1,0 +1,88 @@
+//! Makes the values that lost a conflict count after all, as a new version.
+
+use super::{shapes, values, versions};
+use base::error::{ErrorCode, Result};
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use workspace::open_ledger::Workspace;
+use workspace::query::amendment::initial_amendment;
+use workspace::query::pending::PendingView;
+use workspace::records::details::Change;
+use workspace::records::edits::Target;
+use workspace::records::merge::{Merger, rows};
+
+/// A larger one, as of two pictures, is left out of its notice.
+const MAX_BYTES: usize = 100_000;
+
+/// The edit that leads from the kept values to the dropped ones.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Reversal {
+    target: Target,
+    kept: Value,
+    dropped: Value,
+}
+
+impl Reversal {
+    /// `kept` is the merge of `ours` into `theirs`.
+    pub(super) fn new(target: &Target, ours: &[(Value, Value)], theirs: &Value, mut kept: Value) -> Option<Self> {
+        let (mut merger, mut dropped) = (Merger::default(), theirs.clone());
+        merger.prefers_ours = true;
+        for (base, edited) in ours {
+            dropped = merger.merge(base, edited, &dropped);
+        }
+        if let (Some(kept), Some(dropped)) = (kept.as_object_mut(), dropped.as_object_mut()) {
+            kept.retain(|name, value| {
+                let differs = dropped.get(name) != Some(&*value);
+                if !differs {
+                    dropped.remove(name);
+                }
+                differs
+            });
+        }
+        let reversal = Self {
+            target: target.clone(),
+            kept,
+            dropped,
+        };
+        (json!(reversal).to_string().len() <= MAX_BYTES).then_some(reversal)
+    }
+
+    /// Its records; `None` if the fields have changed again, or the values do not fit the others.
+    pub(super) fn changes(&self, workspace: &Workspace, about: &Subject) -> Result<Option<Vec<Change>>> {
+        let target = &self.target;
+        let mut pending = workspace.node.outbox()?;
+        let mut history = versions::confirmed(workspace, target)?;
+        pending.retain(|record| {
+            Target::of(record).as_ref() == Some(target) && history.iter().all(|known| known.id() != record.id())
+        });
+        history.extend(pending);
+        let newest = history.last().ok_or(ErrorCode::DetailsNotHere)?;
+        if !versions::has_arrived(workspace, newest)? {
+            return Err(ErrorCode::DetailsNotHere.into());
+        }
+        let (our_rows, mut current) = (rows(&self.kept[target.name().unwrap_or_default()]), Value::Null);
+        for version in &history {
+            let id = versions::row_id(workspace, target, version)?;
+            if id.is_null() || our_rows.iter().any(|row| shapes::row_id(row) == id) {
+                current = versions::fields(workspace, target, version, &current)?;
+            }
+        }
+        let mut merger = Merger::default();
+        let wanted = merger.merge(&self.kept, &self.dropped, &current);
+        if !merger.conflicts.is_empty() || versions::is_erased(workspace, newest)? {
+            return Ok(None);
+        }
+        let edit = match target.name() {
+            _ if wanted == current => return Ok(Some(Vec::new())),
+            Some(name) if !values::is_consistent(workspace, name, about, &wanted)? => return Ok(None),
+            Some(_) => versions::opened(workspace, newest)?,
+            None => {
+                let found = PendingView::new(workspace).find(&target.subject)?;
+                let next = found.and_then(|found| initial_amendment(&found.entry.state, &found.records));
+                next.ok_or(ErrorCode::BadRecord)?
+            }
+        };
+        versions::changes(workspace, target, &edit, &current, &wanted, history.len()).map(Some)
+    }
+}
