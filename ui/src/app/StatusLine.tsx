@@ -160,10 +160,17 @@ export function StatusLine() {
         {session.locked && ` · ${t("status.locked")}`}
       </a>
       <SyncStatus />
-      <a href={routeUrl([])} data-testid="status-unsent" className={session.unsent ? "sr-status-late" : undefined}>
-        <IconSend size={14} aria-hidden="true" />
-        {session.unsent ? t("status.unsent", { count: session.unsent }) : t("status.all-sent")}
-      </a>
+      {(session.unsent > 0 || !session.rejected) && (
+        <a href={routeUrl([])} data-testid="status-unsent" className={session.unsent ? "sr-status-late" : undefined}>
+          <IconSend size={14} aria-hidden="true" />
+          {session.unsent ? t("status.unsent", { count: session.unsent }) : t("status.all-sent")}
+        </a>
+      )}
+      {session.rejected && (
+        <a href={routeUrl(["network", "rejected"])} className="sr-status-lost" data-testid="status-rejected">
+          {t("status.rejected", { number: f.number(session.rejected) })}
+        </a>
+      )}
       <StampingStatus />
       <ImportStatus />
       <UpdateStatus />

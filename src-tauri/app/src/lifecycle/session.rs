@@ -415,6 +415,7 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.shared = workspace.is_alliance();
     session.follows_main = (session.shared && colleagues::follows_main_computer(workspace)?).then_some(true);
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
+    session.rejected = Some(workspace.node.rejected_count()?).filter(|count| *count > 0);
     session.stamping = stamps::progress(workspace)?;
     session.drafts = saturating_u32(drafts::unsigned(workspace)?.len() as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;

@@ -53,6 +53,10 @@ pub struct Session {
     pub follows_main: Option<bool>,
     /// Records signed and not confirmed, and private fields, documents and messages that are not stored yet.
     pub unsent: u32,
+    /// Our rejected records that await a decision; absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub rejected: Option<u32>,
     /// Present while records are being stamped for an open network.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]

@@ -289,6 +289,14 @@ impl Node {
         self.read(Store::rejected_records)
     }
 
+    /// The number of [`Self::rejected_records`].
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn rejected_count(&self) -> Result<u32> {
+        self.read(Store::rejected_count)
+    }
+
     /// Dismisses a rejected record. Returns false if there is none.
     ///
     /// # Errors

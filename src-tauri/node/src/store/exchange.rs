@@ -193,6 +193,10 @@ impl Store {
         Ok(rejected)
     }
 
+    pub(crate) fn rejected_count(&self) -> Result<u32> {
+        Ok(self.connection.query_value("SELECT count(*) FROM aside", [])?)
+    }
+
     /// Deletes a rejected record after the user's review. Returns false if there is none.
     pub(crate) fn delete_rejected(&self, id: &Hash) -> Result<bool> {
         let deleted = self

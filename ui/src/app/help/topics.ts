@@ -79,7 +79,7 @@ const SCREENS: Record<string, Screens> = {
   network: { routes: ["network"], forms: ["alliance."] },
   moving: { routes: ["network/move"] },
   "open-network": { forms: ["alliance.difficulty"] },
-  documents: { routes: ["network/desks"] },
+  documents: { routes: ["network/desks", "network/rejected"] },
   sharing: { routes: ["sharing"], subjects: ["grant"], forms: ["grants."] },
   privacy: { routes: ["parties/erasures"] },
   keys: { routes: ["keys"], forms: ["parties.mandate", "parties.recovery", "parties.root"] },

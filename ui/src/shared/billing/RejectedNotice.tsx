@@ -10,7 +10,7 @@ export function RejectedNotice({ count }: { count?: number }) {
   return (
     <Warning role="status">
       {t("billing.rejected", { number: f.number(count) })}{" "}
-      <Link href={routeUrl(["network", "desks"], { at: "aside" })}>{t("billing.rejected-open")}</Link>
+      <Link href={routeUrl(["network", "rejected"])}>{t("billing.rejected-open")}</Link>
     </Warning>
   );
 }

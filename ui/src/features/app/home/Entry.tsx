@@ -48,7 +48,7 @@ const ENTRY_LINKS: Record<string, string> = {
   "desk-offers": routeUrl(["network", "desks"], { at: "waiting" }),
   "desk-statements": routeUrl(["network", "desks"], { at: "waiting" }),
   "desk-choices": routeUrl(["network", "desks"], { at: "choices" }),
-  aside: routeUrl(["network", "desks"], { at: "aside" }),
+  aside: routeUrl(["network", "rejected"]),
 };
 
 /** The state chip of an entry, by its code or its exception's code. */

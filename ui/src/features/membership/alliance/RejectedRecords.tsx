@@ -24,12 +24,7 @@ import { type Body, bodyOf, kindOf } from "../../../shared/payload";
 import { FormsContext, RecordBody, SubjectLink } from "../../../shared/RecordBody";
 import { recordUrl } from "../../../shared/route";
 import { useSession } from "../../../shared/session";
-import {
-  DIRECT_EXCHANGE_ROUTE,
-  isOnLedger,
-  useExchangeMutation,
-  useRecordTitles,
-} from "../direct-exchange/exchangeHelpers";
+import { isOnLedger, useExchangeMutation, useRecordTitles } from "../direct-exchange/exchangeHelpers";
 
 /** Dismisses a rejected record after one confirmation. */
 function DismissButton({ line, title }: { line: RejectedRecordLine; title: string }) {
@@ -128,7 +123,7 @@ function RejectedRecordCard({ line, outcome }: { line: RejectedRecordLine; outco
     openPrefilled(kind, bodyOf(line.payload), {
       about: line.subject.subject,
       again: line.id,
-      back: DIRECT_EXCHANGE_ROUTE,
+      back: "network/rejected",
       privateValues,
     });
   };

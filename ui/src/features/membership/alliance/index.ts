@@ -10,6 +10,7 @@ const NetworkPage = lazyComponent(async () => (await import("./Page")).NetworkPa
 const DirectExchangeScreen = lazyComponent(
   async () => (await import("../direct-exchange/DirectExchange")).DirectExchangeScreen,
 );
+const RejectedScreen = lazyComponent(async () => (await import("../direct-exchange/DirectExchange")).RejectedScreen);
 const MovePage = lazyComponent(async () => (await import("./Move")).MovePage);
 const MigratePage = lazyComponent(async () => (await import("./Migrate")).MigratePage);
 
@@ -18,6 +19,7 @@ export const network = {
     network: () => createElement(NetworkPage),
     "network/bring": () => createElement(MigratePage),
     "network/move": () => createElement(MovePage),
+    "network/rejected": () => createElement(RejectedScreen),
     "network/desks": ({ query }) => createElement(DirectExchangeScreen, { section: query.get("at") }),
   },
   forms,

@@ -104,3 +104,22 @@ export function DirectExchangeScreen(props: { section: string | null }) {
     </PageFrame>
   );
 }
+
+/** The rejected records alone, for those who never exchange directly. */
+export function RejectedScreen() {
+  const { t } = useTranslation();
+  const [offset, setOffset] = useState(0);
+  const pages = offset ? { ...FIRST_PAGES, aside: offset / EXCHANGE_PAGE_SIZE } : FIRST_PAGES;
+  const page = useCall({ call: "desks", pages }, { keepPrevious: true, pollMs: POLL_INTERVAL_MS });
+  const lines = page.data?.aside ?? [];
+  const total = page.data?.totals?.aside ?? lines.length;
+  const pager = <Pager offset={offset} size={EXCHANGE_PAGE_SIZE} total={total} onTurn={setOffset} />;
+  return (
+    <PageFrame layout="wide" data-testid="rejected-page">
+      <PageHead title={t("desks.rejected-title")} />
+      <QueryStatus query={page} />
+      <RejectedRecords {...{ lines, total, pager }} />
+      {page.data && total === 0 && <SoftParagraph>{t("desks.rejected-none")}</SoftParagraph>}
+    </PageFrame>
+  );
+}

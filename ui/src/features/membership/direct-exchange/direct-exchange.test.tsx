@@ -458,7 +458,6 @@ describe("links to the page", () => {
     ["desk-offers", 3, "3 handovers were received by direct exchange", "waiting"],
     ["desk-statements", 2, "2 records entered on your behalf were received", "waiting"],
     ["desk-choices", 1, "One of your records conflicts with another company's", "choices"],
-    ["aside", 2, "2 signed records were rejected", "aside"],
   ])("lead from Home: %s, %i", async (code, count, message, at) => {
     const user = userEvent.setup();
     const entry = { code, subject: null, row: null, draft: null, time: null, values: { count: `${count}` }, names: {} };
@@ -468,6 +467,13 @@ describe("links to the page", () => {
     await user.click(within(line).getByRole("link"));
     await screen.findByTestId("desks-page");
     await waitFor(() => expect(document.activeElement).toHaveAttribute("data-part", at));
+  });
+
+  it("lead from the status line to the rejected records alone", async () => {
+    renderApp({ ...freshSession(), unsent: 0, rejected: 2 }, "#/");
+    await userEvent.click(await screen.findByText("2 rejected"));
+    expect(await within(await screen.findByTestId("rejected-page")).findByTestId("desk-aside")).toBeVisible();
+    expect(screen.queryByText("All sent")).toBeNull();
   });
 
   it("lead from the network page, with a shortcut and a count", async () => {
