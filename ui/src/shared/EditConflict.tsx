@@ -1,6 +1,6 @@
 // Shows fields that two computers of the firm changed differently, on Home and on their subject's page.
 
-import { Stack } from "@mantine/core";
+import { Box, Stack } from "@mantine/core";
 import type { HomeEntry } from "../api/generated";
 import { useCall, useRefreshingMutation } from "../api/hooks";
 import { Banner, ButtonRow, SecondaryButton, Section, Soft, Warning } from "../components/Blocks";
@@ -72,9 +72,11 @@ export function SubjectConflicts({ subject, open }: { subject: string; open: boo
     .map(({ values, time }) => {
       const title = joinParts(t("edits.conflict"), time && f.time(time));
       return open ? (
-        <Banner key={values.id} tone="late" title={title} id="edit-conflict">
-          <EditConflict values={values} />
-        </Banner>
+        <Box key={values.id} mx={24} mt={44}>
+          <Banner tone="late" title={title} id="edit-conflict">
+            <EditConflict values={values} />
+          </Banner>
+        </Box>
       ) : (
         <Section key={values.id} title={title} id="earlier-conflict">
           <EditConflict values={values} />

@@ -44,6 +44,8 @@ export interface ReviewProps {
   resubmits?: string | null;
   /** Stands for all records, which then unfold below it. */
   summary?: ReactNode;
+  /** What the form has warned of. */
+  warning?: ReactNode;
   /** Told when signing begins, and when it has failed. */
   onSigning?(isSigning: boolean): void;
   onSigned?(): void;
@@ -278,6 +280,7 @@ export function ReviewScreen(props: ReviewProps) {
       {sanctionsWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
       ))}
+      {props.warning}
       <ReviewedRecords {...props} />
       <div className="sr-fingerprint">
         <Soft>{t("review.fingerprint")}</Soft>

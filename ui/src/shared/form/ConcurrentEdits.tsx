@@ -1,12 +1,12 @@
 // Keeps an open form up to date with what colleagues save, and shows the fields that both changed.
 
 import { useLayoutEffect, useRef, useState } from "react";
-import type { Dimensions, JsonValue } from "../../api/generated";
+import type { Detail, Dimensions, JsonValue } from "../../api/generated";
 import { Banner, Facts } from "../../components/Blocks";
 import { sizeText } from "../cartonCells";
 import { joinParts, useLocale } from "../format";
 import { MemberValue, type SubjectNames } from "../RecordBody";
-import { sortedJson } from "../versions";
+import { isAmendment, sortedJson } from "../versions";
 import { type Conflict, mergeEdits, type RowIdentities } from "./merge";
 import { decimalToTrimmedInput } from "./numbers";
 
@@ -106,8 +106,26 @@ export function ConflictValue({ name, value, names }: { name: string; value: unk
   return <MemberValue name={name} value={shown} names={names} kind="" field={undefined} />;
 }
 
+/** Who has edited a subject since its form opened. For a resumed draft, who edited it last. */
+export function useLaterEditors(detail: Detail | null): string {
+  const edits = (detail?.timeline ?? []).filter(
+    ({ payload }) => isAmendment(payload) || payload.kind === "parties.updated.1",
+  );
+  const [known] = useState(edits.length);
+  const later = edits.slice(edits.length > known ? known : -1);
+  return [...new Set(later.flatMap((entry) => entry.clerk ?? []))].join(", ");
+}
+
 /** Warns that saving replaces a colleague's values. */
-export function ChangedMeanwhile({ conflicts, names = {} }: { conflicts: Conflict[]; names?: SubjectNames }) {
+export function ChangedMeanwhile({
+  conflicts,
+  names = {},
+  clerk,
+}: {
+  conflicts: Conflict[];
+  names?: SubjectNames;
+  clerk?: string;
+}) {
   const { t } = useLocale();
   const label = useConflictLabel(names);
   const banner = useRef<HTMLDivElement>(null);
@@ -117,7 +135,11 @@ export function ChangedMeanwhile({ conflicts, names = {} }: { conflicts: Conflic
   if (conflicts.length === 0) return null;
   return (
     <div ref={banner}>
-      <Banner tone="late" title={t("edits.changed-meanwhile")} id="changed-meanwhile">
+      <Banner
+        tone="late"
+        title={clerk ? t("edits.changed-by", { clerk }) : t("edits.changed-meanwhile")}
+        id="changed-meanwhile"
+      >
         <Facts
           items={conflicts.map((field) => [
             label(field),

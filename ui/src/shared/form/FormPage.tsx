@@ -23,7 +23,7 @@ import { useSession } from "../session";
 import { hasWarnings, useSigning } from "../signing";
 import { AttachmentsField } from "./Attachments";
 import { assembleBody, assemblePrivate, isEdited } from "./assemble";
-import { ChangedMeanwhile } from "./ConcurrentEdits";
+import { ChangedMeanwhile, useLaterEditors } from "./ConcurrentEdits";
 import { type Draft, draftMetadata, type PrefillContext, type StoredDraft, useDraft } from "./draft";
 import { Fields, type FieldsProps } from "./Fields";
 import { FormFooter } from "./Footer";
@@ -281,6 +281,8 @@ function FormBody(props: FormBodyProps) {
     if (!record || checked.problems.length > 0) focusFirstInvalid(formRef.current);
   };
   const conflicts = form.conflicts?.(start, values) ?? [];
+  const clerk = useLaterEditors(start.detail);
+  const warning = <ChangedMeanwhile conflicts={conflicts} clerk={clerk} names={start.detail?.names} />;
   const save = () => submit(conflicts.length > 0 ? undefined : signAtOnce);
   useImmediateReview(props, () => submit());
   useShortcuts({ "ctrl+enter": () => submit(), ...(form.routine && { "ctrl+s": save }) }, !review);
@@ -293,7 +295,7 @@ function FormBody(props: FormBodyProps) {
   if (review) {
     return (
       <ReviewScreen
-        {...{ review, kind: form.kind, draft: draft.id.current, resubmits: origin.again }}
+        {...{ review, warning, kind: form.kind, draft: draft.id.current, resubmits: origin.again }}
         names={start.detail?.names ?? {}}
         previous={start.detail?.amendment}
         after={after.parts}
@@ -312,7 +314,7 @@ function FormBody(props: FormBodyProps) {
       {start.detail && <SubjectHeading row={start.detail.row} />}
       {!start.detail && <PrefilledSubject kind={form.kind} members={origin.fixed} />}
       <FormErrors failed={unshownError} draftFailed={draft.failed} {...{ problems, form }} />
-      <ChangedMeanwhile conflicts={conflicts} names={start.detail?.names} />
+      {warning}
       <AllFields {...{ form, start, values, problems, body, privateBody, checked }} set={change} />
       {form.documents && <AttachmentsField audience={audience} attachments={attached} set={attach} />}
       {form.kind.endsWith(".corrected") && <RecordToCorrect start={start} record={values.record} />}

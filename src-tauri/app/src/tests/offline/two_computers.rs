@@ -310,7 +310,7 @@ fn role_of_sales_covers_a_day_from_quotation_to_payment() {
     clerk.wait_until(&json!({ "call": "session" }), "the mandate", |session| {
         session["key_standing"] == "granted"
     });
-    let clerk = super::do_routine_work(clerk, 1);
+    let clerk = super::do_routine_work(clerk, 2);
     clerk.wait_until_sent();
     assert_eq!(rejected(&clerk), json!([]));
     assert_eq!(open_amount(&clerk, "RE-001"), 50_000);

@@ -211,7 +211,8 @@ it("adds a product without leaving the lot, which takes its unit", async () => {
 
 it("shows a field that a colleague changed too, and saves it only through the review", async () => {
   let newest = { ...lamp, net_grams: 1000 };
-  const open = () => ({ ...productDetail(), amendment: amendmentPayload(newest) });
+  const timeline = [{ ...productDetail().timeline[0], payload: amendmentPayload(lamp), clerk: "Li Na" }];
+  const open = () => ({ ...productDetail(), timeline, amendment: amendmentPayload(newest) });
   const transport = renderApp(READY_SESSION, PAGE_URL, { open });
   await userEvent.click(await screen.findByTestId("action-supply-chain.product-amended"));
   await retype("field-details.net_grams", "2");
@@ -220,5 +221,6 @@ it("shows a field that a colleague changed too, and saves it only through the re
   expect(await screen.findByTestId("changed-meanwhile")).toHaveTextContent(/Net weight.*3/);
   await userEvent.click(screen.getByTestId("save"));
   expect(await screen.findByTestId("changes")).toHaveTextContent(/3.*2/);
+  expect(screen.getByTestId("changed-meanwhile")).toHaveTextContent("Just saved by Li Na");
   expect(requestsOf(transport, "sign")).toEqual([]);
 });

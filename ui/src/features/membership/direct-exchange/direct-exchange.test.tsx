@@ -470,7 +470,7 @@ describe("links to the page", () => {
   });
 
   it("lead from the status line to the rejected records alone", async () => {
-    renderApp({ ...freshSession(), unsent: 0, rejected: 2 }, "#/");
+    renderApp({ ...freshSession, unsent: 0, rejected: 2 }, "#/");
     await userEvent.click(await screen.findByText("2 rejected"));
     expect(await within(await screen.findByTestId("rejected-page")).findByTestId("desk-aside")).toBeVisible();
     expect(screen.queryByText("All sent")).toBeNull();
