@@ -8,6 +8,7 @@ import { NUMBER, REASON, VISIBILITY } from "../../../shared/form/commonFields";
 import { asStandalone, type Field, type Form, type FormContext, type FormValues } from "../../../shared/form/spec";
 import type { Body } from "../../../shared/payload";
 import { SimilarPartners } from "../../../shared/SimilarPartners";
+import { OUR_KEY } from "./keys/KeyField";
 
 const IDENTIFIER_SCHEMES = ["uscc", "lei", "eu-vat", "gln", "eori", "cn-customs"] as const;
 const ROLES = "manufacturer exporter buyer carrier forwarder warehouse inspector authority lender borrower".split(" ");
@@ -105,7 +106,7 @@ const mergePartnerForm: Form = {
 };
 
 const KEY: Field = { path: "key", type: "text", wide: true };
-const REVOCATION_FIELDS: Field[] = [KEY, REASON, { path: "suspected_since", type: "time", optional: true }];
+const REVOCATION_FIELDS: Field[] = [REASON, { path: "suspected_since", type: "time", optional: true }];
 
 const grantMandateForm: Form = {
   kind: "parties.mandate-granted",
@@ -136,14 +137,14 @@ const grantMandateForm: Form = {
 const revokeMandateForm: Form = {
   kind: "parties.mandate-revoked",
   home: ["keys"],
-  fields: REVOCATION_FIELDS,
+  fields: [OUR_KEY, ...REVOCATION_FIELDS],
 };
 
 /** Opened from the keys page with a newly generated key. */
 const replaceRootForm: Form = {
   kind: "parties.root-replaced",
   home: ["keys"],
-  fields: REVOCATION_FIELDS,
+  fields: [KEY, ...REVOCATION_FIELDS],
 };
 
 /** Opened from the keys page with the key of a tested recovery kit. */

@@ -1,11 +1,13 @@
 // Offers to add a computer of the company, and lists the open invitations and those that ask for signing authority.
 
 import { Button } from "@mantine/core";
+import { useState } from "react";
 import type { KeysPage } from "../../../../api/generated";
 import { useCallMutation, useRefreshingMutation } from "../../../../api/hooks";
-import { Banner, Hint, Paragraph, SecondaryButton, Section } from "../../../../components/Blocks";
+import { Banner, Hint, Paragraph, SecondaryButton, Section, UnfoldButton } from "../../../../components/Blocks";
 import { PendingDecisions, useApplications } from "../../../../shared/Applications";
 import { ErrorBanner } from "../../../../shared/CallStatus";
+import { openForm } from "../../../../shared/form/open";
 import { joinParts, useLocale } from "../../../../shared/format";
 import { navigate } from "../../../../shared/route";
 import { saveFile } from "../../../../shared/saving";
@@ -46,18 +48,33 @@ export function Colleagues({ page }: { page: KeysPage }) {
 
 export function AddComputer() {
   const { t } = useLocale();
+  const { shared } = useSession();
+  const [isOpen, setOpen] = useState(false);
   const pending = useApplications()?.pending ?? [];
   const invite = useCallMutation<"invite">(({ file }) => saveFile(file.name, file.content));
   return (
     <>
       <PendingDecisions entries={pending.filter((entry) => entry.kind === "device")} />
-      <Section title={t("joining.add-computer")}>
-        <Hint>{t("joining.add-computer-why")}</Hint>
-        <SecondaryButton onClick={() => invite.mutate({ call: "invite", device: true })} data-testid="invite-device">
-          {t("network.invite-save")}
-        </SecondaryButton>
-        <ErrorBanner error={invite.error} />
-      </Section>
+      <UnfoldButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)} data-testid="keys-advanced">
+        {t("colleagues.advanced")}
+      </UnfoldButton>
+      {isOpen && shared && (
+        <Section title={t("joining.add-computer")}>
+          <Hint>{t("joining.add-computer-why")}</Hint>
+          <SecondaryButton onClick={() => invite.mutate({ call: "invite", device: true })} data-testid="invite-device">
+            {t("network.invite-save")}
+          </SecondaryButton>
+          <ErrorBanner error={invite.error} />
+        </Section>
+      )}
+      {isOpen && (
+        <Paragraph>
+          {t("colleagues.by-key")}{" "}
+          <SecondaryButton onClick={() => openForm("parties.mandate-granted")} data-testid="grant">
+            {t("actions.parties.mandate-granted")}
+          </SecondaryButton>
+        </Paragraph>
+      )}
     </>
   );
 }

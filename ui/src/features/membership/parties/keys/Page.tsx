@@ -19,7 +19,7 @@ import {
   SoftParagraph,
 } from "../../../../components/Blocks";
 import { QueryStatus } from "../../../../shared/CallStatus";
-import { openForm, openPrefilled } from "../../../../shared/form/open";
+import { openPrefilled } from "../../../../shared/form/open";
 import { joinParts, useLocale } from "../../../../shared/format";
 import { navigate, recordUrl, routeUrl, useRoute } from "../../../../shared/route";
 import { StateChip } from "../../../../shared/State";
@@ -120,16 +120,7 @@ function KeyList({ page, mayGrant }: { page: KeysReply; mayGrant: boolean }) {
   const isReplaced = (old: KeyLine) =>
     !old.suspected_since && page.keys.some((one) => one.role && one.key === old.key && one.height > old.height);
   return (
-    <Section
-      title={t("keyring.others")}
-      actions={
-        mayGrant && (
-          <Button size="sm" onClick={() => openForm("parties.mandate-granted")} data-testid="grant">
-            {t("actions.parties.mandate-granted")}
-          </Button>
-        )
-      }
-    >
+    <Section title={t("keyring.others")}>
       <p className="sr-soft sr-key-why">{t("keyring.others-why")}</p>
       {page.keys.length === 0 && <p data-testid="keys-none">{t("keyring.none")}</p>}
       <ul className="sr-plain sr-keys" data-testid="keys-list">
@@ -201,7 +192,7 @@ function KeysOverview() {
           <RootKeySection page={page} canManage={isRoot} />
           <RecoveryKit page={page} canManage={isRoot} />
           {isRoot && !session.sample && <Colleagues page={page} />}
-          {isRoot && session.shared && <AddComputer />}
+          {isRoot && <AddComputer />}
           <KeyList page={page} mayGrant={isRoot} />
           <PendingKeyRecords page={page} />
           <Section title={t("keyring.firm")}>

@@ -80,6 +80,15 @@ describe("keys page", () => {
     expect(screen.getByTestId("kit-doubtful")).toHaveTextContent("make a new kit");
   });
 
+  it("revokes a colleague by name", async () => {
+    const transport = renderApp(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, name: "Li Na" }] }));
+    await userEvent.click(await screen.findByTestId("key-revoke"));
+    await screen.findByDisplayValue(/^Li Na · Clerk 2/);
+    await userEvent.type(screen.getByTestId("field-reason"), "left{Control>}{Enter}{/Control}");
+    await screen.findByTestId("review-screen");
+    expect(requestsOf(transport, "review")[0]?.payloads[0]?.body).toEqual({ key: CLERK_KEY.key, reason: "left" });
+  });
+
   it("renews a mandate, changing only its expiry", async () => {
     const user = userEvent.setup();
     const transport = renderApp(READY_SESSION, PAGE_URL, withKeys({ keys: [{ ...CLERK_KEY, standing: "expiring" }] }));
@@ -98,7 +107,7 @@ describe("keys page", () => {
     const ours = { ...CLERK_KEY, standing: "granted" as const };
     renderApp({ ...READY_SESSION, key_standing: "granted" }, PAGE_URL, withKeys({ ours }));
     await screen.findByTestId("keys-list");
-    for (const id of ["grant", "key-revoke", "replace-root", "kit-make", "kit-another", "own-key"])
+    for (const id of ["keys-advanced", "key-revoke", "replace-root", "kit-make", "kit-another", "own-key"])
       expect(screen.queryByTestId(id)).toBeNull();
     expect(screen.getByTestId("recover-open")).toBeVisible();
   });
