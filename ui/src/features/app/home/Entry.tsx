@@ -109,17 +109,31 @@ export function useEntryText(): (entry: HomeEntry) => string {
 /** The number or name typed into a draft, to distinguish drafts of one kind. */
 function useDraftName(): (draft: string | null) => string {
   const { f } = useLocale();
-  const drafts = useCall({ call: "drafts" });
-  return (draft) => {
-    const form = drafts.data?.find((d) => d.id === draft)?.form as { values?: DraftValues } | null | undefined;
-    const { number, serial, name, profile } = form?.values ?? {};
-    return joinParts(number ?? serial, f.local(name ?? profile?.name));
+  const drafts = useCall({ call: "drafts" }).data ?? [];
+  const nameOf = (saved: unknown) => {
+    const form = saved as { values?: DraftValues; about?: string | null } | null | undefined;
+    const { number, serial, name, profile, reference } = form?.values?.details ?? form?.values ?? {};
+    const about = form?.about?.match(/^(?!part)[a-z]+:did:key:\w+:(.+)$/)?.[1];
+    return joinParts(
+      number || serial || (about && decodeURIComponent(about)),
+      f.local(name ?? profile?.name),
+      reference,
+    );
+  };
+  return (id) => {
+    const draft = drafts.find((one) => one.id === id);
+    if (!draft) return "";
+    const name = nameOf(draft.form);
+    const alike = drafts.filter((one) => one.kind === draft.kind && nameOf(one.form) === name);
+    return joinParts(name, alike.length > 1 && `${f.time(draft.changed)} (${alike.indexOf(draft) + 1})`);
   };
 }
 
 interface DraftValues {
   number?: string;
   serial?: string;
+  reference?: string;
+  details?: DraftValues;
   name?: LocalText;
   profile?: { name?: LocalText };
 }

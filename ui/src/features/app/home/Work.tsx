@@ -1,9 +1,10 @@
 // The part of Home that follows the firm's roles: its usual tasks, its newest work, and its first steps.
 
 import { Button } from "@mantine/core";
+import { useLocalStorage } from "@mantine/hooks";
 import { errorMessage } from "../../../api/errors";
 import { useCall } from "../../../api/hooks";
-import { Banner, Link, PlainList, Section, Soft, SoftParagraph } from "../../../components/Blocks";
+import { Banner, Link, PlainList, SecondaryButton, Section, Soft, SoftParagraph } from "../../../components/Blocks";
 import { useMainPages } from "../../../shared/authority";
 import { joinParts, useLocale } from "../../../shared/format";
 import { LossesBanner } from "../../../shared/Losses";
@@ -13,7 +14,7 @@ import { StateChip } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 
 const RECENT_ROWS = 8;
-/** The first steps are hidden from this height on. */
+/** From this height on, a firm has something to lose. */
 const ONBOARDING_END_HEIGHT = 6;
 
 const formUrl = (kind: string) => routeUrl(["form", kind]);
@@ -69,9 +70,11 @@ export function FirstSteps() {
   const { t } = useLocale();
   const session = useSession();
   const table = useMainTable();
-  // One import can fill the list within a block or two.
-  const hasWork = (useRecentRows(table)?.total ?? 0) > 1;
-  if (!table || hasWork || session.sample || session.locked || session.height >= ONBOARDING_END_HEIGHT) return null;
+  const [isHidden, setHidden] = useLocalStorage({ key: `sealroad-begun-${session.party}`, defaultValue: false });
+  const list = useRecentRows(table);
+  // One import can fill the list within a block or two. Blocks alone say nothing: adding a colleague makes some.
+  const hasWork = (list?.chips.all ?? list?.total ?? 0) > (session.height < ONBOARDING_END_HEIGHT ? 1 : 0);
+  if (!table || !list || hasWork || isHidden || session.sample || session.locked) return null;
   return (
     <section className="sr-begin" aria-label={t("home.begin")} data-testid="home-begin">
       <h2>{t("home.begin")}</h2>
@@ -91,6 +94,7 @@ export function FirstSteps() {
           {t("import.title")}
         </Link>
       </SoftParagraph>
+      <SecondaryButton onClick={() => setHidden(true)}>{t("home.begin-hide")}</SecondaryButton>
     </section>
   );
 }

@@ -105,3 +105,16 @@ it("does not say that nothing is due while the ledger is being read", async () =
   expect(await screen.findByTestId("home-indexing")).toHaveTextContent("9,000");
   expect(screen.queryByTestId("home-watch")).toBeNull();
 });
+
+it("keeps the first steps while there is no work, and tells two drafts apart", async () => {
+  const [kind, changed] = ["logistics.shipment-amended", "2026-03-01T08:00:00.000Z"];
+  const drafts = ["a", "b"].map((id) => ({ id, kind, changed, form: { about: "shipment:did:key:z6:YT-1" } }));
+  const now = drafts.map(({ id }) => ({ code: "draft", draft: id, values: { kind }, names: {} }));
+  renderApp({ ...READY_SESSION, height: 20 }, "#/", {
+    home: () => ({ now, waiting: [], watch: [], thread: null }),
+    list: () => ({ rows: [], total: 0, chips: { all: 0 } }),
+    drafts: () => drafts,
+  });
+  expect(await screen.findByTestId("home-begin")).toBeVisible();
+  expect(await screen.findByText(/^YT-1 · .* \(2\)$/)).toBeVisible();
+});
