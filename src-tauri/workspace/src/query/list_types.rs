@@ -111,6 +111,9 @@ pub struct TradeFacts {
     /// the planned one, else the day on which it was entered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub date: Option<String>,
+    /// True for a bought-in lot whose shipment is not yet delivered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub under_way: Option<bool>,
     /// The day on which a shipment departed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub departed: Option<String>,
