@@ -1,5 +1,6 @@
 //! Firms on solo ledgers that trade by file.
 
+mod later_changes;
 mod meeting;
 mod recalls;
 mod trade;

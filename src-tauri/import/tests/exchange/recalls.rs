@@ -15,7 +15,7 @@ pub(super) fn case(firm: &Machine, id: &Value) -> Value {
 }
 
 /// Imports a recall and passes it on in the supplier's words.
-fn pass_on(firm: &Machine, file: &Value) -> Value {
+pub(super) fn pass_on(firm: &Machine, file: &Value) -> Value {
     let id = take(firm, file)["entries"][0]["id"].take();
     let notice = case(firm, &id);
     assert!(notice["summary"]["supplier"]["as_of"].is_string());

@@ -27,7 +27,7 @@ pub(super) fn amend(firm: &Machine, shipment: &Value, field: &str, value: &str) 
     firm.sign("logistics.shipment-amended.1", body, json!({}));
 }
 
-fn void(firm: &Machine, record: &str) {
+pub(super) fn void(firm: &Machine, record: &str) {
     let workspace = firm.app().workspace().unwrap();
     let mut correction = workspace::signing::correction::Correction::begin(None).unwrap();
     correction.take_back(&workspace, &record.parse().unwrap()).unwrap();

@@ -332,7 +332,8 @@ fn proposed_serials_differ_and_typed_duplicates_are_reported() {
     };
     let make = |clerk: &Machine, lot: &str, proposed: &str, typed: &str| {
         let made = json!({ "number": lot, "product": clerk.subject("product", "P-0"), "quantity": pieces(20),
-            "place": place("Wien", "ATVIE"), "at": { "time": super::in_days(clerk, -1), "zone": "+01:00" } });
+            "origin": "AT", "place": place("Wien", "ATVIE"),
+            "at": { "time": super::in_days(clerk, -1), "zone": "+01:00" } });
         clerk.sign("supply-chain.lot-made.1", made, json!({}));
         assert_eq!(issue(clerk, lot, Value::Null), proposed);
         issue(clerk, lot, json!(typed));
@@ -360,4 +361,42 @@ fn computer_of_an_earlier_version_keeps_its_numbers_until_asked() {
     assert_eq!(next(), "RE-008");
     second.call(json!({ "call": "number-letter-use" }));
     assert_eq!(next(), "RE-B-001");
+}
+
+#[test]
+fn a_partners_file_that_both_import_is_entered_once() {
+    let folder = TestFolder::new();
+    let (app, profile) = (
+        folder.open(),
+        crate::testing::network::profile("Keqiao Mill", "CN", "exporter"),
+    );
+    call_ok(
+        &app,
+        json!({ "call": "set-up", "profile": profile, "passphrase": PASSPHRASE }),
+    );
+    let mill = Machine::new(app, folder);
+    mill.sign(
+        "parties.partner-named.1",
+        json!({ "number": "B", "profile": test_profile() }),
+        json!({}),
+    );
+    let to = mill.subject("partner", "B");
+    let plan = json!({ "number": "S-1", "consignor": { "party": mill.party }, "consignee": { "partner": to },
+        "legs": [{ "from": place("Ningbo", "CNNBO"), "to": place("Wien", "ATVIE"), "mode": "rail" }] });
+    mill.sign("logistics.shipment-planned.1", plan, json!({}));
+    let file = mill
+        .call(json!({ "call": "partner-file", "about": mill.subject("shipment", "S-1"), "partner": to, "bare": true }));
+    let request = json!({ "call": "partner-file-import", "name": "mail", "file": file["content"],
+        "choices": { "code": mill.call(json!({ "call": "sender-code" })) } });
+    let take = |clerk: &Machine| drop(clerk.call(request.clone()));
+    let (mut first, mut second) = work_apart(take, take);
+    connect_on_day(&mut first, &mut second, 1);
+    for (table, text) in [("shipments", ""), ("parties", "Keqiao")] {
+        let list = first.call(
+            json!({ "call": "list", "table": table, "text": text, "chip": "all", "sort": "at",
+            "descending": true, "offset": 0, "limit": 9 }),
+        );
+        assert_eq!(list["total"], 1, "{table}");
+    }
+    assert_eq!(first.call(request)["entries"][0]["outcome"], "same");
 }

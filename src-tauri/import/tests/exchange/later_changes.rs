@@ -1,0 +1,217 @@
+//! What follows the first file: tracking through a forwarder, receipt, new numbers, and the answer to a recall.
+
+use super::*;
+
+/// A seller has sent a buyer the file of 100 lamps of lot KQ-771.
+struct Sale {
+    seller: Machine,
+    buyer: Machine,
+    to_buyer: Value,
+    shipment: Value,
+    inbound: Value,
+}
+
+impl Sale {
+    fn new(mut choices: Value) -> Self {
+        let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
+        let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+        make(&seller, "KQ-771", &product(&seller, "LAMP", "Lamp"), 200);
+        let shipment = ship(&seller, "S-1", &to_buyer, &[("KQ-771", 100)]);
+        choices["code"] = seller.call(json!({ "call": "sender-code" }));
+        let inbound =
+            import(&buyer, &send(&seller, &shipment, &to_buyer), &choices).unwrap()["entries"][0]["id"].take();
+        Self {
+            seller,
+            buyer,
+            to_buyer,
+            shipment,
+            inbound,
+        }
+    }
+
+    fn update(&self) -> String {
+        outcomes(&take(&self.buyer, &send(&self.seller, &self.shipment, &self.to_buyer)))
+    }
+
+    /// The buyer's lamps on hand and under way.
+    fn stock(&self) -> Value {
+        let stock = self
+            .buyer
+            .call(json!({ "call": "stock-on-hand", "subject": self.buyer.subject("product", "LAMP") }));
+        json!([stock["totals"][0]["value"], stock["under_way"][0]["value"]])
+    }
+
+    /// The seller's recall of a lot, and the page of the buyer's that passes it on.
+    fn recall(&self, lot: &str) -> (Value, Value) {
+        let terms =
+            json!({ "hazard": "serious", "reason": { "en": format!("{lot} burns") }, "instruction": { "en": "Stop" } });
+        let scope = json!({ "subjects": [self.seller.subject("lot", lot)] });
+        let id = recalls::recall(
+            &self.seller,
+            json!({ "call": "recall-review", "scope": scope, "terms": terms }),
+        );
+        let passed = recalls::pass_on(&self.buyer, &send(&self.seller, &id, &self.to_buyer));
+        (id, recalls::case(&self.buyer, &passed))
+    }
+}
+
+fn set_master_bill(firm: &Machine, shipment: &Value, number: &str) {
+    let body = open(firm, shipment)["amendment"]["body"].take();
+    firm.sign("logistics.shipment-amended.1", body, json!({ "master_bill": number }));
+}
+
+/// The status and master B/L of each shipment.
+fn board(firm: &Machine) -> Value {
+    let list = firm.call(
+        json!({ "call": "list", "table": "shipments", "text": "", "chip": "all", "sort": "at",
+        "descending": true, "offset": 0, "limit": 9, "trade": true }),
+    );
+    let rows = list["rows"].as_array().unwrap().iter().enumerate();
+    rows.map(|(at, row)| json!([row["status"], list["trade"][at]["freight"]["master_bill"]]))
+        .collect()
+}
+
+fn renumber_lot(firm: &Machine, old: &str, new: &str) {
+    sign(
+        firm,
+        &firm.call(
+            json!({ "call": "review-lot-correction", "lot": firm.subject("lot", old), "details": { "number": new } }),
+        ),
+    );
+}
+
+fn renumber_shipment(firm: &Machine, shipment: &Value, number: &str) -> Value {
+    let mut plan = open(firm, shipment)["timeline"][0].take();
+    plan["payload"]["body"]["number"] = json!(number);
+    sign(
+        firm,
+        &firm.call(json!({ "call": "review", "payloads": [plan["payload"]], "corrects": { "record": plan["id"] } })),
+    );
+    json!(firm.subject("shipment", number))
+}
+
+#[test]
+fn tracking_goes_from_the_forwarder_through_the_exporter_to_the_importer() {
+    let (sale, forwarder) = (Sale::new(json!({})), firm("Silk Freight", "CN"));
+    let to_forwarder = partner(&sale.seller, "F", "Silk Freight", "CN");
+    let instruct = || take(&forwarder, &send(&sale.seller, &sale.shipment, &to_forwarder));
+    let job = instruct()["entries"][0]["id"].take();
+    let to_seller = open(&forwarder, &job)["view"]["consignor"]["partner"].take();
+    let report = || take(&sale.seller, &send(&forwarder, &job, &to_seller));
+    set_master_bill(&forwarder, &job, "BL777");
+    report();
+    // The exporter's next file repeats the old number, which must not undo the correction.
+    set_master_bill(&forwarder, &job, "BL778");
+    instruct();
+    event(
+        &forwarder,
+        "logistics.departed.1",
+        json!({ "shipment": job, "mode": "vessel", "seals": [] }),
+    );
+    report();
+    sale.update();
+    for firm in [&forwarder, &sale.seller, &sale.buyer] {
+        assert_eq!(board(firm), json!([["under-way", "BL778"]]));
+    }
+    super::trade::void(
+        &sale.seller,
+        open(&sale.seller, &sale.shipment)["timeline"][0]["id"]
+            .as_str()
+            .unwrap(),
+    );
+    assert_eq!(outcomes(&instruct()), "shipment cancelled, partner-file.changes-ours");
+    assert_eq!(
+        sale.update(),
+        "shipment cancelled, lot cancelled, partner-file.changes-ours"
+    );
+    assert_eq!(sale.stock(), json!([0, null]));
+}
+
+#[test]
+fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
+    let sale = Sale::new(json!({}));
+    assert_eq!(sale.stock(), json!([0, 100]));
+    sale.buyer
+        .call(json!({ "call": "count-sign", "of": { "shipment": sale.inbound }, "input": { "unscanned": 1 } }));
+    assert_eq!(sale.stock(), json!([100, null]));
+    let lines = json!([{ "lot": open(&sale.buyer, &sale.inbound)["bought_in"][0]["lot"], "quantity": pieces(90) }]);
+    sign(
+        &sale.buyer,
+        &sale
+            .buyer
+            .call(json!({ "call": "review-stock-entry", "reason": "count", "lines": lines })),
+    );
+    assert_eq!(sale.update(), "shipment same, lot same");
+    assert_eq!(sale.stock(), json!([90, null]));
+}
+
+#[test]
+fn new_numbers_on_either_side_keep_the_link() {
+    let mut sale = Sale::new(json!({}));
+    let sold = ship(
+        &sale.buyer,
+        "OUT",
+        &partner(&sale.buyer, "A", "Albers", "DE"),
+        &[("KQ-771", 30)],
+    );
+    assert_eq!(open(&sale.buyer, &sold)["supplier_numbers"], json!(["KQ-771"]));
+    renumber_lot(&sale.buyer, "KQ-771", "R-1");
+    renumber_shipment(&sale.buyer, &sale.inbound, "IN-7");
+    assert_eq!(sale.update(), "shipment same, lot same");
+    sale.shipment = renumber_shipment(&sale.seller, &sale.shipment, "S-2");
+    if open(&sale.seller, &sale.shipment)["view"]["stage"] == "planned" {
+        pack(&sale.seller, sale.shipment.as_str().unwrap(), &[("KQ-771", 100)]);
+    }
+    renumber_lot(&sale.seller, "KQ-771", "KQ-717");
+    assert_eq!(sale.update(), "shipment same, lot same");
+    assert_eq!(sale.stock(), json!([0, 70]));
+    assert_eq!(
+        sale.recall("KQ-717").1["holdings"]["customers"][0]["amounts"][0]["affected"],
+        pieces(30)
+    );
+}
+
+#[test]
+fn a_reseller_keeps_the_lot_number_to_itself_and_answers_the_recall() {
+    let sale = Sale::new(json!({ "own_lot_numbers": true }));
+    let (buyer, to_shop) = (&sale.buyer, partner(&sale.buyer, "A", "Albers", "DE"));
+    let lot = open(buyer, &sale.inbound)["bought_in"][0]["number"].take();
+    let sold = ship(buyer, "OUT", &to_shop, &[(lot.as_str().unwrap(), 30)]);
+    let (id, passed) = sale.recall("KQ-771");
+    let text =
+        |file: &Value| String::from_utf8(base::convert::decode_base64(file.as_str().unwrap(), "").unwrap()).unwrap();
+    let onward = text(&send(buyer, &sold, &to_shop));
+    assert!(onward.contains("burns") && !onward.contains("KQ-771"));
+
+    let answer = send(
+        buyer,
+        &passed["summary"]["id"],
+        &passed["summary"]["supplier"]["partner"],
+    );
+    assert!(!text(&answer).contains("Albers"));
+    assert_eq!(outcomes(&take(&sale.seller, &answer)), "answer new");
+    assert_eq!(outcomes(&take(&sale.seller, &answer)), "answer same");
+    let page = recalls::case(&sale.seller, &id);
+    let reported = &page["holdings"]["customers"][0]["reported"];
+    assert_eq!(
+        json!([
+            page["summary"]["acknowledged"],
+            reported["in_stock"],
+            reported["sent_on"]
+        ]),
+        json!([1, [pieces(70)], [pieces(30)]])
+    );
+}
+
+#[test]
+fn a_purchase_waits_for_the_supplier_and_prints_as_a_purchase_order() {
+    let buyer = firm("Rhein Import", "DE");
+    let to = partner(&buyer, "S", "Ningbo Lamps", "CN");
+    product(&buyer, "LAMP", "Lamp");
+    let purchase = super::trade::order(&buyer, "purchase", &to, "LAMP");
+    assert_eq!(open(&buyer, &purchase)["owed"][0]["by"], json!({ "partner": to }));
+    assert_eq!(
+        buyer.call(json!({ "call": "partner-file", "about": purchase, "partner": to }))["name"],
+        "purchase-order-O-1.pdf"
+    );
+}
