@@ -31,6 +31,21 @@ pub(super) const PLAN_FIELDS: [&str; 10] = [
     "cargo",
 ];
 
+/// The private fields of a plan that travel with it. Rates, customers and remarks do not.
+pub(super) const FREIGHT_FIELDS: [&str; 11] = [
+    "master_bill",
+    "booking",
+    "voyage",
+    "seal",
+    "container_type",
+    "volume",
+    "load",
+    "free_days",
+    "detention_days",
+    "combined_days",
+    "last_free_day",
+];
+
 /// Each member is a private field of one annotation.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Advice {
@@ -113,6 +128,9 @@ pub struct Shipment {
     pub thread: Hash,
     pub cancelled: bool,
     pub plan: Map<String, Value>,
+    /// The members of `plan` that only repeat what the recipient has said, and may have changed since.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub repeated: Vec<String>,
     pub reference: Option<String>,
     pub orders: Vec<Ids>,
     pub events: Vec<StatusEvent>,

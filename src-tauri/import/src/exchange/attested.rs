@@ -272,6 +272,7 @@ impl Reader<'_> {
             thread: Hash::of(shown.subject.as_str().as_bytes()),
             cancelled,
             plan: plan.as_ref().map(advice::plan_fields).unwrap_or_default(),
+            repeated: Vec::new(),
             reference: plan.as_ref().and_then(|plan| plan.reference.clone()),
             orders: plan
                 .iter()

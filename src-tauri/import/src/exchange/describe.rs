@@ -3,6 +3,7 @@
 use super::advice::{self, Advice, Firm, Ids, Lot, Order, Product, Shipment, Side};
 use super::links::{Articles, Link, Links};
 use super::orders;
+use super::plans::{self, Adopted};
 use super::senders::Pin;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
@@ -250,6 +251,7 @@ impl<'a> Outgoing<'a> {
                 .unwrap_or(Hash::of(subject.as_str().as_bytes())),
             cancelled: state.stage == Stage::Cancelled,
             plan: Map::new(),
+            repeated: Vec::new(),
             reference: None,
             orders: Vec::new(),
             events: Vec::new(),
@@ -278,6 +280,12 @@ impl<'a> Outgoing<'a> {
             }
             (shipment.plan, shipment.events) = (advice::plan_fields(&plan), events(&pending, subject)?);
             shipment.reference = plan.reference;
+            shipment.plan.extend(plans::freight(self.workspace, subject)?);
+            let (key, mut adopted) = Adopted::read(self.workspace, &self.key, &shipment.thread)?;
+            if adopted.forget_changed(&shipment.plan) {
+                self.changes.push(details::change(self.workspace, &key, &adopted)?);
+            }
+            shipment.repeated = adopted.0.into_keys().collect();
         }
         self.link(subject, shipment.plan.clone())?;
         (self.advice.shipment, self.advice.head.sides) = (Some(shipment), Some(sides));

@@ -11,6 +11,7 @@ mod lots;
 pub mod members;
 mod notices;
 mod orders;
+mod plans;
 mod products;
 mod senders;
 mod shipments;

@@ -5,6 +5,7 @@ use super::describe::next_version;
 use super::file::unreadable;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
+use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
 use super::{lots, senders};
 use base::convert::saturating_u32;
@@ -55,6 +56,12 @@ fn find(intake: &mut Intake<'_>, shipment: &Shipment) -> Result<Option<Subject>>
     }
 }
 
+fn adopt(intake: &mut Intake<'_>, shipment: &Shipment, values: &Map<String, Value>) -> Result<()> {
+    let (key, mut adopted) = Adopted::read(intake.workspace, &intake.partner, &shipment.thread)?;
+    adopted.add(values);
+    intake.store(&key, &adopted)
+}
+
 fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>; 2]) -> Result<Subject> {
     let (workspace, file, mut sides) = (intake.workspace, intake.file, Vec::new());
     for ((side, known), role) in file
@@ -96,7 +103,11 @@ fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>
         "orders": Some(&orders).filter(|orders| !orders.is_empty()),
         "reference": shipment.reference.clone().unwrap_or_else(|| names::number_of(&shipment.ids.id)),
     });
-    intake.add(Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?))?;
+    let planned = Payload::ShipmentPlanned(patched(plan, shipment.plan.clone())?);
+    intake
+        .plan
+        .add(workspace, vec![(planned, plans::freight_in(&shipment.plan))])?;
+    adopt(intake, shipment, &shipment.plan)?;
     let ours = own_subject(workspace, "shipment", &number)?;
     intake.store(
         &foreign_key(workspace, &shipment.thread.to_string())?,
@@ -112,9 +123,12 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         return Ok(false);
     };
     let (mut changed, own) = (link.restate(shipment.plan.clone()), json!(next.details));
+    let freight = plans::freight(workspace, ours)?;
+    let current = |name: &String| freight.get(name).unwrap_or(&own[name]).clone();
+    changed.retain(|name, value| !shipment.repeated.contains(name) && current(name) != *value);
     if before.is_empty() {
         // The first file of a second partner may be behind the other's, so it only fills gaps.
-        changed.retain(|name, _| own[name].is_null() || (name == "eta" && !shipment.events.is_empty()));
+        changed.retain(|name, _| current(name).is_null() || (name == "eta" && !shipment.events.is_empty()));
         changed.retain(|_, value| !value.is_null());
     }
     // The partner's cargo is what we have packed.
@@ -123,15 +137,21 @@ fn amend(intake: &mut Intake<'_>, ours: &Subject, shipment: &Shipment, link: &mu
         .is_empty()
     {
         changed.remove("cargo");
+        changed.remove("volume");
     }
-    let plan = patched(own, changed)?;
-    if plan == next.details {
+    let (plan, private) = (patched(own, changed.clone())?, plans::freight_in(&changed));
+    if plan == next.details && private.is_empty() {
         return Ok(false);
     }
     next.details = plan;
-    let amended = intake.add(Payload::ShipmentAmended(next));
+    let amended = intake
+        .plan
+        .add(workspace, vec![(Payload::ShipmentAmended(next), private)])
+        .map(drop);
     let is_amended = intake.or_warn(ours, amended)?;
-    if !is_amended {
+    if is_amended {
+        adopt(intake, shipment, &changed)?;
+    } else {
         link.stated = before;
     }
     Ok(is_amended)

@@ -1,0 +1,98 @@
+//! The freight numbers of a shipment's plan, and which of its values came from a partner.
+
+use super::advice::FREIGHT_FIELDS;
+use base::error::Result;
+use goods::supply_chain::suppliers::foreign_key;
+use ledger::{Hash, Subject};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value, json};
+use std::collections::BTreeMap;
+use systems::Payload;
+use systems::shared::annotation::Annotation;
+use trade::packing::query::packing_list;
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::query::plan_fields::{NO_VALUE, PackedContainer, PlanFields};
+use workspace::reads::if_here;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::{self, Details};
+
+/// Those of [`FREIGHT_FIELDS`] that the plan or the packing has. A cleared one is empty.
+pub(super) fn freight(workspace: &Workspace, shipment: &Subject) -> Result<PrivateValues> {
+    let fields = PlanFields::read(workspace, &PendingView::new(workspace).history(shipment)?)?;
+    let mut texts = BTreeMap::new();
+    if let Some(list) = if_here(packing_list(workspace, shipment))? {
+        let listed = |of: fn(&PackedContainer) -> Option<&str>| {
+            let values = Vec::from_iter(list.containers.iter().map(|one| of(one).unwrap_or(NO_VALUE)));
+            values.iter().any(|value| *value != NO_VALUE).then(|| values.join(", "))
+        };
+        let litres = list
+            .with_pallets
+            .volume_mm3
+            .map(|volume| volume.saturating_add(500_000) / 1_000_000);
+        let packed = [
+            ("seal", listed(|one| one.seal.as_deref())),
+            ("container_type", listed(|one| one.kind.as_deref())),
+            (
+                "volume",
+                litres
+                    .filter(|litres| *litres > 0)
+                    .map(|litres| format!("{}.{:03}", litres / 1_000, litres % 1_000)),
+            ),
+        ];
+        texts.extend(
+            packed
+                .into_iter()
+                .filter_map(|(name, text)| Some((name.to_owned(), text?))),
+        );
+    }
+    if !fields.departure_seals.is_empty() {
+        texts
+            .entry("seal".to_owned())
+            .or_insert_with(|| fields.departure_seals.join(", "));
+    }
+    texts.extend(fields.all().clone());
+    Ok(freight_in(
+        &texts.into_iter().map(|(name, text)| (name, json!(text))).collect(),
+    ))
+}
+
+/// The members of a stated plan that are private fields.
+pub(super) fn freight_in(plan: &Map<String, Value>) -> PrivateValues {
+    let text = |name: &str| Some((name.to_owned(), json!(plan.get(name)?.as_str()?)));
+    FREIGHT_FIELDS.into_iter().filter_map(text).collect()
+}
+
+/// The hash of each value that we took from a partner, until we tell it another.
+#[derive(Default, Serialize, Deserialize)]
+pub(super) struct Adopted(pub BTreeMap<String, Hash>);
+
+impl Details for Adopted {
+    const NAME: &'static str = "exchange_adopted";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+fn hash(value: &Value) -> Hash {
+    Hash::of(&ledger::canonical::to_bytes(value).unwrap_or_default())
+}
+
+impl Adopted {
+    /// With the subject that they are about.
+    pub fn read(workspace: &Workspace, partner: &Subject, thread: &Hash) -> Result<(Subject, Self)> {
+        let key = foreign_key(workspace, &format!("{partner} {thread}"))?;
+        let adopted = details::read(workspace, &key)?.unwrap_or_default();
+        Ok((key, adopted))
+    }
+
+    pub fn add(&mut self, values: &Map<String, Value>) {
+        self.0
+            .extend(values.iter().map(|(name, value)| (name.clone(), hash(value))));
+    }
+
+    /// Forgets the values that our plan no longer has, and returns whether there were any.
+    pub fn forget_changed(&mut self, plan: &Map<String, Value>) -> bool {
+        let before = self.0.len();
+        self.0.retain(|name, known| plan.get(name).map(hash) == Some(*known));
+        self.0.len() < before
+    }
+}
