@@ -15,6 +15,7 @@ pub(super) struct PrintArgs {
     /// The document; `set` is all of a shipment's.
     #[arg(value_parser = [
         "quotation", "pro-forma", "order-confirmation", "sales-contract", "invoice", "credit-note", "packing-list",
+        "purchase-order",
         "shipping-instruction", "origin-application", "origin-statement", "set", "contract", "penalties",
         "credit-report", "customs-case", "cmr", "cim-smgs", "manifest", "pallet-list", "labels", "pallet-labels",
         "proof-of-delivery", "status-report",

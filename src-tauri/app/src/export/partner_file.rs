@@ -101,7 +101,7 @@ fn usual_paper(advice: &Advice) -> Option<PdfKind> {
     match (&advice.order, &advice.head.sides) {
         (Some(order), _) if order.cancelled => None,
         (Some(order), _) if order.sender_sells => Some(PdfKind::OrderConfirmation),
-        (Some(_), _) => Some(PdfKind::SalesContract),
+        (Some(_), _) => Some(PdfKind::PurchaseOrder),
         _ if advice.shipment.as_ref()?.cancelled => None,
         (_, Some([Side::Sender, Side::Recipient])) => Some(PdfKind::PackingList),
         (_, Some([Side::Sender, _])) => Some(PdfKind::ShippingInstruction),

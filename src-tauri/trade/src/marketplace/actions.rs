@@ -209,7 +209,13 @@ fn agreed_order_pending_actions(view: &OrderView) -> Vec<PendingAction> {
         pending.push(pending_action(KindId::ChangeAnswered, by, to, None));
     }
     if agreed && view.shipments.is_empty() && !view.closed {
-        pending.push(pending_action(KindId::ShipmentPlanned, seller, buyer, Some(&view.by)));
+        // Shipping is the seller's turn even where the buyer will record it.
+        pending.push(PendingAction {
+            kind: KindId::ShipmentPlanned,
+            by: seller.clone(),
+            to: buyer.clone(),
+            until: Some(view.by.clone()),
+        });
     }
     if view.shipments.iter().any(|sent| sent.to_count) && matches!(buyer, PartyRef::Party(_)) {
         pending.push(pending_action(KindId::GoodsReceived, buyer, seller, None));

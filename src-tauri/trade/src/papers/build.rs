@@ -109,9 +109,14 @@ impl<'a> Builder<'a> {
         let (pending, workspace, number) = (&self.pending, self.pending.workspace, choice.number.as_deref());
         require_known(pending, subject)?;
         let mut content = match (type_of(subject), choice.paper) {
-            ("order", kind @ (Kind::Quotation | Kind::ProForma | Kind::OrderConfirmation | Kind::SalesContract)) => {
-                of_order(pending, kind, subject)?
-            }
+            (
+                "order",
+                kind @ (Kind::Quotation
+                | Kind::ProForma
+                | Kind::OrderConfirmation
+                | Kind::SalesContract
+                | Kind::PurchaseOrder),
+            ) => of_order(pending, kind, subject)?,
             ("contract", Kind::Contract | Kind::SalesContract) => of_contract(pending, subject)?,
             ("invoice", Kind::Invoice) => of_invoice(pending, subject)?,
             ("invoice", Kind::CreditNote) => of_credit_note(pending, subject, number)?,
@@ -134,7 +139,9 @@ impl<'a> Builder<'a> {
             }
             _ => return Err(ErrorCode::PaperOfAnother.at("subject")),
         };
-        if is_ours(workspace, &content.consignment) || matches!(content.kind, TradeKind::SalesContract(_)) {
+        if is_ours(workspace, &content.consignment)
+            || matches!(content.kind, TradeKind::SalesContract(_) | TradeKind::PurchaseOrder)
+        {
             let record = letterhead::newest(workspace)?;
             content.consignment.letterhead = record;
             content.consignment.lacks_fields |= self.stationery(record)?.is_none();
@@ -191,6 +198,14 @@ pub(super) fn order_kinds(order: &OrderHistory) -> Vec<PdfKind> {
     let stage = order.view.stage;
     let is_open = matches!(stage, OrderStage::Quoted | OrderStage::Ordered | OrderStage::Agreed);
     let kinds = [
+        (
+            PdfKind::PurchaseOrder,
+            stage == OrderStage::Agreed
+                && matches!(
+                    (&order.view.seller, &order.view.buyer),
+                    (PartyRef::Partner(_), PartyRef::Party(_))
+                ),
+        ),
         (PdfKind::Quotation, order.is_quoted()),
         (PdfKind::ProForma, is_open && order.view.prices.is_some()),
         (PdfKind::OrderConfirmation, stage == OrderStage::Agreed),
@@ -219,7 +234,7 @@ pub(super) fn shipment_kinds(workspace: &Workspace, consignment: &Consignment) -
         .collect()
 }
 
-/// A quotation and a confirmation show a record, with the names of its time. The other two are made for the present.
+/// A quotation and a confirmation show a record, with the names of its time. The others are made for the present.
 fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Result<Content> {
     let mut order = OrderHistory::read(pending, subject)?;
     if !order_kinds(&order).contains(&kind) {
@@ -238,6 +253,7 @@ fn of_order(pending: &PendingView<'_>, kind: PdfKind, subject: &Subject) -> Resu
     let (kind, is_record) = match kind {
         PdfKind::Quotation => (TradeKind::Quotation { until }, true),
         PdfKind::OrderConfirmation => (TradeKind::OrderConfirmation, true),
+        PdfKind::PurchaseOrder => (TradeKind::PurchaseOrder, false),
         PdfKind::SalesContract => (TradeKind::SalesContract(None), false),
         _ => {
             let until = until.filter(|_| order.view.stage == OrderStage::Quoted);

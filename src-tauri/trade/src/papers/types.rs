@@ -219,6 +219,8 @@ pub enum PdfKind {
     OriginApplication,
     /// The exporter's statement of non-preferential origin; of a shipment.
     OriginStatement,
+    /// Of an order with a supplier outside the network.
+    PurchaseOrder,
 }
 
 impl PdfKind {

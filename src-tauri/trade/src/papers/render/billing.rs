@@ -37,6 +37,7 @@ pub(super) fn offer(form: &mut Form<'_>, until: Option<Time>, with_bank: bool) {
     let beside = match form.document.kind {
         _ if with_bank => form.bank_fact(),
         TradeKind::OrderConfirmation => form.signature("buyer-confirms", &form.trade.buyer, None),
+        TradeKind::PurchaseOrder => form.signature("seller-confirms", &form.trade.seller, None),
         _ => form.fact("acceptance", form.words.stacked("quotation-holds")),
     };
     form.close(beside);

@@ -26,7 +26,7 @@ pub(super) struct Form<'a> {
 }
 
 impl<'a> Form<'a> {
-    /// Starts a document with the seller's letterhead and the title.
+    /// Starts a document with its issuer's letterhead and the title.
     pub(super) fn new(document: &'a TradeDocument, words: Languages) -> Self {
         let code = document.kind.code();
         let name = words.formats().next().map(|f| f.message(code)).unwrap_or_default();
@@ -43,7 +43,9 @@ impl<'a> Form<'a> {
             .add_form_title(title.with_line(Style::Heading, titles.next().unwrap_or_default()));
         // So that a carrier's or buyer's printout is not mistaken for the seller's.
         let copier = match (&document.printer, &document.kind) {
-            (Printer::Seller(_), _) | (Printer::Buyer(_), TradeKind::SalesContract(_)) => None,
+            (Printer::Seller(_), _) | (Printer::Buyer(_), TradeKind::SalesContract(_) | TradeKind::PurchaseOrder) => {
+                None
+            }
             (Printer::Buyer(_), _) => Some(&document.consignment.buyer.name),
             (Printer::Other(name), _) => Some(name),
         };
@@ -79,19 +81,28 @@ impl<'a> Form<'a> {
         self.add_notice(Vec::from_iter(revision.into_iter().chain(replaces)).join(" · "));
     }
 
-    /// The seller's stationery, if it is the seller that prints.
+    /// The issuer's stationery, if it is the issuer that prints.
     pub(super) const fn stationery(&self) -> Option<&'a Stationery> {
-        match &self.document.printer {
-            Printer::Seller(stationery) => Some(stationery),
+        match (&self.document.printer, &self.document.kind) {
+            (Printer::Seller(stationery), _) | (Printer::Buyer(stationery), TradeKind::PurchaseOrder) => {
+                Some(stationery)
+            }
             _ => None,
         }
     }
 
+    const fn issuer(&self) -> &'a Letterhead {
+        match self.document.kind {
+            TradeKind::PurchaseOrder => &self.trade.buyer,
+            _ => &self.trade.seller,
+        }
+    }
+
     fn add_letterhead(&mut self) {
-        let (seller, stationery) = (&self.trade.seller, self.stationery());
+        let (issuer, stationery) = (self.issuer(), self.stationery());
         let contact = stationery.map(|stationery| stationery.contact.replace('\n', " · "));
-        let name = Cell::new(Style::Heading, self.words.local(&seller.name))
-            .with_line(Style::Compact, seller.address.as_deref().unwrap_or_default())
+        let name = Cell::new(Style::Heading, self.words.local(&issuer.name))
+            .with_line(Style::Compact, issuer.address.as_deref().unwrap_or_default())
             .with_line(Style::Compact, contact.unwrap_or_default())
             .aligned(Align::Centre);
         match stationery.and_then(|stationery| stationery.logo.as_ref()) {
@@ -385,11 +396,11 @@ impl<'a> Form<'a> {
         }
     }
 
-    /// Closes the document with this box and, unless it is a copy, the seller's signature beside it.
+    /// Closes the document with this box and, unless it is a copy, the issuer's signature beside it.
     pub(super) fn close(&mut self, beside: Cell) {
         match self.stationery() {
             Some(stationery) => {
-                let signature = self.signature("signature", &self.trade.seller, Some(stationery));
+                let signature = self.signature("signature", self.issuer(), Some(stationery));
                 self.sheet.add_boxes(&[1.0, 1.0], vec![beside, signature]);
             }
             None => self.add_boxes(1, [beside]),

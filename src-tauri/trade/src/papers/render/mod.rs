@@ -66,6 +66,7 @@ pub enum TradeKind {
         until: Option<Time>,
     },
     OrderConfirmation,
+    PurchaseOrder,
     /// With the terms of the order's contract, if it has one.
     SalesContract(Option<ContractTerms>),
     Invoice {
@@ -99,7 +100,7 @@ pub struct ContractTerms {
 #[derive(Clone, Debug)]
 pub enum Printer {
     Seller(Stationery),
-    /// It signs a sales contract; of any other document it makes a copy.
+    /// It signs a purchase order or sales contract; of any other document it makes a copy.
     Buyer(Stationery),
     /// It makes a copy.
     Other(LocalText),
@@ -126,6 +127,7 @@ impl TradeKind {
             Self::Quotation { .. } => "quotation",
             Self::ProForma { .. } => "pro-forma",
             Self::OrderConfirmation => "order-confirmation",
+            Self::PurchaseOrder => "purchase-order",
             Self::SalesContract(_) => "sales-contract",
             Self::Invoice { .. } => "invoice",
             Self::CreditNote => "credit-note",
@@ -173,7 +175,7 @@ impl TradeDocument {
         match &self.kind {
             TradeKind::Quotation { until } => billing::offer(&mut form, *until, false),
             TradeKind::ProForma { until } => billing::offer(&mut form, *until, true),
-            TradeKind::OrderConfirmation => billing::offer(&mut form, None, false),
+            TradeKind::OrderConfirmation | TradeKind::PurchaseOrder => billing::offer(&mut form, None, false),
             TradeKind::SalesContract(terms) => contract::sales_contract(&mut form, terms.as_ref()),
             TradeKind::Invoice { due } => billing::invoice(&mut form, *due),
             TradeKind::CreditNote => billing::credit_note(&mut form),

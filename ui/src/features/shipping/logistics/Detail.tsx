@@ -136,6 +136,13 @@ function ShipmentProblems({ view, row, timeline }: { view: ShipmentView; row: Ro
 
 const FREIGHT_FACTS = ["load", "free_days", "detention_days", "combined_days", "job_status", "booking", "master_bill"];
 
+/** The ledger names whoever enters a shipment as its first holder, even a consignee that still waits for the goods. */
+const isAwaited = (view: ShipmentView) =>
+  "partner" in view.consignor &&
+  idOf(view.holder) === idOf(view.consignee) &&
+  view.custody.length <= 1 &&
+  view.stage !== "delivered";
+
 function ShipmentFacts({
   view,
   names,
@@ -153,7 +160,7 @@ function ShipmentFacts({
   return (
     <Facts
       items={[
-        [t("shipments.holder"), <PartyLink key="h" who={view.holder} names={names} />],
+        [t("shipments.holder"), !isAwaited(view) && <PartyLink key="h" who={view.holder} names={names} />],
         [t("fields.due"), f.zoned(view.due, zone)],
         [t("fields.eta"), f.zoned(view.expected, zone)],
         [t("fields.consignor"), <PartyLink key="c" who={view.consignor} names={names} />],
@@ -237,6 +244,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
       <Actions
         detail={{ ...detail, actions }}
         before={<ReceiveButton view={view} />}
+        hasMain={isAwaited(view) && !isAtDestination(view)}
         next={needsInvoice ? INVOICE_KIND : suggestedAction(view)}
         later={[...secondaryActions(view), INVOICE_KIND]}
         pdfs={view.packages.length > 0 ? ["packing-list"] : []}
@@ -268,9 +276,11 @@ export function ShipmentDetail({ detail }: DetailProps) {
         <RouteMap view={view} />
       </Section>
       <TemperatureSection detail={detail} />
-      <Section title={t("shipments.custody")} id="custody">
-        <CustodyChain view={view} names={names} />
-      </Section>
+      {!isAwaited(view) && (
+        <Section title={t("shipments.custody")} id="custody">
+          <CustodyChain view={view} names={names} />
+        </Section>
+      )}
       <ConversationSection detail={detail} />
       <TimelineSection detail={detail} awaited={awaited} />
     </DetailPage>

@@ -1,7 +1,7 @@
 // The detail view of an order: status, the party to act next, lines, shipments, contract, invoices and returns.
 
 import type { OrderView, PartyRef, PdfKind } from "../../../api/generated";
-import { Banner, DetailPage, DetailTop, Facts, PageHead, Section, StateRow } from "../../../components/Blocks";
+import { Banner, DetailPage, DetailTop, Facts, Hint, PageHead, Section, StateRow } from "../../../components/Blocks";
 import { Actions } from "../../../shared/Actions";
 import { AwaitingAction } from "../../../shared/AwaitingAction";
 import { ConversationSection } from "../../../shared/Conversation";
@@ -61,7 +61,7 @@ function suggestedActions(
   const shouldInvoice = packed && !awaitsUs && !view.invoices.length && idOf(view.seller) === party;
   if (view.stage === "quoted" && "partner" in view.buyer) return { next: "marketplace.order-entered", later: [] };
   const later = [
-    packed && "logistics.shipment-planned",
+    (packed || "partner" in view.seller) && "logistics.shipment-planned",
     (view.complete || detail.row.status === "delivered") && "marketplace.received",
     view.shipments.length > 0 && "contracts.offered",
   ];
@@ -69,6 +69,14 @@ function suggestedActions(
     next: shouldInvoice ? "marketplace.invoiced" : undefined,
     later: ["marketplace.change-offered", ...later.filter((kind) => kind !== false)],
   };
+}
+
+/** To the ledger a purchase from a partner is agreed once we have entered it. */
+function OneSidedPurchase({ view, detail }: DetailProps & { view: OrderView }) {
+  const { t } = useLocale();
+  const isAnswered = view.shipments.length > 0 || detail.copies?.some((copy) => copy.as_of);
+  if (!("partner" in view.seller) || view.stage !== "agreed" || view.complete || view.closed || isAnswered) return null;
+  return <Hint>{t("partner-file.one-sided")}</Hint>;
 }
 
 function OrderFacts({ view, detail }: DetailProps & { view: OrderView }) {
@@ -143,6 +151,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
         <RowStates row={detail.row} />
       </StateRow>
       <UnconfirmedNotice detail={detail} />
+      <OneSidedPurchase {...props} />
       <OrderStepper view={view} isDelivered={detail.row.status === "delivered"} />
       <AwaitingAction detail={detail} />
       <Actions
