@@ -10,6 +10,19 @@ import { AddDialog } from "./AddDialog";
 import { baseInputProps, type FieldControl } from "./pickers";
 import type { FormValues } from "./spec";
 
+/** The role of a partner that is added in one of these fields. */
+const USUAL_ROLES = {
+  buyer: "buyer",
+  consignee: "buyer",
+  customer: "buyer",
+  seller: "exporter",
+  supplier: "exporter",
+  consignor: "exporter",
+  maker: "manufacturer",
+  carrier: "carrier",
+  inspector: "inspector",
+};
+
 export function PartyField(c: FieldControl & { withKey?: boolean }) {
   const { t, f } = useLocale();
   const { select, nextNumber } = usePartySearch((c.value as string) || null, { withKey: c.withKey });
@@ -18,7 +31,7 @@ export function PartyField(c: FieldControl & { withKey?: boolean }) {
   const [added, setAdded] = useState<Choice | null>(null);
   const data = added?.value === select.value ? [...select.data, added] : select.data;
   const start = (name: string) => {
-    const roles = c.path.endsWith("consignee") || c.path.endsWith("buyer") ? ["buyer"] : [];
+    const roles = Object.entries(USUAL_ROLES).flatMap(([field, role]) => (c.path.endsWith(field) ? [role] : []));
     // A name in Latin letters is also the one that documents for abroad print.
     const names = { [f.language]: name, ...(f.language === "zh" && !/\p{Script=Han}/u.test(name) && { en: name }) };
     setAdding({ number: nextNumber, profile: { name: names, roles, identifiers: [] } });

@@ -5,6 +5,7 @@ import type { ListQuery, Train, TrainRun } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Soft } from "../../../components/Blocks";
 import { joinParts, useLocale } from "../../../shared/format";
+import { useTimeZone } from "../../../shared/LocalTime";
 import { Pager } from "../../../shared/Pager";
 import { replaceRoute, useRoute } from "../../../shared/route";
 import type { ActionName } from "./actions";
@@ -25,6 +26,7 @@ function TrainCard({ train, open }: { train: Train; open(name: ActionName): void
   const count = (name: "late" | "held" | "rolled") =>
     !!train[name] && t(`trains.${name}`, { number: f.number(train[name] ?? 0) });
   const { stop } = train;
+  const zone = useTimeZone(train.destinations[0]);
   const position = stop && t("trains.at", { number: f.number(stop[1]), place: f.localPart(f.local(stop[0])) });
   const towns = [...new Set(train.destinations.map(f.town))];
   const more = towns.length > TOWNS_SHOWN ? ` +${towns.length - TOWNS_SHOWN}` : "";
@@ -42,7 +44,7 @@ function TrainCard({ train, open }: { train: Train; open(name: ActionName): void
           <span className="sr-bulk-warning">{joinParts(count("late"), count("held"), count("rolled"))}</span>
         </span>
         <Soft>
-          {joinParts(day && f.shortDate(day), route, train.eta && t("trains.eta", { time: f.time(train.eta) }))}
+          {joinParts(day && f.shortDate(day), route, train.eta && t("trains.eta", { time: f.zoned(train.eta, zone) }))}
         </Soft>
       </button>
       <div>

@@ -48,7 +48,8 @@ const COLUMNS: Record<keyof typeof STATUS_FILTERS, readonly ColumnName[]> = {
   ],
 };
 const QUOTATION_KIND = "marketplace.quotation-issued";
-const CREATE_KINDS = ["marketplace.order-entered", "marketplace.enquired", "marketplace.ordered"];
+const PURCHASE_KIND = "marketplace.ordered";
+const CREATE_KINDS = ["marketplace.order-entered", "marketplace.enquired", PURCHASE_KIND];
 const SELLING_ROLES = ["manufacturer", "exporter"];
 
 export function OrdersPage(props: { tab: string }) {
@@ -57,7 +58,7 @@ export function OrdersPage(props: { tab: string }) {
   const path = tab === "orders" ? ["orders"] : ["orders", tab];
   const sells = useSession().party_view?.profile.roles.some((role) => SELLING_ROLES.includes(role));
   const hasShopOrders = useHasShops() && tab === "orders";
-  const primary = sells ? "marketplace.order-entered" : "marketplace.enquired";
+  const primary = sells ? "marketplace.order-entered" : PURCHASE_KIND;
   return (
     <PageFrame layout="list">
       <PageHead title={t("nav.orders")}>
