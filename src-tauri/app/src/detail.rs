@@ -3,7 +3,8 @@
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::labels::mentions;
-use import::exchange::types::PartnerCopy;
+use import::exchange::contents;
+use import::exchange::types::{BoughtInLot, PartnerCopy};
 use ledger::{Hash, Subject};
 use membership::grants;
 use membership::grants::types::GrantLine;
@@ -42,6 +43,14 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<PartnerCopy>>", optional)]
     pub copies: Vec<PartnerCopy>,
+    /// The lots that a supplier's file has advised for this shipment.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<BoughtInLot>>", optional)]
+    pub bought_in: Vec<BoughtInLot>,
+    /// The lots in this shipment that still have their supplier's number.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub supplier_numbers: Vec<String>,
     /// Its type-specific view.
     pub view: View,
     /// Its records, oldest first.
@@ -125,6 +134,8 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
     Ok(Detail {
         row,
         reported_place: position.map(|position| position.place),
+        bought_in: contents::bought_in(workspace, &subject)?,
+        supplier_numbers: contents::supplier_numbers(workspace, &view)?,
         copies: import::exchange::links::copies(workspace, &subject)?,
         names,
         actions: Lookups::run(|lookups| allowed_actions(workspace, lookups, &subject, &view, &entry.state))?,
@@ -189,6 +200,8 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         owed: Vec::new(),
         reported_place: None,
         copies: Vec::new(),
+        bought_in: Vec::new(),
+        supplier_numbers: Vec::new(),
         grants: None,
         withheld: None,
         inherited_recalls,

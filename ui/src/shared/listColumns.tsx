@@ -166,6 +166,7 @@ function renderRowCell(name: Exclude<ColumnName, FreightColumn>, row: ListRow, f
       return (
         <span className="sr-cell-chips">
           {row.trade?.unreadable && <Unreadable error={row.trade.unreadable} />}
+          {row.trade?.under_way && <StateChip state="under-way" subjectType="shipment" />}
           <CargoStates
             row={row}
             lines={row.trade?.freight?.lines}

@@ -9,6 +9,7 @@ pub mod counts;
 mod derive;
 pub mod epcis;
 pub mod home;
+pub mod inbound;
 pub mod lot_numbers;
 pub mod lot_records;
 pub mod making;
@@ -51,8 +52,11 @@ impl BusinessSystem for SupplyChain {
         if row.r#type != "lot" {
             return Ok(None);
         }
-        let records = LotRecords::read(pending, &parse_subject(&row.subject)?)?;
-        Ok(Some(derive::lot_facts(records.as_ref())))
+        let lot = parse_subject(&row.subject)?;
+        Ok(Some(TradeFacts {
+            under_way: inbound::awaited_in(pending, &lot)?.map(|_| true),
+            ..derive::lot_facts(LotRecords::read(pending, &lot)?.as_ref())
+        }))
     }
 
     fn actions(&self, view: &View, viewer: &Viewer<'_>) -> Vec<AvailableAction> {
@@ -79,6 +83,10 @@ impl BusinessSystem for SupplyChain {
             Payload::Recalled(_) => Some("consequence.ended"),
             _ => None,
         }
+    }
+
+    fn sign_warnings(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+        inbound::warnings(signing)
     }
 
     fn sign_preview(&self, signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {

@@ -1,6 +1,7 @@
 //! Answers what is on hand of a product or lot and how it came to that, as pages and as a spreadsheet.
 
 use super::counts::Stock;
+use super::inbound;
 use base::convert::{parse_language, saturating_u32};
 use base::error::{Result, UserError};
 use base::i18n::{Language, translate};
@@ -14,6 +15,7 @@ use systems::shared::goods::{Quantity, Unit};
 use ts_rs::TS;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
 use workspace::read_model;
 
 /// Rows of a page.
@@ -24,6 +26,10 @@ const PAGE_SIZE: u32 = 20;
 pub struct StockOnHand {
     /// The sum, once for each unit that cannot be converted.
     pub totals: Vec<Quantity>,
+    /// Likewise of bought-in lots whose shipment is not yet delivered, which `totals` leaves out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub under_way: Option<Vec<Quantity>>,
     /// How many stocks match the search.
     pub total: u32,
     /// A page of them. Those of a product that are spent are found only by a search.
@@ -42,6 +48,10 @@ pub struct StockOnHandRow {
     /// What a count is compared with: `quantity` and what is left of `surplus_lots`.
     pub booked: Quantity,
     pub surplus_lots: Vec<String>,
+    /// The shipment in which it is still under way.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub awaited_in: Option<String>,
 }
 
 /// A page of movements, newest first.
@@ -90,6 +100,13 @@ impl Totals {
         Ok(totals)
     }
 
+    fn quantities(&self) -> Vec<Quantity> {
+        self.sums
+            .iter()
+            .map(|(unit, sum)| Quantity::from_millionths(*sum, *unit))
+            .collect()
+    }
+
     /// Returns the sum before it.
     fn add(&mut self, millionths: i64, unit: Unit) -> Quantity {
         let common = if unit.grams().is_some() { self.mass_unit } else { unit };
@@ -108,7 +125,22 @@ fn model(workspace: &Workspace) -> Result<ReadModel<'_>> {
 pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offset: u32) -> Result<StockOnHand> {
     let search = search.trim().to_lowercase();
     let mut found = model(workspace)?.stock_balances(goods, goods.type_name() == "lot" || !search.is_empty())?;
-    let sums = Totals::of(workspace, goods, &found)?.sums.into_iter();
+    let (pending, mut awaited) = (PendingView::new(workspace), BTreeMap::new());
+    let mut here = Totals::of(workspace, goods, &found)?;
+    let mut coming = Totals {
+        mass_unit: here.mass_unit,
+        sums: BTreeMap::new(),
+    };
+    for stock in found
+        .iter()
+        .filter(|stock| stock.received_in.is_none() && stock.millionths > 0)
+    {
+        if let Some(shipment) = inbound::awaited_in(&pending, &stock.lot)? {
+            here.add(-stock.millionths, stock.unit);
+            coming.add(stock.millionths, stock.unit);
+            awaited.insert(stock.lot.clone(), shipment.to_string());
+        }
+    }
     found.retain(|stock| search.is_empty() || number_of(&stock.lot).to_lowercase().contains(&search));
     let mut stocks = Vec::new();
     for stock in found.iter().skip(offset as usize).take(PAGE_SIZE as usize) {
@@ -126,10 +158,12 @@ pub(super) fn on_hand(workspace: &Workspace, goods: &Subject, search: &str, offs
             quantity: Quantity::from_millionths(stock.millionths, stock.unit),
             booked: Quantity::from_millionths(booked, stock.unit),
             surplus_lots: surplus.iter().map(|(lot, _)| lot.to_string()).collect(),
+            awaited_in: awaited.get(&stock.lot).filter(|_| stock.received_in.is_none()).cloned(),
         });
     }
     Ok(StockOnHand {
-        totals: sums.map(|(unit, sum)| Quantity::from_millionths(sum, unit)).collect(),
+        totals: here.quantities(),
+        under_way: (!awaited.is_empty()).then(|| coming.quantities()),
         total: saturating_u32(found.len() as u64),
         stocks,
     })

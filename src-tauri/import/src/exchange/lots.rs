@@ -6,6 +6,7 @@ use super::links::Link;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::corrections::restate_lot;
+use goods::supply_chain::inbound::ArrivesIn;
 use goods::supply_chain::suppliers::{self, Deliveries, own_subject};
 use ledger::Subject;
 use serde_json::{Map, json};
@@ -14,6 +15,7 @@ use systems::supply_chain::records::LotMade;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::records::details;
 
 /// The supplier's number, with `/2`, `/3` and so on if that is taken.
 fn free_number(workspace: &Workspace, theirs: &str) -> Result<String> {
@@ -69,6 +71,19 @@ fn entered_by_hand(intake: &Intake<'_>, lot: &Lot) -> Result<Option<Subject>> {
     Ok(is_equal.then_some(ours))
 }
 
+/// Ties a lot to the shipment that brings it. One that a person has entered is on hand already.
+fn note_shipment(intake: &mut Intake<'_>, ours: &Subject, outcome: Outcome) -> Result<()> {
+    let stated = intake.file.advice.shipment.as_ref();
+    let Some(shipment) = stated.map(|one| intake.find(&one.ids)).transpose()?.flatten() else {
+        return Ok(());
+    };
+    let known = details::read::<ArrivesIn>(intake.workspace, ours)?;
+    if known.map_or(outcome == Outcome::New, |known| known.0 != shipment) {
+        intake.store(ours, &ArrivesIn(shipment))?;
+    }
+    Ok(())
+}
+
 pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
     let (workspace, product) = (intake.workspace, intake.product(&lot.product)?);
     let unit = match workspace.pending_state(&product)?.as_deref() {
@@ -104,6 +119,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
         intake.store(&key, &deliveries)?;
         (ours, link, outcome)
     };
+    note_shipment(intake, &ours, outcome)?;
     let goods = vec![(number_of(&product), quantity)];
     intake.report.entries.push(PartnerFileEntry {
         goods,

@@ -3,6 +3,7 @@
 pub mod advice;
 mod attested;
 pub mod calls;
+pub mod contents;
 pub mod describe;
 pub mod file;
 mod intake;

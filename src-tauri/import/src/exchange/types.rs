@@ -113,3 +113,18 @@ pub struct PartnerCopy {
     /// The time of its newest file.
     pub as_of: Option<String>,
 }
+
+/// A lot that a shipment brings from a supplier on another ledger.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct BoughtInLot {
+    /// Our lot.
+    pub lot: String,
+    /// Its number.
+    pub number: String,
+    /// Our article number.
+    pub article: String,
+    /// The quantity with which it is entered.
+    pub advised: Quantity,
+    /// What our books have left of it.
+    pub left: Quantity,
+}

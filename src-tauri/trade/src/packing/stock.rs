@@ -7,6 +7,7 @@ use super::query::catalogue::{Catalogue, lot_origin, plus};
 use super::rows::Cartons;
 use super::types::LotToMake;
 use base::error::{ErrorCode, Result};
+use goods::supply_chain::inbound::awaited_in;
 use goods::supply_chain::lot_numbers::has_number;
 use goods::supply_chain::stock::on_hand;
 use ledger::{Subject, Time};
@@ -55,6 +56,8 @@ pub struct Stock {
     named: BTreeMap<(Subject, String), StockLot>,
     /// Those that are left out because their last inspection failed.
     failed: BTreeSet<Subject>,
+    /// Those that are still under way to us, and are taken last.
+    awaited: BTreeSet<Subject>,
     /// When the youngest of the free lots that were taken was made.
     youngest: Option<Time>,
 }
@@ -116,7 +119,7 @@ impl Stock {
     pub(super) fn load(workspace: &Workspace, catalogue: &mut Catalogue, time: Time) -> Result<Self> {
         let mut stock: BTreeMap<Subject, VecDeque<StockLot>> = BTreeMap::new();
         let (mut pending, view) = (workspace.node.pending_entries()?, PendingView::new(workspace));
-        let mut failed = BTreeSet::new();
+        let (mut failed, mut awaited) = (BTreeSet::new(), BTreeSet::new());
         for lot in lots_in_stock(workspace, catalogue)? {
             let entry = match pending.remove(&lot) {
                 Some(entry) => Some(entry),
@@ -135,6 +138,7 @@ impl Stock {
             let Some((product, unit)) = state.links.iter().find_map(known).filter(|_| is_fit) else {
                 continue;
             };
+            awaited.extend(awaited_in(&view, &lot)?.map(|_| lot.clone()));
             catalogue.add_goods(lot.clone(), product.clone(), lot_origin(&view, &lot, whole)?);
             stock.entry(product).or_default().push_back(StockLot {
                 lot,
@@ -146,12 +150,14 @@ impl Stock {
         }
         for lots in stock.values_mut() {
             lots.retain(|lot| lot.left > 0);
-            (lots.make_contiguous()).sort_by(|one, other| (one.made, &one.lot).cmp(&(other.made, &other.lot)));
+            lots.make_contiguous()
+                .sort_by_cached_key(|one| (awaited.contains(&one.lot), one.made, one.lot.clone()));
         }
         Ok(Self {
             free: stock,
             named: BTreeMap::new(),
             failed,
+            awaited,
             youngest: None,
         })
     }

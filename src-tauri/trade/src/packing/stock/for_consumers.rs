@@ -60,7 +60,7 @@ impl Stock {
             lots.retain(|free| !unfit.contains(&free.lot));
             // Returns go first, since each is a stock of its own to count.
             lots.make_contiguous()
-                .sort_by_key(|free| (free.made, free.received_in.is_none()));
+                .sort_by_key(|free| (stock.awaited.contains(&free.lot), free.made, free.received_in.is_none()));
             let left_out = all
                 .into_iter()
                 .map(|held| held.lot)

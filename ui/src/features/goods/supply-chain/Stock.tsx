@@ -45,16 +45,18 @@ function OnHand({ subject }: { subject: string }) {
   const [offset, setOffset] = useState(0);
   const asked = useCall({ call: "stock-on-hand", subject, offset }, { keepPrevious: true });
   if (!asked.data) return <QueryError query={asked} />;
-  const { totals, stocks, total } = asked.data;
-  const isListed = total > 1 || stocks[0]?.lot !== subject;
+  const { totals, stocks, total, under_way } = asked.data;
+  const isListed = total > 1 || stocks[0]?.lot !== subject || under_way;
   return (
     <>
       <Paragraph data-testid="on-hand">
         <strong>{t("stock.on-hand", { quantity: f.list(totals.map(f.quantity)) })}</strong>
+        {under_way && ` · ${t("stock.under-way", { quantity: f.list(under_way.map(f.quantity)) })}`}
         {(isListed ? stocks : []).map((stock) => (
           <span key={stock.lot + stock.received_in}>
             {" · "}
             <Link href={subjectUrl(stock.lot)}>{stockName(stock)}</Link> {f.quantity(stock.quantity)}
+            {stock.awaited_in && <Link href={subjectUrl(stock.awaited_in)}> ({t("states.under-way")})</Link>}
           </span>
         ))}
       </Paragraph>

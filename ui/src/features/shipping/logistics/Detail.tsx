@@ -38,6 +38,7 @@ import { ShipmentOutlookLines } from "../eta/Outlook";
 import { FreeTime } from "../freight/FreeTime";
 import { RouteMap } from "../map/RouteMap";
 import { TemperatureSection } from "../temperature/Section";
+import { BoughtIn } from "./BoughtIn";
 import { CustodyChain } from "./Custody";
 import { ShipmentDeclarations } from "./Declarations";
 import { PackingSection } from "./PackingSection";
@@ -264,6 +265,7 @@ export function ShipmentDetail({ detail }: DetailProps) {
         <ShipmentOutlookLines view={view} />
         <ShipmentFacts view={view} names={names} timeline={detail.timeline} />
       </DetailTop>
+      <BoughtIn view={view} lots={detail.bought_in} />
       <ContainersSection view={view} />
       <FreeTime shipment={row.subject} number={row.number} />
       <ShipmentReceipts shipment={view.subject} />

@@ -1,0 +1,50 @@
+//! Tells bought-in lots that are still under way from stock on hand. They exist from the supplier's file on, so that
+//! its recall finds them.
+
+use base::error::Result;
+use ledger::Subject;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use systems::shared::annotation::Annotation;
+use systems::shared::stock::uses;
+use systems::view::Stage;
+use systems::{Payload, State};
+use workspace::hooks::effects::effect_message;
+use workspace::hooks::system::SigningContext;
+use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
+use workspace::reads::if_here;
+use workspace::records::details::{Details, DetailsReader};
+use workspace::signing::types::SigningEffect;
+
+/// Details about a lot: our shipment that brings it.
+#[derive(Serialize, Deserialize)]
+pub struct ArrivesIn(pub Subject);
+
+impl Details for ArrivesIn {
+    const NAME: &'static str = "arrives_in";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
+/// The shipment that brings a lot, until it is delivered.
+pub fn awaited_in(pending: &PendingView<'_>, lot: &Subject) -> Result<Option<Subject>> {
+    let Some(ArrivesIn(shipment)) = if_here(DetailsReader::sharing(pending)?.read::<ArrivesIn>(lot))?.flatten() else {
+        return Ok(None);
+    };
+    Ok(match pending.signed_state(&shipment)?.as_deref() {
+        Some(State::Shipment(state)) if !matches!(state.stage, Stage::Delivered | Stage::Cancelled) => Some(shipment),
+        _ => None,
+    })
+}
+
+/// Goods may be sold afloat, or their receipt entered late, so using them is not refused.
+pub(super) fn warnings(signing: &SigningContext<'_>) -> Result<Vec<SigningEffect>> {
+    let (pending, mut shipments) = (PendingView::new(signing.workspace), BTreeSet::new());
+    let taken: BTreeSet<&Subject> = uses(signing.payload).iter().map(|one| one.goods).collect();
+    for lot in taken.into_iter().filter(|goods| goods.type_name() == "lot") {
+        shipments.extend(awaited_in(&pending, lot)?);
+    }
+    let warning =
+        |shipment| effect_message("consequence.stock-under-way", []).with_value("number", number_of(shipment));
+    Ok(shipments.iter().map(warning).collect())
+}
