@@ -11,6 +11,7 @@ pub mod links;
 mod lots;
 pub mod members;
 mod notices;
+mod numbers;
 mod orders;
 mod plans;
 mod products;

@@ -4,6 +4,7 @@ use super::advice::{Order, shared_terms};
 use super::describe::pricing_of;
 use super::intake::{Intake, entry};
 use super::links::{Link, Links};
+use super::numbers;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::suppliers::own_subject;
@@ -18,7 +19,7 @@ use trade::sales::change::{add_changes, add_step};
 use trade::sales::order::order_changes;
 use trade::sales::query::order_sheet;
 use trade::sales::types::{LineProduct, OrderInput, OrderLineInput, OrderPurpose, OrderSheet, OrderStep, OrderTerms};
-use workspace::query::{names, numbering};
+use workspace::query::names;
 
 /// The parts of an order that change independently. What a file does not disclose is left out.
 fn values(
@@ -129,7 +130,7 @@ fn create(intake: &mut Intake<'_>, order: &Order, pricing: Pricing) -> Result<Su
         (OrderPurpose::Sale, "SO")
     };
     let (number, stated) = (
-        numbering::next_number(workspace, "order", prefix)?,
+        numbers::document(workspace, "order", prefix, order.ids.id.as_str())?,
         head.terms.clone().unwrap_or_default(),
     );
     let terms = OrderTerms {

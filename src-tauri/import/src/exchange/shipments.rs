@@ -7,7 +7,7 @@ use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
-use super::{lots, senders};
+use super::{lots, numbers};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
@@ -22,7 +22,7 @@ use systems::shared::goods::PartyRef;
 use systems::view::Stage;
 use systems::{Payload, State};
 use workspace::query::pending::PendingView;
-use workspace::query::{names, numbering, shipments};
+use workspace::query::{names, shipments};
 use workspace::records::details;
 
 /// A plan with these members set, or removed where they are null.
@@ -78,7 +78,7 @@ fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>
             (Side::Recipient, _) => PartyRef::Party(workspace.party()),
             (_, Some(known)) => PartyRef::Partner(known),
             (Side::Other(firm), None) => {
-                PartyRef::Partner(senders::add_partner(workspace, &mut intake.plan, firm, role)?)
+                PartyRef::Partner(numbers::add_partner(workspace, &mut intake.plan, file, firm, role)?)
             }
         });
     }
@@ -95,7 +95,7 @@ fn create(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option<Subject>
             None => {}
         }
     }
-    let number = numbering::next_number(workspace, "shipment", "IN")?;
+    let number = numbers::document(workspace, "shipment", "IN", &shipment.thread.to_string())?;
     let plan = json!({
         "number": number,
         "consignor": sides.first(),

@@ -1,0 +1,72 @@
+//! Numbers what a file creates, such that two computers that import it while apart collide instead of entering it twice.
+
+use super::advice::Firm;
+use super::file::PartnerFile;
+use crate::files::partners::new_partner;
+use base::convert::any_language;
+use base::error::Result;
+use goods::supply_chain::suppliers::own_subject;
+use ledger::{Hash, Subject};
+use serde_json::json;
+use systems::Payload;
+use systems::parties::records::{Role, Visibility};
+use systems::parties::sealed;
+use systems::shared::goods::LocalText;
+use workspace::open_ledger::Workspace;
+use workspace::query::numbering;
+use workspace::records::compose::PrivateValues;
+use workspace::signing::correction::Correction;
+
+/// Without vowels, so that they spell no word.
+const LETTERS: &[u8] = b"BCDFGHJKLMNPQRSTVWXZ";
+
+/// The first unused one of the numbers that follow from `source`.
+fn derived(workspace: &Workspace, type_name: &str, source: &str, spell: impl Fn(&Hash) -> String) -> Result<String> {
+    let mut hash = Hash::of(format!("number {} {source}", workspace.party()).as_bytes());
+    while workspace
+        .pending_state(&own_subject(workspace, type_name, &spell(&hash))?)?
+        .is_some()
+    {
+        hash = Hash::of(hash.as_bytes());
+    }
+    Ok(spell(&hash))
+}
+
+/// The next of the series in a firm with one computer; otherwise one like `IN-KFQXBT`.
+pub(super) fn document(workspace: &Workspace, type_name: &str, prefix: &str, source: &str) -> Result<String> {
+    if numbering::own_letter(workspace)?.is_none() && numbering::other_letters(workspace)?.is_empty() {
+        return numbering::next_number(workspace, type_name, prefix);
+    }
+    let letter = |byte: &u8| char::from(LETTERS[usize::from(*byte) % LETTERS.len()]);
+    derived(workspace, type_name, source, |hash| {
+        format!(
+            "{prefix}-{}",
+            hash.as_bytes().iter().take(6).map(letter).collect::<String>()
+        )
+    })
+}
+
+/// The id of a new partner. Only those who have a file of this sender for us can work it out.
+fn partner_id(workspace: &Workspace, file: &PartnerFile, name: &LocalText) -> Result<String> {
+    let source = format!("{} {} {}", file.network, file.audience, json!(name));
+    derived(workspace, "partner", &source, |hash| {
+        sealed::partner_id(std::array::from_fn(|at| hash.as_bytes()[at]))
+    })
+}
+
+pub(super) fn add_partner(
+    workspace: &Workspace,
+    plan: &mut Correction,
+    file: &PartnerFile,
+    firm: &Firm,
+    role: Role,
+) -> Result<Subject> {
+    let id = partner_id(workspace, file, &firm.name)?;
+    let subject = own_subject(workspace, "partner", &id)?;
+    let mut named = new_partner(any_language(&firm.name), role, firm.country.clone());
+    (named.id, named.profile.visibility) = (Some(id), Some(Visibility::Unlisted));
+    (named.profile.name, named.profile.address) = (firm.name.clone(), firm.address.clone());
+    named.profile.identifiers.clone_from(&firm.identifiers);
+    plan.add(workspace, vec![(Payload::PartnerNamed(named), PrivateValues::new())])?;
+    Ok(subject)
+}
