@@ -4,7 +4,7 @@ import { Button, Checkbox, Stack } from "@mantine/core";
 import { useState } from "react";
 import type { Detail } from "../api/generated";
 import { useCall, useCallMutation } from "../api/hooks";
-import { ButtonRow, Hint, Paragraph, SecondaryButton } from "../components/Blocks";
+import { ButtonRow, Hint, Paragraph, SecondaryButton, Warning } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { Dialog } from "./controls";
 import { idOf, useLocale } from "./format";
@@ -18,6 +18,7 @@ interface SendProps {
   kind: "order" | "shipment" | "recall";
   about: string;
   partner: string | null;
+  supplierNumbers?: string[];
 }
 
 export const isPartner = (id: string): boolean => id.startsWith("partner:");
@@ -56,6 +57,9 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
         disabled={kind !== "shipment"}
       />
       <Paragraph>{t(`partner-file.holds.${kind}`)}</Paragraph>
+      {props.supplierNumbers && (
+        <Warning>{t("partner-file.supplier-numbers", { value: props.supplierNumbers.join(", ") })}</Warning>
+      )}
       <Checkbox label={t("partner-file.bare")} checked={bare} onChange={() => setBare(!bare)} />
       {code && <Hint>{t("partner-file.our-code", { code })}</Hint>}
       <ErrorBanner error={made.error} />
@@ -87,12 +91,12 @@ export function SendToPartner(props: SendProps) {
 }
 
 /** The button of a shipment, or of a binding order with a partner. */
-export function SendSubject({ detail: { view, row, copies = [] } }: { detail: Detail }) {
+export function SendSubject({ detail: { view, row, copies = [], supplier_numbers } }: { detail: Detail }) {
   if (view.type === "shipment") {
     const partners = [view.consignee, view.consignor].map(idOf).filter(isPartner);
     // A forwarder answers the firm that gave it the job.
     const partner = partners.find((id) => copies.some((copy) => copy.partner === id)) ?? partners[0] ?? null;
-    return <SendToPartner kind="shipment" about={row.subject} partner={partner} />;
+    return <SendToPartner supplierNumbers={supplier_numbers} kind="shipment" about={row.subject} partner={partner} />;
   }
   if (view.type !== "order" || (view.stage !== "agreed" && view.stage !== "cancelled")) return null;
   const partner = [view.buyer, view.seller].map(idOf).find(isPartner);

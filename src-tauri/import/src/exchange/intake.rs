@@ -91,6 +91,7 @@ impl<'a> Intake<'a> {
         if let Some(shipment) = &advice.shipment {
             shipments::take(&mut intake, shipment, others)?;
         }
+        lots::choose_numbers(&mut intake, choices.own_lot_numbers)?;
         for lot in &advice.lots {
             lots::take(&mut intake, lot)?;
         }

@@ -3,19 +3,42 @@
 use super::advice::Lot;
 use super::intake::{Intake, entry};
 use super::links::Link;
+use super::numbers;
 use super::types::{PartnerFileEntry, PartnerFileOutcome as Outcome};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::corrections::restate_lot;
 use goods::supply_chain::inbound::ArrivesIn;
-use goods::supply_chain::suppliers::{self, Deliveries, own_subject};
+use goods::supply_chain::suppliers::{self, Deliveries, foreign_key, own_subject};
 use ledger::Subject;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, json};
+use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::supply_chain::records::LotMade;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
-use workspace::records::details;
+use workspace::records::details::{self, Details};
+
+/// Whether a supplier's lots get our own numbers, so that our customers do not learn its.
+#[derive(Serialize, Deserialize)]
+struct OwnLotNumbers(bool);
+
+impl Details for OwnLotNumbers {
+    const NAME: &'static str = "exchange_own_lots";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+pub(super) fn choose_numbers(intake: &mut Intake<'_>, chosen: Option<bool>) -> Result<()> {
+    let key = foreign_key(intake.workspace, intake.partner.as_str())?;
+    let before = details::read::<OwnLotNumbers>(intake.workspace, &key)?.is_some_and(|own| own.0);
+    let is_own = chosen.unwrap_or(before);
+    intake.report.own_lot_numbers = is_own.then_some(true);
+    if is_own != before {
+        intake.store(&key, &OwnLotNumbers(is_own))?;
+    }
+    Ok(())
+}
 
 /// The supplier's number, with `/2`, `/3` and so on if that is taken.
 fn free_number(workspace: &Workspace, theirs: &str) -> Result<String> {
@@ -32,7 +55,10 @@ fn free_number(workspace: &Workspace, theirs: &str) -> Result<String> {
 
 fn create(intake: &mut Intake<'_>, lot: &Lot, quantity: &Quantity) -> Result<Subject> {
     let (workspace, mut origin) = (intake.workspace, lot.origin.clone());
-    let number = free_number(workspace, &number_of(&lot.id))?;
+    let number = match intake.report.own_lot_numbers {
+        Some(true) => numbers::document(workspace, "lot", "LOT", &format!("{} {}", lot.shipment, lot.id))?,
+        _ => free_number(workspace, &number_of(&lot.id))?,
+    };
     if origin.is_empty() {
         origin.clone_from(&intake.file.advice.head.sender.country);
         intake.report.warnings.push(

@@ -24,6 +24,8 @@ pub struct PartnerFileChoices {
     pub replace: Option<bool>,
     /// Our article number for each of the sender's. An unused one makes a new product.
     pub products: Option<BTreeMap<String, String>>,
+    /// Whether new lots get our numbers instead of the sender's; none: as with its last file.
+    pub own_lot_numbers: Option<bool>,
 }
 
 /// What a file does, or would do.
@@ -51,6 +53,10 @@ pub struct PartnerFileReport {
     pub warnings: Vec<UserError>,
     /// Statuses that no earlier file had.
     pub events: u32,
+    /// True if new lots get our own numbers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub own_lot_numbers: Option<bool>,
 }
 
 /// Something that a file makes or updates.

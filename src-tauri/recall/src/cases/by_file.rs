@@ -72,7 +72,10 @@ pub(super) fn hide_supplier(
         .collect();
     for lot in &notice.recall.lots {
         let ours = suppliers::our_lots(workspace, &notice.supplier, lot)?;
-        if !sold.is_empty() && ours.iter().all(|lot| !sold.contains(lot.as_str())) {
+        let mut alike = ours
+            .iter()
+            .filter(|one| names::number_of(one).starts_with(&names::number_of(lot)));
+        if !alike.any(|one| sold.is_empty() || sold.contains(one.as_str())) {
             hidden.push(names::number_of(lot));
         }
     }

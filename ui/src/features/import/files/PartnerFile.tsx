@@ -15,9 +15,11 @@ import { PartnerSelect } from "../../../shared/SendToPartner";
 
 const urlOf = ({ kind, id }: PartnerFileEntry) => (kind === "recall" ? routeUrl(["recall", id]) : subjectUrl(id));
 
+const hasNewLots = ({ entries }: PartnerFileReport) =>
+  entries.some(({ kind, outcome }) => kind === "lot" && outcome === "new");
+
 function Entries({ report, isDone }: { report: PartnerFileReport; isDone: boolean }) {
   const { t, f } = useLocale();
-  const hasNewLots = report.entries.some(({ kind, outcome }) => kind === "lot" && outcome === "new");
   return (
     <>
       <PlainList data-testid="partner-file-entries">
@@ -35,7 +37,7 @@ function Entries({ report, isDone }: { report: PartnerFileReport; isDone: boolea
         ))}
       </PlainList>
       {report.events > 0 && <Hint>{t("partner-file.events", { value: report.events })}</Hint>}
-      {hasNewLots && <Hint>{t("partner-file.in-stock")}</Hint>}
+      {hasNewLots(report) && <Hint>{t("partner-file.in-stock")}</Hint>}
       {report.warnings.map((warning, at) => (
         <Warning key={at}>{errorMessage(t, warning)}</Warning>
       ))}
@@ -75,6 +77,13 @@ function Choices({ report, choices, onChange }: ChoicesProps) {
         value={choices.partner ?? report.partner}
         onChange={(partner) => onChange({ partner: partner ?? undefined })}
       />
+      {hasNewLots(report) && (
+        <Checkbox
+          label={t("partner-file.own-lots")}
+          checked={choices.own_lot_numbers ?? report.own_lot_numbers ?? false}
+          onChange={({ currentTarget }) => onChange({ ...choices, own_lot_numbers: currentTarget.checked })}
+        />
+      )}
       {report.products.length > 0 && (
         <details
           open={report.warnings.length > 0 || !!choices.products || report.products.some((one) => !one.known_as)}
