@@ -38,6 +38,7 @@ pub(crate) const SYSTEMS: &[&dyn BusinessSystem] = &[
     &alliance::Alliance,
     &parcels::page::derive::ParcelPages,
     &crate::export::partner_file::Advices,
+    &import::exchange::renumbering::Renumbering,
     &import::exchange::members::derive::Twins,
     &crate::home::answers::Answers,
     &crate::moving::root_key::KeptWhileMoving,

@@ -15,6 +15,7 @@ use serde_json::{Map, json};
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::{EventTime, Quantity};
 use systems::supply_chain::records::LotMade;
+use systems::supply_chain::state::LotState;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
@@ -154,6 +155,39 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
     intake.save_link(&ours, &lot.id, link, None)
 }
 
+/// Keeps the deliveries of a shipment to which the sender has given another number.
+pub(super) fn follow_shipment(intake: &mut Intake<'_>, link: &Link, shipment: &Subject) -> Result<()> {
+    let Some(former) = link.theirs.as_ref().filter(|former| *former != shipment) else {
+        return Ok(());
+    };
+    for lot in &link.lots {
+        let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, lot)?;
+        if let Some(ours) = deliveries.0.remove(former.as_str()) {
+            deliveries.0.insert(shipment.to_string(), ours);
+            intake.store(&key, &deliveries)?;
+        }
+    }
+    Ok(())
+}
+
+/// Ties our lot to the only new one of its product and quantity: the same goods, under another number.
+fn relink(intake: &mut Intake<'_>, ours: &Subject, state: &LotState) -> Result<bool> {
+    let (file, mut found) = (intake.file, Vec::new());
+    for lot in &file.advice.lots {
+        if state.made == lot.quantity.millionths_in(state.unit) && state.links.contains(&intake.product(&lot.product)?)
+        {
+            let (key, mut deliveries) = Deliveries::read(intake.workspace, &intake.partner, &lot.id)?;
+            if deliveries.0.insert(lot.shipment.to_string(), ours.clone()).is_none() {
+                found.push((key, deliveries));
+            }
+        }
+    }
+    let [(key, deliveries)] = found.as_slice() else {
+        return Ok(false);
+    };
+    intake.store(key, deliveries).map(|()| true)
+}
+
 /// Voids our lot of goods that the shipment no longer holds, unless we have done anything with it.
 pub(super) fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject) -> Result<()> {
     let workspace = intake.workspace;
@@ -169,6 +203,7 @@ pub(super) fn remove(intake: &mut Intake<'_>, lot: &Subject, shipment: &Subject)
             intake.store(&key, &deliveries)?;
             intake.report.entries.push(entry("lot", &ours, Outcome::Cancelled));
         }
+        Some(State::Lot(state)) if relink(intake, &ours, state)? => intake.store(&key, &deliveries)?,
         _ => intake
             .report
             .warnings

@@ -15,6 +15,7 @@ mod numbers;
 mod orders;
 mod plans;
 mod products;
+pub mod renumbering;
 mod senders;
 mod shipments;
 pub mod types;

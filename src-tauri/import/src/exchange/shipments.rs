@@ -46,10 +46,12 @@ fn find(intake: &mut Intake<'_>, shipment: &Shipment) -> Result<Option<Subject>>
     }
     match details::read::<Target>(workspace, &foreign_key(workspace, &shipment.thread.to_string())?)? {
         Some(Target(ours)) if Links::read(workspace, &ours)?.thread == Some(shipment.thread) => {
-            intake
-                .report
-                .warnings
-                .push(ErrorCode::PartnerFileJoins.with("number", names::number_of(&ours)));
+            if Links::read(workspace, &ours)?.of(&intake.partner).is_none() {
+                intake
+                    .report
+                    .warnings
+                    .push(ErrorCode::PartnerFileJoins.with("number", names::number_of(&ours)));
+            }
             Ok(Some(ours))
         }
         _ => Ok(None),
@@ -276,6 +278,7 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
         outcome
     };
     intake.report.entries.push(entry("shipment", &ours, outcome));
+    lots::follow_shipment(intake, &link, &shipment.ids.id)?;
     let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));
     for lot in std::mem::replace(&mut link.lots, stated) {
         if !link.lots.contains(&lot) {

@@ -1,0 +1,97 @@
+//! Moves the links of a lot or shipment to the one that replaces it under a new number.
+
+use super::contents::advised_lots;
+use super::links::{Links, Target};
+use base::convert::parse_subject;
+use base::error::Result;
+use goods::supply_chain::inbound::ArrivesIn;
+use goods::supply_chain::suppliers::{Deliveries, foreign_key, own_subject};
+use ledger::{Hash, Subject};
+use systems::Payload;
+use workspace::hooks::system::BusinessSystem;
+use workspace::open_ledger::Workspace;
+use workspace::records::details::{self, Change};
+use workspace::signing::correction::{Correction, Step};
+
+/// Keeps partners' files and recalls finding what was renumbered.
+pub struct Renumbering;
+
+impl BusinessSystem for Renumbering {
+    fn complete_correction(&self, workspace: &Workspace, correction: &mut Correction) -> Result<()> {
+        let Some(target) = correction.target.filter(|_| correction.is_replaced) else {
+            return Ok(());
+        };
+        let replaced = Step::read(workspace, &target)?.payload;
+        let numbers = correction
+            .added
+            .iter()
+            .find_map(|step| match (&replaced, &step.payload) {
+                (Payload::LotMade(old), Payload::LotMade(new)) => Some(("lot", &old.number, &new.number)),
+                // To a wrong consignee the shipment is cancelled.
+                (Payload::ShipmentPlanned(old), Payload::ShipmentPlanned(new)) if old.consignee == new.consignee => {
+                    Some(("shipment", &old.number, &new.number))
+                }
+                _ => None,
+            });
+        let Some((type_name, old, new)) = numbers.filter(|(_, old, new)| old != new) else {
+            return Ok(());
+        };
+        let (old, new) = (
+            own_subject(workspace, type_name, old)?,
+            own_subject(workspace, type_name, new)?,
+        );
+        let links = Correction::before(|| Links::read(workspace, &old))?;
+        if links.by.is_empty() {
+            return Ok(());
+        }
+        let mut changes = Correction::before(|| match type_name {
+            "lot" => move_lot(workspace, &old, &new, &links),
+            _ => move_shipment(workspace, &old, &new, links.clone()),
+        })?;
+        // Whatever takes the old number is something else.
+        let unlinked = Links {
+            thread: Some(Hash::of(target.as_bytes())),
+            ..Links::default()
+        };
+        changes.push(details::change(workspace, &old, &unlinked)?);
+        correction.add(workspace, changes).map(drop)
+    }
+}
+
+fn move_lot(workspace: &Workspace, old: &Subject, new: &Subject, links: &Links) -> Result<Vec<Change>> {
+    let mut changes = vec![details::change(workspace, new, links)?];
+    if let Some(shipment) = details::read::<ArrivesIn>(workspace, old)? {
+        changes.push(details::change(workspace, new, &shipment)?);
+    }
+    for (partner, link) in &links.by {
+        let Some(theirs) = &link.theirs else { continue };
+        let (key, mut deliveries) = Deliveries::read(workspace, &parse_subject(partner)?, theirs)?;
+        for ours in deliveries.0.values_mut().filter(|ours| **ours == *old) {
+            ours.clone_from(new);
+        }
+        changes.push(details::change(workspace, &key, &deliveries)?);
+    }
+    Ok(changes)
+}
+
+fn move_shipment(workspace: &Workspace, old: &Subject, new: &Subject, mut links: Links) -> Result<Vec<Change>> {
+    let thread = *links.thread.get_or_insert(Hash::of(old.as_str().as_bytes()));
+    let mut changes = vec![details::change(workspace, new, &links)?];
+    let known = links
+        .by
+        .iter()
+        .filter_map(|(partner, link)| Some(format!("{partner} {}", link.theirs.as_ref()?)));
+    for id in known.chain([thread.to_string()]) {
+        changes.push(details::change(
+            workspace,
+            &foreign_key(workspace, &id)?,
+            &Target(new.clone()),
+        )?);
+    }
+    for lot in advised_lots(workspace, &links)? {
+        if details::read::<ArrivesIn>(workspace, &lot)?.is_some() {
+            changes.push(details::change(workspace, &lot, &ArrivesIn(new.clone()))?);
+        }
+    }
+    Ok(changes)
+}
