@@ -15,7 +15,7 @@ import { saveFile } from "./saving";
 import { WhenUnlocked } from "./Unlock";
 
 interface SendProps {
-  kind: "order" | "shipment" | "recall";
+  kind: "order" | "shipment" | "recall" | "answer";
   about: string;
   partner: string | null;
   supplierNumbers?: string[];
@@ -60,7 +60,7 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
       {props.supplierNumbers && (
         <Warning>{t("partner-file.supplier-numbers", { value: props.supplierNumbers.join(", ") })}</Warning>
       )}
-      <Checkbox label={t("partner-file.bare")} checked={bare} onChange={() => setBare(!bare)} />
+      {kind !== "answer" && <Checkbox label={t("partner-file.bare")} checked={bare} onChange={() => setBare(!bare)} />}
       {code && <Hint>{t("partner-file.our-code", { code })}</Hint>}
       <ErrorBanner error={made.error} />
       <ButtonRow>
@@ -75,14 +75,15 @@ function SendForm({ kind, about, onSaved, ...props }: SendProps & { onSaved(): v
 export function SendToPartner(props: SendProps) {
   const { t } = useLocale();
   const [opened, setOpened] = useState(false);
+  const title = t(props.kind === "answer" ? "partner-file.answer" : "partner-file.send");
   const size = props.kind === "recall" ? "compact-sm" : "sm";
   return (
     <WhenUnlocked>
       <SecondaryButton size={size} onClick={() => setOpened(true)} data-testid="send-to-partner">
-        {t("partner-file.send")}
+        {title}
       </SecondaryButton>
       {opened && (
-        <Dialog opened onClose={() => setOpened(false)} title={t("partner-file.send")}>
+        <Dialog opened onClose={() => setOpened(false)} title={title}>
           <SendForm {...props} onSaved={() => setOpened(false)} />
         </Dialog>
       )}

@@ -11,7 +11,7 @@ use import::exchange::advice::{Advice, HEAD_FIELD, Side};
 use import::exchange::describe::Outgoing;
 use ledger::disclosure::{Audience, Disclosure};
 use ledger::{Hash, Subject};
-use recall::cases::{by_file, files};
+use recall::cases::{by_file, file_answers, files};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use std::time::{Duration, Instant};
@@ -167,6 +167,14 @@ pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: b
     let Ok(subject) = about.parse::<Subject>() else {
         let case = recall_cases::require(workspace, about)?;
         let stated = by_file::stated_to(workspace, &case, &partner)?;
+        outgoing.advice.answer = file_answers::to_supplier(workspace, &case, &partner)?;
+        if stated.is_none() && outgoing.advice.answer.is_some() {
+            return Ok(bare(
+                "recall-answer",
+                &case.details.number,
+                &evidence(workspace, outgoing, &partner)?,
+            ));
+        }
         outgoing
             .advice
             .recalls

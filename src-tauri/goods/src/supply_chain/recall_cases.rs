@@ -48,6 +48,21 @@ impl Details for ProgressDetails {
     const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
 }
 
+/// What a customer on another ledger has reported by file.
+#[derive(Serialize, Deserialize)]
+pub struct FiledAnswer {
+    pub recall: String,
+    pub holder: String,
+    pub as_of: Time,
+    /// Like the body of an answer by mail, and as little trusted.
+    pub body: serde_json::Value,
+}
+
+impl Details for FiledAnswer {
+    const NAME: &'static str = "recall_answer";
+    const KIND: fn(Annotation) -> Payload = Payload::SupplyChainAnnotated;
+}
+
 /// A recall with its progress.
 pub struct Case {
     pub details: CaseDetails,
@@ -55,6 +70,8 @@ pub struct Case {
     pub since: Time,
     /// By holder.
     pub progress: BTreeMap<String, RecallProgress>,
+    /// The newest of each holder.
+    pub filed: BTreeMap<String, FiledAnswer>,
 }
 
 impl Case {
@@ -97,6 +114,7 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Case>> {
                     details,
                     since: record.claimed(),
                     progress: BTreeMap::new(),
+                    filed: BTreeMap::new(),
                 }),
             }
         } else if let Some(entry) =
@@ -104,6 +122,14 @@ pub fn all(workspace: &Workspace) -> Result<Vec<Case>> {
             && let Some(case) = cases.iter_mut().find(|case| case.details.id == entry.recall)
         {
             case.progress.insert(entry.holder, entry.progress);
+        } else if let Some(answer) = read_private_field::<FiledAnswer>(workspace, &record.id(), FiledAnswer::NAME)?
+            && let Some(case) = cases.iter_mut().find(|case| case.details.id == answer.recall)
+            && case
+                .filed
+                .get(&answer.holder)
+                .is_none_or(|known| known.as_of <= answer.as_of)
+        {
+            case.filed.insert(answer.holder.clone(), answer);
         }
     }
     Ok(cases)

@@ -61,6 +61,9 @@ pub struct Advice {
     pub lots: Vec<Lot>,
     #[serde(rename = "advice_recalls", default, skip_serializing_if = "Vec::is_empty")]
     pub recalls: Vec<StatedRecall>,
+    /// The id of the recipient's `recall`, and the sender's `totals` for it.
+    #[serde(rename = "advice_answer", skip_serializing_if = "Option::is_none")]
+    pub answer: Option<Value>,
 }
 
 #[derive(Debug, Default, Serialize, Deserialize)]

@@ -72,7 +72,12 @@ impl PartnerFile {
         } else {
             signed_advice(file, party)?
         };
-        if advice.order.is_none() && advice.shipment.is_none() && advice.lots.is_empty() && advice.recalls.is_empty() {
+        if advice.order.is_none()
+            && advice.shipment.is_none()
+            && advice.lots.is_empty()
+            && advice.recalls.is_empty()
+            && advice.answer.is_none()
+        {
             return Err(ErrorCode::PartnerFileNone.into());
         }
         Ok(Self {

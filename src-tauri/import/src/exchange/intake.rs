@@ -4,7 +4,7 @@ use super::advice::{Ids, Side};
 use super::file::{PartnerFile, sender_code};
 use super::links::{Link, Links, Target};
 use super::types::{PartnerFileChoices, PartnerFileEntry, PartnerFileOutcome, PartnerFileReport};
-use super::{lots, notices, orders, products, senders, shipments};
+use super::{answers, lots, notices, orders, products, senders, shipments};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::catalog;
 use goods::supply_chain::suppliers::foreign_key;
@@ -96,6 +96,9 @@ impl<'a> Intake<'a> {
             lots::take(&mut intake, lot)?;
         }
         notices::take(&mut intake)?;
+        if let Some(answer) = &advice.answer {
+            answers::take(&mut intake, answer)?;
+        }
         Ok(intake)
     }
 

@@ -1,6 +1,7 @@
 //! Trade with firms on other ledgers: their files become our own orders, shipments, lots and recall notices.
 
 pub mod advice;
+mod answers;
 mod attested;
 pub mod calls;
 pub mod contents;

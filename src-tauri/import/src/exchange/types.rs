@@ -62,7 +62,7 @@ pub struct PartnerFileReport {
 /// Something that a file makes or updates.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct PartnerFileEntry {
-    /// `purchase`, `sale`, `shipment`, `lot` or `recall`.
+    /// `purchase`, `sale`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
     pub kind: String,
     /// Our subject, or the id of a notice.
     pub id: String,

@@ -60,7 +60,7 @@ impl NoticeBody {
 #[derive(Serialize, Deserialize)]
 pub struct AnswerBody {
     recall: String,
-    totals: RecallTotals,
+    pub(super) totals: RecallTotals,
 }
 
 impl AnswerBody {
@@ -182,7 +182,7 @@ pub(super) fn party_of(workspace: &Workspace, holder: &str) -> Result<Option<Par
 }
 
 /// What we report to the supplier.
-fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
+pub(super) fn totals(holdings: &RecallHoldings, closed: bool) -> RecallTotals {
     let customers = &holdings.customers;
     let beyond = || customers.iter().filter_map(|customer| customer.reported.as_ref());
     let sum = |direct: usize, of: fn(&RecallTotals) -> u32| {

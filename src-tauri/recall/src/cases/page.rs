@@ -2,7 +2,7 @@
 
 use super::mail::{self, Answers, Notice};
 use super::types::{RecallHoldings, RecallPage, RecallSummary, RecallSupplier};
-use super::{customers, holdings};
+use super::{customers, file_answers, holdings};
 use crate::impact::{impact, impact_keeping_apart};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
@@ -22,6 +22,7 @@ fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
         name: names::display_name(workspace, &notice.from)?,
         as_of: notice.as_of.map(|time| time.to_string()),
         status: notice.status,
+        partner: file_answers::addressee(workspace, notice)?.map(|partner| partner.to_string()),
     })
 }
 
@@ -66,7 +67,8 @@ fn case_summary(workspace: &Workspace, case: &Case, notices: &[Notice], answers:
     let details = &case.details;
     let (customers, mut acknowledged) = (customers_of(workspace, case, notices)?, 0);
     for customer in &customers {
-        let reported = answers.of(workspace, &details.id, customer)?;
+        let filed = file_answers::of(case, customer);
+        let reported = answers.of(workspace, &details.id, customer)?.or(filed.as_ref());
         acknowledged += u32::from(holdings::answer(case.progress.get(customer), reported) != RecallAnswer::Awaited);
     }
     Ok(RecallSummary {
@@ -134,7 +136,8 @@ pub(super) fn of_case(workspace: &Workspace, case: &Case, notices: &[Notice], an
     let details = &case.details;
     let mut holdings = trace(workspace, case, notices)?;
     for holder in holdings.customers.iter_mut().chain([&mut holdings.own]) {
-        let reported = answers.of(workspace, &details.id, &holder.id)?;
+        let filed = file_answers::of(case, &holder.id);
+        let reported = answers.of(workspace, &details.id, &holder.id)?.or(filed.as_ref());
         holdings::add_progress(holder, case.progress.get(&holder.id), reported);
     }
     Ok(RecallPage {

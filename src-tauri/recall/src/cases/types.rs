@@ -121,6 +121,10 @@ pub struct RecallSupplier {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub as_of: Option<String>,
+    /// Our partner for it, if our answer goes by file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub partner: Option<String>,
 }
 
 /// A recall of ours, or a notice to us.

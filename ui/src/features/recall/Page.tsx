@@ -94,7 +94,10 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions 
       <StateRow>
         <RecallStatusChip status={summary.status} />
       </StateRow>
-      <ButtonRow>{buttons}</ButtonRow>
+      <ButtonRow>
+        {buttons}
+        {actions && supplier?.partner && <SendToPartner kind="answer" about={summary.id} partner={supplier.partner} />}
+      </ButtonRow>
       <div className="sr-recall-status">
         {status}
         {supplier?.as_of && <Hint>{t("partner-file.from", { name, time: f.time(supplier.as_of) })}</Hint>}

@@ -13,7 +13,8 @@ import { routeUrl, subjectUrl } from "../../../shared/route";
 import { revealUnpicked } from "../../../shared/SearchSelect";
 import { PartnerSelect } from "../../../shared/SendToPartner";
 
-const urlOf = ({ kind, id }: PartnerFileEntry) => (kind === "recall" ? routeUrl(["recall", id]) : subjectUrl(id));
+const urlOf = ({ kind, id }: PartnerFileEntry) =>
+  kind === "recall" || kind === "answer" ? routeUrl(["recall", id]) : subjectUrl(id);
 
 const hasNewLots = ({ entries }: PartnerFileReport) =>
   entries.some(({ kind, outcome }) => kind === "lot" && outcome === "new");
