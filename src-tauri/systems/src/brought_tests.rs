@@ -16,6 +16,7 @@ pub(crate) fn triggered_rules() -> BTreeSet<&'static str> {
     let mut world = World::with_parties(&["M"]);
     let (firm, product) = (json!({ "profile": profile("N") }), "supply-chain.product-defined");
     let shared = json!({ "about": ledger::Subject::party(&party("N")), "shared_with": [party("M")] });
+    let own = json!({ "about": ledger::Subject::party(&party("N")) });
     for (is_brought, kind, body, expected) in [
         (true, "parties.registered", firm.clone(), None),
         (true, product, product_body("P", "H87"), None),
@@ -23,6 +24,10 @@ pub(crate) fn triggered_rules() -> BTreeSet<&'static str> {
         (false, "parties.annotated", shared.clone(), Some("shared.moving")),
         (false, "parties.updated", firm.clone(), None),
         (false, "parties.annotated", shared, None),
+        (true, "parties.annotated", own.clone(), None),
+        (true, "parties.annotated", own.clone(), None),
+        (false, "parties.annotated", own.clone(), None),
+        (true, "parties.annotated", own, Some("shared.brought-alone")),
         (true, product, product_body("Q", "H87"), Some("shared.brought-alone")),
         (true, "parties.registered", firm, Some("shared.already-exists")),
     ] {

@@ -286,9 +286,12 @@ impl World {
         let known = |subject: Subject| self.entries.get(&subject).map(|entry| (subject.clone(), entry.clone()));
         let entries: BTreeMap<Subject, Entry> = seen.into_iter().filter_map(known).collect();
         let earlier = self.history.iter().map(|(earlier, ..)| earlier);
+        let newest = |subject| earlier.clone().rfind(|earlier| earlier.subjects().contains(subject));
         let referred = Vec::from_iter(
             earlier
+                .clone()
                 .filter(|earlier| record.refers().contains(&earlier.id()))
+                .chain(crate::brought::continued_subjects(record).filter_map(newest))
                 .cloned(),
         );
         let context = Context {

@@ -235,7 +235,8 @@ pub struct Context<'a> {
     pub alliance: &'a Alliance,
     /// The subjects that exist.
     pub entries: &'a BTreeMap<Subject, Entry>,
-    /// Those of [`records_to_read`](crate::ValidatedPayload::records_to_read) that precede this one on the ledger.
+    /// Those of [`records_to_read`](crate::ValidatedPayload::records_to_read) that precede this one on the ledger,
+    /// and the newest record of each of its [`continued_subjects`](crate::brought::continued_subjects).
     pub records: &'a [Record],
     /// Whether this node holds every record. One that does not leaves a missing one to the validators.
     pub has_all_records: bool,
