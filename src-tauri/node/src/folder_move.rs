@@ -8,6 +8,8 @@ use std::path::Path;
 
 /// The ledger that a firm kept before it moved. Nothing writes to it.
 pub const FORMER_LEDGER_FILE: &str = "former-ledger.db";
+/// The copies of its records, among them the finished business that validators do not have. Nothing writes to it.
+pub const ARCHIVE_FILE: &str = "archive.db";
 /// The folder of the node that submits the copies.
 pub const MOVING_DIR: &str = "moving";
 /// Holds all new files; once it exists, the move is decided.
@@ -21,8 +23,10 @@ pub(crate) fn finish(folder: &Path, replace_local_store: impl FnOnce(&Path) -> R
         return Ok(());
     }
     if moved.join(LEDGER_FILE).exists() {
-        if moved.join(FORMER_LEDGER_FILE).exists() {
-            rename_durably(&moved.join(FORMER_LEDGER_FILE), &folder.join(FORMER_LEDGER_FILE))?;
+        for name in [ARCHIVE_FILE, FORMER_LEDGER_FILE] {
+            if moved.join(name).exists() {
+                rename_durably(&moved.join(name), &folder.join(name))?;
+            }
         }
         for name in [
             "votes.db",

@@ -5,7 +5,7 @@ use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result};
 use crate::folder::{rename_durably, write_atomic};
 use crate::folder_format::{FORMAT_FILE, FolderFormat};
-use crate::folder_move::FORMER_LEDGER_FILE;
+use crate::folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE};
 use crate::fs;
 use crate::membership::{INVITATION_FILE, VALIDATOR_FILE};
 use ledger::{Hash, Time};
@@ -22,7 +22,7 @@ pub const BACKUP_FOLDER: &str = "backups";
 /// The databases that are copied. `votes.db` never is, and the derived ones are rebuilt.
 pub(crate) const DATABASES: [&str; 3] = ["ledger.db", "desk.db", "mailbox.db"];
 /// The other files and folders that are copied. A light node's `head.json` is not: like the votes, it must not go back.
-pub(crate) const OTHER_DATA: [&str; 7] = [
+pub(crate) const OTHER_DATA: [&str; 8] = [
     FORMAT_FILE,
     "keys.sealed",
     VALIDATOR_FILE,
@@ -30,6 +30,7 @@ pub(crate) const OTHER_DATA: [&str; 7] = [
     "documents",
     "carried",
     FORMER_LEDGER_FILE,
+    ARCHIVE_FILE,
 ];
 pub(crate) const MANIFEST_FILE: &str = "snapshot.json";
 const NAME_PREFIX: &str = "before-update-";

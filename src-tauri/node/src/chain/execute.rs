@@ -94,7 +94,7 @@ impl Overlay {
     fn committed_row(&mut self, store: &Store, subject: &Subject) -> Result<Option<&SubjectRow>> {
         // `Err(None)` means that the subject does not exist.
         let found = self.cache.try_get_or_insert_ref(subject, || {
-            let here = store.subject(subject).map_err(Some)?;
+            let here = store.with_archive(|| store.subject(subject)).map_err(Some)?;
             let known = here.as_ref().map_or(0, |row| row.entry.count);
             let proved = self.proved.get(subject).filter(|row| row.entry.count > known).cloned();
             proved.or(here).ok_or(None)
@@ -176,7 +176,7 @@ impl Overlay {
             }
         }
         let withheld = take_withheld(store, record, payload, &mut entries)?;
-        let records = self.earlier_records(store, payload.records_to_read(record))?;
+        let records = self.records_for_rules(store, record, payload)?;
         let outcome = catch_unwind(AssertUnwindSafe(|| {
             systems::check_except(
                 record,
@@ -207,12 +207,26 @@ impl Overlay {
         }
     }
 
+    /// The [`Context::records`] of a record.
+    fn records_for_rules(&mut self, store: &Store, record: &Record, payload: &ValidatedPayload) -> Result<Vec<Record>> {
+        let mut records = self.earlier_records(store, payload.records_to_read(record))?;
+        for subject in systems::brought::continued_subjects(record).filter(|_| !store.light) {
+            if let Some(changed) = self.changed.get(subject) {
+                records.push(changed.last_record.clone());
+            } else if let Some(row) = self.committed_row(store, subject)? {
+                let newest = store.record_numbers(row.number, row.entry.count.saturating_sub(1), 1)?;
+                records.extend(store.stored_records(&newest)?.into_iter().map(|stored| stored.record));
+            }
+        }
+        Ok(records)
+    }
+
     /// Those of these records that are in the block being built or an earlier one.
     pub fn earlier_records(&self, store: &Store, ids: &[Hash]) -> Result<Vec<Record>> {
         let mut found = Vec::new();
         for id in ids {
-            match store.record_number(id)? {
-                Some(number) => found.push(store.stored_record(number)?.record),
+            match store.with_archive(|| store.find_record(&[], id))? {
+                Some(record) => found.push(record),
                 None => found.extend(self.applied.iter().rfind(|record| record.id() == *id).cloned()),
             }
         }

@@ -283,7 +283,7 @@ impl Chain {
             record.subjects().binary_search(subscriber).is_ok() || systems::is_optional_subscriber(subscriber)
         };
         for subject in record.subjects() {
-            let subscribers = self.store.known_subscribers(subject)?;
+            let subscribers = self.store.with_archive(|| self.store.known_subscribers(subject))?;
             if let Some(subscriber) = subscribers.iter().flatten().find(|subscriber| !named(subscriber)) {
                 // Many record kinds do not propagate.
                 let validated = Candidate::parse(record.clone()).payload;

@@ -5,7 +5,7 @@ use super::losses::{DocumentUse, EntryReader, Loss};
 use crate::error::{NodeError, Result};
 use crate::folder::{RESTORED_DIR, RESTORING_DIR, finish_restore, rename_durably};
 use crate::folder_format::FORMAT_FILE;
-use crate::folder_move::FORMER_LEDGER_FILE;
+use crate::folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE};
 use crate::fs;
 use crate::membership::{INVITATION_FILE, Invitation, VALIDATOR_FILE};
 use crate::snapshot::{MANIFEST_FILE, Manifest, hash_file};
@@ -22,13 +22,14 @@ use tracing::info;
 
 /// Files backed up with the ledger, including the validator file and the invitation, which are needed to find the peers
 /// again. Votes and derived data are never backed up.
-const COMPANION_FILES: [&str; 6] = [
+const COMPANION_FILES: [&str; 7] = [
     "desk.db",
     "keys.sealed",
     FORMAT_FILE,
     VALIDATOR_FILE,
     INVITATION_FILE,
     FORMER_LEDGER_FILE,
+    ARCHIVE_FILE,
 ];
 /// New name for an invitation that does not match the restored ledger.
 const OLD_INVITATION: &str = "network.old";

@@ -3,7 +3,7 @@
 use super::backup::copy_database;
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, rename_durably};
-use crate::folder_move::{self, FORMER_LEDGER_FILE, MOVED_DIR, MOVING_DIR};
+use crate::folder_move::{self, ARCHIVE_FILE, FORMER_LEDGER_FILE, MOVED_DIR, MOVING_DIR};
 use crate::fs;
 use crate::membership::INVITATION_FILE;
 use crate::store::local_store::{LOCAL_STORE_FILE, LocalStore};
@@ -43,6 +43,7 @@ pub fn stage_move<E: From<NodeError>>(
         copy_database(&work.join(name), &draft.join(name))?;
     }
     copy_database(&folder.join(LEDGER_FILE), &draft.join(FORMER_LEDGER_FILE))?;
+    rename_durably(&moving.join(ARCHIVE_FILE), &draft.join(ARCHIVE_FILE))?;
     fs::copy(&moving.join(INVITATION_FILE), &draft.join(INVITATION_FILE))
         .and_then(|()| fs::sync_folder(&draft))
         .map_err(NodeError::io_at("save", &draft))?;

@@ -244,7 +244,11 @@ impl Poller {
             self.catch_up(&node);
             waiting = node.outbox().unwrap_or_default();
         }
-        let ready = node.without_held(waiting.clone());
+        let mut ready = node.without_held(waiting.clone());
+        warn_on_error(
+            "read the archive",
+            node.copies_to_submit().map(|copies| ready.extend(copies)),
+        );
         self.submitted_at
             .retain(|id, _| ready.iter().any(|record| record.id() == *id));
         match node.stamp_terms() {

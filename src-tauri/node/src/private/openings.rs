@@ -42,7 +42,7 @@ impl OpeningBatch {
 
 /// Whether a record is confirmed or pending here.
 pub fn is_known_record(node: &Node, id: &Hash) -> Result<bool> {
-    node.read(|store| store.has_record(id))
+    node.read_with_archive(|store| store.has_record(id))
 }
 
 /// Whether a field was erased here, and so must not be stored again.
@@ -53,7 +53,7 @@ pub fn is_erased(store: &LocalStore, opening: &Opening) -> Result<bool> {
 
 /// Finds a confirmed or pending record.
 pub fn find_record(node: &Node, id: &Hash) -> Result<Option<Record>> {
-    node.read(|store| store.known_record(id))
+    node.read_with_archive(|store| store.known_record(id))
 }
 
 /// Whether a record commits to an opening.

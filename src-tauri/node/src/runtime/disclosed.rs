@@ -57,6 +57,6 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn set_disclosed(&self, goods: &[DisclosedGoods], readable: &[Subject]) -> Result<BTreeSet<Subject>> {
-        self.read(|ledger| self.views.set_disclosed(ledger, goods, readable))
+        self.read_with_archive(|ledger| self.views.set_disclosed(ledger, goods, readable))
     }
 }

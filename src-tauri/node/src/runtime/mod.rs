@@ -1,6 +1,7 @@
 //! The running node: the [`Node`](node::Node) handle, the worker threads, and the driver that owns the chain and obtains
 //! blocks in solo, BFT or light mode.
 
+mod archive;
 pub mod attest;
 pub mod clock_check;
 mod credit_files;

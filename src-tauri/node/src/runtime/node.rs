@@ -332,9 +332,9 @@ impl Node {
         answer
     }
 
-    /// Like [`Node::read`], in one transaction. It delays checkpoints, so it is for short operations.
+    /// Like [`Node::read_with_archive`], in one transaction. It delays checkpoints, so it is for short operations.
     pub(super) fn read_pinned<T>(&self, operation: impl FnOnce(&Store) -> Result<T>) -> Result<T> {
-        self.read(|store| store.pinned(|| operation(store)))
+        self.read_with_archive(|store| store.pinned(|| operation(store)))
     }
 
     pub(super) fn take_reader(&self) -> Result<Store> {

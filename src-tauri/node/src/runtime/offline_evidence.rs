@@ -25,9 +25,14 @@ impl Node {
         self.evidence_cache().get(subject, &self.anchor())
     }
 
+    /// Evidence lacks archived records.
+    fn count_on_ledger(&self, subject: &Subject) -> Option<u64> {
+        Some(self.read(|store| store.subject(subject)).ok()??.entry.count)
+    }
+
     /// Refreshes one outdated entry of the evidence cache. Returns false if none is outdated or the fetch fails.
     pub(crate) fn refresh_evidence_cache(&self) -> Result<bool> {
-        let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
+        let count = |subject: &Subject| self.count_on_ledger(subject);
         let step = self.read(Store::response_sequence)?;
         let Some(subject) = self.evidence_cache().next_to_fetch(step, count) else {
             return Ok(false);
@@ -47,7 +52,7 @@ impl Node {
 
     /// The cached evidence about a subject, unless it omits records known here, such as a recall.
     pub(crate) fn current_cached_evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
-        let count = |subject: &Subject| self.entry(subject).ok().flatten().map(|entry| entry.count);
+        let count = |subject: &Subject| self.count_on_ledger(subject);
         let cached = self.evidence_cache().full_evidence(subject, &self.anchor());
         let cached = cached
             .filter(|cached| !evidence_cache::is_outdated(cached, count))

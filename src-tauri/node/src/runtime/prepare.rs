@@ -97,7 +97,13 @@ fn convert_to_full_node(folder: &Path) -> Result<()> {
         return Ok(());
     }
     let store = Store::open(folder)?;
-    if !store.light {
+    // A full node reads no archive.
+    let unbrought = store.with_archive(|| {
+        store
+            .shown_archive()
+            .map(|archive| archive.unbrought_deals(&store, None))
+    });
+    if !store.light || unbrought.transpose()?.is_some_and(|deals| !deals.is_empty()) {
         return Ok(());
     }
     let genesis = store

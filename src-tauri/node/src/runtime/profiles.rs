@@ -34,7 +34,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn set_opened_names(&self, names: &[(Subject, Option<OpenedName>)]) -> Result<BTreeSet<Subject>> {
-        self.read(|ledger| self.views.set_names(ledger, names))
+        self.read_with_archive(|ledger| self.views.set_names(ledger, names))
     }
 
     /// Removes names that are no longer shown from the bytes of the views.

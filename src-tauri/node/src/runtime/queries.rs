@@ -36,7 +36,10 @@ impl Node {
         let planned = planned::records();
         let candidates = Vec::from_iter(planned.iter().chain(records).cloned().map(planned::candidate));
         let outcomes = self.with_driver(move |driver| driver.check(&candidates))?;
-        Ok(outcomes.into_iter().skip(planned.len()).collect())
+        let outcomes = outcomes.into_iter().skip(planned.len()).zip(records);
+        outcomes
+            .map(|(outcome, record)| Ok(outcome.and(self.check_deals(record)?)))
+            .collect()
     }
 
     /// A subject's confirmed state.
@@ -44,7 +47,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn entry(&self, subject: &Subject) -> Result<Option<Entry>> {
-        self.read(|store| Ok(store.subject(subject)?.map(|row| row.entry)))
+        self.read_with_archive(|store| Ok(store.subject(subject)?.map(|row| row.entry)))
     }
 
     /// The confirmed states of several subjects, in their order and far faster than one by one.
@@ -123,7 +126,7 @@ impl Node {
             Err(_) if self.halt_reason().is_some() => BTreeMap::new(),
             Err(error) => return Err(error),
         };
-        self.read(|ledger| self.views.with_outbox(ledger, &outbox, &after, query))
+        self.read_with_archive(|ledger| self.views.with_outbox(ledger, &outbox, &after, query))
     }
 
     /// Queries the views without the outbox.
@@ -169,7 +172,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn record(&self, id: &Hash) -> Result<Option<StoredRecord>> {
-        self.read(|store| {
+        self.read_with_archive(|store| {
             let number = store.record_number(id)?;
             if number.is_none() {
                 inputs::note(|| Input::ANY_SUBJECT);
@@ -183,10 +186,15 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn record_position(&self, id: &Hash) -> Result<Option<(u64, u32)>> {
-        self.read(|store| {
+        self.read_with_archive(|store| {
             let Some(number) = store.record_number(id)? else {
                 return Ok(None);
             };
+            if store.shown_archive().is_some() {
+                return store
+                    .stored_record(number)
+                    .map(|stored| Some((stored.height, stored.index)));
+            }
             let (block, index) = store.position_of(number)?;
             Ok(Some((block.height, index)))
         })
@@ -199,7 +207,10 @@ impl Node {
     pub fn history(&self, subject: &Subject, from: u64, limit: u32) -> Result<Vec<StoredRecord>> {
         self.read_pinned(|store| {
             // Without the state, so that the records can be read if that is damaged.
-            let Some(number) = store.subject_number(&subject.index_key())? else {
+            let Some(number) = store
+                .archived_number(subject)?
+                .or(store.subject_number(&subject.index_key())?)
+            else {
                 return Ok(Vec::new());
             };
             store.stored_records(&store.record_numbers(number, from, limit)?)
@@ -242,7 +253,7 @@ impl Node {
         kinds: &[systems::KindId],
         start: u64,
     ) -> Result<Vec<StoredRecord>> {
-        self.read(|store| {
+        self.read_with_archive(|store| {
             let Some(row) = store.subject(subject)? else {
                 return Ok(Vec::new());
             };
@@ -355,13 +366,16 @@ impl Node {
         Ok(self.without_held(self.read(Store::pending_records)?))
     }
 
-    /// Leaves out those records of the outbox that wait for private fields to be stored, or for a subject's creation.
+    /// Leaves out those records of the outbox that wait for private fields to be stored, for a subject's creation, or for
+    /// archived deals.
     pub(crate) fn without_held(&self, mut outbox: Vec<Record>) -> Vec<Record> {
         if let Some(gate) = self.shared.active_gate() {
             // After a read error all wait for the next round.
-            let Ok(waiting) = self.read(|store| crate::chain::awaiting_creation(store, &outbox)) else {
+            let uncreated = self.read(|store| crate::chain::awaiting_creation(store, &outbox));
+            let (Ok(mut waiting), Ok(unbrought)) = (uncreated, self.awaiting_deals(&outbox)) else {
                 return Vec::new();
             };
+            waiting.extend(unbrought);
             let held = crate::runtime::hold::held_records(gate, &outbox, &waiting);
             outbox.retain(|record| !held.contains(&record.id()));
         }
@@ -374,6 +388,7 @@ impl Node {
     /// On storage errors, or if nothing has been confirmed yet.
     pub fn evidence(&self, subject: &Subject, openings: Vec<Opening>) -> Result<Vec<u8>> {
         if self.is_light()? {
+            self.bring_for_evidence(subject)?;
             // Only full nodes have proofs against the newest header; offline, use cached evidence, which shows its own
             // age.
             return match self

@@ -97,7 +97,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn withheld_subjects(&self) -> Result<Vec<Subject>> {
-        self.read(|store| {
+        self.read_with_archive(|store| {
             let mut withheld = Vec::new();
             for subject in store.marked_withheld()? {
                 if store.is_withheld(&subject)? {
@@ -113,7 +113,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn is_withheld(&self, subject: &Subject) -> Result<bool> {
-        self.read(|store| store.is_withheld(subject))
+        self.read_with_archive(|store| store.is_withheld(subject))
     }
 
     /// The subscribers of a withheld subject, as validators or a contact named them. `has_state`: a state of it is at
@@ -122,7 +122,7 @@ impl Node {
     /// # Errors
     /// On storage errors.
     pub fn withheld_subscribers(&self, subject: &Subject, has_state: bool) -> Result<Option<Vec<Subject>>> {
-        let mark = self.read(|store| store.withheld_mark(subject))?;
+        let mark = self.read_with_archive(|store| store.withheld_mark(subject))?;
         let mark = mark.filter(|mark: &WithheldMark| mark.applies(has_state));
         Ok(mark.and_then(|mark| mark.subscribers))
     }

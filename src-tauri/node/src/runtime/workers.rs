@@ -115,6 +115,8 @@ pub type SeatedKeys = Arc<RwLock<Option<std::collections::BTreeSet<PublicKey>>>>
 /// The driver state that is shared with other threads.
 #[derive(Default)]
 pub struct SharedState {
+    /// The archived deals to submit.
+    pub wanted_deals: parking_lot::Mutex<std::collections::BTreeSet<u32>>,
     /// Set once, when a light node can reach its peers.
     pub proof_provider: OnceLock<Arc<dyn ProofProvider>>,
     /// Set once, when validators can be reached.

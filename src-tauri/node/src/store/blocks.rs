@@ -212,6 +212,11 @@ impl Store {
 
     /// The number of the confirmed record with this id.
     pub(crate) fn record_number(&self, id: &Hash) -> Result<Option<u64>> {
+        if let Some(archive) = self.shown_archive()
+            && let Some(number) = archive.record_number(id)?
+        {
+            return Ok(Some(number));
+        }
         self.ids.refresh(&self.connection)?;
         self.find_record_number(id)
     }
@@ -275,6 +280,9 @@ impl Store {
     /// Reads records by number, in the given order. Nearby ones are read together, since reading a record reads its
     /// whole chunk.
     pub(crate) fn stored_records(&self, numbers: &[u64]) -> Result<Vec<StoredRecord>> {
+        if let Some(archive) = self.shown_archive() {
+            return archive.stored_records(self, numbers);
+        }
         let mut found = Vec::with_capacity(numbers.len());
         let mut block: Option<BlockRow> = None;
         for near in numbers.chunk_by(|one, next| one < next && next - one < NEARBY_RECORDS) {

@@ -1,5 +1,6 @@
 //! Picks records of certain kinds without parsing the others.
 
+use super::archive::is_archived;
 use super::{LEDGER_FILE, Store};
 use crate::error::{NodeError, Result};
 use memchr::memmem::Finder;
@@ -17,7 +18,13 @@ impl Store {
             let mut values = member.find_iter(line).map(|at| &line[at + member.needle().len()..]);
             values.any(|value| kinds.iter().any(|kind| value.starts_with(kind.text().as_bytes())))
         };
+        let (archived, numbers) = numbers.split_at(numbers.partition_point(|number| is_archived(*number)));
         let (mut found, mut seen) = (Vec::new(), 0);
+        if let Some(archive) = self.shown_archive() {
+            for number in archived {
+                found.extend(is_wanted(&archive.record_bytes(*number)?).then_some(*number));
+            }
+        }
         for near in numbers.chunk_by(|one, next| one < next && next - one < NEARBY_RECORDS) {
             let (first, last) = (near[0], near[near.len() - 1]);
             self.for_each_line(first, last - first + 1, |number, line| {

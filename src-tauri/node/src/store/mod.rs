@@ -1,5 +1,8 @@
 //! SQLite storage: opens and migrates the databases, and wraps `ledger.db` as [`Store`].
 
+pub mod archive;
+mod archive_deals;
+pub mod archive_writer;
 pub mod blob_store;
 mod blocks;
 mod bloom;
@@ -37,10 +40,12 @@ pub use votes::{Vote, VoteStore};
 pub use withheld::WithheldMark;
 
 use crate::error::{NodeError, Result};
+use archive::Archive;
 use hash_index::HashIndex;
 use ledger::{Genesis, Hash};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
+use std::cell::Cell;
 use std::path::Path;
 use std::time::Duration;
 use tracing::info;
@@ -228,6 +233,8 @@ pub struct Store {
     ids: HashIndex,
     /// The index of subjects by index key.
     keys: HashIndex,
+    archive: Option<Box<Archive>>,
+    shows_archive: Cell<bool>,
 }
 
 impl Store {
@@ -239,20 +246,24 @@ impl Store {
         resync_wal(&folder.join("ledger.db-wal"))?;
         let path = folder.join(LEDGER_FILE);
         Self::from_connection(
+            folder,
             open_database(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION, LEDGER_MIGRATIONS)?,
             true,
             SharedHashes::default(),
         )
     }
 
-    fn from_connection(connection: Connection, writes: bool, shared: SharedHashes) -> Result<Self> {
+    fn from_connection(folder: &Path, connection: Connection, writes: bool, shared: SharedHashes) -> Result<Self> {
         let mut store = Self {
             connection,
             light: false,
             ids: HashIndex::new("records", "recent_records", writes, shared.ids),
             keys: HashIndex::new("keys", "recent_keys", writes, shared.keys),
+            archive: None,
+            shows_archive: Cell::new(false),
         };
         store.light = store.meta(light::TRUSTED_KEY)?.is_some();
+        store.archive = Archive::open(folder, &store)?.map(Box::new);
         if writes && !store.light {
             store.connection.pragma_update(None, "cache_size", -BLOCK_CACHE_KIB)?;
         }
@@ -273,7 +284,12 @@ impl Store {
         if !path.exists() {
             return Err(NodeError::NoLedger(folder.to_path_buf()));
         }
-        Self::from_connection(open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?, false, shared)
+        Self::from_connection(
+            folder,
+            open_reader(&path, LEDGER_FILE, LEDGER_SCHEMA_VERSION)?,
+            false,
+            shared,
+        )
     }
 
     /// Disables checkpoints on this connection: the WAL may have a hole on disk, and pages checkpointed from after the

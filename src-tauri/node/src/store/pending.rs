@@ -40,6 +40,11 @@ impl Store {
 
     /// A confirmed or pending record, also while it is being confirmed.
     pub(crate) fn known_record(&self, id: &Hash) -> Result<Option<Record>> {
+        if let Some(archive) = self.shown_archive()
+            && let Some(number) = archive.record_number(id)?
+        {
+            return Ok(Some(self.stored_record(number)?.record));
+        }
         self.pinned(|| {
             self.ids.refresh(&self.connection)?;
             for number in self.ids.candidate_numbers(&self.connection, id)? {

@@ -1,5 +1,6 @@
 //! Persists subjects: the state of each, and the list of records that wrote it.
 
+use super::archive::is_archived;
 use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use crate::inputs::{self, Input};
@@ -69,6 +70,9 @@ impl Store {
     }
 
     pub(crate) fn subject(&self, subject: &Subject) -> Result<Option<SubjectRow>> {
+        if let Some((archive, number)) = self.shown_archive().zip(self.archived_number(subject)?) {
+            return archive.subject(self, number).map(Some);
+        }
         match self.keys.is_current() {
             true => self.read_subject(subject),
             false => self.pinned(|| self.read_subject(subject)),
@@ -178,6 +182,9 @@ impl Store {
 
     /// Sequence numbers of a subject's records, oldest first.
     pub(crate) fn record_numbers(&self, subject: u64, from: u64, limit: u32) -> Result<Vec<u64>> {
+        if let Some(archive) = self.shown_archive().filter(|_| is_archived(subject)) {
+            return archive.record_numbers(self, subject, from, limit);
+        }
         self.connection.query_all(
             "SELECT record FROM touches WHERE subject = ?1 AND place >= ?2 ORDER BY place LIMIT ?3",
             params![to_sql_int(subject), to_sql_int(from), limit],

@@ -48,7 +48,7 @@ impl Store {
     }
 
     pub(crate) fn withheld_mark(&self, subject: &Subject) -> Result<Option<WithheldMark>> {
-        if !self.light {
+        if !self.light || self.archived_number(subject)?.is_some() {
             return Ok(None);
         }
         // A damaged mark is made again by the next request.

@@ -1,6 +1,7 @@
 //! Maintains `views.db`: tables and a search index that a background thread derives from the ledger. The file can be
 //! deleted at any time.
 
+mod change_set;
 mod chips;
 mod deliveries;
 mod disclosed;
@@ -45,14 +46,14 @@ use crate::error::{NodeError, Result, warn_on_error};
 use crate::inputs::{self, Input};
 use crate::store::{Store, from_sql_int, open_database, open_reader, open_writer, to_sql_int};
 use crate::types::CommitEvent;
-use ledger::{Hash, Record, Subject, Time};
+use change_set::{ChangeSet, merge_changes, read_blocks, read_synced};
+use ledger::{Hash, Subject};
 use parking_lot::{Condvar, Mutex, MutexGuard, RwLock};
-use rows::{RowWriter, TouchedSubjects};
+use rows::RowWriter;
 use rusqlite::{Connection, TransactionBehavior, params};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use systems::logistics::summary::counts_packages;
 use systems::view::Row;
 use tracing::{error, info};
 
@@ -118,6 +119,7 @@ pub fn code_hash() -> String {
             include_str!("views.sql"),
             include_str!("model.sql"),
             include_str!("mod.rs"),
+            include_str!("change_set.rs"),
             include_str!("chips.rs"),
             include_str!("deliveries.rs"),
             include_str!("disclosed.rs"),
@@ -146,6 +148,11 @@ impl Views {
             .genesis()?
             .ok_or_else(|| NodeError::NoLedger(folder.to_path_buf()))?
             .network();
+        // An archive that arrives later adds rows.
+        let network = match ledger.with_archive(|| ledger.shown_archive().is_some()) {
+            true => Hash::of(network.as_bytes()),
+            false => network,
+        };
         // A light node has no blocks; it counts the sync responses that delivered records.
         let newest = match ledger.light {
             true => ledger.response_sequence()?,
@@ -324,31 +331,43 @@ impl Views {
                 connections.insert(Connections::open(&self.folder)?)
             }
         };
-        let ChangeSet {
-            height,
-            time,
-            touched,
-            packing_records: marking,
-        } = match batch.fresh.is_empty() {
-            false => merge_changes(batch.fresh, batch.indexed_height),
-            true if connections.ledger.light => read_synced(&connections.ledger, batch.indexed_height)?,
-            true => read_blocks(&connections.ledger, batch.indexed_height, batch.target_height)?,
-        };
+        let Connections { ledger, views } = connections;
+        ledger.with_archive(|| {
+            if let Some(archive) = ledger.shown_archive().filter(|_| batch.indexed_height == 0) {
+                for subjects in archive.subjects()?.chunks(LIGHT_SUBJECTS_PER_BATCH as usize) {
+                    if self.progress().stopped {
+                        return self.write_changes(views, ledger, merge_changes(Vec::new(), 0));
+                    }
+                    let mut changes = merge_changes(Vec::new(), 0);
+                    subjects
+                        .iter()
+                        .try_for_each(|subject| changes.add_history(ledger, subject.clone()))?;
+                    self.write_changes(views, ledger, changes)?;
+                }
+            }
+            let changes = match batch.fresh.is_empty() {
+                false => merge_changes(batch.fresh, batch.indexed_height),
+                true if ledger.light => read_synced(ledger, batch.indexed_height)?,
+                true => read_blocks(ledger, batch.indexed_height, batch.target_height)?,
+            };
+            self.write_changes(views, ledger, changes)
+        })
+    }
+
+    fn write_changes(&self, views: &mut Connection, ledger: &Store, changes: ChangeSet) -> Result<CommitEvent> {
         let _writing = self.lock_for_writing();
         // Other threads write snapshots, so a transaction that began as a read could not be upgraded to a write.
-        let transaction = connections
-            .views
-            .transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let rows = RowWriter::new(&transaction, &connections.ledger);
+        let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let rows = RowWriter::new(&transaction, ledger);
         // Packing comes first: the location of lots depends on it.
-        rows.index_packing(&marking)?;
-        rows.write(&touched)?;
-        transaction.execute("UPDATE progress SET height = ?1", [to_sql_int(height)])?;
+        rows.index_packing(&changes.packing_records)?;
+        rows.write(&changes.touched)?;
+        transaction.execute("UPDATE progress SET height = ?1", [to_sql_int(changes.height)])?;
         transaction.commit()?;
         Ok(CommitEvent {
-            height,
-            time,
-            subjects: touched.into_keys().collect(),
+            height: changes.height,
+            time: changes.time,
+            subjects: changes.touched.into_keys().collect(),
         })
     }
 
@@ -433,86 +452,6 @@ impl Connections {
             views,
         })
     }
-}
-
-/// The merged changes of a run of blocks.
-struct ChangeSet {
-    /// Height and time of the last of them.
-    height: u64,
-    time: Time,
-    touched: TouchedSubjects,
-    /// Records that pack or count packages.
-    packing_records: Vec<Record>,
-}
-
-/// Merges the queued changes of the blocks right after `indexed_height`.
-fn merge_changes(fresh: Vec<BlockChanges>, indexed_height: u64) -> ChangeSet {
-    let mut changes = ChangeSet {
-        height: indexed_height,
-        time: Time::MIN,
-        touched: BTreeMap::new(),
-        packing_records: Vec::new(),
-    };
-    for block in fresh {
-        (changes.height, changes.time) = (block.height, block.time);
-        let touched = block.touched.into_iter();
-        let touched = touched.map(|touched| (touched.subject, (Some(touched.entry), touched.last_record)));
-        changes.touched.extend(touched);
-        changes.packing_records.extend(block.marking);
-    }
-    changes
-}
-
-/// Reads the changes of some blocks above `indexed_height` from the ledger.
-fn read_blocks(ledger: &Store, indexed_height: u64, target_height: u64) -> Result<ChangeSet> {
-    let mut changes = merge_changes(Vec::new(), indexed_height);
-    let mut records = 0;
-    while changes.height < target_height && records < RECORDS_PER_BATCH {
-        changes.height += 1;
-        let height = changes.height;
-        let block = ledger
-            .read_block_row(height)?
-            .ok_or_else(|| NodeError::Unknown(format!("block {height}")))?;
-        for record in ledger.block_records(&block)? {
-            for subject in record.subjects() {
-                changes.touched.insert(subject.clone(), (None, record.clone()));
-            }
-            changes
-                .packing_records
-                .extend(counts_packages(&record).then_some(record));
-        }
-        records += block.count;
-        changes.time = block.time;
-    }
-    Ok(changes)
-}
-
-/// Reads the changes of a light node's sync responses after `indexed_height` from the ledger.
-fn read_synced(ledger: &Store, indexed_height: u64) -> Result<ChangeSet> {
-    let mut changes = merge_changes(Vec::new(), indexed_height);
-    let synced = ledger.updated_after(indexed_height, LIGHT_SUBJECTS_PER_BATCH)?;
-    // Unless this is the last page, its last response may continue on the next.
-    let last_page = u32::try_from(synced.len()).is_ok_and(|count| count < LIGHT_SUBJECTS_PER_BATCH);
-    let last = synced.last().map_or(indexed_height, |(_, step)| *step);
-    for (subject, step) in synced {
-        if step == last && !last_page && changes.height > indexed_height {
-            break;
-        }
-        changes.height = step;
-        let Some(row) = ledger.subject(&subject)? else { continue };
-        let mut newest = None;
-        for stored in ledger.stored_records(&ledger.record_numbers(row.number, 0, u32::MAX)?)? {
-            changes.time = changes.time.max(stored.time);
-            changes
-                .packing_records
-                .extend(counts_packages(&stored.record).then(|| stored.record.clone()));
-            newest = Some(stored.record);
-        }
-        if let Some(record) = newest {
-            changes.touched.insert(subject, (Some(row.entry), record));
-        }
-    }
-    Ok(changes)
 }
 
 /// The height of the views on disk, if they are intact and match this network and code.

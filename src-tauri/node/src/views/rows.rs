@@ -628,16 +628,19 @@ impl<'a> RowWriter<'a> {
         let amended: BTreeSet<&str> = amended.iter().map(Subject::as_str).collect();
         let mut found = BTreeSet::new();
         let sql = "SELECT name, CAST(state AS TEXT) FROM subjects";
-        self.ledger.connection.query_all(sql, [], |row| {
-            let state = String::from_utf8_lossy(row.get_ref(1)?.as_bytes().unwrap_or_default());
-            if state
-                .split('"')
-                .any(|text| text.starts_with('p') && amended.contains(text))
-            {
-                found.extend(row.get::<_, String>(0)?.parse::<Subject>().ok());
-            }
-            Ok(())
-        })?;
+        let archive = self.ledger.shown_archive().map(|archive| &archive.connection);
+        for file in archive.into_iter().chain([&self.ledger.connection]) {
+            file.query_all(sql, [], |row| {
+                let state = String::from_utf8_lossy(row.get_ref(1)?.as_bytes().unwrap_or_default());
+                if state
+                    .split('"')
+                    .any(|text| text.starts_with('p') && amended.contains(text))
+                {
+                    found.extend(row.get::<_, String>(0)?.parse::<Subject>().ok());
+                }
+                Ok(())
+            })?;
+        }
         Ok(found)
     }
 

@@ -58,6 +58,10 @@ pub fn with_names(workspace: &Workspace, bytes: Vec<u8>, wanted: impl Fn(&Record
 /// Verifies a subject's evidence before it is exported in another format. It is still exported if there is no evidence
 /// to verify: the history is too long for one file, leads to subjects we may not read, or is out of reach.
 pub fn verify_subject(workspace: &Workspace, subject: &Subject) -> Result<()> {
+    // Evidence would bring it to the validators.
+    if workspace.node.is_archived(subject)? {
+        return Ok(());
+    }
     let unavailable = [
         ErrorCode::NodeUnknown,
         ErrorCode::NodeUnreachable,

@@ -2,6 +2,7 @@
 
 use super::{Checker, FsckFault, describe_fault};
 use crate::error::{NodeError, Result};
+use crate::folder_move::ARCHIVE_FILE;
 use crate::keystore::Keystore;
 use crate::maintenance::losses::{DocumentUse, Loss};
 use crate::membership::Invitation;
@@ -114,6 +115,31 @@ impl Checker {
             let description = describe_fault(folder, error)?;
             let advice = "stop the validator and put it aside; the members send its mail again";
             self.report_fault(MAILBOX_FILE, None, None, format!("{description}: {advice}"));
+        }
+        Ok(())
+    }
+
+    /// Checks the archive's pages, and each record against its id.
+    pub(super) fn check_archive(&mut self, folder: &Path) -> Result<()> {
+        const PAGE: u32 = 1_000;
+        let checked = self.store.with_archive(|| -> Result<()> {
+            let Some(archive) = self.store.shown_archive() else {
+                return Ok(());
+            };
+            let mut from = 0;
+            while !archive.records(from, PAGE)?.is_empty() {
+                from += u64::from(PAGE);
+            }
+            open_intact(&folder.join(ARCHIVE_FILE), ARCHIVE_FILE).map(drop)
+        });
+        if let Err(error) = checked {
+            let description = describe_fault(folder, error)?;
+            self.report_fault(
+                ARCHIVE_FILE,
+                None,
+                None,
+                format!("{description}: put it aside; Sealroad writes it again"),
+            );
         }
         Ok(())
     }

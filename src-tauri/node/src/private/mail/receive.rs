@@ -171,7 +171,7 @@ impl MailStore {
     pub fn admit_waiting(&self, node: &Node) -> Result<bool> {
         let mut waiting = self.waiting.lock();
         let mut ready: Vec<String> = Vec::new();
-        node.read(|store| {
+        node.read_with_archive(|store| {
             for (key, (record, _, _)) in waiting.iter() {
                 if ready.len() < MAX_ADMITTED && store.has_record(record)? {
                     ready.push(key.clone());

@@ -14,6 +14,7 @@ impl Node {
     /// # Errors
     /// As [`Node::attest`]. A subject that does not exist is refused.
     pub fn disclosure(&self, subject: &Subject, audience: &Audience, mut openings: Vec<Opening>) -> Result<Vec<u8>> {
+        self.bring_for_evidence(subject)?;
         let attested = self.attest(&Question::Disclosure {
             about: subject.clone(),
             audience: audience.clone(),
