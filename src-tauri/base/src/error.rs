@@ -410,6 +410,8 @@ error_codes! {
     MailboxOutdated = "mailbox.outdated",
     MailboxQuota = "mailbox.quota",
     MailboxUnavailable = "mailbox.unavailable",
+    MoveArchiveClosed = "move.archive-closed",
+    MoveArchived = "move.archived",
     MoveDiffers = "move.differs",
     MoveField = "move.field",
     MoveInvitationOld = "move.invitation-old",

@@ -85,6 +85,10 @@ fn print_preview(context: &CliContext, preview: &Value) -> Result<()> {
     for key in ["move.sees", "move.hidden"] {
         context.print(key, &[]);
     }
+    if preview["archived"] != 0 {
+        context.print("move.archived", &[("deals", &text(&preview["archived"]))]);
+        context.print("move.archive", &[]);
+    }
     if preview["clear_names"] != 0 {
         context.print("move.clear-names", &[("records", &text(&preview["clear_names"]))]);
     }

@@ -42,7 +42,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     partner-mail-answer \
     bulk-sign sign-again edit-conflict-seen edit-conflict-take firm-data-replaced-seen number-letter-use \
     confirm-clock set-clock-check set-folder-access review-lot-correction review-stock-entry \
-    move-preview move-start move-status move-cancel \
+    move-preview move-start move-status move-cancel move-bring-all \
     shop-save parcel-edit parcels-mark \
     order-review order-correction-review order-amounts pricing-amounts customer-terms-save price-list-save \
     approve-rules open-to-others seat-make trust bring-look bring desk-listen desk-meet desk-forget desk-choose \

@@ -2,7 +2,8 @@
 
 use super::app::{App, Stage};
 use super::startup;
-use crate::moving::plan::{self, Plan};
+use crate::moving::archive::{self, Archive};
+use crate::moving::plan;
 use crate::moving::request::{self, Progress};
 use crate::moving::switch::{conclude, stage_files};
 use crate::moving::transfer::{self, Transfer};
@@ -11,7 +12,6 @@ use base::background::BackgroundTask;
 use base::error::{ErrorCode, Result};
 use base::logging::run_logged;
 use base::platform::with_large_stack;
-use ledger::Hash;
 use std::sync::Arc;
 use std::sync::mpsc::RecvTimeoutError;
 use std::time::Duration;
@@ -64,6 +64,12 @@ fn step(app: &App, transfer: &mut Option<Transfer>, status: &mut MoveStatus) -> 
         if old.path.join(node::MOVING_DIR).join("ledger.db").exists() {
             transfer::discard(&old)?;
         }
+        if archive::is_awaited(&old)?
+            && let Some(archive) = Archive::received(&old.node, &old.local_store, &old.party())?
+        {
+            return reopen(app, old, |_| Ok(true), |old| archive.write(&old.path));
+        }
+        archive::keep_bringing(&old)?;
         return conclude(&old);
     };
     let running = match transfer.take().filter(|running| running.request == request) {
@@ -74,17 +80,28 @@ fn step(app: &App, transfer: &mut Option<Transfer>, status: &mut MoveStatus) -> 
         return Ok(());
     };
     let network = request::parse_invitation(&request.invitation)?.genesis.network();
+    let seen = plan.seen;
+    let is_current =
+        |old: &Workspace| Ok(plan::record_count(&old.node)? == seen && request::load(old)? == Some(request));
+    reopen(app, old, is_current, |old| {
+        *transfer = None;
+        stage_files(old, plan, network)
+    })
+}
+
+/// Runs `change_files` while the ledger is closed, if it falls idle and `is_current` holds then.
+fn reopen(
+    app: &App,
+    old: Arc<Workspace>,
+    is_current: impl FnOnce(&Workspace) -> Result<bool>,
+    change_files: impl FnOnce(&Workspace) -> Result<()>,
+) -> Result<()> {
     let mut stage = app.stage.write();
     let is_open = matches!(&*stage, Stage::Ready(open) if Arc::ptr_eq(open, &old));
-    if !is_open
-        || !falls_idle(&old)
-        || plan::record_count(&old.node)? != plan.seen
-        || request::load(&old)? != Some(request)
-    {
+    if !is_open || !falls_idle(&old) || !is_current(&old)? {
         return Ok(());
     }
-    *transfer = None;
-    let switched = run_logged("switch to the alliance", || switch(app, &mut stage, old, plan, network));
+    let switched = run_logged("switch to the alliance", || switch(app, &mut stage, old, change_files));
     drop(stage);
     app.listeners.emit_session_changed();
     app.listeners
@@ -101,10 +118,15 @@ fn falls_idle(workspace: &Arc<Workspace>) -> bool {
 }
 
 /// Closes the old ledger and opens the new one; or the old one again, if staging fails or it has grown meanwhile.
-fn switch(app: &App, stage: &mut Stage, old: Arc<Workspace>, plan: Plan, network: Hash) -> Result<()> {
+fn switch(
+    app: &App,
+    stage: &mut Stage,
+    old: Arc<Workspace>,
+    change_files: impl FnOnce(&Workspace) -> Result<()>,
+) -> Result<()> {
     import::files::stop_all(&old);
     old.close();
-    let staged = stage_files(&old, plan, network);
+    let staged = change_files(&old);
     let keys = old.keys().take();
     // Some operating systems cannot replace open files.
     drop((std::mem::replace(stage, Stage::FirstRun), old));

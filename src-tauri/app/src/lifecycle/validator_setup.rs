@@ -92,6 +92,9 @@ pub(crate) fn apply(app: &App, offer: &Offer) -> Result<()> {
         if next.purpose == Purpose::Device || own.is_some_and(|own| set.get(&own.vote).is_some()) {
             return Err(ErrorCode::ApplyNeedless.into());
         }
+        if workspace.node.archived_deals()? > 0 {
+            return Err(ErrorCode::MoveArchived.into());
+        }
         let bound = bind_address(&parse_address(at)?, app.node_options.port)?;
         if network.address().is_none_or(|now| now.port() != bound.port()) {
             ensure_port_free(bound)?;

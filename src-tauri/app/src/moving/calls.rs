@@ -1,7 +1,7 @@
 //! The calls of the move into an alliance.
 
 use super::types::{MovePreview, MoveStatus};
-use super::{plan, request};
+use super::{archive, plan, request};
 use base::error::Result;
 use workspace::calls;
 use workspace::open_ledger::Workspace;
@@ -31,6 +31,12 @@ calls!(
 
     /// Where the move into an alliance stands.
     fn move_status(workspace: &Workspace) -> Result<MoveStatus> {
+        request::status(workspace)
+    }
+
+    /// After a move, give the validators all finished business too. It goes on whenever the keys are unlocked.
+    fn move_bring_all(workspace: &Workspace) -> Result<MoveStatus> {
+        archive::bring_all(workspace)?;
         request::status(workspace)
     }
 

@@ -1,7 +1,11 @@
 //! Moves a firm from its own ledger into an alliance, in the same folder (decision 0094).
 
+pub(crate) mod archive;
+#[cfg(test)]
+mod archive_tests;
 pub(crate) mod calls;
 mod copies;
+mod finished;
 pub(crate) mod plan;
 mod rehearsal;
 mod renaming;

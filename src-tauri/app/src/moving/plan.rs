@@ -1,14 +1,16 @@
 //! Compares the old ledger with the alliance: which copies are missing, and what cannot be copied.
 
+use super::archive::Archive;
 use super::copies::Copies;
+use super::finished::{self, Pair};
 use super::rehearsal::Rehearsal;
 use super::root_key::{is_about_former_root, new_mandate, new_party};
 use super::types::{MoveObstacle, MovePreview};
-use base::convert::any_language;
+use base::convert::{any_language, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Hash, Record, Subject};
 use membership::alliance::validators::current_validators;
-use node::{Invitation, Node, StoredRecord};
+use node::{ArchivedRecord, Invitation, Node, StoredRecord};
 use std::collections::{BTreeSet, HashMap};
 use systems::brought::{self, Prefix};
 use systems::parties::state::PartyState;
@@ -64,7 +66,7 @@ pub(crate) fn record_count(node: &Node) -> Result<u64> {
 #[derive(Default)]
 pub(crate) struct Plan {
     pub(crate) copies: Copies,
-    /// Originals with their confirmed copies.
+    /// Originals with their confirmed or archived copies.
     pub(crate) confirmed: Vec<(Record, Record)>,
     /// Originals with their unsigned copies, in order.
     pub(crate) missing: Vec<(Record, Record)>,
@@ -73,11 +75,22 @@ pub(crate) struct Plan {
     pub(crate) seen: u64,
     /// How many of them a key signed after it was stolen.
     suspect: u32,
+    /// How many copies the alliance has.
+    pub(crate) copied: u32,
+    /// The finished deals, which the validators do not get.
+    archived: u32,
+    /// On the main computer, their copies are not signed yet.
+    pub(crate) archive: Option<Archive>,
 }
 
 impl Plan {
-    /// `alliance` is our node in that network, once there is one.
-    pub(crate) fn new(old: &Workspace, network: Hash, alliance: Option<&Node>) -> Result<Self> {
+    /// `alliance` is our node in that network, once there is one. A colleague's computer has `received` the archive.
+    pub(crate) fn new(
+        old: &Workspace,
+        network: Hash,
+        alliance: Option<&Node>,
+        received: Option<Archive>,
+    ) -> Result<Self> {
         let (records, firm, follows) = (all_records(&old.node)?, firm(old)?, follows(old)?);
         let mut plan = Self {
             obstacles: ledger_obstacles(old, &records)?.into_iter().map(Into::into).collect(),
@@ -89,10 +102,11 @@ impl Plan {
             return Ok(plan);
         }
         let mut there = alliance.map_or(Ok(HashMap::new()), |node| confirmed_copies(old, node))?;
-        plan.copies
-            .0
-            .extend(there.iter().map(|(original, copy)| (*original, copy.record.id())));
-        let (mut rehearsal, mut positions) = (Rehearsal::new(old), HashMap::new());
+        let archived = received.iter().flat_map(|archive| &archive.records);
+        there.extend(archived.filter_map(|one| Some((brought::original(&one.record)?, (one.record.clone(), (0, 0))))));
+        let ids = there.iter().map(|(original, (copy, _))| (*original, copy.id()));
+        plan.copies.0.extend(ids);
+        let (mut rehearsal, mut positions, mut pairs) = (Rehearsal::new(old), HashMap::new(), Vec::new());
         // Who validated the old ledger means nothing in the new one.
         for stored in records.iter().filter(|one| one.record.kind().system() != "alliance") {
             let record = &stored.record;
@@ -101,20 +115,18 @@ impl Plan {
             }
             plan.suspect += u32::from(keys::is_suspect(&firm, stored));
             let found = there.remove(&brought::prefix(&record.id()));
-            plan.copies
-                .derive(old, record, found.as_ref().map(|found| &found.record))?;
+            plan.copies.derive(old, record, found.as_ref().map(|(copy, _)| copy))?;
             let copy = match &found {
-                Some(found) => require_order(found, &mut positions).map(|()| found.record.clone()),
+                Some((copy, position)) => require_order(copy, *position, &mut positions).map(|()| copy.clone()),
                 None => plan.copy_of(old, &firm, stored, network),
             };
             let checked = copy.and_then(|copy| {
                 plan.copies.add(record, &copy);
-                let list = if found.is_some() {
-                    &mut plan.confirmed
-                } else {
-                    &mut plan.missing
-                };
-                list.push((record.clone(), copy.clone()));
+                pairs.push(Pair {
+                    original: record.clone(),
+                    copy: copy.clone(),
+                    is_confirmed: found.is_some(),
+                });
                 match follows {
                     true => Ok(()),
                     false => rehearsal
@@ -131,7 +143,38 @@ impl Plan {
         if !follows && !there.is_empty() {
             plan.obstacles.push(UserError::new(ErrorCode::MoveDiffers).into());
         }
+        drop(rehearsal);
+        plan.archive = received;
+        plan.divide(old, pairs, alliance)?;
         Ok(plan)
+    }
+
+    /// Sorts the copies into those that the alliance has, needs, and does not get.
+    fn divide(&mut self, old: &Workspace, pairs: Vec<Pair>, alliance: Option<&Node>) -> Result<()> {
+        let decides = self.obstacles.is_empty() && !follows(old)?;
+        let deals = match decides {
+            true => finished::deals(old, &pairs)?,
+            false => vec![0; pairs.len()],
+        };
+        self.archived = saturating_u32(deals.iter().filter(|deal| **deal > 0).collect::<BTreeSet<_>>().len() as u64);
+        let mut records = Vec::new();
+        for (pair, deal) in pairs.into_iter().zip(deals) {
+            if self.archived > 0 {
+                records.push(ArchivedRecord {
+                    record: pair.copy.clone(),
+                    deal,
+                });
+            }
+            match pair.is_confirmed || deal > 0 {
+                true => self.confirmed.push((pair.original, pair.copy)),
+                false => self.missing.push((pair.original, pair.copy)),
+            }
+            self.copied += u32::from(pair.is_confirmed);
+        }
+        if let Some(alliance) = alliance.filter(|_| decides) {
+            self.archive = Archive::new(alliance, &new_party(old)?, records)?;
+        }
+        Ok(())
     }
 
     fn copy_of(&self, old: &Workspace, firm: &PartyState, stored: &StoredRecord, network: Hash) -> Result<Record> {
@@ -146,19 +189,23 @@ impl Plan {
     }
 }
 
+/// A height, and an index in that block.
+type Position = (u64, u32);
+
 /// By their originals. Only the root key's count, so no other network can lure a colleague's computer away.
-fn confirmed_copies(old: &Workspace, alliance: &Node) -> Result<HashMap<Prefix, StoredRecord>> {
+fn confirmed_copies(old: &Workspace, alliance: &Node) -> Result<HashMap<Prefix, (Record, Position)>> {
     let (us, records) = (new_party(old)?, all_records(alliance)?.into_iter());
     let ours = records.filter(|one| *one.record.party() == us && one.record.key() == us.root_key());
     Ok(ours
-        .filter_map(|one| Some((brought::original(&one.record)?, one)))
+        .filter_map(|one| Some((brought::original(&one.record)?, (one.record, (one.height, one.index)))))
         .collect())
 }
 
-/// The newest details of a subject count, so each subject must have its records in the old order.
-fn require_order(copy: &StoredRecord, positions: &mut HashMap<Subject, (u64, u32)>) -> Result<()> {
-    let position = (copy.height, copy.index);
-    for subject in copy.record.subjects() {
+/// The newest details of a subject count, so each subject must have its records in the old order. Only a deal
+/// that is reopened during the move comes late to its lots and codes.
+fn require_order(copy: &Record, position: Position, positions: &mut HashMap<Subject, Position>) -> Result<()> {
+    let is_ordered = |subject: &&Subject| brought::is_of_deal(subject) || !brought::may_follow_later(copy);
+    for subject in copy.subjects().iter().filter(is_ordered) {
         if positions.insert(subject.clone(), position) > Some(position) {
             return Err(ErrorCode::MoveDiffers.into());
         }
@@ -230,13 +277,14 @@ pub(crate) fn preview(old: &Workspace, invitation: &Invitation) -> Result<MovePr
     if let Some((_, code)) = refusals.into_iter().find(|(applies, _)| *applies) {
         return Err(code.into());
     }
-    let plan = Plan::new(old, network, None)?;
+    let plan = Plan::new(old, network, None, None)?;
     let mut preview = MovePreview {
         network: invitation.genesis.name().to_owned(),
         validators: invitation.seats.iter().map(|one| one.name.clone()).collect(),
         follows: follows(old)?,
         new_party: plan.copies.1.as_ref().map(|renaming| renaming.party.clone()),
         suspect: plan.suspect,
+        archived: plan.archived,
         obstacles: plan.obstacles,
         ..MovePreview::default()
     };

@@ -1,9 +1,9 @@
 //! Stores the wish to move, passes it on to colleagues' computers, and reports where it stands.
 
-use super::plan;
 use super::root_key::new_party;
 use super::types::{MoveStage, MoveStatus};
-use base::convert::decode_base64;
+use super::{archive, plan};
+use base::convert::{decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
 use ledger::Party;
 use membership::alliance::application::{self, Offer};
@@ -120,10 +120,12 @@ fn announce(workspace: &Workspace, request: Option<&Request>) -> Result<()> {
 
 pub(crate) fn status(workspace: &Workspace) -> Result<MoveStatus> {
     let Some(request) = load(workspace)? else {
-        let has_moved = workspace.path.join(node::FORMER_LEDGER_FILE).exists();
+        let has_moved = workspace.path.join(node::ARCHIVE_FILE).exists();
         return Ok(MoveStatus {
             stage: if has_moved { MoveStage::Done } else { MoveStage::None },
             network: workspace.node.genesis().name().to_owned(),
+            archived: saturating_u32(workspace.node.archived_deals()? as u64),
+            bringing: archive::is_bringing(workspace)?,
             ..MoveStatus::default()
         });
     };
@@ -139,6 +141,12 @@ pub(crate) fn status(workspace: &Workspace) -> Result<MoveStatus> {
 
 /// Shows a move that has not ended, since admission may take days.
 pub(crate) fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<()> {
+    if archive::is_awaited(workspace)? {
+        home.now.push(home_entry("move-archive", None, None, &[]));
+    }
+    if load(workspace)?.is_none() {
+        return Ok(());
+    }
     let MoveStatus {
         stage,
         network,
@@ -148,7 +156,7 @@ pub(crate) fn add_home_entry(workspace: &Workspace, home: &mut Home) -> Result<(
     let values = [("network", network)];
     if obstacle.is_some() || stage == MoveStage::Declined {
         home.now.push(home_entry("move-stopped", None, None, &values));
-    } else if !matches!(stage, MoveStage::None | MoveStage::Done) {
+    } else {
         home.waiting.push(home_entry("move-waits", None, None, &values));
     }
     Ok(())

@@ -1,5 +1,7 @@
 //! Prepares the folder's data for the alliance's ledger, and ends the move after the switch.
 
+use super::archive;
+use super::copies::Copies;
 use super::plan::{self, Plan};
 use super::request::{self, FORMER_KEY, NAMESPACE};
 use super::root_key::new_party;
@@ -17,6 +19,7 @@ use systems::{Payload, State, brought};
 use workspace::alias::{self, Alias};
 use workspace::keys::VOTE_KEY;
 use workspace::open_ledger::Workspace;
+use workspace::records::compose::Signer;
 use workspace::records::submit::{sign_all, signed_from_receipts, submit_with_timeout};
 use workspace::records::{details, profiles};
 use workspace::signing::{review, sign};
@@ -51,6 +54,14 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
         return Ok(());
     }
     let (unsent, party) = (sign_unsent(old, &mut plan, network)?, new_party(old)?);
+    let mut archive = plan.archive.take().ok_or(ErrorCode::KeysPartyUnseen)?;
+    let identity = old.identity();
+    let signer = Signer::new(old, &identity);
+    for one in archive.records.iter_mut().filter(|one| one.deal > 0 && !follows) {
+        one.record = signer.sign(Copies::default().envelope(&one.record, network)?)?;
+    }
+    drop(signer);
+    archive.write(&old.path.join(node::MOVING_DIR))?;
     let vote = old
         .keys()
         .as_mut()
@@ -130,6 +141,7 @@ pub(crate) fn conclude(workspace: &Workspace) -> Result<()> {
         }
         review::sign_changes(workspace, changes)?;
     }
+    archive::send(workspace)?;
     if !plan::firm(workspace)?.moving {
         workspace.local_store.delete(NAMESPACE, FORMER_KEY)?;
     }

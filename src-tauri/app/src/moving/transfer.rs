@@ -1,5 +1,6 @@
 //! A second node, in the alliance, which applies and submits the copies while the firm works on in its old ledger.
 
+use super::archive::Archive;
 use super::copies::Copies;
 use super::plan::{self, Plan};
 use super::request::{self, Request};
@@ -9,13 +10,16 @@ use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use ledger::{Record, Subject};
 use membership::alliance::connect::{self, NodeOptions};
-use node::{ApplicationAnswer, BatchTicket, DataFolder, Invitation, Keystore, LocalStore, Network, Node, Outcome};
+use node::{
+    ApplicationAnswer, AttachmentIndex, BatchTicket, BlobStore, DataFolder, Invitation, Keystore, LocalStore, Network,
+    Node, Outcome, PrivateFields,
+};
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 use systems::{RuleSet, State};
 use workspace::attachments::attach;
-use workspace::keys::NODE_KEY;
+use workspace::keys::{DECRYPTION_KEY, NODE_KEY};
 use workspace::open_ledger::Workspace;
 use workspace::records::submit::sign_all;
 
@@ -26,6 +30,7 @@ pub(crate) struct Transfer {
     pub(crate) request: Request,
     network: Network,
     node: Arc<Node>,
+    store: Arc<LocalStore>,
     /// Originals with their unsigned copies.
     queue: VecDeque<(Record, Record)>,
     /// Those that were submitted last.
@@ -67,17 +72,33 @@ impl Transfer {
         // For the proxy.
         let settings = old.local_store.list("settings")?.into_iter();
         store.put_all("settings", settings.map(|(key, value, _)| (key, value)))?;
+        let follows = plan::follows(old)?;
         let (party, mut guard) = (request.party, old.keys());
         // The old ledger's network has taken the node key out.
         *guard = guard.take().map(Keystore::with_all_keys);
         let keys = guard.as_mut().ok_or(ErrorCode::Locked)?;
         keys.get_or_create(NODE_KEY)?;
         attach::ensure_decryption_key(keys)?;
+        let options = NodeOptions {
+            views: false,
+            ..options
+        };
         let (node, network) = connect::open(&folder, &store, invitation, keys, &old.clock, party, options)?;
+        // The archive comes by mail.
+        if let Some(reading) = keys.recipient_secret(DECRYPTION_KEY).filter(|_| follows) {
+            store.use_storage_key(old.local_store.storage_key());
+            let attachments = AttachmentIndex::open(party, BlobStore::for_folder(&folder), Arc::clone(&store))?;
+            let private = (
+                Arc::new(attachments),
+                Arc::new(PrivateFields::new(party, Arc::clone(&store))),
+            );
+            network.enable_mailbox(party, Arc::clone(&store), private, reading)?;
+        }
         Ok(Self {
             request,
             network,
             node,
+            store,
             queue: VecDeque::new(),
             batch: Vec::new(),
             ticket: None,
@@ -85,7 +106,7 @@ impl Transfer {
         })
     }
 
-    /// Takes the next step. Returns the plan once the alliance has every record.
+    /// Takes the next step. Returns the plan once the alliance has all open business.
     pub(crate) fn advance(&mut self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
         if self
             .node
@@ -111,7 +132,7 @@ impl Transfer {
             return Ok(None);
         }
         if self.queue.is_empty() {
-            let Some(plan) = self.plan(old, status)? else {
+            let Some(plan) = self.plan(old, status, None)? else {
                 return Ok(None);
             };
             if plan.missing.is_empty() {
@@ -129,10 +150,10 @@ impl Transfer {
         Ok(None)
     }
 
-    fn plan(&self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
-        let plan = Plan::new(old, self.node.network(), Some(&self.node))?;
-        status.copied = saturating_u32(plan.confirmed.len() as u64);
-        status.total = saturating_u32((plan.confirmed.len() + plan.missing.len()) as u64);
+    fn plan(&self, old: &Workspace, status: &mut MoveStatus, received: Option<Archive>) -> Result<Option<Plan>> {
+        let plan = Plan::new(old, self.node.network(), Some(&self.node), received)?;
+        status.copied = plan.copied;
+        status.total = plan.copied + saturating_u32(plan.missing.len() as u64);
         status.obstacle = plan.obstacles.first().cloned();
         Ok(status.obstacle.is_none().then_some(plan))
     }
@@ -200,7 +221,12 @@ impl Transfer {
         if self.node.light_status()?.is_none_or(|light| light.waiting > 0) {
             return Ok(None);
         }
-        Ok(self.plan(old, status)?.filter(|plan| plan.missing.is_empty()))
+        let Some(archive) = Archive::received(&self.node, &self.store, &self.request.party)? else {
+            return Ok(None);
+        };
+        Ok(self
+            .plan(old, status, Some(archive))?
+            .filter(|plan| plan.missing.is_empty()))
     }
 }
 

@@ -22,6 +22,8 @@ pub struct MovePreview {
     pub new_party: Option<String>,
     /// How many records a key signed after it was stolen. They stay marked.
     pub suspect: u32,
+    /// The number of finished deals that the validators do not get.
+    pub archived: u32,
     /// What cannot be moved faithfully. Nothing starts unless this is empty.
     pub obstacles: Vec<MoveObstacle>,
 }
@@ -71,6 +73,10 @@ pub struct MoveStatus {
     pub copied: u32,
     /// All records to copy.
     pub total: u32,
+    /// After the move: the number of finished deals that the validators do not have.
+    pub archived: u32,
+    /// Whether all of them are being brought.
+    pub bringing: bool,
     /// Why the last attempt stopped. It is repeated.
     pub obstacle: Option<MoveObstacle>,
 }

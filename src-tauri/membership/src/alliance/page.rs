@@ -88,6 +88,7 @@ pub fn network_page(workspace: &Workspace) -> Result<NetworkPage> {
         fork: following.as_ref().and_then(fork_proof),
         following: following.as_ref().map(light_node_status),
         rules: upgrade::rule_set_status(workspace)?,
+        has_archive: workspace.node.archived_records(0, 1)?.first().map(|_| true),
         stamps: stamps::status(workspace)?,
     })
 }

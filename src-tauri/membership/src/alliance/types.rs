@@ -67,6 +67,10 @@ pub struct NetworkPage {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub stamps: Option<StampStatus>,
+    /// Whether the firm has moved here with finished business that it did not submit then.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub has_archive: Option<bool>,
 }
 
 /// The difficulty of an open network's stamps.

@@ -100,6 +100,10 @@ impl Archive {
         }
         let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
         let connection = Connection::open_with_flags(path, flags).map_err(damaged)?;
+        // Nothing writes, so the read lock is taken once.
+        connection
+            .pragma_update(None, "locking_mode", "EXCLUSIVE")
+            .map_err(damaged)?;
         let origin = connection.query_first("SELECT network, height, time FROM origin", [], |row| row.try_into());
         let (network, height, time): ([u8; 32], i64, i64) = origin.map_err(damaged)?;
         let time = Time::from_millis(time).map_err(damaged)?;

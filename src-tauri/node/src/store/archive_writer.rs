@@ -21,6 +21,8 @@ pub fn write_archive(folder: &Path, genesis: &Genesis, origin: &StoredRecord, al
     let mut file = Connection::open(&draft)?;
     crate::fs::restrict_to_owner(&draft);
     crate::store::flush_drive_cache(&file)?;
+    // Smaller pages would hold one record each.
+    file.pragma_update(None, "page_size", 16_384)?;
     file.pragma_update(None, "journal_mode", "MEMORY")?;
     let transaction = file.transaction()?;
     transaction.execute_batch(include_str!("archive.sql"))?;

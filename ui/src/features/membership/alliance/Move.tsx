@@ -39,6 +39,42 @@ function Obstacles({ obstacles }: { obstacles: MoveObstacle[] }) {
   );
 }
 
+function Archived({ deals }: { deals: number }) {
+  const { t } = useLocale();
+  return (
+    <Banner tone="signed" title={t("move.archived", { deals })} id="move-archived">
+      <Paragraph>{t("move.archive")}</Paragraph>
+    </Banner>
+  );
+}
+
+function Done({ status }: { status: MoveStatus }) {
+  const { t } = useLocale();
+  const [isAsked, setAsked] = useState(false);
+  const bring = useRefreshingMutation<"move-bring-all">();
+  return (
+    <>
+      <Banner tone="agreed" title={t("move.stage.done", { network: status.network })} id="move-done" />
+      {status.archived > 0 && (
+        <>
+          <Archived deals={status.archived} />
+          {isAsked && <Banner tone="late" title={t("move.bring-warning")} />}
+          <ErrorBanner error={bring.error} />
+          <FormFoot>
+            <Button
+              variant={isAsked ? "filled" : "default"}
+              loading={status.bringing}
+              onClick={() => (isAsked ? bring.mutate({ call: "move-bring-all" }) : setAsked(true))}
+            >
+              {t("move.bring-all")}
+            </Button>
+          </FormFoot>
+        </>
+      )}
+    </>
+  );
+}
+
 function Preview({ preview, invitation }: { preview: MovePreview; invitation: string }) {
   const { t } = useLocale();
   const [contact, setContact] = useState("");
@@ -59,6 +95,7 @@ function Preview({ preview, invitation }: { preview: MovePreview; invitation: st
         <>
           <p>{t("move.sees")}</p>
           <p>{t("move.hidden")}</p>
+          {preview.archived > 0 && <Archived deals={preview.archived} />}
           {preview.clear_names > 0 && (
             <Banner tone="late" title={t("move.clear-names", { records: preview.clear_names })} />
           )}
@@ -112,7 +149,7 @@ function Progress({ status }: { status: MoveStatus }) {
   const cancel = useRefreshingMutation<"move-cancel">();
   const { stage, network, copied, total, code, obstacle } = status;
   const title = t(`move.stage.${stage}`, { network, copied, total });
-  if (stage === "done") return <Banner tone="agreed" title={title} id="move-done" />;
+  if (stage === "done") return <Done status={status} />;
   return (
     <>
       <Banner tone="signed" title={title} id="move-progress">

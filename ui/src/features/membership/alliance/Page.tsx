@@ -159,14 +159,15 @@ function DirectExchangeLink() {
   );
 }
 
-/** Offered while no other company validates this ledger. */
+/** Offered while no other company validates this ledger, and after a move while business is archived. */
 function MoveLink({ page }: { page: NetworkReply }) {
   const { t } = useLocale();
   const { sample } = useSession();
-  if (sample || page.validators.some((validator) => validator.party !== page.party)) return null;
+  const isShared = page.validators.some((validator) => validator.party !== page.party);
+  if (sample || (isShared && !page.has_archive)) return null;
   return (
     <Button component="a" href={routeUrl(["network", "move"])} size="sm" variant="default" data-testid="move-open">
-      {t("move.title")}
+      {t(isShared ? "move.finished" : "move.title")}
     </Button>
   );
 }

@@ -8,7 +8,16 @@ import { READY_SESSION } from "../../../test/mock-core";
 import { renderApp } from "../../../test/render";
 
 it("says what validators will see before it applies", async () => {
-  let status: MoveStatus = { stage: "none", network: "Rail lane", code: null, copied: 0, total: 0, obstacle: null };
+  let status: MoveStatus = {
+    stage: "none",
+    network: "Rail lane",
+    code: null,
+    copied: 0,
+    total: 0,
+    archived: 0,
+    bringing: false,
+    obstacle: null,
+  };
   renderApp(READY_SESSION, "#/network/move", {
     "move-status": () => status,
     "move-preview": () => ({
@@ -19,6 +28,7 @@ it("says what validators will see before it applies", async () => {
       clear_names: 0,
       new_party: "did:key:zNew",
       suspect: 0,
+      archived: 380,
       obstacles: [],
     }),
     "move-start": () => {
@@ -29,7 +39,7 @@ it("says what validators will see before it applies", async () => {
   await screen.findByTestId("move-drop");
   const input = screen.getByTestId("move-page").querySelector("input[type=file]") as HTMLInputElement;
   await userEvent.upload(input, new File(["{}"], "invitation.json", { type: "application/json" }));
-  expect(await screen.findByTestId("move-preview")).toHaveTextContent(/Duisburg.*finished business.*412/);
+  expect(await screen.findByTestId("move-preview")).toHaveTextContent(/Duisburg.*do not see: 380.*412/);
   expect(screen.getByTestId("move-preview")).toHaveTextContent(/new ID.*did:key:zNew.*Note or details\s*37/);
   await userEvent.click(screen.getByTestId("move-start"));
   expect(await screen.findByTestId("move-progress")).toHaveTextContent("4711");
