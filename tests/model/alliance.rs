@@ -49,6 +49,12 @@ pub fn admit(operator: Office, firm: &mut Office, dice: u64) -> Outcome {
     Ok(())
 }
 
+pub fn archived_deals(firm: &Office) -> Outcome<usize> {
+    Ok(firm.call(json!({ "call": "move-status" }))?["archived"]
+        .as_u64()
+        .unwrap() as usize)
+}
+
 /// A stage may pass unseen; the process is then killed after the switch.
 fn kill_when(folder: &Path, later_millis: u64, is_reached: impl Fn() -> bool) {
     let mut command = Command::new(std::env::current_exe().unwrap());

@@ -21,6 +21,8 @@ use steps::{Choice, Step};
 
 /// The steps of one firm.
 const STEPS_PER_FIRM: usize = 50;
+/// The deals that a firm has finished before it joins an alliance.
+const FINISHED_DEALS: usize = 2;
 
 fn setting(name: &str, default: u32) -> u32 {
     std::env::var(name).map_or(default, |value| value.parse().unwrap())
@@ -37,10 +39,20 @@ fn play(
     let (mut clerk, mut books, mut story) = (Clerk::new(office)?, Books::default(), Vec::new());
     let stride = setting("SEALROAD_STRIDE", 1) as usize;
     let (applies_at, mut operator) = (dice.map(|dice| 5 + dice as usize % (STEPS_PER_FIRM - 10)), None);
+    for _ in 0..FINISHED_DEALS * usize::from(dice.is_some()) {
+        for (step, next) in steps::finished_deal(books.clone()) {
+            books = next;
+            clerk.take(&step, &books)?;
+        }
+    }
     for choice in choices {
         let Some((step, next)) = steps::choose(&books, *choice) else {
             continue;
         };
+        // Between application and admission they may be reopened.
+        if applies_at.is_some_and(|at| story.len() < at) && !steps::are_finished(&next, FINISHED_DEALS) {
+            continue;
+        }
         let text = format!("{step:?}");
         *counts
             .entry(text.chars().take_while(char::is_ascii_alphabetic).collect())
@@ -53,6 +65,7 @@ fn play(
                 if let Some((operator, dice)) = operator.take().zip(dice) {
                     alliance::admit(operator, &mut clerk.office, dice)?;
                     *counts.entry("Join".to_owned()).or_default() += 1;
+                    *counts.entry("Archived".to_owned()).or_default() += alliance::archived_deals(&clerk.office)?;
                 }
                 clerk.office.wait_until_sent();
                 // The views follow a confirmation a moment later.
@@ -125,7 +138,7 @@ fn books_equal_the_model_for_many_firms() {
 #[test]
 fn books_equal_the_model_after_a_join() {
     alliance::serve_if_child();
-    assert!(run(1, Office::alone, true).contains_key("Join"));
+    assert!(run(1, Office::alone, true)["Archived"] > 0);
 }
 
 #[test]

@@ -102,6 +102,67 @@ pub fn choose(books: &Books, choice: Choice) -> Option<(Step, Books)> {
     (is_small && next.is_sound()).then_some((step, next))
 }
 
+/// Sells a new lot whole, and has it delivered and paid. Random steps seldom finish a deal.
+pub fn finished_deal(mut books: Books) -> Vec<(Step, Books)> {
+    let (at, mut steps) = (books.lots.len(), Vec::new());
+    let lot = Lot {
+        product: at % PRODUCTS,
+        made: 20,
+        input: None,
+        origin: "CN",
+        entries: Vec::new(),
+    };
+    books.lots.push(lot.clone());
+    steps.push((Step::Make(at, lot), books.clone()));
+    let order = Order {
+        customer: at % books.customers(),
+        product: at % PRODUCTS,
+        charged: 20,
+        free: 0,
+        price: 10_000,
+        discount: 0,
+        fee_per_piece: 0,
+        vat: 0,
+    };
+    books.orders.push(order.clone());
+    steps.push((Step::Order(at, order), books.clone()));
+    let loads = vec![Load {
+        order: at,
+        lot: at,
+        pieces: 20,
+    }];
+    books.shipments.push(Shipment {
+        loads: loads.clone(),
+        stage: Stage::Packed,
+    });
+    steps.push((Step::Ship(at, loads), books.clone()));
+    for (stage, step) in [
+        (Stage::Departed, Step::Depart(at)),
+        (Stage::Arrived, Step::Arrive(at)),
+        (Stage::Delivered, Step::Deliver(at)),
+    ] {
+        books.shipments[at].stage = stage;
+        steps.push((step, books.clone()));
+    }
+    let billed = invoice(&mut books, &mut Dice([1; 12].into_iter())).unwrap();
+    steps.push((billed, books.clone()));
+    let (customer, parts) = (books.orders[at].customer, vec![(Holder::Invoice(at), books.open(at))]);
+    steps.push((Step::Receive(book(&mut books, customer, parts, 0, at)), books));
+    steps
+}
+
+/// Whether the first `count` deals are still as [`finished_deal`] left them.
+pub fn are_finished(books: &Books, count: usize) -> bool {
+    (0..count).all(|at| {
+        let (lot, invoice) = (&books.lots[at], &books.invoices[at]);
+        let is_sold = lot.origin == "CN" && lot.entries.is_empty() && books.stock(at) == 0 && books.unshipped(at) == 0;
+        is_sold
+            && matches!(books.shipments[at].stage, Stage::Delivered)
+            && !invoice.lines.is_empty()
+            && books.open(at) == 0
+    })
+}
+
 fn standing_lot(books: &Books, dice: &mut Dice) -> Option<usize> {
     dice.such(books.lots.len(), |lot| books.lots[lot].made > 0)
 }
