@@ -16,6 +16,7 @@ use systems::Payload;
 use systems::shared::annotation::Annotation;
 use trade::consumers;
 use trade::consumers::types::{ConsumerOrder, ParcelStage};
+use workspace::alias::as_before;
 use workspace::hooks::home_entries::home_entry;
 use workspace::hooks::home_types::Home;
 use workspace::hooks::system::BusinessSystem;
@@ -87,12 +88,12 @@ pub(super) fn digest(text: &str, digits: usize) -> String {
 }
 
 /// The same on every computer, so that customs can tell a parcel that two people have declared.
-pub(super) fn reference(order: &Subject) -> String {
-    format!("P{}", digest(&order.to_string(), 17))
+pub(super) fn reference(workspace: &Workspace, order: &Subject) -> Result<String> {
+    Ok(format!("P{}", digest(&as_before(workspace, order.as_str())?, 17)))
 }
 
 /// Shows that an order has changed. It outlasts an erasure, so it is too short to single out a person or a number.
-pub(super) fn checksum(order: &ConsumerOrder, border: ParcelBorder) -> String {
+pub(super) fn checksum(workspace: &Workspace, order: &ConsumerOrder, border: ParcelBorder) -> Result<String> {
     let (sale, person) = (
         &order.sale,
         order.consumer.as_ref().filter(|_| border == ParcelBorder::Import),
@@ -111,7 +112,7 @@ pub(super) fn checksum(order: &ConsumerOrder, border: ParcelBorder) -> String {
         order.numbers.tracking,
         address
     ]);
-    digest(&all.to_string(), 4)
+    Ok(digest(&as_before(workspace, &all.to_string())?, 4))
 }
 
 pub(super) fn stated(document: DeclarationDocument, checksum: String, is_change: bool) -> ParcelStated {

@@ -101,7 +101,7 @@ impl ParcelReader {
             line.gross = Some(share);
         }
         let document = DeclarationDocument {
-            number: Some(reference(&order.order)),
+            number: Some(reference(pending.workspace, &order.order)?),
             date: Some(form.today),
             order: Some(number_of(&order.order)),
             transport_document: order.numbers.tracking.clone(),

@@ -139,7 +139,7 @@ impl Run<'_> {
         let mut declared = ParcelDeclared::read(&self.form.pending, &order.order)?;
         self.output.summary.declared_before += u32::from(declared != ParcelDeclared::default());
         let rejected = self.add_receipts(order, &declared)?;
-        let due = self.due_borders(order, &mut declared, !rejected.is_empty());
+        let due = self.due_borders(order, &mut declared, !rejected.is_empty())?;
         if due.is_empty() {
             return Ok(());
         }
@@ -165,7 +165,7 @@ impl Run<'_> {
             let known = declared.at(border);
             let (before, checksum) = (
                 known.as_ref().and_then(|known| known.stated.as_ref()),
-                checksum(order, border),
+                checksum(self.form.pending.workspace, order, border)?,
             );
             let repeated = before.filter(|_| self.mode == Mode::Rejected);
             let is_change = (self.mode == Mode::Amend && before.is_some()) || repeated.is_some_and(|one| one.is_change);
@@ -231,7 +231,12 @@ impl Run<'_> {
         Ok(())
     }
 
-    fn due_borders(&mut self, order: &ConsumerOrder, declared: &mut ParcelDeclared, is_rejected: bool) -> Vec<Border> {
+    fn due_borders(
+        &mut self,
+        order: &ConsumerOrder,
+        declared: &mut ParcelDeclared,
+        is_rejected: bool,
+    ) -> Result<Vec<Border>> {
         let mut due = Vec::new();
         for &border in self.borders {
             let known = declared.at(border).as_ref().map(|known| known.stated.as_ref());
@@ -243,9 +248,10 @@ impl Run<'_> {
                 // An import that is left to a broker has its rows in the sheet.
                 Some(stated) => stated.is_some() || border == Border::Import,
             };
-            let has_changed = known
-                .flatten()
-                .is_some_and(|stated| stated.checksum != checksum(order, border));
+            let has_changed = match known.flatten() {
+                Some(stated) => stated.checksum != checksum(self.form.pending.workspace, order, border)?,
+                None => false,
+            };
             if is_due && border.is_crossed(&order.sale.country) {
                 due.push(border);
             } else if is_due && border == Border::Import {
@@ -254,7 +260,7 @@ impl Run<'_> {
                 self.exceptions.add(order, Cause::Changed, None, "");
             }
         }
-        due
+        Ok(due)
     }
 
     fn export(
@@ -330,11 +336,9 @@ impl Run<'_> {
         if self.form.is_faulty {
             return Ok(None);
         }
+        let reference = declared::reference(self.form.pending.workspace, &order.order)?;
         match xml_file(&header.complete(&document, own)?, header.format, self.packs, language) {
-            Ok(content) => self
-                .output
-                .files
-                .push((format!("{name}-{}.xml", declared::reference(&order.order)), content)),
+            Ok(content) => self.output.files.push((format!("{name}-{reference}.xml"), content)),
             Err(error) => {
                 list(Cause::Format, &error.message(language));
                 return Ok(None);
