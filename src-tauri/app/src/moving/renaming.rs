@@ -4,6 +4,7 @@ use super::copies::Copies;
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result, UserError};
 use goods::serials::{query, series};
+use goods::supply_chain::suppliers::SupplierNotice;
 use ledger::{Hash, Party, Record};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -12,6 +13,8 @@ use systems::shared::parts::Parts;
 use systems::supply_chain::records::SeriesMade;
 use systems::{Payload, State, brought};
 use workspace::open_ledger::Workspace;
+use workspace::records::details::Details;
+use workspace::records::private::read_private_field;
 use workspace::records::subjects::parse_payload;
 
 /// Digits of a subject's hash in the subjects of its notes and stocks.
@@ -44,6 +47,15 @@ impl Copies {
         }
         if let Some(Payload::SeriesMade(made)) = parse_payload(record) {
             self.derive_list(old, &made, copy)?;
+        }
+        // Our recall names the supplier's notice that it answers.
+        if record.commits().iter().any(|field| field.name == SupplierNotice::NAME)
+            && let Some(notice) = read_private_field::<SupplierNotice>(old, &record.id(), SupplierNotice::NAME)?
+        {
+            let renamed: SupplierNotice = self.rewritten(&notice)?;
+            if let Some(renaming) = &mut self.1 {
+                renaming.marks.insert(notice.id(), renamed.id());
+            }
         }
         let body: Value = serde_json::from_str(record.body_json()).map_err(UserError::bad_reply)?;
         self.derive_in(old, &body)

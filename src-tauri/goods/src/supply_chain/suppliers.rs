@@ -3,12 +3,13 @@
 use super::lot_records::LotRecords;
 use super::recall_types::{RecallStatus, RecallTerms};
 use base::error::{ErrorCode, Result};
-use ledger::{Hash, Subject, Time};
+use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
+use workspace::alias::{Alias, as_before};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
 use workspace::query::pending::PendingView;
@@ -25,8 +26,32 @@ pub fn own_subject(workspace: &Workspace, type_name: &str, number: &str) -> Resu
 
 /// The subject of our details about an id of another ledger, which it does not show.
 pub fn foreign_key(workspace: &Workspace, id: &str) -> Result<Subject> {
-    let hash = Hash::of(workspace::alias::as_before(workspace, &format!("{} {id}", workspace.party()))?.as_bytes());
+    let hash = Hash::of(as_before(workspace, &format!("{} {id}", workspace.party()))?.as_bytes());
     own_subject(workspace, FOREIGN_TYPE, &hash.to_string())
+}
+
+/// The party under which we first took a firm's files, if it has moved under another since.
+pub fn first_party(workspace: &Workspace, party: &Party) -> Result<Option<Party>> {
+    let alias = details::read::<Alias>(workspace, &foreign_key(workspace, &party.to_string())?)?;
+    Ok(alias.map(|alias| alias.party))
+}
+
+pub fn first_party_change(workspace: &Workspace, party: &Party, first: Party) -> Result<Change> {
+    details::change(
+        workspace,
+        &foreign_key(workspace, &party.to_string())?,
+        &Alias { party: first },
+    )
+}
+
+/// Another firm's subject under its [`first_party`].
+pub fn as_first_known(workspace: &Workspace, theirs: &Subject) -> Result<String> {
+    if let Some(owner) = theirs.owner()
+        && let Some(first) = first_party(workspace, &owner)?
+    {
+        return Ok(theirs.as_str().replace(&owner.to_string(), &first.to_string()));
+    }
+    Ok(theirs.to_string())
 }
 
 /// Our lots of one lot of a supplier, by the supplier's shipment.
@@ -41,6 +66,7 @@ impl Details for Deliveries {
 impl Deliveries {
     /// With the subject that they are about. Lots that were voided since are left out.
     pub fn read(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Result<(Subject, Self)> {
+        let lot = as_first_known(workspace, lot)?;
         let (key, mut standing) = (foreign_key(workspace, &format!("{supplier} {lot}"))?, Self::default());
         for (shipment, ours) in details::read::<Self>(workspace, &key)?.unwrap_or_default().0 {
             if maker_of(workspace, &ours)?.is_some() {

@@ -68,6 +68,9 @@ pub struct Advice {
 
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Head {
+    /// The party that the sender says it was before a move.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub former: Option<ledger::Party>,
     pub sender: Firm,
     pub recipient: Option<LocalText>,
     /// The recipient's partner that stands for the sender, if it has sent a file before.

@@ -9,7 +9,7 @@ use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
 use goods::supply_chain::lot_records::LotRecords;
-use ledger::{Hash, Subject};
+use ledger::Subject;
 use serde_json::{Map, Value};
 use shipping::tracking::types::StatusEvent;
 use std::collections::{BTreeMap, BTreeSet};
@@ -140,6 +140,7 @@ impl<'a> Outgoing<'a> {
         let to = names::survivor(workspace, &PartyRef::Partner(partner.clone()))?;
         let (pin, mut advice) = (Pin::of_partner(workspace, &to)?, Advice::default());
         advice.head.sender = firm(workspace, &PartyRef::Party(workspace.party()))?;
+        advice.head.former = workspace::alias::former_party(workspace)?;
         advice.head.recipient = Some(firm(workspace, &to)?.name);
         advice.head.yours = pin.as_ref().and_then(|pin| pin.audiences.last()?.parse().ok());
         let subject = names::subject_of(&to);
@@ -179,7 +180,7 @@ impl<'a> Outgoing<'a> {
     fn link(&mut self, ours: &Subject, values: Map<String, Value>) -> Result<()> {
         let (mut links, mut link) = (Links::read(self.workspace, ours)?, Link::default());
         if links.of(&self.key).is_none() {
-            link.restate(values);
+            super::aliases::restate(self.workspace, &mut link, values)?;
             links.by.insert(self.key.to_string(), link);
             self.changes.push(details::change(self.workspace, ours, &links)?);
         }
@@ -248,7 +249,7 @@ impl<'a> Outgoing<'a> {
             ids: self.ids(subject)?,
             thread: Links::read(self.workspace, subject)?
                 .thread
-                .unwrap_or(Hash::of(subject.as_str().as_bytes())),
+                .unwrap_or(super::aliases::thread(self.workspace, subject)?),
             cancelled: state.stage == Stage::Cancelled,
             plan: Map::new(),
             repeated: Vec::new(),

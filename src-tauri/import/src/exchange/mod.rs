@@ -1,6 +1,7 @@
 //! Trade with firms on other ledgers: their files become our own orders, shipments, lots and recall notices.
 
 pub mod advice;
+mod aliases;
 mod answers;
 mod attested;
 pub mod calls;
@@ -45,8 +46,9 @@ fn share_a_name(one: &LocalText, other: &LocalText) -> bool {
 }
 
 fn read(workspace: &Workspace, bytes: Vec<u8>, choices: &PartnerFileChoices) -> Result<PartnerFile> {
-    let file = PartnerFile::read(bytes)?;
-    let is_member = file.network == workspace.node.network();
+    let file = aliases::resolve(workspace, PartnerFile::read(bytes)?)?;
+    // A partner that has joined under a new party is linked only after one more file.
+    let is_member = file.network == workspace.node.network() && file.advice.head.former.is_none();
     if (is_member && twins::partner_of(workspace, &file.party)?.is_none()) || file.party == workspace.party() {
         return Err(ErrorCode::PartnerFileSameLedger.into());
     }

@@ -238,7 +238,7 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
     let differs =
         |name: &String, value: &Value| own.get(name) != Some(value) && (outcome != Outcome::New || name == "cancelled");
     let different = stated.iter().filter(|(name, value)| differs(name, value)).count();
-    let mut changed = link.restate(stated);
+    let mut changed = super::aliases::restate(workspace, &mut link, stated)?;
     changed.retain(|name, value| differs(name, value));
     if different > changed.len() && !order.cancelled && link.as_of != Some(intake.file.as_of) {
         intake

@@ -75,7 +75,7 @@ fn move_lot(workspace: &Workspace, old: &Subject, new: &Subject, links: &Links) 
 }
 
 fn move_shipment(workspace: &Workspace, old: &Subject, new: &Subject, mut links: Links) -> Result<Vec<Change>> {
-    let thread = *links.thread.get_or_insert(Hash::of(old.as_str().as_bytes()));
+    let thread = *links.thread.get_or_insert(super::aliases::thread(workspace, old)?);
     let mut changes = vec![details::change(workspace, new, &links)?];
     let known = links
         .by

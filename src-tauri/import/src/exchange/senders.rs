@@ -6,7 +6,7 @@ use super::types::{PartnerFileChoices, PartnerFileReport};
 use crate::files::partners::new_partner;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::suppliers::{foreign_key, own_subject};
+use goods::supply_chain::suppliers::{first_party_change, foreign_key, own_subject};
 use ledger::{Hash, Party, Subject};
 use membership::parties::duplicates::{self, KNOWN_AS};
 use serde::{Deserialize, Serialize};
@@ -158,7 +158,12 @@ pub(super) fn identify(
     namesake: Option<Subject>,
     report: &mut PartnerFileReport,
 ) -> Result<Subject> {
-    let of_party = Pin::read(workspace, &file.party.to_string())?;
+    let mut of_party = Pin::read(workspace, &file.party.to_string())?;
+    // Anybody can claim a former party, so this sender is confirmed like any other that replaces one.
+    if let Some(former) = file.advice.head.former.filter(|_| of_party.is_none()) {
+        of_party = Pin::read(workspace, &former.to_string())?;
+        plan.add(workspace, vec![first_party_change(workspace, &file.party, former)?])?;
+    }
     let known = match (&choices.partner, &of_party, &file.advice.head.yours) {
         (Some(chosen), ..) if is_our_partner(workspace, chosen)? => Some(chosen.clone()),
         (Some(chosen), ..) => return Err(ErrorCode::UnknownSubject.at("partner").with("value", chosen)),

@@ -151,3 +151,38 @@ fn a_partner_outside_goes_on_taking_files() {
     let report = import(&buyer, &send(&seller, &shipment, &to_buyer), &json!({})).unwrap();
     assert_eq!(outcomes(&report), "shipment changed, lot same");
 }
+
+fn move_with_new_root(network: &TestNetwork, firm: &mut Machine) {
+    let key = firm.call(json!({ "call": "next-root" }))["key"].take();
+    firm.sign(
+        "parties.root-replaced.1",
+        json!({ "key": key, "reason": "routine" }),
+        json!({}),
+    );
+    key.as_str().unwrap().clone_into(&mut firm.party);
+    move_into(network, firm);
+}
+
+#[test]
+fn business_goes_on_under_new_parties() {
+    let (mut seller, mut buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
+    let (to_buyer, network) = (partner(&seller, "B", "Rhein Import", "DE"), TestNetwork::new(1));
+    make(&seller, "L-1", &product(&seller, "LAMP", "Lamp"), 100);
+    let shipment = ship(&seller, "S-1", &to_buyer, &[("L-1", 40)]);
+    take(&buyer, &send(&seller, &shipment, &to_buyer));
+    move_with_new_root(&network, &mut seller);
+    move_with_new_root(&network, &mut buyer);
+    let shipment = json!(seller.subject("shipment", "S-1"));
+    amend(&seller, &shipment, "eta", "2099-02-20T00:00:00.000Z");
+    let file = send(&seller, &shipment, &json!(seller.subject("partner", "B")));
+    let code = buyer.call(json!({ "call": "partner-file-preview", "file": file }))["code"].take();
+    assert!(import(&buyer, &file, &json!({ "code": code })).is_err());
+    let report = import(&buyer, &file, &json!({ "code": code, "replace": true })).unwrap();
+    assert_eq!(outcomes(&report), "shipment changed, lot same");
+    accept(&seller, "partner-mail-link");
+    seller.wait_until(&json!({ "call": "home" }), "the link", |_| {
+        seller.state(&seller.subject("partner", "B")).linked_party().is_some()
+    });
+    assert_eq!(acknowledge(&buyer, 1, &seller, &recall_lot(&seller, "L-1")), 40);
+    listed(&buyer, "shipments", |page| page["total"] == 1);
+}

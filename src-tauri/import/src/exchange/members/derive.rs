@@ -4,7 +4,7 @@ use crate::exchange::links::{Links, Target};
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_records::LotRecords;
-use goods::supply_chain::suppliers::{Deliveries, foreign_key};
+use goods::supply_chain::suppliers::{Deliveries, as_first_known, foreign_key};
 use ledger::Subject;
 use systems::parties::sealed::neutral_name;
 use systems::shared::goods::PartyRef;
@@ -41,6 +41,7 @@ fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> 
     else {
         return Ok(None);
     };
+    let theirs = as_first_known(workspace, theirs)?;
     let key = foreign_key(workspace, &format!("{partner} {theirs}"))?;
     Ok(if_here(details::read::<Target>(workspace, &key))?
         .flatten()

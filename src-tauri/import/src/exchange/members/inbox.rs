@@ -55,7 +55,7 @@ fn file_of(workspace: &Workspace, mail: &Mail) -> Result<PartnerFile> {
     let audience = Pin::read(workspace, &mail.from.to_string())?.and_then(|pin| pin.audience());
     let advice = AdviceMail::deserialize(&mail.body).map_err(unreadable)?.advice;
     let (audience, advice) = audience.zip(advice).ok_or(ErrorCode::PartnerMailNeedsFile)?;
-    Ok(PartnerFile {
+    let file = PartnerFile {
         network: workspace.node.network(),
         party: mail.from,
         audience: Audience::Partner(audience),
@@ -63,7 +63,8 @@ fn file_of(workspace: &Workspace, mail: &Mail) -> Result<PartnerFile> {
         advice,
         is_plain: false,
         proves_party: true,
-    })
+    };
+    crate::exchange::aliases::resolve(workspace, file)
 }
 
 fn take(workspace: &Workspace, about: &Subject, file: &PartnerFile) -> Result<PartnerFileReport> {

@@ -1,0 +1,45 @@
+//! Business by file goes on after either firm has moved under a new party (decision 0094).
+
+use super::file::{PartnerFile, unreadable};
+use super::links::Link;
+use super::senders::Pin;
+use base::error::Result;
+use goods::supply_chain::suppliers::first_party;
+use ledger::{Hash, Subject};
+use serde_json::{Map, Value, json};
+use workspace::alias::{as_before, as_now};
+use workspace::open_ledger::Workspace;
+
+/// Gives our subjects their present names, and the sender's those under which we first knew them.
+pub(super) fn resolve(workspace: &Workspace, mut file: PartnerFile) -> Result<PartnerFile> {
+    file.advice.head.former = match (first_party(workspace, &file.party)?, file.advice.head.former) {
+        (None, Some(claimed)) => Pin::read(workspace, &claimed.to_string())?.map(|_| claimed),
+        (known, _) => known,
+    };
+    let stated = json!(file.advice).to_string();
+    let mut text = as_now(workspace, &stated)?;
+    if let Some(former) = file.advice.head.former {
+        text = text.replace(&file.party.to_string(), &former.to_string());
+    }
+    if text != stated {
+        file.advice = serde_json::from_str(&text).map_err(unreadable)?;
+    }
+    Ok(file)
+}
+
+/// The thread of a shipment that began with us.
+pub(super) fn thread(workspace: &Workspace, shipment: &Subject) -> Result<Hash> {
+    Ok(Hash::of(as_before(workspace, shipment.as_str())?.as_bytes()))
+}
+
+/// [`Link::restate`] for values that name our products.
+pub(super) fn restate(
+    workspace: &Workspace,
+    link: &mut Link,
+    mut values: Map<String, Value>,
+) -> Result<Map<String, Value>> {
+    let before = as_before(workspace, &json!(values).to_string())?;
+    let changed = link.restate(serde_json::from_str(&before).map_err(unreadable)?);
+    values.retain(|name, _| changed.contains_key(name));
+    Ok(values)
+}
