@@ -1,5 +1,6 @@
 //! An alliance that a firm joins with its books, in a process that is killed at each stage of the move.
 
+use crate::clerk::Clerk;
 use crate::office::{Office, Outcome, open_at, unlock};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -21,15 +22,23 @@ pub fn serve_if_child() {
     }
 }
 
-/// Applies to a new alliance, and returns its operator.
-pub fn apply(firm: &Office) -> Outcome<Office> {
+/// Applies to a new alliance, and returns its operator. Every other firm has replaced its root key.
+pub fn apply(firm: &Office, dice: Option<u64>) -> Outcome<Office> {
+    if dice.is_some_and(|dice| dice & (1 << 20) == 0) {
+        let key = firm.call(json!({ "call": "next-root" }))?["key"].take();
+        firm.record("parties.root-replaced", &json!({ "key": key, "reason": "routine" }))?;
+    }
     let (operator, invitation) = Office::validating();
     firm.call(json!({ "call": "move-start", "invitation": invitation }))?;
     Ok(operator)
 }
 
 /// Admits the firm and lets it move.
-pub fn admit(operator: Office, firm: &mut Office, dice: u64) -> Outcome {
+pub fn admit(operator: Office, clerk: &mut Clerk, dice: u64) -> Outcome {
+    let firm = &mut clerk.office;
+    let root = firm.call(json!({ "call": "keys" }))?["root"]["key"].take();
+    let former = std::mem::replace(&mut firm.party, root.as_str().unwrap().to_owned());
+    clerk.invoices = serde_json::from_str(&json!(clerk.invoices).to_string().replace(&former, &firm.party)).unwrap();
     let folder = firm.stop();
     let vote = json!({ "party": firm.party, "standing": "admitted", "reason": "known to us" });
     operator.record("alliance.member-voted", &vote)?;

@@ -60,10 +60,12 @@ fn play(
         story.push(text);
         books = next;
         let outcome = clerk.take(&step, &books).and_then(|()| match step {
-            _ if applies_at == Some(story.len()) => alliance::apply(&clerk.office).map(|new| operator = Some(new)),
+            _ if applies_at == Some(story.len()) => {
+                alliance::apply(&clerk.office, dice).map(|new| operator = Some(new))
+            }
             _ if applies_at.is_some_and(|at| at + 3 <= story.len()) => {
                 if let Some((operator, dice)) = operator.take().zip(dice) {
-                    alliance::admit(operator, &mut clerk.office, dice)?;
+                    alliance::admit(operator, &mut clerk, dice)?;
                     *counts.entry("Join".to_owned()).or_default() += 1;
                     *counts.entry("Archived".to_owned()).or_default() += alliance::archived_deals(&clerk.office)?;
                 }
