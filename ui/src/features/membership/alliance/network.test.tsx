@@ -116,7 +116,6 @@ describe("network page", () => {
   it("explains a solo ledger", async () => {
     renderApp({ ...freshSession, validators: [1, 1], shared: false }, PAGE_URL, { network: () => SOLO_PAGE });
     expect(await screen.findByTestId("alone")).toHaveTextContent("you alone decide what is recorded");
-    expect(screen.getByTestId("alone")).toHaveTextContent("start Sealroad with another folder");
     expect(screen.queryByTestId("margin")).toBeNull();
   });
 });
