@@ -2,25 +2,23 @@
 
 use super::advice::{Firm, Side};
 use super::file::PartnerFile;
+use super::numbers::add_partner;
 use super::types::{PartnerFileChoices, PartnerFileReport};
-use crate::files::partners::new_partner;
 use base::convert::any_language;
 use base::error::{ErrorCode, Result};
-use goods::supply_chain::suppliers::{first_party_change, foreign_key, own_subject};
+use goods::supply_chain::suppliers::{first_party_change, foreign_key};
 use ledger::{Hash, Party, Subject};
 use membership::parties::duplicates::{self, KNOWN_AS};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use systems::Payload;
-use systems::parties::records::{Role, Visibility};
-use systems::parties::sealed::partner_id;
+use systems::parties::records::Role;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
 use workspace::local::import_history::UNDONE_MARK;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, parties, timeline};
 use workspace::read_model;
-use workspace::records::compose::PrivateValues;
 use workspace::records::details::{self, Change, Details};
 use workspace::records::private::read_private_field;
 use workspace::signing::correction::Correction;
@@ -130,17 +128,6 @@ pub(super) fn known_partner(workspace: &Workspace, firm: &Firm) -> Result<Option
     Ok(found.pop().filter(|_| found.is_empty()))
 }
 
-pub(super) fn add_partner(workspace: &Workspace, plan: &mut Correction, firm: &Firm, role: Role) -> Result<Subject> {
-    let id = partner_id(node::random()?);
-    let subject = own_subject(workspace, "partner", &id)?;
-    let mut named = new_partner(any_language(&firm.name), role, firm.country.clone());
-    (named.id, named.profile.visibility) = (Some(id), Some(Visibility::Unlisted));
-    (named.profile.name, named.profile.address) = (firm.name.clone(), firm.address.clone());
-    named.profile.identifiers.clone_from(&firm.identifiers);
-    plan.add(workspace, vec![(Payload::PartnerNamed(named), PrivateValues::new())])?;
-    Ok(subject)
-}
-
 fn role_of(file: &PartnerFile) -> Role {
     match (&file.advice.order, &file.advice.head.sides) {
         (Some(order), _) if !order.sender_sells => Role::Buyer,
@@ -179,7 +166,7 @@ pub(super) fn identify(
         ),
         None => (
             None,
-            add_partner(workspace, plan, &file.advice.head.sender, role_of(file))?,
+            add_partner(workspace, plan, file, &file.advice.head.sender, role_of(file))?,
         ),
     };
     let is_same = |pin: &Pin| pin.party == file.party;

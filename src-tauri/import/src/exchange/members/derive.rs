@@ -1,10 +1,10 @@
 //! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots.
 
+use crate::exchange::contents::advised_lots;
 use crate::exchange::links::{Links, Target};
-use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_records::LotRecords;
-use goods::supply_chain::suppliers::{Deliveries, as_first_known, foreign_key};
+use goods::supply_chain::suppliers::{as_first_known, foreign_key};
 use ledger::Subject;
 use systems::parties::sealed::neutral_name;
 use systems::shared::goods::PartyRef;
@@ -48,6 +48,23 @@ fn our_copy(workspace: &Workspace, theirs: &Subject) -> Result<Option<Subject>> 
         .map(|target| target.0))
 }
 
+/// Whether we hold a member's business with its other partners only because we validate.
+fn is_with_others(workspace: &Workspace, theirs: &Subject) -> Result<bool> {
+    let (us, firms) = (workspace.party(), sides(workspace.try_state(theirs)?.as_deref()));
+    if workspace.node.is_light()? || firms.iter().all(|firm| matches!(firm, PartyRef::Party(_))) {
+        return Ok(false);
+    }
+    for firm in &firms {
+        if names::resolve(workspace, firm)? == PartyRef::Party(us) {
+            return Ok(false);
+        }
+    }
+    // A carrier is neither side.
+    let (history, id) = (PendingView::new(workspace).history(theirs)?, us.to_string());
+    let mut records = history.iter().map(|decoded| &decoded.stored.record);
+    Ok(!records.any(|record| *record.party() == us || record.body_json().contains(&id)))
+}
+
 /// The member stands for its partner, unless it keeps its name from us.
 fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
     let workspace = derivation.workspace;
@@ -62,18 +79,7 @@ fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
 
 /// An imported shipment has no packing from which it could inherit a recall.
 fn holds_recalled(workspace: &Workspace, links: &Links) -> Result<bool> {
-    let mut ours = Vec::new();
-    for (partner, link) in &links.by {
-        let Some(shipment) = &link.theirs else { continue };
-        for lot in &link.lots {
-            ours.extend(
-                Deliveries::read(workspace, &parse_subject(partner)?, lot)?
-                    .1
-                    .0
-                    .remove(shipment.as_str()),
-            );
-        }
-    }
+    let ours = advised_lots(workspace, links)?;
     Ok(!recalls::collect_recalls(workspace, &ours)?.is_empty())
 }
 
@@ -146,7 +152,7 @@ impl BusinessSystem for Twins {
                 Some(maker @ PartyRef::Partner(_)) => Ok(names::resolve(workspace, &maker)? == us),
                 _ => Ok(false),
             },
-            _ => Ok(our_copy(workspace, subject)?.is_some()),
+            _ => Ok(our_copy(workspace, subject)?.is_some() || is_with_others(workspace, subject)?),
         }
     }
 

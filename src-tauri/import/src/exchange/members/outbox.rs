@@ -88,7 +88,7 @@ fn follows_order(workspace: &Workspace, shipment: &Subject, partner: &Subject) -
 }
 
 /// Takes out what we have from the recipient, which may have changed it since. A customer plans nothing.
-fn remove_echo(advice: &mut Advice, mut link: Link) {
+fn remove_echo(advice: &mut Advice, link: &Link) {
     let Some(shipment) = &mut advice.shipment else { return };
     let is_customer = link.is_source && advice.head.sides.iter().flatten().any(|side| *side == Side::Sender);
     shipment.events.retain(|event| {
@@ -100,8 +100,7 @@ fn remove_echo(advice: &mut Advice, mut link: Link) {
     });
     if is_customer {
         shipment.plan.clear();
-    } else if link.is_source {
-        shipment.plan = link.restate(std::mem::take(&mut shipment.plan));
+        shipment.repeated.clear();
     }
 }
 
@@ -126,7 +125,7 @@ fn send_advice(
         written => written.is_ok(),
     };
     let (mut advice, is_known) = (outgoing.advice, link.theirs.is_some());
-    remove_echo(&mut advice, link);
+    remove_echo(&mut advice, &link);
     // An erasure does not reach this mail, so it names no third firm, and can then only update a copy.
     if advice
         .head
