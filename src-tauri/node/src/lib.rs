@@ -53,6 +53,7 @@ pub use folder_link::{FolderGuest, FolderLink, LinkPeer};
 pub use folder_move::{ARCHIVE_FILE, FORMER_LEDGER_FILE, MOVING_DIR};
 pub use inputs::{Input, record_inputs};
 pub use keystore::{KEYSTORE_FILE, KeyLock, KeyState, Keystore};
+pub use light::RestoredChain;
 pub use maintenance::backup::{altered_files, check_backup, restore};
 pub use maintenance::encrypted::{BackupSecret, EncryptedBackup, WorkFolder};
 pub use maintenance::fsck::{FsckFault, FsckReport, fsck, fsck_keys};
@@ -60,7 +61,8 @@ pub use maintenance::losses::{DocumentUse, FieldGroup, Loss};
 pub use maintenance::moving::{finish_move, stage_move};
 pub use maintenance::recovery::{BackupSources, Recovered, give_up};
 pub use maintenance::repair::{
-    RepairFailure, RepairReport, RepairedBlock, recreate_missing_ledger, repair, repair_with_key, reset_after_fork,
+    RepairFailure, RepairReport, RepairedBlock, follow_restored_chain, recreate_missing_ledger, repair,
+    repair_with_key, reset_after_fork,
 };
 pub use maintenance::rollback::{Rollback, roll_back};
 pub use membership::{BadInvitation, DeviceTicket, Invitation, InvitedFirm, VALIDATOR_FILE, ValidatorDescriptor};

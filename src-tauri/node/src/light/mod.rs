@@ -8,10 +8,12 @@ mod grants;
 mod high_water_mark;
 mod offers;
 mod refusals;
+mod restored;
 
 pub use high_water_mark::HighWaterMark;
 pub use offers::store_offers;
 pub use refusals::WeighedNotices;
+pub use restored::RestoredChain;
 
 use crate::chain::Chain;
 use crate::error::{Halt, NodeError, Result};

@@ -14,6 +14,7 @@ mod mail;
 mod mailbox;
 mod poll;
 mod requester;
+mod restored;
 mod send_window;
 mod stamp_check;
 mod stamped_batch;

@@ -8,6 +8,7 @@ use crate::bft::message::{PeerMessage, encode_records};
 use crate::clock::{Clock as _, SystemClock};
 use crate::error::{NodeError, Result, warn_on_error};
 use crate::runtime::Node;
+use crate::runtime::hold::without_overtaking;
 use crate::runtime::light::sync::SyncRound;
 use crate::stamp::StampTerms;
 use bytes::Bytes;
@@ -123,6 +124,11 @@ pub struct Poller {
     pub validators: Arc<ValidatorDirectory>,
     /// The light-node sync state.
     pub sync: SyncRound,
+    pub party: Option<Party>,
+    /// Whether the only validator is another computer of our firm.
+    pub follows_main: bool,
+    /// When our chain was last compared with the main computer's.
+    pub compared_at: Option<Instant>,
     /// The origin of monotonic time.
     pub started: Instant,
     /// When a light node last completed a sync with an up-to-date validator; wall-clock time, which advances during
@@ -170,6 +176,9 @@ pub fn start(
         node,
         transport: net,
         sync: SyncRound::new(party, validators.node_keys()),
+        party,
+        follows_main: false,
+        compared_at: None,
         started: Instant::now(),
         validators,
         last_synced: None,
@@ -236,6 +245,9 @@ impl Poller {
             self.poll_head(&node);
             return Some(IDLE_INTERVAL);
         }
+        if light && !self.is_main_computer_current(&node) {
+            return Some(IDLE_INTERVAL);
+        }
         // A failed read is repeated in the next round.
         let mut waiting = node.outbox().unwrap_or_default();
         if light && !waiting.is_empty() && self.was_offline() {
@@ -245,6 +257,9 @@ impl Poller {
             waiting = node.outbox().unwrap_or_default();
         }
         let mut ready = node.without_held(waiting.clone());
+        if self.follows_main {
+            ready = without_overtaking(&waiting, &ready);
+        }
         warn_on_error(
             "read the archive",
             node.copies_to_submit().map(|copies| ready.extend(copies)),

@@ -1,10 +1,12 @@
 //! The thread-safe directory of validators' addresses and reported heights, updated as validators are voted in and out.
 
+use crate::light::RestoredChain;
 use crate::membership::ValidatorDescriptor;
 use crate::runtime::workers::SeatedKeys;
 use ledger::PublicKey;
 use parking_lot::{RwLock, RwLockReadGuard};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 /// The code with which blocks are refused to a node that is not a validator.
@@ -33,6 +35,8 @@ pub struct ValidatorDirectory {
     seated: SeatedKeys,
     /// The validators whose last answer to a request for blocks was that we are none of them.
     refusing: RwLock<BTreeSet<PublicKey>>,
+    /// The chain of our main computer, once it is found to lack blocks.
+    pub restored: OnceLock<RestoredChain>,
 }
 
 impl ValidatorDirectory {
@@ -45,6 +49,7 @@ impl ValidatorDirectory {
             last_inbound: RwLock::new(None),
             seated: SeatedKeys::default(),
             refusing: RwLock::default(),
+            restored: OnceLock::new(),
         }
     }
 

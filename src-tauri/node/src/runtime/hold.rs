@@ -36,6 +36,23 @@ pub fn held_records(gate: &dyn SubmissionGate, outbox: &[Record], waiting: &BTre
     held
 }
 
+/// The `ready` records that change nothing which an earlier, held one reads. Among the work that goes back to a restored
+/// main computer, a revocation would otherwise overtake the records of its key.
+pub fn without_overtaking(outbox: &[Record], ready: &[Record]) -> Vec<Record> {
+    let ready: BTreeSet<Hash> = ready.iter().map(Record::id).collect();
+    let (mut read, mut sent) = (BTreeSet::new(), Vec::new());
+    for record in outbox {
+        if !ready.contains(&record.id()) {
+            read.extend(record.reads().iter().cloned().chain([Subject::party(record.party())]));
+        } else if record.subjects().iter().any(|subject| read.contains(subject)) {
+            break;
+        } else {
+            sent.push(record.clone());
+        }
+    }
+    sent
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -73,6 +90,16 @@ mod tests {
             commits: Vec::new(),
         };
         draft.sign(&key).unwrap()
+    }
+
+    #[test]
+    fn change_of_what_a_held_record_reads_waits() {
+        let outbox = [
+            record(1, &["lot"], &["product"]),
+            record(2, &["order"], &[]),
+            record(3, &["product"], &[]),
+        ];
+        assert_eq!(without_overtaking(&outbox, &outbox[1..]), outbox[1..2]);
     }
 
     #[test]

@@ -16,7 +16,7 @@ use crate::chain::execute::Candidate;
 use crate::error::{NodeError, Result};
 use crate::folder::{DataFolder, remove_database, remove_logs};
 use crate::light::evidence_cache::EvidenceCache;
-use crate::light::{HighWaterMark, LightClient};
+use crate::light::{HighWaterMark, LightClient, RestoredChain};
 use crate::maintenance::fsck::{FsckFault, FsckReport};
 use crate::membership::Invitation;
 use crate::runtime::Driver;
@@ -268,14 +268,44 @@ pub fn reset_after_fork(folder: &DataFolder, party: Option<&Party>) -> Result<Op
     let quarantine = swap::Quarantine::in_folder(path);
     warn!("resetting the light node after a fork");
     // The old ledger records the fork until it is replaced, so after a crash all of this is repeated.
-    HighWaterMark::clear(path)?;
-    EvidenceCache::for_folder(path).clear()?;
-    remove_database(path, "views.db")?;
+    forget_branch(path)?;
     let old = Salvage::open(path);
     let since = invitation.trusted_state()?.time();
     let resubmit = party.map_or_else(Vec::new, |party| old.records_signed_by(party, since));
     reset_light_ledger(path, &invitation, old, &resubmit, &quarantine)?;
     quarantine.finish(false)
+}
+
+/// Resets a colleague's computer to the chain of its restored main computer, with `lost` at the head of the outbox. The
+/// old ledger is quarantined. The folder must not be open.
+///
+/// # Errors
+/// If a file cannot be written. The old ledger is then still in place, and the difference is found again.
+pub fn follow_restored_chain(folder: &DataFolder, chain: &RestoredChain, lost: &[Record]) -> Result<()> {
+    let path = folder.path();
+    let mut invitation = Invitation::load(path)?.ok_or_else(|| NodeError::NoLedger(path.to_path_buf()))?;
+    warn!(
+        records = lost.len(),
+        "the main computer has lost blocks; handing their records in again"
+    );
+    invitation.checkpoint = Some(chain.checkpoint.clone());
+    invitation.save(path)?;
+    forget_branch(path)?;
+    reset_light_ledger(
+        path,
+        &invitation,
+        Salvage::open(path),
+        lost,
+        &swap::Quarantine::in_folder(path),
+    )
+    .map(drop)
+}
+
+/// Deletes what was derived from blocks that no longer count.
+fn forget_branch(path: &Path) -> Result<()> {
+    HighWaterMark::clear(path)?;
+    EvidenceCache::for_folder(path).clear()?;
+    remove_database(path, "views.db")
 }
 
 /// Recreates a light node's ledger, retaining its followed subjects and its outbox, with `resubmit` placed first.
@@ -291,6 +321,7 @@ fn reset_light_ledger(
     LightClient::create(draft.path(), &invitation.trusted_state()?)?;
     let store = Store::open(draft.path())?;
     let (outbox, lost) = old.outbox(&invitation.genesis.network());
+    store.begin()?;
     for record in resubmit.iter().chain(&outbox) {
         store.save_pending(record)?;
     }
@@ -300,6 +331,7 @@ fn reset_light_ledger(
     for subject in old.followed_subjects() {
         store.follow(&subject)?;
     }
+    store.commit()?;
     drop(old);
     checkpoint_and_close(store)?;
     draft.verify()?;

@@ -2,7 +2,7 @@
 
 use crate::chain::Chain;
 use crate::error::{Halt, NodeError, Result};
-use crate::light::{LightClient, WeighedNotices};
+use crate::light::{LightClient, RestoredChain, WeighedNotices};
 use crate::runtime::driver::{Driver, Mode};
 use crate::runtime::node::Node;
 use ledger::light::page::{Follower, HeadersRequest, HeadersResponse, Page, VerifiedSubject};
@@ -84,6 +84,14 @@ impl Node {
             let is_known = !store.light || store.last_answered(subject)? > Some(time);
             Ok(is_known.then_some(store.withheld_mark(subject)?.is_none()))
         })
+    }
+
+    /// The records that we hold of the blocks that a restored chain lacks, in their order.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn lost_records(&self, chain: &RestoredChain) -> Result<Vec<Record>> {
+        self.read(|store| chain.lost_records(store))
     }
 
     /// Trusts a new checkpoint supplied by the user.
