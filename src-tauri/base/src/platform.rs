@@ -54,6 +54,11 @@ pub fn download_folder() -> Option<PathBuf> {
         .find(|path| path.is_absolute() && path.is_dir())
 }
 
+/// The download folder, or else the home folder.
+pub fn personal_folder() -> Option<PathBuf> {
+    download_folder().or_else(|| dirs::home_dir().filter(|home| home.is_absolute()))
+}
+
 /// A path in the folder for a file of about this name that replaces no other.
 pub fn unused_path(folder: &Path, name: &str) -> PathBuf {
     let mut number = 1;

@@ -13,8 +13,7 @@ use std::path::{Path, PathBuf};
 /// # Errors
 /// There is no such folder, or the file cannot be written. No part of it is left.
 pub fn save(name: &str, content: &str) -> Result<PathBuf> {
-    let folder = platform::download_folder().or_else(|| dirs::home_dir().filter(|home| home.is_absolute()));
-    let folder = folder.ok_or_else(|| ErrorCode::FileNotFound.with("path", "~/Downloads"))?;
+    let folder = platform::personal_folder().ok_or_else(|| ErrorCode::FileNotFound.with("path", "~/Downloads"))?;
     save_in(&folder, name, &decode_base64(content, "content")?)
 }
 

@@ -11,7 +11,6 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::parties::records::Holder;
 use systems::parties::state::{Mandate, PartyState};
-use workspace::destination;
 use workspace::keys::{ROOT_KEY_NAME, is_suspect, local_keys, party_state};
 use workspace::open_ledger::Workspace;
 use workspace::query::{clerks, timeline};
@@ -169,7 +168,12 @@ pub(crate) fn keys_page(workspace: &Workspace) -> Result<KeysPage> {
         ours: own_key(workspace)?,
         pending: pending_keys(workspace, &identity.party)?,
         invitations: invitations::open(workspace)?,
-        folder: destination::download_folder(workspace).display().to_string(),
+        // Never the data folder: a copy of it would hold the keys and what opens them.
+        folder: base::platform::personal_folder()
+            .filter(|folder| folder.is_dir())
+            .unwrap_or_default()
+            .display()
+            .to_string(),
     })
 }
 

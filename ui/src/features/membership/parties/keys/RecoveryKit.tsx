@@ -30,7 +30,7 @@ function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreate
     props.onCreated();
   });
   const submit = () => {
-    mutation.mutate({ call: "kit-make", to: folder.trim() || null, language: i18n.language });
+    mutation.mutate({ call: "kit-make", to: folder.trim(), language: i18n.language });
   };
   return (
     <SubmitForm onSubmit={submit} className="sr-kit-make" data-testid="kit-make-form">
@@ -42,7 +42,14 @@ function CreateKitForm(props: { folder: string; isReplacement: boolean; onCreate
         onChange={(e) => setFolder(e.currentTarget.value)}
         data-testid="kit-folder"
       />
-      <Button type="submit" size="sm" mt={10} loading={mutation.isPending} data-testid="kit-make">
+      <Button
+        type="submit"
+        size="sm"
+        mt={10}
+        disabled={!folder.trim()}
+        loading={mutation.isPending}
+        data-testid="kit-make"
+      >
         {t(props.isReplacement ? "keyring.kit-make-new" : "keyring.kit-make")}
       </Button>
     </SubmitForm>
