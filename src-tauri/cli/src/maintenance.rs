@@ -245,6 +245,7 @@ pub(super) struct RestoreArgs {
 /// later was signed.
 pub(super) fn restore(context: &CliContext, args: &RestoreArgs) -> Result<u8> {
     let (file, only_whole) = (args.folder.as_path(), args.only_whole);
+    workspace::backup::search::require_single(file)?;
     let is_encrypted = EncryptedBackup::open(file)?.is_some();
     // Where it can be, a backup is refused before the data folder is made.
     if only_whole && !is_encrypted {

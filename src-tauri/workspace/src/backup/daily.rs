@@ -1,7 +1,7 @@
 //! Writes a backup each day, and on closing, into a folder that the user has chosen.
 
 use super::rotation::Rotation;
-use super::types::DailyBackup;
+use super::types::{DailyBackup, WrittenBackup};
 use super::{losses, passphrase_file};
 use crate::open_ledger::Workspace;
 use crate::protection;
@@ -79,6 +79,21 @@ pub fn choose(workspace: &Workspace, folder: Option<&str>) -> Result<DailyBackup
         ..DailyBackup::default()
     };
     save(workspace, &chosen)
+}
+
+/// Writes a backup that is never rotated out into the chosen folder, or without one into the data folder.
+pub fn write_extra(workspace: &Workspace, data: &Path) -> Result<WrittenBackup> {
+    let lock = workspace.extension::<BackupLock>();
+    let _guard = lock.0.lock();
+    let mut status = load(&workspace.local_store);
+    let written = match status.folder.as_deref().map(Path::new) {
+        None => return super::write(workspace, data),
+        Some(folder) if folder.is_dir() => super::write_into(workspace, folder)?,
+        Some(folder) => return Err(ErrorCode::BackupDriveMissing.with("folder", folder.display())),
+    };
+    status.written = Some(workspace.clock.now().to_string());
+    save(workspace, &status)?;
+    Ok(written)
 }
 
 /// Writes the backup of the day of `now` unless it exists, and records the outcome.

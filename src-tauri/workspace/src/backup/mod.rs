@@ -5,6 +5,7 @@ pub mod daily;
 pub mod losses;
 pub mod restore;
 pub mod rotation;
+pub mod search;
 pub mod types;
 
 pub use node::BACKUP_FOLDER;
@@ -27,6 +28,10 @@ pub const PASSPHRASE_FILE: &str = "terminal-passphrase";
 pub fn write(workspace: &Workspace, data: &Path) -> Result<WrittenBackup> {
     let folder = data.join(BACKUP_FOLDER);
     std::fs::create_dir_all(&folder).map_err(|error| UserError::file(&folder, &error))?;
+    write_into(workspace, &folder)
+}
+
+fn write_into(workspace: &Workspace, folder: &Path) -> Result<WrittenBackup> {
     let stamp: String = workspace
         .clock
         .now()

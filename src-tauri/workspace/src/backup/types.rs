@@ -62,3 +62,14 @@ pub struct WrittenBackup {
     /// The file with the passphrase of its keys, which is in no backup.
     pub passphrase_file: Option<String>,
 }
+
+/// A backup in a folder.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct FoundBackup {
+    /// Its own folder.
+    pub path: String,
+    /// Whether it needs the passphrase or the recovery kit.
+    pub encrypted: bool,
+    /// When it was written.
+    pub written: Option<String>,
+}

@@ -1,0 +1,68 @@
+//! Finds the backups in a folder, for a user who knows only their drive.
+
+use super::EXTENSION;
+use super::types::FoundBackup;
+use base::error::{ErrorCode, Result};
+use chrono::{DateTime, NaiveDate, NaiveDateTime, NaiveTime, SecondsFormat, Utc};
+use std::path::{Path, PathBuf};
+
+/// A plain and an encrypted backup have one of these.
+const MARKS: [&str; 2] = ["contents.json", "encrypted.json"];
+
+/// A drive has folders that only the system may read.
+fn subfolders(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
+    entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect()
+}
+
+fn is_backup(path: &Path) -> bool {
+    let name = path.to_string_lossy();
+    name.ends_with(EXTENSION)
+        || (path.extension() != Some("part".as_ref()) && MARKS.iter().any(|mark| path.join(mark).exists()))
+}
+
+/// The name counts first, because copying changes a folder's time.
+fn written(path: &Path) -> Option<NaiveDateTime> {
+    let name = path.file_stem()?.to_string_lossy().replace('-', "");
+    let ending = |length: usize| name.get(name.len().saturating_sub(length)..).unwrap_or_default();
+    if let Ok(time) = NaiveDateTime::parse_from_str(ending(19), "%Y%m%dT%H%M%S%3fZ") {
+        return Some(time);
+    }
+    let modified = DateTime::<Utc>::from(path.metadata().ok()?.modified().ok()?).naive_utc();
+    Some(match NaiveDate::parse_from_str(ending(8), "%Y%m%d") {
+        Ok(day) if day != modified.date() => day.and_time(NaiveTime::MIN),
+        _ => modified,
+    })
+}
+
+/// The backups in a folder and its subfolders, newest first; none if it is a backup itself.
+pub fn backups_in(folder: &Path) -> Vec<FoundBackup> {
+    if is_backup(folder) || folder.join("ledger.db").exists() {
+        return Vec::new();
+    }
+    let mut paths = subfolders(folder);
+    let below: Vec<PathBuf> = paths.iter().flat_map(|path| subfolders(path)).collect();
+    paths.extend(below);
+    let mut found = Vec::new();
+    for path in paths.iter().filter(|path| is_backup(path)) {
+        // A day's first backup is older than those on closing, whose names continue its own.
+        let later = format!("{}T", path.with_extension("").display());
+        let same_day = paths.iter().filter(|other| other.to_string_lossy().starts_with(&later));
+        let time = same_day.chain([path]).filter_map(|path| written(path)).min();
+        found.push(FoundBackup {
+            path: path.display().to_string(),
+            encrypted: matches!(node::EncryptedBackup::open(path), Ok(Some(_))),
+            written: time.map(|time| time.and_utc().to_rfc3339_opts(SecondsFormat::Millis, true)),
+        });
+    }
+    found.sort_by(|a, b| (&b.written, b.path.len()).cmp(&(&a.written, a.path.len())));
+    found
+}
+
+/// Refuses a folder of backups, and names its newest. They may be of several firms and computers.
+pub fn require_single(folder: &Path) -> Result<()> {
+    match backups_in(folder).first() {
+        Some(newest) => Err(ErrorCode::BackupChoose.at("folder").with("path", &newest.path)),
+        None => Ok(()),
+    }
+}
