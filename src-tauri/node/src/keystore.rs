@@ -230,6 +230,33 @@ impl Keystore {
         Ok(public)
     }
 
+    /// Seals the keys under a new passphrase. An entry in the keychain stays, since earlier backups need it.
+    ///
+    /// # Errors
+    /// [`NodeError::PassphraseTooShort`], or the write fails.
+    pub fn set_passphrase(&mut self, passphrase: String) -> Result<()> {
+        if passphrase.chars().count() < MIN_PASSPHRASE_CHARS {
+            return Err(NodeError::PassphraseTooShort);
+        }
+        let header = SealedHeader {
+            lock: "argon2id".to_owned(),
+            salt: hex::encode(crate::random::<16>()?),
+            memory_kib: COST.0,
+            passes: COST.1,
+            ..self.header.clone()
+        };
+        let sealing = sealing_key(&header, &KeyLock::Passphrase(passphrase))?;
+        let before = (
+            std::mem::replace(&mut self.header, header),
+            std::mem::replace(&mut self.sealing, sealing),
+        );
+        let saved = self.save();
+        if saved.is_err() {
+            (self.header, self.sealing) = before;
+        }
+        saved
+    }
+
     /// The storage key, if the folder is protected.
     #[must_use]
     pub fn storage_key(&self) -> Option<StorageKey> {

@@ -19,7 +19,7 @@ const OTHER_CALLS: &str = "set-up join-firm restore load-sample leave-sample ste
     sanctions-import sanctions-remove sanctions-clear sanctions-export \
     customs-receipts-import customs-rules customs-rules-change customs-rules-file \
     parcels-declare parcels-declare-saved parcels-customs-save parcels-customs-mark \
-    protect lock unlock-with-kit window-activity \
+    protect lock unlock-with-kit window-activity passphrase-change backups-in restore-notice-close \
     sscc-save reset-damaged \
     credit-prove credit-prove-review credit-check \
     serials-issue serials-withdraw shipment-serials-save labels \

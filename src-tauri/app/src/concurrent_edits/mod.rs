@@ -54,6 +54,25 @@ pub(crate) fn catch_up(workspace: &Workspace) -> Result<()> {
     edits::forget(workspace, &settled).and(outcome)
 }
 
+/// Our firm's edits among confirmed records, each with the version before it.
+pub(crate) fn bases<'a>(workspace: &Workspace, records: &'a [Record]) -> Result<Vec<(&'a Record, Option<Hash>)>> {
+    let (mut newest, mut edits) = (BTreeMap::new(), Vec::new());
+    for record in records.iter().filter(|record| *record.party() == workspace.party()) {
+        let Some(target) = Target::of(record) else { continue };
+        let mut base = newest.insert(target.clone(), record.id());
+        if base.is_none() {
+            let history = versions::confirmed(workspace, &target)?;
+            base = history
+                .iter()
+                .map(Record::id)
+                .take_while(|id| *id != record.id())
+                .last();
+        }
+        edits.push((record, base));
+    }
+    Ok(edits)
+}
+
 /// One of our edits that has to be merged, and the version that it was made from.
 struct LateEdit<'a> {
     record: &'a Record,

@@ -4,7 +4,7 @@ use super::app::App;
 use super::recover::{self, RecoveryRequest};
 use super::storage_types::{About, Fsck, RepairResult, RestoredBackup};
 use super::types::Session;
-use super::{lock, repair, session, storage, updates, validator_setup};
+use super::{lock, repair, restored_main, session, storage, updates, validator_setup};
 use crate::updates::types::Updates;
 use base::convert::{decode_base64, parse_time};
 use base::error::Result;
@@ -15,7 +15,7 @@ use membership::alliance::joining_types::ApplicationsPage;
 use membership::alliance::types::NetworkPage;
 use membership::alliance::{decisions, page, stamps};
 use membership::colleagues::roles::ColleagueRole;
-use workspace::backup::types::WrittenBackup;
+use workspace::backup::types::{FoundBackup, WrittenBackup};
 use workspace::local::settings::{self, Settings};
 use workspace::signing::types::Review;
 use workspace::{backup, calls};
@@ -199,8 +199,45 @@ calls!(
     }
 
     /// Write a backup to `backups` in the data folder and verify it by reading it back.
-    fn backup(app: &App) -> Result<WrittenBackup> {
-        backup::write(&*app.workspace()?, app.folder.path())
+    fn backup(
+        app: &App,
+        /// Write it to the folder of the daily backups instead, if one is chosen.
+        #[ts(optional)]
+        to_daily_folder: Option<bool>,
+    ) -> Result<WrittenBackup> {
+        match to_daily_folder {
+            Some(true) => backup::daily::write_extra(&*app.workspace()?, app.folder.path()),
+            _ => backup::write(&*app.workspace()?, app.folder.path()),
+        }
+    }
+
+    /// The backups in a folder and its subfolders, newest first.
+    fn backups_in(
+        _app: &App,
+        /// An absolute path.
+        folder: String,
+    ) -> Result<Vec<FoundBackup>> {
+        Ok(backup::search::backups_in(folder.trim().as_ref()))
+    }
+
+    /// Close the session's `restore_notice`.
+    fn restore_notice_close(app: &App) -> Result<Session> {
+        restored_main::close_notice(&*app.workspace()?)?;
+        session::notify_session_changed(app)
+    }
+
+    /// Change the passphrase of this computer's keys, or give one to keys in the system keychain.
+    fn passphrase_change(
+        app: &App,
+        /// The present passphrase; none for keys in the keychain.
+        #[ts(optional)]
+        current: Option<String>,
+        /// The new one, of at least 8 characters.
+        passphrase: String,
+    ) -> Result<Session> {
+        run_logged("change passphrase", || {
+            lock::change_passphrase(app, current, passphrase)
+        })
     }
 
     /// The state of program updates; it sends no request.

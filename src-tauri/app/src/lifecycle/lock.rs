@@ -2,7 +2,7 @@
 //! and served pages go on (decision 0091).
 
 use super::app::{App, Stage};
-use super::session::notify_session_changed;
+use super::session::{choose_key_lock, notify_session_changed};
 use super::types::{Protection, Session};
 use base::error::{ErrorCode, Result, UserError};
 use membership::parties::phrase;
@@ -130,6 +130,30 @@ pub(super) fn protect(app: &App, minutes: Option<u32>) -> Result<Session> {
     protection::turn_on(&workspace)?;
     if let Some(minutes) = minutes {
         app.local_store.put(IDLE_SETTING.0, IDLE_SETTING.1, &json!(minutes))?;
+    }
+    notify_session_changed(app)
+}
+
+/// Seals the keys under a new passphrase. Keys in the keychain have no current one.
+pub(super) fn change_passphrase(app: &App, current: Option<String>, passphrase: String) -> Result<Session> {
+    let workspace = app.workspace()?;
+    if workspace.is_sample() {
+        return Err(UserError::new(ErrorCode::NotInTheSample));
+    }
+    choose_key_lock(Some(passphrase.clone()))?;
+    if Keystore::state(&app.folder) != KeyState::Keychain {
+        let opened = Keystore::open(&app.folder, &KeyLock::Passphrase(current.unwrap_or_default()));
+        opened.map_err(|error| UserError::from(error).at("current"))?;
+    }
+    workspace
+        .keys()
+        .as_mut()
+        .ok_or(ErrorCode::Locked)?
+        .set_passphrase(passphrase)?;
+    // The terminal would try the stored passphrase instead of asking. Earlier backups still need it.
+    let stored = workspace.path.join(workspace::backup::PASSPHRASE_FILE);
+    if stored.exists() {
+        node::fs::rename(&stored, &stored.with_extension("old")).map_err(|error| UserError::file(&stored, &error))?;
     }
     notify_session_changed(app)
 }

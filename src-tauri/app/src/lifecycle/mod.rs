@@ -16,6 +16,7 @@ mod promotion;
 mod recover;
 mod repair;
 mod reservations;
+mod restored_main;
 mod session;
 mod startup;
 pub mod storage;

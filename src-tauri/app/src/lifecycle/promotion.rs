@@ -1,5 +1,5 @@
 //! Reopens a candidate validator as a full node once it is voted in, since the network may be waiting for its vote,
-//! and a full node that is no validator as a light node.
+//! and a full node that is no validator as a light node. Its thread also follows a restored main computer.
 
 use super::app::{App, Stage};
 use super::session;
@@ -19,6 +19,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 pub(super) fn start(app: App) -> Result<BackgroundTask> {
     BackgroundTask::spawn("promotion", move |shutdown| {
         while shutdown.recv_timeout(CHECK_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            warn_on_error("follow the main computer", super::restored_main::follow(&app));
             let is_due = app
                 .stage
                 .try_read()

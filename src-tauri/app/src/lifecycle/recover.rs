@@ -100,7 +100,7 @@ fn reopen_with_new_keystore(
 ) -> Result<Arc<Workspace>> {
     let lock = session::choose_key_lock(passphrase)?;
     if locked.local_store.is_protected() && matches!(lock, node::KeyLock::Keychain) {
-        return Err(ErrorCode::ProtectionKeychain.at("passphrase"));
+        return Err(UserError::from(node::NodeError::PassphraseTooShort).at("passphrase"));
     }
     let escrowed = kit::escrowed_keys(locked, &key.public(), &entered.seed)?;
     let party = locked.party();

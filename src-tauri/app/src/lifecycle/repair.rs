@@ -7,12 +7,14 @@ use super::storage_types::RepairResult;
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result, UserError};
 use base::logging::run_logged;
-use membership::alliance::local_state;
+use membership::alliance::{local_state, validators};
+use membership::colleagues;
 use node::{BadInvitation, Halt, Invitation, NodeError, RepairReport};
 use serde_json::json;
 use std::path::Path;
 use workspace::backup::losses;
 use workspace::keys::NODE_KEY;
+use workspace::open_ledger::Workspace;
 
 /// Name of the progress event.
 const PROGRESS_EVENT: &str = "repair";
@@ -99,11 +101,26 @@ fn to_reply(report: &RepairReport, recovered: usize) -> RepairResult {
     }
 }
 
+/// Whether only the main computer's address is taken from an invitation. Its checkpoint may be on a restored chain, and
+/// jumping there would hide what that lacks.
+fn only_moves_main_computer(workspace: &Workspace, invitation: &Invitation) -> Result<bool> {
+    let status = workspace.node.light_status()?;
+    Ok(
+        status.is_some_and(|status| workspace.clock.now() < status.trusted_until)
+            && colleagues::follows_main_computer(workspace)?
+            && invitation.genesis.network() == workspace.node.network()
+            && *invitation.trusted_state()?.validators() == validators::current_validators(&workspace.node)?,
+    )
+}
+
 /// Trusts the checkpoint of a new invitation; the validators it lists are contacted shortly after.
 pub(crate) fn trust_invitation(app: &App, invitation: &[u8]) -> Result<()> {
     let invitation = Invitation::parse(invitation)?;
     {
         let workspace = app.workspace()?;
+        if only_moves_main_computer(&workspace, &invitation)? {
+            return Ok(invitation.save(&workspace.path)?);
+        }
         if workspace.node.halt_reason() != Some(Halt::Fork) {
             workspace.node.trust_checkpoint(invitation.trusted_state()?)?;
             return Ok(invitation.save(&workspace.path)?);

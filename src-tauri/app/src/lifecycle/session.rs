@@ -4,7 +4,7 @@ use super::app::{App, Stage};
 use super::startup::{self, NewLedger, SAMPLE_FOLDER};
 use super::storage_types::RestoredBackup;
 use super::types::Session;
-use super::{folder_access, health, lock};
+use super::{folder_access, health, lock, restored_main};
 use crate::sample;
 use base::convert::{any_language, decode_base64, saturating_u32};
 use base::error::{ErrorCode, Result, UserError};
@@ -107,6 +107,7 @@ pub(crate) fn restore(
         return Err(ErrorCode::KeysPathRelative.at("folder").with("value", folder));
     }
     let mut stage = lock_first_run(app)?;
+    backup::search::require_single(backup)?;
     let secret = || match (words, &passphrase) {
         (Some(words), _) => phrase::parse(words).map(|kit| BackupSecret::Kit(kit.seed)),
         (None, Some(passphrase)) => Ok(BackupSecret::Passphrase(passphrase.clone())),
@@ -226,12 +227,24 @@ pub(crate) fn reopen(
     workspace: Arc<Workspace>,
     work: impl FnOnce(&Workspace) -> Result<()>,
 ) -> Result<()> {
+    reopen_replaced(app, stage, workspace, work, || Ok(()))
+}
+
+/// Like [`reopen`]; after `work` has succeeded, `replace` may replace the ledger's files.
+pub(super) fn reopen_replaced(
+    app: &App,
+    stage: &mut Stage,
+    workspace: Arc<Workspace>,
+    work: impl FnOnce(&Workspace) -> Result<()>,
+    replace: impl FnOnce() -> Result<()>,
+) -> Result<()> {
     import::files::stop_all(&workspace);
     let keys = workspace.keys().take().ok_or(ErrorCode::Locked)?;
     workspace.close();
     let done = work(&workspace);
     // Some operating systems cannot replace open files.
     drop((std::mem::replace(stage, Stage::FirstRun), workspace));
+    let done = done.and_then(|()| replace());
     let (place, local_store) = (
         LedgerFolder::Own(&app.folder, app.node_options.days_ahead),
         Arc::clone(&app.local_store),
@@ -257,7 +270,9 @@ pub(crate) fn reopen(
 
 /// Records the user's confirmation that no later blocks exist, so that a restored ledger produces blocks again.
 pub(crate) fn confirm_votes_lost(app: &App) -> Result<Session> {
-    app.workspace()?.node.confirm_votes_lost()?;
+    let workspace = app.workspace()?;
+    workspace.node.confirm_votes_lost()?;
+    restored_main::await_colleagues(&workspace)?;
     notify_session_changed(app)
 }
 
@@ -416,6 +431,8 @@ fn fill_from_workspace(workspace: &Workspace, session: &mut Session) -> Result<(
     session.follows_main = (session.shared && colleagues::follows_main_computer(workspace)?).then_some(true);
     session.unsent = saturating_u32(workspace.node.unsent_count(&workspace.local_store)? as u64);
     session.rejected = Some(workspace.node.rejected_count()?).filter(|count| *count > 0);
+    // A damaged notice must not keep the window from opening.
+    session.restore_notice = restored_main::notice(workspace).unwrap_or_default();
     session.stamping = stamps::progress(workspace)?;
     session.drafts = saturating_u32(drafts::unsigned(workspace)?.len() as u64);
     session.simulated_clock = genesis.clock() == ledger::Clock::Simulated;

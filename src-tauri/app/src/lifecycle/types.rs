@@ -2,7 +2,7 @@
 
 use membership::alliance::types::StampingProgress;
 use membership::parties::types::KeyAuthority;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use systems::parties::view::PartyView;
 use ts_rs::TS;
 use workspace::local::trusted_networks::PinnedNetwork;
@@ -84,6 +84,10 @@ pub struct Session {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub exposed_folder: Option<String>,
+    /// Present after the firm's main computer was restored from a backup, until the user closes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub restore_notice: Option<RestoreNotice>,
 }
 
 /// The lock of a protected folder.
@@ -104,4 +108,22 @@ pub struct ClockJump {
     pub last: String,
     /// Whether calls that sign fail with `node.clock-jump` until the clock is corrected or confirmed.
     pub stops_signing: bool,
+}
+
+/// What has come back to a restored main computer.
+#[derive(Clone, Debug, Serialize, TS)]
+pub struct RestoreNotice {
+    /// One for each colleague's computer that has finished.
+    pub returns: Vec<ReturnedWork>,
+}
+
+/// The work since the backup that one computer has handed in again.
+#[derive(Clone, Debug, Serialize, Deserialize, TS)]
+pub struct ReturnedWork {
+    /// The colleague's name, which may be empty; in mail, the key.
+    pub colleague: String,
+    /// The number of records.
+    pub records: u32,
+    /// How many of them wait on that computer for a person's decision.
+    pub rejected: u32,
 }

@@ -86,14 +86,18 @@ fn restore(backup: &Value) -> Machine {
         json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
     );
     let main = Machine::new(app, folder);
+    go_on(&main);
+    main
+}
+
+fn go_on(main: &Machine) {
     main.wait_until(&json!({ "call": "session" }), "the question", |session| {
         session["halted"] == "halt.votes-missing"
     });
-    ask(&main, "confirm-votes-lost");
+    ask(main, "confirm-votes-lost");
     main.wait_until(&json!({ "call": "session" }), "the answer", |session| {
         session["halted"].is_null()
     });
-    main
 }
 
 #[track_caller]
@@ -112,7 +116,7 @@ fn assert_in_step(main: &Machine, colleague: &Machine) {
 #[test]
 fn locked_colleague_returns_records_private_values_and_documents() {
     let mut dead = main_computer();
-    let colleague = add_colleague(&dead, "Li Na");
+    let (colleague, mut late) = (add_colleague(&dead, "Li Na"), add_colleague(&dead, "Wang Fang"));
     let backup = ask(&dead, "backup");
     make_lot_with_report(&dead);
     ship(&dead, "S2");
@@ -120,6 +124,8 @@ fn locked_colleague_returns_records_private_values_and_documents() {
     wait_for_shipment(&dead, "S3");
     wait_for_shipment(&colleague, "S2");
     wait_for_report(&colleague);
+    wait_for_shipment(&late, "S3");
+    late.stop();
     dead.stop();
     ship(&colleague, "S4");
     ask(&colleague, "protect");
@@ -138,6 +144,18 @@ fn locked_colleague_returns_records_private_values_and_documents() {
         wait_for_shipment(&colleague, number);
     }
     main.call(unlock);
+    late.start();
+    wait_for_shipment(&late, "S5");
+    late.wait_until_sent();
+    assert!(
+        late.app()
+            .workspace()
+            .unwrap()
+            .node
+            .rejected_records()
+            .unwrap()
+            .is_empty()
+    );
     assert_in_step(&main, &colleague);
 }
 
@@ -166,4 +184,35 @@ fn colleague_who_is_newer_than_the_backup_returns_after_the_main_computer_has_wo
         details["reference"] == "before the loss" && details["cargo"]["packages"] == 7
     });
     assert_in_step(&main, &colleague);
+}
+
+#[test]
+fn work_of_a_key_that_the_kit_has_replaced_waits_to_be_signed_again() {
+    let mut dead = main_computer();
+    let mut colleague = add_colleague(&dead, "Li Na");
+    let words = super::protection::new_kit(dead.app(), &dead.folder);
+    dead.wait_until_sent();
+    let (backup, folder) = (ask(&dead, "backup"), TestFolder::new());
+    ship(&dead, "S2");
+    wait_for_shipment(&colleague, "S2");
+    colleague.stop();
+    dead.stop();
+
+    let app = folder.open();
+    call_ok(
+        &app,
+        json!({ "call": "restore", "folder": backup["path"], "words": words }),
+    );
+    let main = Machine::new(app, folder);
+    let review = main.call(json!({ "call": "recover", "words": words, "reason": "lost", "passphrase": PASSPHRASE }));
+    go_on(&main);
+    main.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    main.wait_until_sent();
+    colleague.start();
+    main.wait_until(&json!({ "call": "session" }), "the report", |session| {
+        let work = &session["restore_notice"]["returns"][0];
+        work["colleague"] == "Li Na" && work["rejected"].as_u64() > Some(0)
+    });
+    assert_eq!(ask(&colleague, "sign-again")["records"][0]["problem"], Value::Null);
+    wait_for_shipment(&main, "S2");
 }

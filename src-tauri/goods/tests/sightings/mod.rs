@@ -288,3 +288,21 @@ fn only_the_hidden_code_makes_a_served_unit_read_as_copied() {
     );
     assert!(is_recalled());
 }
+
+#[test]
+fn passport_is_served_behind_the_lock() {
+    let factory = Factory::new();
+    call_ok(&factory.app, json!({ "call": "protect" }));
+    factory.make_labels();
+    let label = factory.label("S1").replace("https://lamps.example", "");
+    let (path, query) = label.split_once('?').unwrap();
+    call_ok(&factory.app, json!({ "call": "lock" }));
+    let server = node::FolderGuest::announce(factory.app.folder().path()).unwrap();
+    let Some(node::LinkPeer::Holder(mut link)) = server.accept() else {
+        panic!("the window does not connect")
+    };
+    link.send(&json!({ "path": path, "query": query, "body": "", "visit": "Person" }).to_string())
+        .unwrap();
+    let reply = link.receive(test_support::TIMEOUT).unwrap().unwrap();
+    assert!(matches!(serde_json::from_str(&reply), Ok(PassportReply::Page(html)) if html.contains("批次7")));
+}

@@ -171,6 +171,22 @@ pub fn note_replacements(workspace: &Workspace, replaced: &[(&Record, &Record)])
     Ok(store.put_all(NAMESPACE, inherited.into_iter())?)
 }
 
+/// Notes the edits that go back to a restored main computer, each with its base. They precede those of the outbox.
+pub fn note_returned(workspace: &Workspace, returned: &[(&Record, Option<Hash>)]) -> Result<()> {
+    let signed = returned.iter().map(|(record, _)| record.claimed()).min();
+    let edits = returned.iter().enumerate().filter_map(|(position, (record, base))| {
+        let edit = Edit {
+            record: record.id(),
+            target: Target::of(record)?,
+            base: *base,
+            signed: signed?,
+            position,
+        };
+        Some((edit.record.to_string(), json!(edit)))
+    });
+    Ok(workspace.local_store.put_all(NAMESPACE, edits)?)
+}
+
 /// The noted edits, in signing order.
 pub fn noted(workspace: &Workspace) -> Result<BTreeMap<Target, Vec<Edit>>> {
     let mut all: BTreeMap<Target, Vec<Edit>> = BTreeMap::new();

@@ -1,0 +1,140 @@
+//! Gives a restored main computer the work since its backup, and tells both users (decision 0089).
+
+use super::app::{App, Stage};
+use super::session;
+use super::types::{RestoreNotice, ReturnedWork};
+use crate::concurrent_edits;
+use base::convert::saturating_u32;
+use base::error::{Result, UserError};
+use base::logging::run_logged;
+use ledger::{Hash, Record, Time};
+use membership::alliance::validators::current_validators;
+use node::RestoredChain;
+use serde_json::json;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use workspace::open_ledger::Workspace;
+use workspace::query::clerks;
+use workspace::records::edits;
+
+/// The namespace in the local store, and the topic of the colleagues' reports.
+const NAME: &str = "restored-main";
+/// How long a report waits for a rejected edit to be merged.
+const MERGE_MILLIS: i64 = 60_000;
+/// The ids of the reports that the user has closed.
+const READ_KEY: &str = "read";
+/// Present while the notice is shown.
+const NOTICE_KEY: &str = "notice";
+/// The ids of the records that are being handed in again.
+const RETURNING_KEY: &str = "returning";
+
+fn restored_chain(stage: &Stage) -> Option<(Arc<Workspace>, RestoredChain)> {
+    match stage {
+        Stage::Ready(workspace) if !workspace.is_locked() => {
+            Some((Arc::clone(workspace), workspace.network()?.restored_chain()?))
+        }
+        _ => None,
+    }
+}
+
+/// On a colleague's computer: reopens the ledger on the restored chain, if there is one.
+pub(super) fn follow(app: &App) -> Result<()> {
+    if app.stage.try_read().as_deref().and_then(restored_chain).is_none() {
+        return Ok(());
+    }
+    let mut stage = app.stage.write();
+    let Some((workspace, chain)) = restored_chain(&stage) else {
+        return Ok(());
+    };
+    let lost = workspace.node.lost_records(&chain)?;
+    let bases = concurrent_edits::bases(&workspace, &lost)?;
+    let note = |closed: &Workspace| {
+        edits::note_returned(closed, &bases)?;
+        let mut ids: BTreeSet<Hash> = closed.local_store.get_as(NAME, RETURNING_KEY)?.unwrap_or_default();
+        ids.extend(lost.iter().map(Record::id));
+        closed.local_store.put(NAME, RETURNING_KEY, &json!(ids))?;
+        show_notice(closed)
+    };
+    let followed = run_logged("follow the restored main computer", || {
+        let reset = || Ok(node::follow_restored_chain(&app.folder, &chain, &lost)?);
+        session::reopen_replaced(app, &mut stage, workspace, note, reset)
+    });
+    drop(stage);
+    app.listeners.emit_session_changed();
+    app.listeners
+        .emit(&json!({ "event": "touched", "height": 0, "subjects": [] }));
+    followed
+}
+
+/// Reports to the firm's computers once each returned record is confirmed, merged or rejected.
+pub(super) fn report(workspace: &Workspace) -> Result<()> {
+    let returning = workspace.local_store.get_as::<BTreeSet<Hash>>(NAME, RETURNING_KEY)?;
+    let Some((ids, network)) = returning.zip(workspace.network()) else {
+        return Ok(());
+    };
+    if network.restored_chain().is_some() || workspace.node.outbox()?.iter().any(|record| ids.contains(&record.id())) {
+        return Ok(());
+    }
+    let mut rejected = workspace.node.rejected_records()?;
+    rejected.retain(|one| ids.contains(&one.record.id()));
+    let merging: BTreeSet<Hash> = edits::noted(workspace)?
+        .values()
+        .flatten()
+        .map(|edit| edit.record)
+        .collect();
+    let is_merging = |id: Hash, at: Time| merging.contains(&id) && workspace.clock.now() < at.plus_millis(MERGE_MILLIS);
+    if rejected.iter().any(|one| is_merging(one.record.id(), one.at)) {
+        return Ok(());
+    }
+    let work = ReturnedWork {
+        colleague: network
+            .device()
+            .map(|device| device.key.to_string())
+            .unwrap_or_default(),
+        records: saturating_u32(ids.len() as u64),
+        rejected: saturating_u32(rejected.len() as u64),
+    };
+    network.send_mail(&[workspace.party()], NAME, json!(work))?;
+    workspace.local_store.delete(NAME, RETURNING_KEY)?;
+    workspace.listeners.emit_session_changed();
+    Ok(())
+}
+
+/// On a restored main computer: says that the colleagues' work is awaited.
+pub(super) fn await_colleagues(workspace: &Workspace) -> Result<()> {
+    match workspace.is_alliance() && current_validators(&workspace.node)?.validators().len() == 1 {
+        true => show_notice(workspace),
+        false => Ok(()),
+    }
+}
+
+fn show_notice(workspace: &Workspace) -> Result<()> {
+    Ok(workspace.local_store.put(NAME, NOTICE_KEY, &json!(true))?)
+}
+
+pub(super) fn close_notice(workspace: &Workspace) -> Result<()> {
+    let store = &workspace.local_store;
+    let read: Vec<Hash> = node::read_mail(store, NAME)?.iter().map(|mail| mail.id).collect();
+    store.put(NAME, READ_KEY, &json!(read))?;
+    Ok(store.delete(NAME, NOTICE_KEY)?)
+}
+
+/// The notice, until the user closes it. On the main computer a further report opens it again.
+pub(super) fn notice(workspace: &Workspace) -> Result<Option<RestoreNotice>> {
+    let store = &workspace.local_store;
+    let is_shown = store.get(NAME, NOTICE_KEY)?.is_some();
+    if !is_shown && (!workspace.is_alliance() || workspace.node.is_light()?) {
+        return Ok(None);
+    }
+    let read: BTreeSet<Hash> = store.get_as(NAME, READ_KEY)?.unwrap_or_default();
+    let mut returns = Vec::new();
+    for mail in node::read_mail(store, NAME)? {
+        if mail.from == workspace.party() && !read.contains(&mail.id) {
+            let mut work: ReturnedWork = serde_json::from_value(mail.body).map_err(UserError::bad_reply)?;
+            let name = work.colleague.parse().ok().map(|key| clerks::name(workspace, &key));
+            work.colleague = name.transpose()?.flatten().unwrap_or_default();
+            returns.push(work);
+        }
+    }
+    Ok((is_shown || !returns.is_empty()).then_some(RestoreNotice { returns }))
+}
