@@ -24,6 +24,7 @@ import { ClockBanner } from "./ClockBanner";
 import { NavRail, useMainEntries } from "./NavRail";
 import { Palette } from "./Palette";
 import { ReadFailureBanner } from "./ReadFailure";
+import { RestoreNoticeBanner } from "./RestoreNotice";
 import { ShortcutsDialog } from "./ShortcutsDialog";
 import { StatusLine } from "./StatusLine";
 import { useScanner } from "./scanner";
@@ -181,18 +182,23 @@ function LockButton() {
 function HaltBanner({ code }: { code: string }) {
   const { t } = useLocale();
   const mutation = useRefreshingMutation<"confirm-votes-lost">();
+  const isMain = useSession().validators[1] <= 1 && code === "halt.votes-missing";
   return (
-    <Banner tone="refused" title={t([`halted.${code}`, "halted.other"], { code })} id="halted">
+    <Banner
+      tone="refused"
+      title={isMain ? t("restored.ask") : t([`halted.${code}`, "halted.other"], { code })}
+      id="halted"
+    >
       {code === "halt.votes-missing" && (
         <>
-          <Paragraph>{t("halted.votes-why")}</Paragraph>
+          <Paragraph>{t(isMain ? "restored.ask-why" : "halted.votes-why")}</Paragraph>
           <SecondaryButton
             size="xs"
             loading={mutation.isPending}
             onClick={() => mutation.mutate({ call: "confirm-votes-lost" })}
             data-testid="confirm-votes-lost"
           >
-            {t("halted.votes-confirm")}
+            {t(isMain ? "restored.go-on" : "halted.votes-confirm")}
           </SecondaryButton>
         </>
       )}
@@ -261,7 +267,7 @@ export function Frame(props: FrameProps & { children: ReactNode }) {
         <AdmissionBanner />
         <ReadFailureBanner />
         <ClockBanner />
-        {session.halted && <HaltBanner code={session.halted} />}
+        {session.halted ? <HaltBanner code={session.halted} /> : <RestoreNoticeBanner />}
         <main id="page" className="sr-main" tabIndex={-1}>
           {props.children}
         </main>

@@ -91,7 +91,7 @@ function useFileCommands() {
     title: t("settings.backup"),
     page: false,
     termKeys: ["settings.backup", "search.also.backup"],
-    run: () => backup.mutate({ call: "backup" }),
+    run: () => backup.mutate({ call: "backup", to_daily_folder: true }),
     keepOpen: true,
   });
   const message = backup.data

@@ -2,7 +2,7 @@
 
 import { screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { call } from "../api/host";
 import { FIRST_RUN_SESSION, READY_SESSION } from "../test/mock-core";
 import { renderApp } from "../test/render";
@@ -34,4 +34,21 @@ it("hides a half-filled form, and gives it back with the calls that waited", asy
   expect(screen.getByTestId("backup-folder")).toHaveValue("half");
   expect(field.closest("[inert]")).toBeNull();
   expect(await waiting).toEqual([]);
+});
+
+it("covers the window when the core finds it idle", async () => {
+  const transport = renderApp(OPEN, "#/settings");
+  transport.overrides["window-activity"] = () => Object.assign(transport, { session: CLOSED }).session.locked;
+  expect(await screen.findByTestId("lock-screen")).toBeVisible();
+});
+
+it("restores the newest backup of a drive", async () => {
+  const user = userEvent.setup();
+  const restore = vi.fn(() => Promise.reject({ code: "backup-choose", field: "folder", values: {} }));
+  const found = ["/usb/new", "/usb/old"].map((path) => ({ path, encrypted: true, written: null }));
+  renderApp(FIRST_RUN_SESSION, "#/", { restore, "backups-in": () => found });
+  await user.click(await screen.findByText("Restore my ledger from a backup"));
+  await user.type(screen.getByTestId("field-folder"), "/usb{Enter}");
+  await user.type(await screen.findByTestId("field-passphrase"), "secret{Enter}");
+  expect(restore).toHaveBeenLastCalledWith(expect.objectContaining({ folder: "/usb/new", passphrase: "secret" }));
 });

@@ -4,9 +4,12 @@ import { Button, PasswordInput, TextInput } from "@mantine/core";
 import { useState } from "react";
 import { useTranslation } from "react-i18next";
 import { errorMessage } from "../../../api/errors";
+import type { FoundBackup } from "../../../api/generated";
 import { useCallMutation } from "../../../api/hooks";
 import { FormFoot, Lead, QuietButton, SubmitForm } from "../../../components/Blocks";
+import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
+import { useLocale } from "../../../shared/format";
 import { RecoveryPhraseInput } from "../../../shared/RecoveryPhraseInput";
 import { useEnterLedger } from "./SetUp";
 
@@ -37,6 +40,25 @@ function SecretInput({ secret, onChange }: { secret: Secret; onChange(secret: Se
   );
 }
 
+function BackupChoice(props: { found: FoundBackup[]; value: string; onChange(path: string | null): void }) {
+  const { t, f } = useLocale();
+  const data = props.found.map(({ path, written }) => ({
+    value: path,
+    label: [written && f.time(written), path.split(/[\\/]/).pop()].filter(Boolean).join(" · "),
+  }));
+  return (
+    <Select
+      mt={12}
+      label={t("restored.choose")}
+      data={data}
+      value={props.value}
+      allowDeselect={false}
+      onChange={props.onChange}
+      data-testid="field-backup"
+    />
+  );
+}
+
 export function RestoreForm(props: { onBack(): void }) {
   const { t } = useTranslation();
   const [secret, setSecret] = useState<Secret | null>(null);
@@ -44,9 +66,19 @@ export function RestoreForm(props: { onBack(): void }) {
   const [folder, setFolder] = useState("");
   const [submitted, setSubmitted] = useState(false);
   const mutation = useCallMutation<"restore">(enter);
+  const [chosen, setChosen] = useState<string | null>(null);
+  const search = useCallMutation<"backups-in">(([newest]) => {
+    setChosen(newest?.path ?? null);
+    setSecret(newest?.encrypted ? { passphrase: "" } : null);
+    mutation.reset();
+  });
   const submit = (onlyWhole: boolean) => {
     setSubmitted(true);
-    if (folder.trim()) mutation.mutate({ call: "restore", folder: folder.trim(), only_whole: onlyWhole, ...secret });
+    if (!folder.trim()) return;
+    mutation.mutate(
+      { call: "restore", folder: chosen ?? folder.trim(), only_whole: onlyWhole, ...secret },
+      { onError: (error) => error.code === "backup-choose" && search.mutate({ call: "backups-in", folder }) },
+    );
   };
   const needsSecret = mutation.error?.code === "backup-encrypted";
   if (needsSecret && !secret) setSecret({ passphrase: "" });
@@ -64,10 +96,12 @@ export function RestoreForm(props: { onBack(): void }) {
         error={refused ?? (submitted && !folder.trim() ? t("errors.required") : null)}
         onChange={(e) => {
           setFolder(e.currentTarget.value);
+          setChosen(null);
           mutation.reset();
         }}
         data-testid="field-folder"
       />
+      {chosen && <BackupChoice found={search.data ?? []} value={chosen} onChange={setChosen} />}
       {secret && <SecretInput secret={secret} onChange={setSecret} />}
       <FormFoot>
         <Button type="submit" loading={mutation.isPending} data-testid="restore-do">

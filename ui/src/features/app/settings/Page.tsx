@@ -175,7 +175,7 @@ function MaintenanceSection() {
         <SecondaryButton
           size="sm"
           loading={backup.isPending}
-          onClick={() => backup.mutate({ call: "backup" })}
+          onClick={() => backup.mutate({ call: "backup", to_daily_folder: true })}
           data-testid="backup"
         >
           {t("settings.backup")}

@@ -6,12 +6,13 @@ import { Banner, Hint, SecondaryButton, Section } from "../../../components/Bloc
 import { Select } from "../../../components/Select";
 import { ErrorBanner } from "../../../shared/CallStatus";
 import { useSession } from "../../../shared/session";
+import { ChangePassphrase } from "./Passphrase";
 
 const IDLE_MINUTES = [2, 5, 15, 30, 60, 0];
 
 export function ProtectionSection() {
   const { t } = useTranslation();
-  const { protection } = useSession();
+  const { protection, key_store } = useSession();
   const mutation = useRefreshingMutation<"protect">();
   const path = useCall({ call: "daily-backup" }).data?.passphrase_file;
   const option = (minutes: number) => ({
@@ -31,6 +32,8 @@ export function ProtectionSection() {
           allowDeselect={false}
           onChange={(value) => value && mutation.mutate({ call: "protect", idle_minutes: Number(value) })}
         />
+      ) : key_store === "keychain" ? (
+        <Hint>{t("errors.protection.keychain")}</Hint>
       ) : (
         <SecondaryButton
           my={8}
@@ -42,6 +45,7 @@ export function ProtectionSection() {
           {t("protection.turn-on")}
         </SecondaryButton>
       )}
+      <ChangePassphrase />
       <ErrorBanner error={mutation.error} />
       {mutation.isSuccess && mutation.variables.idle_minutes === undefined && (
         <Banner tone="late" title={t("protection.earlier-backups")} />
