@@ -1154,6 +1154,28 @@ blocks: Array<BlockRow>,
  */
 height: number, };
 
+export type BoughtInLot = { 
+/**
+ * Our lot.
+ */
+lot: string, 
+/**
+ * Its number.
+ */
+number: string, 
+/**
+ * Our article number.
+ */
+article: string, 
+/**
+ * The quantity with which it is entered.
+ */
+advised: Quantity, 
+/**
+ * What our books have left of it.
+ */
+left: Quantity, };
+
 export type BoxNeed = "required" | "messages" | "useful" | "rare";
 
 export type Bps = number;
@@ -1392,7 +1414,22 @@ time: string,
 status: VoiceStatus, };
 
 export type Call =
+| { "call": "edit-conflicts", 
+/**
+ * What was edited.
+ */
+subject: string, }
+| { "call": "edit-conflict-take", 
+/**
+ * The `id` of its entry.
+ */
+id: string, }
 | { "call": "edit-conflict-seen", 
+/**
+ * The `id` of its entry.
+ */
+id: string, }
+| { "call": "firm-data-replaced-seen", 
 /**
  * The `id` of its entry.
  */
@@ -1638,7 +1675,26 @@ window_language?: string, }
  * The complete new settings.
  */
 settings: Settings, }
-| { "call": "backup", }
+| { "call": "backup", 
+/**
+ * Write it to the folder of the daily backups instead, if one is chosen.
+ */
+to_daily_folder?: boolean, }
+| { "call": "backups-in", 
+/**
+ * An absolute path.
+ */
+folder: string, }
+| { "call": "restore-notice-close", }
+| { "call": "passphrase-change", 
+/**
+ * The present passphrase; none for keys in the keychain.
+ */
+current?: string, 
+/**
+ * The new one, of at least 8 characters.
+ */
+passphrase: string, }
 | { "call": "updates", }
 | { "call": "set-automatic-updates", 
 /**
@@ -1837,6 +1893,7 @@ invitation: string,
  */
 contact?: string, }
 | { "call": "move-status", }
+| { "call": "move-bring-all", }
 | { "call": "move-cancel", }
 | { "call": "consequences", 
 /**
@@ -2466,6 +2523,7 @@ name: string,
  * None: as before.
  */
 role?: ColleagueRole, }
+| { "call": "number-letter-use", }
 | { "call": "colleague-withdraw", 
 /**
  * From `ColleagueInvitation`.
@@ -4106,6 +4164,15 @@ file: string,
  */
 choices?: PartnerFileChoices, }
 | { "call": "sender-code", }
+| { "call": "partner-mail-answer", 
+/**
+ * The entry's value `id`.
+ */
+id: string, 
+/**
+ * False leaves our data as it is.
+ */
+accept: boolean, }
 | { "call": "feeds", }
 | { "call": "feeds-check", }
 | { "call": "feed-file", 
@@ -7563,6 +7630,14 @@ reported_place?: Place,
  */
 copies?: Array<PartnerCopy>, 
 /**
+ * The lots that a supplier's file has advised for this shipment.
+ */
+bought_in?: Array<BoughtInLot>, 
+/**
+ * The lots in this shipment that still have their supplier's number.
+ */
+supplier_numbers?: Array<string>, 
+/**
  * Its type-specific view.
  */
 view: View, 
@@ -9610,6 +9685,20 @@ charges: number,
  * ISO 4217 code.
  */
 currency: string, };
+
+export type FoundBackup = { 
+/**
+ * Its own folder.
+ */
+path: string, 
+/**
+ * Whether it needs the passphrase or the recovery kit.
+ */
+encrypted: boolean, 
+/**
+ * When it was written.
+ */
+written: string | null, };
 
 export type FreePeriod = { 
 /**
@@ -13249,6 +13338,18 @@ kinds: { [key in string]: number },
  */
 clear_names: number, 
 /**
+ * The firm's ID in the alliance, if it changes because the root key was replaced.
+ */
+new_party: string | null, 
+/**
+ * How many records a key signed after it was stolen. They stay marked.
+ */
+suspect: number, 
+/**
+ * The number of finished deals that the validators do not get.
+ */
+archived: number, 
+/**
  * What cannot be moved faithfully. Nothing starts unless this is empty.
  */
 obstacles: Array<MoveObstacle>, };
@@ -13276,6 +13377,14 @@ copied: number,
  * All records to copy.
  */
 total: number, 
+/**
+ * After the move: the number of finished deals that the validators do not have.
+ */
+archived: number, 
+/**
+ * Whether all of them are being brought.
+ */
+bringing: boolean, 
 /**
  * Why the last attempt stopped. It is repeated.
  */
@@ -13465,7 +13574,11 @@ rules: RuleSetStatus,
 /**
  * What an open network charges; absent in any other, and before the first sync.
  */
-stamps?: StampStatus, };
+stamps?: StampStatus, 
+/**
+ * Whether the firm has moved here with finished business that it did not submit then.
+ */
+has_archive?: boolean, };
 
 export type NextKey = { 
 /**
@@ -16100,6 +16213,10 @@ name: LocalText,
  */
 number: string | null, 
 /**
+ * It is a member now, and changes travel without files.
+ */
+is_member: boolean, 
+/**
  * The time of its newest file.
  */
 as_of: string | null, };
@@ -16124,11 +16241,15 @@ replace?: boolean,
 /**
  * Our article number for each of the sender's. An unused one makes a new product.
  */
-products?: { [key in string]: string }, };
+products?: { [key in string]: string }, 
+/**
+ * Whether new lots get our numbers instead of the sender's; none: as with its last file.
+ */
+own_lot_numbers?: boolean, };
 
 export type PartnerFileEntry = { 
 /**
- * `purchase`, `sale`, `shipment`, `lot` or `recall`.
+ * `purchase`, `sale`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
  */
 kind: string, 
 /**
@@ -16216,7 +16337,11 @@ warnings: Array<UserError>,
 /**
  * Statuses that no earlier file had.
  */
-events: number, };
+events: number, 
+/**
+ * True if new lots get our own numbers.
+ */
+own_lot_numbers?: boolean, };
 
 export type PartnerLinked = { 
 /**
@@ -16696,7 +16821,7 @@ paid: EventTime | null,
  */
 came: EventTime | null, };
 
-export type PdfKind = "quotation" | "order-confirmation" | "invoice" | "packing-list" | "contract" | "penalties" | "credit-report" | "customs-case" | "pro-forma" | "sales-contract" | "credit-note" | "shipping-instruction" | "origin-application" | "origin-statement";
+export type PdfKind = "quotation" | "order-confirmation" | "invoice" | "packing-list" | "contract" | "penalties" | "credit-report" | "customs-case" | "pro-forma" | "sales-contract" | "credit-note" | "shipping-instruction" | "origin-application" | "origin-statement" | "purchase-order";
 
 export type PeerLine = { 
 /**
@@ -17942,7 +18067,11 @@ status: RecallStatus,
 /**
  * The time of its newest file, if it is on another ledger.
  */
-as_of?: string, };
+as_of?: string, 
+/**
+ * Our partner for it, if our answer goes by file.
+ */
+partner?: string, };
 
 export type RecallTemplate = { 
 /**
@@ -18371,7 +18500,10 @@ time: string,
 changed: Record<string, unknown>, };
 
 export type Replies = {
+"edit-conflicts": Array<HomeEntry>,
+"edit-conflict-take": boolean,
 "edit-conflict-seen": null,
+"firm-data-replaced-seen": null,
 "correction": CorrectionOptions,
 "open": Detail,
 "export": ExportReply,
@@ -18398,6 +18530,9 @@ export type Replies = {
 "settings": Settings,
 "change-settings": Settings,
 "backup": WrittenBackup,
+"backups-in": Array<FoundBackup>,
+"restore-notice-close": Session,
+"passphrase-change": Session,
 "updates": Updates,
 "set-automatic-updates": Updates,
 "check-update": Updates,
@@ -18424,6 +18559,7 @@ export type Replies = {
 "move-preview": MovePreview,
 "move-start": MoveStatus,
 "move-status": MoveStatus,
+"move-bring-all": MoveStatus,
 "move-cancel": MoveStatus,
 "consequences": RecordEffects,
 "search": SearchResults,
@@ -18501,6 +18637,7 @@ export type Replies = {
 "applications": ApplicationsPage,
 "decide": SignResult,
 "colleague-save": KeysPage,
+"number-letter-use": null,
 "colleague-withdraw": KeysPage,
 "set-proxy": ProxySetting,
 "test-connection": Array<ConnectionResult>,
@@ -18704,6 +18841,7 @@ export type Replies = {
 "partner-file-preview": PartnerFileReport,
 "partner-file-import": PartnerFileReport,
 "sender-code": string,
+"partner-mail-answer": null,
 "feeds": FeedsPage,
 "feeds-check": FeedsPage,
 "feed-file": GeneratedFile,
@@ -18822,6 +18960,12 @@ answers: string,
  */
 moved: Array<SubjectEffect>, };
 
+export type RestoreNotice = { 
+/**
+ * One for each colleague's computer that has finished.
+ */
+returns: Array<ReturnedWork>, };
+
 export type Restored = { 
 /**
  * The holder before a delivery or an acceptance; the author of an exception that was resolved.
@@ -18927,6 +19071,10 @@ follows_main?: boolean,
  */
 unsent: number, 
 /**
+ * Our rejected records that await a decision; absent if there are none.
+ */
+rejected?: number, 
+/**
  * Present while records are being stamped for an open network.
  */
 stamping?: StampingProgress, 
@@ -18962,7 +19110,11 @@ checks_clock?: boolean,
 /**
  * The data folder, if all accounts of this computer can open it and the user has not chosen that.
  */
-exposed_folder?: string, };
+exposed_folder?: string, 
+/**
+ * Present after the firm's main computer was restored from a backup, until the user closes it.
+ */
+restore_notice?: RestoreNotice, };
 
 export type ReturnAnswered = { 
 /**
@@ -19053,6 +19205,20 @@ refund: Bps | null,
  * The return shipment.
  */
 shipment: string | null, };
+
+export type ReturnedWork = { 
+/**
+ * The colleague's name, which may be empty; in mail, the key.
+ */
+colleague: string, 
+/**
+ * The number of records.
+ */
+records: number, 
+/**
+ * How many of them wait on that computer for a person's decision.
+ */
+rejected: number, };
 
 export type Review = { 
 /**
@@ -20286,6 +20452,10 @@ follows_main?: boolean,
  */
 unsent: number, 
 /**
+ * Our rejected records that await a decision; absent if there are none.
+ */
+rejected?: number, 
+/**
  * Present while records are being stamped for an open network.
  */
 stamping?: StampingProgress, 
@@ -20321,7 +20491,11 @@ checks_clock?: boolean,
 /**
  * The data folder, if all accounts of this computer can open it and the user has not chosen that.
  */
-exposed_folder?: string, };
+exposed_folder?: string, 
+/**
+ * Present after the firm's main computer was restored from a backup, until the user closes it.
+ */
+restore_notice?: RestoreNotice, };
 
 export type Settings = { 
 /**
@@ -21410,6 +21584,10 @@ export type StockOnHand = {
  */
 totals: Array<Quantity>, 
 /**
+ * Likewise of bought-in lots whose shipment is not yet delivered, which `totals` leaves out.
+ */
+under_way?: Array<Quantity>, 
+/**
  * How many stocks match the search.
  */
 total: number, 
@@ -21426,7 +21604,11 @@ shipment: string | null, quantity: Quantity,
 /**
  * What a count is compared with: `quantity` and what is left of `surplus_lots`.
  */
-booked: Quantity, surplus_lots: Array<string>, };
+booked: Quantity, surplus_lots: Array<string>, 
+/**
+ * The shipment in which it is still under way.
+ */
+awaited_in?: string, };
 
 export type StopChange = { 
 /**
@@ -22038,6 +22220,10 @@ unreadable?: UserError,
  * the planned one, else the day on which it was entered.
  */
 date?: string, 
+/**
+ * True for a bought-in lot whose shipment is not yet delivered.
+ */
+under_way?: boolean, 
 /**
  * The day on which a shipment departed.
  */
