@@ -70,6 +70,26 @@ fn invoice(seller: &Machine, order: &Value, to: &Value) {
     );
 }
 
+/// The seller's departure reaches the buyer's copy, and the buyer's delivery the seller's.
+fn deliver_more(seller: &Machine, buyer: &Machine, shipment: &str) {
+    pack(seller, shipment, &[("L-2", 15)]);
+    event(
+        seller,
+        "logistics.departed.1",
+        json!({ "shipment": shipment, "mode": "vessel" }),
+    );
+    let own = |page: &Value, firm: &Machine, status: &str| {
+        let is_meant = |row: &&Value| row["status"] == status && row["subject"].to_string().contains(&firm.party);
+        page["rows"].as_array()?.iter().find(is_meant).cloned()
+    };
+    let page = listed(buyer, "shipments", |page| own(page, buyer, "under-way").is_some());
+    let at = json!({ "time": buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let delivered = json!({ "shipment": own(&page, buyer, "under-way").unwrap()["subject"], "packages": 1,
+        "place": place("Hamburg", "DEHAM"), "at": at });
+    buyer.sign("logistics.delivered.1", delivered, json!({}));
+    listed(seller, "shipments", |page| own(page, seller, "delivered").is_some());
+}
+
 /// Only the buyer has taken files, so the seller is asked before the link.
 fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     let seller = firm("Ningbo Lamps", "CN");
@@ -83,6 +103,7 @@ fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     let first = plan(&seller, "S-1", &to_buyer, Some(&sale));
     pack(&seller, &first, &[("L-1", 40), ("L-2", 20)]);
     invoice(&seller, &sale, &to_buyer);
+    plan(&seller, "S-9", &partner(&seller, "C", "Clausen", "DE"), None);
     let (first, early) = (json!(first), recall_lot(&seller, "L-1"));
     let [purchase, incoming, _] = [&sale, &first, &early].map(|about| take(buyer, &send(&seller, about, &to_buyer)));
     assert_eq!(outcomes(&incoming), "recall new, shipment new, lot new, lot new");
@@ -101,8 +122,7 @@ fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     assert_eq!(board["rows"][0]["subject"], incoming["entries"][1]["id"]);
     assert_eq!(board["chips"]["recalled"], 1);
 
-    pack(&seller, &plan(&seller, "S-2", &to_buyer, Some(&sale)), &[("L-2", 15)]);
-    listed(buyer, "lots", |page| page.to_string().contains("L-2/2"));
+    deliver_more(&seller, buyer, &plan(&seller, "S-2", &to_buyer, Some(&sale)));
     assert_eq!(acknowledge(buyer, 2, &seller, &recall_lot(&seller, "L-2")), 35);
 
     let mut input = order_input(buyer, "change", "LAMP", 120);
@@ -115,13 +135,15 @@ fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     assert_eq!(total(&seller, &sale), 150_500);
     for firm in [&seller, buyer] {
         listed(firm, "orders", |page| page["total"] == 1);
-        listed(firm, "shipments", |page| page["total"] == 2);
+        listed(firm, "shipments", |page| {
+            page["total"] == 2 + u32::from(firm.party == seller.party)
+        });
         listed(firm, "parties", |page| {
             page["rows"]
                 .as_array()
                 .unwrap()
                 .iter()
-                .all(|row| row["type"] == "party")
+                .all(|row| row["type"] == "party" || (row["number"] == "C" && firm.party == seller.party))
         });
         let home = firm.call(json!({ "call": "home" })).to_string();
         assert!(!home.contains("partner-mail") && !home.contains("unreadable"), "{home}");
