@@ -15,7 +15,14 @@ async function openList(hash: string, own: Partial<Row>, chips: Record<string, n
   });
   const line = await screen.findByTestId(`row-${row.subject}`);
   const heads = screen.getAllByRole("columnheader").map((head) => head.textContent);
-  return { line, heads, chip: () => requestsOf(transport, "list").at(-1)?.chip };
+  return {
+    line,
+    heads,
+    chip: () =>
+      requestsOf(transport, "list")
+        .filter(({ limit }) => limit > 1)
+        .at(-1)?.chip,
+  };
 }
 
 it("shows trade columns and only open shipments by default", async () => {
@@ -128,4 +135,16 @@ it("marks the last free day of the container that is still in the terminal", asy
   expect(screen.getAllByText("Qinling")).toHaveLength(2);
   await userEvent.setup().click(screen.getByTestId("chip-late"));
   await waitFor(() => expect(requestsOf(transport, "train-page").at(-1)).toMatchObject({ query: { chip: "late" } }));
+});
+
+it("lists other companies' lots only on request, with their owner", async () => {
+  const own = { ...lotRow(0), subject: `lot:${READY_SESSION.party}:L-1` };
+  const other = { ...lotRow(1), subject: "lot:did:key:other:L-1", owner: { en: "Yongkang Flask" } };
+  renderApp(READY_SESSION, "#/goods/lots", {
+    list: ({ by }) => ({ rows: by ? [own] : [own, other], total: by ? 1 : 2, chips: {} }),
+  });
+  const box = await screen.findByTestId("other-goods");
+  await waitFor(() => expect(screen.queryByTestId(`row-${other.subject}`)).toBeNull());
+  await userEvent.click(box);
+  expect(await screen.findByTestId(`row-${other.subject}`)).toHaveTextContent("Yongkang Flask");
 });

@@ -12,11 +12,11 @@ const COUNT = { call: "list", text: "", chip: "all", sort: "at", descending: tru
 /** The list's filter and its control. A company without goods of its own sees those that it handles. */
 export function useOwnGoods(table: Table) {
   const { t } = useTranslation();
-  const { party, sample } = useSession();
+  const { party, sample, shared } = useSession();
   const [showsAll, setShowsAll] = useSessionStorage({ key: "sealroad-all-goods", defaultValue: false });
   const by = party ?? undefined;
-  const all = useCall({ ...COUNT, table }, { enabled: !sample }).data?.total ?? 0;
-  const own = useCall({ ...COUNT, table, by }, { enabled: !sample }).data?.total ?? 0;
+  const all = useCall({ ...COUNT, table }, { enabled: shared && !sample }).data?.total ?? 0;
+  const own = useCall({ ...COUNT, table, by }, { enabled: shared && !sample }).data?.total ?? 0;
   if (own === 0 || all <= own) return {};
   const label = t("goods.of-others", { value: all - own });
   return {
