@@ -304,5 +304,8 @@ fn passport_is_served_behind_the_lock() {
     link.send(&json!({ "path": path, "query": query, "body": "", "visit": "Person" }).to_string())
         .unwrap();
     let reply = link.receive(test_support::TIMEOUT).unwrap().unwrap();
-    assert!(matches!(serde_json::from_str(&reply), Ok(PassportReply::Page(html)) if html.contains("批次7")));
+    let Ok(PassportReply::Page(html)) = serde_json::from_str(&reply) else {
+        panic!("{reply:.200}")
+    };
+    assert!(html.contains(r#""asks_code":true"#));
 }

@@ -2,7 +2,8 @@
 
 use crate::error::Result;
 use crate::store::Store;
-use ledger::{Checkpoint, Record, Subject};
+use ledger::{Checkpoint, Record};
+use systems::KindId;
 
 /// Where a restored chain stands, and how much of ours it has.
 #[derive(Clone, Debug)]
@@ -23,10 +24,8 @@ impl RestoredChain {
         for number in numbers.into_iter().rev() {
             records.push(store.stored_record(number)?.record);
         }
-        // A main computer that answers has admitted its own firm again.
-        records.retain(|record| {
-            record.kind().system() != "alliance" || !record.subjects().contains(&Subject::member(record.party()))
-        });
+        // Such a record opened the ledger to colleagues, which a main computer that answers has done again.
+        records.retain(|record| record.kind().as_str() != KindId::ValidatorsProposed.text());
         Ok(records)
     }
 }
