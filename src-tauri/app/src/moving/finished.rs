@@ -108,11 +108,11 @@ fn gives_goods_back(record: &Record) -> bool {
 }
 
 /// Plays what moves, and then the finished deals one by one. Returns the positions of the refused copies.
-fn refused_out_of_order(old: &Workspace, pairs: &[Pair], deals: &[u32]) -> Vec<usize> {
-    let (mut rehearsal, mut order) = (Rehearsal::new(old), Vec::from_iter(0..pairs.len()));
+fn refused_out_of_order(old: &Workspace, pairs: &[Pair], deals: &[u32]) -> Result<Vec<usize>> {
+    let (mut rehearsal, mut order) = (Rehearsal::new(old)?, Vec::from_iter(0..pairs.len()));
     order.sort_by_key(|at| deals[*at]);
     order.retain(|at| rehearsal.play(&pairs[*at].copy).is_err());
-    order
+    Ok(order)
 }
 
 /// For each record, the number of its finished deal, or 0 if it moves.
@@ -143,7 +143,7 @@ pub(super) fn deals(old: &Workspace, pairs: &[Pair]) -> Result<Vec<u32>> {
         }
         let number = |first: &usize| finished.get(first).map_or(0, |first| saturating_u32(*first as u64 + 1));
         let deals: Vec<u32> = firsts.iter().map(number).collect();
-        let refused = refused_out_of_order(old, pairs, &deals);
+        let refused = refused_out_of_order(old, pairs, &deals)?;
         if refused.is_empty() {
             return Ok(deals);
         }

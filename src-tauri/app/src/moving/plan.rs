@@ -106,7 +106,7 @@ impl Plan {
         there.extend(archived.filter_map(|one| Some((brought::original(&one.record)?, (one.record.clone(), (0, 0))))));
         let ids = there.iter().map(|(original, (copy, _))| (*original, copy.id()));
         plan.copies.0.extend(ids);
-        let (mut rehearsal, mut positions, mut pairs) = (Rehearsal::new(old), HashMap::new(), Vec::new());
+        let (mut rehearsal, mut positions, mut pairs) = (Rehearsal::new(old)?, HashMap::new(), Vec::new());
         // Who validated the old ledger means nothing in the new one.
         for stored in records.iter().filter(|one| one.record.kind().system() != "alliance") {
             let record = &stored.record;

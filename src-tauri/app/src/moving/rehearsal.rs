@@ -1,7 +1,8 @@
 //! Runs copies through the rules of an alliance, in memory.
 
-use base::error::Result;
-use ledger::{Hash, Record, Subject, Time};
+use super::root_key::new_party;
+use base::error::{Result, UserError};
+use ledger::{Hash, Record, Subject, Time, Validator, ValidatorSet};
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 use systems::{Alliance, BlockContext, Context, Entry, RuleSet, ValidatedPayload};
@@ -16,17 +17,24 @@ pub(super) struct Rehearsal {
 }
 
 impl Rehearsal {
-    pub(super) fn new(old: &Workspace) -> Self {
-        Self {
+    pub(super) fn new(old: &Workspace) -> Result<Self> {
+        // An operator needs no admission.
+        let party = new_party(old)?;
+        let operator = Validator {
+            key: *party.root_key(),
+            party,
+            weight: 1,
+        };
+        Ok(Self {
             alliance: Alliance {
                 profile: ledger::validators::Profile::Alliance,
-                validators: old.node.genesis().validators().clone(),
+                validators: ValidatorSet::new(vec![operator]).map_err(UserError::bad_reply)?,
                 rules: RuleSet::Three,
             },
             time: old.clock.now(),
             entries: HashMap::new(),
             records: HashMap::new(),
-        }
+        })
     }
 
     /// Checks the next record, and applies it even if it is refused, so that those after it are judged on their own.
