@@ -70,6 +70,16 @@ fn invoice(seller: &Machine, order: &Value, to: &Value) {
     );
 }
 
+fn deliver(firm: &Machine, shipment: &Value) {
+    let at = json!({ "time": firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let mut body = json!({ "shipment": shipment, "place": place("Hamburg", "DEHAM"), "at": at });
+    let mut arrived = body.clone();
+    arrived["mode"] = json!("vessel");
+    firm.sign("logistics.arrived.1", arrived, json!({}));
+    body["packages"] = json!(1);
+    firm.sign("logistics.delivered.1", body, json!({}));
+}
+
 /// The seller's departure reaches the buyer's copy, and the buyer's delivery the seller's.
 fn deliver_more(seller: &Machine, buyer: &Machine, shipment: &str) {
     pack(seller, shipment, &[("L-2", 15)]);
@@ -83,10 +93,7 @@ fn deliver_more(seller: &Machine, buyer: &Machine, shipment: &str) {
         page["rows"].as_array()?.iter().find(is_meant).cloned()
     };
     let page = listed(buyer, "shipments", |page| own(page, buyer, "under-way").is_some());
-    let at = json!({ "time": buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
-    let delivered = json!({ "shipment": own(&page, buyer, "under-way").unwrap()["subject"], "packages": 1,
-        "place": place("Hamburg", "DEHAM"), "at": at });
-    buyer.sign("logistics.delivered.1", delivered, json!({}));
+    deliver(buyer, &own(&page, buyer, "under-way").unwrap()["subject"]);
     listed(seller, "shipments", |page| own(page, seller, "delivered").is_some());
 }
 
@@ -207,4 +214,32 @@ fn business_goes_on_under_new_parties() {
     });
     assert_eq!(acknowledge(&buyer, 1, &seller, &recall_lot(&seller, "L-1")), 40);
     listed(&buyer, "shipments", |page| page["total"] == 1);
+}
+
+#[test]
+fn a_recall_reaches_goods_that_were_delivered_before_the_firms_met() {
+    let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
+    let (to_buyer, network) = (partner(&seller, "B", "Rhein Import", "DE"), TestNetwork::new(1));
+    make(&seller, "L-1", &product(&seller, "LAMP", "Lamp"), 40);
+    let shipment = ship(&seller, "S-1", &to_buyer, &[("L-1", 40)]);
+    event(
+        &seller,
+        "logistics.departed.1",
+        json!({ "shipment": shipment, "mode": "vessel" }),
+    );
+    deliver(&seller, &shipment);
+    let incoming = take(&buyer, &send(&seller, &shipment, &to_buyer))["entries"][0]["id"].take();
+    // With a file each way, nobody is asked.
+    take(
+        &seller,
+        &send(&buyer, &incoming, &open(&buyer, &incoming)["copies"][0]["partner"]),
+    );
+    move_into(&network, &seller);
+    move_into(&network, &buyer);
+    assert_eq!(acknowledge(&buyer, 1, &seller, &recall_lot(&seller, "L-1")), 40);
+    for firm in [&seller, &buyer] {
+        listed(firm, "shipments", |page| {
+            page["total"] == 1 && page["chips"]["recalled"] == 1
+        });
+    }
 }
