@@ -1,6 +1,7 @@
 //! Benchmarks the pages of a trading firm through the calls of the UI, on its ledger and on one a tenth of the size.
 
 mod fill;
+pub mod moving;
 
 use super::BenchArgs;
 use super::app_calls::{PASSPHRASE, call, open, timed};
@@ -90,7 +91,7 @@ fn prepare(folder: &Path, orders: usize) -> Result<(App, Value), UserError> {
     let path = folder.join(orders.to_string());
     let (start, is_new) = (Instant::now(), !path.join("ledger.db").exists());
     if is_new {
-        fill::fill(&open(&path)?, orders)?;
+        fill::fill(&open(&path)?, orders, false)?;
     }
     let fill_s = is_new.then(|| start.elapsed().as_secs());
     let later = NodeOptions {

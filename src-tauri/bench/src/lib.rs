@@ -37,7 +37,7 @@ use workload::Workload;
 #[derive(Clone, Debug, clap::Args)]
 pub struct BenchArgs {
     /// The benchmark: solo, start, search, market, rooms, verify, import, order, network, desktop, light, answers,
-    /// credit-proof, flood, reading, board, firm, recall, exports, parcels, soak.
+    /// credit-proof, flood, reading, board, firm, move, recall, exports, parcels, soak.
     pub what: String,
     /// How many records.
     #[arg(long, default_value_t = 200_000)]
@@ -69,7 +69,7 @@ pub struct BenchArgs {
     /// board: how many movements, at most 15 for each shipment.
     #[arg(long, default_value_t = 1_000_000)]
     pub events: usize,
-    /// firm: how many orders, at least 10.
+    /// firm, move: how many orders, at least 10.
     #[arg(long, default_value_t = 30_000)]
     pub orders: usize,
     /// parcels: how many on each day.
@@ -79,7 +79,7 @@ pub struct BenchArgs {
     #[arg(long, default_value_t = 10)]
     pub days: usize,
     /// board, firm, market: a folder of its own in which the ledger is kept; if it holds one already, that is measured again.
-    /// soak, parcels: a new folder in which the data folders and logs are kept.
+    /// soak, parcels, move: a new folder in which the data folders and logs are kept.
     #[arg(long)]
     pub keep: Option<std::path::PathBuf>,
     /// recall: how many processing steps lie between the faulty lot and the finished goods.
@@ -124,6 +124,7 @@ pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
         "order" => large_order::run(),
         "board" => board::run(bench),
         "firm" => firm::run(bench),
+        "move" => firm::moving::run(bench),
         "parcels" => parcels::run(bench),
         "soak" => soak::run(bench),
         "recall" => recall::run(bench),

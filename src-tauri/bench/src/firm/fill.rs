@@ -56,6 +56,11 @@ fn sign(workspace: &Workspace, changes: impl IntoIterator<Item = Change>) -> Res
     Ok(())
 }
 
+/// The product and pieces of an order's line.
+const fn ordered(order: usize, line: usize) -> (usize, usize) {
+    ((order * 7 + line) % PRODUCTS, 1 + (order + line) % 37)
+}
+
 /// The records of one order, from its entry to its payment.
 fn trade(us: &Party, index: usize, customers: usize, now: Time) -> Result<Vec<Change>, UserError> {
     let customer = if index.is_multiple_of(3) {
@@ -70,7 +75,7 @@ fn trade(us: &Party, index: usize, customers: usize, now: Time) -> Result<Vec<Ch
     let (order, shipment) = (subject(us, "order", index)?, subject(us, "shipment", index)?);
     let (mut lines, mut contents, mut billed, mut amounts) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for line in 0..LINES {
-        let (item, count) = ((index * 7 + line) % PRODUCTS, 1 + (index + line) % 37);
+        let (item, count) = ordered(index, line);
         let (product, quantity, cents) = (subject(us, "product", item)?, pieces(count), 199 + item * 13);
         lines.push(json!({ "product": product, "quantity": quantity }));
         contents.push(json!({ "subject": subject(us, "lot", index / BATCH * PRODUCTS + item)?, "quantity": quantity }));
@@ -112,8 +117,8 @@ fn trade(us: &Party, index: usize, customers: usize, now: Time) -> Result<Vec<Ch
     Ok(changes)
 }
 
-/// Sets up the firm and signs this many orders.
-pub fn fill(app: &App, orders: usize) -> Result<(), UserError> {
+/// Sets up the firm and signs this many orders. With `sells_out`, only the newest lots have stock left.
+pub fn fill(app: &App, orders: usize, sells_out: bool) -> Result<(), UserError> {
     let profile = |name: &str, country: &str, role: &str| json!({ "name": { "en": name }, "country": country, "identifiers": [], "roles": [role] });
     call(
         app,
@@ -136,8 +141,15 @@ pub fn fill(app: &App, orders: usize) -> Result<(), UserError> {
     for first in (0..orders).step_by(BATCH) {
         let mut changes = Vec::new();
         for item in 0..PRODUCTS {
+            let lines = (first..first + BATCH).flat_map(|order| (0..LINES).map(move |line| ordered(order, line)));
+            let sold = lines.filter_map(|(product, count)| (product == item).then_some(count));
+            let count = if sells_out && first + BATCH < orders {
+                sold.sum()
+            } else {
+                1_000
+            };
             let made = json!({ "number": number("lot", first / BATCH * PRODUCTS + item), "product": subject(&us, "product", item)?,
-                "quantity": pieces(1_000), "place": ports()[0], "at": { "time": now, "zone": "+08:00" }, "origin": "CN" });
+                "quantity": pieces(count), "place": ports()[0], "at": { "time": now, "zone": "+08:00" }, "origin": "CN" });
             changes.push(("supply-chain.lot-made.1", made, json!({})));
         }
         sign(&workspace, changes)?;
