@@ -2,8 +2,7 @@
 
 use super::offers::is_public;
 use super::{
-    AppliedPage, LightClient, MAX_FOLLOWED, MAX_STAGED_BYTES, MAX_UNDECIDED, StagedRecords, WeighedNotices,
-    member_party, read_state,
+    AppliedPage, LightClient, MAX_STAGED_BYTES, MAX_UNDECIDED, StagedRecords, WeighedNotices, member_party, read_state,
 };
 use crate::chain::Chain;
 use crate::chain::execute::node_violation;
@@ -219,7 +218,7 @@ impl LightClient {
             }
             store.follow(subject)?;
         }
-        if store.count_followed()?.0 >= MAX_FOLLOWED {
+        if !self.has_room(store, records)? {
             return Ok(());
         }
         authors.try_for_each(|next| store.follow(&next))?;
@@ -268,7 +267,7 @@ impl LightClient {
         if !relevant {
             self.keep_undecided(subject, records);
         }
-        let relevant = relevant && store.count_followed()?.0 < MAX_FOLLOWED;
+        let relevant = relevant && self.has_room(store, records)?;
         if let Some(party) = member_party(subject).filter(|_| relevant) {
             // A member's profile is in its party subject.
             store.follow(&Subject::party(&party))?;

@@ -1,6 +1,6 @@
 //! Follows the subjects that other firms grant to our party.
 
-use super::{LightClient, MAX_FOLLOWED};
+use super::LightClient;
 use crate::error::Result;
 use crate::store::{RecordPosition, Store};
 use ledger::{Record, Subject};
@@ -21,7 +21,7 @@ impl LightClient {
         if grant_reader(subject) != self.party {
             return Ok(());
         }
-        let has_room = store.count_followed()?.0 < MAX_FOLLOWED;
+        let has_room = self.has_room(store, &[])?;
         for (record, _) in records {
             let granted = match Payload::parse(record.kind(), record.body_json()) {
                 Ok(Payload::GrantGiven(given)) => given.subject,

@@ -364,6 +364,12 @@ impl LightClient {
         self.wanted.is_empty() && self.hinted.is_empty()
     }
 
+    /// Whether more subjects may be followed because of these records. The limit guards against other firms only.
+    fn has_room(&self, store: &Store, records: &[(Record, RecordPosition)]) -> Result<bool> {
+        let is_ours = !records.is_empty() && records.iter().all(|(record, _)| Some(*record.party()) == self.party);
+        Ok(is_ours || store.count_foreign_followed(self.party.as_ref())? < MAX_FOLLOWED)
+    }
+
     /// Whether a hinted subject concerns us: it governs the network, or one of its records names us.
     fn is_relevant(&self, subject: &Subject, records: &[(Record, RecordPosition)]) -> bool {
         let party = self.party.as_ref().map(ToString::to_string);

@@ -144,7 +144,7 @@ impl LightClient {
     pub fn adopt_withheld(&self, store: &Store, withheld: &WithheldSubject) -> Result<bool> {
         let known = store.withheld_mark(&withheld.subject)?;
         let is_news = known.is_none_or(|known| known.subscribers.is_none() && withheld.subscribers.is_some());
-        if !is_news || withheld.subject.owner() == self.party || store.count_followed()?.0 >= super::MAX_FOLLOWED {
+        if !is_news || withheld.subject.owner() == self.party || !self.has_room(store, &[])? {
             return Ok(false);
         }
         let mark = WithheldMark {

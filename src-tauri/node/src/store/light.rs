@@ -3,7 +3,7 @@
 use super::{LEDGER_FILE, Sql, Store, from_sql_int, to_sql_int};
 use crate::error::{NodeError, Result};
 use ledger::light::{Certified, Fork};
-use ledger::{CommitCertificate, Hash, Header, Subject, Time, Trusted, merkle};
+use ledger::{CommitCertificate, Hash, Header, Party, Subject, Time, Trusted, merkle};
 use rusqlite::{OptionalExtension, params};
 
 pub(super) const TRUSTED_KEY: &str = "trusted";
@@ -250,6 +250,12 @@ impl Store {
         Ok((from_sql_int(counts.0), from_sql_int(counts.1)))
     }
 
+    /// The number of subjects followed because they concern us, without those that we own.
+    pub(crate) fn count_foreign_followed(&self, us: Option<&Party>) -> Result<u64> {
+        let sql = "SELECT count(*) FROM followed WHERE offered = 0 AND instr(subject, ?1) IS NOT instr(subject, ':')";
+        self.connection.query_u64(sql, [us.map(|us| format!(":{us}:"))])
+    }
+
     /// All followed subjects, including offers.
     pub(crate) fn followed_subjects(&self) -> Result<Vec<Subject>> {
         self.query_subjects("SELECT subject FROM followed", [])
@@ -387,6 +393,23 @@ pub(super) fn parse_subject(text: &str) -> Result<Subject> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn our_own_subjects_do_not_count_against_the_limit() {
+        let folder = std::env::temp_dir().join(format!("sealroad-followed-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        let store = Store::open(&folder).unwrap();
+        let [us, other] = [1, 2].map(|seed| Party::of(ledger::SecretKey::from_seed(&[seed; 32]).public()));
+        for (owner, number) in [(us, "1"), (us, "2"), (other, "1")] {
+            store.follow(&Subject::owned("order", &owner, number).unwrap()).unwrap();
+        }
+        assert_eq!(
+            [Some(&us), None].map(|us| store.count_foreign_followed(us).unwrap()),
+            [1, 3]
+        );
+        drop(store);
+        std::fs::remove_dir_all(&folder).unwrap();
+    }
 
     #[test]
     fn unreadable_states_are_requested_again_after_restart() {
