@@ -70,6 +70,10 @@ pub struct Detail {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub withheld: Option<bool>,
+    /// Whether it was finished before the firm moved into this alliance, and the validators do not have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub archived: Option<bool>,
     /// Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
     pub inherited_recalls: Vec<(String, systems::supply_chain::view::RecallView)>,
     /// The file that an external event was imported from, if that happened on this machine.
@@ -144,6 +148,7 @@ pub(crate) fn open(workspace: &Workspace, subject: &str) -> Result<Detail> {
             .map(PendingAction::into_reply)
             .collect(),
         grants: Some(grants).filter(|grants| !grants.is_empty()),
+        archived: workspace.node.is_archived(&subject)?.then_some(true),
         withheld: (confirmed > 0 && workspace.node.is_withheld(&subject)?).then_some(true),
         inherited_recalls,
         source: match &view {
@@ -204,6 +209,7 @@ fn open_disclosed(workspace: &Workspace, goods: DisclosedGoods) -> Result<Detail
         supplier_numbers: Vec::new(),
         grants: None,
         withheld: None,
+        archived: None,
         inherited_recalls,
         source: None,
         conversation: None,

@@ -97,6 +97,7 @@ export function Actions(props: ActionsProps) {
       <ActionBar {...props} />
       <PartnerCopies detail={props.detail} />
       <SubjectGrants detail={props.detail} />
+      {props.detail.archived && <Banner tone="signed" title={t("move.archived-page")} id="archived" />}
       {props.detail.withheld && !props.detail.grants && (
         <Banner tone="late" title={t("grants.outdated")} id="copy-withheld">
           {t("reading.copy-withheld")}

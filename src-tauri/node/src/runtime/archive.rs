@@ -56,6 +56,14 @@ impl Node {
         })
     }
 
+    /// The number of finished deals that a record would bring to the validators.
+    ///
+    /// # Errors
+    /// On storage errors.
+    pub fn deals_brought_by(&self, record: &Record) -> Result<usize> {
+        self.read_archive(|archive, store| Ok(archive.deals_before(store, record)?.len()))
+    }
+
     /// Starts to submit the deals of a subject, or all. Returns false if the rules no longer take them.
     ///
     /// # Errors

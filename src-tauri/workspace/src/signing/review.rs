@@ -4,6 +4,7 @@ use super::correction;
 use super::sign::{compose_all, find_problems};
 use super::types::{CheckResult, Review, ReviewPrivateFields, ReviewRecord, SignResult};
 use crate::attachments::attach::{self, ReviewAttachments};
+use crate::hooks::effects::effect_message;
 use crate::local::{contacts, drafts};
 use crate::open_ledger::{Identity, Workspace};
 use crate::query::names;
@@ -268,7 +269,9 @@ fn review_record(
         (row.name, row.number, row.generated_number) = (partner.profile.name.clone(), partner.number.clone(), None);
     }
     let fields = private_fields.as_ref().map(|private_fields| &private_fields.fields);
-    let consequences = hooks::sign_preview(workspace, record.party(), &payload, fields)?;
+    let mut consequences = hooks::sign_preview(workspace, record.party(), &payload, fields)?;
+    let deals = workspace.node.deals_brought_by(record)?;
+    consequences.extend((deals > 0).then(|| effect_message("consequence.brings-deals", []).with_value("deals", deals)));
     Ok(ReviewRecord {
         payload,
         text: unsigned,
