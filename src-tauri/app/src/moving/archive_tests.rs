@@ -6,13 +6,14 @@ use crate::testing::trade::{pieces, place};
 use crate::testing::{TestFolder, call_error_code, call_ok};
 use serde_json::{Value, json};
 
-fn sign(firm: &Machine, request: Value) {
+fn sign(firm: &Machine, request: Value) -> Value {
     let reply = firm.call(request);
     let review = Some(&reply["review"])
         .filter(|inner| inner.is_object())
         .unwrap_or(&reply);
     assert_eq!(review["problems"], json!([]));
     firm.call(json!({ "call": "sign", "review": review["review"], "draft": null }));
+    review.clone()
 }
 
 fn event(firm: &Machine, kind: &str, mut body: Value) -> String {
@@ -99,7 +100,8 @@ fn known(network: &TestNetwork, firm: &Machine) -> String {
 fn credit(firm: &Machine, number: &str) {
     let input =
         json!({ "about": firm.subject("invoice", number), "lines": [], "reduction": 500, "reason": "scratches" });
-    sign(firm, json!({ "call": "billing-review", "input": input }));
+    let review = sign(firm, json!({ "call": "billing-review", "input": input }));
+    assert!(review.to_string().contains("consequence.brings-deals"));
 }
 
 fn wait_for_lists(computer: &Machine, expected: &[Value]) {
@@ -124,6 +126,7 @@ fn finished_business_is_brought_only_when_it_is_needed() {
     assert_eq!(lists(&firm), before);
     assert_eq!(firm.call(account)["payments"].as_array().unwrap().len(), 5);
     let page = firm.call(json!({ "call": "open", "subject": firm.subject("shipment", "E") }));
+    assert_eq!(page["archived"], true);
     firm.call(json!({ "call": "record", "id": page["timeline"][0]["id"] }));
     assert_eq!(known(&network, &firm), "A", "a lot in stock needs its deliveries");
 
@@ -163,8 +166,8 @@ fn finished_business_is_brought_only_when_it_is_needed() {
 }
 
 #[test]
-fn old_and_new_colleagues_see_and_correct_finished_business() {
-    let (main, network, folder) = (
+fn colleagues_and_a_restored_computer_get_the_finished_business() {
+    let (mut main, network, folder) = (
         firm_with_sales(&[("A", 10), ("B", 10)]),
         TestNetwork::new(1),
         TestFolder::new(),
@@ -176,6 +179,7 @@ fn old_and_new_colleagues_see_and_correct_finished_business() {
         &app,
         json!({ "call": "join-firm", "invitation": file["content"], "party": main.party, "passphrase": PASSPHRASE }),
     );
+    let backup = main.call(json!({ "call": "backup" }));
     let (clerk, before) = (Machine::new(app, folder), lists(&main));
     start(&main, &network);
     wait_for(&clerk, "following");
@@ -197,4 +201,16 @@ fn old_and_new_colleagues_see_and_correct_finished_business() {
             .then_some(())
             .ok_or("the credit note".to_owned())
     });
+
+    let (after, folder) = (lists(&main), TestFolder::new());
+    main.stop();
+    newcomer.stop();
+    call_ok(
+        &folder.open(),
+        json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
+    );
+    let restored = Machine::new(crate::testing::network::open_unlocked(&folder), folder);
+    start(&restored, &network);
+    wait_for(&restored, "done");
+    wait_for_lists(&restored, &after);
 }

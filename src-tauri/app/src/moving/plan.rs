@@ -75,6 +75,8 @@ pub(crate) struct Plan {
     pub(crate) seen: u64,
     /// How many of them a key signed after it was stolen.
     suspect: u32,
+    /// Whether another computer makes the move, or has made it.
+    pub(crate) follows: bool,
     /// How many copies the alliance has.
     pub(crate) copied: u32,
     /// The finished deals, which the validators do not get.
@@ -84,18 +86,19 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    /// `alliance` is our node in that network, once there is one. A colleague's computer has `received` the archive.
+    /// `alliance` is our node in that network, once there is one. A computer that follows has `received` the archive.
     pub(crate) fn new(
         old: &Workspace,
         network: Hash,
         alliance: Option<&Node>,
         received: Option<Archive>,
     ) -> Result<Self> {
-        let (records, firm, follows) = (all_records(&old.node)?, firm(old)?, follows(old)?);
+        let (records, firm, follows) = (all_records(&old.node)?, firm(old)?, received.is_some() || follows(old)?);
         let mut plan = Self {
             obstacles: ledger_obstacles(old, &records)?.into_iter().map(Into::into).collect(),
             copies: Copies::between(old.party(), new_party(old)?),
             seen: records.len() as u64,
+            follows,
             ..Self::default()
         };
         if !plan.obstacles.is_empty() {
@@ -151,7 +154,7 @@ impl Plan {
 
     /// Sorts the copies into those that the alliance has, needs, and does not get.
     fn divide(&mut self, old: &Workspace, pairs: Vec<Pair>, alliance: Option<&Node>) -> Result<()> {
-        let decides = self.obstacles.is_empty() && !follows(old)?;
+        let decides = self.obstacles.is_empty() && !self.follows;
         let deals = match decides {
             true => finished::deals(old, &pairs)?,
             false => vec![0; pairs.len()],

@@ -48,7 +48,7 @@ fn stays(namespace: &str) -> bool {
 
 /// Decides the move, unless the closed old ledger has grown since the plan.
 pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Result<()> {
-    let follows = plan::follows(old)?;
+    let follows = plan.follows;
     let has_grown = plan::record_count(&old.node)? != plan.seen || !(follows || old.node.outbox()?.is_empty());
     if has_grown || !old.node.rejected_records()?.is_empty() {
         return Ok(());
@@ -65,7 +65,7 @@ pub(crate) fn stage_files(old: &Workspace, mut plan: Plan, network: Hash) -> Res
     let vote = old
         .keys()
         .as_mut()
-        .filter(|keys| keys.has(VOTE_KEY))
+        .filter(|keys| keys.has(VOTE_KEY) && !follows)
         .map(|keys: &mut Keystore| keys.get_or_create(VOTE_KEY));
     let complete = |store: LocalStore| -> Result<()> {
         store.put(local_state::NAMESPACE, local_state::PARTY_KEY, &json!(party))?;

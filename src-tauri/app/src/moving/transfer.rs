@@ -36,7 +36,8 @@ pub(crate) struct Transfer {
     /// Those that were submitted last.
     batch: Vec<(Record, Record)>,
     ticket: Option<BatchTicket>,
-    _folder: DataFolder,
+    collects_mail: bool,
+    folder: DataFolder,
 }
 
 impl Drop for Transfer {
@@ -72,7 +73,6 @@ impl Transfer {
         // For the proxy.
         let settings = old.local_store.list("settings")?.into_iter();
         store.put_all("settings", settings.map(|(key, value, _)| (key, value)))?;
-        let follows = plan::follows(old)?;
         let (party, mut guard) = (request.party, old.keys());
         // The old ledger's network has taken the node key out.
         *guard = guard.take().map(Keystore::with_all_keys);
@@ -84,16 +84,6 @@ impl Transfer {
             ..options
         };
         let (node, network) = connect::open(&folder, &store, invitation, keys, &old.clock, party, options)?;
-        // The archive comes by mail.
-        if let Some(reading) = keys.recipient_secret(DECRYPTION_KEY).filter(|_| follows) {
-            store.use_storage_key(old.local_store.storage_key());
-            let attachments = AttachmentIndex::open(party, BlobStore::for_folder(&folder), Arc::clone(&store))?;
-            let private = (
-                Arc::new(attachments),
-                Arc::new(PrivateFields::new(party, Arc::clone(&store))),
-            );
-            network.enable_mailbox(party, Arc::clone(&store), private, reading)?;
-        }
         Ok(Self {
             request,
             network,
@@ -102,7 +92,8 @@ impl Transfer {
             queue: VecDeque::new(),
             batch: Vec::new(),
             ticket: None,
-            _folder: folder,
+            collects_mail: false,
+            folder,
         })
     }
 
@@ -120,12 +111,11 @@ impl Transfer {
         }
         let entry = self.node.entry(&Subject::party(&self.request.party))?;
         let has_ended = entry.is_some_and(|entry| matches!(&*entry.state, State::Party(firm) if !firm.moving));
-        if plan::follows(old)? {
+        // A main computer whose firm has moved already was restored from an earlier backup.
+        if has_ended || plan::follows(old)? {
             status.stage = MoveStage::Following;
+            self.collect_mail(old)?;
             return if has_ended { self.follow(old, status) } else { Ok(None) };
-        }
-        if has_ended {
-            return Err(ErrorCode::MoveDiffers.into());
         }
         status.stage = self.apply()?;
         if status.stage != MoveStage::Copying || !self.is_batch_confirmed(status)? {
@@ -209,7 +199,7 @@ impl Transfer {
         Ok(true)
     }
 
-    /// On a colleague's computer, waits for the copies of all that it holds.
+    /// Where another computer has made the move, waits for the copies of all that it holds.
     fn follow(&self, old: &Workspace, status: &mut MoveStatus) -> Result<Option<Plan>> {
         // An unsent record may have been confirmed and copied without our hearing of it, and must not count twice.
         let (mut copies, mut subjects) = (Copies::between(old.party(), self.request.party), Vec::new());
@@ -224,9 +214,37 @@ impl Transfer {
         let Some(archive) = Archive::received(&self.node, &self.store, &self.request.party)? else {
             return Ok(None);
         };
+        let Some(plan) = self.plan(old, status, Some(archive))? else {
+            return Ok(None);
+        };
+        let Some((original, copy)) = plan.missing.first() else {
+            return Ok(Some(plan));
+        };
+        let mut is_absent = !plan::follows(old)?;
+        for subject in copy.subjects() {
+            is_absent &= self.node.synced_height(subject)?.is_some();
+        }
+        self.node.follow(copy.subjects().to_vec())?;
+        status.obstacle = is_absent.then(|| plan::obstacle(original, ErrorCode::MoveDiffers.into()));
+        Ok(None)
+    }
+
+    /// The archive comes by mail.
+    fn collect_mail(&mut self, old: &Workspace) -> Result<()> {
+        if std::mem::replace(&mut self.collects_mail, true) {
+            return Ok(());
+        }
+        let reading = old
+            .keys()
+            .as_ref()
+            .and_then(|keys| keys.recipient_secret(DECRYPTION_KEY));
+        let (party, store) = (self.request.party, || Arc::clone(&self.store));
+        self.store.use_storage_key(old.local_store.storage_key());
+        let attachments = AttachmentIndex::open(party, BlobStore::for_folder(&self.folder), store())?;
+        let private = (Arc::new(attachments), Arc::new(PrivateFields::new(party, store())));
         Ok(self
-            .plan(old, status, Some(archive))?
-            .filter(|plan| plan.missing.is_empty()))
+            .network
+            .enable_mailbox(party, store(), private, reading.ok_or(ErrorCode::NoKey)?)?)
     }
 }
 

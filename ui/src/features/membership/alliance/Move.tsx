@@ -54,7 +54,9 @@ function Done({ status }: { status: MoveStatus }) {
   const bring = useRefreshingMutation<"move-bring-all">();
   return (
     <>
-      <Banner tone="agreed" title={t("move.stage.done", { network: status.network })} id="move-done" />
+      <Banner tone="agreed" title={t("move.stage.done", { network: status.network })} id="move-done">
+        <Paragraph>{t("move.new-backup")}</Paragraph>
+      </Banner>
       {status.archived > 0 && (
         <>
           <Archived deals={status.archived} />
