@@ -10,6 +10,7 @@ use ledger::{Hash, Subject};
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use systems::Violation;
+use systems::shared::amendment::amended_subject;
 
 /// Interval between scans of the outbox for records missing from the mempool, in milliseconds.
 const SCAN_INTERVAL_MILLIS: u64 = 5_000;
@@ -26,6 +27,19 @@ fn is_duplicate_offence(violation: &Violation) -> bool {
 /// ledger time decides.
 fn is_transient(violation: &Violation) -> bool {
     is_missing_dependency(violation) || violation.rule == "node.too-late"
+}
+
+/// Whether the record is an amendment whose revision the ledger already has. One that is ahead may still follow.
+fn has_lost_revision(driver: &Driver, id: &Hash, violation: &Violation) -> bool {
+    // After a read error the record is refused again on its next attempt.
+    let is_taken = || -> Option<bool> {
+        let store = &driver.chain.store;
+        let record = store.known_record(id).ok()??;
+        let row = store.subject(amended_subject(&record)?).ok()??;
+        let body: serde_json::Value = serde_json::from_str(record.body_json()).ok()?;
+        Some(body.get("revision")?.as_u64()? <= u64::from(row.entry.state.version()?.revision))
+    };
+    violation.rule == "shared.stale" && is_taken() == Some(true)
 }
 
 /// When a record is next resubmitted to the mempool.
@@ -51,7 +65,7 @@ impl RetryQueue {
             match outcome {
                 // After a read error the record is refused again on its next attempt.
                 Outcome::Refused(why) if driver.chain.store.is_pending(id).unwrap_or(false) => {
-                    if is_transient(why) {
+                    if is_transient(why) && !has_lost_revision(driver, id, why) {
                         self.back_off(*id, now);
                     } else {
                         self.refused.insert(*id, why.clone());
@@ -85,8 +99,14 @@ impl RetryQueue {
         // After a storage error the record is refused again on its next attempt.
         let waiting = driver.chain.store.pending_records().unwrap_or_default();
         let mut pending_subjects: HashSet<&Subject> = HashSet::new();
+        let mut lost_amendments: HashMap<&Subject, Violation> = HashMap::new();
         for record in &waiting {
             let id = record.id();
+            if let Some(why) = amended_subject(record).and_then(|subject| lost_amendments.get(subject)) {
+                // It is a copy of the rejected one, and would overwrite the colleague's version.
+                refused.insert(id, why.clone());
+                continue;
+            }
             let Some(why) = refused.get(&id) else {
                 pending_subjects.extend(record.subjects());
                 continue;
@@ -104,6 +124,7 @@ impl RetryQueue {
                 self.back_off(id, now);
                 pending_subjects.extend(record.subjects());
             } else if !waiters.holds_receipt(&id) {
+                lost_amendments.extend(amended_subject(record).map(|subject| (subject, why.clone())));
                 continue;
             }
             refused.remove(&id);
