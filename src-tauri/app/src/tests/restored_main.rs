@@ -6,6 +6,7 @@ use crate::tests::import::files::preview::import_with;
 use base::convert::encode_base64;
 use serde_json::{Value, json};
 use test_support::ports::reserve_address;
+use test_support::wait_until;
 
 fn ask(computer: &Machine, name: &str) -> Value {
     computer.call(json!({ "call": name }))
@@ -85,9 +86,7 @@ fn restore(backup: &Value) -> Machine {
         &app,
         json!({ "call": "restore", "folder": backup["path"], "passphrase": PASSPHRASE }),
     );
-    let main = Machine::new(app, folder);
-    go_on(&main);
-    main
+    Machine::new(app, folder)
 }
 
 fn go_on(main: &Machine) {
@@ -126,12 +125,25 @@ fn locked_colleague_returns_records_private_values_and_documents() {
     wait_for_report(&colleague);
     wait_for_shipment(&late, "S3");
     late.stop();
+    amend(&colleague, "reference", json!("before the loss"));
+    colleague.wait_until_sent();
     dead.stop();
     ship(&colleague, "S4");
     ask(&colleague, "protect");
     ask(&colleague, "lock");
 
     let main = restore(&backup);
+    wait_until("the colleague's work is first in line", || {
+        main.app().workspace().unwrap().node.metrics().mempool_len > 0
+    });
+    // The second has the revision that follows the colleague's.
+    amend(&main, "carrier", json!("COSCO"));
+    amend(&main, "conveyance", json!("Aries"));
+    go_on(&main);
+    main.wait_until(&open(&main, "S1"), "all three edits", |page| {
+        let details = &page["amendment"]["body"]["details"];
+        details["reference"] == "before the loss" && details["carrier"] == "COSCO" && details["conveyance"] == "Aries"
+    });
     for number in ["S2", "S3", "S4"] {
         wait_for_shipment(&main, number);
     }
@@ -172,6 +184,7 @@ fn colleague_who_is_newer_than_the_backup_returns_after_the_main_computer_has_wo
     dead.stop();
 
     let main = restore(&backup);
+    go_on(&main);
     amend(&main, "cargo", json!({ "description": "Lamps", "packages": 7 }));
     for number in 0..height {
         crate::testing::sign(main.app(), product_payload(&format!("P{number}")));
