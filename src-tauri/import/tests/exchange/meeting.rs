@@ -214,6 +214,26 @@ fn business_goes_on_under_new_parties() {
     });
     assert_eq!(acknowledge(&buyer, 1, &seller, &recall_lot(&seller, "L-1")), 40);
     listed(&buyer, "shipments", |page| page["total"] == 1);
+    assert_eq!(holders(&buyer, "L-1")[0]["lines"][0]["stage"], "in-transit");
+    assert_one_holder(&seller, &buyer);
+}
+
+fn holders(firm: &Machine, lot: &str) -> Value {
+    firm.call(json!({ "call": "recall-impact", "scope": { "subjects": [firm.subject("lot", lot)] } }))["holders"].take()
+}
+
+/// Ships one lot to the partner and to the member that it is linked to.
+fn assert_one_holder(seller: &Machine, buyer: &Machine) {
+    make(seller, "L-2", &seller.subject("product", "LAMP"), 25);
+    ship(seller, "S-2", &json!(seller.subject("partner", "B")), &[("L-2", 10)]);
+    let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
+    let direct = json!({ "number": "S-3", "consignor": { "party": seller.party },
+        "consignee": { "party": buyer.party }, "legs": [leg] });
+    seller.sign("logistics.shipment-planned.1", direct, json!({}));
+    pack(seller, &seller.subject("shipment", "S-3"), &[("L-2", 15)]);
+    let all = holders(seller, "L-2");
+    assert_eq!(all.as_array().unwrap().len(), 1);
+    assert_eq!(all[0]["totals"][0]["quantity"]["value"], 25);
 }
 
 #[test]
@@ -237,6 +257,7 @@ fn a_recall_reaches_goods_that_were_delivered_before_the_firms_met() {
     move_into(&network, &seller);
     move_into(&network, &buyer);
     assert_eq!(acknowledge(&buyer, 1, &seller, &recall_lot(&seller, "L-1")), 40);
+    assert_eq!(holders(&buyer, "L-1")[0]["lines"][0]["stage"], "stock");
     for firm in [&seller, &buyer] {
         listed(firm, "shipments", |page| {
             page["total"] == 1 && page["chips"]["recalled"] == 1

@@ -102,7 +102,9 @@ pub(super) fn hide_supplier(
 /// What a customer is told of our recall; none if it got none of the goods.
 pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Result<Option<StatedRecall>> {
     let holdings = page::read(workspace, &case.details.id)?.holdings;
-    let Some(holder) = holdings.customers.iter().find(|one| one.id == customer.as_str()) else {
+    let member = names::id_of(&names::resolve(workspace, &PartyRef::Partner(customer.clone()))?);
+    let find = |id: &str| holdings.customers.iter().find(|one| one.id == id);
+    let Some(holder) = find(customer.as_str()).or_else(|| find(&member)) else {
         return Ok(None);
     };
     Ok(Some(StatedRecall {

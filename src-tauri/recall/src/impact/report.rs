@@ -14,9 +14,9 @@ use base::i18n::{Language, translate};
 use goods::events::event::amount_in;
 use goods::events::links::{EventDelivery, EventLinks};
 use goods::serials::query::local_part;
-use goods::supply_chain::making;
+use goods::supply_chain::{inbound, making};
 use goods::{labels, serials};
-use ledger::Subject;
+use ledger::{Party, Subject};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use systems::State;
 use systems::logistics::state::Stage;
@@ -26,6 +26,7 @@ use systems::supply_chain::records::SerialSeries;
 use systems::view::Row;
 use trade::sales;
 use workspace::query::names;
+use workspace::query::pending::PendingView;
 use workspace::reads::if_here;
 
 fn number_of(subject: &Subject) -> String {
@@ -133,6 +134,7 @@ fn event_holder(destination: Option<String>, lines: Vec<ImpactLine>) -> ImpactHo
 
 struct Report<'a> {
     snapshot: &'a Snapshot<'a>,
+    pending: PendingView<'a>,
     balance: &'a Balance,
     shipments: BTreeMap<&'a Subject, ImpactShipment>,
     /// Each holder's lines, and whether any of them is not a return.
@@ -268,6 +270,8 @@ impl<'a> Report<'a> {
             let gone = sent.min(held).max(0) * i64::from(stage == ImpactStage::Stock);
             let held = held - gone;
             sent -= gone;
+            let is_awaited = shipment.is_none() && held > 0 && inbound::awaited_in(&self.pending, subject)?.is_some();
+            let stage = if is_awaited { ImpactStage::InTransit } else { stage };
             let line = ImpactLine {
                 goods: goods.clone(),
                 stage,
@@ -342,6 +346,32 @@ impl<'a> Report<'a> {
         Ok(())
     }
 
+    /// Makes one holder of a member and the partners that are linked to it. It keeps the id with entered progress, or
+    /// else the partner's, which files name.
+    fn join_linked(&mut self, apart: &[&String]) -> Result<()> {
+        let is_apart = |who: &PartyRef| apart.contains(&&names::id_of(who));
+        let mut all = Vec::from_iter(std::mem::take(&mut self.lines));
+        all.sort_by_cached_key(|(who, _)| (!is_apart(who), matches!(who, PartyRef::Party(_))));
+        let mut first: BTreeMap<Party, PartyRef> = BTreeMap::new();
+        for (who, (lines, is_customer)) in all {
+            let member = match &who {
+                PartyRef::Party(party) => Some(*party),
+                PartyRef::Partner(partner) => {
+                    let state = self.snapshot.workspace.try_state(partner)?;
+                    state.and_then(|state| state.linked_party())
+                }
+            };
+            let joined = member
+                .filter(|party| *party != self.snapshot.us)
+                .map(|party| first.entry(party).or_insert_with(|| who.clone()).clone());
+            let holder = joined.filter(|_| !is_apart(&who)).unwrap_or(who);
+            let merged = self.lines.entry(holder).or_default();
+            merged.0.extend(lines);
+            merged.1 |= is_customer;
+        }
+        Ok(())
+    }
+
     fn holders(&mut self, apart: &[&String]) -> Result<Vec<ImpactHolder>> {
         let (workspace, mut holders) = (self.snapshot.workspace, Vec::new());
         for (who, (lines, is_customer)) in std::mem::take(&mut self.lines) {
@@ -355,6 +385,7 @@ impl<'a> Report<'a> {
             merged.0.extend(lines);
             merged.1 |= is_customer;
         }
+        self.join_linked(apart)?;
         for (who, (mut lines, is_customer)) in std::mem::take(&mut self.lines) {
             lines.sort_by_cached_key(|line| {
                 let shipment = line.shipment.as_ref().map(|one| (one.day.clone(), one.number.clone()));
@@ -404,6 +435,7 @@ pub(super) fn build(
 ) -> Result<RecallImpact> {
     let mut report = Report {
         snapshot,
+        pending: PendingView::new(snapshot.workspace),
         balance,
         shipments: BTreeMap::new(),
         lines: BTreeMap::new(),
