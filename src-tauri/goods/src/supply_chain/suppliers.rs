@@ -54,6 +54,21 @@ pub fn as_first_known(workspace: &Workspace, theirs: &Subject) -> Result<String>
     Ok(theirs.to_string())
 }
 
+/// A partner's article numbers, each with ours.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Articles(pub Vec<(String, String)>);
+
+impl Details for Articles {
+    const NAME: &'static str = "exchange_products";
+    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
+}
+
+impl Articles {
+    pub fn read(workspace: &Workspace, partner: &Subject) -> Result<Self> {
+        Ok(details::read(workspace, &foreign_key(workspace, partner.as_str())?)?.unwrap_or_default())
+    }
+}
+
 /// Our lots of one lot of a supplier, by the supplier's shipment.
 #[derive(Default, Serialize, Deserialize)]
 pub struct Deliveries(pub BTreeMap<String, Subject>);

@@ -1,7 +1,7 @@
 //! Writes the advice about one of our orders or shipments for one partner.
 
 use super::advice::{self, Advice, Firm, Ids, Lot, Order, Product, Shipment, Side};
-use super::links::{Articles, Link, Links};
+use super::links::{Link, Links};
 use super::orders;
 use super::plans::{self, Adopted};
 use super::senders::Pin;
@@ -9,6 +9,7 @@ use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
 use goods::serials::query::{product_of, unit_of};
 use goods::supply_chain::lot_records::LotRecords;
+use goods::supply_chain::suppliers::Articles;
 use ledger::Subject;
 use serde_json::{Map, Value};
 use shipping::tracking::types::StatusEvent;

@@ -2,7 +2,6 @@
 
 use super::types::PartnerCopy;
 use base::error::Result;
-use goods::supply_chain::suppliers::foreign_key;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -74,21 +73,6 @@ impl Details for Target {
     const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
 }
 
-/// A partner's article numbers, each with ours.
-#[derive(Default, Serialize, Deserialize)]
-pub(super) struct Articles(pub Vec<(String, String)>);
-
-impl Details for Articles {
-    const NAME: &'static str = "exchange_products";
-    const KIND: fn(Annotation) -> Payload = Payload::PartiesAnnotated;
-}
-
-impl Articles {
-    pub fn read(workspace: &Workspace, partner: &Subject) -> Result<Self> {
-        Ok(details::read(workspace, &foreign_key(workspace, partner.as_str())?)?.unwrap_or_default())
-    }
-}
-
 /// The partners that have a copy of a subject, and how old our knowledge of each is.
 pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCopy>> {
     if !matches!(subject.type_name(), "order" | "shipment" | "lot") {
@@ -96,11 +80,17 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
     }
     let copy = |(partner, link): (String, Link)| {
         let who = PartyRef::Partner(base::convert::parse_subject(&partner)?);
+        let member = match names::resolve(workspace, &who)? {
+            PartyRef::Party(member) => twins::partner_of(workspace, &member)?.map(|_| member),
+            PartyRef::Partner(_) => None,
+        };
+        // The member may have moved under a new party since its file.
+        let twin = member
+            .zip(link.theirs.as_ref())
+            .and_then(|(member, theirs)| Subject::owned(theirs.type_name(), &member, &names::number_of(theirs)).ok());
         Ok(PartnerCopy {
-            is_member: match names::resolve(workspace, &who)? {
-                PartyRef::Party(member) => twins::partner_of(workspace, &member)?.is_some(),
-                PartyRef::Partner(_) => false,
-            },
+            is_member: member.is_some(),
+            twin: twin.as_ref().map(Subject::to_string),
             name: names::display_name(workspace, &who)?,
             partner,
             number: link.theirs.as_ref().map(names::number_of),

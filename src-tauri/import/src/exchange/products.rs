@@ -2,12 +2,11 @@
 
 use super::advice::Product;
 use super::intake::Intake;
-use super::links::Articles;
 use super::share_a_name;
 use super::types::PartnerFileProduct;
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::catalog::{Catalog, CatalogProduct};
-use goods::supply_chain::suppliers::{foreign_key, own_subject};
+use goods::supply_chain::suppliers::{Articles, foreign_key, own_subject};
 use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::amendment::Lifecycle;

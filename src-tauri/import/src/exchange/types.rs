@@ -116,6 +116,10 @@ pub struct PartnerCopy {
     pub number: Option<String>,
     /// It is a member now, and changes travel without files.
     pub is_member: bool,
+    /// The member's copy. That of a purchase has the invoices.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub twin: Option<String>,
     /// The time of its newest file.
     pub as_of: Option<String>,
 }

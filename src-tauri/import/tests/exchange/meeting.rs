@@ -97,6 +97,31 @@ fn deliver_more(seller: &Machine, buyer: &Machine, shipment: &str) {
     listed(seller, "shipments", |page| own(page, seller, "delivered").is_some());
 }
 
+/// The old purchase leads to the seller's invoice, and its repetition is an offer for the seller's product.
+fn order_again(seller: &Machine, buyer: &Machine, purchase: &Value) {
+    let copy = open(buyer, purchase)["copies"][0].take();
+    let billing = json!({ "call": "billing", "subject": copy["twin"] });
+    buyer.wait_until(&billing, "the rest to invoice", |page| {
+        page["order"]["uninvoiced"] == 145_500
+    });
+    let mut input = order_input(buyer, "purchase", "LAMP", 10);
+    (input["number"], input["party"]) = (json!("O-2"), json!({ "partner": copy["partner"] }));
+    let draft = buyer.call(json!({ "call": "order-draft", "purpose": "purchase", "party": input["party"] }));
+    assert_eq!(draft["survivor"]["party"], seller.party);
+    sign(buyer, &buyer.call(json!({ "call": "order-review", "input": input })));
+    listed(seller, "orders", |page| page["total"] == 2);
+    let view = open(seller, &json!(buyer.subject("order", "O-2")))["view"].take();
+    assert_eq!(view["stage"], "ordered");
+    assert_eq!(view["lines"][0]["product"], seller.subject("product", "LAMP"));
+
+    input["number"] = json!("O-3");
+    input["lines"][0]["product"] = json!({ "new": { "number": "BULB", "name": { "en": "Bulb" } } });
+    let review = buyer
+        .call(json!({ "call": "order-review", "input": input }))
+        .to_string();
+    assert!(review.contains("consequence.order-own-products"), "{review}");
+}
+
 /// Only the buyer has taken files, so the seller is asked before the link.
 fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
     let seller = firm("Ningbo Lamps", "CN");
@@ -155,6 +180,7 @@ fn business_goes_on_once(network: &TestNetwork, buyer: &Machine) {
         let home = firm.call(json!({ "call": "home" })).to_string();
         assert!(!home.contains("partner-mail") && !home.contains("unreadable"), "{home}");
     }
+    order_again(&seller, buyer, &purchase["entries"][0]["id"]);
 }
 
 #[test]

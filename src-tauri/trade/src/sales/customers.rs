@@ -1,6 +1,7 @@
 //! Prefills documents from a customer's terms, remembers those of its first order, and keeps the price lists.
 
 use super::derive::OWN_SALE;
+use super::met;
 use super::order::{load_order, number_prefix, order_changes, other_side};
 use super::query::{MAX_LIST_PRICES, customer_terms, prices_and_terms};
 use super::terms::{MAX_ADDRESSES, check_currency, check_text, out_of_bounds, terms_change};
@@ -13,6 +14,7 @@ use std::collections::BTreeMap;
 use systems::RuleSet;
 use systems::shared::goods::PartyRef;
 use systems::shared::order_terms::Incoterm;
+use workspace::hooks::effects::effect_message;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, numbering};
 use workspace::reads::if_here;
@@ -43,7 +45,7 @@ pub(crate) fn order_draft(
     if let ([only], None, None) = (lists.as_slice(), &usual.currency, &price_list) {
         usual.currency = Some(only.currency.clone());
     }
-    let survivor = party.map(|party| names::survivor(workspace, party)).transpose()?;
+    let survivor = party.map(|party| met::successor(workspace, party)).transpose()?;
     Ok(OrderDraft {
         survivor: survivor.filter(|survivor| Some(survivor) != party),
         number: numbering::next_number(workspace, "order", number_prefix(purpose))?,
@@ -76,7 +78,8 @@ fn last_terms(workspace: &Workspace) -> Result<CustomerTerms> {
 }
 
 /// Reviews a document with its new products and with the terms that the customer did not have yet.
-pub(crate) fn review_order(workspace: &Workspace, input: OrderInput) -> Result<Review> {
+pub(crate) fn review_order(workspace: &Workspace, mut input: OrderInput) -> Result<Review> {
+    let unmatched = met::address_purchase(workspace, &mut input)?;
     let remembered = remembered_terms(workspace, &input).ok().flatten();
     let changes = order_changes(workspace, input)?;
     if let Some(remembered) = remembered {
@@ -86,7 +89,14 @@ pub(crate) fn review_order(workspace: &Workspace, input: OrderInput) -> Result<R
             return Ok(review);
         }
     }
-    review_changes(workspace, changes)
+    let mut review = review_changes(workspace, changes)?;
+    if let Some(record) = review.records.last_mut().filter(|_| !unmatched.is_empty()) {
+        let warning = effect_message("consequence.order-own-products", []);
+        record
+            .consequences
+            .push(warning.with_value("numbers", unmatched.join(", ")));
+    }
+    Ok(review)
 }
 
 fn remembered_terms(workspace: &Workspace, input: &OrderInput) -> Result<Option<Change>> {

@@ -6,6 +6,7 @@ pub mod corrections;
 mod customers;
 pub(crate) mod derive;
 pub mod facts;
+mod met;
 pub mod order;
 pub mod payment_terms;
 pub mod query;

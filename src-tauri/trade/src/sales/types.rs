@@ -433,7 +433,7 @@ pub struct ListPrice {
 /// What prefills a new quotation or order.
 #[derive(Clone, Debug, Serialize, TS)]
 pub struct OrderDraft {
-    /// The partner that gets the new business, if the given one is a merged duplicate.
+    /// Who gets the new business, if the partner is a merged duplicate, or traded by file and is a member now.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub survivor: Option<PartyRef>,

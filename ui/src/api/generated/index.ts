@@ -14026,7 +14026,7 @@ order: string, };
 
 export type OrderDraft = { 
 /**
- * The partner that gets the new business, if the given one is a merged duplicate.
+ * Who gets the new business, if the partner is a merged duplicate, or traded by file and is a member now.
  */
 survivor?: PartyRef, 
 /**
@@ -16216,6 +16216,10 @@ number: string | null,
  * It is a member now, and changes travel without files.
  */
 is_member: boolean, 
+/**
+ * The member's copy. That of a purchase has the invoices.
+ */
+twin?: string, 
 /**
  * The time of its newest file.
  */
