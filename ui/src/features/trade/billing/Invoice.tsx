@@ -95,6 +95,13 @@ function InvoiceHead({ detail, view, page }: { detail: Detail; view: InvoiceView
   );
 }
 
+/** The rules take no answer to an invoice that names a partner, even from the member that it is linked to. */
+function SellerKeptHint({ view }: { view: InvoiceView }) {
+  const { t } = useLocale();
+  const isOurs = useSession().party === view.seller;
+  return "partner" in view.buyer && !isOurs ? <Hint>{t("billing.seller-kept")}</Hint> : null;
+}
+
 export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView }) {
   const { t, f } = useLocale();
   const { names, row } = detail;
@@ -116,6 +123,7 @@ export function InvoicePage({ detail, view }: DetailProps & { view: InvoiceView 
       <RejectedNotice count={page?.rejected} />
       {sheet?.is_incomplete && sheet.balance && <Warning role="status">{t("billing.incomplete")}</Warning>}
       {isOpen && <BankWarning notice={sheet?.bank} isSeller={view.seller === party} />}
+      {isOpen && <SellerKeptHint view={view} />}
       <AwaitingAction detail={detail} />
       <Actions
         detail={detail}

@@ -51,12 +51,17 @@ export function OrderBankNotice({ view }: { view: OrderView }) {
   );
 }
 
-export function OrderBilling({ view }: { view: OrderView }) {
+/** `twin` is the other side's copy of an order that began by file. A seller invoices its own copy. */
+export function OrderBilling({ view, twin }: { view: OrderView; twin?: string }) {
   const { t, f } = useLocale();
   const { page, sells, isLive } = useOrderBilling(view);
   const mayCharge = useIsBilledOut(view) && view.stage !== "declined" && !view.void;
-  if (!page || (!page.order && !page.invoices.length)) return null;
-  const { order, invoices, bank } = page;
+  const billed = useCall({ call: "billing", subject: twin && !sells ? twin : view.subject }).data;
+  if (!page) return null;
+  const { bank } = page;
+  const { order, invoices } =
+    billed && !page.invoices.length && (billed.order || billed.invoices.length) ? billed : page;
+  if (!order && !invoices.length) return null;
   const money = (amount?: number | null) => !!order && !!amount && f.money({ amount, currency: order.currency });
   const unused = order ? order.deposit_received - order.deposit_used : 0;
   const actions = sells && order && (

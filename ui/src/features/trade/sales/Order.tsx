@@ -74,6 +74,7 @@ function suggestedActions(
 /** To the ledger a purchase from a partner is agreed once we have entered it. */
 function OneSidedPurchase({ view, detail }: DetailProps & { view: OrderView }) {
   const { t } = useLocale();
+  if (useSession().party !== idOf(view.buyer)) return null;
   const isAnswered = view.shipments.length > 0 || detail.copies?.some((copy) => copy.as_of);
   if (!("partner" in view.seller) || view.stage !== "agreed" || view.complete || view.closed || isAnswered) return null;
   return <Hint>{t("partner-file.one-sided")}</Hint>;
@@ -178,7 +179,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       </div>
       <OrderShipments detail={detail} view={view} />
       <OrderContract detail={detail} view={view} />
-      <OrderBilling view={view} />
+      <OrderBilling view={view} twin={detail.copies?.find((copy) => copy.twin)?.twin} />
       <OrderReturns detail={detail} view={view} />
       <ConversationSection detail={detail} />
       <TimelineSection detail={detail} />
