@@ -37,13 +37,16 @@ export const CURRENCY_CHOICES = CURRENCIES.map((code) => ({
 }));
 
 const LAST_CURRENCY_KEY = "sealroad-currency";
+/** An importer buys in one currency and sells in another. */
+const PURCHASE_CURRENCY_KEY = `${LAST_CURRENCY_KEY}.purchase`;
 
 /** The currency last used on this machine, otherwise that of the company's country. */
-export function preferredCurrency(country: string | undefined): string {
-  const last = localStorage.getItem(LAST_CURRENCY_KEY);
+export function preferredCurrency(country: string | undefined, buys = false): string {
+  const last = (buys && localStorage.getItem(PURCHASE_CURRENCY_KEY)) || localStorage.getItem(LAST_CURRENCY_KEY);
   return last && CURRENCIES.includes(last) ? last : (CURRENCY_BY_COUNTRY.get(country ?? "") ?? "USD");
 }
-export const rememberCurrency = (currency: string): void => localStorage.setItem(LAST_CURRENCY_KEY, currency);
+export const rememberCurrency = (currency: string, buys = false): void =>
+  localStorage.setItem(buys ? PURCHASE_CURRENCY_KEY : LAST_CURRENCY_KEY, currency);
 
 /** The value of a money input. */
 export interface MoneyInput {

@@ -77,7 +77,7 @@ export function OrderFormPage(props: FormPageProps) {
     back: saved?.back ?? props.back ?? undefined,
   };
   // Exports from China are seldom priced in its own currency.
-  const currency = preferredCurrency(country === "CN" ? "US" : country);
+  const currency = preferredCurrency(country === "CN" ? "US" : country, purpose === "purchase");
   return <OrderForm {...props} {...{ origin, number, currency, form, repeats }} detail={continued} />;
 }
 

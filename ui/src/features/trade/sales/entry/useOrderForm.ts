@@ -180,7 +180,7 @@ export function useOrderForm(props: OrderFormProps) {
         ? call({ call: "order-correction-review", input })
         : call({ call: "order-review", input }));
       if (reviewed.problems.length > 0) return reviewed.problems;
-      if (purpose !== "enquiry") rememberCurrency(values.currency);
+      if (purpose !== "enquiry") rememberCurrency(values.currency, side === "seller");
       if (sign && sanctionsWarnings(reviewed).length === 0) await sign(reviewed);
       else setReview(reviewed);
       return [];
