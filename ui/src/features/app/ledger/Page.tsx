@@ -102,6 +102,9 @@ function BlockTable({ selected, onSelect }: { selected: number | null; onSelect(
 /** Identifiers listed per record; the rest are only counted. */
 const MAX_LISTED_IDS = 3;
 
+/** Subjects of which a firm has only one, and which so have no number. */
+const UNNUMBERED = /^(?!lot:|product:|item:|shipment:|order:|invoice:)[a-z-]+:did:key:\w+:(self|all)$/;
+
 const isSubject = (value: unknown) => typeof value === "string" && /^[a-z]+:did:key:/.test(value);
 
 /**
@@ -115,7 +118,7 @@ function summariseReferences(entry: TimelineEntry, f: Formats): string {
     body.number ?? body.serial ?? body.shipment ?? body.about ?? body.partner ?? outputNumbers ?? body.label;
   if (identifiers === undefined && body.profile) return f.local((body.profile as { name?: LocalText }).name);
   const list = (Array.isArray(identifiers) ? identifiers : [identifiers ?? Object.values(body).find(isSubject)]).filter(
-    (one): one is string => typeof one === "string",
+    (one): one is string => typeof one === "string" && !UNNUMBERED.test(one),
   );
   const more = list.length > MAX_LISTED_IDS ? ` +${f.number(list.length - MAX_LISTED_IDS)}` : "";
   return list.slice(0, MAX_LISTED_IDS).map(shortId).join(", ") + more;
