@@ -62,6 +62,7 @@ function InvoiceAmount({ detail, balance }: { detail: Detail; balance?: InvoiceB
   );
   return (
     <p className="sr-sum" data-testid="invoice-amount">
+      {notes && `${t("billing.total")} `}
       {f.money({ ...amount, amount: total })}
       {notes && <Subline>{notes}</Subline>}
     </p>
