@@ -1,7 +1,8 @@
-// Leads the seller from a refunded return to the entries that bring it into stock and accounts.
+// Leads the seller from a return to the entries that bring it into stock and accounts.
 
+import { useState } from "react";
 import type { Detail, OrderView } from "../../../api/generated";
-import { ButtonRow, Hint, Link } from "../../../components/Blocks";
+import { ButtonRow, Hint, Link, SecondaryButton } from "../../../components/Blocks";
 import { formPageUrl } from "../../../shared/form/open";
 import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { routeUrl } from "../../../shared/route";
@@ -10,30 +11,67 @@ import { useSession } from "../../../shared/session";
 const countUrl = (about: string) =>
   routeUrl(["form", "supply-chain.adjusted"], { about, said: JSON.stringify({ reason: "count" }) });
 
-export function AfterRefund({ detail, view }: { detail: Detail; view: OrderView }) {
+type Props = { detail: Detail; view: OrderView };
+
+function CountLinks({ detail, lines }: { detail: Detail; lines: { product: string }[] }) {
+  const { t } = useLocale();
+  return (
+    <ButtonRow>
+      {[...new Set(lines.map((line) => line.product))].map((product) => (
+        <Link key={product} href={countUrl(product)}>
+          {joinParts(t("stock.count"), detail.names[product]?.number)}
+        </Link>
+      ))}
+    </ButtonRow>
+  );
+}
+
+function CreditLinks({ view }: { view: OrderView }) {
+  const { t } = useLocale();
+  return (
+    <ButtonRow>
+      {view.invoices.map(({ subject, number }) => (
+        <Link key={subject} href={formPageUrl("marketplace.credited", subject)}>
+          {joinParts(t("actions.marketplace.credited"), number)}
+        </Link>
+      ))}
+    </ButtonRow>
+  );
+}
+
+export function AfterRefund({ detail, view }: Props) {
   const { t } = useLocale();
   const refunded = view.returns.filter(({ refund, standing }) => refund && standing !== "ended");
   if (useSession().party !== idOf(view.seller) || !refunded.length) return null;
   const lines = refunded.flatMap((goodsReturn) => (goodsReturn.shipment ? [] : goodsReturn.lines));
-  const products = [...new Set(lines.map((line) => line.product))];
   return (
     <>
-      {products.length > 0 && <Hint>{t("consequences.return-stock")}</Hint>}
-      <ButtonRow>
-        {products.map((product) => (
-          <Link key={product} href={countUrl(product)}>
-            {joinParts(t("stock.count"), detail.names[product]?.number)}
-          </Link>
-        ))}
-      </ButtonRow>
+      {lines.length > 0 && <Hint>{t("consequences.return-stock")}</Hint>}
+      <CountLinks detail={detail} lines={lines} />
       {view.invoices.length > 0 && <Hint>{t("consequences.return-credit")}</Hint>}
+      <CreditLinks view={view} />
+    </>
+  );
+}
+
+/** For goods that come back without a request, which would need the buyer's goods receipt. */
+export function BookReturn({ detail, view }: Props) {
+  const { t } = useLocale();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
       <ButtonRow>
-        {view.invoices.map(({ subject, number }) => (
-          <Link key={subject} href={formPageUrl("marketplace.credited", subject)}>
-            {joinParts(t("actions.marketplace.credited"), number)}
-          </Link>
-        ))}
+        <SecondaryButton aria-expanded={isOpen} onClick={() => setOpen(!isOpen)} data-testid="book-return">
+          {t("sales.book-return")}
+        </SecondaryButton>
       </ButtonRow>
+      {isOpen && (
+        <>
+          <Hint>{t("sales.book-return-why")}</Hint>
+          <CountLinks detail={detail} lines={view.lines} />
+          <CreditLinks view={view} />
+        </>
+      )}
     </>
   );
 }

@@ -6,13 +6,14 @@ import { useSubject } from "../../../api/hooks";
 import { Digits, Hint, Section, Soft } from "../../../components/Blocks";
 import { CorrectEntry } from "../../../shared/correction/CorrectButton";
 import { openPrefilled } from "../../../shared/form/open";
-import { joinParts, useLocale } from "../../../shared/format";
+import { idOf, joinParts, useLocale } from "../../../shared/format";
 import { applyBasisPoints } from "../../../shared/money";
 import { orderValue } from "../../../shared/orderValue";
 import { SubjectLink } from "../../../shared/RecordBody";
 import { latenessOf, RowStates, StateChip } from "../../../shared/State";
+import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
-import { AfterRefund } from "./AfterRefund";
+import { AfterRefund, BookReturn } from "./AfterRefund";
 
 const RECEIPT_KIND = "marketplace.received";
 
@@ -124,7 +125,9 @@ function ReturnItem({ detail, goodsReturn }: { detail: Detail; goodsReturn: Retu
 
 export function OrderReturns({ detail, view }: { detail: Detail; view: OrderView }) {
   const { t, f } = useLocale();
-  if (!view.returns.length && !view.withdrawal_until) return null;
+  const hasArrived = detail.row.status === "delivered" || view.shipments.some((sent) => sent.arrived || sent.counted);
+  const mayBook = useSession().party === idOf(view.seller) && hasArrived;
+  if (!view.returns.length && !view.withdrawal_until && !mayBook) return null;
   return (
     <Section title={t("orders.returns")} id="order-returns">
       {view.withdrawal_until && <Hint>{t("orders.withdrawal-until", { time: f.zoned(view.withdrawal_until) })}</Hint>}
@@ -134,6 +137,7 @@ export function OrderReturns({ detail, view }: { detail: Detail; view: OrderView
         ))}
       </ul>
       <AfterRefund detail={detail} view={view} />
+      {mayBook && <BookReturn detail={detail} view={view} />}
     </Section>
   );
 }

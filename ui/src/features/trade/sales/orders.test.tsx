@@ -91,6 +91,8 @@ describe("order page", () => {
     renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(M.orderDetail(sold, { actions })));
     expect(await screen.findByTestId("action-marketplace.invoiced")).toHaveAttribute("data-variant", "filled");
     expect(screen.queryByTestId("action-logistics.shipment-planned")).toBeNull();
+    fireEvent.click(screen.getByTestId("book-return"));
+    expect(screen.getByRole("link", { name: /Count stock/ }).getAttribute("href")).toContain("supply-chain.adjusted");
   });
 
   it("compares a proposed change with the current order", async () => {
@@ -399,7 +401,7 @@ describe("invoice page", () => {
       billing: () => ({ invoices: [sheet] }),
     });
     const amount = await screen.findByTestId("invoice-amount");
-    await waitFor(() => expect(amount).toHaveTextContent(/1,000.00.*600.00 outstanding/));
+    await waitFor(() => expect(amount).toHaveTextContent(/Total.*1,000.00.*600.00 outstanding/));
     expect(screen.getByTestId("pledged")).toHaveTextContent("pay Harbour Bank, not the seller");
     expect(screen.getByTestId("pledged")).toHaveTextContent("Ask the lender for its account");
     expect(within(screen.getByTestId("pledged")).queryByRole("link")).toBeNull();
