@@ -1,4 +1,4 @@
-//! What a shipment's page says of the lots that came by file.
+//! What the pages of a shipment and its order say of the lots that came by file.
 
 use super::links::Links;
 use super::types::BoughtInLot;
@@ -7,10 +7,13 @@ use base::error::Result;
 use goods::supply_chain::suppliers::Deliveries;
 use ledger::Subject;
 use std::collections::BTreeSet;
-use systems::State;
-use systems::shared::goods::Quantity;
+use systems::shared::goods::{PartyRef, Quantity};
+use systems::supply_chain::records::AdjustmentReason;
+use systems::{Payload, State};
+use trade::sales::query::order_sheet;
 use workspace::open_ledger::Workspace;
 use workspace::query::names::number_of;
+use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
 use workspace::reads::if_here;
 
@@ -50,6 +53,61 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
         }
     }
     Ok(found)
+}
+
+/// What was counted of a lot before anything was taken from it, or else what was advised.
+fn as_arrived(workspace: &Workspace, lot: &BoughtInLot) -> Result<Quantity> {
+    let mut found = lot.advised.clone();
+    for decoded in PendingView::new(workspace).history(&parse_subject(&lot.lot)?)? {
+        match decoded.payload {
+            Payload::StockAdjusted(one) if one.reason == AdjustmentReason::Count => {
+                found = one.counted.unwrap_or(found)
+            }
+            Payload::StockAdjusted(_) | Payload::Packed(_) | Payload::PackingReserved(_) | Payload::Processed(_) => {
+                break;
+            }
+            _ => {}
+        }
+    }
+    Ok(found)
+}
+
+/// Gives a purchase the contents of its uncounted shipments that came by file, which have lots but no packing.
+pub fn fill_advised_quantities(workspace: &Workspace, view: &mut View) -> Result<()> {
+    let View::Order(order) = view else { return Ok(()) };
+    if !matches!(order.seller, PartyRef::Partner(_)) {
+        return Ok(());
+    }
+    for sent in &mut order.shipments {
+        if sent.counted || sent.holds.iter().any(|held| held.value > 0) {
+            continue;
+        }
+        let shipment = parse_subject(&sent.subject)?;
+        let (mut lots, state) = (bought_in(workspace, &shipment)?, workspace.pending_state(&shipment)?);
+        let Some(State::Shipment(state)) = state.as_deref().filter(|_| !lots.is_empty()) else {
+            continue;
+        };
+        // The file does not say how a product is divided between orders.
+        for other in &state.tells {
+            if other.type_name() == "order" && other.as_str() != order.subject {
+                let sheet = if_here(order_sheet(workspace, other))?;
+                lots.retain(|lot| {
+                    sheet
+                        .as_ref()
+                        .is_some_and(|sheet| sheet.lines.iter().all(|line| number_of(&line.product) != lot.article))
+                });
+            }
+        }
+        sent.holds.clear();
+        for line in &order.lines {
+            let (article, unit, mut sum) = (number_of(&parse_subject(&line.product)?), line.ordered.unit, 0_i64);
+            for lot in lots.iter().filter(|lot| lot.article == article) {
+                sum = sum.saturating_add(as_arrived(workspace, lot)?.millionths_in(unit));
+            }
+            sent.holds.push(Quantity::from_millionths(sum, unit));
+        }
+    }
+    Ok(())
 }
 
 /// The numbers of the packed lots that show their supplier's.

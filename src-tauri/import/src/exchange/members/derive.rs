@@ -1,6 +1,6 @@
 //! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots.
 
-use crate::exchange::contents::advised_lots;
+use crate::exchange::contents::{advised_lots, fill_advised_quantities};
 use crate::exchange::links::{Links, Target};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_records::LotRecords;
@@ -13,6 +13,7 @@ use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::shipments::{FLAGGED, RECALLED};
+use workspace::query::view_types::View;
 use workspace::query::{names, parties, recalls, twins};
 use workspace::read_model::{Derivation, Role};
 use workspace::reads::if_here;
@@ -134,6 +135,10 @@ impl BusinessSystem for Twins {
             "partner" => derive_partner(derivation),
             _ => derive_business(derivation),
         }
+    }
+
+    fn complete_view(&self, workspace: &Workspace, view: &mut View) -> Result<()> {
+        fill_advised_quantities(workspace, view)
     }
 
     fn hides(&self, workspace: &Workspace, subject: &Subject) -> Result<bool> {
