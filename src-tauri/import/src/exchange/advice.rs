@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 use shipping::tracking::types::StatusEvent;
 use systems::logistics::records::ShipmentPlanned;
-use systems::marketplace::records::Delivery;
+use systems::marketplace::records::{Delivery, ReceivedLine};
 use systems::parties::records::Identifier;
 use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
 use trade::pricing::Pricing;
@@ -140,6 +140,33 @@ pub struct Shipment {
     pub reference: Option<String>,
     pub orders: Vec<Ids>,
     pub events: Vec<StatusEvent>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub receipt: Option<Receipt>,
+}
+
+/// What the sender has counted of a shipment.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Receipt {
+    pub packages: Option<CountedPackages>,
+    pub orders: Vec<Counted>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub struct CountedPackages {
+    pub place: Place,
+    pub at: EventTime,
+    pub expected: u32,
+    pub short: u32,
+    pub damaged: u32,
+    pub surplus: u32,
+}
+
+/// The goods of one order that came with the shipment.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Counted {
+    pub order: Ids,
+    pub at: EventTime,
+    pub lines: Vec<ReceivedLine>,
 }
 
 /// What one shipment takes of a lot to the recipient.

@@ -273,6 +273,7 @@ impl Reader<'_> {
             cancelled,
             plan: plan.as_ref().map(advice::plan_fields).unwrap_or_default(),
             repeated: Vec::new(),
+            receipt: None,
             reference: plan.as_ref().and_then(|plan| plan.reference.clone()),
             orders: plan
                 .iter()

@@ -1,6 +1,6 @@
 //! Writes the advice about one of our orders or shipments for one partner.
 
-use super::advice::{self, Advice, Firm, Ids, Lot, Order, Product, Shipment, Side};
+use super::advice::{self, Advice, Counted, CountedPackages, Firm, Ids, Lot, Order, Product, Receipt, Shipment, Side};
 use super::links::{Link, Links};
 use super::orders;
 use super::plans::{self, Adopted};
@@ -240,6 +240,38 @@ impl<'a> Outgoing<'a> {
         Ok(())
     }
 
+    /// The figures of our receipt, without its remarks. Only the supplier gets the quantities.
+    fn receipt(&mut self, shipment: &Shipment, sides: &[Side; 2]) -> Result<Option<Receipt>> {
+        if sides[0] == Side::Sender {
+            return Ok(None);
+        }
+        let (ours, mut orders) = (&shipment.ids.id, Vec::new());
+        if *sides == [Side::Recipient, Side::Sender] {
+            for order in &shipment.orders {
+                if Links::read(self.workspace, &order.id)?.of(&self.key).is_some()
+                    && let Some((at, lines)) = super::receipts::counted(self.workspace, &order.id, ours)?
+                {
+                    orders.push(Counted {
+                        order: order.clone(),
+                        at,
+                        lines,
+                    });
+                }
+            }
+            let lines = orders.iter().flat_map(|one| &one.lines);
+            self.advice.products = self.products(lines.map(|line| &line.product).collect())?;
+        }
+        let packages = shipping::receiving::own_receipt(self.workspace, ours)?.map(|one| CountedPackages {
+            place: one.place,
+            at: one.at,
+            expected: one.expected,
+            short: one.short,
+            damaged: one.damaged,
+            surplus: one.surplus,
+        });
+        Ok((packages.is_some() || !orders.is_empty()).then_some(Receipt { packages, orders }))
+    }
+
     pub fn add_shipment(&mut self, subject: &Subject) -> Result<()> {
         let state = self.workspace.pending_state(subject)?;
         let Some(State::Shipment(state)) = state.as_deref() else {
@@ -254,6 +286,7 @@ impl<'a> Outgoing<'a> {
             cancelled: state.stage == Stage::Cancelled,
             plan: Map::new(),
             repeated: Vec::new(),
+            receipt: None,
             reference: None,
             orders: Vec::new(),
             events: Vec::new(),
@@ -281,6 +314,7 @@ impl<'a> Outgoing<'a> {
                 (self.advice.lots, self.advice.products) = (lots, products);
             }
             (shipment.plan, shipment.events) = (advice::plan_fields(&plan), events(&pending, subject)?);
+            shipment.receipt = self.receipt(&shipment, &sides)?;
             shipment.reference = plan.reference;
             shipment.plan.extend(plans::freight(self.workspace, subject)?);
             let (key, mut adopted) = Adopted::read(self.workspace, &self.key, &shipment.thread)?;

@@ -12,6 +12,7 @@ use ledger::{Hash, Subject, Time};
 use shipping::tracking::types::StatusEvent;
 use std::collections::BTreeMap;
 use systems::Payload;
+use systems::marketplace::records::Received;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -31,6 +32,8 @@ pub(super) struct Intake<'a> {
     pub plan: Correction,
     /// The sender's corrections of its own statuses, and all that it states; applied once the plan is signed.
     pub events: [Vec<StatusEvent>; 2],
+    /// The sender's counts of our orders; signed after the statuses.
+    pub receipts: Vec<Received>,
     pub report: PartnerFileReport,
 }
 
@@ -79,6 +82,7 @@ impl<'a> Intake<'a> {
             products: BTreeMap::new(),
             plan,
             events: Default::default(),
+            receipts: Vec::new(),
             report,
         };
         if intake.report.conflict.is_some() && choices.replace != Some(true) {

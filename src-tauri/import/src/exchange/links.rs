@@ -28,6 +28,10 @@ pub(super) struct Link {
     pub events: Vec<StatusEvent>,
     /// The partner's lots in a shipment.
     pub lots: Vec<Subject>,
+    /// The hash of its goods receipt.
+    pub receipt: Option<Hash>,
+    /// The notes of the exceptions that we raised for that receipt.
+    pub findings: Vec<String>,
 }
 
 impl Link {

@@ -17,6 +17,7 @@ mod numbers;
 mod orders;
 mod plans;
 mod products;
+mod receipts;
 pub mod renumbering;
 mod senders;
 mod shipments;
@@ -33,7 +34,7 @@ use systems::shared::goods::LocalText;
 use types::{PartnerFileChoices, PartnerFileReport};
 use workspace::local::import_history;
 use workspace::open_ledger::Workspace;
-use workspace::query::twins;
+use workspace::query::{names, twins};
 use workspace::signing::review;
 
 /// Held from planning to signing, so that the window and the watched folder do not both find a file new.
@@ -83,6 +84,7 @@ fn take_file(
         plan,
         mut report,
         events,
+        receipts,
         ..
     } = Intake::plan(workspace, file, choices)?;
     if let Some(conflict) = report.conflict.take().filter(|_| choices.replace != Some(true)) {
@@ -109,6 +111,14 @@ fn take_file(
             report
                 .warnings
                 .extend((open > 0).then(|| ErrorCode::PartnerFileStatuses.with("value", open)));
+        }
+        for receipt in receipts {
+            let kept = ErrorCode::PartnerFileKept.with("number", names::number_of(&receipt.order));
+            match receipts::sign(workspace, receipt) {
+                Err(error) if error.is_storage_failure() => return Err(error),
+                Err(error) => report.warnings.extend([kept, error]),
+                Ok(()) => {}
+            }
         }
         Ok(report)
     })

@@ -7,7 +7,7 @@ use super::intake::{Intake, entry};
 use super::links::{Link, Links, Target};
 use super::plans::{self, Adopted};
 use super::types::PartnerFileOutcome as Outcome;
-use super::{lots, numbers};
+use super::{lots, numbers, receipts};
 use base::convert::saturating_u32;
 use base::error::{ErrorCode, Result};
 use formats::status_words::StatusKind;
@@ -272,11 +272,13 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
     if !shipment.cancelled {
         note_events(intake, &ours, shipment, &mut link);
     }
-    let outcome = if outcome == Outcome::Same && (intake.report.events > 0 || !intake.events[0].is_empty()) {
-        Outcome::Changed
-    } else {
-        outcome
-    };
+    let is_counted = receipts::take(intake, &ours, shipment, &mut link)?;
+    let outcome =
+        if outcome == Outcome::Same && (is_counted || intake.report.events > 0 || !intake.events[0].is_empty()) {
+            Outcome::Changed
+        } else {
+            outcome
+        };
     intake.report.entries.push(entry("shipment", &ours, outcome));
     lots::follow_shipment(intake, &link, &shipment.ids.id)?;
     let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));

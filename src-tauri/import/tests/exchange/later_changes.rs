@@ -29,6 +29,44 @@ impl Sale {
         }
     }
 
+    /// The same, for an order that both have, in two cartons.
+    fn ordered() -> Self {
+        let (seller, buyer) = (firm("Ningbo Lamps", "CN"), firm("Rhein Import", "DE"));
+        let to_buyer = partner(&seller, "B", "Rhein Import", "DE");
+        make(&seller, "KQ-771", &product(&seller, "LAMP", "Lamp"), 200);
+        let order = super::trade::order(&seller, "sale", &to_buyer, "LAMP");
+        take(&buyer, &send(&seller, &order, &to_buyer));
+        let shipment = json!(plan(&seller, "S-1", &to_buyer, Some(&order)));
+        let packages = [("1", 90), ("2", 10)].map(|(mark, count)| {
+            let content = json!({ "subject": seller.subject("lot", "KQ-771"), "quantity": pieces(count) });
+            json!({ "mark": mark, "kind": "CT", "contents": [content] })
+        });
+        event(
+            &seller,
+            "logistics.packed.1",
+            json!({ "shipment": shipment, "packages": packages }),
+        );
+        let inbound = take(&buyer, &send(&seller, &shipment, &to_buyer))["entries"][0]["id"].take();
+        Self {
+            seller,
+            buyer,
+            to_buyer,
+            shipment,
+            inbound,
+        }
+    }
+
+    /// Sends the shipment back: the outcome, and the seller's received quantity and open exceptions.
+    fn answer(&self) -> Value {
+        let to = open(&self.buyer, &self.inbound)["view"]["consignor"]["partner"].take();
+        let outcome = outcomes(&take(&self.seller, &send(&self.buyer, &self.inbound, &to)));
+        let order = open(&self.seller, &json!(self.seller.subject("order", "O-1")));
+        let raised = open(&self.seller, &self.shipment)["view"]["exceptions"].take();
+        let mut notes = Vec::from_iter(raised.as_array().unwrap().iter().map(|one| one["note"].as_str()));
+        notes.sort_unstable();
+        json!([outcome, order["view"]["lines"][0]["received"]["value"], notes])
+    }
+
     fn update(&self) -> String {
         outcomes(&take(&self.buyer, &send(&self.seller, &self.shipment, &self.to_buyer)))
     }
@@ -129,7 +167,10 @@ fn tracking_goes_from_the_forwarder_through_the_exporter_to_the_importer() {
 
 #[test]
 fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
-    let sale = Sale::new(json!({}));
+    let sale = Sale::ordered();
+    let purchase = open(&sale.buyer, &sale.inbound)["view"]["plan"]["orders"][0].take();
+    let holds = || open(&sale.buyer, &purchase)["view"]["shipments"][0]["holds"].take();
+    assert_eq!(holds(), json!([pieces(100)]));
     assert_eq!(sale.stock(), json!([0, 100]));
     sale.buyer
         .call(json!({ "call": "count-sign", "of": { "shipment": sale.inbound }, "input": { "unscanned": 1 } }));
@@ -143,6 +184,21 @@ fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
     );
     assert_eq!(sale.update(), "shipment same, lot same");
     assert_eq!(sale.stock(), json!([90, null]));
+    assert_eq!(holds(), json!([pieces(90)]));
+
+    let lines = |count| json!([{ "product": sale.buyer.subject("product", "LAMP"), "received": pieces(count) }]);
+    let at = json!({ "time": sale.buyer.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let mut receipt = json!({ "order": purchase, "shipment": sale.inbound, "lines": lines(90), "at": at });
+    sale.buyer.sign("marketplace.received.1", receipt.clone(), json!({}));
+    let notes = [
+        "Missing at receipt: 1 of 2 packages.",
+        "The buyer accepted less than was shipped: LAMP 90/100",
+    ];
+    assert_eq!(sale.answer(), json!(["shipment changed", 90, notes]));
+    assert_eq!(sale.answer(), json!(["shipment same", 90, notes]));
+    (receipt["instead"], receipt["lines"]) = (lines(90), lines(100));
+    sale.buyer.sign("marketplace.received.1", receipt, json!({}));
+    assert_eq!(sale.answer(), json!(["shipment changed", 100, [notes[0]]]));
 }
 
 #[test]

@@ -11,6 +11,8 @@ pub(crate) mod recount;
 mod scan;
 pub(crate) mod types;
 
+pub use query::own_receipt;
+
 use base::convert::parse_subject;
 use base::error::{ErrorCode, Result};
 use count::Count;

@@ -149,6 +149,18 @@ fn send_advice(
     send_if_changed((workspace, network), (topic, member, about.as_str()), body)
 }
 
+/// An order's goods receipt travels in the advice of its shipment, which may be finished by then.
+fn send_receipts(workspace: &Workspace, network: &Network, order: &Subject, to: (Party, &Subject)) -> Result<()> {
+    if order.type_name() == "order" {
+        for decoded in timeline::history(workspace, order)? {
+            if let systems::Payload::GoodsReceived(receipt) = &decoded.payload {
+                send_advice(workspace, network, &receipt.shipment, to)?;
+            }
+        }
+    }
+    Ok(())
+}
+
 /// One subject that fails does not hold up the others.
 pub(super) fn send(
     workspace: &Workspace,
@@ -164,7 +176,8 @@ pub(super) fn send(
                 continue;
             }
             let sent = send_amounts(workspace, network, subject, member)
-                .and_then(|()| send_advice(workspace, network, subject, (member, &partner)));
+                .and_then(|()| send_advice(workspace, network, subject, (member, &partner)))
+                .and_then(|()| send_receipts(workspace, network, subject, (member, &partner)));
             if sent.is_ok()
                 && matches!(
                     related.data.as_deref(),
