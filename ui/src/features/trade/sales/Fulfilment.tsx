@@ -14,6 +14,7 @@ import { latenessOf, RowStates, StateChip } from "../../../shared/State";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { AfterRefund, BookReturn } from "./AfterRefund";
+import { isMoving } from "./Lines";
 
 const RECEIPT_KIND = "marketplace.received";
 
@@ -21,6 +22,8 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
   const { t, f } = useLocale();
   const row = detail.names[shipment.subject];
   const eta = row?.expected ?? row?.due;
+  // The place of delivery may be where the goods depart, so its time is no arrival.
+  const place = detail.view.type === "order" ? detail.view.delivery?.place : undefined;
   // Hide the button when the goods receipt action is refused for this user.
   const mayCount = detail.actions.some((action) => action.kind === RECEIPT_KIND && action.refused === null);
   const openReceiptForm = () =>
@@ -31,9 +34,12 @@ function ShipmentItem({ detail, shipment }: { detail: Detail; shipment: OrderShi
       {row && <RowStates row={row} />}
       {shipment.late && !(row && latenessOf(row) === "late") && <StateChip state="late" id="shipment-late" />}
       <Soft>
-        {shipment.arrived
-          ? t("orders.there-since", { time: f.zoned(shipment.arrived) })
-          : eta && t("orders.expected", { time: f.zoned(eta) })}
+        {joinParts(
+          shipment.arrived &&
+            place &&
+            t("orders.there-since", { place: f.town(place), time: f.zoned(shipment.arrived) }),
+          (!shipment.arrived || isMoving(detail, shipment)) && eta && t("orders.expected", { time: f.zoned(eta) }),
+        )}
       </Soft>
       {mayCount && (
         <WhenUnlocked>
@@ -56,6 +62,9 @@ export function OrderShipments({ detail, view }: { detail: Detail; view: OrderVi
   if (!view.shipments.length) return null;
   return (
     <Section title={t("shipments.title")} id="order-shipments">
+      {detail.row.status === "delivered" && view.shipments.some((one) => isMoving(detail, one)) && (
+        <Hint>{t("orders.delivered-by-terms")}</Hint>
+      )}
       <ul className="sr-plain sr-trade-list">
         {view.shipments.map((one) => (
           <ShipmentItem key={one.subject} detail={detail} shipment={one} />

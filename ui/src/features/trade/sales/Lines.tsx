@@ -20,6 +20,10 @@ export function quantityInTransit(view: OrderView, index: number): Quantity | nu
   return { value, scale, unit: first.unit };
 }
 
+/** Whether a shipment still travels, as it does after a delivery at the port of loading. */
+export const isMoving = (detail: Detail, sent: OrderView["shipments"][number]): boolean =>
+  !sent.counted && detail.names[sent.subject]?.status === "under-way";
+
 interface QuantityColumn {
   name: string;
   quantity(line: LineView, index: number): Quantity | null;
@@ -27,10 +31,12 @@ interface QuantityColumn {
   always?: boolean;
 }
 
-function quantityColumns(view: OrderView): QuantityColumn[] {
+function quantityColumns(detail: Detail, view: OrderView): QuantityColumn[] {
   // A buyer without a key counts nothing, so the arrival ends the transit.
   const uncounted = (isDelivered: boolean, index: number) => {
-    const shipments = view.shipments.filter((sent) => ("partner" in view.buyer && !!sent.arrived) === isDelivered);
+    const shipments = view.shipments.filter(
+      (sent) => ("partner" in view.buyer && !!sent.arrived && !isMoving(detail, sent)) === isDelivered,
+    );
     return quantityInTransit({ ...view, shipments }, index);
   };
   const all: QuantityColumn[] = [
@@ -62,7 +68,7 @@ export function OrderLines({ detail, view }: { detail: Detail; view: OrderView }
 function ProductTable({ detail, view, prices }: { detail: Detail; view: OrderView; prices?: Prices }) {
   const { t, f } = useLocale();
   const isQuotation = view.stage === "enquired" || view.stage === "quoted";
-  const columns = quantityColumns(view);
+  const columns = quantityColumns(detail, view);
   const money = (amount: number) => prices && f.money({ amount, currency: prices.currency });
   const terms = termsOf(detail, view);
   const unitPrice = (line: LineView, index: number) => {

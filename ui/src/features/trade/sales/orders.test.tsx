@@ -77,11 +77,16 @@ describe("order page", () => {
     expect(lines.getByRole("row", { name: /Total/ })).toHaveTextContent("EUR 2,580.00");
   });
 
-  it("shows what has reached a buyer without a key as delivered", async () => {
+  it.each([
+    ["at-place", "OrderedDeliveredReceived"],
+    ["under-way", "OrderedPacked or in transitReceived"],
+  ])("shows goods for a buyer without a key that are %s", async (status, columns) => {
     const detail = M.orderDetail();
+    Object.assign(detail, { names: { ...detail.names, [M.SECOND]: { ...detail.names[M.SECOND], status } } });
     Object.assign(detail, { view: { ...detail.view, buyer: { partner: "partner:C-1" } } });
     renderApp(READY_SESSION, subjectUrl(M.ORDER), withDetail(detail));
-    expect(await screen.findByTestId("order-lines")).toHaveTextContent("OrderedDeliveredReceived");
+    expect(await screen.findByTestId("order-lines")).toHaveTextContent(columns);
+    expect(screen.getByTestId("sent-S-2")).toHaveTextContent("Place of delivery");
   });
 
   it("offers invoicing instead of shipping once all is packed", async () => {
