@@ -26,7 +26,7 @@ import { RecordBody, type SubjectNames, useCodeText } from "./RecordBody";
 import { ReferencedRecords } from "./ReferencedRecords";
 import { replaceRoute } from "./route";
 import { useSession } from "./session";
-import { SIGN_KEY_QUIET_MS, sanctionsWarnings, useSigning } from "./signing";
+import { awaitedShipments, SIGN_KEY_QUIET_MS, sanctionsWarnings, useSigning } from "./signing";
 import { titleKey } from "./versions";
 import "./form/footer.css";
 
@@ -279,6 +279,11 @@ export function ReviewScreen(props: ReviewProps) {
       ))}
       {sanctionsWarnings(review).map((effect, n) => (
         <Banner key={n} tone="late" title={t("consequences.sanctions-hit", f.values(effect))} id="review-sanctions" />
+      ))}
+      {awaitedShipments(review).map((number) => (
+        <Banner key={number} tone="late" title={t("consequences.stock-under-way", { number })} id="review-under-way">
+          {t("stock.under-way-advice")}
+        </Banner>
       ))}
       {props.warning}
       <ReviewedRecords {...props} />

@@ -24,9 +24,17 @@ export function sanctionsWarnings(review: Review) {
   return [...new Map(hits.map((hit) => [JSON.stringify(hit), hit])).values()];
 }
 
+/** The shipments whose goods a review takes although they have not been received. */
+export function awaitedShipments(review: Review) {
+  const effects = review.records.flatMap((record) => record.consequences);
+  const awaited = effects.filter(({ code }) => code === "consequence.stock-under-way");
+  return [...new Set(awaited.map(({ values }) => values.number))];
+}
+
 /** Whether a review says something that must be seen even where a form signs in one step. */
 export function hasWarnings(review: Review): boolean {
   if (review.records.some((record) => voidedPayload(record.payload))) return true;
+  if (awaitedShipments(review).length > 0) return true;
   const effects = review.records.flatMap((record) => record.consequences);
   return sanctionsWarnings(review).length > 0 || effects.some(({ code }) => code === "consequence.vat-doubtful");
 }

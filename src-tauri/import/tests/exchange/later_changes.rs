@@ -172,6 +172,11 @@ fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
     let holds = || open(&sale.buyer, &purchase)["view"]["shipments"][0]["holds"].take();
     assert_eq!(holds(), json!([pieces(100)]));
     assert_eq!(sale.stock(), json!([0, 100]));
+    let resale = plan(&sale.buyer, "R-1", &partner(&sale.buyer, "M", "Meier", "DE"), None);
+    let mut input = sale.buyer.call(json!({ "call": "packing-draft", "subject": resale }))["input"].take();
+    input["rows"] = json!([{ "product": sale.buyer.subject("product", "LAMP"), "quantity": "10", "per_carton": "10" }]);
+    let review = sale.buyer.call(json!({ "call": "packing-review", "input": input }));
+    assert!(review.to_string().contains("consequence.stock-under-way"), "{review}");
     sale.buyer
         .call(json!({ "call": "count-sign", "of": { "shipment": sale.inbound }, "input": { "unscanned": 1 } }));
     assert_eq!(sale.stock(), json!([100, null]));

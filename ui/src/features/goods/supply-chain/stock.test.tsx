@@ -9,8 +9,8 @@ import { axeViolations, renderApp, requestsOf } from "../../../test/render";
 const { subject: lot, number } = lotRow(0);
 const pieces = (value: number) => ({ value, scale: 0, unit: "H87" as const });
 
-function openLot() {
-  const [quantity, review] = [pieces(100), { review: "r", records: [], fingerprint: "AB", problems: [] }];
+function openLot(records: object[] = []) {
+  const [quantity, review] = [pieces(100), { review: "r", records, fingerprint: "AB", problems: [] }];
   const stock = { lot, number, received_in: null, shipment: null, quantity, booked: quantity, surplus_lots: [] };
   const made = { day: "2026-10-01", kind: "made", lot, number, document: null, record: ENTRY.id };
   return renderApp(READY_SESSION, `#/subject/${encodeURIComponent(lot)}`, {
@@ -42,6 +42,15 @@ it.each([
   expect(requestsOf(transport, "review-stock-entry")).toMatchObject([
     { reason, lines: [{ lot, quantity: pieces(count) }] },
   ]);
+});
+
+it("warns once, above the records, of goods that have not arrived", async () => {
+  const consequences = [{ code: "consequence.stock-under-way", values: { number: "SH-2" }, names: {} }];
+  openLot(["a", "b"].map((text) => ({ text, payload: ENTRY.payload, consequences, subjects: [], documents: [] })));
+  await userEvent.click(await screen.findByTestId("stock-scrap"));
+  await userEvent.type(await screen.findByLabelText(`${number}: 100 pcs in the books`), "1");
+  await userEvent.click(screen.getByTestId("review"));
+  expect(await screen.findByTestId("review-under-way")).toHaveTextContent("SH-2, which you have not received");
 });
 
 it("sends only the changed origin of a lot", async () => {
