@@ -140,11 +140,12 @@ it("marks the last free day of the container that is still in the terminal", asy
 it("lists other companies' lots only on request, with their owner", async () => {
   const own = { ...lotRow(0), subject: `lot:${READY_SESSION.party}:L-1` };
   const other = { ...lotRow(1), subject: "lot:did:key:other:L-1", owner: { en: "Yongkang Flask" } };
-  renderApp(READY_SESSION, "#/goods/lots", {
+  const transport = renderApp(READY_SESSION, "#/goods/lots", {
     list: ({ by }) => ({ rows: by ? [own] : [own, other], total: by ? 1 : 2, chips: {} }),
   });
   const box = await screen.findByTestId("other-goods");
   await waitFor(() => expect(screen.queryByTestId(`row-${other.subject}`)).toBeNull());
   await userEvent.click(box);
   expect(await screen.findByTestId(`row-${other.subject}`)).toHaveTextContent("Yongkang Flask");
+  expect(requestsOf(transport, "list").at(-1)).toMatchObject({ our_stock: true });
 });

@@ -20,6 +20,9 @@ calls!(
         /// Only subjects created by this party (did:key).
         #[ts(optional)]
         by: Option<String>,
+        /// Goods as we hold them: those delivered to us pass `by`, and another firm's lot has our quantity or none.
+        #[ts(optional)]
+        our_stock: Option<bool>,
         /// Filter for listings.
         #[ts(optional)]
         offers: Option<OfferFilter>,
@@ -51,6 +54,7 @@ calls!(
             table,
             text,
             by,
+            our_stock,
             offers,
             chip,
             sort,

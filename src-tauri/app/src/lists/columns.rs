@@ -415,8 +415,10 @@ impl Reader<'_> {
     }
 
     fn lot(&self, subject: &Subject, row: &Row) -> Result<FieldEntries> {
+        let left = ("left", row.quantity.as_ref().map(quantity_value));
         let Some(View::Lot(lot)) = self.pending.view_with_outbox(subject)? else {
-            return Ok(Vec::new());
+            let unit = row.quantity.as_ref().map(|held| ImportValue::Unit(held.unit));
+            return Ok(vec![left, ("unit", unit)]);
         };
         let maker = lot
             .maker
@@ -428,7 +430,7 @@ impl Reader<'_> {
             ("number", text(plain_number(subject, &product))),
             ("product", text(product)),
             ("quantity", Some(quantity_value(&lot.made))),
-            ("left", Some(quantity_value(row.quantity.as_ref().unwrap_or(&lot.left)))),
+            left,
             ("unit", Some(ImportValue::Unit(lot.made.unit))),
             ("made", Some(ImportValue::Time(lot.at))),
             ("place", Some(ImportValue::Place(lot.place))),

@@ -17,6 +17,7 @@ use base::error::{ErrorCode, Result};
 use base::replies::GeneratedFile;
 use chrono::{Datelike as _, NaiveDate};
 use finance::lending::query::figures::mark_answered;
+use goods::supply_chain::stock;
 use ledger::Time;
 use node::{DOCUMENT_TYPES, RowPage, RowQuery};
 use shipping::freight::facts::Freight;
@@ -116,11 +117,8 @@ fn select(pending: &PendingView<'_>, list: &ListQuery, offset: u32, limit: u32) 
     match list.table {
         Table::Orders => consumer_orders::rows(workspace, query),
         Table::Shipments => workspace::query::shipments::board(workspace, query),
-        Table::Lots => {
-            let mut page = read_model::rows(workspace, &query)?;
-            goods::supply_chain::stock::add_returned(workspace, &mut page.rows)?;
-            Ok(page)
-        }
+        Table::Lots => stock::rows(workspace, query, list.our_stock == Some(true)),
+        Table::Products if list.our_stock == Some(true) => stock::rows(workspace, query, true),
         _ => read_model::rows(workspace, &query),
     }
 }

@@ -12,7 +12,10 @@ const GTIN: &str = "09521000000018";
 fn sign_event(firm: &Machine, kind: &str, mut body: Value) {
     let now = firm.app().workspace().unwrap().clock.now().to_string();
     body["at"] = json!({ "time": now, "zone": "+08:00" });
-    body["place"] = place("Ningbo", "CNNBO");
+    body["place"] = match kind {
+        "logistics.arrived.1" | "logistics.delivered.1" => place("Duisburg", "DEDUI"),
+        _ => place("Ningbo", "CNNBO"),
+    };
     firm.sign(kind, body, json!({}));
 }
 
@@ -194,6 +197,48 @@ fn assert_claim_rests_on_disclosure(seller: &Machine, buyer: &Machine) {
         "the claim is judged",
         |page| page["view"]["claims"][0]["standing"] == "own-word",
     );
+}
+
+/// The number and quantity of the lots that *Goods* lists.
+fn wait_for_stock(firm: &Machine, by: Option<&str>, expected: &Value) {
+    let list = json!({ "call": "list", "table": "lots", "text": "", "chip": "all", "sort": "number",
+        "descending": false, "offset": 0, "limit": 2, "by": by, "our_stock": true });
+    firm.wait_until(&list, "our stock", |page| {
+        let rows = page["rows"].as_array().unwrap().iter();
+        rows.map(|row| json!([row["number"], row["quantity"]["value"]]))
+            .collect::<Value>()
+            == *expected
+    });
+}
+
+#[test]
+fn goods_list_what_was_received_and_no_stock_of_others() {
+    let network = TestNetwork::new(1);
+    let (seller, member) = (
+        network.join("Minghui", "CN", "exporter"),
+        network.join("Rheinlicht", "DE", "buyer"),
+    );
+    make_lamps(&seller);
+    let lot = seller.subject("lot", "L-1");
+    for (number, buyer, count) in [("S-1", &member, 10), ("S-2", &network.validators[0], 150)] {
+        let shipment = ship(&seller, number, &buyer.party, &[(&lot, count)]);
+        for kind in ["logistics.departed.1", "logistics.arrived.1"] {
+            sign_event(&seller, kind, json!({ "shipment": shipment, "mode": "rail" }));
+        }
+        wait_for_stock(buyer, Some(&buyer.party), &json!([]));
+        sign_event(
+            &seller,
+            "logistics.delivered.1",
+            json!({ "shipment": shipment, "packages": 1 }),
+        );
+        wait_for_stock(buyer, Some(&buyer.party), &json!([["L-1", count]]));
+    }
+    wait_for_stock(&network.validators[0], None, &json!([["L-1", 150], ["L-2", null]]));
+    let shade = json!({ "number": "SHADE", "name": { "en": "Shade" }, "unit": "H87" });
+    member.sign("supply-chain.product-defined.1", shade, json!({}));
+    let made = json!({ "number": "M-1", "product": member.subject("product", "SHADE"), "quantity": pieces(4), "origin": "DE" });
+    sign_event(&member, "supply-chain.lot-made.1", made);
+    wait_for_stock(&member, Some(&member.party), &json!([["L-1", 10], ["M-1", 4]]));
 }
 
 fn packing_list(seller: &Machine, shipment: &str) -> Value {

@@ -14,7 +14,11 @@ use workspace::read_model::Derivation;
 pub(super) const TYPES: &[&str] = &["product", "lot", "shipment", "reservation", "party"];
 
 pub(super) fn derive(derivation: &Derivation<'_>) -> Result<()> {
-    match derivation.subject.type_name() {
+    let kind = derivation.subject.type_name();
+    if derivation.is_ours() && matches!(kind, "lot" | "product") {
+        derivation.relate_ranked(stock::OWN, kind, 0, None);
+    }
+    match kind {
         "lot" => derive_lot(derivation),
         "product" => {
             derivation.or_mark(home::derive_product(derivation))?;

@@ -11,6 +11,7 @@ use base::error::Result;
 use chrono::NaiveDate;
 use ledger::{Hash, Record, Subject, Time};
 use node::model::{LotStock, StockMove};
+use node::{RowPage, RowQuery};
 use std::collections::BTreeMap;
 use systems::logistics::records::Packed;
 use systems::shared::corrections::Corrections;
@@ -18,13 +19,17 @@ use systems::shared::goods::{EventTime, PartyRef, Quantity, Unit};
 use systems::shared::stock::uses;
 use systems::supply_chain::records::{AdjustmentReason, CorrectionReason, StockAdjusted};
 use systems::supply_chain::state::LotState;
-use systems::view::Row;
 use systems::{Payload, State};
 use workspace::open_ledger::Workspace;
 use workspace::query::days::{day_of, day_of_event, signed_at};
 use workspace::query::names;
 use workspace::query::timeline::DecodedRecord;
-use workspace::read_model::{self, Derivation};
+use workspace::read_model::{self, Derivation, Role};
+
+/// Our own lots and products, under the name of their type.
+pub(super) const OWN: Role = Role::new("own-goods", &["lot", "product"]);
+/// The shipments that delivered another firm's lot or product to us.
+const RECEIVED: Role = Role::new("received-goods", &["shipment"]);
 
 /// What we have left of these products, made or received, with unconfirmed records applied.
 pub fn on_hand<'a>(workspace: &Workspace, products: impl IntoIterator<Item = &'a Subject>) -> Result<Vec<LotStock>> {
@@ -38,29 +43,54 @@ pub fn on_hand<'a>(workspace: &Workspace, products: impl IntoIterator<Item = &'a
     Ok(found)
 }
 
-/// Adds to the rows of our lots what came back by a shipment, which a lot's own state does not count.
-pub fn add_returned(workspace: &Workspace, rows: &mut [Row]) -> Result<()> {
+/// Widens a query for our own goods to those that were delivered to us.
+fn include_received(workspace: &Workspace, query: &mut RowQuery) -> Result<()> {
+    let Some(kind) = query.type_filter.first() else {
+        return Ok(());
+    };
+    let received = RECEIVED.targets(workspace, kind)?;
+    if !received.is_empty() {
+        let own = OWN.subjects(workspace, kind)?;
+        let received = received.into_iter().map(|(goods, _)| goods);
+        query.among = Some(own.iter().map(Subject::to_string).chain(received).collect());
+        query.by.clear();
+    }
+    Ok(())
+}
+
+/// A page of goods, with what shipments brought to us, which a lot's own state does not count.
+pub fn rows(workspace: &Workspace, mut query: RowQuery, our_stock: bool) -> Result<RowPage> {
     let types = ["lot", "shipment", "reservation"];
     // A list does not wait for a rebuild.
-    let model = match read_model::is_far_behind(workspace, &types)? {
+    let is_behind = read_model::is_far_behind(workspace, &types)?;
+    let model = match is_behind {
         true => workspace.node.read_model(),
         false => read_model::current(workspace, &types)?,
     };
-    for row in rows {
+    if our_stock && !is_behind && query.by == workspace.party().to_string() {
+        include_received(workspace, &mut query)?;
+    }
+    let mut page = read_model::rows(workspace, &query)?;
+    for row in page.rows.iter_mut().filter(|row| row.r#type == "lot") {
         let lot = parse_subject(&row.subject)?;
-        let Some(left) = row.quantity.as_mut().filter(|_| lot.owner() == Some(workspace.party())) else {
-            continue;
-        };
-        for stock in model.stock_balances(&lot, false)? {
+        if lot.owner() != Some(workspace.party()) {
+            if !our_stock {
+                continue;
+            }
+            // The owner's balance is not our stock, and lacks the sales that it finished before it joined.
+            row.quantity = None;
+        }
+        for stock in model.stock_balances(&lot, row.quantity.is_none())? {
             if stock.lot == lot && stock.received_in.is_some() {
-                *left = Quantity::from_millionths(
-                    left.millionths_in(left.unit).saturating_add(stock.millionths),
-                    left.unit,
-                );
+                let before = row.quantity.as_ref().map_or(0, |left| left.millionths_in(stock.unit));
+                row.quantity = Some(Quantity::from_millionths(
+                    before.saturating_add(stock.millionths),
+                    stock.unit,
+                ));
             }
         }
     }
-    Ok(())
+    Ok(page)
 }
 
 pub(super) fn product_of(lot: &LotState) -> Option<&Subject> {
@@ -293,6 +323,11 @@ fn add_receipts(derivation: &Derivation<'_>, packings: &[&Packed], delivery: &Re
             Some(State::Lot(lot)) => product_of(lot).cloned(),
             _ => None,
         };
+        for goods in product.iter().chain([&lot]) {
+            if goods.owner() != Some(derivation.workspace.party()) {
+                derivation.relate_ranked(RECEIVED, goods.as_str(), 0, None);
+            }
+        }
         derivation.add_stock(StockMove {
             record: Some(delivery.id()),
             lot: lot.clone(),

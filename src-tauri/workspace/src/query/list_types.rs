@@ -60,6 +60,9 @@ pub struct ListQuery {
     /// Only subjects created by this party (did:key).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
+    /// Goods as we hold them: those delivered to us pass `by`, and another firm's lot has our quantity or none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub our_stock: Option<bool>,
     /// Filter for listings.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub offers: Option<OfferFilter>,

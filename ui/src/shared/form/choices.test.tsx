@@ -10,6 +10,7 @@ import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { lotRow, ME, type MockTransport, mockTransport, partyChoices, READY_SESSION } from "../../test/mock-core";
 import { SearchMultiSelect, SearchSelect } from "../SearchSelect";
+import { SessionProvider } from "../session";
 import { PartyField } from "./PartyField";
 import { type FieldControl, SubjectField } from "./pickers";
 
@@ -23,7 +24,9 @@ function show(field: (control: FieldControl) => ReactNode, overrides: MockTransp
   render(
     <QueryClientProvider client={createQueryClient()}>
       <MantineProvider env="test">
-        {field({ label: "Firm", path: "firm", required: true, error: undefined, value: undefined, set })}
+        <SessionProvider session={READY_SESSION}>
+          {field({ label: "Firm", path: "firm", required: true, error: undefined, value: undefined, set })}
+        </SessionProvider>
       </MantineProvider>
     </QueryClientProvider>,
   );

@@ -9,6 +9,7 @@ import { expect, it } from "vitest";
 import { createQueryClient } from "../../api/hooks";
 import { setTransport } from "../../api/host";
 import { lotRow, mockTransport, READY_SESSION } from "../../test/mock-core";
+import { SessionProvider } from "../session";
 import { CountryField } from "./Fields";
 import { LocalTextField, SubjectField } from "./pickers";
 
@@ -20,7 +21,9 @@ it("leaves out subjects of other fields that do not match the search", async () 
   render(
     <QueryClientProvider client={createQueryClient()}>
       <MantineProvider env="test">
-        <SubjectField {...control} from={["lots"]} known={[lotRow(11)]} />
+        <SessionProvider session={READY_SESSION}>
+          <SubjectField {...control} from={["lots"]} known={[lotRow(11)]} />
+        </SessionProvider>
       </MantineProvider>
     </QueryClientProvider>,
   );

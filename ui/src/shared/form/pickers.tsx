@@ -11,6 +11,7 @@ import { Warning } from "../../components/Blocks";
 import { Autocomplete } from "../../components/Select";
 import { displayNumber, joinParts, shortId, useLocale } from "../format";
 import { type AddOption, SearchMultiSelect, SearchSelect } from "../SearchSelect";
+import { useSession } from "../session";
 import { useLocalClock } from "./localClock";
 
 export interface FieldControl {
@@ -165,11 +166,12 @@ export function NumberField({ c, from, me }: { c: FieldControl; from: readonly T
 
 export function useRowLabel(): (row: Row) => string {
   const { t, f } = useLocale();
+  const ourLots = `lot:${useSession().party}:`;
   return (row) =>
     joinParts(
       displayNumber(row),
       f.local(row.name),
-      row.type === "lot" && row.quantity && t("forms.lot-left", { quantity: f.quantity(row.quantity) }),
+      row.subject.startsWith(ourLots) && row.quantity && t("forms.lot-left", { quantity: f.quantity(row.quantity) }),
     );
 }
 

@@ -8,6 +8,7 @@ import { periodOf } from "../ListTools";
 import { replaceRoute, setQueryParameter, useRoute } from "../route";
 
 export interface RowFilter {
+  our_stock?: boolean;
   by?: string;
   offers?: OfferFilter;
 }

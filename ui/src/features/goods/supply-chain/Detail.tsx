@@ -96,11 +96,11 @@ function useCurrentPlace(row: Row): string | null {
   return row.shipment && f.localPart(f.local(row.place));
 }
 
-/** The state of our own lot does not count what came back by a shipment. */
+/** The state of our own lot does not count what came back by a shipment. Another firm's balance is not stock. */
 function useStock({ subject, left }: LotView) {
   const enabled = subject.startsWith(`lot:${useSession().party}:`);
   const { data } = useCall({ call: "stock-on-hand", subject, offset: 0 }, { enabled });
-  return (enabled && data?.stocks.some((stock) => stock.received_in) && data.totals[0]) || left;
+  return enabled && ((data?.stocks.some((stock) => stock.received_in) && data.totals[0]) || left);
 }
 
 function LotFacts({ view, row, names }: { view: LotView; row: Row; names: SubjectNames }) {
@@ -110,7 +110,7 @@ function LotFacts({ view, row, names }: { view: LotView; row: Row; names: Subjec
   return (
     <Facts
       items={[
-        [t("goods.left"), <strong key="l">{f.quantity(left)}</strong>],
+        [t("goods.left"), left && <strong key="l">{f.quantity(left)}</strong>],
         [t("goods.made"), f.quantity(view.made)],
         [t("stock.count-difference"), view.missing && f.quantity({ ...view.missing, value: -view.missing.value })],
         [t("stock.moves.scrapped"), view.scrapped && f.quantity(view.scrapped)],

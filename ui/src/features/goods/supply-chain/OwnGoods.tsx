@@ -1,4 +1,4 @@
-// Keeps other companies' goods out of a list until they are asked for.
+// Keeps other companies' goods out of a list until they are delivered to us or asked for.
 
 import { Checkbox } from "@mantine/core";
 import { useSessionStorage } from "@mantine/hooks";
@@ -16,11 +16,12 @@ export function useOwnGoods(table: Table) {
   const [showsAll, setShowsAll] = useSessionStorage({ key: "sealroad-all-goods", defaultValue: false });
   const by = party ?? undefined;
   const all = useCall({ ...COUNT, table }, { enabled: shared && !sample }).data?.total ?? 0;
-  const own = useCall({ ...COUNT, table, by }, { enabled: shared && !sample }).data?.total ?? 0;
-  if (own === 0 || all <= own) return {};
+  const own = useCall({ ...COUNT, table, by, our_stock: true }, { enabled: shared && !sample }).data?.total ?? 0;
+  const only = shared && !sample ? { our_stock: true } : undefined;
+  if (own === 0 || all <= own) return { only };
   const label = t("goods.of-others", { value: all - own });
   return {
-    only: showsAll ? undefined : { by },
+    only: showsAll ? only : { ...only, by },
     tools: (
       <Checkbox label={label} checked={showsAll} onChange={() => setShowsAll(!showsAll)} data-testid="other-goods" />
     ),
