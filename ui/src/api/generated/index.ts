@@ -1799,6 +1799,10 @@ text: string,
  */
 by?: string, 
 /**
+ * Goods as we hold them: those delivered to us pass `by`, and another firm's lot has our quantity or none.
+ */
+our_stock?: boolean, 
+/**
  * Filter for listings.
  */
 offers?: OfferFilter, 
@@ -7666,6 +7670,10 @@ grants?: Array<GrantLine>,
  */
 withheld?: boolean, 
 /**
+ * Whether it was finished before the firm moved into this alliance, and the validators do not have it.
+ */
+archived?: boolean, 
+/**
  * Active recalls of its origins, or of the lots and items of a product or listing: subject and recall.
  */
 inherited_recalls: Array<[string, RecallView]>, 
@@ -12238,6 +12246,10 @@ text: string,
  * Only subjects created by this party (did:key).
  */
 by?: string, 
+/**
+ * Goods as we hold them: those delivered to us pass `by`, and another firm's lot has our quantity or none.
+ */
+our_stock?: boolean, 
 /**
  * Filter for listings.
  */
