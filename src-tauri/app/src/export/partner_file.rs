@@ -140,7 +140,10 @@ fn document(
 /// Goods never go out without their recalls.
 fn add_recalls(workspace: &Workspace, advice: &mut Advice, partner: &Subject) -> Result<()> {
     let lots = Vec::from_iter(advice.lots.iter().map(|lot| lot.id.clone()));
-    if recalls::collect_recalls(workspace, &lots)?.is_empty() {
+    // A lot does not inherit the recall of its items, but their shipment does.
+    let mut goods = lots.clone();
+    goods.extend(advice.shipment.as_ref().map(|one| one.ids.id.clone()));
+    if lots.is_empty() || recalls::collect_recalls(workspace, &goods)?.is_empty() {
         return Ok(());
     }
     for case in recall_cases::all(workspace)?

@@ -2,13 +2,14 @@
 
 use super::lot_records::LotRecords;
 use super::recall_types::{RecallStatus, RecallTerms};
+use crate::serials::query::{item_subject, product_of};
 use base::error::{ErrorCode, Result};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
-use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
+use systems::{Payload, State};
 use workspace::alias::{Alias, as_before};
 use workspace::open_ledger::Workspace;
 use workspace::query::names;
@@ -113,6 +114,69 @@ pub fn our_lots(workspace: &Workspace, supplier: &Subject, lot: &Subject) -> Res
     Ok(delivered.chain(same_numbered(workspace, supplier, lot)?).collect())
 }
 
+/// The item with this serial number in one of these lots.
+pub fn item_in<'a>(
+    workspace: &Workspace,
+    lots: impl IntoIterator<Item = &'a Subject>,
+    serial: &str,
+) -> Result<Option<Subject>> {
+    for lot in lots {
+        if let Some(item) = product_of(workspace, lot)?.and_then(|product| item_subject(lot, &product, serial))
+            && let Some(State::Serial(state)) = workspace.pending_state(&item)?.as_deref()
+            && !state.void
+            && state.links.contains(lot)
+        {
+            return Ok(Some(item));
+        }
+    }
+    Ok(None)
+}
+
+/// Our lot of what one shipment brought of a supplier's lot, if that came by file.
+pub fn delivered_lot(
+    workspace: &Workspace,
+    supplier: &Subject,
+    lot: &Subject,
+    shipment: &Subject,
+) -> Result<Option<Subject>> {
+    let (_, mut deliveries) = Deliveries::read(workspace, supplier, lot)?;
+    Ok(deliveries.0.remove(&as_first_known(workspace, shipment)?))
+}
+
+/// The items of one delivery that are recalled without their lot.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct RecalledItems {
+    pub lot: Subject,
+    pub shipment: Subject,
+    pub serials: Vec<String>,
+}
+
+impl RecalledItems {
+    /// Our items for them. For a serial number that is no item here, which is added to `unlocated`, the lots that may
+    /// hold it.
+    pub fn our_goods(
+        &self,
+        workspace: &Workspace,
+        supplier: &Subject,
+        unlocated: &mut BTreeSet<String>,
+    ) -> Result<BTreeSet<Subject>> {
+        let lots = match delivered_lot(workspace, supplier, &self.lot, &self.shipment)? {
+            Some(lot) => BTreeSet::from([lot]),
+            None => our_lots(workspace, supplier, &self.lot)?,
+        };
+        let mut goods = BTreeSet::new();
+        for serial in self.serials.iter().filter(|_| !lots.is_empty()) {
+            if let Some(item) = item_in(workspace, &lots, serial)? {
+                goods.insert(item);
+            } else {
+                goods.extend(lots.iter().cloned());
+                unlocated.insert(serial.clone());
+            }
+        }
+        Ok(goods)
+    }
+}
+
 /// A recall as its issuer tells it to one customer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StatedRecall {
@@ -124,6 +188,16 @@ pub struct StatedRecall {
     pub terms: RecallTerms,
     /// The issuer's lots. Ours are looked up at each reading, so a delivery that is imported later is covered.
     pub lots: BTreeSet<Subject>,
+    /// Of a lot that is named here, nothing else is recalled.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub items: BTreeSet<RecalledItems>,
+}
+
+impl StatedRecall {
+    pub fn covers_whole(&self, lot: &Subject) -> bool {
+        let is_partial = self.items.iter().any(|one| one.lot == *lot && !one.serials.is_empty());
+        self.lots.contains(lot) && !is_partial
+    }
 }
 
 /// A recall that came by file. Each record replaces only the notice with its id.

@@ -180,6 +180,9 @@ pub struct Lot {
     pub made: EventTime,
     /// Where the shipment begins; the place of making could name a supplier.
     pub place: Place,
+    /// Runs of serial numbers: the first, and how many.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub serials: Vec<(String, u32)>,
 }
 
 /// All of [`PLAN_FIELDS`], with null for those that are not set.

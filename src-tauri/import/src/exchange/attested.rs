@@ -304,6 +304,7 @@ impl Reader<'_> {
                 origin: lot.origin.clone().unwrap_or_default(),
                 made: lot.at.clone()?,
                 place: place(&shipment.origin),
+                serials: Vec::new(),
             };
             advice::add_lot(lots, delivered);
         }
@@ -350,6 +351,7 @@ impl Reader<'_> {
                     contact: notice.contact.clone().unwrap_or_default(),
                 },
                 lots: lots.map(|lot| lot.id.clone()).collect(),
+                items: BTreeSet::new(),
             });
         }
         recalls.retain(|recall| !recall.lots.is_empty());

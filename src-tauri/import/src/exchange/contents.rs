@@ -4,6 +4,8 @@ use super::links::Links;
 use super::types::BoughtInLot;
 use base::convert::parse_subject;
 use base::error::Result;
+use formats::serial_ranges::run_text;
+use goods::serials::query::product_of;
 use goods::supply_chain::suppliers::Deliveries;
 use ledger::Subject;
 use std::collections::BTreeSet;
@@ -33,6 +35,18 @@ pub(super) fn advised_lots(workspace: &Workspace, links: &Links) -> Result<Vec<S
     Ok(lots)
 }
 
+/// Those lots with their recalled items. An imported shipment has no packing from which it could inherit a recall.
+pub(super) fn advised_goods(workspace: &Workspace, links: &Links) -> Result<Vec<Subject>> {
+    let mut goods = Vec::new();
+    for lot in advised_lots(workspace, links)? {
+        if let Some(product) = product_of(workspace, &lot)? {
+            goods.extend(workspace.node.recalled_items(&product, &lot)?);
+        }
+        goods.push(lot);
+    }
+    Ok(goods)
+}
+
 /// The lots that a shipment brings.
 pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<BoughtInLot>> {
     let mut found = Vec::new();
@@ -43,12 +57,15 @@ pub fn bought_in(workspace: &Workspace, shipment: &Subject) -> Result<Vec<Bought
     for lot in if_here(lots)?.unwrap_or_default() {
         if let Some(State::Lot(state)) = workspace.pending_state(&lot)?.as_deref() {
             let product = state.links.iter().find(|link| link.type_name() == "product");
+            let links = if_here(Links::read(workspace, &lot))?.unwrap_or_default();
+            let runs = links.by.values().flat_map(|link| &link.serials);
             found.push(BoughtInLot {
                 lot: lot.to_string(),
                 number: number_of(&lot),
                 article: product.map(number_of).unwrap_or_default(),
                 advised: Quantity::from_millionths(state.made, state.unit),
                 left: Quantity::from_millionths(state.left, state.unit),
+                serials: runs.map(|run| run_text(run, "–")).collect(),
             });
         }
     }

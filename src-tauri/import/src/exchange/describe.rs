@@ -357,8 +357,10 @@ fn lots(
                 zone: "+00:00".to_owned(),
             }),
             place: leg.from.clone(),
+            serials: Vec::new(),
         };
         advice::add_lot(&mut lots, lot);
     }
+    super::serials::add_shipped(workspace, shipment, packages, &mut lots)?;
     Ok(lots)
 }

@@ -28,6 +28,8 @@ pub(super) struct Link {
     pub events: Vec<StatusEvent>,
     /// The partner's lots in a shipment.
     pub lots: Vec<Subject>,
+    /// The runs of serial numbers in a lot.
+    pub serials: Vec<(String, u32)>,
     /// The hash of its goods receipt.
     pub receipt: Option<Hash>,
     /// The notes of the exceptions that we raised for that receipt.

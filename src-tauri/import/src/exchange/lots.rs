@@ -123,7 +123,7 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
         ("origin".to_owned(), json!(lot.origin)),
     ]);
     let (key, mut deliveries) = Deliveries::read(workspace, &intake.partner, &lot.id)?;
-    let (ours, link, outcome) = if let Some(ours) = deliveries.0.get(lot.shipment.as_str()).cloned() {
+    let (ours, mut link, outcome) = if let Some(ours) = deliveries.0.get(lot.shipment.as_str()).cloned() {
         let (before, steps) = (intake.link(&ours)?, intake.plan.added.len());
         let mut link = before.clone();
         let changed = link.restate(stated);
@@ -146,6 +146,9 @@ pub(super) fn take(intake: &mut Intake<'_>, lot: &Lot) -> Result<()> {
         intake.store(&key, &deliveries)?;
         (ours, link, outcome)
     };
+    if !intake.file.is_plain {
+        link.serials.clone_from(&lot.serials);
+    }
     note_shipment(intake, &ours, outcome)?;
     let goods = vec![(number_of(&product), quantity)];
     intake.report.entries.push(PartnerFileEntry {

@@ -20,6 +20,7 @@ mod products;
 mod receipts;
 pub mod renumbering;
 mod senders;
+mod serials;
 mod shipments;
 pub mod types;
 

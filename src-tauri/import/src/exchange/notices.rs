@@ -16,6 +16,18 @@ fn is_same(known: &StatedRecall, stated: &StatedRecall) -> bool {
             && !known.lots.is_disjoint(&stated.lots))
 }
 
+/// A recall with the goods of both statements: it never gets narrower.
+fn joined(known: &StatedRecall, stated: &StatedRecall, status: RecallStatus) -> StatedRecall {
+    let items = stated.items.union(&known.items);
+    let partial = items.filter(|one| !stated.covers_whole(&one.lot) && !known.covers_whole(&one.lot));
+    StatedRecall {
+        status,
+        lots: stated.lots.union(&known.lots).cloned().collect(),
+        items: partial.cloned().collect(),
+        ..known.clone()
+    }
+}
+
 fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&SupplierNotice>) -> Result<()> {
     let (workspace, file) = (intake.workspace, intake.file);
     let number = recall
@@ -36,12 +48,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
         } else {
             recall.status
         };
-        let lots = recall.lots.union(&known.recall.lots).cloned().collect();
-        recall = StatedRecall {
-            status,
-            lots,
-            ..known.recall.clone()
-        };
+        recall = joined(&known.recall, &recall, status);
     }
     let outcome = match known {
         Some(known) if known.recall == recall => Outcome::Same,
@@ -49,6 +56,7 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
         Some(_) => Outcome::Changed,
         None => Outcome::New,
     };
+    super::serials::single_out(intake, &recall)?;
     let mut unknown = Vec::new();
     for lot in &recall.lots {
         unknown.extend(
@@ -89,6 +97,12 @@ fn store(intake: &mut Intake<'_>, mut recall: StatedRecall, known: Option<&Suppl
 pub(super) fn take(intake: &mut Intake<'_>) -> Result<()> {
     let (file, mut known) = (intake.file, SupplierNotice::all(intake.workspace)?);
     known.retain(|notice| notice.supplier == intake.partner);
+    // A recall may have come before the file of its goods.
+    for SupplierNotice { recall, .. } in &known {
+        if file.advice.lots.iter().any(|lot| recall.lots.contains(&lot.id)) {
+            super::serials::single_out(intake, recall)?;
+        }
+    }
     for recall in &file.advice.recalls {
         let by_id = known.iter().find(|notice| notice.recall.id == recall.id);
         store(

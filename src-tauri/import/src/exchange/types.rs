@@ -137,4 +137,8 @@ pub struct BoughtInLot {
     pub advised: Quantity,
     /// What our books have left of it.
     pub left: Quantity,
+    /// The serial numbers and ranges that the supplier has stated.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub serials: Vec<String>,
 }

@@ -81,9 +81,12 @@ impl Sale {
 
     /// The seller's recall of a lot, and the page of the buyer's that passes it on.
     fn recall(&self, lot: &str) -> (Value, Value) {
-        let terms =
-            json!({ "hazard": "serious", "reason": { "en": format!("{lot} burns") }, "instruction": { "en": "Stop" } });
-        let scope = json!({ "subjects": [self.seller.subject("lot", lot)] });
+        self.recall_goods("lot", lot)
+    }
+
+    fn recall_goods(&self, kind: &str, number: &str) -> (Value, Value) {
+        let terms = json!({ "hazard": "serious", "reason": { "en": format!("{number} burns") }, "instruction": { "en": "Stop" } });
+        let scope = json!({ "subjects": [self.seller.subject(kind, number)] });
         let id = recalls::recall(
             &self.seller,
             json!({ "call": "recall-review", "scope": scope, "terms": terms }),
@@ -275,4 +278,28 @@ fn a_purchase_waits_for_the_supplier_and_prints_as_a_purchase_order() {
         buyer.call(json!({ "call": "partner-file", "about": purchase, "partner": to }))["name"],
         "purchase-order-O-1.pdf"
     );
+}
+
+#[test]
+fn a_recall_of_single_items_covers_a_lot_only_if_they_may_have_left_it() {
+    let sale = Sale::new(json!({}));
+    let (seller, buyer) = (&sale.seller, &sale.buyer);
+    let contents = ["N1", "N2", "N3"].map(|serial| {
+        let item = json!({ "serial": serial, "product": seller.subject("product", "LAMP"),
+            "lot": seller.subject("lot", "KQ-771") });
+        event(seller, "supply-chain.serial-made.1", item);
+        json!({ "subject": seller.subject("item", &format!("LAMP.{serial}")), "quantity": pieces(1) })
+    });
+    let second = json!(plan(seller, "S-2", &sale.to_buyer, None));
+    let packed = json!({ "shipment": second, "packages": [{ "mark": "1", "kind": "CT", "contents": contents }] });
+    event(seller, "logistics.packed.1", packed);
+    let inbound = take(buyer, &send(seller, &second, &sale.to_buyer))["entries"][0]["id"].take();
+    let (_, page) = sale.recall_goods("item", "LAMP.N2");
+    assert_eq!(page["holdings"]["own"]["amounts"][0]["affected"], pieces(1));
+    assert_eq!(open(buyer, &inbound)["bought_in"][0]["serials"], json!(["N1–N3"]));
+
+    ship(buyer, "OUT", &partner(buyer, "A", "Albers", "DE"), &[("KQ-771/2", 1)]);
+    let (_, page) = sale.recall_goods("item", "LAMP.N3");
+    assert_eq!(page["scope"]["subjects"], json!([buyer.subject("lot", "KQ-771/2")]));
+    assert_eq!(page["summary"]["supplier"]["unlocated"], json!(["N3"]));
 }

@@ -7,7 +7,7 @@ use base::convert::parse_subject;
 use base::error::Result;
 use goods::supply_chain::recall_cases::Case;
 use goods::supply_chain::recall_types::RecallTerms;
-use goods::supply_chain::suppliers::{self, StatedRecall, SupplierNotice};
+use goods::supply_chain::suppliers::{self, RecalledItems, StatedRecall, SupplierNotice};
 use ledger::Subject;
 use std::collections::BTreeSet;
 use systems::shared::goods::PartyRef;
@@ -21,13 +21,16 @@ const MIN_HIDDEN_BYTES: usize = 4;
 pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
     let mut notices = Vec::new();
     for notice in SupplierNotice::all(workspace)? {
-        let (id, mut goods) = (notice.id(), BTreeSet::new());
+        let (id, mut goods, mut unlocated) = (notice.id(), BTreeSet::new(), BTreeSet::new());
         let SupplierNotice {
             supplier,
             as_of,
             recall,
         } = notice;
-        for lot in &recall.lots {
+        for items in &recall.items {
+            goods.extend(items.our_goods(workspace, &supplier, &mut unlocated)?);
+        }
+        for lot in recall.lots.iter().filter(|lot| recall.covers_whole(lot)) {
             goods.extend(suppliers::our_lots(workspace, &supplier, lot)?);
         }
         let Some(first) = goods.first().map(names::number_of) else {
@@ -43,6 +46,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
             as_of: Some(as_of),
             terms: recall.terms,
             goods,
+            unlocated,
         });
     }
     Ok(notices)
@@ -107,6 +111,16 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
     let Some(holder) = find(customer.as_str()).or_else(|| find(&member)) else {
         return Ok(None);
     };
+    let (partial, mut items) = (holdings.partial_lots(), BTreeSet::new());
+    for line in holder.lines.iter().filter(|line| partial.contains(&line.goods.lot)) {
+        if let Some(shipment) = &line.shipment {
+            items.insert(RecalledItems {
+                lot: parse_subject(&line.goods.lot)?,
+                shipment: parse_subject(&shipment.subject)?,
+                serials: line.serials.clone(),
+            });
+        }
+    }
     Ok(Some(StatedRecall {
         id: case.details.id.clone(),
         number: Some(case.details.number.clone()),
@@ -118,5 +132,6 @@ pub fn stated_to(workspace: &Workspace, case: &Case, customer: &Subject) -> Resu
             .iter()
             .map(|line| parse_subject(&line.goods.lot))
             .collect::<Result<_>>()?,
+        items,
     }))
 }

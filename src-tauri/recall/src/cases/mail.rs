@@ -92,6 +92,8 @@ pub(super) struct Notice {
     pub(super) as_of: Option<Time>,
     pub(super) terms: RecallTerms,
     pub(super) goods: BTreeSet<Subject>,
+    /// Recalled serial numbers that are no items here, so that `goods` has their whole lots.
+    pub(super) unlocated: BTreeSet<String>,
 }
 
 /// Whether a shipment comes to us, and `from` takes part in it. Any member can send mail that names any shipment.
@@ -110,9 +112,9 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         let Some(body) = NoticeBody::parse(&mail.body).filter(|_| mail.from != us) else {
             continue;
         };
-        let mut goods = BTreeSet::new();
+        let (mut goods, mut unlocated) = (BTreeSet::new(), BTreeSet::new());
         for (one, shipment) in body.lines {
-            let ours = super::met::our_lots(workspace, &mail.from, &one, &shipment)?;
+            let ours = super::met::our_goods(workspace, &mail.from, (&one, &shipment), &mut unlocated)?;
             if !ours.is_empty() {
                 goods.extend(ours);
                 continue;
@@ -128,6 +130,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
             Some(notice) => {
                 (notice.status, notice.terms) = (body.status, body.terms);
                 notice.goods.extend(goods);
+                notice.unlocated.extend(unlocated);
             }
             None if goods.is_empty() => {}
             None => notices.push(Notice {
@@ -140,6 +143,7 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
                 as_of: None,
                 terms: body.terms,
                 goods,
+                unlocated,
             }),
         }
     }

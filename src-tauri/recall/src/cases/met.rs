@@ -3,6 +3,7 @@
 use super::mail::Notice;
 use base::error::Result;
 use goods::serials::query::unit_of;
+use goods::supply_chain::suppliers::RecalledItems;
 use goods::supply_chain::{recall_cases, suppliers};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;
@@ -11,12 +12,12 @@ use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
 
-/// Our bought-in lots for a line of a notice. A shipment that names our party holds the supplier's lot itself.
-pub(super) fn our_lots(
+/// Our bought-in goods for a line of a notice. A shipment that names our party holds the supplier's lot itself.
+pub(super) fn our_goods(
     workspace: &Workspace,
     from: &Party,
-    goods: &Subject,
-    shipment: &Subject,
+    (goods, shipment): (&Subject, &Subject),
+    unlocated: &mut BTreeSet<String>,
 ) -> Result<BTreeSet<Subject>> {
     let Some(supplier) = twins::partner_of(workspace, from)? else {
         return Ok(BTreeSet::new());
@@ -24,14 +25,16 @@ pub(super) fn our_lots(
     let us = PartyRef::Party(workspace.party());
     let is_direct =
         matches!(workspace.try_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us);
-    let lot = match goods.type_name() {
-        "lot" if !is_direct => Some(goods.clone()),
-        "item" if !is_direct => unit_of(workspace, goods)?.map(|(lot, _)| lot),
+    let unit = match goods.type_name() {
+        "lot" if !is_direct => return suppliers::our_lots(workspace, &supplier, goods),
+        "item" if !is_direct => unit_of(workspace, goods)?,
         _ => None,
     };
-    lot.map_or(Ok(BTreeSet::new()), |lot| {
-        suppliers::our_lots(workspace, &supplier, &lot)
-    })
+    let Some((lot, serial)) = unit else {
+        return Ok(BTreeSet::new());
+    };
+    let (shipment, serials) = (shipment.clone(), vec![serial]);
+    RecalledItems { lot, shipment, serials }.our_goods(workspace, &supplier, unlocated)
 }
 
 /// Adds a notice that came by file, or joins it with the mail about the same recall, which is the more current.
@@ -52,5 +55,6 @@ pub(super) fn add_filed(workspace: &Workspace, notices: &mut Vec<Notice>, filed:
     }
     mailed.since = mailed.since.min(filed.since);
     mailed.goods.extend(filed.goods);
+    mailed.unlocated.extend(filed.unlocated);
     Ok(())
 }

@@ -23,6 +23,7 @@ fn supplier(workspace: &Workspace, notice: &Notice) -> Result<RecallSupplier> {
         as_of: notice.as_of.map(|time| time.to_string()),
         status: notice.status,
         partner: file_answers::addressee(workspace, notice)?.map(|partner| partner.to_string()),
+        unlocated: notice.unlocated.iter().cloned().collect(),
     })
 }
 

@@ -125,6 +125,10 @@ pub struct RecallSupplier {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[ts(optional)]
     pub partner: Option<String>,
+    /// Serial numbers that it recalls and that are no items here, so that their whole lots are affected.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<String>>", optional)]
+    pub unlocated: Vec<String>,
 }
 
 /// A recall of ours, or a notice to us.

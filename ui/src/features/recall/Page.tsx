@@ -101,6 +101,11 @@ function Frame({ page: { summary, holdings, closing }, buttons, status, actions 
       <div className="sr-recall-status">
         {status}
         {supplier?.as_of && <Hint>{t("partner-file.from", { name, time: f.time(supplier.as_of) })}</Hint>}
+        {supplier?.unlocated && (
+          <Banner tone="late" title={t("partner-file.unlocated")}>
+            {supplier.unlocated.join(", ")}
+          </Banner>
+        )}
         {supplier?.status === "withdrawn" && <Banner tone="late" title={t("recall.supplier-withdrew", { name })} />}
         {closing && <Paragraph>{f.pair(f.day(closing.at), closing.note)}</Paragraph>}
       </div>

@@ -1,6 +1,6 @@
 //! Tells the read model what to hide, what to mail, and which incoming shipments hold recalled lots.
 
-use crate::exchange::contents::{advised_lots, fill_advised_quantities};
+use crate::exchange::contents::{advised_goods, fill_advised_quantities};
 use crate::exchange::links::{Links, Target};
 use base::error::{ErrorCode, Result};
 use goods::supply_chain::lot_records::LotRecords;
@@ -78,9 +78,8 @@ fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
     Ok(())
 }
 
-/// An imported shipment has no packing from which it could inherit a recall.
 fn holds_recalled(workspace: &Workspace, links: &Links) -> Result<bool> {
-    let ours = advised_lots(workspace, links)?;
+    let ours = advised_goods(workspace, links)?;
     Ok(!recalls::collect_recalls(workspace, &ours)?.is_empty())
 }
 

@@ -19,7 +19,7 @@ export function BoughtIn({ view, lots }: { view: ShipmentView; lots?: BoughtInLo
       {!isHere && view.stage !== "cancelled" && <Hint>{t("partner-file.in-stock")}</Hint>}
       {differs && <Warning>{t("partner-file.short")}</Warning>}
       <PlainList>
-        {lots.map(({ lot, number, article, advised, left }) => (
+        {lots.map(({ lot, number, article, advised, left, serials }) => (
           <li key={lot}>
             <Link href={subjectUrl(lot)}>{number}</Link>{" "}
             {joinParts(article, f.quantity(advised), isHere && t("stock.on-hand", { quantity: f.quantity(left) }))}{" "}
@@ -27,6 +27,12 @@ export function BoughtIn({ view, lots }: { view: ShipmentView; lots?: BoughtInLo
               <WhenUnlocked>
                 <SecondaryButton onClick={() => count(lot)}>{t("stock.count")}</SecondaryButton>
               </WhenUnlocked>
+            )}
+            {serials && (
+              <details>
+                <summary className="sr-soft">{t("partner-file.serials")}</summary>
+                {serials.join(", ")}
+              </details>
             )}
           </li>
         ))}

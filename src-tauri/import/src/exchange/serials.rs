@@ -1,0 +1,94 @@
+//! States the serial numbers in a shipment, and makes items of those that a supplier recalls.
+
+use super::advice::Lot;
+use super::intake::Intake;
+use base::error::Result;
+use formats::serial_ranges::runs_of;
+use goods::serials::query::{product_of, unit_of};
+use goods::serials::shipped_query::shipped;
+use goods::supply_chain::lot_records::LotRecords;
+use goods::supply_chain::recall_types::RecallStatus;
+use goods::supply_chain::suppliers::{StatedRecall, delivered_lot, item_in};
+use ledger::Subject;
+use systems::logistics::records::Package;
+use systems::supply_chain::records::SerialMade;
+use systems::{Payload, State};
+use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
+use workspace::records::compose::PrivateValues;
+use workspace::records::details::Change;
+
+/// Runs in one advice, which should still fit into a mail.
+const MAX_RUNS: usize = 1_000;
+/// Items made for one recall; each is a record.
+const MAX_ITEMS: usize = 200;
+
+/// Gives the lots the serial numbers of their packed items, and those that were entered for the shipment.
+pub(super) fn add_shipped(
+    workspace: &Workspace,
+    shipment: &Subject,
+    packages: &[Package],
+    lots: &mut [Lot],
+) -> Result<()> {
+    let (mut by_lot, mut room) = (shipped(workspace, shipment)?, MAX_RUNS);
+    for content in packages.iter().flat_map(|package| &package.contents) {
+        if content.subject.type_name() == "item"
+            && let Some((lot, serial)) = unit_of(workspace, &content.subject)?
+        {
+            by_lot.entry(lot).or_default().push(serial);
+        }
+    }
+    for lot in lots {
+        let runs = runs_of(by_lot.remove(&lot.id).unwrap_or_default());
+        if let Some(rest) = room.checked_sub(runs.len()) {
+            (lot.serials, room) = (runs, rest);
+        }
+    }
+    Ok(())
+}
+
+/// The records of the items that our lot lacks. None once unnamed units have left it, which may have been these.
+fn new_items(workspace: &Workspace, lot: &Subject, serials: &[String]) -> Result<Vec<Change>> {
+    let (records, mut changes) = (LotRecords::read(&PendingView::new(workspace), lot)?, Vec::new());
+    let Some((records, product)) = records.zip(product_of(workspace, lot)?) else {
+        return Ok(changes);
+    };
+    if let Some(State::Lot(state)) = workspace.pending_state(lot)?.as_deref()
+        && state.left + state.singled == state.made
+        && let Some(State::Product(defined)) = workspace.pending_state(&product)?.as_deref()
+    {
+        for serial in serials {
+            if item_in(workspace, [lot], serial)?.is_none() {
+                let item = SerialMade {
+                    serial: serial.clone(),
+                    product: product.clone(),
+                    gtin: defined.gtin.clone(),
+                    lot: lot.clone(),
+                    place: records.place.clone(),
+                    at: records.at.clone(),
+                };
+                changes.push((Payload::SerialMade(item), PrivateValues::new()));
+            }
+        }
+    }
+    Ok(changes)
+}
+
+/// Takes recalled items out of our lots, so that the rest stays free. Where that cannot be done, the notice covers the
+/// lot and says so.
+pub(super) fn single_out(intake: &mut Intake<'_>, recall: &StatedRecall) -> Result<()> {
+    let count: usize = recall.items.iter().map(|items| items.serials.len()).sum();
+    if count > MAX_ITEMS || recall.status == RecallStatus::Withdrawn {
+        return Ok(());
+    }
+    let workspace = intake.workspace;
+    for items in &recall.items {
+        if let Some(ours) = delivered_lot(workspace, &intake.partner, &items.lot, &items.shipment)?
+            && let Err(error) = intake.plan.add(workspace, new_items(workspace, &ours, &items.serials)?)
+            && error.is_storage_failure()
+        {
+            return Err(error);
+        }
+    }
+    Ok(())
+}
