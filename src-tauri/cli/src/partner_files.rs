@@ -15,7 +15,7 @@ use std::path::PathBuf;
 /// `sealroad send`.
 #[derive(Debug, Args)]
 pub(super) struct SendArgs {
-    /// The subject of an order or shipment, or the number of a recall.
+    /// The subject of an order, invoice or shipment, or the number of a recall.
     about: String,
     /// The partner, by subject, number or name.
     #[arg(long, value_name = "PARTNER")]

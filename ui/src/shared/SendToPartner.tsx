@@ -12,10 +12,11 @@ import { HelpTopic } from "./help";
 import { usePartySearch } from "./partySearch";
 import { revealUnpicked, SearchSelect } from "./SearchSelect";
 import { saveFile } from "./saving";
+import { useSession } from "./session";
 import { WhenUnlocked } from "./Unlock";
 
 interface SendProps {
-  kind: "order" | "shipment" | "recall" | "answer";
+  kind: "order" | "invoice" | "shipment" | "recall" | "answer";
   about: string;
   partner: string | null;
   supplierNumbers?: string[];
@@ -91,14 +92,17 @@ export function SendToPartner(props: SendProps) {
   );
 }
 
-/** The button of a shipment, or of a binding order with a partner. */
+/** The button of a shipment, or of a binding order with a partner or its invoice. */
 export function SendSubject({ detail: { view, row, copies = [], supplier_numbers } }: { detail: Detail }) {
+  const me = useSession().party;
   if (view.type === "shipment") {
     const partners = [view.consignee, view.consignor].map(idOf).filter(isPartner);
     // A forwarder answers the firm that gave it the job.
     const partner = partners.find((id) => copies.some((copy) => copy.partner === id)) ?? partners[0] ?? null;
     return <SendToPartner supplierNumbers={supplier_numbers} kind="shipment" about={row.subject} partner={partner} />;
   }
+  if (view.type === "invoice" && view.order && idOf(view.buyer).startsWith(`partner:${me}:`))
+    return <SendToPartner kind="invoice" about={row.subject} partner={idOf(view.buyer)} />;
   if (view.type !== "order" || (view.stage !== "agreed" && view.stage !== "cancelled")) return null;
   const partner = [view.buyer, view.seller].map(idOf).find(isPartner);
   return partner ? <SendToPartner kind="order" about={row.subject} partner={partner} /> : null;

@@ -31,7 +31,7 @@ calls!(
     /// Sign an advice for a partner on another ledger, and make the file that its Sealroad imports.
     fn partner_file(
         workspace: &Workspace,
-        /// An order, a shipment, or the id or number of a recall.
+        /// An order, an invoice, a shipment, or the id or number of a recall.
         about: String,
         /// The partner's subject.
         partner: String,

@@ -18,11 +18,13 @@ use std::time::{Duration, Instant};
 use systems::Payload;
 use systems::shared::annotation::{Annotation, notes_subject};
 use systems::shared::goods::PartyRef;
+use trade::billing::query::read_invoice;
 use trade::papers::issued::{self, Wanted};
 use trade::papers::render::wording::Languages;
 use trade::papers::types::PdfKind;
 use workspace::hooks::system::BusinessSystem;
 use workspace::open_ledger::Workspace;
+use workspace::query::pending::PendingView;
 use workspace::query::{disclosures, names, recalls};
 use workspace::records::details::{self, Details, DetailsReader};
 use workspace::records::private;
@@ -158,7 +160,26 @@ fn add_recalls(workspace: &Workspace, advice: &mut Advice, partner: &Subject) ->
     Ok(())
 }
 
-/// `about` is an order, a shipment, or the id or number of a recall.
+/// Writes the advice about a subject, and returns its document. An invoice travels with its first order.
+fn describe(workspace: &Workspace, outgoing: &mut Outgoing<'_>, subject: &Subject) -> Result<Option<PdfKind>> {
+    let invoice = (subject.type_name() == "invoice").then(|| read_invoice(&PendingView::new(workspace), subject));
+    let invoice = invoice.transpose()?;
+    match &invoice {
+        Some(invoice) => outgoing.add_order(&parse_subject(
+            invoice.orders().next().ok_or(ErrorCode::PartnerFileNoOrder)?,
+        )?)?,
+        None if subject.type_name() == "order" => outgoing.add_order(subject)?,
+        None => outgoing.add_shipment(subject)?,
+    }
+    outgoing.add_invoices()?;
+    match invoice.zip(outgoing.advice.order.as_ref()) {
+        Some((_, order)) if order.invoices.is_none() => Err(ErrorCode::DetailsNotHere.into()),
+        Some((invoice, _)) => Ok((!invoice.cancelled).then_some(PdfKind::Invoice)),
+        None => Ok(usual_paper(&outgoing.advice)),
+    }
+}
+
+/// `about` is an order, an invoice, a shipment, or the id or number of a recall.
 pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: bool) -> Result<GeneratedFile> {
     let partner = names::subject_of(&names::survivor(
         workspace,
@@ -188,12 +209,8 @@ pub(super) fn make(workspace: &Workspace, about: &str, partner: &str, is_bare: b
             false => files::letter_with(workspace, about, partner.as_str(), &file),
         };
     };
-    match subject.type_name() {
-        "order" => outgoing.add_order(&subject)?,
-        _ => outgoing.add_shipment(&subject)?,
-    }
+    let paper = describe(workspace, &mut outgoing, &subject)?.filter(|_| !is_bare);
     add_recalls(workspace, &mut outgoing.advice, &partner)?;
-    let paper = usual_paper(&outgoing.advice).filter(|_| !is_bare);
     let file = evidence(workspace, outgoing, &partner)?;
     let printed = paper
         .map(|paper| document(workspace, &subject, paper, &file))

@@ -2,6 +2,7 @@
 //!
 //! Other programs read this form: rename no member, and make a new one optional.
 
+use super::types::StatedInvoice;
 use goods::supply_chain::suppliers::StatedRecall;
 use ledger::{Hash, Subject};
 use serde::{Deserialize, Serialize};
@@ -125,6 +126,9 @@ pub struct Order {
     /// Without prices, its currency is empty.
     pub pricing: Pricing,
     pub delivery: Delivery,
+    /// All of a sale that are not void; none if the file says nothing of them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub invoices: Option<Vec<StatedInvoice>>,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

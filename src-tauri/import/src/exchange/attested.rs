@@ -241,6 +241,7 @@ impl Reader<'_> {
             cancelled: stage != Some("agreed"),
             pricing: stated.unwrap_or_else(|| Pricing::plain(currency, lines.collect(), freight)),
             delivery: order.delivery,
+            invoices: None,
         })
     }
 

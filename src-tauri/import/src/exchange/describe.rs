@@ -228,6 +228,7 @@ impl<'a> Outgoing<'a> {
             cancelled: view.stage == OrderStage::Cancelled,
             pricing: pricing_of(&sheet)?,
             delivery: delivery.ok_or(ErrorCode::PartnerFileNoOrder)?,
+            invoices: None,
         };
         self.link(subject, orders::values_of(&sheet)?)?;
         self.advice.products = self.products(sheet.lines.iter().map(|line| &line.product).collect())?;
@@ -237,6 +238,14 @@ impl<'a> Outgoing<'a> {
             ..advice::shared_terms(&sheet.terms)
         });
         (self.advice.order, self.advice.head.note) = (Some(order), sheet.note);
+        Ok(())
+    }
+
+    /// Adds the invoices of a sale. A member reads them on the ledger, so only files have them.
+    pub fn add_invoices(&mut self) -> Result<()> {
+        if let Some(order) = self.advice.order.as_mut().filter(|order| order.sender_sells) {
+            order.invoices = super::invoices::of_sale(self.workspace, &order.ids.id)?;
+        }
         Ok(())
     }
 

@@ -1,6 +1,6 @@
 //! Sealed details that tie our orders, shipments, lots and products to those of partners on other ledgers.
 
-use super::types::PartnerCopy;
+use super::types::{PartnerCopy, StatedInvoice};
 use base::error::Result;
 use ledger::{Hash, Subject, Time};
 use serde::{Deserialize, Serialize};
@@ -34,6 +34,8 @@ pub(super) struct Link {
     pub receipt: Option<Hash>,
     /// The notes of the exceptions that we raised for that receipt.
     pub findings: Vec<String>,
+    /// Its invoices for our purchase.
+    pub invoices: Vec<StatedInvoice>,
 }
 
 impl Link {
@@ -101,6 +103,7 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
             partner,
             number: link.theirs.as_ref().map(names::number_of),
             as_of: link.as_of.map(|time| time.to_string()),
+            invoices: link.invoices,
         })
     };
     if_here(Links::read(workspace, subject))?

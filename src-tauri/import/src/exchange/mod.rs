@@ -9,6 +9,7 @@ pub mod contents;
 pub mod describe;
 pub mod file;
 mod intake;
+mod invoices;
 pub mod links;
 mod lots;
 pub mod members;

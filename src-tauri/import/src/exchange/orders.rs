@@ -273,5 +273,6 @@ pub(super) fn take(intake: &mut Intake<'_>, order: &Order) -> Result<()> {
         total: sheet.total,
         ..entry(if order.sender_sells { "purchase" } else { "sale" }, &ours, outcome)
     });
+    super::invoices::take(intake, &ours, order, &mut link)?;
     intake.save_link(&ours, &order.ids.id, link, None)
 }

@@ -62,9 +62,9 @@ pub struct PartnerFileReport {
 /// Something that a file makes or updates.
 #[derive(Clone, Debug, Serialize, Deserialize, TS)]
 pub struct PartnerFileEntry {
-    /// `purchase`, `sale`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
+    /// `purchase`, `sale`, `invoice`, `shipment`, `lot`, `recall`, or the `answer` to our recall.
     pub kind: String,
-    /// Our subject, or the id of a notice.
+    /// Our subject, the purchase of an invoice, or the id of a notice.
     pub id: String,
     /// Its number.
     pub number: String,
@@ -72,7 +72,7 @@ pub struct PartnerFileEntry {
     pub outcome: PartnerFileOutcome,
     /// Its goods by article number.
     pub goods: Vec<(String, Quantity)>,
-    /// The total of an order.
+    /// The total of an order or invoice.
     pub total: Option<Money>,
 }
 
@@ -122,6 +122,29 @@ pub struct PartnerCopy {
     pub twin: Option<String>,
     /// The time of its newest file.
     pub as_of: Option<String>,
+    /// The invoices of a purchase that came by file.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[ts(as = "Option<Vec<StatedInvoice>>", optional)]
+    pub invoices: Vec<StatedInvoice>,
+}
+
+/// An invoice as its seller's file states it. Amounts are in minor units, and cover all its orders.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, TS)]
+pub struct StatedInvoice {
+    /// The seller's number.
+    pub number: String,
+    /// Its date.
+    pub day: String,
+    /// The last day for payment.
+    pub due: String,
+    /// ISO 4217 code.
+    pub currency: String,
+    /// Before the deposit.
+    pub total: i64,
+    /// What credit notes take off.
+    pub credited: i64,
+    /// What the seller still awaits; negative if it owes.
+    pub open: i64,
 }
 
 /// A lot that a shipment brings from a supplier on another ledger.

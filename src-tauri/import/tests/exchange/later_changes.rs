@@ -303,3 +303,35 @@ fn a_recall_of_single_items_covers_a_lot_only_if_they_may_have_left_it() {
     assert_eq!(page["scope"]["subjects"], json!([buyer.subject("lot", "KQ-771/2")]));
     assert_eq!(page["summary"]["supplier"]["unlocated"], json!(["N3"]));
 }
+
+#[test]
+fn an_invoice_and_its_void_reach_the_purchase() {
+    let Sale {
+        seller,
+        buyer,
+        to_buyer,
+        shipment,
+        ..
+    } = &Sale::ordered();
+    let input = json!({ "about": shipment, "number": "I-1", "due": "2099-01-01" });
+    sign(
+        seller,
+        &seller.call(json!({ "call": "billing-review", "input": input })),
+    );
+    let invoice = json!(seller.subject("invoice", "I-1"));
+    let file = send_pdf(seller, &invoice, to_buyer);
+    let taken = take(buyer, &file);
+    assert_eq!(outcomes(&taken), "purchase same, invoice new");
+    assert_eq!(outcomes(&take(buyer, &file)), "purchase same");
+    let listed = || open(buyer, &taken["entries"][0]["id"])["copies"][0]["invoices"].take();
+    let first = listed()[0].take();
+    assert_eq!(
+        json!([first["number"], first["due"], first["open"]]),
+        json!(["I-1", "2099-01-01", 126_250])
+    );
+
+    super::trade::void(seller, open(seller, &invoice)["timeline"][0]["id"].as_str().unwrap());
+    let taken = take(buyer, &send(seller, &invoice, to_buyer));
+    assert_eq!(outcomes(&taken), "purchase same, invoice cancelled");
+    assert_eq!(listed(), Value::Null);
+}

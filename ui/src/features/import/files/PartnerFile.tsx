@@ -25,7 +25,7 @@ function Entries({ report, isDone }: { report: PartnerFileReport; isDone: boolea
     <>
       <PlainList data-testid="partner-file-entries">
         {report.entries.map((entry) => (
-          <li key={`${entry.id} ${entry.outcome}`}>
+          <li key={`${entry.id} ${entry.number} ${entry.outcome}`}>
             <strong>
               {t(`partner-file.kind.${entry.kind}`)}{" "}
               {isDone || entry.outcome !== "new" ? <Link href={urlOf(entry)}>{entry.number}</Link> : entry.number}

@@ -1,6 +1,6 @@
 // The money side of an order's page: deposits, invoices and the bank account to pay into.
 
-import type { OrderView } from "../../../api/generated";
+import type { OrderView, PartnerCopy } from "../../../api/generated";
 import { useCall } from "../../../api/hooks";
 import { Banner, ButtonRow, Facts, SecondaryButton, Section, Warning } from "../../../components/Blocks";
 import { BankAccountButton } from "../../../shared/billing/BankAccounts";
@@ -13,6 +13,7 @@ import { idOf, useLocale } from "../../../shared/format";
 import { useSession } from "../../../shared/session";
 import { WhenUnlocked } from "../../../shared/Unlock";
 import { DEPOSIT_KIND } from "./kinds";
+import { StatedInvoices } from "./StatedInvoices";
 
 function useOrderBilling(view: OrderView) {
   const page = useCall({ call: "billing", subject: view.subject }).data;
@@ -51,8 +52,9 @@ export function OrderBankNotice({ view }: { view: OrderView }) {
   );
 }
 
-/** `twin` is the other side's copy of an order that began by file. A seller invoices its own copy. */
-export function OrderBilling({ view, twin }: { view: OrderView; twin?: string }) {
+/** A seller invoices its own copy of an order that began by file. Once we read that, its files no longer count. */
+export function OrderBilling({ view, copies = [] }: { view: OrderView; copies?: PartnerCopy[] }) {
+  const twin = copies.find((copy) => copy.twin)?.twin;
   const { t, f } = useLocale();
   const { page, sells, isLive } = useOrderBilling(view);
   const mayCharge = useIsBilledOut(view) && view.stage !== "declined" && !view.void;
@@ -61,7 +63,8 @@ export function OrderBilling({ view, twin }: { view: OrderView; twin?: string })
   const { bank } = page;
   const { order, invoices } =
     billed && !page.invoices.length && (billed.order || billed.invoices.length) ? billed : page;
-  if (!order && !invoices.length) return null;
+  const stated = invoices.length > 0 ? [] : copies.flatMap((copy) => copy.invoices ?? []);
+  if (!order && !invoices.length && !stated.length) return null;
   const money = (amount?: number | null) => !!order && !!amount && f.money({ amount, currency: order.currency });
   const unused = order ? order.deposit_received - order.deposit_used : 0;
   const actions = sells && order && (
@@ -90,12 +93,13 @@ export function OrderBilling({ view, twin }: { view: OrderView; twin?: string })
           items={[
             [t("billing.deposit-agreed"), money(order?.deposit_agreed)],
             [t("billing.deposit-received"), money(order && order.deposit_received + order.deposit_late)],
-            [t("billing.deposit-open"), money(order?.deposit_open)],
+            [t("billing.deposit-open"), !stated.length && money(order?.deposit_open)],
             [t("billing.repriced-total"), order?.ordered !== undefined && money(order.total)],
             [t("billing.invoiced"), money(order?.invoiced)],
-            [t("billing.uninvoiced"), money(order?.uninvoiced)],
+            [t("billing.uninvoiced"), !stated.length && money(order?.uninvoiced)],
           ]}
         />
+        <StatedInvoices invoices={stated} />
         {order && order.deposits.length > 0 && (
           <PaymentTable
             label={t("billing.deposits")}

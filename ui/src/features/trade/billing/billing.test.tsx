@@ -301,3 +301,21 @@ describe("payment form", () => {
     expect(screen.getByTestId("bank-changed")).toHaveTextContent("DE89 3704 0044 0532 0130 00");
   });
 });
+
+it.each([false, true])("lists an invoice that came by file once (the seller's own is read: %s)", async (isRead) => {
+  const stated = {
+    number: "R-1",
+    day: "2026-11-03",
+    due: "2026-12-03",
+    currency: "EUR",
+    total: 9,
+    credited: 0,
+    open: 9,
+  };
+  const copy = { partner: "p", name: { en: "Jilin" }, number: "1", is_member: isRead, as_of: null, invoices: [stated] };
+  renderApp(READY_SESSION, subjectUrl(M.ORDER), {
+    open: () => M.orderDetail({}, { copies: [copy] }),
+    billing: isRead ? invoicePage({}) : () => ({ order: null, invoices: [], bank: null }),
+  });
+  expect(await screen.findAllByRole("rowheader", { name: /R-1/ })).toHaveLength(1);
+});

@@ -179,7 +179,7 @@ export function OrderPage(props: DetailProps & { view: OrderView }) {
       </div>
       <OrderShipments detail={detail} view={view} />
       <OrderContract detail={detail} view={view} />
-      <OrderBilling view={view} twin={detail.copies?.find((copy) => copy.twin)?.twin} />
+      <OrderBilling view={view} copies={detail.copies} />
       <OrderReturns detail={detail} view={view} />
       <ConversationSection detail={detail} />
       <TimelineSection detail={detail} />
