@@ -97,6 +97,23 @@ fn deliver_more(seller: &Machine, buyer: &Machine, shipment: &str) {
     listed(seller, "shipments", |page| own(page, seller, "delivered").is_some());
 }
 
+/// The seller accepts it and packs its own lot, and the buyer gets that shipment without a copy.
+fn ship_repeated(seller: &Machine, buyer: &Machine, order: &Value) {
+    let offer = open(seller, order)["timeline"][0].take();
+    let accepted = json!({ "order": order, "offer": offer["id"], "prices": offer["committed"]["prices"] });
+    seller.sign("marketplace.accepted.1", accepted, json!({}));
+    make(seller, "L-3", &seller.subject("product", "LAMP"), 10);
+    let leg = json!({ "from": place("Ningbo", "CNNBO"), "to": place("Hamburg", "DEHAM"), "mode": "vessel" });
+    let planned = json!({ "number": "S-3", "consignor": { "party": seller.party },
+        "consignee": { "party": buyer.party }, "legs": [leg], "orders": [order] });
+    seller.sign("logistics.shipment-planned.1", planned, json!({}));
+    pack(seller, &seller.subject("shipment", "S-3"), &[("L-3", 10)]);
+    buyer.wait_until(&json!({ "call": "open", "subject": order }), "the goods", |page| {
+        page["view"]["shipments"][0]["holds"] == json!([pieces(10)])
+    });
+    listed(buyer, "shipments", |page| page["total"] == 3);
+}
+
 /// The old purchase leads to the seller's invoice, and its repetition is an offer for the seller's product.
 fn order_again(seller: &Machine, buyer: &Machine, purchase: &Value) {
     let copy = open(buyer, purchase)["copies"][0].take();
@@ -113,6 +130,7 @@ fn order_again(seller: &Machine, buyer: &Machine, purchase: &Value) {
     let view = open(seller, &json!(buyer.subject("order", "O-2")))["view"].take();
     assert_eq!(view["stage"], "ordered");
     assert_eq!(view["lines"][0]["product"], seller.subject("product", "LAMP"));
+    ship_repeated(seller, buyer, &json!(buyer.subject("order", "O-2")));
 
     input["number"] = json!("O-3");
     input["lines"][0]["product"] = json!({ "new": { "number": "BULB", "name": { "en": "Bulb" } } });
