@@ -167,20 +167,9 @@ fn finished_business_is_brought_only_when_it_is_needed() {
 
 #[test]
 fn colleagues_and_a_restored_computer_get_the_finished_business() {
-    let (mut main, network, folder) = (
-        firm_with_sales(&[("A", 10), ("B", 10)]),
-        TestNetwork::new(1),
-        TestFolder::new(),
-    );
-    let address = test_support::ports::reserve_address();
-    let file = main.call(json!({ "call": "colleague-invite", "name": "Wang Fang", "role": "all", "address": address }));
-    let app = folder.open();
-    call_ok(
-        &app,
-        json!({ "call": "join-firm", "invitation": file["content"], "party": main.party, "passphrase": PASSPHRASE }),
-    );
-    let backup = main.call(json!({ "call": "backup" }));
-    let (clerk, before) = (Machine::new(app, folder), lists(&main));
+    let (mut main, network) = (firm_with_sales(&[("A", 10), ("B", 10)]), TestNetwork::new(1));
+    let clerk = main.add_colleague("Wang Fang");
+    let (backup, before) = (main.call(json!({ "call": "backup" })), lists(&main));
     start(&main, &network);
     wait_for(&clerk, "following");
     network.vote(&main.party, "admitted");

@@ -175,16 +175,9 @@ fn a_colleague_follows_to_the_party_of_a_new_root_key() {
 }
 
 fn move_with_colleague(new_party: impl Fn(&Machine) -> String) {
-    let (mut main, mut network, folder) = (solo_firm(), TestNetwork::new(1), TestFolder::new());
+    let (mut main, mut network) = (solo_firm(), TestNetwork::new(1));
     define(&main, "P");
-    let address = test_support::ports::reserve_address();
-    let file = main.call(json!({ "call": "colleague-invite", "name": "Wang Fang", "role": "all", "address": address }));
-    let app = folder.open();
-    call_ok(
-        &app,
-        json!({ "call": "join-firm", "invitation": file["content"], "party": main.party, "passphrase": PASSPHRASE }),
-    );
-    let mut clerk = Machine::new(app, folder);
+    let mut clerk = main.add_colleague("Wang Fang");
     define(&clerk, "Q");
     clerk.wait_until(
         &json!({ "call": "open", "subject": main.subject("product", "P") }),

@@ -33,6 +33,18 @@ impl Machine {
         }
     }
 
+    /// Invites a colleague with every right to a firm on its own ledger, and sets up that computer.
+    pub fn add_colleague(&self, name: &str) -> Self {
+        let (folder, address) = (TestFolder::new(), test_support::ports::reserve_address());
+        let file = self.call(json!({ "call": "colleague-invite", "name": name, "role": "all", "address": address }));
+        let app = folder.open();
+        call_ok(
+            &app,
+            json!({ "call": "join-firm", "invitation": file["content"], "party": self.party, "passphrase": PASSPHRASE }),
+        );
+        Self::new(app, folder)
+    }
+
     pub fn app(&self) -> &App {
         self.app.as_ref().expect("the machine is running")
     }

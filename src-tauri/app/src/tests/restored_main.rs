@@ -26,11 +26,7 @@ fn invite(main: &Machine, name: &str) -> Value {
 }
 
 fn add_colleague(main: &Machine, name: &str) -> Machine {
-    let (folder, file) = (TestFolder::new(), invite(main, name));
-    let app = folder.open();
-    let join = json!({ "call": "join-firm", "invitation": file, "party": main.party, "passphrase": PASSPHRASE });
-    call_ok(&app, join);
-    let colleague = Machine::new(app, folder);
+    let colleague = main.add_colleague(name);
     wait_for_shipment(&colleague, "S1");
     colleague
 }
