@@ -38,10 +38,19 @@ const LISTS: [(&str, &str); 6] = [
 
 /// `bench firm`: fills two solo ledgers, unless the folder of `--keep` has them already, and measures them in turn.
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
+    in_folder(bench, "firm", measure)
+}
+
+/// Measures in the folder that is to be kept, or else in a scratch folder.
+fn in_folder(
+    bench: &BenchArgs,
+    name: &str,
+    measure: fn(&Path, usize) -> Result<Value, UserError>,
+) -> Result<Value, UserError> {
     if let Some(path) = &bench.keep {
         return measure(path, bench.orders);
     }
-    let path = scratch_path("firm")?;
+    let path = scratch_path(name)?;
     let outcome = measure(&path, bench.orders);
     let _ignored = std::fs::remove_dir_all(&path);
     outcome

@@ -1,24 +1,17 @@
 //! `bench move`: moves a trading firm into an alliance of one validator, and compares its lists before and after.
 
-use super::{LISTS, fill, list};
+use super::{LISTS, fill, in_folder, list};
 use crate::BenchArgs;
 use crate::app_calls::{PASSPHRASE, call, open, timed};
 use crate::measure::{peak_resident_bytes, round_to_thousandths};
 use crate::network::bench_error;
-use crate::solo::scratch_path;
 use app::{App, UserError};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
 pub fn run(bench: &BenchArgs) -> Result<Value, UserError> {
-    if let Some(path) = &bench.keep {
-        return measure(path, bench.orders);
-    }
-    let path = scratch_path("move")?;
-    let outcome = measure(&path, bench.orders);
-    let _ignored = std::fs::remove_dir_all(&path);
-    outcome
+    in_folder(bench, "move", measure)
 }
 
 fn sign(app: &App, kind: &str, body: &Value) -> Result<(), UserError> {
