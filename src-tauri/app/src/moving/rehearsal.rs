@@ -4,7 +4,6 @@ use super::root_key::new_party;
 use base::error::{Result, UserError};
 use ledger::{Hash, Record, Subject, Time, Validator, ValidatorSet};
 use std::collections::{BTreeMap, HashMap};
-use std::sync::Arc;
 use systems::{Alliance, BlockContext, Context, Entry, RuleSet, ValidatedPayload};
 use workspace::open_ledger::Workspace;
 
@@ -58,21 +57,8 @@ impl Rehearsal {
         };
         let verdict = systems::check(record, &payload, &context);
         let at = BlockContext { height, time, alliance };
-        for (subject, advances) in record.subjects().iter().zip(payload.advances_turns()) {
-            let before = entries.get(subject);
-            let state = systems::apply(
-                before.map(|entry| &*entry.state),
-                subject,
-                record,
-                payload.payload(),
-                &at,
-            );
-            let entry = Entry {
-                state: Arc::new(state),
-                count: before.map_or(0, |entry| entry.count) + 1,
-                turn: before.map_or(0, |entry| entry.turn) + u64::from(advances),
-                changed: height,
-            };
+        for subject in record.subjects() {
+            let entry = Entry::after(entries.get(subject), subject, record, &payload, &at);
             self.entries.insert(subject.clone(), entry);
         }
         self.records.insert(record.id(), record.clone());

@@ -75,20 +75,7 @@ pub(super) fn advance(
         rules: RuleSet::Three,
     };
     let at = BlockContext { height, time, alliance };
-    let state = systems::apply(
-        before.map(|entry| &*entry.state),
-        subject,
-        record,
-        payload.payload(),
-        &at,
-    );
-    let mut turns = record.subjects().iter().zip(payload.advances_turns());
-    Ok(Entry {
-        state: Arc::new(state),
-        count: before.map_or(0, |entry| entry.count) + 1,
-        turn: before.map_or(0, |entry| entry.turn) + u64::from(turns.any(|turn| turn == (subject, true))),
-        changed: height,
-    })
+    Ok(Entry::after(before, subject, record, &payload, &at))
 }
 
 impl Archive {

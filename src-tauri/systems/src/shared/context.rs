@@ -212,6 +212,33 @@ pub struct Entry {
     pub changed: u64,
 }
 
+impl Entry {
+    /// A subject's entry after one more record, which is not checked.
+    #[must_use]
+    pub fn after(
+        before: Option<&Self>,
+        subject: &Subject,
+        record: &Record,
+        payload: &crate::ValidatedPayload,
+        at: &BlockContext<'_>,
+    ) -> Self {
+        let state = crate::apply(
+            before.map(|entry| &*entry.state),
+            subject,
+            record,
+            payload.payload(),
+            at,
+        );
+        let mut turns = record.subjects().iter().zip(payload.advances_turns());
+        Self {
+            state: Arc::new(state),
+            count: before.map_or(0, |entry| entry.count) + 1,
+            turn: before.map_or(0, |entry| entry.turn) + u64::from(turns.any(|turn| turn == (subject, true))),
+            changed: at.height,
+        }
+    }
+}
+
 /// The network's governance at a height, as fixed by the headers rather than by any subject.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Alliance {
