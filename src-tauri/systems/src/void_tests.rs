@@ -255,3 +255,27 @@ pub(crate) fn created_again_in_an_alliance() -> World {
         Scenario("a number keeps its sides", steps),
     )
 }
+
+#[test]
+fn number_that_a_carrier_has_read_is_not_used_again_in_an_alliance() {
+    let plan = json!({"number": "S1", "consignor": {"party": "@M"}, "consignee": {"partner": "partner:@M:Y"},
+        "legs": [{"from": place("CNXIA"), "to": place("DEDUI"), "mode": "rail"}],
+        "cargo": {"description": "Covers", "packages": 1}});
+    let offer = json!({"shipment": SHIPMENT, "to": {"party": "@C"}, "place": place("CNXIA"),
+        "at": crate::testing::day(10), "packages": 1});
+    let ended = json!({"shipment": SHIPMENT, "offer": "#offer", "reason": "No truck"});
+    for (world, rule) in [
+        (World::with_parties(&["M", "C"]), ""),
+        (World::with_validators(&[("M", 1), ("C", 1)]), "shared.sides-kept"),
+    ] {
+        let mut steps = crate::supply_chain::tests::goods_setup();
+        steps.extend([
+            Step("planned", "M", "logistics.shipment-planned", plan.clone(), ""),
+            Step("offer", "M", "logistics.handover-offered", offer.clone(), ""),
+            Step("", "M", "logistics.handover-ended", ended.clone(), ""),
+            void("M", "logistics", "planned", &[], ""),
+            Step("", "M", "logistics.shipment-planned", plan.clone(), rule),
+        ]);
+        run_scenario_in(world, Scenario("a former carrier", steps));
+    }
+}

@@ -3,7 +3,6 @@
 mod voided;
 
 use super::records::{CorrectionReason, ShipmentPlanned, count_packages};
-use crate::Payload;
 use crate::shared::amendment::{Lifecycle, Version};
 use crate::shared::context::{BlockContext, RecordMeta, type_of};
 use crate::shared::facts::ShipmentFacts;
@@ -13,6 +12,7 @@ use crate::shared::reservation::is_reservation;
 use crate::shared::state_parts::{PendingConfirmation, StoredPlace, insert_link, subject_of};
 use crate::shared::stock;
 use crate::shared::subject_state::SubjectState;
+use crate::{Payload, RuleSet};
 use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use ts_rs::TS;
@@ -84,6 +84,9 @@ pub struct ShipmentState {
     pub exceptions: Vec<OpenException>,
     /// The most recently reported ETA.
     pub expected: Option<Time>,
+    /// From rule set 3 on: it no longer names a firm or filing that it once did. Their stakes go on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub former_readers: bool,
     /// For each customs filing in `tells`, in that order: the decision that holds the goods, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub held: Vec<Option<Hash>>,
@@ -189,6 +192,7 @@ impl ShipmentState {
             events: Vec::new(),
             exceptions: Vec::new(),
             expected: None,
+            former_readers: false,
             held: Vec::new(),
             holder: PartyRef::Party(*meta.party),
             last: None,
@@ -420,6 +424,16 @@ impl ShipmentState {
             && (&self.awaiting, &self.offer) == (&other.awaiting, &other.offer)
     }
 
+    /// Whether it lacks a filing, or a firm other than its planner, that the state before it had.
+    fn drops_reader(&self, before: &Self, subject: &Subject) -> bool {
+        let is_dropped = |link: &Subject| match type_of(link) {
+            "party" => !self.links.contains(link) && link.owner() != subject.owner(),
+            "partner" => !self.links.contains(link),
+            _ => false,
+        };
+        self.held.len() < before.held.len() || before.links.iter().any(is_dropped)
+    }
+
     /// Applies customs filings, decisions and appeals.
     fn apply_customs(&mut self, meta: &RecordMeta<'_>, subject: &Subject, payload: &Payload) {
         match payload {
@@ -573,8 +587,11 @@ impl SubjectState for ShipmentState {
         }
     }
 
-    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, _at: &BlockContext<'_>) -> Self {
-        self.next_state(meta, subject, payload)
+    fn apply(&self, subject: &Subject, meta: &RecordMeta<'_>, payload: &Payload, at: &BlockContext<'_>) -> Self {
+        let mut next = self.next_state(meta, subject, payload);
+        next.former_readers =
+            self.former_readers || (at.alliance.rules >= RuleSet::Three && next.drops_reader(self, subject));
+        next
     }
 
     /// Cancelled by the void of its plan, not by an amendment. A firm that could read it must not read its successor.
@@ -605,6 +622,7 @@ impl SubjectState for ShipmentState {
 
     fn shipment(&self) -> Option<ShipmentFacts<'_>> {
         Some(ShipmentFacts {
+            former_readers: self.former_readers,
             delivered: self.stage == Stage::Delivered,
             refunded: self.refunded.is_some(),
             consignee: &self.consignee,

@@ -61,6 +61,8 @@ pub enum GoodsFacts<'a> {
 /// The facts of a shipment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ShipmentFacts<'a> {
+    /// Whether a firm that it no longer names can read it.
+    pub former_readers: bool,
     /// It has been delivered.
     pub delivered: bool,
     /// It was used to close a return.

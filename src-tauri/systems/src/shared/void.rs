@@ -285,7 +285,12 @@ pub(crate) fn check_created_again(record: &Record, payload: &Payload, ctx: &Cont
                 payload,
                 &BlockContext { height, time, alliance },
             );
-            require(sides(before) == sides(&after), "shared.sides-kept", "number")?;
+            let had_others = before.shipment().is_some_and(|shipment| shipment.former_readers);
+            require(
+                sides(before) == sides(&after) && !had_others,
+                "shared.sides-kept",
+                "number",
+            )?;
         }
     }
     Ok(())
