@@ -156,6 +156,9 @@ pub struct SeriesTally {
     pub last: Vec<(Hash, u32)>,
     /// The serial numbers in all of them.
     pub serials: u64,
+    /// From rule set 3 on, the first 8 that a correction has withdrawn, so that their voids subtract nothing.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub withdrawn: Vec<Hash>,
 }
 
 impl SeriesTally {
@@ -175,9 +178,17 @@ impl SeriesTally {
         }
     }
 
-    /// Like [`Self::withdraw`], also for a series that is only counted.
+    fn apply_correction(&mut self, record: &Hash, rules: RuleSet) {
+        if rules >= RuleSet::Three && self.can_withdraw(record) && self.withdrawn.len() < MAX_STORED_SERIES {
+            self.withdrawn.push(*record);
+        }
+        self.withdraw(record);
+    }
+
+    /// Like [`Self::withdraw`], also for a series that is only counted, unless it may have been withdrawn already.
     fn take_back(&mut self, record: &Hash, serials: u32) {
-        if !self.can_withdraw(record) && self.count as usize > self.last.len() {
+        let is_counted = self.withdrawn.len() < MAX_STORED_SERIES && !self.withdrawn.contains(record);
+        if is_counted && !self.can_withdraw(record) && self.count as usize > self.last.len() {
             self.last.push((*record, serials));
         }
         self.withdraw(record);
@@ -570,7 +581,7 @@ impl LotState {
             Payload::GoodsCorrected(record) if record.record == self.founded => next.apply_correction(record),
             Payload::GoodsCorrected(record) => {
                 if let Some(series) = &mut next.series {
-                    series.withdraw(&record.record);
+                    series.apply_correction(&record.record, rules);
                 }
             }
             Payload::SeriesMade(record) => next.series.get_or_insert_default().add(meta.id, record.series.count),
@@ -621,7 +632,8 @@ impl LotState {
                 if let Some(series) = &mut self.series {
                     series.take_back(&void.record, record.series.count);
                 }
-                self.series.take_if(|series| series.count == 0);
+                self.series
+                    .take_if(|series| series.count == 0 && series.withdrawn.is_empty());
             }
             _ => {}
         }

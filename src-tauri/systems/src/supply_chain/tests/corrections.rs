@@ -190,3 +190,31 @@ fn received_goods_are_written_off_by_their_consignee_and_never_grow() {
         Scenario("a count", steps.into_iter().flatten().collect()),
     );
 }
+
+#[test]
+fn void_of_a_withdrawn_series_subtracts_nothing() {
+    let series = |label, first: u32| {
+        let range = json!({"prefix": "A", "first": first, "digits": 3});
+        step(
+            label,
+            "series-made",
+            json!({"lot": "lot:@M:COVERS", "series": {"count": 1, "range": range}}),
+            "",
+        )
+    };
+    let mut steps = vec![series("oldest", 0)];
+    steps.extend((1..10).map(|first| series("newest", first)));
+    steps.extend([
+        step(
+            "",
+            "corrected",
+            correction_body("lot:@M:COVERS", "newest", "did-not-occur"),
+            "",
+        ),
+        void("newest", ""),
+        is("COVERS", "/series/serials", json!(9)),
+        void("oldest", ""),
+        is("COVERS", "/series/serials", json!(8)),
+    ]);
+    run_scenario_in(World::with_rule_set(RuleSet::Three), scenario("ten series", steps));
+}
