@@ -179,6 +179,7 @@ impl DisclosedGoods {
             }),
             _ => State::Lot(LotState {
                 at,
+                confirmed_by: None,
                 found_with: None,
                 founded,
                 items: 0,

@@ -328,6 +328,7 @@ fn check_corrected(meta: &RecordMeta<'_>, record: &Corrected, ctx: &Context<'_>)
         "supply-chain.correct-source",
         "maker",
     )?;
+    corrections::check_maker(record, ctx)?;
     let others = status.awaiting.iter().filter(|open| open.record != record.record);
     require(
         record.maker.is_none() || others.count() < MAX_AWAITING,
@@ -602,6 +603,11 @@ pub const RULES: &[Rule] = &[
         "supply-chain.correct-source",
         "Only the making of a lot has an origin, and only one without inputs has another maker.",
         "EPCIS 2.0, ErrorDeclaration"
+    ),
+    rule!(
+        "supply-chain.maker-confirmed",
+        "A maker that has confirmed a lot is not replaced without its consent.",
+        "protocol section 43"
     ),
     rule!(
         "supply-chain.count-stale",

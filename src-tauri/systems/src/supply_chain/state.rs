@@ -11,7 +11,7 @@ use crate::shared::stock;
 use crate::shared::subject_state::SubjectState;
 use crate::shared::void::Void;
 use crate::{Payload, RuleSet};
-use ledger::{Hash, Subject, Time};
+use ledger::{Hash, Party, Subject, Time};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
@@ -96,6 +96,9 @@ pub struct ProductState {
 pub struct LotState {
     /// When it was made.
     pub at: Time,
+    /// From rule set 3 on, the maker that has confirmed it.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub confirmed_by: Option<Party>,
     /// The lot of which it is a counted surplus. That is among `links`, but is no input.
     #[serde(default, skip_serializing_if = "is_default")]
     pub found_with: Option<Subject>,
@@ -437,6 +440,7 @@ impl LotState {
         let made = quantity.millionths().unwrap_or_default();
         Self {
             at,
+            confirmed_by: None,
             found_with: None,
             founded: meta.id,
             items: 0,
@@ -583,6 +587,9 @@ impl LotState {
                 if let Some(series) = &mut next.series {
                     series.apply_correction(&record.record, rules);
                 }
+            }
+            Payload::GoodsConfirmed(record) if record.record == self.founded && rules >= RuleSet::Three => {
+                next.confirmed_by = Some(*meta.party);
             }
             Payload::SeriesMade(record) => next.series.get_or_insert_default().add(meta.id, record.series.count),
             Payload::StockAdjusted(record) if record.surplus.as_ref() == Some(subject) => {

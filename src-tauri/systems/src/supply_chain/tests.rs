@@ -484,6 +484,7 @@ pub(crate) fn scenarios() -> Vec<Scenario> {
         super::captured::tests::scenario(),
         correction_scenario(),
         corrections::count_scenario(),
+        corrections::confirmed_maker_scenario(),
         inspection_scenario(),
         recall_scenario(),
         publication_scenario(),

@@ -6,7 +6,7 @@ use crate::shared::context::{Context, RecordMeta, Result, Violation, owned_by, r
 use crate::shared::goods::{PartyRef, Quantity};
 use crate::shared::stock;
 use crate::shared::void::{Void, require_consent};
-use crate::supply_chain::records::{AdjustmentReason, StockAdjusted, made_goods};
+use crate::supply_chain::records::{AdjustmentReason, Corrected, StockAdjusted, made_goods};
 use crate::supply_chain::state::{GoodsStatus, LotState, SerialState};
 use crate::{Payload, State};
 use ledger::Subject;
@@ -82,7 +82,10 @@ pub(super) fn check_void(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) 
         if let (State::Lot(lot), Payload::LotMade(made)) = (state, &*void.original)
             && !lot.void
         {
-            require_consent_if_confirmed(&lot.standing, &made.maker)?;
+            match lot.confirmed_by {
+                Some(maker) => require_consent(meta, void, &PartyRef::Party(maker), ctx)?,
+                None => require_consent_if_confirmed(&lot.standing, &made.maker)?,
+            }
         }
     }
     match &*void.original {
@@ -95,6 +98,15 @@ pub(super) fn check_void(meta: &RecordMeta<'_>, void: &Void, ctx: &Context<'_>) 
         }
         _ => Ok(()),
     }
+}
+
+/// A maker that has confirmed a lot can be asked again, but leaves it only by a void, to which it must agree.
+pub(super) fn check_maker(record: &Corrected, ctx: &Context<'_>) -> Result<()> {
+    let (Some(State::Lot(lot)), Some(named)) = (ctx.state(&record.about), &record.maker) else {
+        return Ok(());
+    };
+    let stays = lot.confirmed_by.is_none_or(|maker| ctx.is_same_party(&maker, named));
+    require(stays, "supply-chain.maker-confirmed", "maker")
 }
 
 /// Labels carry the number. On a shared ledger it therefore keeps every link by which another firm's recall reaches it,

@@ -218,3 +218,42 @@ fn void_of_a_withdrawn_series_subtracts_nothing() {
     ]);
     run_scenario_in(World::with_rule_set(RuleSet::Three), scenario("ten series", steps));
 }
+
+pub(super) fn confirmed_maker_scenario() -> Scenario {
+    let made = with_field(lot_body("L", "YARN", amount(5, "KGM")), "maker", json!({"party": "@C"}));
+    let name = |maker: &str, rule| {
+        let body = correction_body("lot:@M:L", "made", "incorrect-entry");
+        step(
+            "",
+            "corrected",
+            with_field(body, "maker", json!({"party": maker})),
+            rule,
+        )
+    };
+    let confirm = |who| {
+        Step(
+            "",
+            who,
+            "supply-chain.confirmed",
+            json!({"about": "lot:@M:L", "record": "#made"}),
+            "",
+        )
+    };
+    let void_with = |firm: &str, rule| step("", "voided", json!({"record": "#made", "agreed": [firm]}), rule);
+    let steps = vec![
+        step("made", "lot-made", made.clone(), ""),
+        confirm("C"),
+        name("@M", "supply-chain.maker-confirmed"),
+        void_with("C", ""),
+        step("made", "lot-made", made, ""),
+        name("@M", ""),
+        name("@B", ""),
+        confirm("B"),
+        // It can be asked again, as about another origin.
+        name("@B", ""),
+        name("@M", "supply-chain.maker-confirmed"),
+        void_with("C", "shared.void-consent"),
+        void_with("B", ""),
+    ];
+    scenario("a maker that has confirmed leaves a lot only with its consent", steps)
+}
