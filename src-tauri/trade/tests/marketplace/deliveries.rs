@@ -133,3 +133,43 @@ fn a_cancelled_invoice_brings_the_reminder_back_for_half_a_year() {
     factory.firm.start_on_day(190);
     assert_progress(&factory, &["A"], 0);
 }
+
+/// Ships orders through the packing form, one piece to a carton.
+fn ship(factory: &Factory, orders: &[&String], edit: impl FnOnce(&mut Value)) -> Value {
+    let firm = &factory.firm;
+    let mut input =
+        firm.call(json!({ "call": "packing-draft", "subject": orders[0], "orders": orders }))["input"].take();
+    input["legs"] = json!([{ "from": place("Changchun", "CNCGC"), "to": place("Wien", "ATVIE"), "mode": "rail" }]);
+    for row in input["rows"].as_array_mut().unwrap() {
+        row["per_carton"] = json!("1");
+    }
+    edit(&mut input["rows"]);
+    let review = firm.call(json!({ "call": "packing-review", "input": input }));
+    assert_eq!(review["review"]["problems"], json!([]));
+    firm.call(json!({ "call": "sign", "review": review["review"]["review"], "draft": null }));
+    review
+}
+
+/// Records a shipment's arrival in Vienna, and returns the body of its delivery.
+fn arrive(factory: &Factory, shipment: &Value) -> Value {
+    let at = json!({ "time": factory.firm.app().workspace().unwrap().clock.now(), "zone": "+01:00" });
+    let there = place("Wien", "ATVIE");
+    let arrived = json!({ "shipment": shipment, "place": there, "at": at, "mode": "rail", "reported": true });
+    factory.firm.sign("logistics.arrived.1", arrived, json!({}));
+    json!({ "shipment": shipment, "place": there, "at": at, "packages": 1 })
+}
+
+#[test]
+fn home_names_the_complete_order_of_a_short_shipment() {
+    let factory = &Factory::solo(1);
+    let [first, second] = ["A", "B"].map(|number| sell(factory, number, 6));
+    let review = ship(factory, &[&first, &second], |rows| rows[0]["quantity"] = json!("4"));
+    arrive(factory, &review["shipment"]);
+    let home = factory.firm.call(json!({ "call": "home" }));
+    let tasks = home["now"].as_array().unwrap().iter();
+    let to_close = tasks.filter(|task| task["code"] == "order-to-close");
+    assert_eq!(
+        to_close.map(|task| task["subject"].clone()).collect::<Value>(),
+        json!([second])
+    );
+}
