@@ -13,7 +13,7 @@ fn read_view_rows(ledger: &Path) -> Vec<Vec<Value>> {
     let file = ledger.join("views.db");
     let mut rows = query_rows(
         &file,
-        "SELECT subject, type, number, name, status, place, at, due, owner, quantity, code, row, words FROM rows ORDER BY subject",
+        "SELECT subject, type, number, name, status, place, at, due, owner, quantity, code, row FROM rows ORDER BY subject",
     )
     .unwrap();
     rows.extend(query_rows(&file, "SELECT height, code, network FROM progress").unwrap());
@@ -31,10 +31,6 @@ fn build_views(ledger: &Path) -> (Vec<Vec<Value>>, Vec<String>) {
     let mut found: Vec<String> = found.into_iter().map(|row| row.subject).collect();
     found.sort();
     drop(opened);
-    let views = Connection::open(ledger.join("views.db")).unwrap();
-    views
-        .execute("INSERT INTO search(search, rank) VALUES('integrity-check', 1)", [])
-        .expect("search does not agree with the rows");
     (read_view_rows(ledger), found)
 }
 

@@ -63,11 +63,11 @@ const DERIVED_QUERIES: [(&str, &str); 10] = [
     ("ledger.db", "SELECT number, hash FROM history ORDER BY number"),
     (
         "views.db",
-        "SELECT subject, type, number, name, status, place, at, due, expected, exceptions, single, owner, other, shipment, quantity, code, row, words
+        "SELECT subject, type, number, name, status, place, at, due, expected, exceptions, single, owner, other, shipment, quantity, code, row
            FROM rows ORDER BY subject",
     ),
     ("views.db", "SELECT party, subject FROM parts JOIN rows USING (id) ORDER BY party, subject"),
-    ("views.db", "SELECT subject FROM search JOIN rows ON id = search.rowid WHERE search MATCH '204 041 OR cov ove ver' ORDER BY subject"),
+    ("views.db", "SELECT type, sum(length(replace(lines, char(10), ''))) FROM texts GROUP BY type"),
     ("views.db", "SELECT mark, subject FROM marks ORDER BY mark, subject"),
     (
         "views.db",

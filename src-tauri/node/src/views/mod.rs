@@ -25,10 +25,11 @@ mod rows;
 mod sealed;
 mod series;
 mod shipments;
-mod short;
 mod snapshots;
 mod terms;
+mod text_index;
 mod text_search;
+mod words;
 mod writer;
 
 pub use filters::Participation;
@@ -131,9 +132,10 @@ pub fn code_hash() -> String {
             include_str!("row_groups.rs"),
             include_str!("rows.rs"),
             include_str!("shipments.rs"),
-            include_str!("short.rs"),
             include_str!("terms.rs"),
-            include_str!("text_search.rs")
+            include_str!("text_index.rs"),
+            include_str!("text_search.rs"),
+            include_str!("words.rs")
         )
         .as_bytes(),
     )
@@ -445,8 +447,6 @@ impl Connections {
         let views = open_database(&folder.join(VIEWS_FILE), VIEWS_FILE, 1, &[SCHEMA])?;
         views.pragma_update(None, "synchronous", "NORMAL")?; // derived data: lost commits are only redone
         views.pragma_update(None, "cache_size", -16384)?;
-        // Allow the maximum number of index segments before a merge, because each merge rewrites them.
-        views.execute("INSERT INTO search(search, rank) VALUES('automerge', 16)", [])?;
         Ok(Self {
             ledger: Store::open_read_only(folder)?,
             views,

@@ -3,8 +3,8 @@
 use super::chips::{CONDITIONAL, flag};
 use super::query::{RowQuery, page_ids};
 use super::row_groups::{self, GroupKey};
-use super::text_search::{self, SearchTextChange, TextQuery};
-use super::{SCHEMA, documents, offers, order, short};
+use super::text_search::{self, SearchText, TextQuery};
+use super::{SCHEMA, documents, offers, order, text_index, words};
 use crate::store::Sql;
 use ledger::{Party, SecretKey};
 use rusqlite::{Connection, params};
@@ -33,9 +33,9 @@ fn insert_row(views: &Connection, id: i64, subject: &str, row: &str) {
     let day = format!("2026-{:02}-{:02}", 1 + id * 7 % 12, 1 + id % 28);
     let sql =
         "INSERT INTO rows(id, subject, type, number, name, status, place, at, due, expected, exceptions, single, owner,
-                 other, shipment, quantity, code, recall, discrepancy, flags, late_after, keeper, day, row, words)
+                 other, shipment, quantity, code, recall, discrepancy, flags, late_after, keeper, day, row)
                VALUES(?1, ?2, substr(?2, 1, instr(?2, ':') - 1), 'N-' || ?1, ?1 % 13, ?3, '', ?4, '', '', 0, 0, '',
-                 '', '', 0, '', '', 0, ?5, iif(?6, ?4, NULL), iif(?6, ?7, NULL), iif(?6, ?4, NULL), ?8, '')";
+                 '', '', 0, '', '', 0, ?5, iif(?6, ?4, NULL), iif(?6, ?7, NULL), iif(?6, ?4, NULL), ?8)";
     let flags = flags | if is_shipment { CONDITIONAL } else { 0 };
     let values = params![
         id,
@@ -69,26 +69,23 @@ fn set_status(views: &Connection, id: i64, status: &str) {
 
 fn set_texts(views: &Connection, ids: impl Iterator<Item = i64>, shift: i64) {
     let change = |row: i64| {
-        let sql = "SELECT type, nullif(words, '') FROM rows WHERE id = ?1";
-        let (row_type, before): (String, Option<String>) = views.query_first(sql, [row], |row| row.try_into()).unwrap();
-        let after = short::indexed_text(&format!("N-{row} {} Jilin", NAMES[((row / 2 + shift) % 5) as usize]));
-        let sql = "UPDATE rows SET words = ?2 WHERE id = ?1";
-        views.execute_cached(sql, params![row, after]).unwrap();
-        SearchTextChange {
-            row,
-            row_type,
-            before,
-            after,
-        }
+        let row_type = ["shipment", "listing"][(row % 2) as usize].to_owned();
+        let words = words::fold_case(&format!("N-{row} {} Jilin", NAMES[((row / 2 + shift) % 5) as usize]));
+        views
+            .execute_cached("REPLACE INTO phrases VALUES(?1, ' ' || ?2)", params![row, words])
+            .unwrap();
+        SearchText { row, row_type, words }
     };
-    text_search::write(views, ids.map(change).collect()).unwrap();
+    text_search::write(views, &Vec::from_iter(ids.map(change))).unwrap();
 }
 
 /// Listings and shipments of two firms, in turn; some texts and statuses were changed later.
 fn filled_views() -> Connection {
     let views = Connection::open_in_memory().unwrap();
     views.execute_batch(SCHEMA).unwrap();
-    views.execute_batch("BEGIN").unwrap();
+    views
+        .execute_batch("BEGIN; CREATE TABLE phrases(id INTEGER PRIMARY KEY, words TEXT)")
+        .unwrap();
     let firms = [firm(0), firm(1)];
     for id in 1..=ROWS {
         let (row_type, owner) = (["shipment", "listing"][(id % 2) as usize], usize::from(id % 3 == 0));
@@ -109,21 +106,45 @@ fn filled_views() -> Connection {
     (1..=ROWS).step_by(17).for_each(|id| set_status(&views, id, "at-place"));
     set_texts(&views, 1..=ROWS, 0);
     set_texts(&views, (1..=ROWS).step_by(9), 1);
-    let sql = "CREATE VIRTUAL TABLE phrases USING fts5(words, tokenize='trigram');
-               INSERT INTO phrases(rowid, words) SELECT id, words FROM rows";
-    views.execute_batch(sql).unwrap();
+    set_texts(&views, (1..=ROWS).step_by(101), 2);
     views
 }
 
-/// The rows that FTS5 finds for the whole words, in an index with positions.
+/// The rows that hold each word anywhere, or a short one that is not Chinese at the start of a word.
 fn text_condition(text: &str) -> String {
-    let text = short::fold_case(text);
-    let terms = text.split_whitespace().filter_map(short::query_term);
-    let terms: Vec<String> = terms.map(|term| format!("\"{}\"", term.replace('"', "\"\""))).collect();
-    match terms.is_empty() {
-        true => "1".to_owned(),
-        false => format!("id IN (SELECT rowid FROM phrases('{}'))", terms.join(" AND ")),
+    let text = words::fold_case(text).replace('\0', "");
+    let tests = text
+        .split_whitespace()
+        .map(|word| match word.chars().count() > 2 || word == "套" {
+            true => format!(" AND instr(words, '{word}')"),
+            false => format!(" AND words GLOB '*[^a-z0-9]{word}*'"),
+        });
+    format!("id IN (SELECT id FROM phrases WHERE 1{})", String::from_iter(tests))
+}
+
+#[test]
+fn the_index_follows_changed_texts_in_any_segment() {
+    let views = Connection::open_in_memory().unwrap();
+    views.execute_batch(SCHEMA).unwrap();
+    let write = |row: i64, words: &str| {
+        let (row_type, words) = ("lot".to_owned(), words.to_owned());
+        text_search::write(&views, &[SearchText { row, row_type, words }]).unwrap();
+    };
+    let found = |text: &str| TextQuery::parse(text).unwrap().newest(&views, 9).unwrap();
+    for row in [1, 8_191, 8_192, 30_000] {
+        write(row, "weber 第7批 öl x");
     }
+    text_index::index_all_but(&views, 0).unwrap();
+    write(8_191, "roth");
+    for _ in ["before indexing", "after it"] {
+        for text in ["ebe", "w", "we", "7", "批", "7批", "ö", "öl", "x"] {
+            assert_eq!(found(text), [30_000, 8_192, 1], "{text}");
+        }
+        assert_eq!(found("roth"), [8_191]);
+        text_index::index_all_but(&views, 0).unwrap();
+    }
+    let blocks = text_index::candidates(&views, [b"weber".as_slice()].into_iter()).unwrap();
+    assert_eq!(Vec::from_iter(blocks.iter()), [0, 512, 1_875]);
 }
 
 fn assert_as_plain_sql(views: &Connection, query: &RowQuery, condition: &str) {

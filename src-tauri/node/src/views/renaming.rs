@@ -3,12 +3,13 @@
 use super::names::{self, OpenedName};
 use super::rows::RowWriter;
 use super::writer::{BUSY_TIMEOUT, UNCONFIRMED_ROWS, note_rewritten};
-use super::{VIEWS_FILE, Views};
+use super::{VIEWS_FILE, Views, text_index};
 use crate::error::Result;
 use crate::inputs::{self, Input};
 use crate::store::scrub::scrub;
 use crate::store::{Store, open_writer};
 use ledger::Subject;
+use rusqlite::TransactionBehavior;
 use std::collections::BTreeSet;
 
 impl Views {
@@ -38,10 +39,12 @@ impl Views {
     pub fn scrub(&self) -> Result<()> {
         let _writing = self.lock_for_writing();
         // A connection of its own, whose temporary copy of the file is not held in memory.
-        let views = open_writer(&self.folder.join(VIEWS_FILE))?;
+        let mut views = open_writer(&self.folder.join(VIEWS_FILE))?;
         views.busy_timeout(BUSY_TIMEOUT)?;
-        // Deleted words stay in the index until its segments are merged.
-        views.execute("INSERT INTO search(search) VALUES('rebuild')", [])?;
+        // The trigrams of deleted words stay in the index until their block is indexed again.
+        let transaction = views.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        text_index::index_all_but(&transaction, 0)?;
+        transaction.commit()?;
         scrub(&views)
     }
 }

@@ -3,9 +3,9 @@
 use super::journey::Journey;
 use super::row_groups::{self, GroupKey};
 use super::terms::{join_languages, search_text};
-use super::text_search::{self, SearchTextChange};
+use super::text_search::{self, SearchText};
 use super::writer::note_rewritten;
-use super::{VIEWS_FILE, chips, deliveries, disclosed, links, names, offers, recalls, shipments, short};
+use super::{VIEWS_FILE, chips, deliveries, disclosed, links, names, offers, recalls, shipments, words};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Party, Record, Subject};
@@ -140,7 +140,7 @@ impl<'a> RowWriter<'a> {
         for evidence in touched.keys().filter(|subject| is_evidence(subject)) {
             offers::refresh_backings(self.views, evidence, &|other| self.state(other))?;
         }
-        text_search::write(self.views, changes)
+        text_search::write(self.views, &changes)
     }
 
     /// Indexes package marks, package counts and the contents of shipments.
@@ -243,7 +243,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Writes the row of a subject from `touched`, or else from the ledger.
-    fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<SearchTextChange>> {
+    fn refresh(&self, subject: &Subject, touched: &TouchedSubjects) -> Result<Option<SearchText>> {
         if let Some(goods) = self.disclosed(subject)?
             && (goods.facts.is_some() || self.ledger.subject(subject)?.is_none())
         {
@@ -339,15 +339,15 @@ impl<'a> RowWriter<'a> {
         Ok(parse_body(&self.ledger.stored_record(number)?.record))
     }
 
-    /// The id, search text and column `recall` of a subject's row.
-    fn existing_row(&self, subject: &Subject) -> Result<Option<(i64, String, String)>> {
-        let sql = "SELECT id, words, recall FROM rows WHERE subject = ?1";
+    /// The id and column `recall` of a subject's row.
+    fn existing_row(&self, subject: &Subject) -> Result<Option<(i64, String)>> {
+        let sql = "SELECT id, recall FROM rows WHERE subject = ?1";
         let found = self.views.query_first(sql, [subject.as_str()], |row| row.try_into());
         Ok(found.optional()?)
     }
 
     /// Writes the row of a lot or item from its disclosure.
-    fn write_disclosed_row(&self, goods: &DisclosedGoods) -> Result<Option<SearchTextChange>> {
+    fn write_disclosed_row(&self, goods: &DisclosedGoods) -> Result<Option<SearchText>> {
         let (subject, state) = (&goods.subject, goods.as_state());
         let (existing, recall) = (self.existing_row(subject)?, disclosed::recall_column(goods));
         let mut row = goods.row();
@@ -358,11 +358,11 @@ impl<'a> RowWriter<'a> {
         let owner = owner.map(|owner| name_of(&owner, &|other| self.state(other)));
         row.owner = owner.filter(|name| name.texts().next().is_some()).unwrap_or(row.owner);
         let names = join_languages(&row.name);
-        let after = match &state {
+        let words = match &state {
             Some(state) => search_text(subject, &row, state, &names, &[], &|other| self.state(other)),
-            None => short::indexed_text(&row.number),
+            None => words::fold_case(&row.number),
         };
-        let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
+        let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names)?;
         self.save_dependencies(subject, id)?;
         if existing.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
             let dependants = match &state {
@@ -371,17 +371,15 @@ impl<'a> RowWriter<'a> {
             };
             self.stale.borrow_mut().extend(dependants);
         }
-        let before = existing.map(|(_, words, _)| words);
-        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange {
+        Ok(Some(SearchText {
             row: id,
             row_type: row.r#type,
-            before,
-            after,
+            words,
         }))
     }
 
-    /// Writes one row; returns its search text if that changed.
-    fn write_row(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<SearchTextChange>> {
+    /// Writes one row; returns its search text.
+    fn write_row(&self, subject: &Subject, entry: &Entry, last: &Record) -> Result<Option<SearchText>> {
         self.missing.borrow_mut().clear();
         self.sealed.borrow_mut().clear();
         let existing = self.existing_row(subject)?;
@@ -426,12 +424,12 @@ impl<'a> RowWriter<'a> {
             recall = recalls::UNKNOWN;
         }
         let names = join_languages(&row.name);
-        let after = match &*entry.state {
+        let words = match &*entry.state {
             // Notes have no page, and the hash in their name is what a trigram index stores worst.
             State::Notes(_) => String::new(),
             state => search_text(subject, &row, state, &names, &terms, &|other| self.state(other)),
         };
-        let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names, &after)?;
+        let id = self.save(existing.as_ref().map(|(id, ..)| *id), &row, recall, &names)?;
         if existing.as_ref().map_or("", |(.., recall)| recall.as_str()) != recall {
             let dependants = recalls::dependants(self.views, subject, &entry.state, recall)?;
             self.stale.borrow_mut().extend(dependants);
@@ -442,12 +440,10 @@ impl<'a> RowWriter<'a> {
         }
         self.save_participants(id, existing.is_none(), &participants(subject, &entry.state))?;
         self.save_dependencies(subject, id)?;
-        let before = existing.map(|(_, words, _)| words);
-        Ok((before.as_ref() != Some(&after)).then_some(SearchTextChange {
+        Ok(Some(SearchText {
             row: id,
             row_type: row.r#type,
-            before,
-            after,
+            words,
         }))
     }
 
@@ -663,7 +659,7 @@ impl<'a> RowWriter<'a> {
     }
 
     /// Inserts a row, or replaces the one with `id`; returns the id.
-    fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str, words: &str) -> Result<i64> {
+    fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str) -> Result<i64> {
         let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(VIEWS_FILE, error))?;
         let transport = row.transport.as_deref();
         let group = GroupKey {
@@ -675,15 +671,15 @@ impl<'a> RowWriter<'a> {
             row_groups::remove(self.views, id)?;
             note_rewritten(self.views, id)?;
             "UPDATE rows SET type = ?3, number = ?4, name = ?5, status = ?6, place = ?7, at = ?8, due = ?9, owner = ?10, quantity = ?11,
-               code = ?12, row = ?13, words = ?14, expected = ?15, exceptions = ?16,
+               code = ?12, row = ?13, run = ?14, expected = ?15, exceptions = ?16,
                single = ?17, shipment = ?18, other = ?19, recall = ?20, discrepancy = ?21, flags = ?22, late_after = ?23,
-               expired_after = ?24, arriving_after = ?25, keeper = ?26, recipient = ?27, day = ?28, run = ?29
+               expired_after = ?24, arriving_after = ?25, keeper = ?26, recipient = ?27, day = ?28
              WHERE id = ?1 AND subject = ?2"
         } else {
-            "INSERT INTO rows(id, subject, type, number, name, status, place, at, due, owner, quantity, code, row, words, expected, exceptions,
-               single, shipment, other, recall, discrepancy, flags, late_after, expired_after, arriving_after, keeper, recipient, day, run)
+            "INSERT INTO rows(id, subject, type, number, name, status, place, at, due, owner, quantity, code, row, run, expected, exceptions,
+               single, shipment, other, recall, discrepancy, flags, late_after, expired_after, arriving_after, keeper, recipient, day)
              VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16, ?17, ?18, ?19, ?20, ?21, ?22,
-               ?23, ?24, ?25, ?26, ?27, ?28, ?29)"
+               ?23, ?24, ?25, ?26, ?27, ?28)"
         };
         self.views.execute_cached(
             sql,
@@ -701,7 +697,7 @@ impl<'a> RowWriter<'a> {
                 row.quantity.as_ref().map_or(0, |quantity| quantity.value),
                 row.code.as_deref().unwrap_or_default(),
                 text,
-                words,
+                shipments::run_column(row),
                 row.expected.as_deref().unwrap_or_default(),
                 row.exceptions,
                 row.single_sourced,
@@ -716,7 +712,6 @@ impl<'a> RowWriter<'a> {
                 transport.and_then(|transport| transport.keeper.as_ref()),
                 transport.and_then(|transport| transport.recipient.as_ref()),
                 transport.map(|transport| &transport.date),
-                shipments::run_column(row)
             ],
         )?;
         let id = id.unwrap_or_else(|| self.views.last_insert_rowid());

@@ -1,6 +1,7 @@
 //! Builds the full-text search terms of a row.
 
-use super::{offers, short};
+use super::offers;
+use super::words::fold_case;
 use ledger::Subject;
 use systems::shared::goods::LocalText;
 use systems::view::{Row, place_search_terms};
@@ -84,5 +85,5 @@ pub fn search_text(
         }
     }
     let text = words.join(" ");
-    short::indexed_text(&format!("{text}{}", without_umlauts(&text)))
+    fold_case(&format!("{text}{}", without_umlauts(&text)))
 }

@@ -9,7 +9,7 @@ CREATE TABLE rows(
   recall TEXT NOT NULL, discrepancy INTEGER NOT NULL,
   -- What the filter chips test (chips.rs), a shipment's day of departure, and the run of its train while it is open.
   flags INTEGER NOT NULL, late_after TEXT, expired_after TEXT, arriving_after TEXT, keeper TEXT, recipient TEXT, day TEXT, run TEXT,
-  row TEXT NOT NULL, words TEXT NOT NULL);
+  row TEXT NOT NULL);
 -- The two usual orders, and what the chips count, so that the wide rows are read only for the page.
 CREATE INDEX rows_type_at ON rows(type, at);
 CREATE INDEX rows_type_number ON rows(type, number);
@@ -59,11 +59,11 @@ CREATE INDEX backed_evidence ON backed(evidence);
 CREATE TABLE opened(subject TEXT PRIMARY KEY, name TEXT NOT NULL) WITHOUT ROWID;
 -- The rows that show a party or partner whose name is sealed, by the first bytes of its index key.
 CREATE TABLE shown(firm INTEGER NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(firm, id)) WITHOUT ROWID;
--- Trigrams match parts of numbers, and Chinese without word breaks; words also holds short forms (short.rs). Written with
--- the rows, not by triggers: a statement with triggers makes FTS5 flush its tables after every row. Without positions,
--- the index only names candidates.
-CREATE VIRTUAL TABLE search USING fts5(words, content='rows', content_rowid='id', tokenize='trigram', detail=none, columnsize=0);
--- A copy of words for scanning (text_search.rs): a line for each id of a block, empty for those of other types.
+-- The search texts (text_search.rs): a line for each id of a block, empty for those of other types.
 CREATE TABLE texts(type TEXT NOT NULL, block INTEGER NOT NULL, lines TEXT NOT NULL, UNIQUE(type, block));
+CREATE INDEX texts_block ON texts(block);
+-- Their trigram index, and the blocks that have changed since they were indexed (text_index.rs).
+CREATE TABLE slices(key INTEGER PRIMARY KEY, bits BLOB NOT NULL);
+CREATE TABLE unindexed(block INTEGER PRIMARY KEY);
 -- Snapshots of the app's folds over a subject's records. code: identifies the code that produced it.
 CREATE TABLE folded(subject TEXT PRIMARY KEY, code TEXT NOT NULL, body BLOB NOT NULL);
