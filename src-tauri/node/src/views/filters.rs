@@ -2,6 +2,7 @@
 //! few rows that earlier filters have left.
 
 use super::id_set::{FEW_ROWS, IN_LIST, IdSet};
+use super::participants::party_column;
 use super::query::RowQuery;
 use super::text_search::TextQuery;
 use super::{offers, shipments};
@@ -36,7 +37,8 @@ pub fn participation(views: &Connection, subject: &Subject, party: &Party) -> Re
     let sql = format!(
         "SELECT iif({DORMANT_CONDITION}, max(at, due), '') FROM rows CROSS JOIN parts USING(id) WHERE subject = ?1 AND party = ?2"
     );
-    let last: Option<String> = views.query_optional(&sql, params![subject.as_str(), party.to_string()])?;
+    let last: Option<String> =
+        views.query_optional(&sql, params![subject.as_str(), party_column(&party.to_string())])?;
     Ok(match last.map(|last| last.parse::<Time>()) {
         None => Participation::None,
         Some(Ok(last)) => Participation::Until(last.plus_millis(DORMANT_AFTER_MILLIS)),
@@ -164,7 +166,11 @@ impl Selection<'_> {
         if first.is_few() {
             self.keep(first);
         }
-        self.keep_where("parts", "party = ?", vec![Value::from(query.reader_did())])?;
+        self.keep_where(
+            "parts",
+            "party = ?",
+            vec![Value::from(party_column(&query.reader_did()))],
+        )?;
         // Without a current time no row counts as dormant.
         let Ok(now) = query.now.parse::<Time>() else {
             return Ok(());

@@ -18,20 +18,24 @@ pub struct Journey {
     /// The keys under which its row is indexed.
     pub keys: Vec<String>,
     /// Whether a void is among them, which no fold can subtract.
-    #[serde(default)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_voids: bool,
     /// When it was entered.
     entered: Option<Time>,
     /// The conveyance in the current plan.
+    #[serde(skip_serializing_if = "Option::is_none")]
     assigned: Option<String>,
     /// The time of the latest departure when the plan began to name that conveyance.
+    #[serde(skip_serializing_if = "Option::is_none")]
     assigned_after: Option<Time>,
     /// In the order of their times.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     departures: Vec<Departure>,
     /// The plan with which it was created again after a void.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replanned: Option<Hash>,
     /// The latest change of custody.
+    #[serde(skip_serializing_if = "Option::is_none")]
     taken_over: Option<Time>,
 }
 

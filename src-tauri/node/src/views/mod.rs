@@ -14,6 +14,7 @@ pub mod names;
 mod offers;
 mod order;
 mod outbox;
+mod participants;
 mod query;
 #[cfg(test)]
 mod query_tests;
@@ -128,6 +129,7 @@ pub fn code_hash() -> String {
             include_str!("links.rs"),
             include_str!("names.rs"),
             include_str!("offers.rs"),
+            include_str!("participants.rs"),
             include_str!("recalls.rs"),
             include_str!("row_groups.rs"),
             include_str!("rows.rs"),
@@ -447,6 +449,8 @@ impl Connections {
         let views = open_database(&folder.join(VIEWS_FILE), VIEWS_FILE, 1, &[SCHEMA])?;
         views.pragma_update(None, "synchronous", "NORMAL")?; // derived data: lost commits are only redone
         views.pragma_update(None, "cache_size", -16384)?;
+        // The journal of a single statement would go to a file.
+        views.pragma_update(None, "temp_store", "MEMORY")?;
         Ok(Self {
             ledger: Store::open_read_only(folder)?,
             views,

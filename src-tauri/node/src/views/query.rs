@@ -74,7 +74,7 @@ impl RowQuery {
         (format!("type IN ({})", vec!["?"; types.len()].join(", ")), types)
     }
 
-    /// The reader's did:key, as it appears in subjects and in the `parts` table.
+    /// The reader's did:key, as it appears in subjects.
     pub(super) fn reader_did(&self) -> String {
         self.reader.map(|reader| reader.to_string()).unwrap_or_default()
     }

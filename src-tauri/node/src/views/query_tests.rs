@@ -102,7 +102,9 @@ fn filled_views() -> Connection {
     let sellers = firms.map(|firm| offers::seller_column(&format!("listing:{firm}:N")));
     views.execute(sql, sellers).unwrap();
     let sql = "INSERT INTO parts SELECT ?1, id FROM rows WHERE id % 11 > 0";
-    views.execute(sql, [firms[0].to_string()]).unwrap();
+    views
+        .execute(sql, [super::participants::party_column(&firms[0].to_string())])
+        .unwrap();
     (1..=ROWS).step_by(17).for_each(|id| set_status(&views, id, "at-place"));
     set_texts(&views, 1..=ROWS, 0);
     set_texts(&views, (1..=ROWS).step_by(9), 1);

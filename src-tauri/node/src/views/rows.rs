@@ -5,10 +5,10 @@ use super::row_groups::{self, GroupKey};
 use super::terms::{join_languages, search_text};
 use super::text_search::{self, SearchText};
 use super::writer::note_rewritten;
-use super::{VIEWS_FILE, chips, deliveries, disclosed, links, names, offers, recalls, shipments, words};
+use super::{VIEWS_FILE, chips, deliveries, disclosed, links, names, offers, participants, recalls, shipments, words};
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
-use ledger::{Hash, Party, Record, Subject};
+use ledger::{Hash, Record, Subject};
 use rusqlite::{Connection, OptionalExtension, params};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -23,15 +23,6 @@ use systems::shared::goods::PartyRef;
 use systems::shared::reservation::expand;
 use systems::view::{Row, has_generated_number, is_fully_packed, name_of, packing_of};
 use systems::{Entry, KindId, Payload, State};
-
-/// SQL condition for rows on which no party can act any more.
-const CLOSED_CONDITION: &str = "type || ' ' || status IN ('order declined', 'invoice settled', 'contract declined', 'filing declared', 'inquiry refused',
-    'inquiry read', 'guarantee declined', 'guarantee released', 'finance repaid', 'finance ended', 'shipment cancelled',
-    'loan repaid', 'loan settled', 'loan cancelled')
-    OR type = 'opinion' AND status <> 'flag' OR type = 'tender' AND status = 'closed'
-    OR type = 'dispute' AND status NOT IN ('referred', 'contested')
-    OR type = 'shipment' AND status = 'delivered' AND exceptions = 0 AND NOT discrepancy
-    OR type = 'inquiry' AND status = 'proof-read'";
 
 /// Kinds that change a name which other rows show.
 const RENAMING_KINDS: [&str; 4] = [
@@ -438,7 +429,13 @@ impl<'a> RowWriter<'a> {
         if let Some((journey, keys)) = indexed {
             shipments::save(self.views, id, journey, keys)?;
         }
-        self.save_participants(id, existing.is_none(), &participants(subject, &entry.state))?;
+        participants::save(
+            self.views,
+            id,
+            existing.is_none(),
+            &row,
+            &participants::of(subject, &entry.state),
+        )?;
         self.save_dependencies(subject, id)?;
         Ok(Some(SearchText {
             row: id,
@@ -640,24 +637,6 @@ impl<'a> RowWriter<'a> {
         Ok(found)
     }
 
-    /// Stores the parties to a row, unless it is closed.
-    fn save_participants(&self, id: i64, is_new: bool, parts: &BTreeSet<Party>) -> Result<()> {
-        if parts.is_empty() {
-            return Ok(());
-        }
-        if !is_new {
-            self.views.execute_cached("DELETE FROM parts WHERE id = ?1", [id])?;
-        }
-        let sql = format!(
-            "INSERT OR IGNORE INTO parts(party, id) SELECT ?1, id FROM rows WHERE id = ?2 AND NOT ({CLOSED_CONDITION})"
-        );
-        let mut insert = self.views.prepare_cached(&sql)?;
-        for party in parts {
-            insert.execute(params![party.to_string(), id])?;
-        }
-        Ok(())
-    }
-
     /// Inserts a row, or replaces the one with `id`; returns the id.
     fn save(&self, id: Option<i64>, row: &Row, recall: &str, names: &str) -> Result<i64> {
         let text = serde_json::to_string(row).map_err(|error| NodeError::damaged(VIEWS_FILE, error))?;
@@ -722,38 +701,6 @@ impl<'a> RowWriter<'a> {
 
 pub(super) fn parse_body(record: &Record) -> Option<Payload> {
     Payload::parse(record.kind(), record.body_json()).ok()
-}
-
-/// The parties to a subject on which firms wait for each other. An invoice's links omit its payer and lender, so these
-/// are added.
-fn participants(subject: &Subject, state: &State) -> BTreeSet<Party> {
-    let more = match state {
-        State::Invoice(invoice) => {
-            let payer = match &invoice.payer {
-                PartyRef::Party(party) => Some(*party),
-                PartyRef::Partner(_) => None,
-            };
-            [payer, invoice.pledged.as_ref().map(|pledge| pledge.lender)]
-        }
-        State::Order(_)
-        | State::Contract(_)
-        | State::Dispute(_)
-        | State::Filing(_)
-        | State::Inquiry(_)
-        | State::Guarantee(_)
-        | State::Finance(_)
-        | State::Loan(_)
-        | State::Grant(_)
-        | State::Consent(_)
-        | State::Opinion(_)
-        | State::Tender(_)
-        | State::Shipment(_) => [None; 2],
-        _ => return BTreeSet::new(),
-    };
-    let links = state.links();
-    let named = links.iter().filter(|link| link.as_str().starts_with("party:"));
-    let named = named.filter_map(Subject::owner).chain(subject.owner());
-    named.chain(more.into_iter().flatten()).collect()
 }
 
 /// Whether the subject can back a claim on a listing.

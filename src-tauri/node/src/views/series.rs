@@ -6,12 +6,12 @@ use ledger::Party;
 use rusqlite::{Connection, params};
 
 /// The types in the index `rows_series`, whose numbers are proposed every day.
-const INDEXED_TYPES: &str = "'order', 'invoice', 'shipment', 'partner'";
+const INDEXED_TYPES: &str = "type = 'order' OR type = 'invoice' OR type = 'shipment' OR type = 'partner'";
 
 /// For each length of the counter up to nine digits, the owner's highest number. Only those of one length sort as text.
 pub fn highest_numbers(views: &Connection, row_type: &str, owner: &Party, stem: &str) -> Result<Vec<String>> {
     let source = match INDEXED_TYPES.contains(&format!("'{row_type}'")) {
-        true => format!("rows_series WHERE type IN ({INDEXED_TYPES}) AND"),
+        true => format!("rows_series WHERE ({INDEXED_TYPES}) AND"),
         false => "rows_type_number WHERE".to_owned(),
     };
     let sql = format!(

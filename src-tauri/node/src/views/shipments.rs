@@ -67,9 +67,9 @@ pub struct Run {
     pub held: u32,
 }
 
-/// The key of a consignor or consignee, given its subject. Half a hash takes a third of the subject's space.
+/// The key of a consignor or consignee, given its subject. A quarter of a hash takes a sixth of the subject's space.
 pub fn party_key(subject: &str) -> String {
-    format!("p{}", &Hash::of(subject.as_bytes()).to_string()[..32])
+    format!("p{}", &Hash::of(subject.as_bytes()).to_string()[..16])
 }
 
 /// The key of all runs of a conveyance, or of the run on one day. An empty day is the run without a date.

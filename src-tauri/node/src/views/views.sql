@@ -19,8 +19,8 @@ CREATE INDEX firms_en ON rows(lower(row ->> '$.name.en')) WHERE type IN ('party'
 CREATE INDEX firms_zh ON rows(lower(row ->> '$.name.zh')) WHERE type IN ('party', 'partner');
 CREATE INDEX firms_de ON rows(lower(row ->> '$.name.de')) WHERE type IN ('party', 'partner');
 CREATE INDEX rows_code ON rows(code) WHERE code <> '';
--- The numbers of a series in the order of their counters (series.rs).
-CREATE INDEX rows_series ON rows(type, length(number), number) WHERE type IN ('order', 'invoice', 'shipment', 'partner');
+-- The numbers of a series in the order of their counters (series.rs). For IN, each write would build a table.
+CREATE INDEX rows_series ON rows(type, length(number), number) WHERE type = 'order' OR type = 'invoice' OR type = 'shipment' OR type = 'partner';
 -- The partners that are linked to a member.
 CREATE TABLE linked(id INTEGER PRIMARY KEY, member TEXT NOT NULL);
 -- Bitmaps of the rows that count for the same chips (row_groups.rs); bit n of a word is the id 64 * word + n.
@@ -33,7 +33,7 @@ CREATE TABLE journeys(id INTEGER PRIMARY KEY, journey TEXT NOT NULL);
 -- Shipments by package mark.
 CREATE TABLE marks(mark TEXT NOT NULL, subject TEXT NOT NULL, PRIMARY KEY(mark, subject)) WITHOUT ROWID;
 -- The parties to each open transaction, so that a firm finds its own without scanning all.
-CREATE TABLE parts(party TEXT NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(party, id)) WITHOUT ROWID;
+CREATE TABLE parts(party INTEGER NOT NULL, id INTEGER NOT NULL, PRIMARY KEY(party, id)) WITHOUT ROWID;
 CREATE INDEX parts_id ON parts(id);
 -- The inputs of lots and items and the contents of shipments, for propagating recalls and locating shipped goods.
 CREATE TABLE sources(derived TEXT NOT NULL, source TEXT NOT NULL, PRIMARY KEY(derived, source)) WITHOUT ROWID;

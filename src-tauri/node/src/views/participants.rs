@@ -1,0 +1,83 @@
+//! Indexes the parties to each open transaction.
+
+use crate::error::Result;
+use crate::store::{Sql, hash_prefix};
+use ledger::{Hash, Party, Subject};
+use rusqlite::Connection;
+use std::collections::BTreeSet;
+use systems::State;
+use systems::shared::goods::PartyRef;
+use systems::view::Row;
+
+/// The column `party` for a did:key.
+pub fn party_column(did: &str) -> i64 {
+    hash_prefix(&Hash::of(did.as_bytes()))
+}
+
+/// Whether no party can act on a row any more.
+fn is_closed(row: &Row) -> bool {
+    match (row.r#type.as_str(), row.status.as_str()) {
+        ("order" | "contract" | "guarantee", "declined")
+        | ("invoice", "settled")
+        | ("filing", "declared")
+        | ("inquiry", "refused" | "read" | "proof-read")
+        | ("guarantee", "released")
+        | ("finance", "repaid" | "ended")
+        | ("shipment", "cancelled")
+        | ("loan", "repaid" | "settled" | "cancelled")
+        | ("tender", "closed") => true,
+        ("opinion", status) => status != "flag",
+        ("dispute", status) => !matches!(status, "referred" | "contested"),
+        ("shipment", "delivered") => row.exceptions == 0 && row.discrepancy.is_none(),
+        _ => false,
+    }
+}
+
+/// Stores the parties to a row, unless it is closed.
+pub fn save(views: &Connection, id: i64, is_new: bool, row: &Row, parties: &BTreeSet<Party>) -> Result<()> {
+    let stored: Vec<i64> = match is_new || parties.is_empty() {
+        true => Vec::new(),
+        false => views.query_column("SELECT party FROM parts WHERE id = ?1", [id])?,
+    };
+    let open = parties.iter().filter(|_| !is_closed(row));
+    let open = Vec::from_iter(open.map(|party| party_column(&party.to_string())));
+    for party in stored.iter().filter(|party| !open.contains(party)) {
+        views.execute_cached("DELETE FROM parts WHERE party = ?1 AND id = ?2", [*party, id])?;
+    }
+    for party in open.iter().filter(|party| !stored.contains(party)) {
+        views.execute_cached("INSERT OR IGNORE INTO parts(party, id) VALUES(?1, ?2)", [*party, id])?;
+    }
+    Ok(())
+}
+
+/// The parties to a subject on which firms wait for each other. An invoice's links omit its payer and lender, so these
+/// are added.
+pub fn of(subject: &Subject, state: &State) -> BTreeSet<Party> {
+    let more = match state {
+        State::Invoice(invoice) => {
+            let payer = match &invoice.payer {
+                PartyRef::Party(party) => Some(*party),
+                PartyRef::Partner(_) => None,
+            };
+            [payer, invoice.pledged.as_ref().map(|pledge| pledge.lender)]
+        }
+        State::Order(_)
+        | State::Contract(_)
+        | State::Dispute(_)
+        | State::Filing(_)
+        | State::Inquiry(_)
+        | State::Guarantee(_)
+        | State::Finance(_)
+        | State::Loan(_)
+        | State::Grant(_)
+        | State::Consent(_)
+        | State::Opinion(_)
+        | State::Tender(_)
+        | State::Shipment(_) => [None; 2],
+        _ => return BTreeSet::new(),
+    };
+    let links = state.links();
+    let named = links.iter().filter(|link| link.as_str().starts_with("party:"));
+    let named = named.filter_map(Subject::owner).chain(subject.owner());
+    named.chain(more.into_iter().flatten()).collect()
+}
