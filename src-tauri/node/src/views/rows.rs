@@ -673,7 +673,9 @@ impl<'a> RowWriter<'a> {
                 row.at,
                 row.due.as_deref().unwrap_or_default(),
                 join_languages(&row.owner),
-                row.quantity.as_ref().map_or(0, |quantity| quantity.value),
+                row.quantity
+                    .as_ref()
+                    .map_or(0, |quantity| quantity.millionths().unwrap_or(i64::MAX)),
                 row.code.as_deref().unwrap_or_default(),
                 text,
                 shipments::run_column(row),
