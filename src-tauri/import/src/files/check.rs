@@ -1,7 +1,7 @@
-//! Composes the records of imported rows as the real run will, including private fields, and checks them against the
+//! Composes the records of imported rows once, including private fields, and checks them against the
 //! rules. Nothing is signed or stored.
 
-use super::ready::ReadyRow;
+use super::ready::{DraftedRow, ReadyRow, ReadyRows};
 use super::row_problem;
 use super::rows::{self, ValidRow};
 use super::types::RowProblem;
@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::parties::records::PartnerNamed;
 use workspace::open_ledger::Workspace;
+use workspace::records::checked::CheckedDraft;
 use workspace::records::compose::{Composer, Signer};
 use workspace::records::subjects::created_subjects;
 
@@ -25,6 +26,8 @@ const MAX_KEPT_PARTNERS: usize = 20_000;
 #[derive(Default)]
 pub(super) struct CheckedRows {
     pub(super) ready: Vec<ReadyRow>,
+    /// Their drafts.
+    pub(super) packed: ReadyRows,
     /// The partners that the ready rows need and the ledger does not hold, by number.
     pub(super) partners: BTreeMap<String, PartnerNamed>,
     pub(super) refused: Vec<RowProblem>,
@@ -75,24 +78,24 @@ impl<'a> Checker<'a> {
             let warnings = row.warnings.iter();
             let warnings = warnings.map(|warning| row_problem(row.row, &row.id, warning, language));
             checked.doubtful.extend(warnings);
-            match draft.and_then(|(draft, _)| self.record_of(draft)) {
-                Ok(record) => {
+            match draft.and_then(|(draft, salted)| Ok((self.record_of(draft)?, salted))) {
+                Ok((record, salted)) => {
+                    checkable.push((row, CheckedDraft::of(&record, salted)?));
                     records.push(record);
-                    checkable.push(row);
                 }
                 Err(error) => checked.refused.push(problem(&row, error)),
             }
         }
         let mut outcomes = workspace.node.check(&records)?.into_iter();
         let new_partners = partners.iter().filter(|(_, record)| record.is_some());
-        let mut unauthorised = BTreeMap::new();
+        let (mut unauthorised, mut drafted) = (BTreeMap::new(), Vec::new());
         for ((number, _), outcome) in new_partners.zip(outcomes.by_ref().take(partner_count)) {
             match outcome {
                 Err(violation) if violation.rule == "shared.mandate" => unauthorised.extend([(number, violation)]),
                 other => other?,
             }
         }
-        for (row, outcome) in checkable.into_iter().zip(outcomes) {
+        for ((row, draft), outcome) in checkable.into_iter().zip(outcomes) {
             let of_partner = row
                 .partners
                 .iter()
@@ -106,6 +109,11 @@ impl<'a> Checker<'a> {
                     checked.partners.entry(partner.number.clone()).or_insert(partner);
                 }
             }
+            drafted.push(DraftedRow {
+                row: row.row,
+                id: row.id.clone(),
+                draft,
+            });
             checked.ready.push(ReadyRow {
                 row: row.row,
                 id: row.id,
@@ -113,6 +121,7 @@ impl<'a> Checker<'a> {
                 private: row.private,
             });
         }
+        checked.packed = ReadyRows::pack(drafted)?;
         Ok(checked)
     }
 

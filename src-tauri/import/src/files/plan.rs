@@ -190,7 +190,7 @@ fn plan_events(
     report.refused.extend(checked.refused);
     report.doubtful.extend(checked.doubtful);
     let mut plan = ImportPlan {
-        ready: ReadyRows::pack(&checked.ready)?,
+        ready: checked.packed,
         report,
         ..ImportPlan::default()
     };
@@ -242,7 +242,6 @@ struct SectionPlan {
     /// The problems found before the rules were asked.
     report: ImportReport,
     checked: CheckedRows,
-    packed: ReadyRows,
     existing: Vec<ExistingRow>,
     summary: ReconcileSummary,
     notes: Vec<Remark>,
@@ -272,7 +271,7 @@ impl SheetPlanner<'_> {
                 section.outcomes.extend(repriced.iter().map(|row| (*row, "kept")));
                 preview::add_rows(&mut values, &section.checked.ready, section.existing);
                 plan.outcomes.extend(section.outcomes);
-                plan.ready.append(section.packed);
+                plan.ready.append(section.checked.packed);
                 summary.append(section.summary);
                 for (number, partner) in section.checked.partners {
                     partners.entry(number).or_insert(partner);
@@ -346,7 +345,6 @@ impl SheetPlanner<'_> {
         Ok(SectionPlan {
             outcomes,
             report,
-            packed: ReadyRows::pack(&checked.ready)?,
             checked,
             existing,
             summary,

@@ -1,4 +1,4 @@
-//! Holds the rows that passed the checks until they are signed, compressed to a twentieth of their size in memory.
+//! Holds the rows that passed the checks until they are signed, compressed.
 
 use base::error::{ErrorCode, Result, UserError};
 use flate2::Compression;
@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 use std::io::Read as _;
 use systems::Payload;
+use workspace::records::checked::CheckedDraft;
 use workspace::records::compose::PrivateValues;
 
-/// A row ready to be signed.
-#[derive(Serialize, Deserialize)]
+/// A row that passed the checks.
 pub(super) struct ReadyRow {
     pub(super) row: u32,
     pub(super) id: String,
@@ -18,12 +18,20 @@ pub(super) struct ReadyRow {
     pub(super) private: PrivateValues,
 }
 
+/// What is kept of such a row until it is signed.
+#[derive(Serialize, Deserialize)]
+pub(super) struct DraftedRow {
+    pub(super) row: u32,
+    pub(super) id: String,
+    pub(super) draft: CheckedDraft,
+}
+
 /// A queue of ready rows.
 #[derive(Default)]
 pub(super) struct ReadyRows {
     count: usize,
     /// The first rows.
-    unpacked: Vec<ReadyRow>,
+    unpacked: Vec<DraftedRow>,
     /// The others, as lists in compressed JSON.
     packed: VecDeque<Box<[u8]>>,
 }
@@ -32,15 +40,15 @@ fn fault(error: impl ToString) -> UserError {
     ErrorCode::ProgramFault.with("what", error)
 }
 
-fn unpack(bytes: &[u8]) -> Result<Vec<ReadyRow>> {
+fn unpack(bytes: &[u8]) -> Result<Vec<DraftedRow>> {
     let mut text = Vec::new();
     DeflateDecoder::new(bytes).read_to_end(&mut text).map_err(fault)?;
     serde_json::from_slice(&text).map_err(fault)
 }
 
 impl ReadyRows {
-    pub(super) fn pack(rows: &[ReadyRow]) -> Result<Self> {
-        let (text, mut bytes) = (serde_json::to_vec(rows).map_err(fault)?, Vec::new());
+    pub(super) fn pack(rows: Vec<DraftedRow>) -> Result<Self> {
+        let (text, mut bytes) = (serde_json::to_vec(&rows).map_err(fault)?, Vec::new());
         let mut encoder = DeflateEncoder::new(text.as_slice(), Compression::fast());
         encoder.read_to_end(&mut bytes).map_err(fault)?;
         Ok(Self {
@@ -61,7 +69,7 @@ impl ReadyRows {
     }
 
     /// Visits all rows, unpacking one list at a time.
-    pub(super) fn visit(&self, mut visit: impl FnMut(&ReadyRow) -> Result<()>) -> Result<()> {
+    pub(super) fn visit(&self, mut visit: impl FnMut(&DraftedRow) -> Result<()>) -> Result<()> {
         self.unpacked.iter().try_for_each(&mut visit)?;
         for bytes in &self.packed {
             unpack(bytes)?.iter().try_for_each(&mut visit)?;
@@ -70,7 +78,7 @@ impl ReadyRows {
     }
 
     /// Removes up to `count` rows from the front.
-    pub(super) fn take(&mut self, count: usize) -> Result<Vec<ReadyRow>> {
+    pub(super) fn take(&mut self, count: usize) -> Result<Vec<DraftedRow>> {
         while self.unpacked.len() < count
             && let Some(bytes) = self.packed.pop_front()
         {

@@ -4,8 +4,8 @@ use super::check::{ALREADY_EXISTS, violation_problem};
 use super::documents::{self, DocumentPlan};
 use super::job::{ImportJob, PlanBasis};
 use super::plan::{ImportPlan, plan_import};
-use super::ready::ReadyRow;
-use super::types::{CorrectedCell, RowProblem};
+use super::ready::DraftedRow;
+use super::types::CorrectedCell;
 use super::{ImportContent, ImportFile, answers, mark_imported, save_source, status, tally};
 use crate::event_goods::steps::GoodsPlan;
 use base::error::{ErrorCode, Result, UserError};
@@ -17,7 +17,7 @@ use node::{BatchTicket, Outcome};
 use serde_json::json;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
-use systems::Payload;
+use systems::{KindId, Payload};
 use workspace::follow_up;
 use workspace::local::import_history;
 use workspace::open_ledger::{Identity, Workspace};
@@ -246,7 +246,8 @@ fn sign_rows(
 /// The records of some partners and then of some rows, of which nothing is stored yet.
 struct SignedBatch {
     partners: usize,
-    rows: Vec<ReadyRow>,
+    /// The number and id of each row.
+    rows: Vec<(u32, String)>,
     records: Vec<Record>,
     salted: Vec<SaltedFields>,
 }
@@ -254,23 +255,30 @@ struct SignedBatch {
 /// A batch that the node is writing.
 struct SubmittedBatch {
     partners: usize,
-    rows: Vec<ReadyRow>,
+    rows: Vec<((u32, String), Record)>,
     ticket: BatchTicket,
 }
 
 impl SignedBatch {
-    fn sign(workspace: &Workspace, identity: &Identity, partners: &[Payload], rows: Vec<ReadyRow>) -> Result<Self> {
+    fn sign(
+        workspace: &Workspace,
+        identity: &Identity,
+        partners: &[Payload],
+        drafted: Vec<DraftedRow>,
+    ) -> Result<Self> {
         let signer = Signer::new(workspace, identity);
         let (mut composer, none) = (Composer::new(workspace), PrivateValues::new());
-        composer.preload(&identity.party, rows.iter().map(|row| &row.payload))?;
-        let payloads = partners.iter().map(|partner| (partner, &none));
-        let (mut records, mut salted) = (Vec::new(), Vec::new());
-        for (payload, private) in payloads.chain(rows.iter().map(|row| (&row.payload, &row.private))) {
-            let (draft, openings) =
-                composer.draft_with_private(&identity.party, payload, private, workspace.clock.now())?;
-            records.push(signer.sign(draft)?);
-            salted.push(openings);
+        let (mut signed, mut rows) = (Vec::new(), Vec::new());
+        for partner in partners {
+            let (draft, salted) =
+                composer.draft_with_private(&identity.party, partner, &none, workspace.clock.now())?;
+            signed.push((signer.sign(draft)?, salted));
         }
+        for DraftedRow { row, id, draft } in drafted {
+            signed.push(draft.sign(&composer, &signer, workspace.clock.now())?);
+            rows.push((row, id));
+        }
+        let (records, salted) = signed.into_iter().unzip();
         Ok(Self {
             partners: partners.len(),
             rows,
@@ -285,13 +293,16 @@ impl SignedBatch {
         import_history::note(workspace, &self.records)?;
         edits::note(workspace, &self.records)?;
         // An amendment without a source file is a correction by hand.
-        let rows = self.records.iter().skip(self.partners).zip(&self.rows);
-        let sourced =
-            rows.filter(|(_, row)| !matches!(row.payload, Payload::ProductDefined(_) | Payload::ShipmentPlanned(_)));
-        save_source(workspace, file, sourced.map(|(record, _)| record.id()))?;
+        let of_rows = &self.records[self.partners..];
+        let creations = [KindId::ProductDefined, KindId::ShipmentPlanned].map(KindId::text);
+        let sourced = of_rows
+            .iter()
+            .filter(|record| !creations.contains(&record.kind().as_str()));
+        save_source(workspace, file, sourced.map(Record::id))?;
+        let rows = self.rows.into_iter().zip(of_rows.iter().cloned()).collect();
         Ok(SubmittedBatch {
             partners: self.partners,
-            rows: self.rows,
+            rows,
             ticket: workspace.node.submit_batch(self.records)?,
         })
     }
@@ -302,19 +313,13 @@ impl SubmittedBatch {
     fn settle(self, workspace: &Workspace, job: &ImportJob) -> Result<()> {
         let receipts = take_receipts(self.ticket.wait())?;
         private::discard_refused(workspace, &receipts)?;
-        let refused: Vec<RowProblem> = receipts
-            .into_iter()
-            .skip(self.partners)
-            .zip(&self.rows)
-            .filter_map(|(receipt, row)| match receipt.outcome {
-                Outcome::Refused(violation) => Some(violation_problem(
-                    (row.row, &row.id, &row.payload),
-                    &violation.into(),
-                    job.language,
-                )),
-                Outcome::Confirmed { .. } | Outcome::Signed => None,
-            })
-            .collect();
+        let mut refused = Vec::new();
+        for (receipt, ((row, id), record)) in receipts.into_iter().skip(self.partners).zip(&self.rows) {
+            if let Outcome::Refused(violation) = receipt.outcome {
+                let payload = Payload::parse(record.kind(), record.body_json())?;
+                refused.push(violation_problem((*row, id, &payload), &violation.into(), job.language));
+            }
+        }
         job.advance(self.rows.len(), refused);
         Ok(())
     }

@@ -35,7 +35,10 @@ pub(super) fn with_warnings(workspace: &Workspace, mut plan: ImportPlan, languag
                 add(&payload, Some(&private))?;
             }
         }
-        plan.ready.visit(|row| add(&row.payload, Some(&row.private)))
+        plan.ready.visit(|row| {
+            let (payload, private) = row.draft.content()?;
+            add(&payload, Some(&private))
+        })
     })?;
     let mut seen = BTreeSet::new();
     let hits = screening

@@ -12,6 +12,7 @@ use crate::hash::Hash;
 use crate::ids::{Kind, Party, Subject, Time};
 use crate::keys::{PublicKey, SecretKey};
 
+const BODY_START: &[u8] = br#"{"body":"#;
 const READS_KEY: &[u8] = br#""reads":["#;
 /// The canonical text of a proof before its value.
 const PROOF_START: &str = r#"{"cryptosuite":"eddsa-jcs-2022","proofPurpose":"assertionMethod","#;
@@ -69,7 +70,16 @@ impl RecordDraft {
     /// # Errors
     /// If the draft breaks a rule of section 1 or 3.
     pub fn sign(self, key: &SecretKey) -> Result<Record, RecordError> {
-        self.with_proof(key.public(), |message| key.sign(message))
+        self.with_proof(key.public(), None, |message| key.sign(message))
+    }
+
+    /// Like [`RecordDraft::sign`], with a body that is canonical text already. The member `body` is ignored.
+    ///
+    /// # Errors
+    /// As [`RecordDraft::sign`].
+    pub fn sign_with_body(mut self, body: &str, key: &SecretKey) -> Result<Record, RecordError> {
+        self.body = Value::Null;
+        self.with_proof(key.public(), Some(body), |message| key.sign(message))
     }
 
     /// The record that `key` would sign, with a signature that never verifies. It serves to ask the rules in advance.
@@ -78,10 +88,15 @@ impl RecordDraft {
     /// As [`RecordDraft::sign`].
     pub fn for_dry_run(self, key: PublicKey) -> Result<Record, RecordError> {
         // Its scalar is above the group order, and no signature has a longer text.
-        self.with_proof(key, |_| [u8::MAX; 64])
+        self.with_proof(key, None, |_| [u8::MAX; 64])
     }
 
-    fn with_proof(mut self, key: PublicKey, sign: impl FnOnce(&[u8]) -> [u8; 64]) -> Result<Record, RecordError> {
+    fn with_proof(
+        mut self,
+        key: PublicKey,
+        body: Option<&str>,
+        sign: impl FnOnce(&[u8]) -> [u8; 64],
+    ) -> Result<Record, RecordError> {
         self.subjects.sort();
         self.reads.sort();
         self.refers.sort();
@@ -100,6 +115,9 @@ impl RecordDraft {
             subjects: &self.subjects,
             until: self.until,
         })?;
+        if let Some(body) = body {
+            record = [BODY_START, body.as_bytes(), &record[BODY_START.len() + "null".len()..]].concat();
+        }
         let name = key.multibase();
         let end = format!(r#""type":"DataIntegrityProof","verificationMethod":"did:key:{name}#{name}"}}"#);
         let options = Hash::of_parts(&[PROOF_START.as_bytes(), end.as_bytes()]);

@@ -150,7 +150,7 @@ fn accepts_only_committed_openings_addressed_to_us() {
     let identity = firm.identity();
     let payload = serde_json::from_value(decline_payload(&order)).unwrap();
     let mut draft = Composer::new(&firm).draft(&identity.party, &payload).unwrap();
-    let salted = commit_private_fields(&mut draft, &fields).unwrap();
+    let salted = commit_private_fields(&mut draft, fields).unwrap();
     let answer = Signer::new(&firm, &identity).sign(draft).unwrap();
     let id = answer.id().to_string();
     let [note, other, plain] = <[Opening; 3]>::try_from(record_openings(answer.id(), salted)).unwrap();

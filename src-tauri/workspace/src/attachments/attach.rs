@@ -298,7 +298,7 @@ pub(crate) fn prepare_for_review(
     let fields: PrivateValues = numbered
         .map(|(at, named)| (format!("{ATTACHMENT_PREFIX}{}", at + 1), json!(named)))
         .collect();
-    let salted = commit_private_fields(draft, &fields)?;
+    let salted = commit_private_fields(draft, fields)?;
     Ok(Some(ReviewAttachments {
         attached,
         documents,

@@ -30,7 +30,7 @@ pub type SaltedFields = Vec<(String, Hash, Value)>;
 pub struct Composer<'a> {
     alliance: Alliance,
     clock: &'a dyn Clock,
-    node: &'a Node,
+    pub(super) node: &'a Node,
     /// Subject states after the earlier drafts, which may have changed their subscribers.
     states: RefCell<HashMap<Subject, Arc<State>>>,
     /// Subjects that were not found; a record asks for each of its new ones several times.
@@ -231,7 +231,6 @@ impl<'a> Composer<'a> {
             payload.access_set_with_subscribers(party, |subject| lookups.value(self.subscribers(subject)))
         })??;
         let has_validators = self.has_validators.clone()?;
-        let dates_itself = self.is_block_time_ahead && dating::allows_self_dating(&self.alliance, has_validators);
         let original = payload
             .void()
             .map_or(Ok(None), |void| self.node.known_record(&void.record))?;
@@ -267,14 +266,21 @@ impl<'a> Composer<'a> {
             seen,
             refers: access_set.refers,
             claimed,
-            until: claimed.plus_millis(match dates_itself {
-                true => dating::SELF_DATED_MILLIS,
-                false => VALIDITY_MILLIS,
-            }),
+            until: self.valid_until(claimed)?,
             nonce: node::random()?,
             body: payload.body(),
             commits: Vec::new(),
         })
+    }
+
+    pub(super) fn valid_until(&self, claimed: Time) -> Result<Time> {
+        let allows_self_dating = dating::allows_self_dating(&self.alliance, self.has_validators.clone()?);
+        Ok(
+            claimed.plus_millis(match self.is_block_time_ahead && allows_self_dating {
+                true => dating::SELF_DATED_MILLIS,
+                false => VALIDITY_MILLIS,
+            }),
+        )
     }
 
     fn next_turn(&self, subject: &Subject) -> Result<u64> {
@@ -295,14 +301,17 @@ fn later_entry(confirmed: Option<Entry>, pending: Option<&Entry>) -> Option<Entr
 
 /// Adds commitments to the private fields to a draft. The returned salts and values must be stored with the record's
 /// id.
-pub fn commit_private_fields(draft: &mut RecordDraft, fields: &PrivateValues) -> Result<SaltedFields> {
-    let mut salted = SaltedFields::with_capacity(fields.len());
+pub fn commit_private_fields(
+    draft: &mut RecordDraft,
+    fields: impl IntoIterator<Item = (String, Value)>,
+) -> Result<SaltedFields> {
+    let mut salted = SaltedFields::new();
     for (name, value) in fields {
         let salt = Hash(node::random::<32>()?);
         let commitment =
-            Commitment::to(name, value, &salt).map_err(|error| ErrorCode::BadText.at(name).with("what", error))?;
+            Commitment::to(&name, &value, &salt).map_err(|error| ErrorCode::BadText.at(&name).with("what", error))?;
         draft.commits.push(commitment);
-        salted.push((name.clone(), salt, value.clone()));
+        salted.push((name, salt, value));
     }
     Ok(salted)
 }

@@ -1,6 +1,7 @@
 //! Writes to the ledger: composes records, commits to their private fields and submits them.
 
 pub mod captured;
+pub mod checked;
 pub mod compose;
 pub mod details;
 pub mod documents;

@@ -54,23 +54,22 @@ pub(crate) fn commit_for_readers(
         // Such names are reserved for attached documents.
         return Err(ErrorCode::BadCall.with("what", name));
     }
-    let with_readers = |(name, value): (&String, &Value)| {
+    let with_readers = |(name, value): (String, Value)| {
         let private_value = PrivateValue {
             readers: match name == INTERNAL_NOTE {
                 true => vec![draft.party],
                 false => readers.iter().copied().collect(),
             },
-            value: value.clone(),
+            value,
         };
-        (name.clone(), private_value)
+        (name, private_value)
     };
-    let fields: Vec<(String, PrivateValue)> = pieces::split(private)?.iter().map(with_readers).collect();
+    let fields: Vec<(String, PrivateValue)> = pieces::split(private)?.into_iter().map(with_readers).collect();
     let values = fields
         .iter()
         .map(|(name, private_value)| (name.clone(), json!(private_value)));
-    let values: PrivateValues = values.collect();
     // Texts that cannot be signed are rejected here, with the reason.
-    let salted = compose::commit_private_fields(draft, &values)?;
+    let salted = compose::commit_private_fields(draft, values)?;
     match fields.iter().find(|(_, private_value)| !private_value.is_valid()) {
         Some((name, _)) => Err(ErrorCode::PrivateTooLong.at(name)),
         None => Ok(salted),
