@@ -3,8 +3,9 @@
 use crate::error::Result;
 use crate::private::at_rest::is_intact;
 use crate::private::attachments::{ATTACHMENT_PREFIX, ATTACHMENTS_SPACE, DocumentMetadata, StoredAttachment};
-use crate::private::fields::{OPENINGS_SPACE, StoredOpenings};
+use crate::private::fields::OPENINGS_SPACE;
 use crate::private::openings::{ERASED_SPACE, PROFILE_COPIES_SPACE};
+use crate::private::stored_openings::StoredOpenings;
 use crate::store::local_store::LOCAL_STORE_FILE;
 use crate::store::{Sql as _, open_reader};
 use ledger::{Hash, Opening, Record};

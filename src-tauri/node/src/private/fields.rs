@@ -10,6 +10,7 @@ use crate::private::at_rest;
 use crate::private::openings::{
     ERASED_SPACE, MAX_BYTES_PER_PARTY, OpeningBatch, OpeningCheck, is_erased, is_known_record, verify_openings,
 };
+use crate::private::stored_openings::StoredOpenings;
 use crate::runtime::Node;
 use crate::store::local_store::{Change, LOCAL_STORE_FILE, LocalStore};
 use crate::store::protection::ENCRYPTED_FOR;
@@ -69,14 +70,6 @@ impl PrivateValue {
 
 fn is_readable_by(opening: &Opening, party: &Party) -> bool {
     PrivateValue::from_opening(opening).is_some_and(|private| private.readers.contains(party))
-}
-
-/// A record's openings as stored.
-#[derive(Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct StoredOpenings {
-    pub author: Party,
-    pub openings: Vec<Opening>,
 }
 
 /// A peer that openings are disclosed to.

@@ -5,3 +5,4 @@ pub mod attachments;
 pub mod fields;
 pub mod mail;
 pub mod openings;
+pub mod stored_openings;
