@@ -23,6 +23,7 @@ use base::i18n::Language;
 use formats::fields::SheetKind;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::mpsc::sync_channel;
 use systems::Payload;
 use workspace::open_ledger::Workspace;
 
@@ -259,30 +260,28 @@ impl SheetPlanner<'_> {
         };
         let (mut values, mut summary) = (ImportValues::default(), ReconcileSummary::default());
         let (mut partners, mut remarks, mut noted) = (BTreeMap::new(), Vec::new(), BTreeSet::new());
-        let threads = std::thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS));
-        for sections in self.survey.sections.chunks(threads) {
-            for mut section in self.plan_in_parallel(sections)? {
-                let rows = (section.checked.ready.as_slice(), section.existing.as_mut_slice());
-                let is_repeated = plan.report.already_imported.is_some();
-                let repriced = plan
-                    .prices
-                    .add(self.workspace, section.prices, rows, &file.options, is_repeated)?;
-                section.summary.unchanged -= saturating_u32(repriced.len() as u64);
-                section.outcomes.extend(repriced.iter().map(|row| (*row, "kept")));
-                preview::add_rows(&mut values, &section.checked.ready, section.existing);
-                plan.outcomes.extend(section.outcomes);
-                plan.ready.append(section.checked.packed);
-                summary.append(section.summary);
-                for (number, partner) in section.checked.partners {
-                    partners.entry(number).or_insert(partner);
-                }
-                let is_new = |note: &Remark| noted.insert((note.code, note.field.clone(), note.value.clone()));
-                remarks.extend(section.notes.into_iter().filter(is_new));
-                let (early, late) = (section.report, (section.checked.refused, section.checked.doubtful));
-                plan.report.refused.extend(early.refused.into_iter().chain(late.0));
-                plan.report.doubtful.extend(early.doubtful.into_iter().chain(late.1));
+        self.plan_in_parallel(|mut section| {
+            let rows = (section.checked.ready.as_slice(), section.existing.as_mut_slice());
+            let is_repeated = plan.report.already_imported.is_some();
+            let repriced = plan
+                .prices
+                .add(self.workspace, section.prices, rows, &file.options, is_repeated)?;
+            section.summary.unchanged -= saturating_u32(repriced.len() as u64);
+            section.outcomes.extend(repriced.iter().map(|row| (*row, "kept")));
+            preview::add_rows(&mut values, &section.checked.ready, section.existing);
+            plan.outcomes.extend(section.outcomes);
+            plan.ready.append(section.checked.packed);
+            summary.append(section.summary);
+            for (number, partner) in section.checked.partners {
+                partners.entry(number).or_insert(partner);
             }
-        }
+            let is_new = |note: &Remark| noted.insert((note.code, note.field.clone(), note.value.clone()));
+            remarks.extend(section.notes.into_iter().filter(is_new));
+            let (early, late) = (section.report, (section.checked.refused, section.checked.doubtful));
+            plan.report.refused.extend(early.refused.into_iter().chain(late.0));
+            plan.report.doubtful.extend(early.doubtful.into_iter().chain(late.1));
+            Ok(())
+        })?;
         plan.partners = partners.into_values().map(Payload::PartnerNamed).collect();
         preview::finish(self.workspace, &mut values, &plan.partners)?;
         plan.report.rows = saturating_u32(self.reader.table.rows.len() as u64);
@@ -302,21 +301,33 @@ impl SheetPlanner<'_> {
         Ok(plan)
     }
 
-    /// Plans the first section on this thread and each other on one of its own.
-    fn plan_in_parallel(&self, sections: &[Vec<usize>]) -> Result<Vec<SectionPlan>> {
+    /// Plans the sections on threads that take turns, and passes them on in their order.
+    fn plan_in_parallel(&self, mut add: impl FnMut(SectionPlan) -> Result<()>) -> Result<()> {
+        let sections = &self.survey.sections;
+        let count = std::thread::available_parallelism().map_or(1, |cores| cores.get().min(MAX_THREADS));
+        if count.min(sections.len()) < 2 {
+            return sections.iter().try_for_each(|section| add(self.plan_section(section)?));
+        }
+        let panicked = || Err(ErrorCode::ProgramFault.with("what", "import"));
         std::thread::scope(|scope| {
-            let mut threads = Vec::new();
-            for section in sections.iter().skip(1) {
+            let (mut threads, mut queues) = (Vec::new(), Vec::new());
+            for first in 0..count {
+                let (sender, queue) = sync_channel(1);
+                let mut own = sections.iter().skip(first).step_by(count);
+                let work = move || own.all(|section| sender.send(self.plan_section(section)).is_ok());
                 let thread = std::thread::Builder::new().name("import-plan".to_owned());
-                let thread = thread.spawn_scoped(scope, move || self.plan_section(section));
+                let thread = thread.spawn_scoped(scope, work);
                 threads.push(thread.map_err(|error| ErrorCode::NoThread.with("what", error))?);
+                queues.push(queue);
             }
-            let mut plans: Vec<_> = sections.iter().take(1).map(|first| self.plan_section(first)).collect();
+            let mut turns = queues.iter().cycle().take(sections.len());
+            let mut outcome = turns.try_for_each(|queue| queue.recv().map_or_else(|_| panicked(), |plan| add(plan?)));
+            // After an error, this ends the threads.
+            drop(queues);
             for thread in threads {
-                let panicked = |_| Err(ErrorCode::ProgramFault.with("what", "import"));
-                plans.push(thread.join().unwrap_or_else(panicked));
+                outcome = thread.join().map_or_else(|_| panicked(), |_| outcome);
             }
-            plans.into_iter().collect()
+            outcome
         })
     }
 
