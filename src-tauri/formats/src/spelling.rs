@@ -7,13 +7,25 @@ pub fn is_han(c: char) -> bool {
     matches!(c, '\u{3400}'..='\u{9fff}')
 }
 
+/// Whether Unicode's tables are not needed for a character, as for most.
+const fn is_plain(c: char) -> bool {
+    c.is_ascii() || matches!(c, '\u{4e00}'..='\u{9fff}')
+}
+
 /// The words of a text in lower case and without accents. A change of script ends a word too.
 pub fn tokenize(text: &str) -> Vec<String> {
+    match text.chars().all(is_plain) {
+        true => split_words(text.chars().map(|c| c.to_ascii_lowercase())),
+        false => split_words(text.nfkd().flat_map(char::to_lowercase)),
+    }
+}
+
+fn split_words(letters: impl Iterator<Item = char>) -> Vec<String> {
     let mut tokens: Vec<String> = Vec::new();
     let mut script = None;
-    let letters = text.nfkd().flat_map(char::to_lowercase);
     for c in letters.filter(|c| !matches!(c, '\u{300}'..='\u{36f}')) {
-        let before = std::mem::replace(&mut script, c.is_alphanumeric().then(|| is_han(c)));
+        let is_in_word = (is_plain(c) && !c.is_ascii()) || c.is_alphanumeric();
+        let before = std::mem::replace(&mut script, is_in_word.then(|| is_han(c)));
         if script.is_some() && script != before {
             tokens.push(String::new());
         }
@@ -29,13 +41,10 @@ pub fn tokenize(text: &str) -> Vec<String> {
 
 /// A key shared by all spellings of a term: `HS-Code`, `HSCode` and `hs code` have the same one.
 pub fn spelling_key(text: &str) -> String {
-    // Most texts need no normalisation.
-    if text
-        .chars()
-        .all(|c| c.is_ascii() || matches!(c, '\u{4e00}'..='\u{9fff}'))
-    {
-        let letters = text.chars().filter(|c| !c.is_ascii() || c.is_ascii_alphanumeric());
-        return letters.map(|c| c.to_ascii_lowercase()).collect();
+    if text.chars().all(is_plain) {
+        let mut key = text.to_ascii_lowercase();
+        key.retain(|c| !c.is_ascii() || c.is_ascii_alphanumeric());
+        return key;
     }
     tokenize(text).concat()
 }

@@ -42,8 +42,11 @@ impl RowParser<'_> {
     /// The modes in `Road + Sea + Rail`, as an export writes them; empty for any other text.
     fn modes_by_leg(&self) -> Vec<Mode> {
         let text = self.text("mode").unwrap_or_default();
+        if !text.contains(" + ") {
+            return Vec::new();
+        }
         let modes: Option<Vec<Mode>> = text.split(" + ").map(vocabulary::parse_mode).collect();
-        modes.filter(|modes| modes.len() > 1).unwrap_or_default()
+        modes.unwrap_or_default()
     }
 
     /// The mode that the row's other cells leave no doubt about.
@@ -91,7 +94,8 @@ impl RowParser<'_> {
     /// `LCL` or nothing in the cell `load`.
     pub(super) fn parse_mode(&mut self) -> Mode {
         let (text, other) = (self.given_text("mode"), self.parse_load_column().unwrap_or_default());
-        let stated = text.as_deref().map_or(Some(Service::default()), parse_service);
+        let parse = |text: &str| self.conventions.services.get(text, || parse_service(text));
+        let stated = text.as_deref().map_or(Some(Service::default()), parse);
         let mut load = stated.and_then(|stated| stated.load).or(other.load);
         let known = stated.and_then(|stated| {
             let chosen = self.conventions.mode.filter(|_| text.is_none());

@@ -12,6 +12,7 @@ use formats::answers::Answers;
 use formats::currencies;
 use formats::dates::{self, DateOrder, ParsedDate};
 use formats::fields::{self, CellType, Field, Header, SheetKind};
+use formats::freight_words::Service;
 use formats::places::{self, ParsedPlace};
 use formats::table::Table;
 use formats::values::{self, DecimalMark};
@@ -44,6 +45,8 @@ pub(super) struct Conventions {
     places: [Memo<ParsedPlace>; 2],
     /// The names in each list of stops.
     pub(super) stops: Memo<Option<Vec<String>>>,
+    /// What each text of the column of modes says.
+    pub(super) services: Memo<Option<Service>>,
     /// Questions about the columns that remain ambiguous.
     pub(super) questions: Vec<ImportQuestion>,
 }
@@ -68,6 +71,7 @@ impl Conventions {
             locode_fields: BTreeSet::new(),
             places: Default::default(),
             stops: Memo::default(),
+            services: Memo::default(),
             questions: Vec::new(),
         };
         let (mut dates, mut numbers, mut date_columns) = (DatesByField::new(), Vec::new(), Vec::new());

@@ -8,7 +8,8 @@ use formats::countries;
 use formats::spelling::{self, is_han};
 use formats::vocabulary::countries_of_legal_form;
 use ledger::Subject;
-use std::collections::BTreeMap;
+use std::collections::HashMap;
+use std::sync::OnceLock;
 use systems::parties::records::{PartnerNamed, Profile, Role};
 use systems::shared::goods::{LocalText, PartyRef};
 
@@ -47,13 +48,17 @@ pub(super) const SHIPMENT_SIDES: [ShipmentSide; 2] = [
 ];
 
 /// The firms of a file with their countries, by [`normalised_name`].
-pub(super) type PartnerCountries = BTreeMap<String, MentionedPartner>;
+pub(super) type PartnerCountries = HashMap<String, MentionedPartner>;
 
 /// A name that appears in a file.
 #[derive(Default)]
 pub(super) struct MentionedPartner {
     /// As its first row spells it.
     name: String,
+    /// The countries that have its legal form, the likeliest first.
+    legal_homes: Vec<&'static str>,
+    /// The partner of this name, in the role and country of any row.
+    partner: OnceLock<Box<PartnerNamed>>,
     /// The countries that rows state for it, in their order. Each is another firm.
     stated: Vec<String>,
     /// The country that its first place suggests.
@@ -80,8 +85,7 @@ fn normalised_name(name: &str) -> String {
 }
 
 /// Goods for a Dutch B.V. often leave the train in Germany, which has no such legal form.
-fn home_country(name: &str, of_place: String) -> String {
-    let countries = countries_of_legal_form(name);
+fn home_country(countries: &[&str], of_place: String) -> String {
     match countries.first() {
         Some(likeliest) if !countries.contains(&of_place.as_str()) => (*likeliest).to_owned(),
         _ => of_place,
@@ -95,7 +99,8 @@ impl RowParser<'_> {
             let Some(name) = self.text(side.name_field) else {
                 continue;
             };
-            let mentioned = known.entry(normalised_name(&name)).or_insert(MentionedPartner {
+            let mentioned = known.entry(normalised_name(&name)).or_insert_with(|| MentionedPartner {
+                legal_homes: countries_of_legal_form(&name),
                 name,
                 ..MentionedPartner::default()
             });
@@ -105,7 +110,7 @@ impl RowParser<'_> {
             mentioned.stated.extend(stated);
             if mentioned.suggested.is_none() {
                 let of_place = self.country_at(side.place_field);
-                mentioned.suggested = of_place.map(|country| home_country(&mentioned.name, country));
+                mentioned.suggested = of_place.map(|country| home_country(&mentioned.legal_homes, country));
             }
             if mentioned.address.is_none() {
                 mentioned.address = self.address_key(side);
@@ -126,7 +131,7 @@ impl RowParser<'_> {
         let stated = self.stated_country(side);
         let suggested = self
             .country_at(side.place_field)
-            .map(|country| home_country(&mentioned.name, country));
+            .map(|country| home_country(&mentioned.legal_homes, country));
         let country = (stated.as_ref())
             .or(suggested.as_ref().filter(|country| mentioned.stated.contains(country)))
             .or(mentioned.stated.first())
@@ -179,7 +184,9 @@ impl RowParser<'_> {
         if country.is_none() && self.text(side.place_field).is_some() {
             self.warn(side.country_field, &name, COUNTRY_NEEDED);
         }
-        let partner = new_partner(&mentioned.name, side.role, country.unwrap_or_default());
+        let named = || Box::new(new_partner(&mentioned.name, side.role, String::new()));
+        let mut partner = PartnerNamed::clone(mentioned.partner.get_or_init(named));
+        (partner.profile.roles, partner.profile.country) = (vec![side.role], country.unwrap_or_default());
         let number = derived_number(&partner, clues.is_namesake.into());
         let Ok(subject) = Subject::owned("partner", &importer.party, &number) else {
             self.add_error(side.name_field, &name, "shared.subject-long");

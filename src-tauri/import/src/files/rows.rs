@@ -234,7 +234,6 @@ impl<'a> SheetReader<'a> {
             row.seal_addresses();
         }
         if self.sheet == SheetKind::Shipments {
-            self.add_package_type(&mut row);
             row.fill_ends_from_ports();
         }
         row
@@ -261,6 +260,7 @@ pub(super) fn read(reader: &SheetReader<'_>, survey: &Survey, section: &[usize],
     for (number, cells) in section.iter().filter_map(|position| reader.table.rows.get(*position)) {
         let mut row = reader.row(*number, cells);
         if reader.sheet == SheetKind::Shipments {
+            reader.add_package_type(&mut row);
             row.continue_job(&mut job_above);
         }
         if reader.skips(*number) {
@@ -429,10 +429,9 @@ impl<'a> RowParser<'a> {
     /// Puts a text in the place of a cell, or empties it.
     pub(super) fn replace_cell(&mut self, field: &'static str, text: Option<&str>) {
         self.cells.remove(field);
-        self.put_cell(
-            self.sheet.public_field(field),
-            Cell::from_text(text.unwrap_or_default()),
-        );
+        if let Some(text) = text {
+            self.put_cell(self.sheet.public_field(field), Cell::from_text(text));
+        }
     }
 
     /// Leaves only the town of a street address in a place, and moves the whole text to a private field.

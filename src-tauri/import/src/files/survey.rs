@@ -5,7 +5,7 @@ use super::partners::PartnerCountries;
 use super::rows::SheetReader;
 use formats::fields::SheetKind;
 use formats::table::Cell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use systems::shared::codes::Gtin;
 
 /// Rows that are held in memory and checked together.
@@ -28,7 +28,7 @@ pub(super) struct Survey {
 impl Survey {
     pub(super) fn of(reader: &SheetReader<'_>) -> Self {
         let mut survey = Self::default();
-        let (mut sections, mut gtins) = (BTreeMap::new(), BTreeMap::new());
+        let (mut sections, mut gtins) = (HashMap::new(), BTreeMap::new());
         for (position, (number, cells)) in reader.table.rows.iter().enumerate() {
             let mut row = reader.row(*number, cells);
             if survey.sections.last().is_none_or(|last| last.len() >= SECTION_ROWS) {
