@@ -75,18 +75,14 @@ pub fn set_name(views: &Connection, subject: &Subject, name: Option<&OpenedName>
     Ok(true)
 }
 
-/// Notes that a row shows a firm with a sealed name.
-pub fn note_shown(views: &Connection, firm: &Subject, id: i64) -> Result<()> {
-    views.execute_cached(
-        "INSERT OR IGNORE INTO shown VALUES(?1, ?2)",
-        [hash_prefix(&firm.index_key()), id],
-    )?;
-    Ok(())
+/// The column `firm` of the table `shown`.
+pub fn firm_column(firm: &Subject) -> i64 {
+    hash_prefix(&firm.index_key())
 }
 
 /// The subjects whose rows show a firm with a sealed name. A collision of prefixes only adds rows to be rewritten.
 pub fn rows_showing(views: &Connection, firm: &Subject) -> Result<Vec<Subject>> {
     let sql = "SELECT subject FROM shown JOIN rows USING(id) WHERE firm = ?1";
-    let found: Vec<String> = views.query_column(sql, [hash_prefix(&firm.index_key())])?;
+    let found: Vec<String> = views.query_column(sql, [firm_column(firm)])?;
     Ok(found.iter().filter_map(|subject| subject.parse().ok()).collect())
 }

@@ -9,7 +9,7 @@ use super::{VIEWS_FILE, chips, deliveries, disclosed, links, names, offers, part
 use crate::error::{NodeError, Result};
 use crate::store::{Sql, Store};
 use ledger::{Hash, Record, Subject};
-use rusqlite::{Connection, OptionalExtension, params};
+use rusqlite::{Connection, OptionalExtension, ToSql, params, params_from_iter};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
@@ -34,6 +34,8 @@ const RENAMING_KINDS: [&str; 4] = [
 
 /// Rows that share a read transaction of the ledger; a long one would delay its checkpoints.
 const ROWS_PER_READ: usize = 128;
+/// Running a statement costs more than inserting a short entry.
+const ENTRIES_PER_INSERT: usize = 32;
 
 /// For each subject, its entry if already loaded, and the newest record that wrote it.
 pub type TouchedSubjects = BTreeMap<Subject, (Option<Entry>, Record)>;
@@ -57,6 +59,9 @@ pub struct RowWriter<'a> {
     pub(super) stale: RefCell<BTreeSet<Subject>>,
     /// Orders that were rewritten because they share a shipment with another; each only once.
     sharing: RefCell<BTreeSet<Subject>>,
+    /// Entries for the tables `keys` and `shown`, which are inserted together.
+    new_keys: RefCell<Vec<(String, i64)>>,
+    newly_shown: RefCell<Vec<(i64, i64)>>,
     /// The unconfirmed records whose rows are being written; empty while indexing blocks.
     outbox: BTreeMap<Hash, &'a Record>,
     /// The outbox records of each subject, oldest first.
@@ -74,6 +79,8 @@ impl<'a> RowWriter<'a> {
             missing: RefCell::new(BTreeSet::new()),
             stale: RefCell::new(BTreeSet::new()),
             sharing: RefCell::default(),
+            new_keys: RefCell::default(),
+            newly_shown: RefCell::default(),
             outbox: BTreeMap::new(),
             outbox_records: BTreeMap::new(),
         }
@@ -119,7 +126,13 @@ impl<'a> RowWriter<'a> {
             let refresh = |subject: &&Subject| self.refresh(subject, touched).map(|change| changes.extend(change));
             self.ledger.pinned(|| some.iter().try_for_each(refresh))?;
         }
-        while !self.stale.borrow().is_empty() {
+        loop {
+            // Before a row is written again, which may delete its keys.
+            insert_sorted(self.views, "keys", self.new_keys.take())?;
+            insert_sorted(self.views, "shown", self.newly_shown.take())?;
+            if self.stale.borrow().is_empty() {
+                break;
+            }
             for subject in self.stale.take() {
                 // A subject without a row belongs to a block that is not indexed yet.
                 let sql = "SELECT 1 FROM rows WHERE subject = ?1 UNION ALL SELECT 1 FROM disclosed WHERE subject = ?1";
@@ -427,7 +440,7 @@ impl<'a> RowWriter<'a> {
         }
         self.save_filters(id, subject, &entry.state)?;
         if let Some((journey, keys)) = indexed {
-            shipments::save(self.views, id, journey, keys)?;
+            shipments::save(self.views, id, journey, keys, &mut self.new_keys.borrow_mut())?;
         }
         participants::save(
             self.views,
@@ -544,7 +557,7 @@ impl<'a> RowWriter<'a> {
             self.views.execute_cached(sql, [missing.as_str(), subject.as_str()])?;
         }
         for firm in &*self.sealed.borrow() {
-            names::note_shown(self.views, firm, id)?;
+            self.newly_shown.borrow_mut().push((names::firm_column(firm), id));
         }
         Ok(())
     }
@@ -699,6 +712,22 @@ impl<'a> RowWriter<'a> {
         group.add(self.views, id)?;
         Ok(id)
     }
+}
+
+/// Adds keys with their ids to a table in its own order, so that each page is visited once.
+fn insert_sorted<K: Ord + ToSql>(views: &Connection, table: &str, mut entries: Vec<(K, i64)>) -> Result<()> {
+    entries.sort_unstable();
+    let (groups, rest) = entries.split_at(entries.len() - entries.len() % ENTRIES_PER_INSERT);
+    for (entries, count) in [(groups, ENTRIES_PER_INSERT), (rest, 1)] {
+        let values = vec!["(?, ?)"; count].join(", ");
+        let mut insert = views.prepare_cached(&format!("INSERT OR IGNORE INTO {table} VALUES {values}"))?;
+        for group in entries.chunks(count) {
+            insert.execute(params_from_iter(
+                group.iter().flat_map(|(key, id)| [key as &dyn ToSql, id]),
+            ))?;
+        }
+    }
+    Ok(())
 }
 
 pub(super) fn parse_body(record: &Record) -> Option<Payload> {

@@ -122,13 +122,19 @@ pub fn journey(views: &Connection, id: Option<i64>) -> Result<Journey> {
         .unwrap_or_default())
 }
 
-/// Stores the fold of a row, and replaces its keys.
-pub fn save(views: &Connection, id: i64, mut journey: Journey, keys: Vec<String>) -> Result<()> {
+/// Stores the fold of a row, deletes its former keys and adds the new ones to `added`.
+pub fn save(
+    views: &Connection,
+    id: i64,
+    mut journey: Journey,
+    keys: Vec<String>,
+    added: &mut Vec<(String, i64)>,
+) -> Result<()> {
     for key in journey.keys.iter().filter(|key| !keys.contains(key)) {
         views.execute_cached("DELETE FROM keys WHERE key = ?1 AND id = ?2", params![key, id])?;
     }
     for key in keys.iter().filter(|key| !journey.keys.contains(key)) {
-        views.execute_cached("INSERT OR IGNORE INTO keys VALUES(?1, ?2)", params![key, id])?;
+        added.push((key.clone(), id));
     }
     journey.keys = keys;
     let text = serde_json::to_string(&journey).map_err(|error| NodeError::damaged(VIEWS_FILE, error))?;
