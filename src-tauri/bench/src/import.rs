@@ -4,7 +4,7 @@
 mod sheet;
 
 use super::BenchArgs;
-use super::measure::{cpu_ms, in_own_process, peak_resident_bytes, round_to_thousandths};
+use super::measure::{cpu_ms, file_size, in_own_process, peak_resident_bytes, round_to_thousandths};
 use super::network::bench_error;
 use super::solo::scratch_path;
 use app::{App, Options, UserError};
@@ -12,7 +12,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use sheet::Sheet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 const PASSPHRASE: &str = "only to measure";
@@ -45,7 +45,36 @@ fn measure(path: &Path, rows: usize) -> Result<Value, UserError> {
 fn import_apart(folder: &Path, file: Vec<u8>) -> Result<Value, UserError> {
     std::fs::create_dir_all(folder).map_err(bench_error)?;
     std::fs::write(folder.join(SHEET_FILE), file).map_err(bench_error)?;
-    in_own_process(&["import"], folder)
+    let mut report = in_own_process(&["import"], folder)?;
+    let files = files_in(&folder.join("data"))?;
+    report["disk_mb"] = json!(megabytes(&files));
+    for file in files
+        .iter()
+        .filter(|file| file.extension().is_some_and(|end| end == "db"))
+    {
+        let name = file.file_name().unwrap_or_default().to_string_lossy();
+        for (table, bytes) in node::table_bytes(file)? {
+            let sum = &mut report["table_bytes"][&*name][table];
+            *sum = json!(sum.as_i64().unwrap_or(0) + bytes);
+        }
+    }
+    Ok(report)
+}
+
+/// The files in a folder and below it.
+fn files_in(folder: &Path) -> Result<Vec<PathBuf>, UserError> {
+    let mut files = Vec::new();
+    for entry in std::fs::read_dir(folder).map_err(bench_error)? {
+        match entry.map_err(bench_error)?.path() {
+            path if path.is_dir() => files.extend(files_in(&path)?),
+            path => files.push(path),
+        }
+    }
+    Ok(files)
+}
+
+fn megabytes(files: &[PathBuf]) -> f64 {
+    (files.iter().map(|file| file_size(file)).sum::<f64>() / 1e6).round()
 }
 
 /// Imports the sheet in a folder into the ledger beside it, which is created if there is none.
@@ -86,6 +115,8 @@ fn import(folder: &Path) -> Result<Value, UserError> {
         "seconds": elapsed(),
         "cpu_seconds": (cpu_ms() - cpu_before) / 1e3,
         "peak_mb": (peak_resident_bytes() / 1e6).round(),
+        // With the write-ahead logs, which closing empties.
+        "open_disk_mb": megabytes(&files_in(&folder.join("data"))?),
         "preview_seconds": preview_seconds,
         "preview_peak_mb": (preview_peak / 1e6).round(),
         "preview_bytes": preview.to_string().len(),

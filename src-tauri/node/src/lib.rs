@@ -41,6 +41,7 @@ mod views;
 
 pub use bench::baseline::{Baseline, measure_baseline};
 pub use bench::chain_fixture::ChainFixture;
+pub use bench::disk::table_bytes;
 pub use bft::PeerHeights;
 pub use chain::{AwaitedConfirmation, RuleStatus};
 pub use clock::{Clock, SimulatedClock, SystemClock};

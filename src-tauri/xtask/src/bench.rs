@@ -125,6 +125,8 @@ const BENCHMARKS: &[Benchmark] = &[
         at_most("/seconds", 30.0),
         at_least("/peak_mb", 1.0),
         at_most("/peak_mb", 400.0),
+        at_least("/disk_mb", 1.0),
+        at_most("/disk_mb", 600.0),
         at_most("/ratio", 12.0),
         at_most("/preview_bytes", 2_000_000.0),
         at_least("/xlsx/listed", 100_000.0),

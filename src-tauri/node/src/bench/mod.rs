@@ -2,3 +2,4 @@
 
 pub mod baseline;
 pub mod chain_fixture;
+pub mod disk;
