@@ -204,9 +204,14 @@ fn lots_are_on_hand_from_their_receipt_and_keep_their_count() {
     ];
     assert_eq!(sale.answer(), json!(["shipment changed", 90, notes]));
     assert_eq!(sale.answer(), json!(["shipment same", 90, notes]));
+    let scope = json!({ "subjects": [sale.seller.subject("lot", "KQ-771")] });
+    let preview = json!({ "call": "recall-preview", "scope": scope });
+    let affected = || sale.seller.call(preview.clone())["customers"][0]["amounts"][0]["affected"].take();
+    assert_eq!(affected(), pieces(90));
     (receipt["instead"], receipt["lines"]) = (lines(90), lines(100));
     sale.buyer.sign("marketplace.received.1", receipt, json!({}));
     assert_eq!(sale.answer(), json!(["shipment changed", 100, [notes[0]]]));
+    assert_eq!(affected(), pieces(100));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //! account and enters another, so nothing is counted twice. Amounts are millionths of the lot's unit.
 
 use super::reach::Reach;
+use super::shortage;
 use super::snapshot::Snapshot;
 use super::types::GapCode;
 use base::error::Result;
@@ -239,6 +240,32 @@ impl Balance {
         Ok(())
     }
 
+    /// Books what customers did not receive.
+    fn book_shortages(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
+        for (shipment, Carrier { state, .. }) in &self.shipments {
+            if snapshot.is_us(&state.consignee) {
+                continue;
+            }
+            for (lot, missing) in shortage::missing(snapshot, shipment, state)? {
+                if reach.lots.get(&lot).is_some_and(|lot| lot.is_whole)
+                    && let Some(booked) = self.lots.get_mut(&lot)
+                    && let Some(account) = booked.accounts.get_mut(&Some(shipment.clone()))
+                {
+                    account.written_off = missing
+                        .min(account.received - account.returned - account.passed_on)
+                        .max(0);
+                    let code = if account.written_off > 0 {
+                        GapCode::ShortageDeducted
+                    } else {
+                        GapCode::Shortage
+                    };
+                    self.gaps.insert((code, shipment.clone()));
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// Books the inputs of our processings, each record once however many outputs it has.
     fn book_inputs(&mut self, snapshot: &Snapshot<'_>, reach: &Reach) -> Result<()> {
         let mut steps = BTreeMap::new();
@@ -278,6 +305,7 @@ pub(super) fn count(snapshot: &Snapshot<'_>, reach: &Reach) -> Result<Balance> {
     let transfers = balance.read_shipments(snapshot, reach)?;
     balance.book_transfers(snapshot, transfers);
     balance.book_write_offs(snapshot, reach)?;
+    balance.book_shortages(snapshot, reach)?;
     balance.book_inputs(snapshot, reach)?;
     Ok(balance)
 }

@@ -8,6 +8,7 @@ pub mod calls;
 mod reach;
 mod report;
 mod scope;
+mod shortage;
 mod snapshot;
 pub mod types;
 

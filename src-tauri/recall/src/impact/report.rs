@@ -148,7 +148,8 @@ struct Report<'a> {
 impl<'a> Report<'a> {
     fn add_shipment(&mut self, subject: &'a Subject, carrier: &Carrier) -> Result<()> {
         let (row, state) = (names::row(self.snapshot.workspace, subject)?, &carrier.state);
-        if row.discrepancy.is_some_and(|found| found.shortage) {
+        let is_deducted = self.gaps.contains(&(GapCode::ShortageDeducted, subject.clone()));
+        if !is_deducted && row.discrepancy.is_some_and(|found| found.shortage) {
             self.gaps.insert((GapCode::Shortage, subject.clone()));
         }
         let (departed, more) = row

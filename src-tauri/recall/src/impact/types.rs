@@ -203,6 +203,8 @@ pub enum GapCode {
     Incomplete,
     /// A shipment arrived short; the lines show what was packed.
     Shortage,
+    /// A buyer's goods receipt shows that part of a lot did not arrive; that part counts as written off.
+    ShortageDeducted,
     /// A lot made from affected goods was voided, and its inputs still count as used.
     VoidedOutput,
     /// Our goods came back through a firm that we did not send them to, so one of our customers has that much less.
