@@ -1,10 +1,10 @@
 // Makes the file for a partner on another ledger, and says how old our knowledge of its copy is.
 
 import { Button, Checkbox, Stack } from "@mantine/core";
-import { useState } from "react";
+import { Fragment, useState } from "react";
 import type { Detail } from "../api/generated";
 import { useCall, useCallMutation } from "../api/hooks";
-import { ButtonRow, Hint, Paragraph, SecondaryButton, Warning } from "../components/Blocks";
+import { Banner, ButtonRow, Hint, Paragraph, SecondaryButton, Warning } from "../components/Blocks";
 import { ErrorBanner } from "./CallStatus";
 import { Dialog } from "./controls";
 import { idOf, useLocale } from "./format";
@@ -108,15 +108,28 @@ export function SendSubject({ detail: { view, row, copies = [], supplier_numbers
   return partner ? <SendToPartner kind="order" about={row.subject} partner={partner} /> : null;
 }
 
-export function PartnerCopies({ detail }: { detail: Detail }) {
+export function PartnerCopies({ detail: { copies, view, row } }: { detail: Detail }) {
   const { t, f } = useLocale();
-  return detail.copies?.map(({ partner, name, number, as_of, is_member }) => (
-    <Hint key={partner} data-testid="partner-copy">
-      {t(as_of ? (is_member ? "partner-mail.copy" : "partner-file.copy") : "partner-file.copy-awaited", {
-        name: f.local(name),
-        number,
-        time: f.time(as_of),
-      })}
-    </Hint>
+  const carriesRecalled = (partner: string) =>
+    view.type === "shipment" &&
+    row.recalled &&
+    view.stage !== "delivered" &&
+    ![view.consignor, view.consignee].map(idOf).includes(partner);
+  return copies?.map(({ partner, name, number, as_of, is_member, recalled }) => (
+    <Fragment key={partner}>
+      {recalled && (
+        <Banner tone="refused" id="cargo-recalled" title={t(`values.hazard.${recalled}`)}>
+          {t("partner-file.recalled", { name: f.local(name) })}
+        </Banner>
+      )}
+      <Hint data-testid="partner-copy">
+        {t(as_of ? (is_member ? "partner-mail.copy" : "partner-file.copy") : "partner-file.copy-awaited", {
+          name: f.local(name),
+          number,
+          time: f.time(as_of),
+        })}
+        {!is_member && carriesRecalled(partner) && ` ${t("partner-file.recalled-send")}`}
+      </Hint>
+    </Fragment>
   ));
 }

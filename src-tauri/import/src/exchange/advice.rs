@@ -12,6 +12,7 @@ use systems::logistics::records::ShipmentPlanned;
 use systems::marketplace::records::{Delivery, ReceivedLine};
 use systems::parties::records::Identifier;
 use systems::shared::goods::{EventTime, LocalText, Place, Quantity, Unit};
+use systems::supply_chain::records::Hazard;
 use trade::pricing::Pricing;
 use trade::sales::types::OrderTerms;
 
@@ -146,6 +147,9 @@ pub struct Shipment {
     pub events: Vec<StatusEvent>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub receipt: Option<Receipt>,
+    /// For a forwarder, which gets no lots: the gravest recall of the cargo.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recalled: Option<Hazard>,
 }
 
 /// What the sender has counted of a shipment.

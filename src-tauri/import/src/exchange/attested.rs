@@ -275,6 +275,7 @@ impl Reader<'_> {
             plan: plan.as_ref().map(advice::plan_fields).unwrap_or_default(),
             repeated: Vec::new(),
             receipt: None,
+            recalled: None,
             reference: plan.as_ref().and_then(|plan| plan.reference.clone()),
             orders: plan
                 .iter()

@@ -18,6 +18,7 @@ use systems::logistics::records::{Cargo, Package, ShipmentPlanned};
 use systems::marketplace::state::OrderStage;
 use systems::shared::amendment::Amendment;
 use systems::shared::goods::{EventTime, PartyRef, Place, Quantity};
+use systems::supply_chain::records::Hazard;
 use systems::view::Stage;
 use systems::{Payload, State};
 use trade::packing::query::packing_list;
@@ -27,7 +28,7 @@ use trade::sales::types::{OrderSheet, OrderTerms};
 use workspace::open_ledger::Workspace;
 use workspace::query::pending::PendingView;
 use workspace::query::view_types::View;
-use workspace::query::{amendment, names, shipments};
+use workspace::query::{amendment, names, recalls, shipments};
 use workspace::reads::if_here;
 use workspace::records::details::{self, Change};
 
@@ -130,6 +131,14 @@ fn events(pending: &PendingView<'_>, shipment: &Subject) -> Result<Vec<StatusEve
         }
     }
     Ok(events)
+}
+
+fn gravest_recall(workspace: &Workspace, shipment: &Subject) -> Result<Option<Hazard>> {
+    let mut goods = super::contents::advised_goods(workspace, &Links::read(workspace, shipment)?)?;
+    goods.push(shipment.clone());
+    let open = recalls::collect_recalls(workspace, &goods)?;
+    let mut hazards = [Hazard::Serious, Hazard::Other, Hazard::Quality].into_iter();
+    Ok(hazards.find(|hazard| open.iter().any(|recall| recall.hazard == *hazard)))
 }
 
 impl<'a> Outgoing<'a> {
@@ -296,6 +305,7 @@ impl<'a> Outgoing<'a> {
             plan: Map::new(),
             repeated: Vec::new(),
             receipt: None,
+            recalled: None,
             reference: None,
             orders: Vec::new(),
             events: Vec::new(),
@@ -324,6 +334,9 @@ impl<'a> Outgoing<'a> {
             }
             (shipment.plan, shipment.events) = (advice::plan_fields(&plan), events(&pending, subject)?);
             shipment.receipt = self.receipt(&shipment, &sides)?;
+            if sides.contains(&Side::Sender) && !sides.contains(&Side::Recipient) {
+                shipment.recalled = gravest_recall(self.workspace, subject)?;
+            }
             shipment.reference = plan.reference;
             shipment.plan.extend(plans::freight(self.workspace, subject)?);
             let (key, mut adopted) = Adopted::read(self.workspace, &self.key, &shipment.thread)?;

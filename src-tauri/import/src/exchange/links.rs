@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use systems::Payload;
 use systems::shared::annotation::Annotation;
 use systems::shared::goods::PartyRef;
+use systems::supply_chain::records::Hazard;
 use workspace::open_ledger::Workspace;
 use workspace::query::{names, twins};
 use workspace::reads::if_here;
@@ -34,6 +35,8 @@ pub(super) struct Link {
     pub receipt: Option<Hash>,
     /// The notes of the exceptions that we raised for that receipt.
     pub findings: Vec<String>,
+    /// Its recall of cargo that we forward.
+    pub recalled: Option<Hazard>,
     /// Its invoices for our purchase.
     pub invoices: Vec<StatedInvoice>,
 }
@@ -104,6 +107,7 @@ pub fn copies(workspace: &Workspace, subject: &Subject) -> Result<Vec<PartnerCop
             number: link.theirs.as_ref().map(names::number_of),
             as_of: link.as_of.map(|time| time.to_string()),
             invoices: link.invoices,
+            recalled: link.recalled,
         })
     };
     if_here(Links::read(workspace, subject))?

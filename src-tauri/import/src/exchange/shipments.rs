@@ -272,13 +272,16 @@ pub(super) fn take(intake: &mut Intake<'_>, shipment: &Shipment, others: [Option
     if !shipment.cancelled {
         note_events(intake, &ours, shipment, &mut link);
     }
-    let is_counted = receipts::take(intake, &ours, shipment, &mut link)?;
-    let outcome =
-        if outcome == Outcome::Same && (is_counted || intake.report.events > 0 || !intake.events[0].is_empty()) {
-            Outcome::Changed
-        } else {
-            outcome
-        };
+    let mut has_news = receipts::take(intake, &ours, shipment, &mut link)?;
+    if !intake.file.is_plain {
+        has_news |= std::mem::replace(&mut link.recalled, shipment.recalled) != shipment.recalled;
+    }
+    let outcome = if outcome == Outcome::Same && (has_news || intake.report.events > 0 || !intake.events[0].is_empty())
+    {
+        Outcome::Changed
+    } else {
+        outcome
+    };
     intake.report.entries.push(entry("shipment", &ours, outcome));
     lots::follow_shipment(intake, &link, &shipment.ids.id)?;
     let stated = Vec::from_iter(intake.file.advice.lots.iter().map(|lot| lot.id.clone()));

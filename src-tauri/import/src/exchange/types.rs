@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use systems::shared::goods::{LocalText, Quantity};
 use systems::shared::money::Money;
+use systems::supply_chain::records::Hazard;
 use ts_rs::TS;
 
 /// What the user has decided about a file.
@@ -126,6 +127,10 @@ pub struct PartnerCopy {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[ts(as = "Option<Vec<StatedInvoice>>", optional)]
     pub invoices: Vec<StatedInvoice>,
+    /// The severity with which it has recalled cargo that we forward.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[ts(optional)]
+    pub recalled: Option<Hazard>,
 }
 
 /// An invoice as its seller's file states it. Amounts are in minor units, and cover all its orders.

@@ -16,7 +16,7 @@ fn move_into(network: &TestNetwork, firm: &Machine) {
 }
 
 #[track_caller]
-fn listed(firm: &Machine, table: &str, is_right: impl Fn(&Value) -> bool) -> Value {
+pub(super) fn listed(firm: &Machine, table: &str, is_right: impl Fn(&Value) -> bool) -> Value {
     let list = json!({ "call": "list", "table": table, "text": "", "chip": "all", "sort": "number",
         "descending": false, "offset": 0, "limit": 10, "trade": true });
     firm.wait_until(&list, table, is_right)
@@ -35,7 +35,7 @@ fn accept(firm: &Machine, code: &str) {
     firm.call(json!({ "call": "partner-mail-answer", "id": entry["values"]["id"], "accept": true }));
 }
 
-fn recall_lot(firm: &Machine, lot: &str) -> Value {
+pub(super) fn recall_lot(firm: &Machine, lot: &str) -> Value {
     let terms = json!({ "hazard": "serious", "reason": { "en": lot }, "instruction": { "en": "Stop" }, "contact": "" });
     recall(
         firm,

@@ -149,6 +149,23 @@ fn a_forwarders_statuses_reach_shipper_and_consignee() {
     void(&forwarder, &departure);
     let outcome = report(&exporter, "consignor");
     assert_eq!(open(&exporter, &shipment)["view"]["stage"], "packed", "{outcome}");
+
+    let hazard = || {
+        let taken = take(&forwarder, &send(&exporter, &shipment, &to_forwarder));
+        assert_eq!(taken["entries"][0]["outcome"], "changed");
+        let copies = open(&forwarder, job)["copies"].take();
+        copies
+            .as_array()
+            .unwrap()
+            .iter()
+            .find_map(|copy| copy.get("recalled").cloned())
+    };
+    let id = meeting::recall_lot(&exporter, "L-1");
+    assert_eq!(hazard(), Some(json!("serious")));
+    meeting::listed(&forwarder, "shipments", |page| page["chips"]["recalled"] == 1);
+    let withdrawal = json!({ "call": "recall-end", "id": id, "note": "Wrong sample", "withdrawn": true });
+    sign(&exporter, &exporter.call(withdrawal));
+    assert_eq!(hazard(), None);
 }
 
 #[test]

@@ -80,7 +80,8 @@ fn derive_partner(derivation: &Derivation<'_>) -> Result<()> {
 
 fn holds_recalled(workspace: &Workspace, links: &Links) -> Result<bool> {
     let ours = advised_goods(workspace, links)?;
-    Ok(!recalls::collect_recalls(workspace, &ours)?.is_empty())
+    let is_stated = links.by.values().any(|link| link.recalled.is_some());
+    Ok(is_stated || !recalls::collect_recalls(workspace, &ours)?.is_empty())
 }
 
 fn derive_business(derivation: &Derivation<'_>) -> Result<()> {
