@@ -278,6 +278,12 @@ fn assert_one_holder(seller: &Machine, buyer: &Machine) {
     let all = holders(seller, "L-2");
     assert_eq!(all.as_array().unwrap().len(), 1);
     assert_eq!(all[0]["totals"][0]["quantity"]["value"], 25);
+    // Neither came by file.
+    for number in ["S-2", "S-3"] {
+        let shipment = json!({ "call": "open", "subject": seller.subject("shipment", number) });
+        buyer.wait_until(&shipment, number, |page| page["view"]["stage"] == "packed");
+    }
+    assert_eq!(acknowledge(buyer, 2, seller, &recall_lot(seller, "L-2")), 25);
 }
 
 #[test]

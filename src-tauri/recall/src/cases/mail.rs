@@ -114,9 +114,9 @@ pub(super) fn notices(workspace: &Workspace) -> Result<Vec<Notice>> {
         };
         let (mut goods, mut unlocated) = (BTreeSet::new(), BTreeSet::new());
         for (one, shipment) in body.lines {
-            let ours = super::met::our_goods(workspace, &mail.from, (&one, &shipment), &mut unlocated)?;
-            if !ours.is_empty() {
-                goods.extend(ours);
+            let ours = super::met::bought_in(workspace, &mail.from, (&one, &shipment), &mut unlocated)?;
+            goods.extend(ours.goods);
+            if ours.has_delivery {
                 continue;
             }
             let is_known = matches!(type_of(&one), "lot" | "item")

@@ -3,38 +3,58 @@
 use super::mail::Notice;
 use base::error::Result;
 use goods::serials::query::unit_of;
-use goods::supply_chain::suppliers::RecalledItems;
+use goods::supply_chain::suppliers::{Deliveries, RecalledItems};
 use goods::supply_chain::{recall_cases, suppliers};
 use ledger::{Party, Subject};
 use std::collections::BTreeSet;
 use systems::State;
 use systems::shared::goods::PartyRef;
 use workspace::open_ledger::Workspace;
-use workspace::query::{names, twins};
+use workspace::query::{names, parties, twins};
 
-/// Our bought-in goods for a line of a notice. A shipment that names our party holds the supplier's lot itself.
-pub(super) fn our_goods(
+/// What we have entered ourselves of a line of a notice.
+#[derive(Default)]
+pub(super) struct BoughtIn {
+    pub(super) goods: BTreeSet<Subject>,
+    /// They hold this delivery. Otherwise we have the supplier's goods themselves.
+    pub(super) has_delivery: bool,
+}
+
+/// Looks under each partner that stands for the member. A shipment that names our party has no bought-in lots.
+pub(super) fn bought_in(
     workspace: &Workspace,
     from: &Party,
     (goods, shipment): (&Subject, &Subject),
     unlocated: &mut BTreeSet<String>,
-) -> Result<BTreeSet<Subject>> {
-    let Some(supplier) = twins::partner_of(workspace, from)? else {
-        return Ok(BTreeSet::new());
-    };
-    let us = PartyRef::Party(workspace.party());
+) -> Result<BoughtIn> {
+    let (us, mut found) = (PartyRef::Party(workspace.party()), BoughtIn::default());
     let is_direct =
         matches!(workspace.try_state(shipment)?.as_deref(), Some(State::Shipment(state)) if state.consignee == us);
-    let unit = match goods.type_name() {
-        "lot" if !is_direct => return suppliers::our_lots(workspace, &supplier, goods),
-        "item" if !is_direct => unit_of(workspace, goods)?,
+    let named = match goods.type_name() {
+        "lot" if !is_direct => Some((goods.clone(), Vec::new())),
+        "item" if !is_direct => unit_of(workspace, goods)?.map(|(lot, serial)| (lot, vec![serial])),
         _ => None,
     };
-    let Some((lot, serial)) = unit else {
-        return Ok(BTreeSet::new());
+    let Some((lot, serials)) = named else { return Ok(found) };
+    let line = RecalledItems {
+        lot,
+        shipment: shipment.clone(),
+        serials,
     };
-    let (shipment, serials) = (shipment.clone(), vec![serial]);
-    RecalledItems { lot, shipment, serials }.our_goods(workspace, &supplier, unlocated)
+    let mut partners = BTreeSet::from_iter(parties::our_partners_linked_to(workspace, from)?);
+    partners.extend(twins::partner_of(workspace, from)?);
+    for supplier in &partners {
+        let lots = suppliers::our_lots(workspace, supplier, &line.lot)?;
+        let (_, filed) = Deliveries::read(workspace, supplier, &line.lot)?;
+        let is_entered_by_hand = lots.len() > filed.0.len();
+        found.has_delivery |=
+            is_entered_by_hand || filed.0.contains_key(&suppliers::as_first_known(workspace, shipment)?);
+        found.goods.extend(match line.serials.is_empty() {
+            true => lots,
+            false => line.our_goods(workspace, supplier, unlocated)?,
+        });
+    }
+    Ok(found)
 }
 
 /// Adds a notice that came by file, or joins it with the mail about the same recall, which is the more current.

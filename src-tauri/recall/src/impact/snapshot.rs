@@ -15,7 +15,7 @@ use systems::shared::reservation::expand;
 use systems::supply_chain::state::LotState;
 use systems::{Entry, KindId, Payload, State};
 use workspace::open_ledger::Workspace;
-use workspace::query::rows;
+use workspace::query::{names, rows, twins};
 use workspace::records::parts;
 use workspace::records::subjects::parse_payload;
 
@@ -107,8 +107,22 @@ impl<'a> Snapshot<'a> {
         })
     }
 
+    /// Whether another firm's shipment names us by a linked partner. If it came by file, our own lots hold its goods.
+    fn is_for_us_by_link(&self, shipment: &Subject, consignee: &PartyRef) -> Result<bool> {
+        Ok(!self.is_ours(shipment)
+            && matches!(consignee, PartyRef::Partner(_))
+            && self.is_us(&names::resolve(self.workspace, consignee)?)
+            && !twins::is_hidden(self.workspace, shipment)?)
+    }
+
     pub(super) fn shipment(&self, subject: &Subject) -> Result<Option<ShipmentState>> {
         Ok(match self.state(subject)?.as_deref() {
+            Some(State::Shipment(shipment)) if self.is_for_us_by_link(subject, &shipment.consignee)? => {
+                Some(ShipmentState {
+                    consignee: PartyRef::Party(self.us),
+                    ..ShipmentState::clone(shipment)
+                })
+            }
             Some(State::Shipment(shipment)) => Some(ShipmentState::clone(shipment)),
             _ => None,
         })
